@@ -72,6 +72,7 @@
     <google-java-format.version>1.36.1</google-java-format.version>
     <spotless.version>3.11.0</spotless.version>
     <test.jvm.arguments/>
+    <excludedGroups>long</excludedGroups>
   </properties>
 
   <dependencyManagement>
@@ -285,6 +286,16 @@
       <properties>
         <spotless.check.skip>true</spotless.check.skip>
         <enforcer.skip>true</enforcer.skip>
+      </properties>
+    </profile>
+    <profile>
+      <!-- -Dlong runs the tests with @Tag("long") too. -->
+      <id>long</id>
+      <activation>
+        <property><name>long</name></property>
+      </activation>
+      <properties>
+        <excludedGroups/>
       </properties>
     </profile>
   </profiles>

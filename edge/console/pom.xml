@@ -31,6 +31,8 @@
             <!-- The conformance tests start the same PostgreSQL. -->
             <id>tests</id>
             <goals><goal>test-jar</goal></goals>
+            <!-- Maven wants the jar for proof/conformance even in a build that skips tests. -->
+            <configuration><skip>false</skip></configuration>
           </execution>
         </executions>
       </plugin>
