@@ -2,6 +2,7 @@ package io.barnabas.metadata.image;
 
 import io.barnabas.metadata.acl.Acls;
 import io.barnabas.metadata.quota.Quotas;
+import io.barnabas.metadata.token.DelegationToken;
 import io.barnabas.protocol.Message;
 import io.barnabas.protocol.metadata.ConfigRecord;
 import io.barnabas.protocol.metadata.FeatureLevelRecord;
@@ -28,6 +29,7 @@ public final class ClusterImage {
   private final PMap<ConfigResource, PSortedMap<String, String>> configs;
   private final Acls acls;
   private final ScramUsers users;
+  private final PSortedMap<String, DelegationToken> tokens;
   private final Quotas quotas;
   private final long nextProducerId;
   private final PVector<Message> others;
@@ -41,6 +43,7 @@ public final class ClusterImage {
     this.configs = HashTreePMap.empty();
     this.acls = Acls.NONE;
     this.users = ScramUsers.NONE;
+    this.tokens = TreePMap.empty();
     this.quotas = Quotas.NONE;
     this.nextProducerId = 0;
     this.others = TreePVector.empty();
@@ -55,6 +58,7 @@ public final class ClusterImage {
     this.configs = delta.configs().apply();
     this.acls = delta.acls();
     this.users = delta.users();
+    this.tokens = delta.tokens();
     this.quotas = delta.quotas();
     this.nextProducerId = delta.nextProducerId();
     this.others = delta.others();
@@ -108,6 +112,11 @@ public final class ClusterImage {
     return users;
   }
 
+  /** Delegation tokens by their ids, also those that have ended and are not cleared away yet. */
+  public PSortedMap<String, DelegationToken> tokens() {
+    return tokens;
+  }
+
   /** How much each client may ask for. */
   public Quotas quotas() {
     return quotas;
@@ -138,6 +147,7 @@ public final class ClusterImage {
         (resource, values) -> values.forEach((n, v) -> sink.accept(of(resource, n, v))));
     acls.byId().forEach((id, acl) -> sink.accept(acl.toRecord(id)));
     users.forEachRecord(sink);
+    tokens.values().forEach(token -> sink.accept(token.toRecord()));
     quotas.forEachRecord(sink::accept);
     if (nextProducerId > 0) {
       sink.accept(new ProducerIdsRecord().brokerId(-1).nextProducerId(nextProducerId));
@@ -164,6 +174,7 @@ public final class ClusterImage {
         && configs.equals(that.configs)
         && acls.equals(that.acls)
         && users.equals(that.users)
+        && tokens.equals(that.tokens)
         && quotas.equals(that.quotas)
         && nextProducerId == that.nextProducerId
         && others.equals(that.others);

@@ -3,12 +3,14 @@ package io.barnabas.metadata.image;
 import io.barnabas.metadata.acl.Acl;
 import io.barnabas.metadata.acl.Acls;
 import io.barnabas.metadata.quota.Quotas;
+import io.barnabas.metadata.token.DelegationToken;
 import io.barnabas.protocol.Message;
 import io.barnabas.protocol.metadata.AccessControlEntryRecord;
 import io.barnabas.protocol.metadata.BrokerRegistrationChangeRecord;
 import io.barnabas.protocol.metadata.ClearElrRecord;
 import io.barnabas.protocol.metadata.ClientQuotaRecord;
 import io.barnabas.protocol.metadata.ConfigRecord;
+import io.barnabas.protocol.metadata.DelegationTokenRecord;
 import io.barnabas.protocol.metadata.FeatureLevelRecord;
 import io.barnabas.protocol.metadata.FenceBrokerRecord;
 import io.barnabas.protocol.metadata.NoOpRecord;
@@ -17,6 +19,7 @@ import io.barnabas.protocol.metadata.PartitionRecord;
 import io.barnabas.protocol.metadata.ProducerIdsRecord;
 import io.barnabas.protocol.metadata.RegisterBrokerRecord;
 import io.barnabas.protocol.metadata.RemoveAccessControlEntryRecord;
+import io.barnabas.protocol.metadata.RemoveDelegationTokenRecord;
 import io.barnabas.protocol.metadata.RemoveTopicRecord;
 import io.barnabas.protocol.metadata.RemoveUserScramCredentialRecord;
 import io.barnabas.protocol.metadata.TopicRecord;
@@ -40,6 +43,7 @@ public final class ImageDelta {
   private Quotas quotas;
   private PVector<Message> others;
   private ScramUsers users;
+  private PSortedMap<String, DelegationToken> tokens;
   private long nextProducerId;
   private long offset;
 
@@ -53,6 +57,7 @@ public final class ImageDelta {
     this.quotas = before.quotas();
     this.others = before.others();
     this.users = before.users();
+    this.tokens = before.tokens();
     this.nextProducerId = before.nextProducerId();
     this.offset = before.offset();
   }
@@ -94,6 +99,9 @@ public final class ImageDelta {
       case RemoveAccessControlEntryRecord entry -> acls = acls.minus(entry.id());
       case UserScramCredentialRecord credential -> users = users.plus(credential);
       case RemoveUserScramCredentialRecord removal -> users = users.minus(removal);
+      case DelegationTokenRecord token ->
+          tokens = tokens.plus(token.tokenId(), DelegationToken.of(token));
+      case RemoveDelegationTokenRecord removal -> tokens = tokens.minus(removal.tokenId());
       case ClientQuotaRecord quota -> quotas = quotas.with(quota);
       case NoOpRecord ignored -> {}
       default -> others = others.plus(record);
@@ -149,6 +157,10 @@ public final class ImageDelta {
 
   ScramUsers users() {
     return users;
+  }
+
+  PSortedMap<String, DelegationToken> tokens() {
+    return tokens;
   }
 
   long nextProducerId() {

@@ -2,11 +2,13 @@ package io.barnabas.metadata.image;
 
 import io.barnabas.metadata.quota.QuotaEntity;
 import io.barnabas.metadata.quota.Quotas;
+import io.barnabas.metadata.token.DelegationToken;
 import io.barnabas.protocol.Message;
 import io.barnabas.protocol.metadata.ConfigRecord;
 import io.barnabas.protocol.metadata.FeatureLevelRecord;
 import io.barnabas.protocol.metadata.ProducerIdsRecord;
 import io.barnabas.protocol.metadata.RemoveAccessControlEntryRecord;
+import io.barnabas.protocol.metadata.RemoveDelegationTokenRecord;
 import io.barnabas.protocol.metadata.RemoveTopicRecord;
 import io.barnabas.protocol.metadata.RemoveUserScramCredentialRecord;
 import io.barnabas.protocol.metadata.TopicRecord;
@@ -41,6 +43,7 @@ public final class ImageDifference {
     difference.configs();
     difference.acls();
     difference.users();
+    difference.tokens();
     difference.quotas();
     difference.rest();
     return difference.delta;
@@ -155,6 +158,17 @@ public final class ImageDifference {
                 delta.replay(current);
               }
             });
+  }
+
+  private void tokens() {
+    for (String id : union(before.tokens().keySet(), after.tokens().keySet())) {
+      DelegationToken token = after.tokens().get(id);
+      if (token == null) {
+        delta.replay(new RemoveDelegationTokenRecord().tokenId(id));
+      } else if (!token.equals(before.tokens().get(id))) {
+        delta.replay(token.toRecord());
+      }
+    }
   }
 
   private void quotas() {

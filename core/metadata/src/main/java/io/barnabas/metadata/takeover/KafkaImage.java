@@ -9,6 +9,7 @@ import io.barnabas.protocol.Message;
 import io.barnabas.protocol.metadata.AccessControlEntryRecord;
 import io.barnabas.protocol.metadata.ClientQuotaRecord;
 import io.barnabas.protocol.metadata.ConfigRecord;
+import io.barnabas.protocol.metadata.DelegationTokenRecord;
 import io.barnabas.protocol.metadata.PartitionRecord;
 import io.barnabas.protocol.metadata.ProducerIdsRecord;
 import io.barnabas.protocol.metadata.TopicRecord;
@@ -54,10 +55,10 @@ public final class KafkaImage {
             case ClientQuotaRecord quota -> delta.replay(quota);
             case ProducerIdsRecord ids -> delta.replay(ids);
             case UserScramCredentialRecord credential -> delta.replay(credential);
+            case DelegationTokenRecord token -> delta.replay(token);
             default -> {}
           }
         });
-    LivingRecords.of(kafka.others()).all().forEach(delta::replay);
     return delta.applyUpTo(kafka.offset());
   }
 

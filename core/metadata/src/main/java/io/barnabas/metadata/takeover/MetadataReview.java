@@ -6,7 +6,6 @@ import io.barnabas.metadata.image.KnownFeature;
 import io.barnabas.metadata.image.PartitionImage;
 import io.barnabas.metadata.image.ReplicaSet;
 import io.barnabas.metadata.image.TopicImage;
-import io.barnabas.protocol.metadata.DelegationTokenRecord;
 import io.barnabas.protocol.primitive.Uuid;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -49,7 +48,7 @@ public final class MetadataReview {
     review.reviewBrokers();
     review.reviewReplicas();
     review.reviewDirectories(directoryIds);
-    review.reviewSecurity();
+    review.reviewTokens();
     review.reviewShareGroups();
     review.findings.addAll(ConfigReview.of(image));
     return List.copyOf(review.findings);
@@ -141,14 +140,12 @@ public final class MetadataReview {
         && id.leastSignificantBits() < RESERVED_DIRECTORY_IDS;
   }
 
-  private void reviewSecurity() {
-    LivingRecords living = LivingRecords.of(image.others());
-    int tokens = living.all(DelegationTokenRecord.class).size();
-    if (tokens > 0) {
+  private void reviewTokens() {
+    if (!image.tokens().isEmpty()) {
       findings.add(
-          Finding.refused(
-              "%d delegation tokens: this release has none; let them expire first"
-                  .formatted(tokens)));
+          Finding.kept(
+              "%d delegation tokens: they need Kafka's delegation.token.secret.key here too"
+                  .formatted(image.tokens().size())));
     }
   }
 

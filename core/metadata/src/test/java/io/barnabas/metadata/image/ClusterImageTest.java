@@ -21,12 +21,14 @@ import io.barnabas.protocol.metadata.PartitionRecord;
 import io.barnabas.protocol.metadata.ProducerIdsRecord;
 import io.barnabas.protocol.metadata.RegisterBrokerRecord;
 import io.barnabas.protocol.metadata.RemoveAccessControlEntryRecord;
+import io.barnabas.protocol.metadata.RemoveDelegationTokenRecord;
 import io.barnabas.protocol.metadata.RemoveTopicRecord;
 import io.barnabas.protocol.metadata.RemoveUserScramCredentialRecord;
 import io.barnabas.protocol.metadata.TopicRecord;
 import io.barnabas.protocol.metadata.UnfenceBrokerRecord;
 import io.barnabas.protocol.metadata.UnregisterBrokerRecord;
 import io.barnabas.protocol.metadata.UserScramCredentialRecord;
+import io.barnabas.protocol.metadata.ZkMigrationStateRecord;
 import io.barnabas.protocol.primitive.Uuid;
 import java.util.ArrayList;
 import java.util.List;
@@ -179,10 +181,30 @@ class ClusterImageTest {
 
   @Test
   void whatHasNoEffectIsKept() {
-    Message token = new DelegationTokenRecord().tokenId("t");
-    replay(token, new NoOpRecord());
-    assertThat(image.others()).containsExactly(token);
+    Message migration = new ZkMigrationStateRecord();
+    replay(migration, new NoOpRecord());
+    assertThat(image.others()).containsExactly(migration);
     assertThat(image.offset()).isEqualTo(1);
+  }
+
+  @Test
+  void tokensComeChangeAndGoAlsoByASnapshot() {
+    replay(token("gone", 1), token("renewed", 1));
+    ClusterImage before = image;
+    replay(new RemoveDelegationTokenRecord().tokenId("gone"), token("renewed", 2), token("new", 3));
+    List<Message> records = new ArrayList<>();
+    image.forEachRecord(records::add);
+    assertThat(records).containsExactly(token("new", 3), token("renewed", 2));
+    assertThat(ImageDifference.between(before, image).applyUpTo(image.offset())).isEqualTo(image);
+  }
+
+  private static Message token(String id, long expiryMs) {
+    return new DelegationTokenRecord()
+        .tokenId(id)
+        .owner("User:ann")
+        .requester("User:bob")
+        .renewers(List.of("User:cy"))
+        .expirationTimestamp(expiryMs);
   }
 
   @Test

@@ -122,7 +122,7 @@ class MetadataReviewTest {
   @Test
   void whatKeepsDataFromStrangers() {
     assertThat(review(new UserScramCredentialRecord().name("ann").mechanism((byte) 1))).isEmpty();
-    assertRefused(review(new DelegationTokenRecord().tokenId("t")), "1 delegation tokens");
+    assertKept(review(new DelegationTokenRecord().tokenId("t")), "1 delegation tokens");
   }
 
   @Test
