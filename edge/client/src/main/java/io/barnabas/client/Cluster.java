@@ -1,9 +1,13 @@
 package io.barnabas.client;
 
 import io.barnabas.client.cluster.Brokers;
+import io.barnabas.client.cluster.Coordinator;
+import io.barnabas.client.cluster.Leaders;
 import io.barnabas.client.cluster.Retries;
 import io.barnabas.client.metadata.ClusterView;
 import io.barnabas.client.metadata.MetadataReading;
+import io.barnabas.client.metadata.Outcome;
+import io.barnabas.client.metadata.TopicView;
 import io.barnabas.client.network.BrokerAddress;
 import io.barnabas.client.network.BrokerConnection;
 import io.barnabas.client.network.ClientLoop;
@@ -12,10 +16,12 @@ import io.barnabas.client.network.Connections;
 import io.barnabas.protocol.Message;
 import io.barnabas.protocol.channel.ChannelSettings;
 import io.barnabas.protocol.message.MetadataRequest;
-import io.barnabas.protocol.message.MetadataResponse;
 import java.util.Collection;
 import java.util.List;
+import java.util.SortedMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -89,24 +95,53 @@ public final class Cluster implements AutoCloseable {
     return describe(MetadataReading.of(topics, autoCreate));
   }
 
+  /**
+   * Asks for one topic; waits a little for one that is just being created.
+   *
+   * @throws ClientException if there is no such topic
+   */
+  public TopicView topic(String name) {
+    MetadataRequest request = MetadataReading.of(List.of(name), false);
+    return repeat(
+        config.bootstrapPatienceMs(),
+        () -> brokers.describe(request).thenApply(told -> told.existing(name)));
+  }
+
   private ClusterView describe(MetadataRequest request) {
-    MetadataResponse response = askAny(request, MetadataResponse.class);
-    ClusterView described = MetadataReading.clusterOf(response);
-    loop.shard().execute(() -> brokers.learn(described.nodes()));
+    ClusterView described = repeat(config.bootstrapPatienceMs(), () -> brokers.describe(request));
     view = described;
     return described;
   }
 
   /** Asks whichever broker answers. */
   public <R extends Message> R askAny(Message request, Class<R> answerType) {
-    return Attempts.forBootstrap(config)
-        .repeat(() -> loop.call(() -> brokers.askAny(request, answerType)));
+    return repeat(config.bootstrapPatienceMs(), () -> brokers.askAny(request, answerType));
   }
 
   /** Asks the broker that administrative requests go to. */
   public <R extends Message> R askController(Message request, Class<R> answerType) {
     int controller = view().controllerId();
     return controller < 0 ? askAny(request, answerType) : ask(controller, request, answerType);
+  }
+
+  /** Asks the leaders of partitions, and follows those that move. */
+  public <V> SortedMap<TopicPartition, Outcome<V>> askLeaders(
+      Collection<TopicPartition> partitions, Leaders.Question<?, V> question) {
+    return loop.call(() -> new Leaders(brokers, retries).ask(partitions, question));
+  }
+
+  /** The coordinator of a group or of a transactional id, to be asked within {@link #repeat}. */
+  public Coordinator coordinator(Coordinator.Kind kind, String key) {
+    return new Coordinator(brokers, brokers.connections(), kind, key);
+  }
+
+  /** Has the loop do some work, again while it may yet succeed, and waits for the result. */
+  public <R> R repeat(Supplier<? extends CompletionStage<R>> work) {
+    return repeat(config.patienceMs(), work);
+  }
+
+  private <R> R repeat(int patienceMs, Supplier<? extends CompletionStage<R>> work) {
+    return loop.call(() -> retries.repeat(patienceMs, work));
   }
 
   /** Asks one broker. */

@@ -3,7 +3,6 @@ package io.barnabas.console;
 import io.barnabas.client.admin.ConfigAdmin;
 import io.barnabas.client.admin.ConfigResource;
 import io.barnabas.client.admin.GroupAdmin;
-import io.barnabas.client.group.CoordinatorRouting;
 import io.barnabas.console.alert.Watch;
 import io.barnabas.console.audit.AuditedRoutes;
 import io.barnabas.console.broker.BrokerPage;
@@ -168,11 +167,7 @@ final class Pages {
         "DELETE",
         "/api/groups/{group}",
         "delete group {group}",
-        request ->
-            change(
-                client ->
-                    new GroupAdmin(client, new CoordinatorRouting(client))
-                        .delete(request.name("group"))));
+        request -> change(client -> new GroupAdmin(client).delete(request.name("group"))));
   }
 
   /** What is silenced, and until when. */

@@ -10,7 +10,6 @@ import io.barnabas.client.Serializer;
 import io.barnabas.client.admin.GroupAdmin;
 import io.barnabas.client.admin.NewTopic;
 import io.barnabas.client.admin.TopicAdmin;
-import io.barnabas.client.group.CoordinatorRouting;
 import io.barnabas.client.network.BrokerAddress;
 import io.barnabas.client.produce.Producer;
 import io.barnabas.client.produce.ProducerRecord;
@@ -109,7 +108,7 @@ public final class DemoCommand implements Callable<Integer> {
   private static void clear(Cluster cluster) {
     for (Reader reader : READERS) {
       try {
-        new GroupAdmin(cluster, new CoordinatorRouting(cluster)).delete(reader.group());
+        new GroupAdmin(cluster).delete(reader.group());
       } catch (ClientException e) {
         System.err.println(reader.group() + " stays: " + e.getMessage());
       }

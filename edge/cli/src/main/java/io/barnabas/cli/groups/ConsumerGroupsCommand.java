@@ -11,7 +11,6 @@ import io.barnabas.cli.groups.GroupActions.Action;
 import io.barnabas.client.ClientException;
 import io.barnabas.client.Cluster;
 import io.barnabas.client.admin.GroupAdmin;
-import io.barnabas.client.group.CoordinatorRouting;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
@@ -113,23 +112,21 @@ public final class ConsumerGroupsCommand implements Callable<Integer> {
   }
 
   private boolean run(Action action, Cluster cluster) {
-    CoordinatorRouting routing = new CoordinatorRouting(cluster);
-    GroupAdmin admin = new GroupAdmin(cluster, routing);
+    GroupAdmin admin = new GroupAdmin(cluster);
     List<String> groups = scope.chosen(admin);
-    Deletions deletions = new Deletions(cluster, routing, console.out());
+    Deletions deletions = new Deletions(cluster, console.out());
     return switch (action) {
       case LIST -> {
         new GroupListing(admin, views, console.out()).print();
         yield true;
       }
       case DESCRIBE -> {
-        new GroupReport(cluster, routing, views, console).print(groups);
+        new GroupReport(cluster, views, console).print(groups);
         yield true;
       }
       case DELETE -> deletions.delete(groups);
       case RESET_OFFSETS ->
-          new OffsetReset(cluster, routing, console)
-              .run(groups, resetting, topics, scope.isOneGroup());
+          new OffsetReset(cluster, console).run(groups, resetting, topics, scope.isOneGroup());
       case DELETE_OFFSETS -> deletions.deleteOffsets(groups.getFirst(), topics);
       case VALIDATE_REGEX -> throw new IllegalArgumentException("needs no cluster");
     };

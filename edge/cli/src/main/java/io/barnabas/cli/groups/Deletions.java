@@ -5,7 +5,6 @@ import io.barnabas.client.Cluster;
 import io.barnabas.client.ServerErrorException;
 import io.barnabas.client.TopicPartition;
 import io.barnabas.client.admin.GroupAdmin;
-import io.barnabas.client.group.CoordinatorRouting;
 import io.barnabas.client.group.GroupOffsets;
 import io.barnabas.protocol.ErrorCode;
 import java.io.PrintStream;
@@ -25,9 +24,9 @@ final class Deletions {
   private final ExistingPartitions existing;
   private final PrintStream out;
 
-  Deletions(Cluster cluster, CoordinatorRouting routing, PrintStream out) {
-    this.admin = new GroupAdmin(cluster, routing);
-    this.offsets = new GroupOffsets(routing);
+  Deletions(Cluster cluster, PrintStream out) {
+    this.admin = new GroupAdmin(cluster);
+    this.offsets = new GroupOffsets(cluster);
     this.existing = new ExistingPartitions(cluster);
     this.out = out;
   }

@@ -5,7 +5,6 @@ import io.barnabas.client.TopicPartition;
 import io.barnabas.client.admin.ListedOffset;
 import io.barnabas.client.admin.OffsetLookup;
 import io.barnabas.client.admin.OffsetSpec;
-import io.barnabas.client.metadata.PartitionLeaders;
 import io.barnabas.client.metadata.PartitionView;
 import io.barnabas.client.metadata.TopicView;
 import java.util.Collection;
@@ -22,7 +21,7 @@ final class ExistingPartitions {
 
   ExistingPartitions(Cluster cluster) {
     this.cluster = cluster;
-    this.lookup = new OffsetLookup(cluster, new PartitionLeaders(cluster, false));
+    this.lookup = new OffsetLookup(cluster);
   }
 
   /** All partitions of a topic; none if it is not there. */

@@ -5,7 +5,6 @@ import io.barnabas.client.Cluster;
 import io.barnabas.client.TopicPartition;
 import io.barnabas.client.admin.GroupDescriber;
 import io.barnabas.client.admin.GroupDescription;
-import io.barnabas.client.group.CoordinatorRouting;
 import io.barnabas.client.group.GroupOffsets;
 import io.barnabas.client.group.UnreadAges;
 import java.time.Duration;
@@ -22,9 +21,9 @@ final class GroupReport {
   private final ViewOptions options;
   private final Console console;
 
-  GroupReport(Cluster cluster, CoordinatorRouting routing, ViewOptions options, Console console) {
-    this.describer = new GroupDescriber(routing);
-    this.lags = new PartitionLags(cluster, new GroupOffsets(routing));
+  GroupReport(Cluster cluster, ViewOptions options, Console console) {
+    this.describer = new GroupDescriber(cluster);
+    this.lags = new PartitionLags(cluster, new GroupOffsets(cluster));
     this.ages = new UnreadAges(cluster, InstantSource.system());
     this.options = options;
     this.console = console;

@@ -10,7 +10,6 @@ import io.barnabas.client.admin.GroupDescriber;
 import io.barnabas.client.admin.GroupDescription;
 import io.barnabas.client.group.CommittedOffset;
 import io.barnabas.client.group.Committer;
-import io.barnabas.client.group.CoordinatorRouting;
 import io.barnabas.client.group.GroupOffsets;
 import io.barnabas.protocol.ErrorCode;
 import java.time.InstantSource;
@@ -28,9 +27,9 @@ final class OffsetReset {
   private final NewOffsets newOffsets;
   private final Console console;
 
-  OffsetReset(Cluster cluster, CoordinatorRouting routing, Console console) {
-    this.describer = new GroupDescriber(routing);
-    this.offsets = new GroupOffsets(routing);
+  OffsetReset(Cluster cluster, Console console) {
+    this.describer = new GroupDescriber(cluster);
+    this.offsets = new GroupOffsets(cluster);
     this.existing = new ExistingPartitions(cluster);
     this.newOffsets = new NewOffsets(existing, console.err());
     this.console = console;

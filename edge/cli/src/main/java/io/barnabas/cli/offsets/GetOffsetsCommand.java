@@ -11,7 +11,6 @@ import io.barnabas.client.admin.ListedOffset;
 import io.barnabas.client.admin.OffsetLookup;
 import io.barnabas.client.admin.OffsetSpec;
 import io.barnabas.client.metadata.Outcome;
-import io.barnabas.client.metadata.PartitionLeaders;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.concurrent.Callable;
@@ -75,8 +74,7 @@ public final class GetOffsetsCommand implements Callable<Integer> {
         throw new ClientException(
             "Could not match any topic-partitions with the specified filters");
       }
-      return print(
-          new OffsetLookup(cluster, new PartitionLeaders(cluster, false)).findEach(specs, false));
+      return print(new OffsetLookup(cluster).findEach(specs, false));
     }
   }
 

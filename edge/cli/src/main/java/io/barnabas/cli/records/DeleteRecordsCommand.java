@@ -8,7 +8,6 @@ import io.barnabas.client.Cluster;
 import io.barnabas.client.TopicPartition;
 import io.barnabas.client.admin.RecordDeletion;
 import io.barnabas.client.metadata.Outcome;
-import io.barnabas.client.metadata.PartitionLeaders;
 import java.nio.file.Path;
 import java.util.SortedMap;
 import java.util.concurrent.Callable;
@@ -61,7 +60,7 @@ public final class DeleteRecordsCommand implements Callable<Integer> {
       SortedMap<TopicPartition, Long> offsets = OffsetFile.read(offsetFile);
       console.out().println("Executing records delete operation");
       SortedMap<TopicPartition, Outcome<Long>> outcomes =
-          new RecordDeletion(cluster, new PartitionLeaders(cluster, false)).deleteBefore(offsets);
+          new RecordDeletion(cluster).deleteBefore(offsets);
       console.out().println("Records delete operation completed:");
       outcomes.forEach(
           (partition, outcome) ->

@@ -5,7 +5,6 @@ import io.barnabas.client.ServerErrorException;
 import io.barnabas.client.TopicPartition;
 import io.barnabas.client.group.CommittedOffset;
 import io.barnabas.client.group.Committer;
-import io.barnabas.client.group.CoordinatorRouting;
 import io.barnabas.client.group.GroupOffsets;
 import io.barnabas.client.metadata.TopicView;
 import io.barnabas.client.network.BrokerConnection;
@@ -56,7 +55,7 @@ final class GroupScene {
 
   /** The first commit finds the coordinator, and waits until it has loaded. */
   private void awaitCoordinator(TopicView topic) {
-    new GroupOffsets(new CoordinatorRouting(cluster))
+    new GroupOffsets(cluster)
         .commit(
             GROUP,
             Committer.OUTSIDE,

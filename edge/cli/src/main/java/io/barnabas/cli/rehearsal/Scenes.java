@@ -1,14 +1,16 @@
 package io.barnabas.cli.rehearsal;
 
-import io.barnabas.client.Attempts;
+import static java.util.Objects.requireNonNull;
+
 import io.barnabas.client.ClientException;
 import io.barnabas.client.Cluster;
-import io.barnabas.client.TopicPartition;
+import io.barnabas.client.ServerErrorException;
 import io.barnabas.client.admin.NewTopic;
 import io.barnabas.client.admin.TopicAdmin;
-import io.barnabas.client.metadata.PartitionLeaders;
+import io.barnabas.client.metadata.MetadataReading;
 import io.barnabas.client.metadata.TopicView;
 import io.barnabas.client.network.BrokerConnection;
+import java.util.List;
 
 /** Plays all scenes against a broker. */
 final class Scenes {
@@ -55,14 +57,18 @@ final class Scenes {
 
   private TopicView create(String name) {
     new TopicAdmin(cluster).create(NewTopic.of(name, PARTITIONS, 1));
-    PartitionLeaders leaders = new PartitionLeaders(cluster, true);
-    return Attempts.of(cluster.config()).repeat(() -> led(name, leaders));
+    return cluster.repeat(
+        () ->
+            cluster
+                .brokers()
+                .describe(MetadataReading.of(List.of(name), false))
+                .thenApply(view -> led(requireNonNull(view.topic(name)))));
   }
 
   /** The topic, once all its partitions have leaders. */
-  private static TopicView led(String name, PartitionLeaders leaders) {
-    TopicView topic = leaders.topic(name);
-    topic.partitions().forEach(one -> leaders.leaderOf(new TopicPartition(name, one.index())));
+  private static TopicView led(TopicView topic) {
+    ServerErrorException.check(topic.error().code(), null);
+    topic.partitions().forEach(one -> topic.leaderOf(one.index()));
     return topic;
   }
 }

@@ -7,7 +7,6 @@ import io.barnabas.client.Cluster;
 import io.barnabas.client.TopicPartition;
 import io.barnabas.client.admin.ActiveProducer;
 import io.barnabas.client.admin.ProducerAdmin;
-import io.barnabas.client.metadata.PartitionLeaders;
 import java.util.List;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -49,7 +48,7 @@ final class AbortAction implements Runnable {
   @Override
   public void run() {
     try (Cluster cluster = clusters.get()) {
-      ProducerAdmin admin = new ProducerAdmin(cluster, new PartitionLeaders(cluster, false));
+      ProducerAdmin admin = new ProducerAdmin(cluster);
       if (startOffset != null) {
         ActiveProducer producer = startingAt(admin, startOffset);
         abort(

@@ -8,7 +8,6 @@ import io.barnabas.client.TopicPartition;
 import io.barnabas.client.admin.ActiveProducer;
 import io.barnabas.client.admin.ProducerAdmin;
 import io.barnabas.client.metadata.Outcome;
-import io.barnabas.client.metadata.PartitionLeaders;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.function.Supplier;
@@ -49,7 +48,7 @@ final class DescribeProducersAction implements Runnable {
             "LastTimestamp",
             "CurrentTransactionStartOffset");
     try (Cluster cluster = clusters.get()) {
-      describe(new ProducerAdmin(cluster, new PartitionLeaders(cluster, false)))
+      describe(new ProducerAdmin(cluster))
           .values()
           .forEach(found -> found.orThrow().forEach(producer -> add(table, producer)));
     }

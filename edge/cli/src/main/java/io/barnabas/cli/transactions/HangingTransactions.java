@@ -7,7 +7,6 @@ import io.barnabas.client.admin.ListedTransaction;
 import io.barnabas.client.admin.ProducerAdmin;
 import io.barnabas.client.admin.TransactionAdmin;
 import io.barnabas.client.metadata.Outcome;
-import io.barnabas.client.metadata.PartitionLeaders;
 import io.barnabas.protocol.message.ListTransactionsRequest;
 import java.util.ArrayList;
 import java.util.List;
@@ -32,7 +31,7 @@ final class HangingTransactions {
    * @param brokerId whom to ask about partitions; null for their leaders
    */
   HangingTransactions(Cluster cluster, @Nullable Integer brokerId) {
-    this.producers = new ProducerAdmin(cluster, new PartitionLeaders(cluster, false));
+    this.producers = new ProducerAdmin(cluster);
     this.transactions = new TransactionAdmin(cluster);
     this.brokerId = brokerId;
   }

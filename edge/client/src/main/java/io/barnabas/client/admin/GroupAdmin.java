@@ -2,8 +2,7 @@ package io.barnabas.client.admin;
 
 import io.barnabas.client.Cluster;
 import io.barnabas.client.ServerErrorException;
-import io.barnabas.client.group.CoordinatorRouting;
-import io.barnabas.protocol.ErrorCode;
+import io.barnabas.client.cluster.Coordinator;
 import io.barnabas.protocol.message.DeleteGroupsRequest;
 import io.barnabas.protocol.message.DeleteGroupsResponse;
 import io.barnabas.protocol.message.ListGroupsRequest;
@@ -16,11 +15,9 @@ import java.util.List;
 /** Lists and deletes groups; throws {@link ServerErrorException} if a broker refuses. */
 public final class GroupAdmin {
   private final Cluster cluster;
-  private final CoordinatorRouting routing;
 
-  public GroupAdmin(Cluster cluster, CoordinatorRouting routing) {
+  public GroupAdmin(Cluster cluster) {
     this.cluster = cluster;
-    this.routing = routing;
   }
 
   /**
@@ -50,15 +47,20 @@ public final class GroupAdmin {
   /** Deletes a group that has no members, with its offsets. */
   public void delete(String groupId) {
     DeleteGroupsRequest request = new DeleteGroupsRequest().groupsNames(List.of(groupId));
-    routing.repeat(
-        groupId,
-        coordinator -> {
-          coordinator
-              .ask(request, DeleteGroupsResponse.class)
-              .results()
-              .forEach(
-                  result -> ServerErrorException.check(result.errorCode(), result.errorMessage()));
-          return ErrorCode.NONE;
-        });
+    Coordinator coordinator = cluster.coordinator(Coordinator.Kind.GROUP, groupId);
+    cluster.repeat(
+        () ->
+            coordinator.ask(
+                request,
+                DeleteGroupsResponse.class,
+                (_, answer) -> {
+                  answer
+                      .results()
+                      .forEach(
+                          result ->
+                              ServerErrorException.check(
+                                  result.errorCode(), result.errorMessage()));
+                  return answer;
+                }));
   }
 }

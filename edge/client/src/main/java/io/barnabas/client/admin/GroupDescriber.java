@@ -1,28 +1,30 @@
 package io.barnabas.client.admin;
 
+import io.barnabas.client.Cluster;
 import io.barnabas.client.ServerErrorException;
 import io.barnabas.client.TopicPartition;
+import io.barnabas.client.cluster.Coordinator;
 import io.barnabas.client.group.ClientAssignment;
-import io.barnabas.client.group.CoordinatorRouting;
 import io.barnabas.client.metadata.Node;
-import io.barnabas.client.network.BrokerConnection;
 import io.barnabas.protocol.ApiKey;
 import io.barnabas.protocol.ErrorCode;
+import io.barnabas.protocol.Message;
 import io.barnabas.protocol.message.ConsumerGroupDescribeRequest;
 import io.barnabas.protocol.message.ConsumerGroupDescribeResponse;
 import io.barnabas.protocol.message.DescribeGroupsRequest;
 import io.barnabas.protocol.message.DescribeGroupsResponse;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Describes groups of both protocols. */
 public final class GroupDescriber {
   private static final String DEAD = "Dead";
 
-  private final CoordinatorRouting routing;
+  private final Cluster cluster;
 
-  public GroupDescriber(CoordinatorRouting routing) {
-    this.routing = routing;
+  public GroupDescriber(Cluster cluster) {
+    this.cluster = cluster;
   }
 
   /**
@@ -31,29 +33,38 @@ public final class GroupDescriber {
    * @throws ServerErrorException GROUP_ID_NOT_FOUND if there is none
    */
   public GroupDescription describe(String groupId) {
-    return routing.repeat(groupId, coordinator -> describe(groupId, coordinator));
+    Coordinator coordinator = cluster.coordinator(Coordinator.Kind.GROUP, groupId);
+    // Nobody knows which protocol a group has, so both are tried.
+    return asConsumerGroup(groupId, coordinator)
+        .orElseGet(() -> asClassicGroup(groupId, coordinator));
   }
 
-  /**
-   * Which protocol a group has is not known; a coordinator that has none of one tries the other.
-   */
-  private GroupDescription describe(String groupId, BrokerConnection coordinator) {
-    GroupDescription described =
-        coordinator.serves(ApiKey.CONSUMER_GROUP_DESCRIBE)
-            ? describeConsumerGroup(groupId, coordinator)
-            : null;
-    return described == null ? describeClassicGroup(groupId, coordinator) : described;
+  private Optional<GroupDescription> asConsumerGroup(String groupId, Coordinator coordinator) {
+    if (!cluster.repeat(() -> coordinator.serves(ApiKey.CONSUMER_GROUP_DESCRIBE))) {
+      return Optional.empty();
+    }
+    Message request = new ConsumerGroupDescribeRequest().groupIds(List.of(groupId));
+    return cluster.repeat(
+        () ->
+            coordinator.ask(
+                request,
+                ConsumerGroupDescribeResponse.class,
+                (node, answer) -> Optional.ofNullable(described(groupId, node, answer))));
   }
 
-  private @Nullable GroupDescription describeConsumerGroup(
-      String groupId, BrokerConnection coordinator) {
-    ConsumerGroupDescribeResponse.DescribedGroup group =
-        coordinator
-            .ask(
-                new ConsumerGroupDescribeRequest().groupIds(List.of(groupId)),
-                ConsumerGroupDescribeResponse.class)
-            .groups()
-            .getFirst();
+  private GroupDescription asClassicGroup(String groupId, Coordinator coordinator) {
+    Message request = new DescribeGroupsRequest().groups(List.of(groupId));
+    return cluster.repeat(
+        () ->
+            coordinator.ask(
+                request,
+                DescribeGroupsResponse.class,
+                (node, answer) -> described(groupId, node, answer)));
+  }
+
+  private static @Nullable GroupDescription described(
+      String groupId, Node coordinator, ConsumerGroupDescribeResponse answer) {
+    ConsumerGroupDescribeResponse.DescribedGroup group = answer.groups().getFirst();
     if (group.errorCode() == ErrorCode.GROUP_ID_NOT_FOUND.code()) {
       return null;
     }
@@ -62,7 +73,7 @@ public final class GroupDescriber {
         groupId,
         group.groupState(),
         group.assignorName(),
-        node(groupId),
+        coordinator,
         new GroupDescription.Epochs(group.groupEpoch(), group.assignmentEpoch()),
         group.members().stream().map(GroupDescriber::memberOf).toList());
   }
@@ -88,12 +99,9 @@ public final class GroupDescriber {
         .toList();
   }
 
-  private GroupDescription describeClassicGroup(String groupId, BrokerConnection coordinator) {
-    DescribeGroupsResponse.DescribedGroup group =
-        coordinator
-            .ask(new DescribeGroupsRequest().groups(List.of(groupId)), DescribeGroupsResponse.class)
-            .groups()
-            .getFirst();
+  private static GroupDescription described(
+      String groupId, Node coordinator, DescribeGroupsResponse answer) {
+    DescribeGroupsResponse.DescribedGroup group = answer.groups().getFirst();
     boolean notFound = group.errorCode() == ErrorCode.GROUP_ID_NOT_FOUND.code();
     if (notFound || group.groupState().equals(DEAD)) {
       throw ServerErrorException.of(
@@ -104,7 +112,7 @@ public final class GroupDescriber {
         groupId,
         group.groupState(),
         group.protocolData(),
-        node(groupId),
+        coordinator,
         null,
         group.members().stream().map(GroupDescriber::memberOf).toList());
   }
@@ -117,9 +125,5 @@ public final class GroupDescriber {
         member.clientHost(),
         ClientAssignment.read(member.memberAssignment()).stream().sorted().toList(),
         null);
-  }
-
-  private Node node(String groupId) {
-    return routing.coordinator(groupId);
   }
 }

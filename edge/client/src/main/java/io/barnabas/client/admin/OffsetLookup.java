@@ -3,9 +3,8 @@ package io.barnabas.client.admin;
 import io.barnabas.client.ClientException;
 import io.barnabas.client.Cluster;
 import io.barnabas.client.TopicPartition;
-import io.barnabas.client.metadata.LeaderRouting;
+import io.barnabas.client.cluster.Leaders;
 import io.barnabas.client.metadata.Outcome;
-import io.barnabas.client.metadata.PartitionLeaders;
 import io.barnabas.protocol.message.ListOffsetsRequest;
 import io.barnabas.protocol.message.ListOffsetsResponse;
 import java.util.HashMap;
@@ -18,11 +17,9 @@ public final class OffsetLookup {
   private static final int CONSUMER_REPLICA_ID = -1;
 
   private final Cluster cluster;
-  private final LeaderRouting routing;
 
-  public OffsetLookup(Cluster cluster, PartitionLeaders leaders) {
+  public OffsetLookup(Cluster cluster) {
     this.cluster = cluster;
-    this.routing = new LeaderRouting(cluster, leaders);
   }
 
   /**
@@ -45,17 +42,22 @@ public final class OffsetLookup {
    */
   public SortedMap<TopicPartition, Outcome<ListedOffset>> findEach(
       Map<TopicPartition, OffsetSpec> specs, boolean readCommitted) {
-    return routing.ask(
-        specs.keySet(),
-        (leader, topics) -> {
-          ListOffsetsRequest request =
-              new ListOffsetsRequest()
-                  .replicaId(CONSUMER_REPLICA_ID)
-                  .isolationLevel((byte) (readCommitted ? 1 : 0))
-                  .timeoutMs(cluster.config().requestTimeoutMs())
-                  .topics(questions(topics, specs));
-          return outcomes(cluster.ask(leader, request, ListOffsetsResponse.class));
-        });
+    return cluster.askLeaders(
+        specs.keySet(), question(specs, readCommitted, cluster.config().requestTimeoutMs()));
+  }
+
+  /** The question itself, for code that runs on the client's loop and can't wait. */
+  public static Leaders.Question<ListOffsetsResponse, ListedOffset> question(
+      Map<TopicPartition, OffsetSpec> specs, boolean readCommitted, int timeoutMs) {
+    return new Leaders.Question<>(
+        topics ->
+            new ListOffsetsRequest()
+                .replicaId(CONSUMER_REPLICA_ID)
+                .isolationLevel((byte) (readCommitted ? 1 : 0))
+                .timeoutMs(timeoutMs)
+                .topics(questions(topics, specs)),
+        ListOffsetsResponse.class,
+        OffsetLookup::outcomes);
   }
 
   private static List<ListOffsetsRequest.ListOffsetsTopic> questions(
@@ -66,11 +68,11 @@ public final class OffsetLookup {
                 new ListOffsetsRequest.ListOffsetsTopic()
                     .name(topic.getKey())
                     .partitions(
-                        topic.getValue().stream().map(one -> question(one, specs)).toList()))
+                        topic.getValue().stream().map(one -> partition(one, specs)).toList()))
         .toList();
   }
 
-  private static ListOffsetsRequest.ListOffsetsPartition question(
+  private static ListOffsetsRequest.ListOffsetsPartition partition(
       TopicPartition partition, Map<TopicPartition, OffsetSpec> specs) {
     OffsetSpec spec = specs.getOrDefault(partition, OffsetSpec.LATEST);
     return new ListOffsetsRequest.ListOffsetsPartition()

@@ -3,9 +3,8 @@ package io.barnabas.client.admin;
 import io.barnabas.client.Cluster;
 import io.barnabas.client.ServerErrorException;
 import io.barnabas.client.TopicPartition;
-import io.barnabas.client.metadata.LeaderRouting;
+import io.barnabas.client.cluster.Leaders;
 import io.barnabas.client.metadata.Outcome;
-import io.barnabas.client.metadata.PartitionLeaders;
 import io.barnabas.protocol.message.DescribeProducersRequest;
 import io.barnabas.protocol.message.DescribeProducersRequest.TopicRequest;
 import io.barnabas.protocol.message.DescribeProducersResponse;
@@ -27,43 +26,43 @@ import java.util.stream.Collectors;
 /** Tells which producers write to partitions, and ends a transaction on one of them (KIP-664). */
 public final class ProducerAdmin {
   private final Cluster cluster;
-  private final LeaderRouting routing;
 
-  public ProducerAdmin(Cluster cluster, PartitionLeaders leaders) {
+  public ProducerAdmin(Cluster cluster) {
     this.cluster = cluster;
-    this.routing = new LeaderRouting(cluster, leaders);
   }
 
   /** What the leaders of partitions know. */
   public SortedMap<TopicPartition, Outcome<List<ActiveProducer>>> describe(
       Collection<TopicPartition> partitions) {
-    return routing.ask(partitions, this::ask);
+    return cluster.askLeaders(
+        partitions,
+        new Leaders.Question<>(
+            ProducerAdmin::request, DescribeProducersResponse.class, ProducerAdmin::outcomes));
   }
 
   /** What one broker knows, which need not lead the partitions. */
   public SortedMap<TopicPartition, Outcome<List<ActiveProducer>>> describe(
       int brokerId, Collection<TopicPartition> partitions) {
-    return new TreeMap<>(
-        ask(brokerId, partitions.stream().collect(Collectors.groupingBy(TopicPartition::topic))));
+    DescribeProducersRequest request =
+        request(partitions.stream().collect(Collectors.groupingBy(TopicPartition::topic)));
+    return new TreeMap<>(outcomes(cluster.ask(brokerId, request, DescribeProducersResponse.class)));
   }
 
-  private Map<TopicPartition, Outcome<List<ActiveProducer>>> ask(
-      int brokerId, Map<String, List<TopicPartition>> partitions) {
-    DescribeProducersRequest request =
-        new DescribeProducersRequest()
-            .topics(
-                partitions.entrySet().stream()
-                    .map(
-                        topic ->
-                            new TopicRequest()
-                                .name(topic.getKey())
-                                .partitionIndexes(
-                                    topic.getValue().stream()
-                                        .map(TopicPartition::partition)
-                                        .toList()))
-                    .toList());
-    DescribeProducersResponse answer =
-        cluster.ask(brokerId, request, DescribeProducersResponse.class);
+  private static DescribeProducersRequest request(Map<String, List<TopicPartition>> partitions) {
+    return new DescribeProducersRequest()
+        .topics(
+            partitions.entrySet().stream()
+                .map(
+                    topic ->
+                        new TopicRequest()
+                            .name(topic.getKey())
+                            .partitionIndexes(
+                                topic.getValue().stream().map(TopicPartition::partition).toList()))
+                .toList());
+  }
+
+  private static Map<TopicPartition, Outcome<List<ActiveProducer>>> outcomes(
+      DescribeProducersResponse answer) {
     Map<TopicPartition, Outcome<List<ActiveProducer>>> outcomes = new HashMap<>();
     for (TopicResponse topic : answer.topics()) {
       for (PartitionResponse partition : topic.partitions()) {
@@ -108,22 +107,24 @@ public final class ProducerAdmin {
                                 new WritableTxnMarkerTopic()
                                     .name(partition.topic())
                                     .partitionIndexes(List.of(partition.partition()))))));
-    routing
-        .ask(
+    cluster
+        .askLeaders(
             List.of(partition),
-            (leader, _) -> {
-              short error =
-                  cluster
-                      .ask(leader, request, WriteTxnMarkersResponse.class)
-                      .markers()
-                      .getFirst()
-                      .topics()
-                      .getFirst()
-                      .partitions()
-                      .getFirst()
-                      .errorCode();
-              return Map.of(partition, Outcome.of(error, () -> Boolean.TRUE));
-            })
+            new Leaders.Question<>(
+                _ -> request,
+                WriteTxnMarkersResponse.class,
+                answer -> {
+                  short error =
+                      answer
+                          .markers()
+                          .getFirst()
+                          .topics()
+                          .getFirst()
+                          .partitions()
+                          .getFirst()
+                          .errorCode();
+                  return Map.of(partition, Outcome.of(error, () -> Boolean.TRUE));
+                }))
         .values()
         .forEach(Outcome::orThrow);
   }

@@ -2,9 +2,8 @@ package io.barnabas.client.admin;
 
 import io.barnabas.client.Cluster;
 import io.barnabas.client.TopicPartition;
-import io.barnabas.client.metadata.LeaderRouting;
+import io.barnabas.client.cluster.Leaders;
 import io.barnabas.client.metadata.Outcome;
-import io.barnabas.client.metadata.PartitionLeaders;
 import io.barnabas.protocol.message.DeleteRecordsRequest;
 import io.barnabas.protocol.message.DeleteRecordsResponse;
 import java.util.HashMap;
@@ -15,11 +14,9 @@ import java.util.SortedMap;
 /** Deletes the oldest records of partitions. Follows leaders that move. */
 public final class RecordDeletion {
   private final Cluster cluster;
-  private final LeaderRouting routing;
 
-  public RecordDeletion(Cluster cluster, PartitionLeaders leaders) {
+  public RecordDeletion(Cluster cluster) {
     this.cluster = cluster;
-    this.routing = new LeaderRouting(cluster, leaders);
   }
 
   /**
@@ -28,15 +25,15 @@ public final class RecordDeletion {
    * @return the first offset left in each partition, or why nothing was deleted
    */
   public SortedMap<TopicPartition, Outcome<Long>> deleteBefore(Map<TopicPartition, Long> offsets) {
-    return routing.ask(
+    return cluster.askLeaders(
         offsets.keySet(),
-        (leader, topics) -> {
-          DeleteRecordsRequest request =
-              new DeleteRecordsRequest()
-                  .timeoutMs(cluster.config().requestTimeoutMs())
-                  .topics(deletions(topics, offsets));
-          return outcomes(cluster.ask(leader, request, DeleteRecordsResponse.class));
-        });
+        new Leaders.Question<>(
+            topics ->
+                new DeleteRecordsRequest()
+                    .timeoutMs(cluster.config().requestTimeoutMs())
+                    .topics(deletions(topics, offsets)),
+            DeleteRecordsResponse.class,
+            RecordDeletion::outcomes));
   }
 
   private static List<DeleteRecordsRequest.DeleteRecordsTopic> deletions(

@@ -3,9 +3,10 @@ package io.barnabas.client.admin;
 import io.barnabas.client.Cluster;
 import io.barnabas.client.ServerErrorException;
 import io.barnabas.client.TopicPartition;
-import io.barnabas.client.group.CoordinatorRouting;
-import io.barnabas.client.network.BrokerConnection;
+import io.barnabas.client.cluster.Coordinator;
+import io.barnabas.client.metadata.Node;
 import io.barnabas.protocol.ErrorCode;
+import io.barnabas.protocol.Message;
 import io.barnabas.protocol.message.DescribeTransactionsRequest;
 import io.barnabas.protocol.message.DescribeTransactionsResponse;
 import io.barnabas.protocol.message.InitProducerIdRequest;
@@ -27,11 +28,9 @@ public final class TransactionAdmin {
   private static final int SHORTEST_TIMEOUT_MS = 1;
 
   private final Cluster cluster;
-  private final CoordinatorRouting routing;
 
   public TransactionAdmin(Cluster cluster) {
     this.cluster = cluster;
-    this.routing = CoordinatorRouting.ofTransactions(cluster);
   }
 
   /** The transactional ids that pass the request's filters, by coordinator, sorted by id. */
@@ -56,24 +55,24 @@ public final class TransactionAdmin {
 
   /** Describes the newest transaction of an id; empty if the id is not known. */
   public Optional<TransactionView> describe(String transactionalId) {
-    return routing.repeat(transactionalId, coordinator -> describe(transactionalId, coordinator));
+    Coordinator coordinator = cluster.coordinator(Coordinator.Kind.TRANSACTION, transactionalId);
+    Message request = new DescribeTransactionsRequest().transactionalIds(List.of(transactionalId));
+    return cluster.repeat(
+        () ->
+            coordinator.ask(
+                request, DescribeTransactionsResponse.class, TransactionAdmin::described));
   }
 
-  private Optional<TransactionView> describe(String transactionalId, BrokerConnection coordinator) {
-    DescribeTransactionsResponse.TransactionState state =
-        coordinator
-            .ask(
-                new DescribeTransactionsRequest().transactionalIds(List.of(transactionalId)),
-                DescribeTransactionsResponse.class)
-            .transactionStates()
-            .getFirst();
+  private static Optional<TransactionView> described(
+      Node coordinator, DescribeTransactionsResponse answer) {
+    DescribeTransactionsResponse.TransactionState state = answer.transactionStates().getFirst();
     if (state.errorCode() == ErrorCode.TRANSACTIONAL_ID_NOT_FOUND.code()) {
       return Optional.empty();
     }
     ServerErrorException.check(state.errorCode(), null);
     return Optional.of(
         new TransactionView(
-            routing.coordinator(transactionalId).id(),
+            coordinator.id(),
             state.producerId(),
             state.producerEpoch(),
             state.transactionState(),
@@ -101,12 +100,14 @@ public final class TransactionAdmin {
         new InitProducerIdRequest()
             .transactionalId(transactionalId)
             .transactionTimeoutMs(SHORTEST_TIMEOUT_MS);
-    routing.repeat(
-        transactionalId,
-        coordinator -> {
-          InitProducerIdResponse answer = coordinator.ask(request, InitProducerIdResponse.class);
-          ServerErrorException.check(answer.errorCode(), null);
-          return answer;
-        });
+    Coordinator coordinator = cluster.coordinator(Coordinator.Kind.TRANSACTION, transactionalId);
+    cluster.repeat(
+        () ->
+            coordinator.ask(
+                request,
+                request.highestVersion(),
+                InitProducerIdResponse.class,
+                cluster.config().requestTimeoutMs(),
+                InitProducerIdResponse::errorCode));
   }
 }

@@ -3,6 +3,8 @@ package io.barnabas.client.cluster;
 import io.barnabas.client.ClientConfig;
 import io.barnabas.client.ClientException;
 import io.barnabas.client.ServerErrorException;
+import io.barnabas.client.metadata.ClusterView;
+import io.barnabas.client.metadata.MetadataReading;
 import io.barnabas.client.metadata.Node;
 import io.barnabas.client.network.BrokerAddress;
 import io.barnabas.client.network.ConnectionException;
@@ -11,6 +13,8 @@ import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.Message;
 import io.barnabas.protocol.message.ApiVersionsRequest;
 import io.barnabas.protocol.message.ApiVersionsResponse;
+import io.barnabas.protocol.message.MetadataRequest;
+import io.barnabas.protocol.message.MetadataResponse;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -48,9 +52,15 @@ public final class Brokers {
     return connections;
   }
 
-  /** Takes over which brokers there are now. */
-  public void learn(Map<Integer, Node> current) {
-    nodes = current;
+  /** Asks any broker about the cluster, and takes over which brokers there are now. */
+  public CompletionStage<ClusterView> describe(MetadataRequest request) {
+    return askAny(request, MetadataResponse.class)
+        .thenApply(
+            response -> {
+              ClusterView view = MetadataReading.clusterOf(response);
+              nodes = view.nodes();
+              return view;
+            });
   }
 
   /**

@@ -2,15 +2,18 @@ package io.barnabas.client.cluster;
 
 import io.barnabas.client.ClientException;
 import io.barnabas.client.ServerErrorException;
+import io.barnabas.client.metadata.Node;
 import io.barnabas.client.network.BrokerAddress;
 import io.barnabas.client.network.ConnectionException;
 import io.barnabas.client.network.Connections;
+import io.barnabas.protocol.ApiKey;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.Message;
 import io.barnabas.protocol.message.FindCoordinatorRequest;
 import io.barnabas.protocol.message.FindCoordinatorResponse;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.BiFunction;
+import java.util.function.Function;
 import java.util.function.ToIntFunction;
 import org.jspecify.annotations.Nullable;
 
@@ -26,7 +29,7 @@ public final class Coordinator {
   private final Connections connections;
   private final Kind kind;
   private final String key;
-  private @Nullable CompletionStage<BrokerAddress> address;
+  private @Nullable CompletionStage<Node> node;
 
   /** What is coordinated. */
   public enum Kind {
@@ -62,22 +65,44 @@ public final class Coordinator {
       Class<R> answerType,
       long timeoutMs,
       ToIntFunction<? super R> errorOf) {
-    CompletableFuture<R> answer = new CompletableFuture<>();
-    find()
-        .thenCompose(
-            broker -> connections.ask(broker, request, highestVersion, answerType, timeoutMs))
-        .whenComplete(
-            (response, failure) -> {
-              if (failure != null) {
-                answer.completeExceptionally(noted(ClientException.of(failure)));
-              } else if (errorOf.applyAsInt(response) != ErrorCode.NONE.code()) {
-                short code = (short) errorOf.applyAsInt(response);
-                answer.completeExceptionally(noted(ServerErrorException.of(code, null)));
-              } else {
-                answer.complete(response);
-              }
+    return attempt(
+        broker ->
+            connections
+                .ask(broker.address(), request, highestVersion, answerType, timeoutMs)
+                .thenApply(
+                    response -> {
+                      ServerErrorException.check((short) errorOf.applyAsInt(response), null);
+                      return response;
+                    }));
+  }
+
+  /**
+   * Asks once, and reads the answer.
+   *
+   * @param reading throws a {@link ServerErrorException} if the answer is an error
+   */
+  public <R extends Message, V> CompletionStage<V> ask(
+      Message request, Class<R> answerType, BiFunction<Node, R, V> reading) {
+    return attempt(
+        broker ->
+            connections
+                .ask(broker.address(), request, answerType, brokers.config().requestTimeoutMs())
+                .thenApply(response -> reading.apply(broker, response)));
+  }
+
+  /** Whether the coordinator has an API. */
+  public CompletionStage<Boolean> serves(ApiKey api) {
+    return attempt(
+        broker -> connections.serves(broker.address(), api, brokers.config().requestTimeoutMs()));
+  }
+
+  private <V> CompletionStage<V> attempt(Function<Node, CompletionStage<V>> work) {
+    return find()
+        .thenCompose(work)
+        .exceptionally(
+            failure -> {
+              throw noted(ClientException.of(failure));
             });
-    return answer;
   }
 
   private ClientException noted(ClientException failure) {
@@ -85,13 +110,13 @@ public final class Coordinator {
         || (failure instanceof ServerErrorException refusal
             && (refusal.code() == ErrorCode.NOT_COORDINATOR
                 || refusal.code() == ErrorCode.COORDINATOR_NOT_AVAILABLE))) {
-      address = null;
+      node = null;
     }
     return failure;
   }
 
-  private CompletionStage<BrokerAddress> find() {
-    CompletionStage<BrokerAddress> known = address;
+  private CompletionStage<Node> find() {
+    CompletionStage<Node> known = node;
     if (known == null) {
       known =
           brokers
@@ -102,10 +127,13 @@ public final class Coordinator {
               .thenApply(
                   response -> {
                     ServerErrorException.check(response.errorCode(), response.errorMessage());
-                    return new BrokerAddress(response.host(), response.port());
+                    return new Node(
+                        response.nodeId(),
+                        new BrokerAddress(response.host(), response.port()),
+                        null);
                   });
-      address = known;
-      known.whenComplete((_, failure) -> address = failure == null ? address : null);
+      node = known;
+      known.whenComplete((_, failure) -> node = failure == null ? node : null);
     }
     return known;
   }

@@ -11,7 +11,6 @@ import io.barnabas.environment.Shard;
 import io.barnabas.environment.Timers.Timer;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.message.MetadataRequest;
-import io.barnabas.protocol.message.MetadataResponse;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -77,7 +76,8 @@ public final class Topics {
     return retries.repeat(patienceMs, () -> refresh().thenApply(_ -> found(name)));
   }
 
-  private TopicView found(String name) {
+  /** A topic that is known; throws a failure that may pass if it is not. */
+  TopicView found(String name) {
     TopicView view = known.get(name);
     if (view == null) {
       throw ServerErrorException.of(
@@ -133,7 +133,7 @@ public final class Topics {
     asking = true;
     MetadataRequest request = MetadataReading.of(inUse, autoCreate);
     brokers
-        .askAny(request, MetadataResponse.class)
+        .describe(request)
         .thenAccept(this::learn)
         .whenComplete(
             (_, failure) -> {
@@ -152,9 +152,7 @@ public final class Topics {
     return done;
   }
 
-  private void learn(MetadataResponse response) {
-    ClusterView view = MetadataReading.clusterOf(response);
-    brokers.learn(view.nodes());
+  private void learn(ClusterView view) {
     Map<String, TopicView> topics = new HashMap<>();
     ServerErrorException refusal = null;
     for (TopicView topic : view.allTopics()) {
@@ -198,21 +196,12 @@ public final class Topics {
     if (timer != null) {
       timer.cancel();
     }
-    timer =
-        shard
-            .timers()
-            .schedule(
-                maxAgeMs,
-                () -> {
-                  CompletionStage<Void> _ = refresh();
-                });
+    timer = shard.timers().schedule(maxAgeMs, this::renew);
   }
 
   /** Asks for all topics there are; they do not count as in use. */
   public CompletionStage<Collection<TopicView>> all() {
-    return brokers
-        .askAny(MetadataReading.ofAllTopics(), MetadataResponse.class)
-        .thenApply(response -> MetadataReading.clusterOf(response).allTopics());
+    return brokers.describe(MetadataReading.ofAllTopics()).thenApply(ClusterView::allTopics);
   }
 
   /** Asks nobody any more. */

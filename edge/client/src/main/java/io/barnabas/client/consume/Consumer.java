@@ -411,10 +411,7 @@ public final class Consumer<K, V> implements AutoCloseable {
   public Map<TopicPartition, Long> offsets(
       Collection<TopicPartition> partitions, StartPosition place) {
     Map<TopicPartition, StartPosition> places = each(partitions, place);
-    Map<TopicPartition, Long> offsets = new TreeMap<>();
-    loop.call(() -> reader.find(places))
-        .forEach((partition, found) -> offsets.put(partition, found.offset()));
-    return offsets;
+    return new TreeMap<>(loop.call(() -> reader.find(places)));
   }
 
   /** Those that are not read until {@link #resume}. */

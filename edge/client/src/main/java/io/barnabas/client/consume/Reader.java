@@ -5,8 +5,7 @@ import io.barnabas.client.ServerErrorException;
 import io.barnabas.client.TopicPartition;
 import io.barnabas.client.cluster.Brokers;
 import io.barnabas.client.cluster.Coordinator;
-import io.barnabas.client.cluster.OffsetSearch;
-import io.barnabas.client.cluster.OffsetSearch.Found;
+import io.barnabas.client.cluster.Leaders;
 import io.barnabas.client.cluster.Retries;
 import io.barnabas.client.cluster.Topics;
 import io.barnabas.client.group.CommittedOffset;
@@ -68,10 +67,10 @@ public final class Reader implements GroupReader, Fetcher.Listener {
     this.fetcher = new Fetcher(shard, brokers, topics, retries, config, this);
     this.starts =
         new StartSearch(
-            new OffsetSearch(brokers, topics, config.readCommitted()),
-            retries,
+            new Leaders(brokers, retries, topics),
             shard.clock(),
-            brokers.config().patienceMs());
+            config.readCommitted(),
+            brokers.config().requestTimeoutMs());
     lastPollNs = shard.clock().monotonicNs();
     topics.onNews(fetcher::fetch);
   }
@@ -265,9 +264,9 @@ public final class Reader implements GroupReader, Fetcher.Listener {
     }
   }
 
-  private static Map<TopicPartition, CommittedOffset> placesOf(Map<TopicPartition, Found> found) {
+  private static Map<TopicPartition, CommittedOffset> placesOf(Map<TopicPartition, Long> found) {
     Map<TopicPartition, CommittedOffset> places = new HashMap<>();
-    found.forEach((partition, place) -> places.put(partition, CommittedOffset.at(place.offset())));
+    found.forEach((partition, place) -> places.put(partition, CommittedOffset.at(place)));
     return places;
   }
 
@@ -305,7 +304,7 @@ public final class Reader implements GroupReader, Fetcher.Listener {
   }
 
   /** Where those partitions have a record of that kind; changes nothing. */
-  CompletionStage<Map<TopicPartition, Found>> find(Map<TopicPartition, StartPosition> places) {
+  CompletionStage<Map<TopicPartition, Long>> find(Map<TopicPartition, StartPosition> places) {
     return knowTopics(places.keySet()).thenCompose(_ -> starts.find(places));
   }
 

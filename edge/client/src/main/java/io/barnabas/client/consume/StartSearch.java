@@ -2,9 +2,9 @@ package io.barnabas.client.consume;
 
 import io.barnabas.client.ClientException;
 import io.barnabas.client.TopicPartition;
-import io.barnabas.client.cluster.OffsetSearch;
-import io.barnabas.client.cluster.OffsetSearch.Found;
-import io.barnabas.client.cluster.Retries;
+import io.barnabas.client.admin.OffsetLookup;
+import io.barnabas.client.admin.OffsetSpec;
+import io.barnabas.client.cluster.Leaders;
 import io.barnabas.environment.Clock;
 import java.time.Duration;
 import java.util.Collection;
@@ -16,16 +16,19 @@ import java.util.stream.Collectors;
 
 /** Finds out where reading begins. One shard. */
 final class StartSearch {
-  private final OffsetSearch offsets;
-  private final Retries retries;
+  private final Leaders leaders;
   private final Clock clock;
-  private final int patienceMs;
+  private final boolean readCommitted;
+  private final int timeoutMs;
 
-  StartSearch(OffsetSearch offsets, Retries retries, Clock clock, int patienceMs) {
-    this.offsets = offsets;
-    this.retries = retries;
+  /**
+   * @param readCommitted whether a partition ends behind its last stable record
+   */
+  StartSearch(Leaders leaders, Clock clock, boolean readCommitted, int timeoutMs) {
+    this.leaders = leaders;
     this.clock = clock;
-    this.patienceMs = patienceMs;
+    this.readCommitted = readCommitted;
+    this.timeoutMs = timeoutMs;
   }
 
   /**
@@ -33,8 +36,11 @@ final class StartSearch {
    *
    * @param what the partitions lack, for the message
    */
-  CompletionStage<Map<TopicPartition, Found>> reset(
+  CompletionStage<Map<TopicPartition, Long>> reset(
       Collection<TopicPartition> partitions, ResetPolicy policy, String what) {
+    if (partitions.isEmpty()) {
+      return CompletableFuture.completedStage(Map.of());
+    }
     return switch (policy) {
       case ResetPolicy.To(StartPosition position) -> all(partitions, position);
       case ResetPolicy.Back(Duration duration) ->
@@ -51,7 +57,7 @@ final class StartSearch {
     };
   }
 
-  private CompletionStage<Map<TopicPartition, Found>> all(
+  private CompletionStage<Map<TopicPartition, Long>> all(
       Collection<TopicPartition> partitions, StartPosition start) {
     Map<TopicPartition, StartPosition> starts = new HashMap<>();
     partitions.forEach(partition -> starts.put(partition, start));
@@ -59,28 +65,29 @@ final class StartSearch {
   }
 
   /** Where nothing is as young as asked for, reading begins at the end. */
-  CompletionStage<Map<TopicPartition, Found>> find(Map<TopicPartition, StartPosition> starts) {
-    Map<TopicPartition, Found> known = new HashMap<>();
-    Map<TopicPartition, Long> times = new HashMap<>();
+  CompletionStage<Map<TopicPartition, Long>> find(Map<TopicPartition, StartPosition> starts) {
+    Map<TopicPartition, Long> known = new HashMap<>();
+    Map<TopicPartition, OffsetSpec> times = new HashMap<>();
     starts.forEach(
         (partition, start) -> {
           switch (start) {
-            case StartPosition.AtOffset(long offset) -> known.put(partition, new Found(offset, -1));
-            case StartPosition.Earliest() -> times.put(partition, OffsetSearch.EARLIEST);
-            case StartPosition.Latest() -> times.put(partition, OffsetSearch.LATEST);
-            case StartPosition.AtTime(long timestampMs) -> times.put(partition, timestampMs);
+            case StartPosition.AtOffset(long offset) -> known.put(partition, offset);
+            case StartPosition.Earliest() -> times.put(partition, OffsetSpec.EARLIEST);
+            case StartPosition.Latest() -> times.put(partition, OffsetSpec.LATEST);
+            case StartPosition.AtTime(long timestampMs) ->
+                times.put(partition, OffsetSpec.ofTime(timestampMs));
           }
         });
     return search(times)
         .thenCompose(
             found -> {
-              Map<TopicPartition, Long> beyondEnd = new HashMap<>();
+              Map<TopicPartition, OffsetSpec> beyondEnd = new HashMap<>();
               found.forEach(
                   (partition, place) -> {
-                    if (place.offset() >= 0) {
+                    if (place >= 0) {
                       known.put(partition, place);
                     } else {
-                      beyondEnd.put(partition, OffsetSearch.LATEST);
+                      beyondEnd.put(partition, OffsetSpec.LATEST);
                     }
                   });
               return search(beyondEnd);
@@ -92,9 +99,15 @@ final class StartSearch {
             });
   }
 
-  private CompletionStage<Map<TopicPartition, Found>> search(Map<TopicPartition, Long> times) {
-    return times.isEmpty()
-        ? CompletableFuture.completedStage(Map.of())
-        : retries.repeat(patienceMs, () -> offsets.find(times));
+  private CompletionStage<Map<TopicPartition, Long>> search(Map<TopicPartition, OffsetSpec> times) {
+    return leaders
+        .ask(times.keySet(), OffsetLookup.question(times, readCommitted, timeoutMs))
+        .thenApply(
+            outcomes -> {
+              Map<TopicPartition, Long> found = new HashMap<>();
+              outcomes.forEach(
+                  (partition, outcome) -> found.put(partition, outcome.orThrow().offset()));
+              return found;
+            });
   }
 }

@@ -61,6 +61,15 @@ public final class GroupCommits {
                                 .name(topic.getKey())
                                 .partitionIndexes(topic.getValue()))
                     .toList());
+    return fetch(request);
+  }
+
+  /** All offsets of the group, without those of open transactions. */
+  CompletionStage<Map<TopicPartition, CommittedOffset>> fetchAll() {
+    return fetch(new OffsetFetchRequest().groupId(groupId).topics(null));
+  }
+
+  private CompletionStage<Map<TopicPartition, CommittedOffset>> fetch(OffsetFetchRequest request) {
     return coordinator
         .ask(request, FETCH_CEILING, OffsetFetchResponse.class, timeoutMs, GroupCommits::errorOf)
         .thenApply(GroupCommits::offsetsOf);

@@ -1,6 +1,8 @@
 package io.barnabas.client.metadata;
 
 import io.barnabas.client.ClientException;
+import io.barnabas.client.ServerErrorException;
+import io.barnabas.protocol.ErrorCode;
 import java.util.Collection;
 import java.util.Map;
 import java.util.SequencedMap;
@@ -40,5 +42,19 @@ public record ClusterView(
 
   public Collection<TopicView> allTopics() {
     return topics.values();
+  }
+
+  /**
+   * A topic that has to be there.
+   *
+   * @throws ClientException if it is not, or the broker could not describe it
+   */
+  public TopicView existing(String name) {
+    TopicView topic = topics.get(name);
+    if (topic == null || topic.error() == ErrorCode.UNKNOWN_TOPIC_OR_PARTITION) {
+      throw new ClientException("there is no topic '" + name + "', and the broker creates none");
+    }
+    ServerErrorException.check(topic.error().code(), null);
+    return topic;
   }
 }

@@ -1,6 +1,7 @@
 package io.barnabas.client.metadata;
 
 import io.barnabas.client.ClientException;
+import io.barnabas.client.ServerErrorException;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.primitive.Uuid;
 import java.util.List;
@@ -26,5 +27,20 @@ public record TopicView(
               .formatted(name, partitions.size() - 1, index));
     }
     return partitions.get(index);
+  }
+
+  /**
+   * The id of the broker that leads one of its partitions.
+   *
+   * @throws ClientException if there is no such partition, or it has no leader at the moment
+   */
+  public int leaderOf(int index) {
+    PartitionView partition = partition(index);
+    if (!partition.hasLeader()) {
+      throw ServerErrorException.of(
+          ErrorCode.LEADER_NOT_AVAILABLE.code(),
+          name + "-" + index + " has no leader at the moment");
+    }
+    return partition.leaderId();
   }
 }

@@ -2,14 +2,10 @@ package io.barnabas.client.network;
 
 import io.barnabas.protocol.ApiKey;
 import io.barnabas.protocol.Message;
-import io.barnabas.protocol.message.ApiVersionsRequest;
-import io.barnabas.protocol.message.ApiVersionsResponse;
 import java.util.concurrent.CompletableFuture;
 
 /** Asks one broker, and waits for the answers. Any thread. */
 public final class BrokerConnection implements AutoCloseable {
-  /** Every broker has it, and it says all that is needed. */
-  private static final short VERSIONS_CEILING = 0;
 
   private final ClientLoop loop;
   private final Connections connections;
@@ -34,11 +30,7 @@ public final class BrokerConnection implements AutoCloseable {
 
   /** Whether the broker has an API. */
   public boolean serves(ApiKey api) {
-    return send(new ApiVersionsRequest(), ApiVersionsResponse.class, VERSIONS_CEILING)
-        .await()
-        .apiKeys()
-        .stream()
-        .anyMatch(served -> served.apiKey() == api.id());
+    return loop.call(() -> connections.serves(address, api, timeoutMs));
   }
 
   /**

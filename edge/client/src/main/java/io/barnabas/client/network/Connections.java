@@ -7,6 +7,8 @@ import io.barnabas.protocol.ApiKey;
 import io.barnabas.protocol.Message;
 import io.barnabas.protocol.channel.ChannelSettings;
 import io.barnabas.protocol.channel.RequestChannel;
+import io.barnabas.protocol.message.ApiVersionsRequest;
+import io.barnabas.protocol.message.ApiVersionsResponse;
 import java.net.InetSocketAddress;
 import java.util.HashMap;
 import java.util.List;
@@ -78,6 +80,12 @@ public final class Connections {
       BrokerAddress broker, Message request, short highestVersion, long timeoutMs) {
     return explained(
         api(request), broker, channel(broker).tell(request, highestVersion, timeoutMs));
+  }
+
+  /** Whether a broker has an API. Every broker answers version 0 of the question. */
+  public CompletionStage<Boolean> serves(BrokerAddress broker, ApiKey api, long timeoutMs) {
+    return ask(broker, new ApiVersionsRequest(), (short) 0, ApiVersionsResponse.class, timeoutMs)
+        .thenApply(answer -> answer.apiKeys().stream().anyMatch(one -> one.apiKey() == api.id()));
   }
 
   private static ApiKey api(Message request) {

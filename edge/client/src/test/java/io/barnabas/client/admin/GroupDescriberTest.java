@@ -9,7 +9,6 @@ import io.barnabas.client.FakeCoordinator;
 import io.barnabas.client.FakeTopic;
 import io.barnabas.client.TopicPartition;
 import io.barnabas.client.group.ClientAssignment;
-import io.barnabas.client.group.CoordinatorRouting;
 import io.barnabas.protocol.ApiKey;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.message.ConsumerGroupDescribeResponse;
@@ -40,7 +39,7 @@ class GroupDescriberTest {
   }
 
   private GroupDescription describe() {
-    return new GroupDescriber(new CoordinatorRouting(cluster)).describe("g");
+    return new GroupDescriber(cluster).describe("g");
   }
 
   private void answerAsConsumerGroup(ConsumerGroupDescribeResponse.DescribedGroup group) {
@@ -143,7 +142,7 @@ class GroupDescriberTest {
                         listed("b", "connect", "classic"),
                         listed("c", "share", "share"),
                         listed("a", "", "classic"))));
-    assertThat(new GroupAdmin(cluster, new CoordinatorRouting(cluster)).list(List.of(), List.of()))
+    assertThat(new GroupAdmin(cluster).list(List.of(), List.of()))
         .filteredOn(ListedGroup::isOfConsumers)
         .extracting(ListedGroup::id)
         .containsExactly("a", "z");

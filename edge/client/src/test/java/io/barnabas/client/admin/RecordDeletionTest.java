@@ -10,7 +10,6 @@ import io.barnabas.client.FakeTopic;
 import io.barnabas.client.ServerErrorException;
 import io.barnabas.client.TopicPartition;
 import io.barnabas.client.metadata.Outcome;
-import io.barnabas.client.metadata.PartitionLeaders;
 import io.barnabas.client.network.ConnectionException;
 import io.barnabas.network.login.ClientSecurity;
 import io.barnabas.protocol.ApiKey;
@@ -80,7 +79,7 @@ class RecordDeletionTest {
     for (int partition : partitions) {
       offsets.put(new TopicPartition("t", partition), 40L + partition);
     }
-    return new RecordDeletion(cluster, new PartitionLeaders(cluster, false)).deleteBefore(offsets);
+    return new RecordDeletion(cluster).deleteBefore(offsets);
   }
 
   @Test

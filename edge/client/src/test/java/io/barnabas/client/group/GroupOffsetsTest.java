@@ -38,7 +38,7 @@ class GroupOffsetsTest {
     new FakeTopic(broker, "t", 2).metadata();
     coordinator = new FakeCoordinator(broker);
     cluster = broker.cluster();
-    offsets = new GroupOffsets(new CoordinatorRouting(cluster));
+    offsets = new GroupOffsets(cluster);
   }
 
   @AfterEach

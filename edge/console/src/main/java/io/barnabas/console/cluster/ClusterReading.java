@@ -10,7 +10,6 @@ import io.barnabas.client.admin.OffsetLookup;
 import io.barnabas.client.admin.OffsetSpec;
 import io.barnabas.client.metadata.ClusterView;
 import io.barnabas.client.metadata.Outcome;
-import io.barnabas.client.metadata.PartitionLeaders;
 import io.barnabas.client.metadata.PartitionView;
 import io.barnabas.client.metadata.TopicView;
 import java.util.HashMap;
@@ -95,9 +94,7 @@ public final class ClusterReading {
         }
       }
     }
-    PartitionLeaders leaders = new PartitionLeaders(cluster, false);
-    leaders.remember(view.allTopics());
-    return new OffsetLookup(cluster, leaders).findEach(wanted, false);
+    return new OffsetLookup(cluster).findEach(wanted, false);
   }
 
   private static long offset(@Nullable Outcome<ListedOffset> outcome) {

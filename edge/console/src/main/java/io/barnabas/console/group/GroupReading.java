@@ -12,12 +12,10 @@ import io.barnabas.client.admin.ListedOffset;
 import io.barnabas.client.admin.OffsetLookup;
 import io.barnabas.client.admin.OffsetSpec;
 import io.barnabas.client.group.CommittedOffset;
-import io.barnabas.client.group.CoordinatorRouting;
 import io.barnabas.client.group.GroupOffsets;
 import io.barnabas.client.group.UnreadAges;
 import io.barnabas.client.group.UnreadAges.Unread;
 import io.barnabas.client.metadata.Outcome;
-import io.barnabas.client.metadata.PartitionLeaders;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -33,25 +31,21 @@ public final class GroupReading {
   private static final int UNKNOWN = -1;
 
   private final Cluster cluster;
-  private final CoordinatorRouting routing;
   private final GroupDescriber describer;
   private final GroupOffsets offsets;
   private final OffsetLookup lookup;
 
   public GroupReading(Cluster cluster) {
     this.cluster = cluster;
-    this.routing = new CoordinatorRouting(cluster);
-    this.describer = new GroupDescriber(routing);
-    this.offsets = new GroupOffsets(routing);
-    PartitionLeaders leaders = new PartitionLeaders(cluster, false);
-    leaders.remember(cluster.describeAllTopics().allTopics());
-    this.lookup = new OffsetLookup(cluster, leaders);
+    this.describer = new GroupDescriber(cluster);
+    this.offsets = new GroupOffsets(cluster);
+    this.lookup = new OffsetLookup(cluster);
   }
 
   /** All groups of consumers; one that goes away meanwhile is left out. */
   public List<GroupLag> all() {
     List<GroupLag> groups = new ArrayList<>();
-    for (ListedGroup listed : new GroupAdmin(cluster, routing).list(List.of(), List.of())) {
+    for (ListedGroup listed : new GroupAdmin(cluster).list(List.of(), List.of())) {
       if (listed.isOfConsumers()) {
         try {
           groups.add(read(describer.describe(listed.id()), listed.type()));

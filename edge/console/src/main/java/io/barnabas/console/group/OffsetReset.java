@@ -7,9 +7,7 @@ import io.barnabas.client.admin.OffsetLookup;
 import io.barnabas.client.admin.OffsetSpec;
 import io.barnabas.client.group.CommittedOffset;
 import io.barnabas.client.group.Committer;
-import io.barnabas.client.group.CoordinatorRouting;
 import io.barnabas.client.group.GroupOffsets;
-import io.barnabas.client.metadata.PartitionLeaders;
 import io.barnabas.console.web.BadRequestException;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -19,13 +17,13 @@ import java.util.Map;
 /** Lets a group go on from somewhere else in a topic, or shows what that would come to. */
 public final class OffsetReset {
   private final OffsetLookup lookup;
-  private final PartitionLeaders leaders;
+  private final Cluster cluster;
   private final GroupOffsets offsets;
 
   public OffsetReset(Cluster cluster) {
-    this.leaders = new PartitionLeaders(cluster, false);
-    this.lookup = new OffsetLookup(cluster, leaders);
-    this.offsets = new GroupOffsets(new CoordinatorRouting(cluster));
+    this.cluster = cluster;
+    this.lookup = new OffsetLookup(cluster);
+    this.offsets = new GroupOffsets(cluster);
   }
 
   /**
@@ -50,7 +48,7 @@ public final class OffsetReset {
    */
   public List<Change> of(String group, Wish wish) {
     List<TopicPartition> partitions =
-        leaders.topic(wish.topic()).partitions().stream()
+        cluster.topic(wish.topic()).partitions().stream()
             .map(partition -> new TopicPartition(wish.topic(), partition.index()))
             .toList();
     Map<TopicPartition, CommittedOffset> committed = offsets.fetchAll(group);

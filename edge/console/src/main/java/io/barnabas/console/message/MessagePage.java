@@ -6,7 +6,6 @@ import io.barnabas.client.admin.ListedOffset;
 import io.barnabas.client.admin.OffsetLookup;
 import io.barnabas.client.admin.OffsetSpec;
 import io.barnabas.client.consume.ConsumerRecord;
-import io.barnabas.client.metadata.PartitionLeaders;
 import io.barnabas.console.schema.ValueDecoder;
 import io.barnabas.console.web.BadRequestException;
 import io.barnabas.console.web.Request;
@@ -69,13 +68,12 @@ public record MessagePage(List<Message> messages, Map<Integer, Long> next) {
 
     Reading(Cluster cluster, String topic, Request request, @Nullable ValueDecoder decoder) {
       this.decoder = decoder;
-      PartitionLeaders leaders = new PartitionLeaders(cluster, false);
       long only = request.number("partition", -1);
       this.reader = new PartitionReader(cluster);
-      this.lookup = new OffsetLookup(cluster, leaders);
+      this.lookup = new OffsetLookup(cluster);
       this.given = positions(request.text("next"));
       this.partitions =
-          leaders.topic(topic).partitions().stream()
+          cluster.topic(topic).partitions().stream()
               .filter(partition -> only < 0 || partition.index() == only)
               .filter(partition -> given.isEmpty() || given.containsKey(partition.index()))
               .map(partition -> new TopicPartition(topic, partition.index()))

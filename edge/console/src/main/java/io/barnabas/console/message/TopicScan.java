@@ -6,7 +6,6 @@ import io.barnabas.client.admin.ListedOffset;
 import io.barnabas.client.admin.OffsetLookup;
 import io.barnabas.client.admin.OffsetSpec;
 import io.barnabas.client.consume.ConsumerRecord;
-import io.barnabas.client.metadata.PartitionLeaders;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
@@ -100,11 +99,10 @@ public final class TopicScan {
   }
 
   private void plan(Cluster cluster, String topic, ScanRange range) {
-    PartitionLeaders leaders = new PartitionLeaders(cluster, false);
     Map<TopicPartition, OffsetSpec> first = new HashMap<>();
     Map<TopicPartition, OffsetSpec> last = new HashMap<>();
     Map<TopicPartition, OffsetSpec> inTime = new HashMap<>();
-    leaders.topic(topic).partitions().stream()
+    cluster.topic(topic).partitions().stream()
         .filter(partition -> range.has(partition.index()))
         .map(partition -> new TopicPartition(topic, partition.index()))
         .forEach(
@@ -115,7 +113,7 @@ public final class TopicScan {
                 inTime.put(partition, OffsetSpec.ofTime(range.sinceMs()));
               }
             });
-    OffsetLookup lookup = new OffsetLookup(cluster, leaders);
+    OffsetLookup lookup = new OffsetLookup(cluster);
     Map<TopicPartition, ListedOffset> ends = lookup.find(last, false);
     Map<TopicPartition, ListedOffset> recent = lookup.find(inTime, false);
     lookup

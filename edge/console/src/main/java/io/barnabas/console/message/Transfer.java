@@ -6,7 +6,6 @@ import io.barnabas.client.TopicPartition;
 import io.barnabas.client.admin.ListedOffset;
 import io.barnabas.client.admin.OffsetLookup;
 import io.barnabas.client.admin.OffsetSpec;
-import io.barnabas.client.metadata.PartitionLeaders;
 import io.barnabas.client.produce.Producer;
 import io.barnabas.client.produce.ProducerRecord;
 import io.barnabas.client.produce.RecordMetadata;
@@ -41,16 +40,15 @@ public final class Transfer {
   public static void exportTo(Cluster cluster, Request request, OutputStream out)
       throws IOException {
     PartitionReader reader = new PartitionReader(cluster);
-    PartitionLeaders leaders = new PartitionLeaders(cluster, false);
     String topic = request.name("topic");
     long only = request.number("partition", -1);
     Map<TopicPartition, OffsetSpec> wanted = new HashMap<>();
-    leaders.topic(topic).partitions().stream()
+    cluster.topic(topic).partitions().stream()
         .filter(partition -> only < 0 || partition.index() == only)
         .forEach(
             partition ->
                 wanted.put(new TopicPartition(topic, partition.index()), OffsetSpec.LATEST));
-    Map<TopicPartition, ListedOffset> ends = new OffsetLookup(cluster, leaders).find(wanted, false);
+    Map<TopicPartition, ListedOffset> ends = new OffsetLookup(cluster).find(wanted, false);
     try {
       ends.entrySet().stream()
           .sorted(Comparator.comparing(end -> end.getKey().partition()))

@@ -8,7 +8,6 @@ import io.barnabas.client.admin.ConfigResource;
 import io.barnabas.client.admin.NewTopic;
 import io.barnabas.client.admin.RecordDeletion;
 import io.barnabas.client.admin.TopicAdmin;
-import io.barnabas.client.metadata.PartitionLeaders;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -73,14 +72,13 @@ public final class TopicChanges {
 
   /** Deletes all messages and keeps the topic. */
   public static void empty(Cluster cluster, String topic) {
-    PartitionLeaders leaders = new PartitionLeaders(cluster, false);
     Map<TopicPartition, Long> offsets = new HashMap<>();
-    leaders
+    cluster
         .topic(topic)
         .partitions()
         .forEach(
             partition -> offsets.put(new TopicPartition(topic, partition.index()), ALL_RECORDS));
-    new RecordDeletion(cluster, leaders)
+    new RecordDeletion(cluster)
         .deleteBefore(offsets)
         .values()
         .forEach(outcome -> outcome.orThrow());
