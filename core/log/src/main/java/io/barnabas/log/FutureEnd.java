@@ -1,12 +1,14 @@
 package io.barnabas.log;
 
 import io.barnabas.environment.DiskWork;
+import io.barnabas.environment.Shard;
 import io.barnabas.environment.Volume;
 import io.barnabas.environment.Volume.OpenMode;
 import io.barnabas.log.directory.FolderEnd;
 import io.barnabas.log.segment.SegmentPaths;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.concurrent.CompletionStage;
 
 /**
  * Gives the copy of a log what its batches don't tell: producers that wrote what is deleted by now,
@@ -14,8 +16,31 @@ import java.nio.file.Path;
  *
  * @param endOffset the log end offset of the source
  */
-record FutureEnd(LogIdentity source, LogIdentity copy, long endOffset)
+public record FutureEnd(LogIdentity source, LogIdentity copy, long endOffset)
     implements DiskWork<Boolean> {
+  /**
+   * Closes a log and its copy, which must have all of its batches, and does this work. Completes
+   * with from where the copy is to be opened. After a failure the log may have been closed or not.
+   *
+   * @param cleanedOffset up to where the log was compacted when copying began
+   */
+  public static CompletionStage<StartPoint> close(
+      Shard shard, PartitionLog source, PartitionLog copy, long cleanedOffset) {
+    long startOffset = source.logStartOffset();
+    FutureEnd end = new FutureEnd(source.identity(), copy.identity(), source.logEndOffset());
+    return source
+        .close()
+        .thenCompose(_ -> copy.close())
+        .thenCompose(_ -> LogLanes.of(shard, copy.topicPartition()).flush().submit(end))
+        .thenApply(
+            _ ->
+                new StartPoint(
+                    startOffset,
+                    Math.min(copy.recoveryPoint(), end.endOffset()),
+                    cleanedOffset,
+                    true));
+  }
+
   @Override
   public Boolean run(Volume volume) throws IOException {
     SegmentPaths end = new SegmentPaths(source.folder(), endOffset);

@@ -159,11 +159,19 @@ class TransactionTest {
             LogFixture.DATA.resolve("topic-0-copy"),
             log.topicPartition(),
             log.identity().topicId());
-    FutureLog copy = new FutureLog(fixture.shard(), log, identity);
-    while (fixture.await(copy.copyMore())) {
-      assertThat(copy.lag()).isNotNegative();
+    PartitionLog copy =
+        fixture.await(
+            PartitionLog.open(
+                fixture.shard(),
+                identity,
+                log.config(),
+                new StartPoint(11, 11, false),
+                new LogListener() {}));
+    while (copy.logEndOffset() < log.logEndOffset()) {
+      ByteBuffer batch = fixture.await(log.readBytes(copy.logEndOffset(), 1, Long.MAX_VALUE, true));
+      fixture.await(copy.append(batch, -1, AppendOrigin.REPLICATION));
     }
-    StartPoint start = fixture.await(copy.finish());
+    StartPoint start = fixture.await(FutureEnd.close(fixture.shard(), log, copy, 0));
     log =
         fixture.await(
             PartitionLog.open(

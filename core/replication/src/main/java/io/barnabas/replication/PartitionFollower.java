@@ -8,6 +8,7 @@ import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.RefusedException;
 import io.barnabas.protocol.message.FetchResponse;
 import io.barnabas.protocol.message.FetchResponse.PartitionData;
+import io.barnabas.record.RecordBatch;
 import io.barnabas.record.RecordBatches;
 import io.barnabas.replication.fetch.FetchKey;
 import io.barnabas.replication.fetch.FetchPartition;
@@ -27,6 +28,7 @@ public final class PartitionFollower implements Role {
   private static final Logger LOG = LoggerFactory.getLogger(PartitionFollower.class);
   private static final long NS_PER_MS = 1_000_000;
   private static final long BACKOFF_MS = 100;
+  private static final long NO_ROOM_MS = 10_000;
 
   private final Replica replica;
   private final ReplicaWorld world;
@@ -34,6 +36,7 @@ public final class PartitionFollower implements Role {
   private final LeaderEpoch leaderEpoch;
   private final ByteMarks bytes;
   private final DataWaiters consumers = new DataWaiters();
+  private final CatchUp catchUp = new CatchUp();
   private long notBeforeNs;
   private boolean asked;
   private boolean ended;
@@ -84,7 +87,7 @@ public final class PartitionFollower implements Role {
             || replica.isHeldBack()
             || log.unavailable().isPresent()
             || log.writtenOffset() < log.logEndOffset()
-            || (isLimited() && !world.copyLimits().getting().admits(nowNs))
+            || !limit().admits(nowNs)
             || nowNs < notBeforeNs;
     asked = !mustWait;
     return mustWait
@@ -99,9 +102,23 @@ public final class PartitionFollower implements Role {
   }
 
   /** Replicas in sync are never held back: producers wait for them. */
-  private boolean isLimited() {
-    ReplicaTerms terms = replica.terms();
-    return terms.limitsGetting() && !terms.assignment().isr().contains(world.brokers().self());
+  private CopyLimit limit() {
+    if (isThrottled()) {
+      return world.copyLimits().getting();
+    }
+    return isArriving() ? world.copyLimits().arriving() : CopyLimit.NONE;
+  }
+
+  private boolean isThrottled() {
+    return replica.terms().limitsGetting() && !isInSync();
+  }
+
+  private boolean isArriving() {
+    return replica.terms().isArriving() && !isInSync();
+  }
+
+  private boolean isInSync() {
+    return replica.terms().assignment().isr().contains(world.brokers().self());
   }
 
   /** Works an answer in; completes when the next one can be asked for. Never fails. */
@@ -112,7 +129,7 @@ public final class PartitionFollower implements Role {
     CompletionStage<Void> done =
         answer.divergingEpoch().epoch() >= 0
             ? cut(answer.divergingEpoch())
-            : append(wholeBatches(answer)).thenCompose(_ -> follow(answer));
+            : copy(wholeBatches(answer), answer.highWatermark()).thenCompose(_ -> follow(answer));
     return done.exceptionally(
         failure -> {
           LOG.warn("Partition {} can't follow: {}", log().topicPartition(), failure.toString());
@@ -127,16 +144,57 @@ public final class PartitionFollower implements Role {
   }
 
   /** The last batch may be cut off. */
-  private ByteBuffer wholeBatches(PartitionData answer) {
+  private static ByteBuffer wholeBatches(PartitionData answer) {
     if (answer.records() == null) {
       return ByteBuffer.allocate(0);
     }
     ByteBuffer records = answer.records().bytes();
-    if (isLimited()) {
-      long nowNs = world.shard().clock().monotonicNs();
-      world.copyLimits().getting().count(records.remaining(), nowNs);
-    }
+
     return records.slice(records.position(), RecordBatches.withPartialTail(records).wholeBytes());
+  }
+
+  /** A move waits for room: a full disk would stop all other partitions on it. */
+  private CompletionStage<Void> copy(ByteBuffer batches, long leadersHighWatermark) {
+    int sizeBytes = batches.remaining();
+    if (sizeBytes == 0) {
+      return Replica.done();
+    }
+    if (isArriving() && !replica.takeRoom(sizeBytes)) {
+      LOG.warn(
+          "Partition {} waits for room in {}: make some, or cancel its move",
+          log().topicPartition(),
+          log().identity().directory());
+      pause(NO_ROOM_MS);
+      return Replica.done();
+    }
+    long endOffset = log().logEndOffset();
+    CompletionStage<Void> appended =
+        endOffset == log().logStartOffset() ? appendFirst(batches) : append(batches);
+    count(sizeBytes, log().logEndOffset() - endOffset, leadersHighWatermark);
+    return appended;
+  }
+
+  private void count(int sizeBytes, long offsets, long leadersHighWatermark) {
+    if (isThrottled()) {
+      limit().count(sizeBytes, world.shard().clock().monotonicNs());
+    } else if (isArriving()) {
+      long lag = leadersHighWatermark - log().logEndOffset();
+      limit()
+          .count(catchUp.gainedBytes(sizeBytes, offsets, lag), world.shard().clock().monotonicNs());
+    }
+  }
+
+  /** Records may have been deleted up to the middle of a batch, which is copied whole. */
+  private CompletionStage<Void> appendFirst(ByteBuffer batches) {
+    RecordBatch first = RecordBatch.at(batches, batches.position());
+    long startOffset = log().logStartOffset();
+    if (first.baseOffset() >= startOffset || first.nextOffset() <= startOffset) {
+      return append(batches);
+    }
+    bytes.onCut(0);
+    return replica
+        .beginAt(first.baseOffset())
+        .thenCompose(_ -> isExpected() ? append(batches) : Replica.done());
   }
 
   /** In pieces that a segment can hold. None follows one that was refused: it would leave a gap. */
@@ -231,7 +289,11 @@ public final class PartitionFollower implements Role {
   }
 
   private void pause() {
-    notBeforeNs = world.shard().clock().monotonicNs() + BACKOFF_MS * NS_PER_MS;
+    pause(BACKOFF_MS);
+  }
+
+  private void pause(long durationMs) {
+    notBeforeNs = world.shard().clock().monotonicNs() + durationMs * NS_PER_MS;
   }
 
   @Override

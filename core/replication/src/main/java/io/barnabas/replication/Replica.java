@@ -48,6 +48,11 @@ public final class Replica {
 
     /** The journal of the directory that the log is in, null where there is none. */
     @Nullable ShardJournal journal();
+
+    /** Takes room on the log's disk; false where that would eat into the reserve. */
+    default boolean takeRoom(long bytes) {
+      return true;
+    }
   }
 
   private Replica(ReplicaWorld world, Owner owner, PartitionLog log, ReplicaTerms terms) {
@@ -112,6 +117,14 @@ public final class Replica {
 
   public PartitionLog log() {
     return log;
+  }
+
+  ReplicaWorld world() {
+    return world;
+  }
+
+  boolean takeRoom(long bytes) {
+    return owner.takeRoom(bytes);
   }
 
   ReplicaTerms terms() {

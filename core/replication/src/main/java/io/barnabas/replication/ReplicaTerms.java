@@ -7,15 +7,17 @@ import io.barnabas.log.LogConfig;
  *
  * @param limitsSending whether what it sends as a leader to replicas out of sync is limited
  * @param limitsGetting whether what it gets as a replica out of sync is limited
+ * @param isArriving whether the partition is being moved to this broker
  */
 public record ReplicaTerms(
     Assignment assignment,
     int minInsyncReplicas,
     LogConfig logConfig,
     boolean limitsSending,
-    boolean limitsGetting) {
+    boolean limitsGetting,
+    boolean isArriving) {
   /** Terms without limits on copying. */
   public ReplicaTerms(Assignment assignment, int minInsyncReplicas, LogConfig logConfig) {
-    this(assignment, minInsyncReplicas, logConfig, false, false);
+    this(assignment, minInsyncReplicas, logConfig, false, false, false);
   }
 }

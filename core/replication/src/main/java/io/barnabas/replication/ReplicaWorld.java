@@ -17,4 +17,12 @@ public record ReplicaWorld(
     LeaderFetches fetches,
     long maxLagMs,
     boolean sendsToNearest,
-    CopyLimits copyLimits) {}
+    CopyLimits copyLimits) {
+  /** The same for a copy in another log directory, which has its own fetcher and limit. */
+  ReplicaWorld ofFutureReplica(LocalFetcher fetcher) {
+    CopyLimits limits =
+        new CopyLimits(
+            CopyLimit.NONE, copyLimits.betweenDirectories(), CopyLimit.NONE, CopyLimit.NONE);
+    return new ReplicaWorld(shard, brokers, inSyncChanges, fetcher, maxLagMs, false, limits);
+  }
+}

@@ -9,6 +9,7 @@ import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.message.FetchResponse.EpochEndOffset;
 import io.barnabas.protocol.message.FetchResponse.PartitionData;
 import io.barnabas.record.RecordBatch;
+import io.barnabas.record.RecordBatchBuilder;
 import io.barnabas.replication.fetch.FetchPartition;
 import java.nio.ByteBuffer;
 import java.util.List;
@@ -153,5 +154,19 @@ class PartitionFollowerTest {
                     leader.append(ScriptedCluster.batch(), Acknowledgement.of(RequiredAcks.LEADER)))
                 .baseOffset())
         .isEqualTo(3);
+  }
+
+  @Test
+  void aLogThatBeginsAmidABatchGetsAllOfThatBatch() {
+    ByteBuffer batch = new RecordBatchBuilder().add(1, null, null).add(2, null, null).build();
+    RecordBatch.at(batch, 0).assignOffset(10);
+    RecordBatch.at(batch, 0).assignPartitionLeaderEpoch(1);
+    next();
+    cluster.await(follower().beginAt(11));
+
+    take(answer(12, batch).logStartOffset(11));
+
+    assertThat(next().fetchOffset()).isEqualTo(12);
+    assertThat(replica.log().logStartOffset()).isEqualTo(11);
   }
 }

@@ -161,6 +161,11 @@ public final class ClusterConfig {
         : 0;
   }
 
+  /** Of the partitions that prefer a broker, how many in a hundred others may go on leading. */
+  public int leaderImbalancePercentage() {
+    return values.intOf("leader.imbalance.per.broker.percentage");
+  }
+
   /** How long a broker that starts tries to reach the controller. */
   public int initialRegistrationTimeoutMs() {
     return values.intOf("initial.broker.registration.timeout.ms");

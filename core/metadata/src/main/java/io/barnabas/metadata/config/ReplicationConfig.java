@@ -31,6 +31,16 @@ public final class ReplicationConfig {
     return values.longOf("follower.replication.throttled.rate");
   }
 
+  /** Bytes a second by which replicas that are moved here catch up, unless they are limited. */
+  public long arrivingRate() {
+    return values.longOf("replica.move.max.bytes.per.second");
+  }
+
+  /** Bytes a second that are copied from one log directory to another. */
+  public long betweenDirectoriesRate() {
+    return values.longOf("replica.alter.log.dirs.io.max.bytes.per.second");
+  }
+
   /** Bytes of one partition in an answer to a follower. */
   public int fetchMaxBytes() {
     return values.intOf("replica.fetch.max.bytes");

@@ -5,7 +5,11 @@ import io.barnabas.environment.Timers.Timer;
 import io.barnabas.metadata.config.ClusterConfig;
 import io.barnabas.metadata.controller.Command;
 import io.barnabas.metadata.controller.Controller;
+import io.barnabas.metadata.image.PartitionImage;
+import io.barnabas.metadata.image.TopicImage;
 import io.barnabas.protocol.message.ElectLeadersRequest;
+import java.util.Map;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,18 +22,20 @@ public final class LeaderBalance {
   private final Shard shard;
   private final Controller controller;
   private final long intervalMs;
+  private final int bornePercentage;
   private @Nullable Timer next;
   private boolean closed;
 
-  private LeaderBalance(Shard shard, Controller controller, long intervalMs) {
+  private LeaderBalance(Shard shard, Controller controller, ClusterConfig config) {
     this.shard = shard;
     this.controller = controller;
-    this.intervalMs = intervalMs;
+    this.intervalMs = config.leaderBalanceIntervalMs();
+    this.bornePercentage = config.leaderImbalancePercentage();
   }
 
   /** Begins, if the configuration wants it; the first look is after one interval. */
   public static LeaderBalance start(Shard shard, Controller controller, ClusterConfig config) {
-    LeaderBalance balance = new LeaderBalance(shard, controller, config.leaderBalanceIntervalMs());
+    LeaderBalance balance = new LeaderBalance(shard, controller, config);
     balance.lookLater();
     return balance;
   }
@@ -42,9 +48,26 @@ public final class LeaderBalance {
 
   /** What can't be done now is tried again next time. */
   private void restore() {
+    if (!isUneven()) {
+      lookLater();
+      return;
+    }
     ElectLeadersRequest all =
         new ElectLeadersRequest().electionType(PREFERRED).topicPartitions(null);
     controller.submit(new Command.ElectLeaders(all)).whenComplete((_, _) -> lookLater());
+  }
+
+  /** An election costs clients a moment, so a few partitions in the wrong place are borne. */
+  private boolean isUneven() {
+    Map<Integer, Long> excess = new TreeMap<>();
+    for (TopicImage topic : controller.image().topics().all()) {
+      for (PartitionImage partition : topic.partitions()) {
+        int preferred = partition.replicas().getFirst();
+        long percentAway = partition.leader() == preferred ? 0 : 100;
+        excess.merge(preferred, percentAway - bornePercentage, Long::sum);
+      }
+    }
+    return excess.values().stream().anyMatch(sum -> sum > 0);
   }
 
   public void close() {

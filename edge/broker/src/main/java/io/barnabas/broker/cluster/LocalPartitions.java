@@ -51,6 +51,8 @@ public final class LocalPartitions {
   private final LogDirMoves logDirMoves;
   private final SharedCopyLimit sending = new SharedCopyLimit();
   private final SharedCopyLimit getting = new SharedCopyLimit();
+  private final SharedCopyLimit arriving = new SharedCopyLimit();
+  private final SharedCopyLimit betweenDirectories = new SharedCopyLimit();
 
   /**
    * None yet.
@@ -101,7 +103,7 @@ public final class LocalPartitions {
         new ShardFetchers(shard, transport, brokers, settings),
         replication.lagTimeMaxMs(),
         replication.sendsConsumersToNearest(),
-        new CopyLimits(sending, getting));
+        new CopyLimits(sending, getting, arriving, betweenDirectories));
   }
 
   /**
@@ -144,6 +146,8 @@ public final class LocalPartitions {
     ReplicationConfig terms = EffectiveConfig.of(config, current).replication();
     sending.set(terms.limitedSendingRate());
     getting.set(terms.limitedGettingRate());
+    arriving.set(terms.arrivingRate());
+    betweenDirectories.set(terms.betweenDirectoriesRate());
   }
 
   private void beginHousekeeping() {

@@ -45,7 +45,8 @@ record TopicTerms(
         minInsyncReplicas,
         logConfig,
         names(limitedSenders, replica),
-        names(limitedGetters, replica));
+        names(limitedGetters, replica),
+        partition.replicaSet().adding().contains(broker));
   }
 
   private static boolean names(List<String> replicas, String replica) {

@@ -8,6 +8,7 @@ import io.barnabas.log.TopicPartition;
 import io.barnabas.log.write.ShardJournal;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.RefusedException;
+import io.barnabas.replication.FutureReplica;
 import io.barnabas.replication.PartitionLeader;
 import io.barnabas.replication.Replica;
 import io.barnabas.replication.ReplicaTerms;
@@ -212,9 +213,19 @@ final class HostedPartition implements PartitionMover.Host, Replica.Owner {
     }
   }
 
-  /** The move of the log that is under way. */
-  Optional<LogMove> logMove() {
-    return mover == null ? Optional.empty() : mover.move();
+  /** The copy of the log in the directory that it is being moved to. */
+  Optional<FutureReplica> future() {
+    return mover == null ? Optional.empty() : mover.future();
+  }
+
+  @Override
+  public boolean takeRoom(long bytes) {
+    return room.take(bytes);
+  }
+
+  @Override
+  public ShardAllowance roomIn(Path directory) {
+    return owner.roomIn(directory);
   }
 
   @Override

@@ -2,10 +2,10 @@ package io.barnabas.broker.partition;
 
 import io.barnabas.environment.Shard;
 import io.barnabas.environment.Volume;
-import io.barnabas.log.FutureLog;
 import io.barnabas.log.LogIdentity;
 import io.barnabas.log.StartPoint;
 import io.barnabas.log.directory.LogReplacement;
+import io.barnabas.replication.FutureReplica;
 import io.barnabas.replication.Replica;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
@@ -25,7 +25,7 @@ final class LogSwitch {
 
   private final Shard shard;
   private final Replica replica;
-  private final FutureLog future;
+  private final FutureReplica future;
   private final LogIdentity target;
   private final PartitionMover.Host logOwner;
   private final MoveListener listener;
@@ -38,13 +38,14 @@ final class LogSwitch {
   LogSwitch(
       Shard shard,
       Replica replica,
-      LogMove move,
+      FutureReplica future,
+      LogIdentity target,
       PartitionMover.Host logOwner,
       MoveListener listener) {
     this.shard = shard;
     this.replica = replica;
-    this.future = move.future();
-    this.target = move.order().target();
+    this.future = future;
+    this.target = target;
     this.logOwner = logOwner;
     this.listener = listener;
     this.old = replica.log().identity();

@@ -1,20 +1,21 @@
 package io.barnabas.broker.partition;
 
+import io.barnabas.replication.FutureReplica;
 import java.util.ArrayDeque;
 import org.jspecify.annotations.Nullable;
 
 /** The moves of one shard's logs: one at a time copies, in the order in which they were wanted. */
 final class MoveQueue {
-  private final ArrayDeque<LogMove> waiting = new ArrayDeque<>();
-  private @Nullable LogMove active;
+  private final ArrayDeque<FutureReplica> waiting = new ArrayDeque<>();
+  private @Nullable FutureReplica active;
 
-  void add(LogMove move) {
+  void add(FutureReplica move) {
     waiting.add(move);
     startNext();
   }
 
   /** A move has ended, or is not wanted any more. */
-  void remove(LogMove move) {
+  void remove(FutureReplica move) {
     waiting.remove(move);
     if (active == move) {
       active = null;

@@ -2,8 +2,10 @@ package io.barnabas.broker.partition;
 
 import io.barnabas.environment.Shard;
 import io.barnabas.log.write.ShardJournal;
+import io.barnabas.replication.FutureReplica;
 import io.barnabas.replication.Replica;
 import java.nio.file.Path;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -12,7 +14,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Moves one partition's log between log directories. To be used on its shard. */
-final class PartitionMover implements LogMove.Owner {
+final class PartitionMover implements FutureReplica.Mover {
   private static final Logger log = LoggerFactory.getLogger(PartitionMover.class);
 
   /** The partition. */
@@ -29,8 +31,16 @@ final class PartitionMover implements LogMove.Owner {
     /** The journal of a log directory, null where there is none. */
     @Nullable ShardJournal journalIn(Path directory);
 
+    ShardAllowance roomIn(Path directory);
+
     /** The log is in another place. */
     void onMoved(PartitionPlace place);
+  }
+
+  private record Move(MoveOrder order, FutureReplica future) {
+    Path directory() {
+      return order.target().directory();
+    }
   }
 
   private final Shard shard;
@@ -38,7 +48,11 @@ final class PartitionMover implements LogMove.Owner {
   private final MoveQueue queue;
   private final MoveListener listener;
   private final Host host;
-  private @Nullable LogMove move;
+  private @Nullable Move move;
+
+  /** When the copies of earlier moves are gone; the next may have the same name. */
+  private CompletionStage<Void> cleared = CompletableFuture.completedStage(null);
+
   private @Nullable LogSwitch switching;
   private CompletableFuture<Void> settled = CompletableFuture.completedFuture(null);
 
@@ -50,9 +64,9 @@ final class PartitionMover implements LogMove.Owner {
     this.host = host;
   }
 
-  /** The move that is wanted, until the log is in its place. */
-  Optional<LogMove> move() {
-    return Optional.ofNullable(move);
+  /** The copy that is wanted, until the log is in its place. */
+  Optional<FutureReplica> future() {
+    return Optional.ofNullable(move).map(Move::future);
   }
 
   /**
@@ -60,60 +74,69 @@ final class PartitionMover implements LogMove.Owner {
    * it is already means to let it stay there. During the last steps of a move another is not begun.
    */
   void move(MoveOrder order) {
-    if (switching != null || (move != null && move.isTo(order.target().directory()))) {
+    if (switching != null
+        || (move != null && move.directory().equals(order.target().directory()))) {
       return;
     }
     CompletionStage<Void> before = cancel();
     if (order.target().directory().equals(replica.log().identity().directory())) {
       return;
     }
-    LogMove next = new LogMove(shard, replica.log(), order, this);
+    Move next = new Move(order, new FutureReplica(replica, order.copy(), this));
     move = next;
-    before.handle((_, _) -> true).thenAccept(_ -> addIfWanted(next));
+    log.info("Partition {} is being moved to {}", replica.log().topicPartition(), next.directory());
+    before.thenRun(() -> addIfWanted(next));
   }
 
   /** Copies from the beginning: what was copied may not be in the log any more. */
   void beginAgain() {
-    LogMove outdated = move;
+    Move outdated = move;
     if (outdated != null && switching == null) {
       CompletionStage<Void> _ = cancel();
       move(outdated.order());
     }
   }
 
-  private void addIfWanted(LogMove next) {
-    if (move == next) {
-      queue.add(next);
+  private void addIfWanted(Move next) {
+    if (next.equals(move)) {
+      queue.add(next.future());
     }
   }
 
   /** Gives up a move that is under way. */
   private CompletionStage<Void> cancel() {
-    LogMove cancelled = move;
-    if (cancelled == null) {
-      return CompletableFuture.completedStage(null);
+    Move cancelled = move;
+    if (cancelled != null) {
+      move = null;
+      host.resume();
+      cleared =
+          cleared.thenCombine(
+              cancelled.future().discard().exceptionally(_ -> null), (_, _) -> null);
+      queue.remove(cancelled.future());
+      listener.onGivenUp(replica.log().topicPartition());
     }
-    move = null;
-    host.resume();
-    CompletionStage<Void> done = cancelled.cancel();
-    queue.remove(cancelled);
-    listener.onGivenUp(replica.log().topicPartition());
-    return done;
+    return cleared;
   }
 
   @Override
-  public void holdBack() {
-    host.holdBack();
+  public void holdBack(boolean isHeldBack) {
+    if (isHeldBack) {
+      host.holdBack();
+    } else {
+      host.resume();
+    }
   }
 
   @Override
-  public void release() {
-    host.resume();
+  public boolean takeRoom(Path directory, long bytes) {
+    return host.roomIn(directory).take(bytes);
   }
 
   @Override
-  public void onComplete(LogMove complete) {
-    LogSwitch started = new LogSwitch(shard, replica, complete, host, listener);
+  public void onComplete() {
+    Move complete = Objects.requireNonNull(move);
+    LogSwitch started =
+        new LogSwitch(shard, replica, complete.future(), complete.order().target(), host, listener);
     switching = started;
     CompletableFuture<Void> done = new CompletableFuture<>();
     settled = done;
@@ -126,12 +149,12 @@ final class PartitionMover implements LogMove.Owner {
               if (place != null) {
                 onSettled(started, complete, place);
               }
-              queue.remove(complete);
+              queue.remove(complete.future());
               done.complete(null);
             });
   }
 
-  private void onSettled(LogSwitch settledSwitch, LogMove complete, PartitionPlace place) {
+  private void onSettled(LogSwitch settledSwitch, Move complete, PartitionPlace place) {
     if (place.identity().equals(complete.order().target())) {
       log.info(
           "Partition {} is in {} now", place.identity().topicPartition(), complete.directory());
@@ -145,28 +168,28 @@ final class PartitionMover implements LogMove.Owner {
   }
 
   @Override
-  public void onFailed(LogMove failed, Throwable failure) {
+  public void onFailed(Throwable failure) {
     log.error(
         "Partition {} can't be moved to {}: {}",
         replica.log().topicPartition(),
-        failed.directory(),
+        Objects.requireNonNull(move).directory(),
         failure.toString());
     cancel();
   }
 
   /** Ends a move because the partition is deleted; completes when it may be. */
   CompletionStage<Void> endForDeletion() {
-    return switching == null ? cancel().exceptionally(_ -> null) : settle();
+    return switching == null ? cancel() : settle();
   }
 
   /** Ends a move because the broker stops; the next start begins it anew. */
   CompletionStage<Void> endForShutdown() {
-    LogMove abandoned = move;
+    Move abandoned = move;
     if (switching != null || abandoned == null) {
       return settle();
     }
     move = null;
-    return abandoned.abandon().exceptionally(_ -> null);
+    return abandoned.future().abandon().exceptionally(_ -> null);
   }
 
   private CompletionStage<Void> settle() {

@@ -1,7 +1,6 @@
 package io.barnabas.broker.partition;
 
 import io.barnabas.environment.Shard;
-import io.barnabas.log.FutureLog;
 import io.barnabas.log.LogIdentity;
 import io.barnabas.log.PartitionLog;
 import io.barnabas.log.TopicPartition;
@@ -12,6 +11,7 @@ import io.barnabas.log.segment.TailMemory;
 import io.barnabas.log.write.ShardJournal;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.RefusedException;
+import io.barnabas.replication.FutureReplica;
 import io.barnabas.replication.PartitionLeader;
 import io.barnabas.replication.Replica;
 import io.barnabas.replication.ReplicaTerms;
@@ -140,7 +140,8 @@ public final class ShardPartitions {
             });
   }
 
-  private List<PartitionLog> logs() {
+  /** The open logs here, of leaders and followers. */
+  public List<PartitionLog> logs() {
     return partitions.values().stream().flatMap(hosted -> hosted.log().stream()).toList();
   }
 
@@ -266,11 +267,8 @@ public final class ShardPartitions {
   }
 
   /** The copies of logs that are to be in another directory. */
-  public List<FutureLog> futureLogs() {
-    return partitions.values().stream()
-        .flatMap(hosted -> hosted.logMove().stream())
-        .map(LogMove::future)
-        .toList();
+  public List<FutureReplica> futureReplicas() {
+    return partitions.values().stream().flatMap(hosted -> hosted.future().stream()).toList();
   }
 
   /** Refuses what is asked of a partition whose log is in no directory that works. */

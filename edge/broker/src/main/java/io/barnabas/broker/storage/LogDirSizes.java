@@ -1,13 +1,15 @@
 package io.barnabas.broker.storage;
 
 import io.barnabas.broker.handler.LogDirReport;
+import io.barnabas.broker.handler.LogDirReport.LogDir;
+import io.barnabas.broker.handler.LogDirReport.LogSize;
 import io.barnabas.broker.partition.Partitions;
 import io.barnabas.broker.partition.ShardPartitions;
 import io.barnabas.environment.Shard;
-import io.barnabas.log.FutureLog;
 import io.barnabas.log.LogIdentity;
 import io.barnabas.log.PartitionLog;
 import io.barnabas.protocol.ErrorCode;
+import io.barnabas.replication.FutureReplica;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -41,7 +43,7 @@ public final class LogDirSizes implements LogDirReport {
           log.identity().directory(), new LogSize(log.topicPartition(), log.sizeBytes(), 0, false));
     }
 
-    static Placed of(FutureLog copy) {
+    static Placed of(FutureReplica copy) {
       LogIdentity identity = copy.identity();
       return new Placed(
           identity.directory(),
@@ -58,8 +60,7 @@ public final class LogDirSizes implements LogDirReport {
 
   private static List<Placed> logsOf(ShardPartitions owner) {
     return Stream.concat(
-            owner.leaders().stream().map(leader -> Placed.of(leader.log())),
-            owner.futureLogs().stream().map(Placed::of))
+            owner.logs().stream().map(Placed::of), owner.futureReplicas().stream().map(Placed::of))
         .toList();
   }
 

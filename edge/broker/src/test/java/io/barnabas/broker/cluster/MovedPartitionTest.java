@@ -15,6 +15,8 @@ import io.barnabas.protocol.message.AlterPartitionReassignmentsResponse;
 import io.barnabas.protocol.message.CreateTopicsRequest;
 import io.barnabas.protocol.message.CreateTopicsRequest.CreatableReplicaAssignment;
 import io.barnabas.protocol.message.CreateTopicsRequest.CreatableTopic;
+import io.barnabas.protocol.message.DescribeLogDirsRequest;
+import io.barnabas.protocol.message.DescribeLogDirsResponse;
 import io.barnabas.protocol.message.IncrementalAlterConfigsRequest;
 import io.barnabas.protocol.message.IncrementalAlterConfigsRequest.AlterConfigsResource;
 import io.barnabas.protocol.message.IncrementalAlterConfigsRequest.AlterableConfig;
@@ -28,6 +30,7 @@ import io.barnabas.protocol.message.MetadataResponse.MetadataResponsePartition;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.BeforeEach;
@@ -126,12 +129,73 @@ class MovedPartitionTest {
     assertThat(answer.responses().getFirst().errorMessage()).isNull();
   }
 
-  @Test
-  void aMoveIsNoFasterThanItsThrottle() {
+  private void writeFourMegabytes() {
     Topics topics = new Topics(cluster.connect(1));
     for (int i = 0; i < 40; i++) {
       topics.produce("t", 0, Topics.batch(100_000));
     }
+  }
+
+  @Test
+  void aMoveWithoutAThrottleIsLimitedAndEndsThoughProducersAreFasterThanTheLimit() {
+    writeFourMegabytes();
+    set(4, "", "replica.move.max.bytes.per.second", "300000");
+    Topics topics = new Topics(cluster.connect(1));
+    long beginNs = cluster.world().nowNs();
+
+    move(1, 1, 3);
+    cluster.await(
+        () -> {
+          topics.produce("t", 0, Topics.batch(100_000));
+          cluster.world().runFor(100_000_000);
+          return !isMoving();
+        });
+
+    assertThat(cluster.world().nowNs() - beginNs).isBetween(6_000_000_000L, 20_000_000_000L);
+  }
+
+  @Test
+  void aMoveWaitsUntilItsTargetHasRoom() {
+    cluster.volume(3).setCapacity(1L << 40);
+    cluster.stop(3);
+    cluster.await(cluster.begin(3, Map.of("log.disk.reserve.bytes", Long.toString(1L << 40))));
+    cluster.world().runFor(2_000_000_000L);
+
+    move(1, 1, 3);
+    cluster.world().runFor(15_000_000_000L);
+    assertThat(isMoving()).isTrue();
+    produceTo(1);
+
+    cluster.volume(3).setCapacity(1L << 41);
+    cluster.await(() -> !isMoving());
+  }
+
+  @Test
+  void aFollowerTellsOfItsLog() {
+    DescribeLogDirsResponse answer =
+        cluster.connect(2).ask(4, new DescribeLogDirsRequest().topics(null));
+    assertThat(
+            answer.results().getFirst().topics().getFirst().partitions().getFirst().partitionSize())
+        .isPositive();
+  }
+
+  @Test
+  void thePreferredReplicaLeadsAgainWhenItLacksMoreThanATenthOfItsShare() {
+    CreatableTopic others =
+        new CreatableTopic().name("others").numPartitions(27).replicationFactor((short) 1);
+    cluster.connect(1).ask(7, new CreateTopicsRequest().topics(List.of(others)));
+
+    move(1, 2, 1);
+    cluster.world().runFor(45_000_000_000L);
+    assertThat(seenBy(1).leaderId()).isEqualTo(1);
+
+    new Topics(cluster.connect(1)).delete("others");
+    cluster.await(() -> seenBy(1).leaderId() == 2);
+  }
+
+  @Test
+  void aMoveIsNoFasterThanItsThrottle() {
+    writeFourMegabytes();
     set(2, "t", "follower.replication.throttled.replicas", "0:3");
     set(4, "3", "follower.replication.throttled.rate", "500000");
     long beginNs = cluster.world().nowNs();

@@ -144,6 +144,35 @@ class MovedLogTest {
   }
 
   @Test
+  void aThrottledMoveTakesItsTimeAndGoesOnWhenDeletionOvertakesIt() throws IOException {
+    broker.set("replica.alter.log.dirs.io.max.bytes.per.second", "100000");
+    startWithRecords();
+    alter(TOPIC, B);
+    broker.runForMs(2_000);
+    assertThat(futures(B)).hasSize(1);
+
+    deleteRecords(5);
+    broker.runForMs(20_000);
+
+    assertIsIn(B);
+    assertThat(fetch(5).logStartOffset()).isEqualTo(5);
+    assertThat(produce().baseOffset()).isEqualTo(6);
+  }
+
+  @Test
+  void aMoveToADirectoryWithoutRoomIsGivenUp() throws IOException {
+    broker.set("log.disk.reserve.bytes", Long.toString(1L << 32));
+    startWithRecords();
+    broker.volume().setCapacity(1L << 32);
+    broker.runForMs(2_000);
+
+    assertThat(alter(TOPIC, B)).isEqualTo(ErrorCode.NONE);
+    broker.runForMs(10_000);
+
+    assertIsIn(A);
+  }
+
+  @Test
   void anIdempotentProducerIsKnownAfterTheMove() {
     start();
     topics().produce(TOPIC, 0, Topics.batch(7, 0));

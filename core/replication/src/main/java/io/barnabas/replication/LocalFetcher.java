@@ -1,0 +1,107 @@
+package io.barnabas.replication;
+
+import io.barnabas.environment.Outbound;
+import io.barnabas.log.LogException;
+import io.barnabas.log.PartitionLog;
+import io.barnabas.protocol.ErrorCode;
+import io.barnabas.protocol.RefusedException;
+import io.barnabas.protocol.message.FetchResponse.PartitionData;
+import io.barnabas.replication.fetch.FetchPartition;
+import java.nio.ByteBuffer;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.LongPredicate;
+import org.jspecify.annotations.Nullable;
+
+/** Fetches for a follower from another replica on the same shard, as if that were its leader. */
+final class LocalFetcher implements LeaderFetches {
+  private static final int MAX_BYTES = 512 * 1024;
+
+  private final Replica source;
+  private final LongPredicate room;
+  private @Nullable PartitionFollower follower;
+
+  /** Tells what has come of one fetch. */
+  enum Progress {
+    /** There is more. */
+    BEHIND,
+    /** The follower has what was written when the fetch began. */
+    CLOSE,
+    /** There was nothing to fetch. */
+    LEVEL,
+    /** The follower has had its share for now, or the source can't be read. */
+    WAITING
+  }
+
+  /**
+   * @param room takes bytes on the follower's disk, and says whether they were free
+   */
+  LocalFetcher(Replica source, LongPredicate room) {
+    this.source = source;
+    this.room = room;
+  }
+
+  @Override
+  public void begin(PartitionFollower begun) {
+    follower = begun;
+  }
+
+  @Override
+  public void end(PartitionFollower ended) {
+    follower = null;
+  }
+
+  /** Fetches once; fails if the copy can't go on. The source's troubles are not the copy's. */
+  CompletionStage<Progress> fetchFor(Replica copy) {
+    PartitionLog log = source.log();
+    Optional<LogException> failure = copy.log().unavailable();
+    if (failure.isPresent()) {
+      return CompletableFuture.failedStage(failure.get());
+    }
+    PartitionFollower asker = follower;
+    FetchPartition wanted = asker == null ? null : asker.next(MAX_BYTES);
+    if (asker == null || wanted == null || source.isBeingCut() || log.unavailable().isPresent()) {
+      return CompletableFuture.completedStage(Progress.WAITING);
+    }
+    long offset = wanted.fetchOffset();
+    if (offset < log.logStartOffset()) {
+      return asker.beginAt(log.logStartOffset()).thenApply(_ -> Progress.BEHIND);
+    }
+    long bound = log.writtenOffset();
+    return log.readBytes(offset, wanted.maxBytes(), bound, true)
+        .thenCompose(batches -> give(asker, batches, copy, bound))
+        .exceptionallyCompose(
+            error ->
+                log.unavailable().isPresent() || offset < log.logStartOffset()
+                    ? CompletableFuture.completedStage(Progress.WAITING)
+                    : CompletableFuture.failedStage(error));
+  }
+
+  private CompletionStage<Progress> give(
+      PartitionFollower asker, ByteBuffer batches, Replica copy, long bound) {
+    if (!batches.hasRemaining()) {
+      return CompletableFuture.completedStage(
+          bound == source.log().writtenOffset() ? Progress.LEVEL : Progress.CLOSE);
+    }
+    if (!room.test(batches.remaining())) {
+      throw new RefusedException(
+          ErrorCode.KAFKA_STORAGE_ERROR, "there is no room beyond log.disk.reserve.bytes");
+    }
+    long before = copy.log().writtenOffset();
+    PartitionData answer =
+        new PartitionData()
+            .records(Outbound.of(batches))
+            .highWatermark(source.log().highWatermark())
+            .logStartOffset(source.log().logStartOffset());
+    return asker.take(answer).thenApply(_ -> progress(before, copy.log().writtenOffset(), bound));
+  }
+
+  private static Progress progress(long before, long after, long bound) {
+    if (after <= before) {
+      throw new RefusedException(
+          ErrorCode.KAFKA_STORAGE_ERROR, "the copy does not take offset " + before);
+    }
+    return after < bound ? Progress.BEHIND : Progress.CLOSE;
+  }
+}
