@@ -1,7 +1,7 @@
 package io.barnabas.quorum;
 
 import java.util.Comparator;
-import java.util.PriorityQueue;
+import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.common.errors.TimeoutException;
 import org.apache.kafka.common.utils.Time;
@@ -10,9 +10,8 @@ import org.apache.kafka.raft.ExpirationService;
 /** Ends what the Raft library has waited for in vain. One thread. */
 final class Expirations implements ExpirationService {
   private final Time time;
-  private final PriorityQueue<Expiry> waiting =
-      new PriorityQueue<>(
-          Comparator.comparingLong(Expiry::dueMs).thenComparingLong(Expiry::sequence));
+  private final TreeSet<Expiry> waiting =
+      new TreeSet<>(Comparator.comparingLong(Expiry::dueMs).thenComparingLong(Expiry::sequence));
   private long sequence;
 
   private record Expiry(long dueMs, long sequence, CompletableFuture<?> future) {}
@@ -25,19 +24,25 @@ final class Expirations implements ExpirationService {
   @Override
   public <T> CompletableFuture<T> failAfter(long timeoutMs) {
     CompletableFuture<T> future = new CompletableFuture<>();
-    waiting.add(new Expiry(time.milliseconds() + timeoutMs, sequence++, future));
+    Expiry expiry = new Expiry(time.milliseconds() + timeoutMs, sequence++, future);
+    waiting.add(expiry);
+    // The library would wait for weeks for each commit.
+    var _ = future.whenComplete((_, _) -> waiting.remove(expiry));
     return future;
   }
 
   /** Ends all that is due. */
   void expire() {
-    while (!waiting.isEmpty() && waiting.peek().dueMs() <= time.milliseconds()) {
-      waiting.remove().future().completeExceptionally(new TimeoutException("Nothing came in time"));
+    while (!waiting.isEmpty() && waiting.first().dueMs() <= time.milliseconds()) {
+      waiting
+          .removeFirst()
+          .future()
+          .completeExceptionally(new TimeoutException("Nothing came in time"));
     }
   }
 
   /** How long it is until the next is due. */
   long nextMs() {
-    return waiting.isEmpty() ? Long.MAX_VALUE : waiting.peek().dueMs() - time.milliseconds();
+    return waiting.isEmpty() ? Long.MAX_VALUE : waiting.first().dueMs() - time.milliseconds();
   }
 }

@@ -48,6 +48,9 @@ final class Peers implements NetworkChannel {
 
   /** What can be told of another node by how it answers. Told on the home shard. */
   interface Signs {
+    /** Whether it belongs to another quorum, so that its answers would spoil this node's log. */
+    boolean isRival(InetSocketAddress address);
+
     /** It says that it belongs to another cluster. */
     void onForeign(InetSocketAddress address);
 
@@ -93,7 +96,9 @@ final class Peers implements NetworkChannel {
                       if (errorOf(response) == ErrorCode.INCONSISTENT_CLUSTER_ID.code()) {
                         signs.onForeign(address);
                       }
-                      return KafkaMessages.kafkaResponse(api, response);
+                      return signs.isRival(address)
+                          ? noAnswer(api)
+                          : KafkaMessages.kafkaResponse(api, response);
                     })
                 .exceptionally(
                     failure -> {

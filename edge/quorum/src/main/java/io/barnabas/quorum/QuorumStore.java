@@ -12,9 +12,11 @@ import java.net.InetSocketAddress;
 import java.util.ArrayDeque;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.Collectors;
@@ -28,26 +30,45 @@ import org.slf4j.LoggerFactory;
  * The log that the controllers of a quorum agree on, by Kafka's own Raft library. Every node has a
  * copy on its disk: controllers vote, and brokers that are none follow. To be used on the home
  * shard.
+ *
+ * <p>A node whose disk fails takes no part until it can open its log again. The library then begins
+ * anew, as after a restart, and the listener hears only what is news to it.
  */
 public final class QuorumStore implements MetadataStore {
   private static final Logger log = LoggerFactory.getLogger(QuorumStore.class);
 
   private static final int NO_LEADER = -1;
+  private static final long REOPEN_MS = 1_000;
 
   private final Shard home;
   private final QuorumMember member;
-  private final RaftThread thread;
-  private final RaftNode node;
+  private final Transport transport;
+  private final QuorumSurvey survey;
+  private final ClockCheck clocks;
+  private final Map<Long, CompletableFuture<?>> unanswered = new TreeMap<>();
   private final ArrayDeque<Appended> appended = new ArrayDeque<>();
   private final Set<InetSocketAddress> foreign = new HashSet<>();
   private final CompletableFuture<Void> opened = new CompletableFuture<>();
   private final CompletableFuture<Void> closed = new CompletableFuture<>();
+  private RaftThread thread;
+  private volatile RaftNode node;
+  private Runnable onOtherLeader = () -> {};
   private @Nullable Listener listener;
   private @Nullable InetSocketAddress leader;
+  private long questions;
   private int epoch;
   private int lastEpoch;
   private long bytesSinceSnapshot;
+  private boolean isClosing;
+
+  /** Behind the last record that the listener has heard of. */
+  private long nextOffset;
+
+  /** From a failure until the log is opened again. */
   private boolean hasFailed;
+
+  /** From a failure until the node has caught up. */
+  private boolean isBehind;
 
   private record Appended(long lastOffset, CompletableFuture<Long> stage) {}
 
@@ -55,6 +76,13 @@ public final class QuorumStore implements MetadataStore {
   public QuorumStore(Shard home, Transport transport, QuorumMember member) {
     this.home = home;
     this.member = member;
+    this.transport = transport;
+    this.survey = new QuorumSurvey(home, transport, member);
+    this.clocks = new ClockCheck(home.clock());
+    prepareLibrary();
+  }
+
+  private void prepareLibrary() {
     MonotonicTime time = new MonotonicTime(home.clock());
     Inbox inbox = new Inbox();
     Expirations expirations = new Expirations(time);
@@ -73,18 +101,40 @@ public final class QuorumStore implements MetadataStore {
   /** Completes when a leader is known and all that it has committed is loaded. */
   @Override
   public CompletionStage<Void> open(Listener newListener) {
-    listener = newListener;
+    return survey
+        .requireOneQuorum()
+        .thenCompose(
+            _ -> {
+              listener = newListener;
+              startLibrary();
+              survey.repeat(this::leader);
+              return opened.thenRun(clocks::begin);
+            });
+  }
+
+  private void startLibrary() {
     thread.run(
         volume -> {
-          node.open(volume);
           thread.startPolling(node);
+          node.open(volume);
         });
-    return opened;
+  }
+
+  /** A stage that fails if the library ends before it has answered. */
+  private <T> CompletableFuture<T> expected() {
+    CompletableFuture<T> stage = new CompletableFuture<>();
+    long number = questions++;
+    unanswered.put(number, stage);
+    var _ = stage.whenComplete((_, _) -> unanswered.remove(number));
+    if (hasFailed || closed.isDone()) {
+      stage.completeExceptionally(new NotLeaderException(epoch, epoch));
+    }
+    return stage;
   }
 
   @Override
   public CompletionStage<Long> append(int leaderEpoch, List<Message> records) {
-    CompletableFuture<Long> stage = new CompletableFuture<>();
+    CompletableFuture<Long> stage = expected();
     thread.run(
         _ -> {
           try {
@@ -108,7 +158,7 @@ public final class QuorumStore implements MetadataStore {
 
   @Override
   public CompletionStage<Void> writeSnapshot(ClusterImage image) {
-    CompletableFuture<Void> stage = new CompletableFuture<>();
+    CompletableFuture<Void> stage = expected();
     int snapshotEpoch = lastEpoch;
     bytesSinceSnapshot = 0;
     thread.run(
@@ -120,12 +170,13 @@ public final class QuorumStore implements MetadataStore {
   }
 
   /**
-   * Answers a request of another node's Raft library, or one about the quorum.
+   * Answers a request of another node's Raft library, or one about the quorum. Fails with {@link
+   * NotLeaderException} while this node takes no part.
    *
    * @param version that of the request and of the answer
    */
   public CompletionStage<Message> answer(ApiKey api, Message request, short version) {
-    CompletableFuture<Message> answer = new CompletableFuture<>();
+    CompletableFuture<Message> answer = expected();
     thread.run(
         _ ->
             node.handle(request, version)
@@ -154,9 +205,15 @@ public final class QuorumStore implements MetadataStore {
     return Optional.ofNullable(leader);
   }
 
+  /** Names who is told each time that {@link #leader} may be another. */
+  public void onOtherLeader(Runnable told) {
+    onOtherLeader = told;
+  }
+
   /** Hands leadership over, if this node has it, and ends. */
   @Override
   public CompletionStage<Void> close() {
+    isClosing = true;
     if (listener == null || hasFailed) {
       end();
       return closed;
@@ -172,12 +229,25 @@ public final class QuorumStore implements MetadataStore {
   }
 
   private void end() {
-    thread.close();
-    node.peers().disconnect();
+    survey.close();
+    endLibrary();
     closed.complete(null);
   }
 
+  private void endLibrary() {
+    thread.close();
+    node.peers().disconnect();
+    appended.clear();
+    List.copyOf(unanswered.values())
+        .forEach(stage -> stage.completeExceptionally(new NotLeaderException(epoch, epoch)));
+  }
+
   private final class PeerSigns implements Peers.Signs {
+    @Override
+    public boolean isRival(InetSocketAddress other) {
+      return survey.isRival(other);
+    }
+
     /** One other node may have been set up wrongly; if all others say so, it is this one. */
     @Override
     public void onForeign(InetSocketAddress other) {
@@ -205,7 +275,7 @@ public final class QuorumStore implements MetadataStore {
           new MetadataStoreException(
               "The log directory with %s belongs to cluster %s, and the controllers at %s to another: set log.dirs to another folder, or correct %s"
                   .formatted(
-                      node.folder(),
+                      member.folder(),
                       member.clusterId(),
                       foreign.stream()
                           .map(it -> it.getHostString() + ":" + it.getPort())
@@ -216,22 +286,41 @@ public final class QuorumStore implements MetadataStore {
     }
   }
 
-  /** A node whose disk fails takes no part any more; the others go on. */
   private void onFailure(Throwable failure) {
     hasFailed = true;
-    end();
-    Throwable cause = failure.getCause() == null ? failure : failure.getCause();
-    MetadataStoreException told =
-        failure instanceof MetadataStoreException known
-            ? known
-            : new MetadataStoreException(
-                "The metadata log in %s can't be used: %s".formatted(node.folder(), cause), cause);
-    if (!opened.completeExceptionally(told)) {
-      log.error("{}; this node takes no part in the quorum any more", told.getMessage(), failure);
-    }
     leader = null;
-    fail(told);
+    onOtherLeader.run();
     Objects.requireNonNull(listener).onLeaderChanged(NO_LEADER, epoch);
+    if (opened.completeExceptionally(told(failure)) || isClosing) {
+      end();
+      return;
+    }
+    endLibrary();
+    if (!isBehind) {
+      isBehind = true;
+      log.error(
+          "{}; this node hears of no changes in the cluster until that is mended",
+          told(failure).getMessage());
+    }
+    log.debug("The Raft library has ended", failure);
+    home.timers().schedule(REOPEN_MS, this::reopen);
+  }
+
+  private MetadataStoreException told(Throwable failure) {
+    Throwable cause = failure.getCause() == null ? failure : failure.getCause();
+    return failure instanceof MetadataStoreException known
+        ? known
+        : new MetadataStoreException(
+            "The metadata log in %s can't be used: %s".formatted(member.folder(), cause), cause);
+  }
+
+  private void reopen() {
+    if (!isClosing) {
+      hasFailed = false;
+      appended.clear();
+      prepareLibrary();
+      startLibrary();
+    }
   }
 
   /** Whoever waits for a commit can't know whether another leader completes it. */
@@ -247,6 +336,10 @@ public final class QuorumStore implements MetadataStore {
     public void onSnapshot(long endOffset, int snapshotEpoch, List<Message> records) {
       home.execute(
           () -> {
+            if (nextOffset > 0 && endOffset <= nextOffset) {
+              return;
+            }
+            nextOffset = endOffset;
             lastEpoch = snapshotEpoch;
             bytesSinceSnapshot = 0;
             Objects.requireNonNull(listener).onSnapshot(endOffset - 1, records);
@@ -257,7 +350,12 @@ public final class QuorumStore implements MetadataStore {
     public void onBatch(Batch<Message> batch) {
       home.execute(
           () -> {
+            if (batch.lastOffset() < nextOffset) {
+              return;
+            }
+            nextOffset = batch.lastOffset() + 1;
             lastEpoch = batch.epoch();
+            clocks.onRecord(batch.appendTimestamp());
             bytesSinceSnapshot += batch.sizeInBytes();
             Objects.requireNonNull(listener).onCommitted(batch.baseOffset(), batch.records());
             while (!appended.isEmpty() && appended.peek().lastOffset() <= batch.lastOffset()) {
@@ -275,17 +373,28 @@ public final class QuorumStore implements MetadataStore {
 
     @Override
     public void onCaughtUp() {
-      home.execute(() -> opened.complete(null));
+      home.execute(
+          () -> {
+            if (isBehind) {
+              isBehind = false;
+              log.info("The metadata log in {} can be used again", member.folder());
+            }
+            opened.complete(null);
+          });
     }
   }
 
   private void lead(LeaderAndEpoch newLeader, Optional<InetSocketAddress> address) {
+    if (hasFailed) {
+      return;
+    }
     int leaderId = newLeader.leaderId().orElse(NO_LEADER);
     if (newLeader.epoch() != epoch) {
       fail(new NotLeaderException(epoch, newLeader.epoch()));
     }
     epoch = newLeader.epoch();
     leader = leaderId == member.nodeId() ? null : address.orElse(null);
+    onOtherLeader.run();
     Objects.requireNonNull(listener).onLeaderChanged(leaderId, epoch);
   }
 }

@@ -8,7 +8,6 @@ import io.barnabas.quorum.log.DiskRaftLog;
 import io.barnabas.quorum.log.ElectionFile;
 import java.io.IOException;
 import java.net.InetSocketAddress;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -40,6 +39,9 @@ import org.jspecify.annotations.Nullable;
 final class RaftNode implements RaftThread.Pollable {
   /** As long as Kafka's brokers hold a fetch back. */
   private static final int FETCH_MAX_WAIT_MS = 500;
+
+  /** As with Kafka's defaults. With fewer, a quiet leader would be taken for a dead one. */
+  private static final int FETCHES_PER_TIMEOUT = 4;
 
   /** The others have this long to elect one of them before a leader ends. */
   private static final int SHUTDOWN_MS = 2_000;
@@ -92,10 +94,6 @@ final class RaftNode implements RaftThread.Pollable {
     return peers;
   }
 
-  Path folder() {
-    return member.folder();
-  }
-
   void open(Volume volume) throws IOException {
     DiskRaftLog opened = DiskRaftLog.open(volume, member.folder());
     log = opened;
@@ -125,7 +123,7 @@ final class RaftNode implements RaftThread.Pollable {
             new RaftAccess.World(
                 peers, inbox, opened, new SmallBuffers(), time, expirations, new Random(seed)),
             new MetadataSerde(),
-            FETCH_MAX_WAIT_MS,
+            Math.min(FETCH_MAX_WAIT_MS, settings.fetchTimeoutMs() / FETCHES_PER_TIMEOUT),
             configs(settings));
     created.register(committed);
     created.initialize(settings.voters(), elections, new Metrics(time), _ -> {});
@@ -239,6 +237,13 @@ final class RaftNode implements RaftThread.Pollable {
 
   CompletionStage<Void> shutDown() {
     return client().shutdown(SHUTDOWN_MS);
+  }
+
+  @Override
+  public void abandon() {
+    if (log != null) {
+      log.abandon();
+    }
   }
 
   void close() {

@@ -48,6 +48,9 @@ final class RaftThread {
     boolean isRunning();
 
     void afterPolls();
+
+    /** Lets go of its files: it has failed, and is not polled again. */
+    void abandon();
   }
 
   /**
@@ -100,6 +103,9 @@ final class RaftThread {
       return new ArrayList<>(Collections.nCopies(works.size(), pollUntilIdle()));
     } catch (IOException | RuntimeException e) {
       broken = new MetadataStoreException("The quorum's log can't go on: " + e.getMessage(), e);
+      if (client != null) {
+        client.abandon();
+      }
       throw e;
     }
   }

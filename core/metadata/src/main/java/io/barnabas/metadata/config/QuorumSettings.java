@@ -27,4 +27,9 @@ public record QuorumSettings(
   public int requestTimeoutMs() {
     return Objects.requireNonNull(timings.get("controller.quorum.request.timeout.ms"));
   }
+
+  /** How long a voter waits for a silent leader. */
+  public int fetchTimeoutMs() {
+    return Objects.requireNonNull(timings.get("controller.quorum.fetch.timeout.ms"));
+  }
 }

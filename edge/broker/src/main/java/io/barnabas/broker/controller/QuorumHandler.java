@@ -10,11 +10,14 @@ import io.barnabas.broker.request.Call;
 import io.barnabas.environment.Shard;
 import io.barnabas.metadata.acl.Operation;
 import io.barnabas.metadata.session.BrokerSessions;
+import io.barnabas.metadata.store.NotLeaderException;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.Message;
 import io.barnabas.protocol.message.FetchRequest;
 import io.barnabas.protocol.message.FetchResponse;
 import io.barnabas.quorum.QuorumStore;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 
 /**
@@ -57,6 +60,16 @@ public record QuorumHandler<Q extends Message>(
         ShardQuestion.ask(
             call.shard(),
             home,
-            () -> store.answer(call.info().apiKey(), call.request(), call.version())));
+            () ->
+                store
+                    .answer(call.info().apiKey(), call.request(), call.version())
+                    .exceptionallyCompose(this::unavailable)));
+  }
+
+  /** The other side's library takes this answer as it takes none. */
+  private CompletionStage<Message> unavailable(Throwable failure) {
+    return failure instanceof NotLeaderException
+        ? CompletableFuture.completedStage(refusal.apply(ErrorCode.BROKER_NOT_AVAILABLE.code()))
+        : CompletableFuture.failedStage(failure);
   }
 }

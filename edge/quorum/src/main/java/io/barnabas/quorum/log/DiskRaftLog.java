@@ -61,12 +61,17 @@ public final class DiskRaftLog implements RaftLog {
     }
     BatchIndex index = new BatchIndex();
     Segments segments = Segments.open(volume, folder, batch -> addNext(index, batch));
-    DiskRaftLog log = new DiskRaftLog(segments, SnapshotFiles.open(volume, folder), index);
-    log.startOffset = log.findStart(folder);
-    log.highWatermark = log.startOffset;
-    index.dropBefore(log.startOffset);
-    log.truncateToLatestSnapshot();
-    return log;
+    try {
+      DiskRaftLog log = new DiskRaftLog(segments, SnapshotFiles.open(volume, folder), index);
+      log.startOffset = log.findStart(folder);
+      log.highWatermark = log.startOffset;
+      index.dropBefore(log.startOffset);
+      log.truncateToLatestSnapshot();
+      return log;
+    } catch (IOException | RuntimeException e) {
+      segments.abandon();
+      throw e;
+    }
   }
 
   private static void addNext(BatchIndex index, Entry batch) {
@@ -355,6 +360,12 @@ public final class DiskRaftLog implements RaftLog {
           segments.close();
           return true;
         });
+  }
+
+  /** Lets go of the files after a failure, so that the log can be opened again. */
+  public void abandon() {
+    segments.abandon();
+    snapshots.abandon();
   }
 
   private interface Step<T> {

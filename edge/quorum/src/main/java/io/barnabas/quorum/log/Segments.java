@@ -33,6 +33,7 @@ final class Segments {
   private static final class Segment {
     private final VolumeFile file;
     private long sizeBytes;
+    private long syncedBytes;
 
     Segment(VolumeFile file) {
       this.file = file;
@@ -53,17 +54,31 @@ final class Segments {
   static Segments open(Volume volume, Path folder, Consumer<BatchIndex.Entry> batches)
       throws IOException {
     Segments opened = new Segments(volume, folder);
+    try {
+      opened.load(batches);
+      return opened;
+    } catch (IOException | RuntimeException e) {
+      opened.abandon();
+      throw e;
+    }
+  }
+
+  private void load(Consumer<BatchIndex.Entry> batches) throws IOException {
     for (Volume.Entry entry : volume.list(folder)) {
       long baseOffset = baseOffset(entry.name());
       if (baseOffset >= 0) {
-        opened.segments.put(
+        segments.put(
             baseOffset, new Segment(volume.open(folder.resolve(entry.name()), OpenMode.WRITE)));
       }
     }
-    for (Map.Entry<Long, Segment> segment : opened.segments.entrySet()) {
-      opened.load(segment.getKey(), segment.getValue(), batches);
+    for (Map.Entry<Long, Segment> segment : segments.entrySet()) {
+      load(segment.getKey(), segment.getValue(), batches);
     }
-    return opened;
+    if (!segments.isEmpty()) {
+      // The last process may have been killed before its sync, and a voter vouches for all it has.
+      segments.lastEntry().getValue().file.sync();
+      volume.syncDirectory(folder);
+    }
   }
 
   private static long baseOffset(String name) {
@@ -93,6 +108,7 @@ final class Segments {
       position += batch.sizeBytes();
     }
     segment.sizeBytes = position;
+    segment.syncedBytes = position;
     if (position < content.limit()) {
       cutDamage(baseOffset, segment, content.limit() - position);
     }
@@ -149,7 +165,9 @@ final class Segments {
 
   void sync() throws IOException {
     if (isDirty) {
-      segments.lastEntry().getValue().file.sync();
+      Segment last = segments.lastEntry().getValue();
+      last.file.sync();
+      last.syncedBytes = last.sizeBytes;
       isDirty = false;
     }
   }
@@ -172,6 +190,7 @@ final class Segments {
     segment.file.truncate(first.position());
     segment.sizeBytes = first.position();
     segment.file.sync();
+    segment.syncedBytes = segment.sizeBytes;
     volume.syncDirectory(folder);
   }
 
@@ -203,5 +222,23 @@ final class Segments {
     for (Segment segment : segments.values()) {
       segment.file.close();
     }
+    segments.clear();
+  }
+
+  /**
+   * Closes the files after a failure. What was not synced is cut off: after a failed sync, Linux
+   * shows bytes that it will never write.
+   */
+  void abandon() {
+    for (Segment segment : segments.values()) {
+      try (VolumeFile file = segment.file) {
+        if (segment.syncedBytes < segment.sizeBytes) {
+          file.truncate(segment.syncedBytes);
+        }
+      } catch (IOException e) {
+        log.debug("A file of the metadata log does not close: {}", e.toString());
+      }
+    }
+    segments.clear();
   }
 }

@@ -7,6 +7,8 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.TreeSet;
 import java.util.function.Consumer;
@@ -18,14 +20,18 @@ import org.apache.kafka.server.common.OffsetAndEpoch;
 import org.apache.kafka.snapshot.RawSnapshotReader;
 import org.apache.kafka.snapshot.RawSnapshotWriter;
 import org.apache.kafka.snapshot.Snapshots;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** The snapshots of the log, each a file that is there whole or not at all. Blocking. */
 final class SnapshotFiles {
+  private static final Logger log = LoggerFactory.getLogger(SnapshotFiles.class);
   private static final String UNFINISHED = ".part";
 
   private final Volume volume;
   private final Path folder;
   private final TreeSet<OffsetAndEpoch> ids = new TreeSet<>();
+  private final List<VolumeFile> unfinished = new ArrayList<>();
 
   private SnapshotFiles(Volume volume, Path folder) {
     this.volume = volume;
@@ -86,7 +92,20 @@ final class SnapshotFiles {
    */
   RawSnapshotWriter write(OffsetAndEpoch id, Consumer<OffsetAndEpoch> onFrozen) throws IOException {
     Path part = path(id).resolveSibling(path(id).getFileName() + UNFINISHED);
-    return new Writer(id, volume.open(part, OpenMode.TRUNCATE), onFrozen);
+    VolumeFile file = volume.open(part, OpenMode.TRUNCATE);
+    unfinished.add(file);
+    return new Writer(id, file, onFrozen);
+  }
+
+  /** Closes those that are being written; the next opening deletes them. */
+  void abandon() {
+    while (!unfinished.isEmpty()) {
+      try {
+        unfinished.removeLast().close();
+      } catch (IOException e) {
+        log.debug("An unfinished snapshot does not close: {}", e.toString());
+      }
+    }
   }
 
   private final class Writer implements RawSnapshotWriter {
@@ -148,6 +167,7 @@ final class SnapshotFiles {
 
     @Override
     public void close() {
+      unfinished.remove(file);
       unchecked(file::close);
       if (!frozen) {
         unchecked(() -> volume.delete(file.path()));

@@ -1,0 +1,217 @@
+package io.barnabas.quorum;
+
+import io.barnabas.environment.Shard;
+import io.barnabas.environment.Timers.Timer;
+import io.barnabas.environment.Transport;
+import io.barnabas.metadata.store.MetadataStoreException;
+import io.barnabas.protocol.channel.ChannelSettings;
+import io.barnabas.protocol.channel.RequestChannel;
+import io.barnabas.protocol.message.DescribeQuorumRequest;
+import io.barnabas.protocol.message.DescribeQuorumResponse;
+import java.net.InetSocketAddress;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Asks all controllers from time to time what they lead, and finds what the Raft library does not:
+ * a listener that nobody reaches, and two quorums with one cluster id. The library would take their
+ * logs for one. To be used on the home shard.
+ */
+final class QuorumSurvey {
+  private static final Logger log = LoggerFactory.getLogger(QuorumSurvey.class);
+  private static final long INTERVAL_MS = 5_000;
+
+  /** A restart is over before so many questions in a row have failed. */
+  private static final int FAILURES_TO_TELL = 3;
+
+  private final Shard home;
+  private final Transport transport;
+  private final QuorumMember member;
+  private final Map<InetSocketAddress, RequestChannel> channels = new LinkedHashMap<>();
+  private final Map<InetSocketAddress, Integer> failures = new HashMap<>();
+  private Set<InetSocketAddress> rivals = Set.of();
+  private @Nullable Timer next;
+  private boolean hasToldOfRivals;
+  private boolean closed;
+
+  /**
+   * What a leader says.
+   *
+   * @param voters their ids, each with that of its directory
+   * @param addresses where they listen
+   */
+  private record Quorum(
+      InetSocketAddress leader, List<String> voters, List<InetSocketAddress> addresses) {}
+
+  QuorumSurvey(Shard home, Transport transport, QuorumMember member) {
+    this.home = home;
+    this.transport = transport;
+    this.member = member;
+  }
+
+  /** Fails with {@link MetadataStoreException} if a broker can't know which quorum to follow. */
+  CompletionStage<Void> requireOneQuorum() {
+    if (member.settings().isController() || member.others().size() < 2) {
+      return CompletableFuture.completedStage(null);
+    }
+    return askAll()
+        .thenAccept(
+            quorums -> {
+              if (areApart(quorums)) {
+                throw new MetadataStoreException(complaint(quorums));
+              }
+            });
+  }
+
+  /**
+   * Goes on asking until it is closed.
+   *
+   * @param followed where the leader is that this node follows
+   */
+  void repeat(Supplier<Optional<InetSocketAddress>> followed) {
+    if (!closed) {
+      next =
+          home.timers()
+              .schedule(
+                  INTERVAL_MS,
+                  () ->
+                      askAll()
+                          .thenAccept(
+                              quorums -> {
+                                conclude(quorums, followed.get());
+                                repeat(followed);
+                              }));
+    }
+  }
+
+  /** Whether a controller belongs to another quorum than the one that this node follows. */
+  boolean isRival(InetSocketAddress controller) {
+    return rivals.contains(controller);
+  }
+
+  /** Without a leader it keeps what it knows: that is when the library looks for another. */
+  private void conclude(List<Quorum> quorums, Optional<InetSocketAddress> followed) {
+    boolean areApart = areApart(quorums);
+    if (areApart && !hasToldOfRivals) {
+      log.error(complaint(quorums));
+    }
+    hasToldOfRivals = areApart;
+    quorums.stream()
+        .filter(quorum -> followed.filter(quorum.addresses()::contains).isPresent())
+        .findFirst()
+        .ifPresent(own -> rivals = rivalsOf(own, quorums));
+  }
+
+  /** A leader and its successor share voters. */
+  private static Set<InetSocketAddress> rivalsOf(Quorum own, List<Quorum> quorums) {
+    return quorums.stream()
+        .filter(other -> Collections.disjoint(own.voters(), other.voters()))
+        .flatMap(other -> other.addresses().stream())
+        .collect(Collectors.toSet());
+  }
+
+  private static boolean areApart(List<Quorum> quorums) {
+    return quorums.size() > 1 && !rivalsOf(quorums.getFirst(), quorums).isEmpty();
+  }
+
+  private static String complaint(List<Quorum> quorums) {
+    return "The controllers at %s each lead a quorum of their own: keep one, and format the others anew with --no-initial-controllers, so that they join it"
+        .formatted(
+            quorums.stream()
+                .map(quorum -> text(quorum.leader()))
+                .sorted()
+                .collect(Collectors.joining(" and ")));
+  }
+
+  private CompletionStage<List<Quorum>> askAll() {
+    List<InetSocketAddress> controllers = new ArrayList<>(member.others());
+    if (member.settings().isController() && !controllers.isEmpty()) {
+      controllers.add(member.address());
+    }
+    List<Quorum> quorums = new ArrayList<>();
+    return CompletableFuture.allOf(
+            controllers.stream()
+                .map(controller -> ask(controller).thenAccept(led -> led.ifPresent(quorums::add)))
+                .map(CompletionStage::toCompletableFuture)
+                .toArray(CompletableFuture[]::new))
+        .thenApply(_ -> quorums);
+  }
+
+  private CompletionStage<Optional<Quorum>> ask(InetSocketAddress controller) {
+    DescribeQuorumRequest.TopicData metadata =
+        new DescribeQuorumRequest.TopicData()
+            .topicName("__cluster_metadata")
+            .partitions(List.of(new DescribeQuorumRequest.PartitionData()));
+    return channels
+        .computeIfAbsent(
+            controller,
+            _ ->
+                new RequestChannel(
+                    home, transport, controller, ChannelSettings.of("raft-" + member.nodeId())))
+        .ask(
+            new DescribeQuorumRequest().topics(List.of(metadata)),
+            DescribeQuorumResponse.class,
+            member.settings().requestTimeoutMs())
+        .handle(
+            (answer, failure) -> {
+              if (failure != null) {
+                noteFailure(controller, failure);
+                return Optional.empty();
+              }
+              failures.remove(controller);
+              return ledBy(controller, answer);
+            });
+  }
+
+  private void noteFailure(InetSocketAddress controller, Throwable failure) {
+    if (failures.merge(controller, 1, Integer::sum) == FAILURES_TO_TELL && !closed) {
+      log.warn(
+          "The controller at {} does not answer ({}): start it, or check its listeners and the way there",
+          text(controller),
+          Objects.requireNonNullElse(failure.getCause(), failure).getMessage());
+    }
+  }
+
+  private static Optional<Quorum> ledBy(InetSocketAddress asked, DescribeQuorumResponse answer) {
+    List<String> voters =
+        answer.topics().stream()
+            .flatMap(topic -> topic.partitions().stream())
+            .flatMap(partition -> partition.currentVoters().stream())
+            .map(voter -> voter.replicaId() + " " + voter.replicaDirectoryId())
+            .toList();
+    Stream<InetSocketAddress> told =
+        answer.nodes().stream()
+            .flatMap(node -> node.listeners().stream())
+            .map(it -> InetSocketAddress.createUnresolved(it.host(), it.port()));
+    return voters.isEmpty()
+        ? Optional.empty()
+        : Optional.of(new Quorum(asked, voters, Stream.concat(Stream.of(asked), told).toList()));
+  }
+
+  private static String text(InetSocketAddress address) {
+    return address.getHostString() + ":" + address.getPort();
+  }
+
+  void close() {
+    closed = true;
+    if (next != null) {
+      next.cancel();
+    }
+    channels.values().forEach(RequestChannel::close);
+  }
+}
