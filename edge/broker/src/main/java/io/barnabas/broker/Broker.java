@@ -187,6 +187,7 @@ public final class Broker {
             hostName);
     return member
         .announce(advertised)
+        .thenRun(listeners::serve)
         .thenApply(_ -> this)
         .exceptionallyCompose(failure -> closeAfter(failure, listeners));
   }

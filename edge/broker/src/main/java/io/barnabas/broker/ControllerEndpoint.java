@@ -90,6 +90,7 @@ final class ControllerEndpoint implements ClusterMember.Door {
                     table, connection, principal, new ShardMetrics(connection.shard())),
                 () -> home.execute(() -> sessions.onConnectionClosed(connection.id())));
     balance = LeaderBalance.start(home, controller, config.cluster());
+    listeners.serve();
     return listeners.open(
         config.listeners().controllers(), network, listener -> entrance.of(listener, service));
   }

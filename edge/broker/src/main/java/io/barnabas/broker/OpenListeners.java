@@ -19,6 +19,7 @@ import java.util.function.Function;
 final class OpenListeners implements ListenerNames {
   private final Map<Integer, String> nameByPort = new ConcurrentHashMap<>();
   private final List<Listening> opened = new CopyOnWriteArrayList<>();
+  private final StartGate gate = new StartGate();
 
   /** Accepts at addresses, in their order; if one can't be had, none stays open. */
   CompletionStage<Void> open(
@@ -31,11 +32,16 @@ final class OpenListeners implements ListenerNames {
               _ ->
                   network
                       .at(listener)
-                      .listen(address, acceptors.apply(listener))
+                      .listen(address, gate.before(acceptors.apply(listener)))
                       .thenAccept(listening -> add(listener, listening)));
     }
     return all.exceptionallyCompose(
         failure -> close().thenCompose(_ -> CompletableFuture.failedStage(failure)));
+  }
+
+  /** Requests wait until this is called. */
+  void serve() {
+    gate.open();
   }
 
   private void add(Listener listener, Listening listening) {

@@ -136,14 +136,27 @@ public final class ActiveController implements ControllerLink {
             sessions.end();
           }
         });
+    store.onOtherLeader(this::leaveFormerLeader);
     Timer impatience = home.timers().schedule(FIRST_WORD_MS, this::tellThatItWaits);
     return own.open().whenComplete((_, _) -> impatience.cancel());
+  }
+
+  /**
+   * What waits for a leader that has vanished is asked of the next. A heartbeat that went on
+   * waiting would cost the broker its session.
+   */
+  private void leaveFormerLeader() {
+    RequestChannel former = leader;
+    if (former != null && !store.leader().equals(Optional.of(former.address()))) {
+      leader = null;
+      former.close();
+    }
   }
 
   private void tellThatItWaits() {
     log.warn(
         "No controller leads yet: this node waits until most of the controllers at {} reach each other",
-        config.cluster().controllers());
+        Patience.controllersOf(config));
   }
 
   @Override

@@ -8,6 +8,9 @@ import io.barnabas.metadata.config.Listener;
 import io.barnabas.metadata.controller.Command;
 import io.barnabas.metadata.controller.ControllerLink;
 import io.barnabas.metadata.image.BrokerRegistration;
+import io.barnabas.metadata.image.ClusterImage;
+import io.barnabas.metadata.image.PartitionImage;
+import io.barnabas.metadata.image.TopicImage;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.RefusedException;
 import io.barnabas.protocol.message.BrokerRegistrationRequest;
@@ -58,10 +61,32 @@ final class BrokerIdentity {
    */
   private long rememberedEpoch() {
     BrokerRegistration lastRun = controller.image().brokers().get(config.nodeId());
-    boolean remembers =
-        config.topicDefaults().isJournaled()
-            || logDirs.directories().stream().allMatch(LogDirectory::wasCleanShutdown);
-    return lastRun != null && remembers ? lastRun.epoch() : -1;
+    return lastRun != null && hasDisksOf(lastRun) && (wasClosedInOrder() || isAllJournaled())
+        ? lastRun.epoch()
+        : -1;
+  }
+
+  /** A directory that was wiped or replaced has another id. */
+  private boolean hasDisksOf(BrokerRegistration lastRun) {
+    return logDirs.directoryIds().containsAll(lastRun.logDirs());
+  }
+
+  private boolean wasClosedInOrder() {
+    return logDirs.directories().stream().allMatch(LogDirectory::wasCleanShutdown);
+  }
+
+  private boolean isAllJournaled() {
+    ClusterImage image = controller.image();
+    TopicSettings settings = new TopicSettings(config);
+    return image.topics().all().stream()
+        .filter(this::isReplicatedHere)
+        .allMatch(topic -> settings.of(image, topic.name()).logConfig().flush().journaled());
+  }
+
+  private boolean isReplicatedHere(TopicImage topic) {
+    return topic.partitions().stream()
+        .map(PartitionImage::replicas)
+        .anyMatch(replicas -> replicas.size() > 1 && replicas.contains(config.nodeId()));
   }
 
   private long epochOf(BrokerRegistrationResponse answer) {

@@ -30,11 +30,14 @@ final class Patience {
   /** Begins now. */
   static Patience of(BrokerConfig config, Shard shard) {
     return new Patience(
-        shard,
-        config.cluster().controllers().stream()
-            .map(address -> address.getHostString() + ":" + address.getPort())
-            .collect(Collectors.joining(" or ")),
-        config.cluster().initialRegistrationTimeoutMs());
+        shard, controllersOf(config), config.cluster().initialRegistrationTimeoutMs());
+  }
+
+  /** Their addresses, for the operator. */
+  static String controllersOf(BrokerConfig config) {
+    return config.cluster().controllers().stream()
+        .map(address -> address.getHostString() + ":" + address.getPort())
+        .collect(Collectors.joining(" or "));
   }
 
   private Patience(Shard shard, String controller, long timeoutMs) {

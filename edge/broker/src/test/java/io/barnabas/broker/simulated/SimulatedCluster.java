@@ -95,6 +95,11 @@ public final class SimulatedCluster {
     machines.get(node).process.crash();
   }
 
+  /** The machine is gone, and the node's next one has an empty disk. */
+  public void wipe(int node) {
+    machines.remove(node).process.crash();
+  }
+
   /** Ends a node in order. */
   public void stop(int node) {
     await(machines.get(node).broker.stop().toCompletableFuture());

@@ -203,6 +203,21 @@ public final class SimulatedQuorum {
     machines.get(node).process.crash();
   }
 
+  /** The machine is gone without a word. */
+  public void vanish(int node) {
+    SimulatedVolume gone = volume(node);
+    machines.values().forEach(other -> world.network().link(gone, other.volume).cut());
+    kill(node);
+  }
+
+  public SimulatedVolume volume(int node) {
+    return machines.get(node).volume;
+  }
+
+  public SimulatedProcess process(int node) {
+    return machines.get(node).process;
+  }
+
   public WireClient connect(int node) {
     return new WireClient(world, port(node));
   }
