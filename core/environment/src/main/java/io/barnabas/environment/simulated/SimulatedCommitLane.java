@@ -37,6 +37,7 @@ final class SimulatedCommitLane<E, R> implements CommitLane<E, R> {
     }
     waiting.add(added);
     if (waiting.size() == 1) {
+      turns.closeUntil(process.syncsStalledUntilNs());
       process.world().add(arrivalNs(turns), process, "commit", this::commit);
     }
     return added.stage();

@@ -15,6 +15,7 @@ public final class SimulatedProcess {
   private final SimulatedTransport transport;
   private boolean alive = true;
   private long pausedUntilNs;
+  private long syncsStalledUntilNs;
 
   SimulatedProcess(SimulatedWorld world, int id, SimulatedVolume volume, int shardCount) {
     this.world = world;
@@ -55,6 +56,15 @@ public final class SimulatedProcess {
   /** The process stands still for a while, as with SIGSTOP; then all comes at once. */
   public void pause(long durationNs) {
     pausedUntilNs = Math.max(pausedUntilNs, world.nowNs() + durationNs);
+  }
+
+  /** Syncs take very long: no commit lane begins anything for a while. */
+  public void stallSyncs(long durationNs) {
+    syncsStalledUntilNs = Math.max(syncsStalledUntilNs, world.nowNs() + durationNs);
+  }
+
+  long syncsStalledUntilNs() {
+    return syncsStalledUntilNs;
   }
 
   /** When it goes on. */

@@ -1,14 +1,17 @@
 package io.barnabas.simulator.cluster;
 
 import io.barnabas.environment.simulated.SeededRandomness;
+import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.Message;
 import io.barnabas.protocol.message.AlterPartitionReassignmentsRequest;
 import io.barnabas.protocol.message.AlterPartitionReassignmentsRequest.ReassignablePartition;
 import io.barnabas.protocol.message.AlterPartitionReassignmentsRequest.ReassignableTopic;
 import io.barnabas.protocol.message.CreateTopicsRequest;
 import io.barnabas.protocol.message.CreateTopicsRequest.CreatableTopic;
+import io.barnabas.protocol.message.CreateTopicsResponse;
 import io.barnabas.protocol.message.DeleteTopicsRequest;
 import io.barnabas.protocol.message.ElectLeadersRequest;
+import io.barnabas.simulator.quorum.MetadataHistory;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -26,17 +29,20 @@ final class Administrator {
   private final ClusterClients clients;
   private final List<SimulatedPartition> partitions;
   private final int brokers;
+  private final int minReplicas;
+  private final MetadataHistory history;
   private final SeededRandomness chance;
   private final ClusterClients.Connections connections;
+  private int lastingTopics;
   private boolean over;
 
-  /**
-   * @param brokers how many there are
-   */
-  Administrator(ClusterClients clients, List<SimulatedPartition> partitions, int brokers) {
+  Administrator(
+      ClusterClients clients, List<SimulatedPartition> partitions, SimulatedCluster cluster) {
     this.clients = clients;
     this.partitions = partitions;
-    this.brokers = brokers;
+    brokers = cluster.shape().brokers();
+    minReplicas = cluster.shape().minInSync();
+    history = cluster.history();
     chance = clients.newChance();
     connections = clients.newConnections();
   }
@@ -59,10 +65,12 @@ final class Administrator {
 
   private void act() {
     SimulatedPartition partition = partitions.get(chance.nextInt(partitions.size()));
-    switch (chance.nextInt(6)) {
+    switch (chance.nextInt(7)) {
       case 0, 1, 2 -> ask(1, reassign(partition, someBrokers()));
-      case 3 -> ask(1, reassign(partition, null));
+      // A move that is taken back may leave records on one disk.
+      case 3 -> ask(1, reassign(partition, minReplicas > 1 ? someBrokers() : null));
       case 4 -> ask(2, new ElectLeadersRequest().topicPartitions(null));
+      case 5 -> makeForGood("lasting-" + lastingTopics++);
       default -> makeOrDelete();
     }
   }
@@ -70,7 +78,7 @@ final class Administrator {
   private List<Integer> someBrokers() {
     List<Integer> rest = new ArrayList<>(IntStream.rangeClosed(1, brokers).boxed().toList());
     List<Integer> chosen = new ArrayList<>();
-    int count = 1 + chance.nextInt(Math.min(MAX_REPLICAS, brokers));
+    int count = minReplicas + chance.nextInt(MAX_REPLICAS - minReplicas + 1);
     while (chosen.size() < count) {
       chosen.add(rest.remove(chance.nextInt(rest.size())));
     }
@@ -89,6 +97,23 @@ final class Administrator {
                             new ReassignablePartition()
                                 .partitionIndex(partition.index())
                                 .replicas(replicas)))));
+  }
+
+  private void makeForGood(String name) {
+    CreatableTopic topic =
+        new CreatableTopic().name(name).numPartitions(1).replicationFactor((short) 1);
+    connections
+        .to(1 + chance.nextInt(brokers))
+        .ask(
+            7,
+            new CreateTopicsRequest().topics(List.of(topic)),
+            CreateTopicsResponse.class,
+            answer -> {
+              if (answer.topics().getFirst().errorCode() == ErrorCode.NONE.code()) {
+                history.onAcknowledged(name);
+              }
+            },
+            () -> {});
   }
 
   private void makeOrDelete() {

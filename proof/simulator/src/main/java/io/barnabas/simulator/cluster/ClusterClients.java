@@ -26,17 +26,24 @@ final class ClusterClients {
     return world.randomness().fork();
   }
 
-  /** One client's connections, by the id of the broker. */
+  /** One client's connections. */
   Connections newConnections() {
     return new Connections();
   }
 
   final class Connections {
-    private final Map<Integer, WireClient> byBroker = new HashMap<>();
+    private final Map<Integer, WireClient> byPort = new HashMap<>();
 
     WireClient to(int brokerId) {
-      return byBroker.computeIfAbsent(
-          brokerId, broker -> new WireClient(world, watch, SimulatedCluster.portOf(broker)));
+      return at(ClusterShape.brokerPort(brokerId));
+    }
+
+    WireClient toController(int id) {
+      return at(ClusterShape.controllerPort(id));
+    }
+
+    private WireClient at(int port) {
+      return byPort.computeIfAbsent(port, _ -> new WireClient(world, watch, port));
     }
   }
 

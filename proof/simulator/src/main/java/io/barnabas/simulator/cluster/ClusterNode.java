@@ -9,15 +9,17 @@ import io.barnabas.environment.simulated.SimulatedVolume;
 import io.barnabas.environment.simulated.SimulatedWorld;
 import io.barnabas.metadata.config.BrokerConfig;
 import io.barnabas.metadata.config.HostDefaults;
+import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.simulator.Watch;
 import java.nio.file.Path;
 import java.util.Map;
-import java.util.concurrent.CompletableFuture;
+import java.util.Objects;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** Runs the controller or a broker on a machine of its own, from time to time. */
+/** Runs a controller, a broker or both on a machine of its own, from time to time. */
 final class ClusterNode {
   static final Path ROOT = Path.of("/data");
 
@@ -26,27 +28,28 @@ final class ClusterNode {
 
   private final SimulatedWorld world;
   private final Watch watch;
-  private final Map<String, String> properties;
-  private final Consumer<Broker> onStarted;
+  private final BrokerConfig config;
+  private final Consumer<ClusterImage> onImage;
   private final SeededRandomness chance;
   private final SimulatedVolume volume;
   private @Nullable Life life;
-  private boolean isFilled;
+  private @Nullable Throwable lastFailure;
+  private boolean isScrapped;
 
   /**
    * A machine that is still off.
    *
-   * @param onStarted told each time when the node is ready
+   * @param onImage told of all metadata that the node learns while it is ready
    */
   ClusterNode(
       SimulatedWorld world,
       Watch watch,
       Map<String, String> properties,
-      Consumer<Broker> onStarted) {
+      Consumer<ClusterImage> onImage) {
     this.world = world;
     this.watch = watch;
-    this.properties = properties;
-    this.onStarted = onStarted;
+    this.config = BrokerConfig.parse(properties, new HostDefaults(1, ROOT.toString()));
+    this.onImage = onImage;
     this.chance = world.randomness().fork();
     this.volume = world.newVolume(ROOT);
   }
@@ -55,10 +58,20 @@ final class ClusterNode {
   private static final class Life {
     private final SimulatedProcess process;
     private @Nullable Broker broker;
+    private @Nullable ClusterImage image;
 
     Life(SimulatedProcess process) {
       this.process = process;
     }
+  }
+
+  int id() {
+    return config.nodeId();
+  }
+
+  /** Whether it is ready, and something is true of its metadata. */
+  boolean knows(Predicate<ClusterImage> fact) {
+    return isReady() && life != null && life.image != null && fact.test(life.image);
   }
 
   SimulatedVolume volume() {
@@ -71,23 +84,30 @@ final class ClusterNode {
 
   /** Starts the program; does nothing while it runs. */
   void start() {
-    if (life != null) {
+    if (life != null || isScrapped) {
       return;
     }
     Life begun = new Life(world.start(volume, 1 + chance.nextInt(2)));
     life = begun;
-    BrokerConfig config = BrokerConfig.parse(properties, new HostDefaults(1, ROOT.toString()));
+
     watch.when(
         Broker.start(
             config, begun.process.shards(), Network.plain(begun.process.transport()), "127.0.0.1"),
-        (broker, _) -> onStart(begun, broker));
+        (broker, failure) -> {
+          lastFailure = failure;
+          onStart(begun, broker);
+        });
   }
 
   /** What keeps it from starting is a disk that fails, or a controller that nobody reaches. */
   private void onStart(Life begun, @Nullable Broker broker) {
     if (broker != null) {
       begun.broker = broker;
-      onStarted.accept(broker);
+      broker.follow(
+          image -> {
+            begun.image = image;
+            onImage.accept(image);
+          });
     } else if (life == begun) {
       end(false);
       world.schedule(RESTART_NS, "restart", this::start);
@@ -104,14 +124,42 @@ final class ClusterNode {
       } else {
         ended.process.kill();
       }
+    } else if (losesPower) {
+      volume.crash();
+    }
+  }
+
+  /** Ends it for good. */
+  void scrap() {
+    end(true);
+    isScrapped = true;
+  }
+
+  /** Stops it in order and starts it again; does nothing unless it is ready. */
+  void restartInOrder() {
+    Life stopping = life;
+    if (isReady()) {
+      watch.when(
+          stop(),
+          (_, _) ->
+              world.schedule(
+                  0,
+                  "restart",
+                  () -> {
+                    if (life == stopping) {
+                      end(false);
+                      start();
+                    }
+                  }));
     }
   }
 
   /** Stops it in order; completes when its logs are closed. */
   CompletionStage<Void> stop() {
-    return life == null || life.broker == null
-        ? CompletableFuture.failedStage(new IllegalStateException("The node has not started"))
-        : life.broker.stop();
+    Life stopping = Objects.requireNonNull(life);
+    Broker broker = Objects.requireNonNull(stopping.broker);
+    stopping.broker = null;
+    return broker.stop();
   }
 
   void pause(long durationNs) {
@@ -123,6 +171,7 @@ final class ClusterNode {
   void stallDisk(long durationNs) {
     if (life != null) {
       life.process.shards().forEach((SimulatedShard shard) -> shard.stallDisk(durationNs));
+      life.process.stallSyncs(durationNs);
     }
   }
 
@@ -134,17 +183,16 @@ final class ClusterNode {
 
   /** There is room for so much more. */
   void fillDisk(long roomBytes) {
-    isFilled = true;
+
     volume.setCapacity(volume.usedBytes() + roomBytes);
   }
 
-  /** Starts the program again too: it hears of no metadata after it could not write them. */
   void makeRoom() {
-    if (isFilled) {
-      isFilled = false;
-      volume.setCapacity(Long.MAX_VALUE);
-      end(false);
-      start();
-    }
+    volume.setCapacity(Long.MAX_VALUE);
+  }
+
+  @Override
+  public String toString() {
+    return "node " + id() + (lastFailure == null ? "" : " (" + lastFailure + ")");
   }
 }

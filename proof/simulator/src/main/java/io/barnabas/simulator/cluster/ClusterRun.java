@@ -9,17 +9,23 @@ import io.barnabas.protocol.message.CreateTopicsRequest.CreatableTopic;
 import io.barnabas.protocol.message.CreateTopicsResponse;
 import io.barnabas.simulator.Patience;
 import io.barnabas.simulator.Simulation.Outcome;
+import io.barnabas.simulator.Violation;
 import io.barnabas.simulator.Watch;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
 
 /** Runs one seed of a cluster simulation. */
 final class ClusterRun {
   private static final String TOPIC = "topic";
   private static final long MS = 1_000_000;
   private static final long LIMIT = 60_000 * MS;
+  private static final long LOOK = 10 * MS;
+  private static final int PARTITIONS = 2;
 
   private final SimulatedWorld world;
   private final Watch watch = new Watch();
@@ -29,24 +35,24 @@ final class ClusterRun {
   private final List<SimulatedPartition> partitions = new ArrayList<>();
   private final List<Writer> writers = new ArrayList<>();
   private final ClusterClients clients;
-  private final int partitionCount;
+  private final QuorumWitness quorum;
 
-  ClusterRun(long seed, int brokers, int partitionCount, Flaws flaws) {
+  ClusterRun(long seed, ClusterShape shape, Flaws flaws) {
     world = new SimulatedWorld(seed);
     patience = new Patience(world, watch, LIMIT);
-    cluster = new SimulatedCluster(world, watch, brokers, flaws);
+    cluster = new SimulatedCluster(world, watch, shape, flaws);
     chance = world.randomness().fork();
     clients = new ClusterClients(world, watch);
-    this.partitionCount = partitionCount;
+    quorum = new QuorumWitness(clients, cluster);
   }
 
   void start() {
-    cluster.controller().start();
-    cluster.brokers().forEach(ClusterNode::start);
-    patience.require(
-        () -> cluster.brokers().stream().allMatch(ClusterNode::isReady), "A broker does not start");
+    cluster.nodes().forEach(ClusterNode::start);
+    requireOfAll(ClusterNode::isReady, "does not start");
+    quorum.start();
     createTopic();
     for (SimulatedPartition partition : partitions) {
+      new LeaderWitness(clients, partition).start();
       writers.add(new Writer(clients, partition, writers.size()));
       writers.add(new Writer(clients, partition, writers.size()));
     }
@@ -56,57 +62,122 @@ final class ClusterRun {
     patience.require(() -> clients.acknowledged() > 0, "Nothing was acknowledged at the start");
   }
 
-  private void createTopic() {
+  /** Looks from time to time: after each event it would cost more than the event. */
+  private void require(BooleanSupplier condition, Supplier<String> otherwise) {
+    long endNs = world.nowNs() + LIMIT;
+    while (!condition.getAsBoolean()) {
+      if (world.nowNs() > endNs) {
+        throw new Violation(otherwise.get());
+      }
+      world.runFor(LOOK);
+      watch.check();
+    }
+  }
+
+  private void requireOfAll(Predicate<ClusterNode> condition, String otherwise) {
+    require(
+        () -> cluster.nodes().stream().allMatch(condition),
+        () -> cluster.nodes().stream().filter(condition.negate()).toList() + " " + otherwise);
+  }
+
+  /** Asks until it is there: a broker may be fenced for a moment. */
+  private void askForTopic() {
     CreatableTopic wanted =
         new CreatableTopic()
             .name(TOPIC)
-            .numPartitions(partitionCount)
+            .numPartitions(PARTITIONS)
             .replicationFactor((short) Math.min(3, cluster.brokers().size()));
-    clients
-        .newConnections()
-        .to(1)
-        .ask(
-            7,
-            new CreateTopicsRequest().topics(List.of(wanted)),
-            CreateTopicsResponse.class,
-            _ -> {},
-            () -> {});
-    patience.require(
-        () -> cluster.image().topics().find(TOPIC) != null, "The topic is not created");
-    // A producer's first batches must not find a leader that has yet to hear of the topic.
-    patience.waitFor(() -> false, 1_000 * MS);
+    if (cluster.partition(TOPIC, 0) == null) {
+      clients
+          .newConnections()
+          .to(1)
+          .ask(
+              7,
+              new CreateTopicsRequest().topics(List.of(wanted)),
+              CreateTopicsResponse.class,
+              _ -> clients.later(LOOK, this::askForTopic),
+              () -> {});
+    }
+  }
+
+  private void createTopic() {
+    askForTopic();
+    requireOfAll(
+        node -> node.knows(image -> image.topics().find(TOPIC) != null),
+        "does not hear of the topic");
     TopicImage topic = Objects.requireNonNull(cluster.image().topics().find(TOPIC));
-    for (int index = 0; index < partitionCount; index++) {
+    for (int index = 0; index < PARTITIONS; index++) {
       partitions.add(SimulatedPartition.of(cluster, topic, index));
     }
   }
 
   /** Nothing that was acknowledged or read may change, whatever happens. */
   void safetyPhase() {
-    Troubles troubles = new Troubles(world, cluster);
-    Administrator administrator = new Administrator(clients, partitions, cluster.brokers().size());
+    Troubles troubles = new Troubles(world, cluster, quorum);
+    Administrator administrator = new Administrator(clients, partitions, cluster);
     troubles.start();
     administrator.start();
-    patience.waitFor(() -> false, (1_000 + chance.nextInt(3_000)) * MS);
+    patience.waitFor(() -> false, (2_000 + chance.nextInt(4_000)) * MS);
     troubles.end();
     administrator.end();
   }
 
+  /** All machines lose their power under load. No election may be unclean for that. */
+  void powerCutPhase() {
+    patience.waitFor(() -> false, chance.nextInt(500) * MS);
+    new Troubles(world, cluster, quorum).cutPowerOfSite();
+    patience.require(
+        () -> {
+          partitions.forEach(ClusterRun::requireCleanLeader);
+          return cluster.nodes().stream().allMatch(ClusterNode::isReady);
+        },
+        "A node does not start");
+  }
+
+  private static void requireCleanLeader(SimulatedPartition partition) {
+    if (partition.image().leaderRecoveryState() != 0) {
+      throw new Violation(partition + " has had an unclean election");
+    }
+  }
+
   /** When all is well again, every writer, every replica and every move must make progress. */
   void livenessPhase() {
+    requireOfAll(ClusterNode::isReady, "does not start");
     int before = clients.acknowledged();
-    patience.require(
-        () -> clients.acknowledged() > before + 5 * partitions.size(), "Writers make no progress");
+    require(
+        () -> clients.acknowledged() > before + 5 * partitions.size(),
+        () -> "Writers make no progress: " + images());
     clients.stop();
-    patience.require(
-        () -> writers.stream().allMatch(Writer::isIdle), "A batch is never acknowledged");
-    patience.require(
-        () -> partitions.stream().map(SimulatedPartition::image).allMatch(ClusterRun::isWhole),
-        "A replica does not come into sync, or a move does not end");
-    patience.require(
-        () -> cluster.brokers().stream().allMatch(ClusterNode::isReady), "A broker does not start");
-    // What the controller said last is to reach all brokers.
-    patience.waitFor(() -> false, 2_000 * MS);
+    require(
+        () -> writers.stream().allMatch(Writer::isIdle),
+        () -> "A batch is never acknowledged: " + images());
+    require(quorum::seesAllVote, () -> "A controller is not replaced");
+    requireRest();
+    requireOfAll(node -> node.knows(cluster.history()::isIn), "lacks a topic that was created");
+  }
+
+  /** What the administrator has asked for may be carried out late. */
+  private void requireRest() {
+    List<List<Integer>> replicas;
+    do {
+      require(
+          () -> images().stream().allMatch(ClusterRun::isWhole),
+          () -> "A replica does not come into sync, or a move does not end: " + images());
+      replicas = replicas();
+      long offset = cluster.image().offset();
+      requireOfAll(
+          node -> node.knows(image -> image.offset() >= offset),
+          "does not learn what was committed");
+      patience.waitFor(() -> false, 1_200 * MS);
+    } while (!replicas.equals(replicas()));
+  }
+
+  private List<List<Integer>> replicas() {
+    return images().stream().map(PartitionImage::replicas).toList();
+  }
+
+  private List<PartitionImage> images() {
+    return partitions.stream().map(SimulatedPartition::image).toList();
   }
 
   private static boolean isWhole(PartitionImage partition) {
@@ -119,8 +190,8 @@ final class ClusterRun {
   void audit() {
     List<CompletableFuture<Void>> stops =
         cluster.brokers().stream().map(node -> node.stop().toCompletableFuture()).toList();
-    patience.require(
-        () -> stops.stream().allMatch(CompletableFuture::isDone), "A broker does not stop");
+    require(
+        () -> stops.stream().allMatch(CompletableFuture::isDone), () -> "A broker does not stop");
     stops.forEach(CompletableFuture::join);
     partitions.forEach(partition -> new ReplicaAudit(partition, cluster).run());
   }
@@ -130,8 +201,13 @@ final class ClusterRun {
         partitions.stream().mapToInt(partition -> partition.image().leaderEpoch()).sum();
     return new Outcome(
         world.trace().hash(),
-        "%d brokers, %d elections, %d batches acknowledged, %d reads"
+        "%d brokers, %d controllers, %d disks lost, %d elections, %d batches acknowledged, %d reads"
             .formatted(
-                cluster.brokers().size(), elections, clients.acknowledged(), clients.read()));
+                cluster.brokers().size(),
+                cluster.shape().controllers(),
+                cluster.lostDirectories().size(),
+                elections,
+                clients.acknowledged(),
+                clients.read()));
   }
 }

@@ -1,14 +1,14 @@
 package io.barnabas.simulator.cluster;
 
 import io.barnabas.simulator.Simulation;
+import io.barnabas.simulator.Simulation.Outcome;
 
 /**
- * Simulates brokers that replicate, first while everything goes wrong that can, then with nothing
- * wrong any more: then every writer must get on, and all replicas must become equal.
+ * Simulates controllers that agree and brokers that replicate, first while everything goes wrong
+ * that can, then with nothing wrong any more: then every writer must get on, and all replicas must
+ * become equal.
  */
 public final class ClusterSimulation implements Simulation {
-  private static final int FEWEST_BROKERS = 3;
-  private static final int MOST_BROKERS = 7;
 
   private final Flaws flaws;
 
@@ -22,19 +22,23 @@ public final class ClusterSimulation implements Simulation {
 
   @Override
   public Outcome run(long seed) {
-    int brokers = FEWEST_BROKERS + (int) Math.floorMod(seed, MOST_BROKERS - FEWEST_BROKERS + 1L);
-    ClusterRun run = new ClusterRun(seed, brokers, 2, flaws);
-    run.start();
-    run.safetyPhase();
-    run.livenessPhase();
-    run.audit();
-    return run.outcome();
+    return run(new ClusterRun(seed, ClusterShape.of(seed), flaws), ClusterRun::safetyPhase);
+  }
+
+  /** The same with one trouble only: the whole site loses its power. */
+  public static Outcome runWithPowerCut(long seed) {
+    return run(new ClusterRun(seed, ClusterShape.of(seed), Flaws.NONE), ClusterRun::powerCutPhase);
   }
 
   /** The same without anything that goes wrong. */
   static Outcome runInPeace(long seed, int brokers) {
-    ClusterRun run = new ClusterRun(seed, brokers, 2, Flaws.NONE);
+    return run(
+        new ClusterRun(seed, new ClusterShape(1, brokers, false, false, 1), Flaws.NONE), _ -> {});
+  }
+
+  private static Outcome run(ClusterRun run, java.util.function.Consumer<ClusterRun> troubles) {
     run.start();
+    troubles.accept(run);
     run.livenessPhase();
     run.audit();
     return run.outcome();

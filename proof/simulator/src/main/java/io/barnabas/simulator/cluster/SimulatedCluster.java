@@ -4,100 +4,101 @@ import io.barnabas.environment.simulated.SimulatedWorld;
 import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.metadata.image.PartitionImage;
 import io.barnabas.metadata.image.TopicImage;
+import io.barnabas.protocol.primitive.Uuid;
 import io.barnabas.simulator.Watch;
-import java.util.HashMap;
+import io.barnabas.simulator.quorum.MetadataHistory;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Holds a controller and its brokers, each on a machine of its own, and what the controller says.
+ * Holds controllers and brokers, each on a machine of its own, and what they know of the cluster.
  */
 final class SimulatedCluster {
-  private static final int CONTROLLER_ID = 100;
-  private static final int FIRST_PORT = 9_000;
-
-  private final ClusterNode controller;
-  private final List<ClusterNode> brokers;
+  private final SimulatedWorld world;
+  private final Watch watch;
+  private final ClusterShape shape;
+  private final Flaws flaws;
+  private final Map<Integer, ClusterNode> nodes = new TreeMap<>();
+  private final MetadataHistory history = new MetadataHistory();
+  private final Set<Uuid> lostDirectories = new HashSet<>();
   private ClusterImage image = ClusterImage.empty("");
 
-  /** All machines are off. The brokers' ids begin with 1. */
-  SimulatedCluster(SimulatedWorld world, Watch watch, int brokerCount, Flaws flaws) {
-    controller =
-        new ClusterNode(
-            world,
-            watch,
-            controllerProperties(flaws.electsAnyone()),
-            node -> node.follow(latest -> image = latest));
-    brokers =
-        IntStream.rangeClosed(1, brokerCount)
-            .mapToObj(id -> new ClusterNode(world, watch, brokerProperties(id), _ -> {}))
-            .toList();
-    brokers.forEach(node -> node.volume().setFaults(flaws.disks()));
+  /** All machines are off. */
+  SimulatedCluster(SimulatedWorld world, Watch watch, ClusterShape shape, Flaws flaws) {
+    this.world = world;
+    this.watch = watch;
+    this.shape = shape;
+    this.flaws = flaws;
+    shape.firstVoters().forEach(id -> shape.format(id, add(id).volume()));
+    IntStream.rangeClosed(1, shape.brokers())
+        .filter(id -> !shape.isController(id))
+        .forEach(this::add);
   }
 
-  private static Map<String, String> controllerProperties(boolean electsAnyone) {
-    return Map.of(
-        "node.id",
-        Integer.toString(CONTROLLER_ID),
-        "process.roles",
-        "controller",
-        "controller.listener.names",
-        "CONTROLLER",
-        "listeners",
-        "CONTROLLER://127.0.0.1:" + portOf(CONTROLLER_ID),
-        "log.dirs",
-        ClusterNode.ROOT.toString(),
-        "broker.session.timeout.ms",
-        "300",
-        "leader.imbalance.check.interval.seconds",
-        "1",
-        "unclean.leader.election.enable",
-        Boolean.toString(electsAnyone));
+  private ClusterNode add(int id) {
+    Map<String, String> properties = shape.properties(id);
+    properties.put("unclean.leader.election.enable", Boolean.toString(flaws.electsAnyone()));
+    ClusterNode node = new ClusterNode(world, watch, properties, known -> onImage(id, known));
+    node.volume().setFaults(flaws.disks());
+    nodes.put(id, node);
+    return node;
   }
 
-  private static Map<String, String> brokerProperties(int id) {
-    Map<String, String> properties = new HashMap<>();
-    properties.put("node.id", Integer.toString(id));
-    properties.put("process.roles", "broker");
-    properties.put("controller.listener.names", "CONTROLLER");
-    properties.put("controller.quorum.bootstrap.servers", "127.0.0.1:" + portOf(CONTROLLER_ID));
-    properties.put("listeners", "PLAINTEXT://127.0.0.1:" + portOf(id));
-    properties.put("log.dirs", ClusterNode.ROOT.toString());
-    properties.put("broker.heartbeat.interval.ms", "60");
-    properties.put("replica.lag.time.max.ms", "300");
-    properties.put("replica.fetch.wait.max.ms", "50");
-    properties.put("replica.socket.timeout.ms", "400");
-    properties.put("log.flush.offset.checkpoint.interval.ms", "200");
-    properties.put("log.journal.file.bytes", Integer.toString(1 << 20));
-    properties.put("log.journal.files", "2");
-    return properties;
+  private void onImage(int node, ClusterImage known) {
+    history.onImage(node, known);
+    if (known.offset() > image.offset()) {
+      image = known;
+    }
   }
 
-  /** Where clients reach a broker. */
-  static int portOf(int nodeId) {
-    return FIRST_PORT + nodeId;
+  /** A machine is gone for good. Returns its successor, which is off and has an empty disk. */
+  ClusterNode replace(ClusterNode lost, int successorId) {
+    lost.scrap();
+    nodes.remove(lost.id());
+    lostDirectories.add(ClusterShape.firstDirectoryOf(lost.id()));
+    return add(successorId);
   }
 
-  ClusterNode controller() {
-    return controller;
+  Set<Uuid> lostDirectories() {
+    return lostDirectories;
+  }
+
+  ClusterShape shape() {
+    return shape;
+  }
+
+  MetadataHistory history() {
+    return history;
+  }
+
+  List<ClusterNode> nodes() {
+    return List.copyOf(nodes.values());
+  }
+
+  List<Integer> controllerIds() {
+    return nodes.keySet().stream().filter(shape::isController).toList();
   }
 
   List<ClusterNode> brokers() {
-    return brokers;
+    return nodes().subList(0, shape.brokers());
   }
 
   ClusterNode broker(int id) {
-    return brokers.get(id - 1);
+    return Objects.requireNonNull(nodes.get(id));
   }
 
-  /** What the controller said last. */
+  /** The latest that any node has seen. */
   ClusterImage image() {
     return image;
   }
 
-  /** A partition as the controller sees it; null where there is none. */
+  /** A partition in that image; null where there is none. */
   @Nullable PartitionImage partition(String topic, int index) {
     TopicImage found = image.topics().find(topic);
     return found == null ? null : found.partition(index);

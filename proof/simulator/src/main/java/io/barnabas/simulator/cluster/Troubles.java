@@ -3,29 +3,32 @@ package io.barnabas.simulator.cluster;
 import io.barnabas.environment.simulated.SeededRandomness;
 import io.barnabas.environment.simulated.SimulatedLink;
 import io.barnabas.environment.simulated.SimulatedWorld;
-import java.util.ArrayList;
 import java.util.List;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Makes things go wrong in a cluster: machines lose their power, processes are killed or stand
- * still, links are cut or slow, disks stall or are full, clocks jump. The controller is not spared.
+ * still, links are cut or slow, disks stall or are full, clocks jump. One machine may be lost with
+ * its disk. The active controller gets more than its share.
  */
 final class Troubles {
-  private static final int MAX_PAUSE_NS = 400_000_000;
-  private static final int MAX_LENGTH_NS = 900_000_000;
+  private static final Logger LOG = LoggerFactory.getLogger(Troubles.class);
+  private static final int SPARE_CONTROLLER = 200;
+  private static final int MAX_PAUSE_NS = 600_000_000;
+  private static final int MAX_LENGTH_NS = 1_200_000_000;
   private static final int MAX_ROOM_BYTES = 20_000;
 
   private final SimulatedWorld world;
   private final SimulatedCluster cluster;
-  private final List<ClusterNode> nodes;
+  private final QuorumWitness quorum;
   private final SeededRandomness chance;
   private boolean over;
 
-  Troubles(SimulatedWorld world, SimulatedCluster cluster) {
+  Troubles(SimulatedWorld world, SimulatedCluster cluster, QuorumWitness quorum) {
     this.world = world;
     this.cluster = cluster;
-    this.nodes = new ArrayList<>(cluster.brokers());
-    nodes.add(cluster.controller());
+    this.quorum = quorum;
     this.chance = world.randomness().fork();
   }
 
@@ -37,27 +40,89 @@ final class Troubles {
     if (over) {
       return;
     }
-    ClusterNode node = any();
-    switch (chance.nextInt(12)) {
-      case 0, 1 -> restart(node, true);
-      case 2 -> restart(node, false);
-      case 3, 4 -> cut(node, any());
-      case 5 -> cutBothWays(node, any());
-      case 6 -> link(node, any()).slowBy(chance.nextInt(100_000_000));
-      case 7 -> cutBothWays(node, cluster.controller());
-      case 8 -> node.stallDisk(chance.nextInt(MAX_LENGTH_NS));
-      case 9 -> node.pause(chance.nextInt(MAX_LENGTH_NS));
-      case 10 -> {
-        node.fillDisk(chance.nextInt(MAX_ROOM_BYTES));
-        later(node::makeRoom);
-      }
-      default -> node.jumpClock(chance.nextInt(20_000) - 10_000);
-    }
+    ClusterNode node = chance.chance(200) ? activeController() : any();
+    Kind kind = Kind.values()[chance.nextInt(Kind.values().length)];
+    LOG.info("At {} ms: {} for {}", world.nowNs() / 1_000_000, kind, node);
+    cause(kind, node);
     start();
   }
 
+  private enum Kind {
+    POWER_CUT,
+    SILENT_POWER_CUT,
+    POWER_CUT_OF_SITE,
+    KILL,
+    RESTART_IN_ORDER,
+    PAUSE,
+    CUT_ONE_WAY,
+    CUT_BOTH_WAYS,
+    CUT_FROM_CONTROLLER,
+    CUT_FROM_ALL,
+    SLOW_LINK,
+    SLOW_DISK,
+    FULL_DISK,
+    LOST_DISK,
+    CLOCK_JUMP
+  }
+
+  private void cause(Kind kind, ClusterNode node) {
+    switch (kind) {
+      case POWER_CUT -> restart(node, true);
+      case SILENT_POWER_CUT -> {
+        cutFromAll(node);
+        restart(node, true);
+      }
+      case POWER_CUT_OF_SITE -> {
+        if (chance.chance(300)) {
+          cutPowerOfSite();
+        }
+      }
+      case KILL -> restart(node, false);
+      case RESTART_IN_ORDER -> node.restartInOrder();
+      case PAUSE -> node.pause(chance.nextInt(MAX_LENGTH_NS));
+      case CUT_ONE_WAY -> cut(node, any());
+      case CUT_BOTH_WAYS -> cutBothWays(node, any());
+      case CUT_FROM_CONTROLLER -> cutBothWays(node, activeController());
+      case CUT_FROM_ALL -> cutFromAll(node);
+      case SLOW_LINK -> link(node, any()).slowBy(chance.nextInt(100_000_000));
+      case SLOW_DISK -> node.stallDisk(chance.nextInt(MAX_LENGTH_NS));
+      case FULL_DISK -> {
+        node.fillDisk(chance.chance(500) ? 0 : chance.nextInt(MAX_ROOM_BYTES));
+        later(node::makeRoom);
+      }
+      case LOST_DISK -> replace(node);
+      case CLOCK_JUMP -> node.jumpClock(chance.nextInt(20_000) - 10_000);
+    }
+  }
+
+  /** All machines lose their power at one instant, and come back one by one. */
+  void cutPowerOfSite() {
+    cluster.nodes().forEach(node -> restart(node, true));
+  }
+
+  /** A broker's successor has its id; a controller's may have another. */
+  private void replace(ClusterNode node) {
+    ClusterShape shape = cluster.shape();
+    if (shape.canLoseDiskOf(node.id()) && cluster.lostDirectories().isEmpty()) {
+      boolean keepsId = shape.isBroker(node.id()) || chance.chance(500);
+      later(cluster.replace(node, keepsId ? node.id() : SPARE_CONTROLLER)::start);
+    }
+  }
+
   private ClusterNode any() {
+    List<ClusterNode> nodes = cluster.nodes();
     return nodes.get(chance.nextInt(nodes.size()));
+  }
+
+  private ClusterNode activeController() {
+    return cluster.nodes().stream()
+        .filter(node -> node.id() == quorum.leader())
+        .findFirst()
+        .orElseGet(this::any);
+  }
+
+  private void cutFromAll(ClusterNode node) {
+    cluster.nodes().forEach(other -> cutBothWays(node, other));
   }
 
   private void later(Runnable end) {
@@ -87,8 +152,8 @@ final class Troubles {
   /** All is well from now on. */
   void end() {
     over = true;
-    for (ClusterNode node : nodes) {
-      nodes.forEach(other -> link(node, other).heal());
+    for (ClusterNode node : cluster.nodes()) {
+      cluster.nodes().forEach(other -> link(node, other).heal());
       node.makeRoom();
       node.start();
     }

@@ -37,6 +37,9 @@ final class Writer {
   private int leader;
   private int nextSequence;
 
+  /** A log takes any sequence number from a producer that it does not know yet. */
+  private int maxInFlight = 1;
+
   /**
    * @param number tells this writer's values and producer id from those of others
    */
@@ -73,7 +76,7 @@ final class Writer {
   private void act() {
     if (unacknowledged.stream().anyMatch(batch -> batch.failed)) {
       sendAgain();
-    } else if (clients.isRunning() && unacknowledged.size() < MAX_IN_FLIGHT) {
+    } else if (clients.isRunning() && unacknowledged.size() < maxInFlight) {
       send(newBatch());
     }
     start();
@@ -142,6 +145,7 @@ final class Writer {
         batch.underWay = false;
         partition.history().acknowledged(batch.values, answer.baseOffset());
         unacknowledged.remove(batch);
+        maxInFlight = MAX_IN_FLIGHT;
         clients.countAcknowledged();
       }
       case NOT_LEADER_OR_FOLLOWER,

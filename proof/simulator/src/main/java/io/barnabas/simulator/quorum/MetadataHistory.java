@@ -8,13 +8,13 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /** Knows what all controllers have seen, and finds what can't be true of one log. */
-final class MetadataHistory {
+public final class MetadataHistory {
   private final Map<Integer, Integer> leaderByEpoch = new HashMap<>();
   private final Map<Long, Integer> imageByOffset = new HashMap<>();
   private final Set<String> acknowledged = new TreeSet<>();
 
   /** A controller decides commands under an epoch. */
-  void onLeading(int epoch, int node) {
+  public void onLeading(int epoch, int node) {
     Integer other = leaderByEpoch.putIfAbsent(epoch, node);
     if (other != null && other != node) {
       throw new Violation("Nodes %d and %d both lead in epoch %d".formatted(other, node, epoch));
@@ -22,7 +22,7 @@ final class MetadataHistory {
   }
 
   /** What is committed up to an offset is the same for everybody, and for ever. */
-  void onImage(int node, ClusterImage image) {
+  public void onImage(int node, ClusterImage image) {
     Integer other = imageByOffset.putIfAbsent(image.offset(), image.hashCode());
     if (other != null && other != image.hashCode()) {
       throw new Violation(
@@ -30,7 +30,7 @@ final class MetadataHistory {
     }
   }
 
-  void onAcknowledged(String topic) {
+  public void onAcknowledged(String topic) {
     acknowledged.add(topic);
   }
 
@@ -38,12 +38,12 @@ final class MetadataHistory {
     return acknowledged.size();
   }
 
-  int epochs() {
+  public int epochs() {
     return leaderByEpoch.size();
   }
 
   /** Whether a controller knows all that was promised. */
-  boolean isIn(ClusterImage image) {
+  public boolean isIn(ClusterImage image) {
     return acknowledged.stream().allMatch(topic -> image.topics().find(topic) != null);
   }
 }

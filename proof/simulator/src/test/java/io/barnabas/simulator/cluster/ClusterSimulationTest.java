@@ -8,6 +8,9 @@ import io.barnabas.environment.simulated.FaultPlan.Fault;
 import io.barnabas.environment.simulated.FaultPlan.Kind;
 import io.barnabas.simulator.SeedRange;
 import io.barnabas.simulator.SeedRange.FailedSeedException;
+import io.barnabas.simulator.Simulation;
+import io.barnabas.simulator.Violation;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class ClusterSimulationTest {
@@ -16,6 +19,11 @@ class ClusterSimulationTest {
   @Test
   void everySeedHolds() {
     SeedRange.fromProperties(SEEDS).run("ClusterSimulationTest", new ClusterSimulation());
+  }
+
+  @Test
+  void aPowerCutOfTheWholeSiteLosesNothing() {
+    SeedRange.fromProperties(5).run("ClusterSimulationTest", ClusterSimulation::runWithPowerCut);
   }
 
   @Test
@@ -36,18 +44,51 @@ class ClusterSimulationTest {
 
   @Test
   void anAcknowledgementOfWhatIsNotOnTheDiskIsFound() {
+    assertFound(withoutSyncOf(".*journal"));
+  }
+
+  @Test
+  void anEpochCheckThatIsLeftOutIsFound() throws ReflectiveOperationException {
     assertFound(
-        new Flaws(
-            false,
-            operation ->
-                operation.kind() == Kind.SYNC && operation.path().toString().endsWith(".journal")
-                    ? Fault.IGNORE
-                    : Fault.NONE));
+        new PlantedFault(
+                "io.barnabas.replication.LeaderEpoch", "admits", code -> code.pop().iconst_1())
+            .simulation());
+  }
+
+  @Test
+  void aHighWatermarkThatIsOneTooHighIsFound() throws ReflectiveOperationException {
+    assertFound(
+        new PlantedFault(
+                "io.barnabas.replication.InSyncReplicas",
+                "commonEnd",
+                code -> code.lconst_1().ladd())
+            .simulation());
+  }
+
+  @Test
+  @Tag("long")
+  void aVoterThatDoesNotSyncIsFound() {
+    assertFound(withoutSyncOf(".*__cluster_metadata-0/.*log"));
+  }
+
+  private static Flaws withoutSyncOf(String files) {
+    return new Flaws(
+        false,
+        operation ->
+            operation.kind() == Kind.SYNC && operation.path().toString().matches(files)
+                ? Fault.IGNORE
+                : Fault.NONE);
   }
 
   private static void assertFound(Flaws flaws) {
-    assertThatThrownBy(() -> new SeedRange(0, 200).run("flawed", new ClusterSimulation(flaws)))
+    assertFound(new ClusterSimulation(flaws));
+  }
+
+  private static void assertFound(Simulation flawed) {
+    assertThatThrownBy(() -> new SeedRange(0, 200).run("flawed", flawed))
         .isInstanceOf(FailedSeedException.class)
-        .hasMessageContaining("--seed");
+        .hasCauseInstanceOf(Violation.class)
+        .hasMessageContaining("--seed")
+        .satisfies(found -> System.out.println("As planted: " + found.getMessage()));
   }
 }

@@ -1,0 +1,146 @@
+package io.barnabas.simulator.cluster;
+
+import io.barnabas.environment.simulated.SeededRandomness;
+import io.barnabas.environment.simulated.SimulatedVolume;
+import io.barnabas.metadata.config.PropertiesText;
+import io.barnabas.protocol.primitive.Uuid;
+import io.barnabas.quorum.InitialVoters;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.InetSocketAddress;
+import java.nio.charset.StandardCharsets;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+/**
+ * Says which nodes a cluster has, and how they are set up. The brokers' ids begin with 1.
+ *
+ * @param isCombined whether controllers share their processes with brokers
+ * @param hasFixedVoters whether the configuration names the voters; else the log does
+ * @param minInSync {@code min.insync.replicas}
+ */
+record ClusterShape(
+    int controllers, int brokers, boolean isCombined, boolean hasFixedVoters, int minInSync) {
+  private static final int FIRST_CONTROLLER_APART = 101;
+
+  /** Short times, so that much happens in few seconds. */
+  private static final Map<String, String> COMMON =
+      PropertiesText.parse(
+          """
+    controller.listener.names=CONTROLLER
+    controller.quorum.election.timeout.ms=200
+    controller.quorum.election.backoff.max.ms=100
+    controller.quorum.fetch.timeout.ms=500
+    controller.quorum.request.timeout.ms=500
+    metadata.log.max.record.bytes.between.snapshots=2000
+    broker.session.timeout.ms=400
+    broker.heartbeat.interval.ms=100
+    leader.imbalance.check.interval.seconds=1
+    replica.lag.time.max.ms=300
+    replica.fetch.wait.max.ms=100
+    replica.socket.timeout.ms=400
+    log.flush.offset.checkpoint.interval.ms=200
+    log.journal.file.bytes=1048576
+    log.journal.files=2
+    """,
+          List.of());
+
+  /** One to five controllers, and three to seven brokers. */
+  static ClusterShape of(long seed) {
+    SeededRandomness chance = new SeededRandomness(seed);
+    return new ClusterShape(
+        1 + chance.nextInt(5),
+        3 + chance.nextInt(5),
+        chance.chance(500),
+        chance.chance(250),
+        1 + chance.nextInt(2));
+  }
+
+  List<Integer> firstVoters() {
+    int first = isCombined ? 1 : FIRST_CONTROLLER_APART;
+    return IntStream.range(first, first + controllers).boxed().toList();
+  }
+
+  boolean isBroker(int id) {
+    return id <= brokers;
+  }
+
+  boolean isController(int id) {
+    return !isBroker(id) || firstVoters().contains(id);
+  }
+
+  /**
+   * Whether the cluster promises to outlive the loss of a node's disk. A record must be on two
+   * disks for that. A voter must leave a majority behind, which can tell it from its successor.
+   */
+  boolean canLoseDiskOf(int id) {
+    return (!isBroker(id) || minInSync > 1)
+        && (!isController(id) || (controllers >= 3 && !hasFixedVoters));
+  }
+
+  static int brokerPort(int id) {
+    return 9_000 + id;
+  }
+
+  static int controllerPort(int id) {
+    return 10_000 + id;
+  }
+
+  Map<String, String> properties(int id) {
+    Map<String, String> listenerByRole = new TreeMap<>();
+    if (isBroker(id)) {
+      listenerByRole.put("broker", "PLAINTEXT://127.0.0.1:" + brokerPort(id));
+    }
+    if (isController(id)) {
+      listenerByRole.put("controller", "CONTROLLER://127.0.0.1:" + controllerPort(id));
+    }
+    Map<String, String> properties = new HashMap<>(COMMON);
+    properties.put("node.id", Integer.toString(id));
+    properties.put("process.roles", String.join(",", listenerByRole.keySet()));
+    properties.put("listeners", String.join(",", listenerByRole.values()));
+    properties.put("min.insync.replicas", Integer.toString(minInSync));
+    properties.put(
+        "controller.quorum.auto.join.enable",
+        Boolean.toString(isController(id) && !hasFixedVoters));
+    properties.put(
+        hasFixedVoters ? "controller.quorum.voters" : "controller.quorum.bootstrap.servers",
+        firstVoters().stream().map(this::entryOf).collect(Collectors.joining(",")));
+    return properties;
+  }
+
+  private String entryOf(int voter) {
+    return (hasFixedVoters ? voter + "@" : "") + "127.0.0.1:" + controllerPort(voter);
+  }
+
+  /** Prepares the disk of one of the first voters, as {@code kafka-storage.sh format} does. */
+  void format(int id, SimulatedVolume volume) {
+    String owner =
+        "version=1\ncluster.id=simulated\nnode.id=%d\ndirectory.id=%s\n"
+            .formatted(id, firstDirectoryOf(id));
+    try {
+      volume.replace(
+          volume.root().resolve("meta.properties"), StandardCharsets.UTF_8.encode(owner));
+      if (!hasFixedVoters) {
+        new InitialVoters("CONTROLLER", firstVoters().stream().map(ClusterShape::voter).toList())
+            .write(volume, volume.root().resolve("__cluster_metadata-0"));
+      }
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  private static InitialVoters.Voter voter(int id) {
+    return new InitialVoters.Voter(
+        id,
+        firstDirectoryOf(id),
+        InetSocketAddress.createUnresolved("127.0.0.1", controllerPort(id)));
+  }
+
+  static Uuid firstDirectoryOf(int voter) {
+    return new Uuid(voter, voter);
+  }
+}

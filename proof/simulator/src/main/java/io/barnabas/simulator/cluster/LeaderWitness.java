@@ -1,0 +1,88 @@
+package io.barnabas.simulator.cluster;
+
+import io.barnabas.protocol.ErrorCode;
+import io.barnabas.protocol.message.ListOffsetsRequest;
+import io.barnabas.protocol.message.ListOffsetsRequest.ListOffsetsPartition;
+import io.barnabas.protocol.message.ListOffsetsRequest.ListOffsetsTopic;
+import io.barnabas.protocol.message.ListOffsetsResponse;
+import io.barnabas.protocol.message.ListOffsetsResponse.ListOffsetsPartitionResponse;
+import io.barnabas.simulator.Violation;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Asks all replicas of a partition where it ends in the latest epoch. Only one may answer in an
+ * epoch, and never with less than was acknowledged before the question.
+ */
+final class LeaderWitness {
+  private static final long PAUSE_NS = 150_000_000;
+  private static final int VERSION = 7;
+  private static final int CONSUMER = -1;
+  private static final long LATEST = -1;
+
+  private final ClusterClients clients;
+  private final SimulatedPartition partition;
+  private final ClusterClients.Connections connections;
+  private final Map<Integer, Integer> leaderByEpoch = new HashMap<>();
+
+  LeaderWitness(ClusterClients clients, SimulatedPartition partition) {
+    this.clients = clients;
+    this.partition = partition;
+    connections = clients.newConnections();
+  }
+
+  void start() {
+    if (clients.isRunning()) {
+      partition.image().replicas().forEach(this::ask);
+      clients.later(PAUSE_NS, this::start);
+    }
+  }
+
+  private void ask(int broker) {
+    int epoch = partition.image().leaderEpoch();
+    long promisedEnd = partition.history().promisedEnd();
+    connections
+        .to(broker)
+        .ask(
+            VERSION,
+            request(epoch),
+            ListOffsetsResponse.class,
+            answer -> {
+              ListOffsetsPartitionResponse end = answer.topics().getFirst().partitions().getFirst();
+              if (end.errorCode() == ErrorCode.NONE.code()) {
+                onLeading(broker, epoch);
+                requireFresh(broker, end.offset(), promisedEnd);
+              }
+            },
+            () -> {});
+  }
+
+  private ListOffsetsRequest request(int epoch) {
+    ListOffsetsPartition wanted =
+        new ListOffsetsPartition()
+            .partitionIndex(partition.index())
+            .currentLeaderEpoch(epoch)
+            .timestamp(LATEST);
+    return new ListOffsetsRequest()
+        .replicaId(CONSUMER)
+        .topics(
+            List.of(new ListOffsetsTopic().name(partition.topic()).partitions(List.of(wanted))));
+  }
+
+  private void onLeading(int broker, int epoch) {
+    Integer other = leaderByEpoch.putIfAbsent(epoch, broker);
+    if (other != null && other != broker) {
+      throw new Violation(
+          "Brokers %d and %d both lead %s in epoch %d".formatted(other, broker, partition, epoch));
+    }
+  }
+
+  private void requireFresh(int broker, long end, long promisedEnd) {
+    if (end < promisedEnd) {
+      throw new Violation(
+          "%s ends at %d on broker %d, and was acknowledged up to %d"
+              .formatted(partition, end, broker, promisedEnd));
+    }
+  }
+}
