@@ -14,10 +14,12 @@ import io.barnabas.coordinator.group.GroupCoordinator;
 import io.barnabas.coordinator.transaction.TransactionCoordinator;
 import io.barnabas.metadata.config.BrokerConfig;
 import io.barnabas.metadata.image.ClusterImage;
+import io.barnabas.metadata.image.KnownFeature;
 import io.barnabas.quorum.QuorumStore;
 import io.barnabas.replication.fetch.FetchSessions;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 /**
@@ -61,8 +63,9 @@ public record BrokerParts(
   }
 
   /** Whether groups of the new protocol are served (KIP-848). */
-  boolean offersConsumerGroups() {
-    return config.coordinator().rebalanceProtocols().contains("consumer");
+  BooleanSupplier offersConsumerGroups() {
+    boolean isWanted = config.coordinator().rebalanceProtocols().contains("consumer");
+    return () -> isWanted && KnownFeature.GROUP_VERSION.levelIn(image.get()) > 0;
   }
 
   /** New sessions of each shard, by its index. */

@@ -4,6 +4,7 @@ import io.barnabas.broker.access.AccessControl;
 import io.barnabas.broker.cluster.ActiveController;
 import io.barnabas.broker.cluster.ClusterMember;
 import io.barnabas.broker.cluster.ControllerClient;
+import io.barnabas.broker.cluster.ControllerIdentity;
 import io.barnabas.broker.cluster.InternalTopics;
 import io.barnabas.broker.metrics.ShardMetrics;
 import io.barnabas.broker.request.ApiTable;
@@ -37,6 +38,7 @@ final class ControllerEndpoint implements ClusterMember.Door {
   private final String hostName;
   private final OpenListeners listeners = new OpenListeners();
   private @Nullable LeaderBalance balance;
+  private @Nullable ControllerIdentity identity;
 
   /**
    * Not open yet.
@@ -72,6 +74,7 @@ final class ControllerEndpoint implements ClusterMember.Door {
     AtomicReference<ClusterImage> image = new AtomicReference<>(controller.image());
     controller.addListener((_, after, _) -> image.set(after));
     controller.addListener(topicGrowth(controller));
+    identity = ControllerIdentity.start(quorum, config, address().getHostString());
     ApiTable table =
         ServedApis.of(
             new ControllerParts(
@@ -126,6 +129,9 @@ final class ControllerEndpoint implements ClusterMember.Door {
   CompletionStage<Void> close() {
     if (balance != null) {
       balance.close();
+    }
+    if (identity != null) {
+      identity.close();
     }
     return listeners.close();
   }

@@ -2,9 +2,7 @@ package io.barnabas.broker;
 
 import static io.barnabas.broker.ApiRow.both;
 import static io.barnabas.broker.ApiRow.broker;
-import static io.barnabas.broker.ApiRow.controller;
 import static io.barnabas.broker.ApiRow.quorum;
-import static io.barnabas.broker.handler.ControllerRequestHandler.asking;
 import static io.barnabas.broker.handler.ControllerRequestHandler.submitting;
 import static io.barnabas.metadata.acl.Operation.ALTER;
 import static io.barnabas.metadata.acl.Operation.ALTER_CONFIGS;
@@ -21,9 +19,8 @@ import static io.barnabas.metadata.acl.ResourceType.GROUP;
 import static io.barnabas.metadata.acl.ResourceType.TOPIC;
 import static io.barnabas.metadata.acl.ResourceType.TRANSACTIONAL_ID;
 
-import io.barnabas.broker.controller.DescribeControllerHandler;
 import io.barnabas.broker.controller.QuorumClientHandler;
-import io.barnabas.broker.controller.QuorumHandler;
+import io.barnabas.broker.controller.UpdateFeaturesHandler;
 import io.barnabas.broker.fetch.Fetch;
 import io.barnabas.broker.handler.AlterConfigsHandler;
 import io.barnabas.broker.handler.AlterReplicaLogDirsHandler;
@@ -76,22 +73,15 @@ import io.barnabas.broker.security.LoggedInAlready;
 import io.barnabas.metadata.controller.Command;
 import io.barnabas.protocol.ApiKey;
 import io.barnabas.protocol.message.AddRaftVoterResponse;
-import io.barnabas.protocol.message.AllocateProducerIdsResponse;
 import io.barnabas.protocol.message.AlterPartitionReassignmentsResponse;
-import io.barnabas.protocol.message.AlterPartitionResponse;
-import io.barnabas.protocol.message.BeginQuorumEpochResponse;
-import io.barnabas.protocol.message.BrokerHeartbeatResponse;
-import io.barnabas.protocol.message.BrokerRegistrationResponse;
 import io.barnabas.protocol.message.DescribeQuorumResponse;
 import io.barnabas.protocol.message.ElectLeadersResponse;
-import io.barnabas.protocol.message.EndQuorumEpochResponse;
-import io.barnabas.protocol.message.FetchSnapshotResponse;
 import io.barnabas.protocol.message.ListPartitionReassignmentsResponse;
 import io.barnabas.protocol.message.RemoveRaftVoterResponse;
 import io.barnabas.protocol.message.UnregisterBrokerResponse;
-import io.barnabas.protocol.message.UpdateRaftVoterResponse;
-import io.barnabas.protocol.message.VoteResponse;
+import io.barnabas.protocol.message.UnregisterControllerResponse;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** Lists all APIs: who serves them, in which versions, and with which handler. */
 public final class ServedApis {
@@ -215,6 +205,17 @@ public final class ServedApis {
                           it.controller(),
                           e -> new ListPartitionReassignmentsResponse().errorCode(e)))
               .needs(DESCRIBE, CLUSTER),
+          both(ApiKey.UPDATE_FEATURES, it -> new UpdateFeaturesHandler(it.controller()))
+              .needs(ALTER, CLUSTER),
+          both(
+                  ApiKey.UNREGISTER_CONTROLLER,
+                  it ->
+                      submitting(
+                          ALTER,
+                          Command.UnregisterController::new,
+                          it.controller(),
+                          e -> new UnregisterControllerResponse().errorCode(e)))
+              .needs(ALTER, CLUSTER),
           both(
                   ApiKey.UNREGISTER_BROKER,
                   it ->
@@ -330,126 +331,6 @@ public final class ServedApis {
           broker(ApiKey.LIST_TRANSACTIONS, it -> new ListTransactionsHandler(it.transactions()))
               .needs(DESCRIBE, TRANSACTIONAL_ID),
 
-          // What brokers ask the controller; version 1 is the first that asks for controllers
-          controller(
-                  ApiKey.DESCRIBE_CLUSTER,
-                  it -> new DescribeControllerHandler(it.nodeId(), it.image()))
-              .since(1)
-              .needs(ALTER, CLUSTER),
-          controller(
-                  ApiKey.BROKER_REGISTRATION,
-                  it ->
-                      asking(
-                          CLUSTER_ACTION,
-                          it.sessions()::register,
-                          it.home(),
-                          e -> new BrokerRegistrationResponse().errorCode(e)))
-              .needs(CLUSTER_ACTION, CLUSTER),
-          controller(
-                  ApiKey.BROKER_HEARTBEAT,
-                  it ->
-                      asking(
-                          CLUSTER_ACTION,
-                          it.sessions()::heartbeat,
-                          it.home(),
-                          e -> new BrokerHeartbeatResponse().errorCode(e)))
-              .needs(CLUSTER_ACTION, CLUSTER),
-          controller(
-                  ApiKey.ALTER_PARTITION,
-                  it ->
-                      submitting(
-                          CLUSTER_ACTION,
-                          Command.AlterPartition::new,
-                          it.controller(),
-                          e -> new AlterPartitionResponse().errorCode(e)))
-              .needs(CLUSTER_ACTION, CLUSTER),
-          controller(
-                  ApiKey.ALLOCATE_PRODUCER_IDS,
-                  it ->
-                      submitting(
-                          CLUSTER_ACTION,
-                          Command.AllocateProducerIds::new,
-                          it.controller(),
-                          e -> new AllocateProducerIdsResponse().errorCode(e)))
-              .needs(CLUSTER_ACTION, CLUSTER),
-
-          // What the nodes of a quorum ask each other
-          controller(
-                  ApiKey.FETCH, it -> QuorumHandler.following(it.home(), it.store(), it.sessions()))
-              .needs(CLUSTER_ACTION, CLUSTER),
-          controller(
-                  ApiKey.FETCH_SNAPSHOT,
-                  it ->
-                      new QuorumHandler<>(
-                          it.home(),
-                          it.store(),
-                          CLUSTER_ACTION,
-                          e -> new FetchSnapshotResponse().errorCode(e)))
-              .needs(CLUSTER_ACTION, CLUSTER),
-          controller(
-                  ApiKey.VOTE,
-                  it ->
-                      new QuorumHandler<>(
-                          it.home(),
-                          it.store(),
-                          CLUSTER_ACTION,
-                          e -> new VoteResponse().errorCode(e)))
-              .needs(CLUSTER_ACTION, CLUSTER),
-          controller(
-                  ApiKey.BEGIN_QUORUM_EPOCH,
-                  it ->
-                      new QuorumHandler<>(
-                          it.home(),
-                          it.store(),
-                          CLUSTER_ACTION,
-                          e -> new BeginQuorumEpochResponse().errorCode(e)))
-              .needs(CLUSTER_ACTION, CLUSTER),
-          controller(
-                  ApiKey.END_QUORUM_EPOCH,
-                  it ->
-                      new QuorumHandler<>(
-                          it.home(),
-                          it.store(),
-                          CLUSTER_ACTION,
-                          e -> new EndQuorumEpochResponse().errorCode(e)))
-              .needs(CLUSTER_ACTION, CLUSTER),
-          controller(
-                  ApiKey.DESCRIBE_QUORUM,
-                  it ->
-                      new QuorumHandler<>(
-                          it.home(),
-                          it.store(),
-                          DESCRIBE,
-                          e -> new DescribeQuorumResponse().errorCode(e)))
-              .needs(DESCRIBE, CLUSTER),
-          controller(
-                  ApiKey.ADD_RAFT_VOTER,
-                  it ->
-                      new QuorumHandler<>(
-                          it.home(),
-                          it.store(),
-                          ALTER,
-                          e -> new AddRaftVoterResponse().errorCode(e)))
-              .needs(ALTER, CLUSTER),
-          controller(
-                  ApiKey.REMOVE_RAFT_VOTER,
-                  it ->
-                      new QuorumHandler<>(
-                          it.home(),
-                          it.store(),
-                          ALTER,
-                          e -> new RemoveRaftVoterResponse().errorCode(e)))
-              .needs(ALTER, CLUSTER),
-          controller(
-                  ApiKey.UPDATE_RAFT_VOTER,
-                  it ->
-                      new QuorumHandler<>(
-                          it.home(),
-                          it.store(),
-                          CLUSTER_ACTION,
-                          e -> new UpdateRaftVoterResponse().errorCode(e)))
-              .needs(CLUSTER_ACTION, CLUSTER),
-
           // What clients ask about the quorum; brokers hand it on
           quorum(
                   ApiKey.DESCRIBE_QUORUM,
@@ -480,7 +361,10 @@ public final class ServedApis {
   /** Makes the handlers of all that a broker's or a controller's listeners serve. */
   public static ApiTable of(NodeParts node) {
     return new ApiTable(
-        ROWS.stream().filter(row -> row.isServedBy(node)).map(row -> row.serve(node)).toList(),
+        Stream.concat(ROWS.stream(), ControllerApis.ROWS.stream())
+            .filter(row -> row.isServedBy(node))
+            .map(row -> row.serve(node))
+            .toList(),
         node.access(),
         node.quotas());
   }

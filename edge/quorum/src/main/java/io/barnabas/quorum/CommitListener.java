@@ -19,6 +19,9 @@ final class CommitListener implements RaftClient.Listener<Message> {
     /** Replaces all that came before. */
     void onSnapshot(long endOffset, int epoch, List<Message> records);
 
+    /** What the directory was formatted with; it is in no log yet. */
+    void onBootstrap(List<Message> records);
+
     /** One batch of at least one record. */
     void onBatch(Batch<Message> batch);
 
@@ -50,20 +53,21 @@ final class CommitListener implements RaftClient.Listener<Message> {
 
   @Override
   public void handleLoadSnapshot(SnapshotReader<Message> reader) {
-    try (reader) {
-      List<Message> records = new ArrayList<>();
-      while (reader.hasNext()) {
-        records.addAll(reader.next().records());
-      }
-      nextOffset = reader.snapshotId().offset();
-      sink.onSnapshot(nextOffset, reader.snapshotId().epoch(), records);
-    }
+    nextOffset = reader.snapshotId().offset();
+    sink.onSnapshot(nextOffset, reader.snapshotId().epoch(), readAll(reader));
   }
 
-  /** What a snapshot holds with which a cluster begins is read as any other. */
   @Override
   public void handleLoadBootstrap(SnapshotReader<Message> reader) {
-    handleLoadSnapshot(reader);
+    sink.onBootstrap(readAll(reader));
+  }
+
+  private static List<Message> readAll(SnapshotReader<Message> reader) {
+    try (reader) {
+      List<Message> records = new ArrayList<>();
+      reader.forEachRemaining(batch -> records.addAll(batch.records()));
+      return records;
+    }
   }
 
   @Override

@@ -56,6 +56,7 @@ public final class QuorumStore implements MetadataStore {
   private @Nullable Listener listener;
   private @Nullable InetSocketAddress leader;
   private long questions;
+  private volatile int leaderId = NO_LEADER;
   private int epoch;
   private int lastEpoch;
   private long bytesSinceSnapshot;
@@ -193,11 +194,36 @@ public final class QuorumStore implements MetadataStore {
     return answer;
   }
 
-  /**
-   * The level of the feature {@code kraft.version}: 1 where the log names the voters. Any thread.
-   */
+  /** Any thread. */
+  @Override
   public short kraftVersion() {
     return node.kraftVersion();
+  }
+
+  @Override
+  public CompletionStage<Void> upgradeKraftVersion(boolean validateOnly) {
+    CompletableFuture<Void> stage = new CompletableFuture<>();
+    int leaderEpoch = epoch;
+    thread.run(
+        _ -> {
+          try {
+            node.upgradeKraftVersion(leaderEpoch, validateOnly);
+            home.execute(() -> stage.complete(null));
+          } catch (RuntimeException e) {
+            home.execute(() -> stage.completeExceptionally(refusal(leaderEpoch, e)));
+          }
+        });
+    return stage;
+  }
+
+  /** The name of the listener by which controllers are reached. */
+  public String listenerName() {
+    return member.settings().listener();
+  }
+
+  /** The id of the active controller, -1 where none is known. Any thread. */
+  public int leaderId() {
+    return leaderId;
   }
 
   /** Where the active controller listens, if there is one and it is not this node. */
@@ -347,6 +373,11 @@ public final class QuorumStore implements MetadataStore {
     }
 
     @Override
+    public void onBootstrap(List<Message> records) {
+      home.execute(() -> Objects.requireNonNull(listener).onBootstrap(records));
+    }
+
+    @Override
     public void onBatch(Batch<Message> batch) {
       home.execute(
           () -> {
@@ -388,7 +419,7 @@ public final class QuorumStore implements MetadataStore {
     if (hasFailed) {
       return;
     }
-    int leaderId = newLeader.leaderId().orElse(NO_LEADER);
+    leaderId = newLeader.leaderId().orElse(NO_LEADER);
     if (newLeader.epoch() != epoch) {
       fail(new NotLeaderException(epoch, newLeader.epoch()));
     }

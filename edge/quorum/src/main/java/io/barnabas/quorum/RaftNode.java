@@ -3,7 +3,9 @@ package io.barnabas.quorum;
 import io.barnabas.environment.Volume;
 import io.barnabas.metadata.config.QuorumSettings;
 import io.barnabas.metadata.image.ClusterImage;
+import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.Message;
+import io.barnabas.protocol.RefusedException;
 import io.barnabas.quorum.log.DiskRaftLog;
 import io.barnabas.quorum.log.ElectionFile;
 import java.io.IOException;
@@ -18,6 +20,7 @@ import java.util.Random;
 import java.util.concurrent.CompletionStage;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.config.AbstractConfig;
+import org.apache.kafka.common.errors.InvalidUpdateVersionException;
 import org.apache.kafka.common.metrics.Metrics;
 import org.apache.kafka.common.network.ListenerName;
 import org.apache.kafka.common.protocol.ApiMessage;
@@ -31,6 +34,7 @@ import org.apache.kafka.raft.RaftRequest;
 import org.apache.kafka.raft.RaftResponse;
 import org.apache.kafka.raft.ReplicaKey;
 import org.apache.kafka.raft.errors.NotLeaderException;
+import org.apache.kafka.server.common.KRaftVersion;
 import org.apache.kafka.server.common.OffsetAndEpoch;
 import org.apache.kafka.snapshot.SnapshotWriter;
 import org.jspecify.annotations.Nullable;
@@ -197,6 +201,15 @@ final class RaftNode implements RaftThread.Pollable {
   /** Any thread. */
   short kraftVersion() {
     return kraftVersion;
+  }
+
+  void upgradeKraftVersion(int epoch, boolean validateOnly) {
+    try {
+      client().upgradeKRaftVersion(epoch, KRaftVersion.KRAFT_VERSION_1, validateOnly);
+      inbox.wakeup();
+    } catch (InvalidUpdateVersionException e) {
+      throw new RefusedException(ErrorCode.INVALID_UPDATE_VERSION, String.valueOf(e.getMessage()));
+    }
   }
 
   static boolean isNotLeader(RuntimeException failure) {

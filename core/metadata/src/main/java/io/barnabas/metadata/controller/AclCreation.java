@@ -8,6 +8,7 @@ import io.barnabas.metadata.acl.Operation;
 import io.barnabas.metadata.acl.ResourcePattern;
 import io.barnabas.metadata.acl.ResourceType;
 import io.barnabas.metadata.image.ClusterImage;
+import io.barnabas.metadata.image.MetadataVersion;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.Message;
 import io.barnabas.protocol.Principal;
@@ -37,6 +38,11 @@ final class AclCreation {
       results.add(result);
       try {
         Acl acl = checked(wanted);
+        if (wanted.host().contains("/") && !MetadataVersion.V4_4_IV1.isReachedBy(image)) {
+          throw new RefusedException(
+              ErrorCode.UNSUPPORTED_VERSION,
+              "A network as the host needs metadata.version " + MetadataVersion.V4_4_IV1);
+        }
         if (!acls.contains(acl)) {
           Uuid id = newId(acls);
           acls = acls.plus(id, acl);

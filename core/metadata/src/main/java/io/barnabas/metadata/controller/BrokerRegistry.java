@@ -1,8 +1,10 @@
 package io.barnabas.metadata.controller;
 
+import io.barnabas.metadata.controller.node.ReplicaDirectories;
 import io.barnabas.metadata.election.Elections;
 import io.barnabas.metadata.image.BrokerRegistration;
 import io.barnabas.metadata.image.ClusterImage;
+import io.barnabas.metadata.image.FeatureRange;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.Message;
 import io.barnabas.protocol.message.BrokerHeartbeatRequest;
@@ -45,6 +47,11 @@ final class BrokerRegistry {
           List.of(),
           new BrokerRegistrationResponse().errorCode(ErrorCode.INCONSISTENT_CLUSTER_ID.code()));
     }
+    if (!hasAllFeatures(request)) {
+      return new ControllerResult<>(
+          List.of(),
+          new BrokerRegistrationResponse().errorCode(ErrorCode.UNSUPPORTED_VERSION.code()));
+    }
     BrokerRegistration known = image.brokers().get(request.brokerId());
     RegisterBrokerRecord record = describe(request);
     List<Message> records = new ArrayList<>();
@@ -54,6 +61,10 @@ final class BrokerRegistry {
           .brokerEpoch(known.epoch())
           .fenced(known.isFenced())
           .inControlledShutdown(known.isInControlledShutdown());
+      if (known.isInService() && !known.logDirs().containsAll(request.logDirs())) {
+        // A directory works again.
+        records.addAll(elections.withBroker(known.id()));
+      }
     } else {
       record.brokerEpoch(image.offset() + 1).fenced(true);
       if (known != null) {
@@ -63,6 +74,18 @@ final class BrokerRegistry {
     }
     return new ControllerResult<>(
         records, new BrokerRegistrationResponse().brokerEpoch(record.brokerEpoch()));
+  }
+
+  private boolean hasAllFeatures(BrokerRegistrationRequest request) {
+    List<FeatureRange> ranges =
+        request.features().stream()
+            .map(
+                it ->
+                    new FeatureRange(it.name(), it.minSupportedVersion(), it.maxSupportedVersion()))
+            .toList();
+    return ranges.isEmpty()
+        || image.features().entrySet().stream()
+            .allMatch(it -> FeatureRange.find(ranges, it.getKey()).contains(it.getValue()));
   }
 
   private static RegisterBrokerRecord describe(BrokerRegistrationRequest request) {
@@ -117,6 +140,10 @@ final class BrokerRegistry {
     }
     boolean isCaughtUp = request.currentMetadataOffset() >= broker.epoch();
     List<Message> records = changes(broker, request, isCaughtUp);
+    if (records.isEmpty()) {
+      // Two elections on one image would not see each other. The next heartbeat tells it again.
+      records = new ReplicaDirectories(elections, image).onHeartbeat(broker, request);
+    }
     boolean isFenced = isFencedAfter(broker, records);
     return new ControllerResult<>(
         records,

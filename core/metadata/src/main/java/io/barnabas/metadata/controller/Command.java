@@ -13,10 +13,14 @@ import io.barnabas.protocol.message.AlterPartitionRequest;
 import io.barnabas.protocol.message.AlterPartitionResponse;
 import io.barnabas.protocol.message.AlterUserScramCredentialsRequest;
 import io.barnabas.protocol.message.AlterUserScramCredentialsResponse;
+import io.barnabas.protocol.message.AssignReplicasToDirsRequest;
+import io.barnabas.protocol.message.AssignReplicasToDirsResponse;
 import io.barnabas.protocol.message.BrokerHeartbeatRequest;
 import io.barnabas.protocol.message.BrokerHeartbeatResponse;
 import io.barnabas.protocol.message.BrokerRegistrationRequest;
 import io.barnabas.protocol.message.BrokerRegistrationResponse;
+import io.barnabas.protocol.message.ControllerRegistrationRequest;
+import io.barnabas.protocol.message.ControllerRegistrationResponse;
 import io.barnabas.protocol.message.CreateAclsRequest;
 import io.barnabas.protocol.message.CreateAclsResponse;
 import io.barnabas.protocol.message.CreatePartitionsRequest;
@@ -35,6 +39,10 @@ import io.barnabas.protocol.message.ListPartitionReassignmentsRequest;
 import io.barnabas.protocol.message.ListPartitionReassignmentsResponse;
 import io.barnabas.protocol.message.UnregisterBrokerRequest;
 import io.barnabas.protocol.message.UnregisterBrokerResponse;
+import io.barnabas.protocol.message.UnregisterControllerRequest;
+import io.barnabas.protocol.message.UnregisterControllerResponse;
+import io.barnabas.protocol.message.UpdateFeaturesRequest;
+import io.barnabas.protocol.message.UpdateFeaturesResponse;
 
 /**
  * Lists what the controller can be asked to do: a request of Kafka's protocol, not to be changed
@@ -94,6 +102,21 @@ public sealed interface Command<R> {
   /** Asks which partitions are on their way to other brokers; changes nothing. */
   record ListReassignments(ListPartitionReassignmentsRequest request)
       implements Command<ListPartitionReassignmentsResponse> {}
+
+  /** Notes in which log directory a broker has each of its replicas (KIP-858). */
+  record AssignReplicasToDirs(AssignReplicasToDirsRequest request)
+      implements Command<AssignReplicasToDirsResponse> {}
+
+  /** Makes a controller known, with its addresses and features (KIP-919). */
+  record RegisterController(ControllerRegistrationRequest request)
+      implements Command<ControllerRegistrationResponse> {}
+
+  /** Forgets a controller. */
+  record UnregisterController(UnregisterControllerRequest request)
+      implements Command<UnregisterControllerResponse> {}
+
+  /** Changes the levels of features, all or none (KIP-584). */
+  record UpdateFeatures(UpdateFeaturesRequest request) implements Command<UpdateFeaturesResponse> {}
 
   /** Forgets a broker. */
   record UnregisterBroker(UnregisterBrokerRequest request)

@@ -8,6 +8,7 @@ import io.barnabas.metadata.controller.Command.AlterConfigs;
 import io.barnabas.metadata.controller.Command.AlterPartition;
 import io.barnabas.metadata.controller.Command.AlterReassignments;
 import io.barnabas.metadata.controller.Command.AlterUserScramCredentials;
+import io.barnabas.metadata.controller.Command.AssignReplicasToDirs;
 import io.barnabas.metadata.controller.Command.BrokerHeartbeat;
 import io.barnabas.metadata.controller.Command.CreateAcls;
 import io.barnabas.metadata.controller.Command.CreatePartitions;
@@ -18,7 +19,13 @@ import io.barnabas.metadata.controller.Command.ElectLeaders;
 import io.barnabas.metadata.controller.Command.IncrementalAlterConfigs;
 import io.barnabas.metadata.controller.Command.ListReassignments;
 import io.barnabas.metadata.controller.Command.RegisterBroker;
+import io.barnabas.metadata.controller.Command.RegisterController;
 import io.barnabas.metadata.controller.Command.UnregisterBroker;
+import io.barnabas.metadata.controller.Command.UnregisterController;
+import io.barnabas.metadata.controller.Command.UpdateFeatures;
+import io.barnabas.metadata.controller.node.ControllerRegistry;
+import io.barnabas.metadata.controller.node.FeatureUpdate;
+import io.barnabas.metadata.controller.node.ReplicaDirectories;
 import io.barnabas.metadata.election.Elections;
 import io.barnabas.metadata.image.ClusterImage;
 
@@ -61,6 +68,12 @@ final class CommandHandler {
       case RegisterBroker c -> brokers(image).register(c.request());
       case BrokerHeartbeat c -> brokers(image).heartbeat(c.request());
       case UnregisterBroker c -> brokers(image).unregister(c.request());
+      case RegisterController c -> ControllerRegistry.register(c.request());
+      case UnregisterController c ->
+          ControllerRegistry.unregister(image, broker.nodeId(), c.request());
+      case UpdateFeatures c -> new FeatureUpdate(image, broker.nodeId()).decide(c.request());
+      case AssignReplicasToDirs c ->
+          new ReplicaDirectories(elections(image), image).assign(c.request());
       case AlterPartition c -> new InSyncAlteration(elections(image), image).decide(c.request());
       case ElectLeaders c -> new LeaderChoice(elections(image), image).decide(c.request());
       case AlterReassignments c -> new Reassignment(elections(image), image).decide(c.request());

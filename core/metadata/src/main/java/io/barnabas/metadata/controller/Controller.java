@@ -2,10 +2,12 @@ package io.barnabas.metadata.controller;
 
 import io.barnabas.environment.Shard;
 import io.barnabas.metadata.config.BrokerConfig;
+import io.barnabas.metadata.controller.node.QuorumFeatures;
 import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.metadata.image.ImageDelta;
 import io.barnabas.metadata.image.ImageDifference;
 import io.barnabas.metadata.image.KnownFeature;
+import io.barnabas.metadata.image.MetadataVersion;
 import io.barnabas.metadata.store.MetadataStore;
 import io.barnabas.metadata.store.MetadataStoreException;
 import io.barnabas.metadata.store.NotLeaderException;
@@ -43,6 +45,7 @@ public final class Controller implements ControllerLink {
   private final List<ImageListener> listeners = new ArrayList<>();
   private final List<Consumer<Boolean>> leadershipListeners = new ArrayList<>();
   private List<Waiting<?>> waiting = new ArrayList<>();
+  private List<Message> bootstrap = List.of();
   private ClusterImage image;
   private int epoch = NOT_LEADING;
   private boolean opened;
@@ -63,8 +66,8 @@ public final class Controller implements ControllerLink {
   }
 
   /**
-   * Loads what was committed, and finalizes features that the cluster does not have yet. Completes
-   * with the image, or fails with {@link MetadataStoreException}.
+   * Loads what was committed, and finalizes the features of a new cluster. Completes with the
+   * image, or fails with {@link MetadataStoreException}.
    */
   @Override
   public CompletionStage<ClusterImage> open() {
@@ -76,6 +79,12 @@ public final class Controller implements ControllerLink {
   }
 
   private void requireKnownFeatures() {
+    short metadataLevel = KnownFeature.METADATA_VERSION.levelIn(image);
+    if (metadataLevel > 0 && !MetadataVersion.OLDEST.isReachedBy(image)) {
+      throw new MetadataStoreException(
+          "The cluster has metadata.version=%d, and this node needs %s or later: raise it with Kafka's kafka-features.sh upgrade first"
+              .formatted(metadataLevel, MetadataVersion.OLDEST));
+    }
     image
         .features()
         .forEach(
@@ -98,14 +107,18 @@ public final class Controller implements ControllerLink {
 
   /** What a leader commits before anything else. */
   private CompletionStage<Long> takeOver() {
-    if (epoch != NOT_LEADING && transactions.isOpen()) {
-      return store.append(
-          epoch, List.of(new AbortTransactionRecord().reason("Its controller is gone.")));
+    List<Message> records = new ArrayList<>();
+    if (transactions.isOpen()) {
+      records.add(new AbortTransactionRecord().reason("Its controller is gone."));
     }
-    List<Message> missing = missingFeatures();
-    return epoch == NOT_LEADING || missing.isEmpty()
+    if (KnownFeature.METADATA_VERSION.levelIn(image) == 0) {
+      // Later on only the operator changes levels: other nodes may be of an earlier release.
+      records.addAll(
+          bootstrap.isEmpty() ? KnownFeature.recordsAt(MetadataVersion.NEWEST) : bootstrap);
+    }
+    return epoch == NOT_LEADING || records.isEmpty()
         ? CompletableFuture.completedFuture(image.offset())
-        : store.append(epoch, missing);
+        : store.append(epoch, records);
   }
 
   /**
@@ -117,14 +130,6 @@ public final class Controller implements ControllerLink {
     return epoch == NOT_LEADING || records.isEmpty()
         ? CompletableFuture.completedFuture(image.offset())
         : store.append(epoch, records);
-  }
-
-  /** Finalizes what the cluster does not have: all in a new one, else what this release brings. */
-  private List<Message> missingFeatures() {
-    return KnownFeature.finalized().stream()
-        .filter(feature -> !image.features().containsKey(feature.featureName()))
-        .<Message>map(KnownFeature::record)
-        .toList();
   }
 
   /** What has been committed, as far as this node knows. */
@@ -160,7 +165,16 @@ public final class Controller implements ControllerLink {
    * where another node leads, and with {@link MetadataStoreException} where the store fails.
    */
   @Override
+  @SuppressWarnings("unchecked") // the response is that of the command
   public <R> CompletionStage<R> submit(Command<R> command) {
+    return command instanceof Command.UpdateFeatures update
+        ? (CompletionStage<R>)
+            new QuorumFeatures(store, it -> enqueue(new Command.UpdateFeatures(it)))
+                .update(update.request())
+        : enqueue(command);
+  }
+
+  private <R> CompletionStage<R> enqueue(Command<R> command) {
     Waiting<R> asked = new Waiting<>(command);
     waiting.add(asked);
     if (!committing && waiting.size() == 1) {
@@ -254,6 +268,11 @@ public final class Controller implements ControllerLink {
       records.forEach(whole::replay);
       transactions = new RecordTransactions();
       publish(ImageDifference.between(image, whole.applyUpTo(lastOffset)), lastOffset);
+    }
+
+    @Override
+    public void onBootstrap(List<Message> records) {
+      bootstrap = records;
     }
 
     @Override

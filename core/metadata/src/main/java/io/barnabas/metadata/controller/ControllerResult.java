@@ -9,4 +9,4 @@ import java.util.List;
  * @param records to be committed together
  * @param response to be given when they are
  */
-record ControllerResult<R>(List<Message> records, R response) {}
+public record ControllerResult<R>(List<Message> records, R response) {}

@@ -22,7 +22,7 @@ final class ReplicaPlacer {
   List<List<Integer>> place(ClusterImage image, int partitions, int replicationFactor) {
     List<Place> brokers =
         image.brokers().values().stream()
-            .filter(BrokerRegistration::isInService)
+            .filter(BrokerRegistration::takesNewReplicas)
             .map(broker -> new Place(broker.id(), broker.rack()))
             .toList();
     if (replicationFactor > brokers.size()) {

@@ -66,6 +66,19 @@ public final class Elections {
     return changes;
   }
 
+  /**
+   * The change of one partition of which a broker has lost its replica, with the disk it was on.
+   */
+  public Optional<PartitionChangeRecord> withoutReplica(TopicImage topic, int number, int broker) {
+    PartitionImage partition = topic.partitions().get(number);
+    if (partition.replicas().size() == 1 || !counts(partition, broker, broker)) {
+      return Optional.empty();
+    }
+    List<Integer> rest = PartitionElection.without(partition.isr(), broker);
+    return PartitionElection.decide(
+        topic.id(), number, partition, rest, rules(topic, allBut(broker), broker));
+  }
+
   private static boolean counts(PartitionImage partition, int broker, int forgetful) {
     return partition.isr().contains(broker)
         || partition.replicaSet().eligibleLeaders().contains(forgetful);

@@ -118,7 +118,9 @@ final class PartitionElection {
   private void install(int leader) {
     if (leader != PartitionImage.NO_LEADER && !isr.contains(leader)) {
       isr = List.of(leader);
-      eligible = isUnclean ? List.of() : without(eligible, leader);
+      // One that may commit alone leaves the others behind.
+      eligible =
+          isUnclean || rules.minInsyncReplicas() <= 1 ? List.of() : without(eligible, leader);
     }
   }
 

@@ -67,6 +67,24 @@ public final class BrokerRegistration {
     return record.logDirs();
   }
 
+  /** The log folders that are to get no new replicas (KIP-1066); null until it has told them. */
+  public @Nullable List<Uuid> cordonedLogDirs() {
+    return record.cordonedLogDirs();
+  }
+
+  /** Whether it is in service, and has a log folder that is not cordoned. */
+  public boolean takesNewReplicas() {
+    List<Uuid> cordoned = record.cordonedLogDirs();
+    return isInService()
+        && (cordoned == null || cordoned.isEmpty() || !cordoned.containsAll(logDirs()));
+  }
+
+  public List<FeatureRange> features() {
+    return record.features().stream()
+        .map(it -> new FeatureRange(it.name(), it.minSupportedVersion(), it.maxSupportedVersion()))
+        .toList();
+  }
+
   /** The log folder of a replica that the broker has yet to make. */
   public Uuid directoryOfNewReplica() {
     return switch (logDirs().size()) {

@@ -7,7 +7,9 @@ import io.barnabas.protocol.Message;
 import io.barnabas.protocol.metadata.ConfigRecord;
 import io.barnabas.protocol.metadata.FeatureLevelRecord;
 import io.barnabas.protocol.metadata.ProducerIdsRecord;
+import io.barnabas.protocol.metadata.RegisterControllerRecord;
 import io.barnabas.protocol.metadata.TopicRecord;
+import java.util.Comparator;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.Consumer;
@@ -25,6 +27,7 @@ public final class ClusterImage {
   private final long offset;
   private final PSortedMap<String, Short> features;
   private final PSortedMap<Integer, BrokerRegistration> brokers;
+  private final PSortedMap<Integer, RegisterControllerRecord> controllers;
   private final TopicsImage topics;
   private final PMap<ConfigResource, PSortedMap<String, String>> configs;
   private final Acls acls;
@@ -39,6 +42,7 @@ public final class ClusterImage {
     this.offset = -1;
     this.features = TreePMap.empty();
     this.brokers = TreePMap.empty();
+    this.controllers = TreePMap.empty();
     this.topics = TopicsImage.EMPTY;
     this.configs = HashTreePMap.empty();
     this.acls = Acls.NONE;
@@ -54,6 +58,7 @@ public final class ClusterImage {
     this.offset = delta.offset();
     this.features = delta.features();
     this.brokers = delta.brokers().apply();
+    this.controllers = delta.controllers();
     this.topics = delta.topics().apply();
     this.configs = delta.configs().apply();
     this.acls = delta.acls();
@@ -86,6 +91,11 @@ public final class ClusterImage {
   /** Registered brokers by id, fenced ones too. */
   public PSortedMap<Integer, BrokerRegistration> brokers() {
     return brokers;
+  }
+
+  /** Registered controllers by id (KIP-919); the records are not to be changed. */
+  public PSortedMap<Integer, RegisterControllerRecord> controllers() {
+    return controllers;
   }
 
   public TopicsImage topics() {
@@ -134,8 +144,15 @@ public final class ClusterImage {
 
   /** Gives the records from which an image equal to this one can be replayed. */
   public void forEachRecord(Consumer<Message> sink) {
-    features.forEach(
-        (name, level) -> sink.accept(new FeatureLevelRecord().name(name).featureLevel(level)));
+    // Kafka reads all else by the level of the metadata, and so wants that first.
+    String first = KnownFeature.METADATA_VERSION.featureName();
+    features.entrySet().stream()
+        .sorted(Comparator.comparing(it -> !it.getKey().equals(first)))
+        .forEach(
+            it ->
+                sink.accept(
+                    new FeatureLevelRecord().name(it.getKey()).featureLevel(it.getValue())));
+    controllers.values().forEach(sink);
     brokers.values().forEach(broker -> sink.accept(broker.toRecord()));
     for (TopicImage topic : topics.all()) {
       sink.accept(new TopicRecord().name(topic.name()).topicId(topic.id()));
@@ -170,6 +187,7 @@ public final class ClusterImage {
         && offset == that.offset
         && features.equals(that.features)
         && brokers.equals(that.brokers)
+        && controllers.equals(that.controllers)
         && topics.equals(that.topics)
         && configs.equals(that.configs)
         && acls.equals(that.acls)

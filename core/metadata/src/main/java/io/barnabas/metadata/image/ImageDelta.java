@@ -18,6 +18,7 @@ import io.barnabas.protocol.metadata.PartitionChangeRecord;
 import io.barnabas.protocol.metadata.PartitionRecord;
 import io.barnabas.protocol.metadata.ProducerIdsRecord;
 import io.barnabas.protocol.metadata.RegisterBrokerRecord;
+import io.barnabas.protocol.metadata.RegisterControllerRecord;
 import io.barnabas.protocol.metadata.RemoveAccessControlEntryRecord;
 import io.barnabas.protocol.metadata.RemoveDelegationTokenRecord;
 import io.barnabas.protocol.metadata.RemoveTopicRecord;
@@ -25,6 +26,7 @@ import io.barnabas.protocol.metadata.RemoveUserScramCredentialRecord;
 import io.barnabas.protocol.metadata.TopicRecord;
 import io.barnabas.protocol.metadata.UnfenceBrokerRecord;
 import io.barnabas.protocol.metadata.UnregisterBrokerRecord;
+import io.barnabas.protocol.metadata.UnregisterControllerRecord;
 import io.barnabas.protocol.metadata.UserScramCredentialRecord;
 import org.pcollections.PSortedMap;
 import org.pcollections.PVector;
@@ -39,6 +41,7 @@ public final class ImageDelta {
   private final BrokersDelta brokers;
   private final ConfigsDelta configs;
   private PSortedMap<String, Short> features;
+  private PSortedMap<Integer, RegisterControllerRecord> controllers;
   private Acls acls;
   private Quotas quotas;
   private PVector<Message> others;
@@ -53,6 +56,7 @@ public final class ImageDelta {
     this.brokers = new BrokersDelta(before.brokers());
     this.configs = new ConfigsDelta(before.configs());
     this.features = before.features();
+    this.controllers = before.controllers();
     this.acls = before.acls();
     this.quotas = before.quotas();
     this.others = before.others();
@@ -93,6 +97,9 @@ public final class ImageDelta {
       case UnregisterBrokerRecord broker -> brokers.replay(broker);
       case FenceBrokerRecord broker -> brokers.replay(broker);
       case UnfenceBrokerRecord broker -> brokers.replay(broker);
+      case RegisterControllerRecord node ->
+          controllers = controllers.plus(node.controllerId(), node);
+      case UnregisterControllerRecord node -> controllers = controllers.minus(node.controllerId());
       case ProducerIdsRecord ids -> nextProducerId = ids.nextProducerId();
       case FeatureLevelRecord feature -> replay(feature);
       case AccessControlEntryRecord entry -> replay(entry);
@@ -143,6 +150,10 @@ public final class ImageDelta {
     return features;
   }
 
+  PSortedMap<Integer, RegisterControllerRecord> controllers() {
+    return controllers;
+  }
+
   Acls acls() {
     return acls;
   }
@@ -153,6 +164,11 @@ public final class ImageDelta {
 
   PVector<Message> others() {
     return others;
+  }
+
+  /** A snapshot of Kafka's leaves out those that count no more. */
+  void replaceOthers(PVector<Message> newOthers) {
+    others = newOthers;
   }
 
   ScramUsers users() {

@@ -3,7 +3,6 @@ package io.barnabas.metadata.image;
 import io.barnabas.metadata.quota.QuotaEntity;
 import io.barnabas.metadata.quota.Quotas;
 import io.barnabas.metadata.token.DelegationToken;
-import io.barnabas.protocol.Message;
 import io.barnabas.protocol.metadata.ConfigRecord;
 import io.barnabas.protocol.metadata.FeatureLevelRecord;
 import io.barnabas.protocol.metadata.ProducerIdsRecord;
@@ -13,6 +12,7 @@ import io.barnabas.protocol.metadata.RemoveTopicRecord;
 import io.barnabas.protocol.metadata.RemoveUserScramCredentialRecord;
 import io.barnabas.protocol.metadata.TopicRecord;
 import io.barnabas.protocol.metadata.UnregisterBrokerRecord;
+import io.barnabas.protocol.metadata.UnregisterControllerRecord;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
@@ -39,6 +39,7 @@ public final class ImageDifference {
     ImageDifference difference = new ImageDifference(before, after);
     difference.features();
     difference.brokers();
+    difference.controllers();
     difference.topics();
     difference.configs();
     difference.acls();
@@ -70,6 +71,14 @@ public final class ImageDifference {
         delta.replay(broker.toRecord());
       }
     }
+  }
+
+  private void controllers() {
+    before
+        .controllers()
+        .keySet()
+        .forEach(id -> delta.replay(new UnregisterControllerRecord().controllerId(id)));
+    after.controllers().values().forEach(delta::replay);
   }
 
   /** Those that are gone come first: their names may have been given again. */
@@ -187,18 +196,11 @@ public final class ImageDifference {
     }
   }
 
-  /** Records without effect are never taken back, so those that are new are the last. */
   private void rest() {
     if (after.nextProducerId() != before.nextProducerId()) {
       delta.replay(new ProducerIdsRecord().brokerId(-1).nextProducerId(after.nextProducerId()));
     }
-    for (Message record :
-        after
-            .others()
-            .subList(
-                Math.min(before.others().size(), after.others().size()), after.others().size())) {
-      delta.replay(record);
-    }
+    delta.replaceOthers(after.others());
   }
 
   private static <T> Set<T> union(Set<T> some, Set<T> others) {

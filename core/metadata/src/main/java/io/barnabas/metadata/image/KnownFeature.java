@@ -11,8 +11,7 @@ import org.jspecify.annotations.Nullable;
  * finalized, clients may use: a feature is to be so when it works.
  */
 public enum KnownFeature {
-  /** The level of the metadata log; the one given here, Kafka's 4.4-IV2, is also written. */
-  METADATA_VERSION("metadata.version", 33, true),
+  METADATA_VERSION("metadata.version", MetadataVersion.NEWEST.level(), true),
   GROUP_VERSION("group.version", 1, true),
   SHARE_VERSION("share.version", 2, false),
   STREAMS_VERSION("streams.version", 1, false),
@@ -29,7 +28,7 @@ public enum KnownFeature {
     this.isFinalized = isFinalized;
   }
 
-  /** Those that every cluster has. */
+  /** Those that work here, and that a new cluster has. */
   public static List<KnownFeature> finalized() {
     return Arrays.stream(values()).filter(KnownFeature::isFinalized).toList();
   }
@@ -67,15 +66,37 @@ public enum KnownFeature {
 
   /** The lowest level served: 0 is to be without the feature, which only the metadata can't be. */
   public short lowestLevel() {
-    return this == METADATA_VERSION ? highestLevel : 0;
+    return this == METADATA_VERSION ? MetadataVersion.OLDEST.level() : 0;
   }
 
   public short highestLevel() {
     return highestLevel;
   }
 
-  /** The record that gives a cluster the highest level. */
-  public FeatureLevelRecord record() {
-    return new FeatureLevelRecord().name(featureName).featureLevel(highestLevel);
+  /** The level that a cluster has; 0 where it is without the feature. */
+  public short levelIn(ClusterImage image) {
+    return image.features().getOrDefault(featureName, (short) 0);
+  }
+
+  /** The level that Kafka gives a new cluster of a release; 0 for what does not work here. */
+  public short levelAt(MetadataVersion release) {
+    return switch (this) {
+      case METADATA_VERSION -> release.level();
+      case GROUP_VERSION -> since(MetadataVersion.V4_0_IV0, release);
+      case TRANSACTION_VERSION -> since(MetadataVersion.V4_0_IV2, release);
+      case ELIGIBLE_LEADER_REPLICAS_VERSION -> since(MetadataVersion.V4_1_IV0, release);
+      case SHARE_VERSION, STREAMS_VERSION -> 0;
+    };
+  }
+
+  private short since(MetadataVersion first, MetadataVersion release) {
+    return release.level() >= first.level() ? highestLevel : 0;
+  }
+
+  /** The records with which a cluster of a release begins, that of the metadata first. */
+  public static List<FeatureLevelRecord> recordsAt(MetadataVersion release) {
+    return finalized().stream()
+        .map(it -> new FeatureLevelRecord().name(it.featureName).featureLevel(it.levelAt(release)))
+        .toList();
   }
 }

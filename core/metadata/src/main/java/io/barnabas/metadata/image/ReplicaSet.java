@@ -24,10 +24,13 @@ public record ReplicaSet(
     List<Integer> eligibleLeaders,
     List<Integer> lastKnownLeaders) {
   /** A folder that the broker chooses itself (KIP-858). */
-  public static final Uuid UNASSIGNED_DIRECTORY = new Uuid(0, 0);
+  public static final Uuid UNASSIGNED_DIRECTORY = new Uuid(0, 1);
 
   /** The folder of a replica that was placed by a release that did not say where. */
-  public static final Uuid MIGRATING_DIRECTORY = new Uuid(0, 2);
+  public static final Uuid MIGRATING_DIRECTORY = new Uuid(0, 0);
+
+  /** The folder of a replica whose broker can't find it. */
+  public static final Uuid LOST_DIRECTORY = new Uuid(0, 2);
 
   public ReplicaSet {
     replicas = List.copyOf(replicas);
@@ -40,5 +43,10 @@ public record ReplicaSet(
     if (directories.size() != replicas.size()) {
       directories = Collections.nCopies(replicas.size(), MIGRATING_DIRECTORY);
     }
+  }
+
+  /** The log folder of one of the replicas. */
+  public Uuid directoryOf(int replica) {
+    return directories.get(replicas.indexOf(replica));
   }
 }

@@ -61,7 +61,8 @@ public final class TopicsDelta {
 
   void replay(ClearElrRecord record) {
     for (TopicImage topic : before.all()) {
-      if (record.topicName().isEmpty() || record.topicName().equals(topic.name())) {
+      boolean isMeant = record.topicName().isEmpty() || record.topicName().equals(topic.name());
+      if (isMeant && !deleted.containsKey(topic.id())) {
         change(topic.id()).clearEligibleLeaders();
       }
     }

@@ -2,7 +2,9 @@ package io.barnabas.metadata.store;
 
 import io.barnabas.protocol.MalformedMessageException;
 import io.barnabas.protocol.Message;
+import io.barnabas.protocol.metadata.BrokerRegistrationChangeRecord;
 import io.barnabas.protocol.metadata.MetadataRecords;
+import io.barnabas.protocol.metadata.RegisterBrokerRecord;
 import io.barnabas.protocol.primitive.MessageWriter;
 import io.barnabas.protocol.primitive.Varint;
 import java.nio.BufferUnderflowException;
@@ -21,9 +23,22 @@ public final class MetadataRecordCodec {
     MessageWriter out = new MessageWriter();
     out.writeUnsignedVarint(FRAME_VERSION);
     out.writeUnsignedVarint(record.apiKey());
-    out.writeUnsignedVarint(record.highestVersion());
-    record.write(out, record.highestVersion());
+    short version = versionOf(record);
+    out.writeUnsignedVarint(version);
+    record.write(out, version);
     return out.toOutbound().bytes();
+  }
+
+  /**
+   * The version in which a record is written. Since Kafka 3.7 only cordoned directories have needed
+   * a new one. It is used only for them, so that the nodes of earlier releases can read all else.
+   */
+  public static short versionOf(Message record) {
+    return switch (record) {
+      case RegisterBrokerRecord it when it.cordonedLogDirs() == null -> 3;
+      case BrokerRegistrationChangeRecord it when it.cordonedLogDirs() == null -> 2;
+      default -> record.highestVersion();
+    };
   }
 
   /**

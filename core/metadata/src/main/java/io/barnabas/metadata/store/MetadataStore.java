@@ -1,8 +1,11 @@
 package io.barnabas.metadata.store;
 
 import io.barnabas.metadata.image.ClusterImage;
+import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.Message;
+import io.barnabas.protocol.RefusedException;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 /**
@@ -42,6 +45,22 @@ public interface MetadataStore {
    */
   CompletionStage<Void> writeSnapshot(ClusterImage image);
 
+  /** The level of the feature {@code kraft.version}: 1 where the log names the voters. */
+  default short kraftVersion() {
+    return 0;
+  }
+
+  /**
+   * Has the log name the voters from now on, where the configuration did (KIP-853). Fails with
+   * {@link NotLeaderException}, or with a {@link RefusedException} where that can't be.
+   */
+  default CompletionStage<Void> upgradeKraftVersion(boolean validateOnly) {
+    return CompletableFuture.failedStage(
+        new RefusedException(
+            ErrorCode.INVALID_UPDATE_VERSION,
+            "kraft.version is for a quorum of controllers, and this cluster has none"));
+  }
+
   /** Lets go of the log when what was asked for is done. */
   CompletionStage<Void> close();
 
@@ -53,6 +72,12 @@ public interface MetadataStore {
      * @param lastOffset offset of the last record that the snapshot stands for
      */
     void onSnapshot(long lastOffset, List<Message> records);
+
+    /**
+     * The directory was formatted with records for a new cluster to begin with. They are not
+     * committed: the first leader appends its own.
+     */
+    default void onBootstrap(List<Message> records) {}
 
     /** Records were committed, the first of them at this offset. */
     void onCommitted(long baseOffset, List<Message> records);

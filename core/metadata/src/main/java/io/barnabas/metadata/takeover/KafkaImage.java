@@ -4,6 +4,7 @@ import io.barnabas.metadata.controller.RecordTransactions;
 import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.metadata.image.ImageDelta;
 import io.barnabas.metadata.image.KnownFeature;
+import io.barnabas.metadata.image.MetadataVersion;
 import io.barnabas.metadata.store.KafkaMetadataLog;
 import io.barnabas.protocol.Message;
 import io.barnabas.protocol.metadata.AccessControlEntryRecord;
@@ -40,11 +41,11 @@ public final class KafkaImage {
   /**
    * The image to go on with, at the same offset: this node leads every partition in a new epoch, as
    * after any start of Kafka's; the node's registration, and those of others, are gone, for it
-   * registers anew; the metadata has the level of this release.
+   * registers anew; the features have the levels of this release.
    */
   public static ClusterImage takenOver(ClusterImage kafka, int nodeId) {
     ImageDelta delta = new ImageDelta(ClusterImage.empty(kafka.clusterId()));
-    delta.replay(KnownFeature.METADATA_VERSION.record());
+    KnownFeature.recordsAt(MetadataVersion.NEWEST).forEach(delta::replay);
     kafka.forEachRecord(
         record -> {
           switch (record) {

@@ -5,9 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.barnabas.metadata.Simulation;
 import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.metadata.image.ImageDelta;
+import io.barnabas.metadata.image.KnownFeature;
+import io.barnabas.metadata.image.MetadataVersion;
+import io.barnabas.metadata.image.ReplicaSet;
 import io.barnabas.protocol.Message;
 import io.barnabas.protocol.metadata.ConfigRecord;
 import io.barnabas.protocol.metadata.PartitionRecord;
+import io.barnabas.protocol.metadata.RegisterBrokerRecord;
 import io.barnabas.protocol.metadata.TopicRecord;
 import io.barnabas.protocol.primitive.Uuid;
 import java.io.IOException;
@@ -15,7 +19,9 @@ import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.apache.kafka.common.DirectoryId;
 import org.apache.kafka.common.metadata.MetadataRecordType;
+import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.ByteBufferAccessor;
 import org.apache.kafka.common.protocol.ObjectSerializationCache;
 import org.apache.kafka.common.record.internal.ControlRecordType;
@@ -24,6 +30,7 @@ import org.apache.kafka.common.record.internal.Record;
 import org.apache.kafka.common.record.internal.RecordBatch;
 import org.apache.kafka.metadata.MetadataRecordSerde;
 import org.apache.kafka.server.common.ApiMessageAndVersion;
+import org.apache.kafka.server.common.Feature;
 import org.junit.jupiter.api.Test;
 
 /** Apache Kafka's own classes read our files, and we read what they write. */
@@ -110,7 +117,8 @@ class KafkaFormatTest {
   void everyRecordOfKafkaIsReadAndWrittenTheSame() {
     for (MetadataRecordType type : MetadataRecordType.values()) {
       short version = type.highestSupportedVersion();
-      ApiMessageAndVersion message = new ApiMessageAndVersion(type.newMetadataRecord(), version);
+      ApiMessageAndVersion message =
+          new ApiMessageAndVersion(withNewestFields(type.newMetadataRecord()), version);
       ObjectSerializationCache cache = new ObjectSerializationCache();
       ByteBuffer bytes =
           ByteBuffer.allocate(MetadataRecordSerde.INSTANCE.recordSize(message, cache));
@@ -118,6 +126,52 @@ class KafkaFormatTest {
       Message ours = MetadataRecordCodec.decode(bytes.flip());
       assertThat(ours.apiKey()).isEqualTo(type.id());
       assertThat(MetadataRecordCodec.encode(ours)).as(type.name()).isEqualTo(bytes);
+    }
+  }
+
+  private static ApiMessage withNewestFields(ApiMessage record) {
+    return switch (record) {
+      case org.apache.kafka.common.metadata.RegisterBrokerRecord it ->
+          it.setCordonedLogDirs(List.of());
+      case org.apache.kafka.common.metadata.BrokerRegistrationChangeRecord it ->
+          it.setCordonedLogDirs(List.of());
+      default -> record;
+    };
+  }
+
+  @Test
+  void aBrokerIsRegisteredInTheVersionOfTheOldestLevel() {
+    assertThat(MetadataRecordCodec.versionOf(new RegisterBrokerRecord()))
+        .isEqualTo(
+            org.apache.kafka.server.common.MetadataVersion.fromFeatureLevel(
+                    MetadataVersion.OLDEST.level())
+                .registerBrokerRecordVersion());
+  }
+
+  @Test
+  void reservedDirectoriesHaveKafkasIds() {
+    assertThat(
+            List.of(
+                ReplicaSet.MIGRATING_DIRECTORY,
+                ReplicaSet.UNASSIGNED_DIRECTORY,
+                ReplicaSet.LOST_DIRECTORY))
+        .hasToString(
+            List.of(DirectoryId.MIGRATING, DirectoryId.UNASSIGNED, DirectoryId.LOST).toString());
+  }
+
+  @Test
+  void levelsAreKafkas() {
+    for (MetadataVersion ours : MetadataVersion.values()) {
+      var kafkas = org.apache.kafka.server.common.MetadataVersion.fromFeatureLevel(ours.level());
+      assertThat(MetadataVersion.parse(kafkas.version())).contains(ours);
+      assertThat(MetadataVersion.recordsDiffer((short) (ours.level() - 1), ours.level()))
+          .isEqualTo(kafkas.didMetadataChange());
+      KnownFeature.recordsAt(ours).stream()
+          .skip(1)
+          .forEach(
+              it ->
+                  assertThat(it.featureLevel())
+                      .isEqualTo(Feature.featureFromName(it.name()).defaultLevel(kafkas)));
     }
   }
 }

@@ -119,7 +119,12 @@ class KafkaImageTest {
 
     assertThat(taken.clusterId()).isEqualTo("c");
     assertThat(taken.offset()).isEqualTo(kafka.offset());
-    assertThat(taken.features()).containsOnlyKeys("metadata.version");
+    assertThat(taken.features())
+        .containsOnlyKeys(
+            "metadata.version",
+            "group.version",
+            "transaction.version",
+            "eligible.leader.replicas.version");
     assertThat(taken.features().get("metadata.version")).isEqualTo((short) 33);
     assertThat(taken.brokers()).isEmpty();
     assertThat(taken.configs(ConfigResource.ofBroker(NODE))).containsEntry("n", "v");

@@ -9,6 +9,7 @@ import io.barnabas.metadata.controller.Command;
 import io.barnabas.metadata.controller.ControllerLink;
 import io.barnabas.metadata.image.BrokerRegistration;
 import io.barnabas.metadata.image.ClusterImage;
+import io.barnabas.metadata.image.FeatureRange;
 import io.barnabas.metadata.image.PartitionImage;
 import io.barnabas.metadata.image.TopicImage;
 import io.barnabas.protocol.ErrorCode;
@@ -102,14 +103,14 @@ final class BrokerIdentity {
             : "The controller does not register node %d: %s".formatted(config.nodeId(), error));
   }
 
-  private List<Feature> features() {
-    return controller.image().features().entrySet().stream()
+  private static List<Feature> features() {
+    return FeatureRange.ofThisRelease().stream()
         .map(
-            feature ->
+            it ->
                 new Feature()
-                    .name(feature.getKey())
-                    .minSupportedVersion(feature.getValue())
-                    .maxSupportedVersion(feature.getValue()))
+                    .name(it.name())
+                    .minSupportedVersion(it.lowest())
+                    .maxSupportedVersion(it.highest()))
         .toList();
   }
 
@@ -122,7 +123,7 @@ final class BrokerIdentity {
   }
 
   /** Kafka's numbers of security protocols. */
-  private static short protocolId(Listener listener) {
+  static short protocolId(Listener listener) {
     return switch (listener.protocol()) {
       case PLAINTEXT -> 0;
       case SSL -> 1;

@@ -3,25 +3,34 @@ package io.barnabas.broker.cluster;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.Message;
 import io.barnabas.protocol.message.AllocateProducerIdsResponse;
+import io.barnabas.protocol.message.AlterClientQuotasResponse;
 import io.barnabas.protocol.message.AlterConfigsResponse;
 import io.barnabas.protocol.message.AlterPartitionReassignmentsResponse;
 import io.barnabas.protocol.message.AlterPartitionResponse;
+import io.barnabas.protocol.message.AlterUserScramCredentialsResponse;
+import io.barnabas.protocol.message.AssignReplicasToDirsResponse;
 import io.barnabas.protocol.message.BrokerHeartbeatResponse;
 import io.barnabas.protocol.message.BrokerRegistrationResponse;
+import io.barnabas.protocol.message.ControllerRegistrationResponse;
+import io.barnabas.protocol.message.CreateAclsResponse;
 import io.barnabas.protocol.message.CreatePartitionsResponse;
 import io.barnabas.protocol.message.CreateTopicsResponse;
+import io.barnabas.protocol.message.DeleteAclsResponse;
 import io.barnabas.protocol.message.DeleteTopicsResponse;
 import io.barnabas.protocol.message.ElectLeadersResponse;
 import io.barnabas.protocol.message.IncrementalAlterConfigsResponse;
+import io.barnabas.protocol.message.ListPartitionReassignmentsResponse;
 import io.barnabas.protocol.message.UnregisterBrokerResponse;
+import io.barnabas.protocol.message.UnregisterControllerResponse;
+import io.barnabas.protocol.message.UpdateFeaturesResponse;
 import java.util.stream.Stream;
 
 /** Tells the answer of a controller that leads from that of one that does not. */
-final class LeadersAnswer {
+public final class LeadersAnswer {
   private LeadersAnswer() {}
 
   /** Whether nothing was done because the controller that was asked does not lead. */
-  static boolean isOfNoLeader(Message answer) {
+  public static boolean isOfNoLeader(Message answer) {
     return errors(answer).anyMatch(error -> error == ErrorCode.NOT_CONTROLLER.code());
   }
 
@@ -35,6 +44,16 @@ final class LeadersAnswer {
       case BrokerRegistrationResponse it -> Stream.of(it.errorCode());
       case ElectLeadersResponse it -> Stream.of(it.errorCode());
       case UnregisterBrokerResponse it -> Stream.of(it.errorCode());
+      case AssignReplicasToDirsResponse it -> Stream.of(it.errorCode());
+      case ControllerRegistrationResponse it -> Stream.of(it.errorCode());
+      case UnregisterControllerResponse it -> Stream.of(it.errorCode());
+      case UpdateFeaturesResponse it -> Stream.of(it.errorCode());
+      case ListPartitionReassignmentsResponse it -> Stream.of(it.errorCode());
+      case CreateAclsResponse it -> it.results().stream().map(part -> part.errorCode());
+      case DeleteAclsResponse it -> it.filterResults().stream().map(part -> part.errorCode());
+      case AlterClientQuotasResponse it -> it.entries().stream().map(part -> part.errorCode());
+      case AlterUserScramCredentialsResponse it ->
+          it.results().stream().map(part -> part.errorCode());
       case CreateTopicsResponse it -> it.topics().stream().map(part -> part.errorCode());
       case CreatePartitionsResponse it -> it.results().stream().map(part -> part.errorCode());
       case DeleteTopicsResponse it -> it.responses().stream().map(part -> part.errorCode());

@@ -11,21 +11,30 @@ import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.message.DescribeClusterRequest;
 import io.barnabas.protocol.message.DescribeClusterResponse;
 import io.barnabas.protocol.message.DescribeClusterResponse.DescribeClusterBroker;
+import io.barnabas.protocol.metadata.RegisterControllerRecord;
 import java.net.InetSocketAddress;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 
-/**
- * Tells the cluster's id and its controller to those who reach the controller directly (KIP-919).
- * They get the address by which they came.
- */
+/** Tells the cluster's id and its controllers to those who reach one directly (KIP-919). */
 public final class DescribeControllerHandler implements ApiHandler<DescribeClusterRequest> {
   private static final byte CONTROLLERS = 2;
 
   private final int nodeId;
+  private final String listener;
+  private final IntSupplier activeController;
   private final Supplier<ClusterImage> image;
 
-  public DescribeControllerHandler(int nodeId, Supplier<ClusterImage> image) {
+  /**
+   * @param listener the name of the one by which controllers are reached
+   */
+  public DescribeControllerHandler(
+      int nodeId, String listener, IntSupplier activeController, Supplier<ClusterImage> image) {
+    this.listener = listener;
+    this.activeController = activeController;
     this.nodeId = nodeId;
     this.image = image;
   }
@@ -46,17 +55,30 @@ public final class DescribeControllerHandler implements ApiHandler<DescribeClust
                       + " of type BROKER"));
       return;
     }
-    InetSocketAddress address = call.connection().localAddress();
+    Map<Integer, DescribeClusterBroker> nodes = registered();
+    InetSocketAddress own = call.connection().localAddress();
+    nodes.putIfAbsent(nodeId, node(nodeId, own.getAddress().getHostAddress(), own.getPort()));
+    int active = activeController.getAsInt();
     call.answer(
         new DescribeClusterResponse()
             .endpointType(CONTROLLERS)
             .clusterId(image.get().clusterId())
-            .controllerId(nodeId)
-            .brokers(
-                List.of(
-                    new DescribeClusterBroker()
-                        .brokerId(nodeId)
-                        .host(address.getAddress().getHostAddress())
-                        .port(address.getPort()))));
+            .controllerId(nodes.containsKey(active) ? active : -1)
+            .brokers(List.copyOf(nodes.values())));
+  }
+
+  private Map<Integer, DescribeClusterBroker> registered() {
+    Map<Integer, DescribeClusterBroker> nodes = new TreeMap<>();
+    for (RegisterControllerRecord controller : image.get().controllers().values()) {
+      int id = controller.controllerId();
+      controller.endPoints().stream()
+          .filter(it -> it.name().equals(listener))
+          .forEach(it -> nodes.put(id, node(id, it.host(), it.port())));
+    }
+    return nodes;
+  }
+
+  private static DescribeClusterBroker node(int id, String host, int port) {
+    return new DescribeClusterBroker().brokerId(id).host(host).port(port);
   }
 }

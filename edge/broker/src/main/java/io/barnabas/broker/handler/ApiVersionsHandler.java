@@ -3,6 +3,7 @@ package io.barnabas.broker.handler;
 import io.barnabas.broker.request.ApiHandler;
 import io.barnabas.broker.request.Call;
 import io.barnabas.metadata.image.ClusterImage;
+import io.barnabas.metadata.image.FeatureRange;
 import io.barnabas.metadata.image.KnownFeature;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.message.ApiVersionsRequest;
@@ -28,7 +29,7 @@ public final class ApiVersionsHandler implements ApiHandler<ApiVersionsRequest> 
   private static final Pattern SOFTWARE =
       Pattern.compile("[a-zA-Z0-9](?:[a-zA-Z0-9\\-.]*[a-zA-Z0-9])?");
 
-  private static final String KRAFT_VERSION = "kraft.version";
+  private static final String KRAFT_VERSION = FeatureRange.KRAFT_VERSION.name();
 
   private final Supplier<ClusterImage> image;
   private final Optional<Supplier<Short>> kraftVersion;

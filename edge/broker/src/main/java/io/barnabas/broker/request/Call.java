@@ -7,12 +7,19 @@ import io.barnabas.environment.Connection;
 import io.barnabas.environment.Exchange;
 import io.barnabas.environment.Outbound;
 import io.barnabas.environment.Shard;
+import io.barnabas.metadata.acl.Requester;
 import io.barnabas.protocol.ApiKey;
+import io.barnabas.protocol.MalformedMessageException;
 import io.barnabas.protocol.Message;
 import io.barnabas.protocol.Principal;
+import io.barnabas.protocol.RequestFrame;
 import io.barnabas.protocol.ResponseFrame;
 import io.barnabas.protocol.Throttled;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -27,6 +34,9 @@ public final class Call<Q extends Message> {
   private final CallContext context;
   private final int requestBytes;
 
+  /** Takes the answer of a request that came inside another one. */
+  private @Nullable Consumer<Message> envelope;
+
   /** How long its shard was busy with it, until it has left the handler for the first time. */
   private long workNs = -1;
 
@@ -36,6 +46,34 @@ public final class Call<Q extends Message> {
     this.request = request;
     this.context = context;
     this.requestBytes = exchange.frame().limit();
+  }
+
+  /**
+   * Has a request handled that came inside this one, with the rights of who first sent it.
+   *
+   * @param sealing makes the answer to this call of the answer to that request
+   * @return false, with nothing done, where that request is not served here
+   * @throws MalformedMessageException if its body is damaged
+   */
+  public boolean handOn(RequestFrame frame, Requester sender, UnaryOperator<Message> sealing) {
+    ApiKey key = frame.apiKey();
+    @SuppressWarnings("unchecked") // a request's class is that of its API
+    ServedApi<Message> api = key == null ? null : (ServedApi<Message>) apis().find(key);
+    if (api == null || !api.serves(frame.version())) {
+      return false;
+    }
+    RequestInfo innerInfo =
+        new RequestInfo(
+            api.key(),
+            frame.version(),
+            frame.correlationId(),
+            Objects.requireNonNullElse(frame.clientId(), ""),
+            sender);
+    Call<Message> inner = new Call<>(exchange, innerInfo, frame.readBody(), context);
+    inner.envelope =
+        response -> answer(CompletableFuture.completedStage(response).thenApply(sealing));
+    api.handler().handle(inner);
+    return true;
   }
 
   public Q request() {
@@ -150,6 +188,10 @@ public final class Call<Q extends Message> {
   }
 
   private void send(Message response) {
+    if (envelope != null) {
+      envelope.accept(response);
+      return;
+    }
     Outbound frame;
     try {
       frame = ResponseFrame.encode(info.correlationId(), info.apiKey(), info.version(), response);

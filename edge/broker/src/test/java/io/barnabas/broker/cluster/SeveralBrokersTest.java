@@ -67,6 +67,7 @@ class SeveralBrokersTest {
   void othersLeadSoonWhenAProcessDies() {
     cluster.start(1, 2, 3);
     create(1, 6, 3);
+    cluster.await(() -> partitions(3).size() == 6);
     long killedNs = cluster.world().nowNs();
     cluster.kill(2);
     cluster.await(() -> partitions(3).stream().noneMatch(partition -> partition.leaderId() == 2));

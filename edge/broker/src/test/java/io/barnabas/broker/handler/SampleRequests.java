@@ -85,6 +85,8 @@ import io.barnabas.protocol.message.TxnOffsetCommitRequest;
 import io.barnabas.protocol.message.TxnOffsetCommitRequest.TxnOffsetCommitRequestPartition;
 import io.barnabas.protocol.message.TxnOffsetCommitRequest.TxnOffsetCommitRequestTopic;
 import io.barnabas.protocol.message.UnregisterBrokerRequest;
+import io.barnabas.protocol.message.UnregisterControllerRequest;
+import io.barnabas.protocol.message.UpdateFeaturesRequest;
 import io.barnabas.protocol.message.WriteTxnMarkersRequest;
 import io.barnabas.protocol.message.WriteTxnMarkersRequest.WritableTxnMarker;
 import io.barnabas.protocol.message.WriteTxnMarkersRequest.WritableTxnMarkerTopic;
@@ -387,6 +389,8 @@ record SampleRequests(ResourceType type) {
       case ALTER_USER_SCRAM_CREDENTIALS ->
           new AlterUserScramCredentialsRequest()
               .deletions(List.of(new ScramCredentialDeletion().name("ann")));
+      case UPDATE_FEATURES -> new UpdateFeaturesRequest();
+      case UNREGISTER_CONTROLLER -> new UnregisterControllerRequest().controllerId(9);
       case UNREGISTER_BROKER -> new UnregisterBrokerRequest().brokerId(9);
       case CREATE_ACLS -> new CreateAclsRequest().creations(List.of(new AclCreation()));
       case DELETE_ACLS -> new DeleteAclsRequest().filters(List.of(new DeleteAclsFilter()));

@@ -132,7 +132,7 @@ class AnswersTest {
                 ? answered(entry, interview, versions(entry.question(), served))
                 : entry);
         // Kafka's broker follows its controller a moment later than ours.
-        Thread.sleep(entry.text().matches("> (Create|Delete|Alter|Increment).*") ? 500 : 10);
+        Thread.sleep(entry.text().matches("> (Create|Delete|Alter|Increment|Update).*") ? 500 : 10);
       }
     }
     Files.writeString(file, new Script(entries).toString());

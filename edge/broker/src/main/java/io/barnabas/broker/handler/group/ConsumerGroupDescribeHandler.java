@@ -19,19 +19,20 @@ import io.barnabas.protocol.message.ConsumerGroupDescribeResponse.DescribedGroup
 import io.barnabas.protocol.message.ConsumerGroupDescribeResponse.TopicPartitions;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 
 /** Has the coordinators of consumer groups (KIP-848) describe them. */
 public final class ConsumerGroupDescribeHandler
     implements ApiHandler<ConsumerGroupDescribeRequest> {
   private final HostedCoordinators<GroupCoordinator> coordinators;
-  private final boolean isOffered;
+  private final BooleanSupplier isOffered;
 
   /**
-   * @param isOffered whether {@code group.coordinator.rebalance.protocols} has the protocol
+   * @param isOffered whether the broker and its cluster have the protocol
    */
   public ConsumerGroupDescribeHandler(
-      HostedCoordinators<GroupCoordinator> coordinators, boolean isOffered) {
+      HostedCoordinators<GroupCoordinator> coordinators, BooleanSupplier isOffered) {
     this.coordinators = coordinators;
     this.isOffered = isOffered;
   }
@@ -53,7 +54,7 @@ public final class ConsumerGroupDescribeHandler
 
   private CompletionStage<DescribedGroup> describe(
       Call<ConsumerGroupDescribeRequest> call, String groupId) {
-    if (!isOffered) {
+    if (!isOffered.getAsBoolean()) {
       return CompletableFuture.completedStage(
           new DescribedGroup().groupId(groupId).errorCode(ErrorCode.UNSUPPORTED_VERSION.code()));
     }

@@ -15,25 +15,26 @@ import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.message.ConsumerGroupHeartbeatRequest;
 import io.barnabas.protocol.message.ConsumerGroupHeartbeatResponse;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 
 /** Passes the heartbeats of consumer groups (KIP-848) on to their coordinators. */
 public final class ConsumerGroupHeartbeatHandler
     implements ApiHandler<ConsumerGroupHeartbeatRequest> {
   private final HostedCoordinators<GroupCoordinator> coordinators;
-  private final boolean isOffered;
+  private final BooleanSupplier isOffered;
 
   /**
-   * @param isOffered whether {@code group.coordinator.rebalance.protocols} has the protocol
+   * @param isOffered whether the broker and its cluster have the protocol
    */
   public ConsumerGroupHeartbeatHandler(
-      HostedCoordinators<GroupCoordinator> coordinators, boolean isOffered) {
+      HostedCoordinators<GroupCoordinator> coordinators, BooleanSupplier isOffered) {
     this.coordinators = coordinators;
     this.isOffered = isOffered;
   }
 
   @Override
   public void handle(Call<ConsumerGroupHeartbeatRequest> call) {
-    if (!isOffered) {
+    if (!isOffered.getAsBoolean()) {
       call.answer(
           new ConsumerGroupHeartbeatResponse().errorCode(ErrorCode.UNSUPPORTED_VERSION.code()));
       return;

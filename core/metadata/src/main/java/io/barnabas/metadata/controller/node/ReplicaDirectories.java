@@ -1,0 +1,128 @@
+package io.barnabas.metadata.controller.node;
+
+import io.barnabas.metadata.controller.ControllerResult;
+import io.barnabas.metadata.election.Elections;
+import io.barnabas.metadata.image.BrokerRegistration;
+import io.barnabas.metadata.image.ClusterImage;
+import io.barnabas.metadata.image.MetadataVersion;
+import io.barnabas.metadata.image.PartitionImage;
+import io.barnabas.metadata.image.ReplicaSet;
+import io.barnabas.metadata.image.TopicImage;
+import io.barnabas.protocol.ErrorCode;
+import io.barnabas.protocol.Message;
+import io.barnabas.protocol.message.AssignReplicasToDirsRequest;
+import io.barnabas.protocol.message.AssignReplicasToDirsResponse;
+import io.barnabas.protocol.message.AssignReplicasToDirsResponse.DirectoryData;
+import io.barnabas.protocol.message.AssignReplicasToDirsResponse.PartitionData;
+import io.barnabas.protocol.message.AssignReplicasToDirsResponse.TopicData;
+import io.barnabas.protocol.message.BrokerHeartbeatRequest;
+import io.barnabas.protocol.metadata.BrokerRegistrationChangeRecord;
+import io.barnabas.protocol.metadata.PartitionChangeRecord;
+import io.barnabas.protocol.primitive.Uuid;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Decides what follows from a broker's word about its log directories (KIP-858). The controller
+ * knows where each replica is, so that others lead when one disk fails and its broker lives on. For
+ * one request.
+ */
+public final class ReplicaDirectories {
+  private final Elections elections;
+  private final ClusterImage image;
+  private final List<Message> records = new ArrayList<>();
+
+  public ReplicaDirectories(Elections elections, ClusterImage image) {
+    this.elections = elections;
+    this.image = image;
+  }
+
+  /** Decides AssignReplicasToDirs; errors are given partition by partition. */
+  public ControllerResult<AssignReplicasToDirsResponse> assign(
+      AssignReplicasToDirsRequest request) {
+    BrokerRegistration broker = image.brokers().get(request.brokerId());
+    if (broker == null || broker.epoch() != request.brokerEpoch()) {
+      return new ControllerResult<>(
+          List.of(),
+          new AssignReplicasToDirsResponse().errorCode(ErrorCode.STALE_BROKER_EPOCH.code()));
+    }
+    List<DirectoryData> results = new ArrayList<>();
+    for (AssignReplicasToDirsRequest.DirectoryData directory : request.directories()) {
+      Uuid id = directory.id();
+      results.add(
+          new DirectoryData()
+              .id(id)
+              .topics(directory.topics().stream().map(it -> assign(broker, id, it)).toList()));
+    }
+    return new ControllerResult<>(records, new AssignReplicasToDirsResponse().directories(results));
+  }
+
+  private TopicData assign(
+      BrokerRegistration broker, Uuid directory, AssignReplicasToDirsRequest.TopicData wanted) {
+    TopicImage topic = image.topics().find(wanted.topicId());
+    List<PartitionData> results = new ArrayList<>();
+    for (AssignReplicasToDirsRequest.PartitionData partition : wanted.partitions()) {
+      int number = partition.partitionIndex();
+      ErrorCode error =
+          topic == null ? ErrorCode.UNKNOWN_TOPIC_ID : assign(broker, directory, topic, number);
+      results.add(new PartitionData().partitionIndex(number).errorCode(error.code()));
+    }
+    return new TopicData().topicId(wanted.topicId()).partitions(results);
+  }
+
+  private ErrorCode assign(
+      BrokerRegistration broker, Uuid directory, TopicImage topic, int number) {
+    PartitionImage partition = topic.partition(number);
+    if (partition == null) {
+      return ErrorCode.UNKNOWN_TOPIC_OR_PARTITION;
+    }
+    if (!partition.replicas().contains(broker.id())) {
+      return ErrorCode.NOT_LEADER_OR_FOLLOWER;
+    }
+    List<Uuid> directories = new ArrayList<>(partition.replicaSet().directories());
+    if (!directories.set(partition.replicas().indexOf(broker.id()), directory).equals(directory)) {
+      records.add(
+          new PartitionChangeRecord()
+              .topicId(topic.id())
+              .partitionId(number)
+              .directories(directories));
+    }
+    if (!broker.logDirs().contains(directory)) {
+      elections.withoutReplica(topic, number, broker.id()).ifPresent(records::add);
+    }
+    return ErrorCode.NONE;
+  }
+
+  /** The records that follow from the directories that a heartbeat calls failed or cordoned. */
+  public List<Message> onHeartbeat(BrokerRegistration broker, BrokerHeartbeatRequest heartbeat) {
+    List<Uuid> failed = heartbeat.offlineLogDirs();
+    List<Uuid> working = broker.logDirs().stream().filter(id -> !failed.contains(id)).toList();
+    if (working.size() < broker.logDirs().size()) {
+      image.topics().all().forEach(topic -> dropReplicas(topic, broker.id(), failed));
+      // A record can't say that none is left.
+      if (!working.isEmpty()) {
+        records.add(change(broker).logDirs(working));
+      }
+    }
+    List<Uuid> cordoned = heartbeat.cordonedLogDirs();
+    if (cordoned != null
+        && !cordoned.equals(broker.cordonedLogDirs())
+        && MetadataVersion.V4_3_IV0.isReachedBy(image)) {
+      records.add(change(broker).cordonedLogDirs(cordoned));
+    }
+    return records;
+  }
+
+  private void dropReplicas(TopicImage topic, int broker, List<Uuid> failed) {
+    for (int number = 0; number < topic.partitions().size(); number++) {
+      ReplicaSet replicas = topic.partitions().get(number).replicaSet();
+      if (replicas.replicas().contains(broker) && failed.contains(replicas.directoryOf(broker))) {
+        elections.withoutReplica(topic, number, broker).ifPresent(records::add);
+      }
+    }
+  }
+
+  private static BrokerRegistrationChangeRecord change(BrokerRegistration broker) {
+    return new BrokerRegistrationChangeRecord().brokerId(broker.id()).brokerEpoch(broker.epoch());
+  }
+}

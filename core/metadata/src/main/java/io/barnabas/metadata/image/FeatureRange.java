@@ -1,0 +1,36 @@
+package io.barnabas.metadata.image;
+
+import java.util.Arrays;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** The levels of a feature at which a node can be in a cluster; 0 is to be without it. */
+public record FeatureRange(String name, short lowest, short highest) {
+  /** How the controllers agree on each other (KIP-853). Its level is kept by the quorum itself. */
+  public static final FeatureRange KRAFT_VERSION =
+      new FeatureRange("kraft.version", (short) 0, (short) 1);
+
+  /**
+   * What a node of this release registers with. Kafka's controllers admit nobody who lacks a
+   * feature of the cluster, so those whose records are only carried along are among them.
+   */
+  public static List<FeatureRange> ofThisRelease() {
+    return Stream.concat(
+            Arrays.stream(KnownFeature.values())
+                .map(it -> new FeatureRange(it.featureName(), it.lowestLevel(), it.highestLevel())),
+            Stream.of(KRAFT_VERSION))
+        .toList();
+  }
+
+  /** A node's range of one feature. A node that does not name it can only be without it. */
+  public static FeatureRange find(List<FeatureRange> ranges, String name) {
+    return ranges.stream()
+        .filter(it -> it.name.equals(name))
+        .findFirst()
+        .orElse(new FeatureRange(name, (short) 0, (short) 0));
+  }
+
+  public boolean contains(short level) {
+    return level >= lowest && level <= highest;
+  }
+}

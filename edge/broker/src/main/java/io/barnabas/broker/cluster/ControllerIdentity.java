@@ -1,0 +1,97 @@
+package io.barnabas.broker.cluster;
+
+import io.barnabas.metadata.config.BrokerConfig;
+import io.barnabas.metadata.config.Listener;
+import io.barnabas.metadata.controller.Command;
+import io.barnabas.metadata.image.FeatureRange;
+import io.barnabas.protocol.ErrorCode;
+import io.barnabas.protocol.message.ControllerRegistrationRequest;
+import io.barnabas.protocol.message.ControllerRegistrationRequest.Feature;
+import io.barnabas.protocol.primitive.Uuid;
+import java.util.UUID;
+
+/**
+ * Makes this controller known to the active one (KIP-919). Tools find the controllers by that, and
+ * Kafka's change no feature before every voter has said what it can do.
+ */
+public final class ControllerIdentity {
+  private static final long RETRY_MS = 1_000;
+
+  private final ActiveController quorum;
+  private final ControllerRegistrationRequest request;
+  private boolean isDue = true;
+  private boolean closed;
+
+  private ControllerIdentity(ActiveController quorum, ControllerRegistrationRequest request) {
+    this.quorum = quorum;
+    this.request = request;
+  }
+
+  /**
+   * Registers as soon as there are metadata. To be called on the home shard.
+   *
+   * @param host stands in where a listener names none
+   */
+  public static ControllerIdentity start(
+      ActiveController quorum, BrokerConfig config, String host) {
+    UUID run = quorum.home().randomness().nextUuid();
+    ControllerIdentity identity =
+        new ControllerIdentity(
+            quorum,
+            new ControllerRegistrationRequest()
+                .controllerId(config.nodeId())
+                .incarnationId(
+                    new Uuid(run.getMostSignificantBits(), run.getLeastSignificantBits()))
+                .listeners(
+                    config.listeners().advertisedControllers().stream()
+                        .map(it -> endpoint(it, host))
+                        .toList())
+                .features(
+                    FeatureRange.ofThisRelease().stream()
+                        .map(ControllerIdentity::feature)
+                        .toList()));
+    quorum.addListener((_, _, _) -> identity.begin());
+    return identity;
+  }
+
+  private void begin() {
+    if (isDue) {
+      isDue = false;
+      register();
+    }
+  }
+
+  private void register() {
+    if (closed) {
+      return;
+    }
+    quorum
+        .submit(new Command.RegisterController(request))
+        .whenComplete(
+            (answer, failure) -> {
+              if (failure != null || answer.errorCode() != ErrorCode.NONE.code()) {
+                quorum.home().timers().schedule(RETRY_MS, this::register);
+              }
+            });
+  }
+
+  private static ControllerRegistrationRequest.Listener endpoint(Listener listener, String host) {
+    return new ControllerRegistrationRequest.Listener()
+        .name(listener.name())
+        .host(listener.host().isEmpty() ? host : listener.host())
+        .port(listener.port())
+        .securityProtocol(BrokerIdentity.protocolId(listener));
+  }
+
+  private static Feature feature(FeatureRange range) {
+    return new Feature()
+        .name(range.name())
+        .minSupportedVersion(range.lowest())
+        .maxSupportedVersion(range.highest());
+  }
+
+  /** Tries no more. */
+  public void close() {
+    closed = true;
+  }
+}
