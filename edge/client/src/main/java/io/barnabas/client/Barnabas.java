@@ -3,11 +3,13 @@ package io.barnabas.client;
 import io.barnabas.client.consume.Consumer;
 import io.barnabas.client.consume.ConsumerRecord;
 import io.barnabas.client.handle.Attempts;
+import io.barnabas.client.handle.DoneIds;
 import io.barnabas.client.handle.MessageLoop;
 import io.barnabas.client.produce.Producer;
 import io.barnabas.client.produce.ProducerRecord;
 import io.barnabas.client.produce.RecordMetadata;
 import java.nio.ByteBuffer;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -36,14 +38,18 @@ public final class Barnabas implements AutoCloseable {
           Map.of(
               "auto.offset.reset",
               "earliest",
+              "isolation.level",
+              "read_committed",
               "partition.assignment.strategy",
               "cooperative-sticky"));
+
+  private static final Duration LAST_SENDS = Duration.ofSeconds(5);
 
   private final ClientProperties settings;
   private final Cluster cluster;
   private final Set<MessageLoop> consuming = ConcurrentHashMap.newKeySet();
-  private @Nullable Producer<byte[], byte[]> sender;
-  private boolean isClosed;
+  private volatile @Nullable Producer<byte[], byte[]> sender;
+  private volatile boolean isClosed;
 
   private Barnabas(ClientProperties settings) {
     this.settings = settings;
@@ -93,11 +99,13 @@ public final class Barnabas implements AutoCloseable {
         .await();
   }
 
+  private Producer<byte[], byte[]> sender() {
+    Producer<byte[], byte[]> known = sender;
+    return known == null ? openSender() : known;
+  }
+
   /** Nobody who waits for a message is helped by another few milliseconds of waiting. */
-  private synchronized Producer<byte[], byte[]> sender() {
-    if (isClosed) {
-      throw new ClientException("it is closed");
-    }
+  private synchronized Producer<byte[], byte[]> openSender() {
     Producer<byte[], byte[]> known = sender;
     if (known == null) {
       known =
@@ -142,21 +150,35 @@ public final class Barnabas implements AutoCloseable {
       String group,
       Handler<ConsumerRecord<ByteBuffer, ByteBuffer>> handler,
       Handling how) {
-    MessageLoop messages =
-        new MessageLoop(
-            Consumer.open(
-                cluster,
-                CONSUMING.overriddenBy(settings.values()).overriddenBy(committedFor(group)),
-                Deserializer.buffers(),
-                Deserializer.buffers()),
-            how,
-            new Attempts(handler, how, sender()));
+    MessageLoop messages = loop(topic, group, handler, how);
     consuming.add(messages);
+    if (isClosed) {
+      messages.stop();
+    }
     try {
       messages.run(topic);
     } finally {
       consuming.remove(messages);
     }
+  }
+
+  private MessageLoop loop(
+      String topic,
+      String group,
+      Handler<ConsumerRecord<ByteBuffer, ByteBuffer>> handler,
+      Handling how) {
+    Consumer<ByteBuffer, ByteBuffer> consumer =
+        Consumer.open(
+            cluster,
+            CONSUMING.overriddenBy(settings.values()).overriddenBy(committedFor(group)),
+            Deserializer.buffers(),
+            Deserializer.buffers());
+    if (how.once() == null) {
+      return new MessageLoop(consumer, how, new Attempts(handler, how, sender()), () -> {});
+    }
+    DoneIds done = new DoneIds(cluster, sender(), topic, group, how.once());
+    return new MessageLoop(
+        consumer, how, new Attempts(done.before(handler), how, sender()), done::catchUp);
   }
 
   private static Map<String, String> committedFor(String group) {
@@ -180,16 +202,19 @@ public final class Barnabas implements AutoCloseable {
 
   /**
    * Ends what {@link #consume} does, after the messages that are being dealt with, and closes the
-   * connections. {@link Handling#deadline} says how long that may take.
+   * connections. {@link Handling#deadline} says how long those may take. The last commit and the
+   * last sends get five seconds each; then whoever still waits is told.
    */
   @Override
   public void close() {
-    synchronized (this) {
-      isClosed = true;
-    }
+    isClosed = true;
     List<MessageLoop> running = List.copyOf(consuming);
     running.forEach(MessageLoop::stop);
     running.forEach(MessageLoop::awaitEnd);
+    Producer<byte[], byte[]> known = sender;
+    if (known != null) {
+      known.close(LAST_SENDS);
+    }
     cluster.close();
   }
 }

@@ -47,7 +47,8 @@ public record ClientProperties(Map<String, String> values) {
   }
 
   /**
-   * A number of 0 or more.
+   * A number of 0 or more. One beyond the range of an int, as people write "for ever", counts as
+   * the largest.
    *
    * @throws ClientException if the value is something else
    */
@@ -57,9 +58,10 @@ public record ClientProperties(Map<String, String> values) {
       return defaultValue;
     }
     try {
-      return Integer.parseUnsignedInt(value);
+      long number = Long.parseUnsignedLong(value);
+      return number < 0 || number > Integer.MAX_VALUE ? Integer.MAX_VALUE : (int) number;
     } catch (NumberFormatException e) {
-      throw invalid(name, value, "a whole number from 0 to 2147483647", e);
+      throw invalid(name, value, "a whole number of 0 or more", e);
     }
   }
 

@@ -174,6 +174,11 @@ public final class Cluster implements AutoCloseable {
 
   @Override
   public void close() {
+    if (loop.shard().isCurrent()) {
+      // A callback closes, and the loop can't wait for its own end.
+      Thread.ofVirtual().start(this::close);
+      return;
+    }
     CompletableFuture<Void> closed =
         loop.begin(
             () -> {

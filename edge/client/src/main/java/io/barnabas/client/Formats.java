@@ -2,7 +2,6 @@ package io.barnabas.client;
 
 /** Chooses the format of messages: text and bytes go as they are, everything else as JSON. */
 final class Formats {
-  private static final Serializer<Object> JSON = Json.writer();
 
   private Formats() {}
 
@@ -10,7 +9,7 @@ final class Formats {
     return switch (value) {
       case byte[] bytes -> bytes;
       case CharSequence text -> Serializer.string().serialize(text.toString());
-      default -> JSON.serialize(value);
+      default -> Json.writer().serialize(value);
     };
   }
 

@@ -1,6 +1,10 @@
 package io.barnabas.client;
 
+import io.barnabas.client.consume.ConsumerRecord;
+import java.nio.ByteBuffer;
 import java.time.Duration;
+import java.util.Optional;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,6 +21,7 @@ import org.jspecify.annotations.Nullable;
  * @param pause before the first retry; each further one doubles it, up to a minute
  * @param deadLetter the topic for messages that failed for good, null to stop at the first one
  * @param deadline how long closing waits for messages that are being dealt with
+ * @param once how messages are recognized that were done before, null if they are not
  */
 public record Handling(
     Order order,
@@ -24,7 +29,18 @@ public record Handling(
     int retries,
     Duration pause,
     @Nullable String deadLetter,
-    Duration deadline) {
+    Duration deadline,
+    @Nullable Once once) {
+  private static final int REMEMBERED_IDS = 100_000;
+
+  /**
+   * Recognizes messages that were done before.
+   *
+   * @param idOf empty for a message that has no id; it is never left out
+   * @param remembered so many of the group's latest ids are known
+   */
+  public record Once(
+      Function<ConsumerRecord<ByteBuffer, ByteBuffer>, Optional<byte[]>> idOf, int remembered) {}
 
   /** Which messages wait for others. */
   public enum Order {
@@ -37,7 +53,7 @@ public record Handling(
   }
 
   private static Handling in(Order order) {
-    return new Handling(order, 100, 0, Duration.ofMillis(100), null, Duration.ofSeconds(30));
+    return new Handling(order, 100, 0, Duration.ofMillis(100), null, Duration.ofSeconds(30), null);
   }
 
   /** Many messages at a time; those with equal keys one after the other, as they were sent. */
@@ -60,17 +76,20 @@ public record Handling(
     if (messages < 1) {
       throw new ClientException("atOnce(" + messages + "): at least one message has to be allowed");
     }
-    return new Handling(order, messages, retries, pause, deadLetter, deadline);
+    return new Handling(order, messages, retries, pause, deadLetter, deadline, once);
   }
 
   /** Tries a message that failed so often again, with growing pauses. */
   public Handling retries(int times) {
-    return new Handling(order, atOnce, times, pause, deadLetter, deadline);
+    if (times < 0) {
+      throw new ClientException("retries(" + times + "): use 0 or more");
+    }
+    return new Handling(order, atOnce, times, pause, deadLetter, deadline, once);
   }
 
   /** Waits so long before the first retry. */
   public Handling pause(Duration beforeRetry) {
-    return new Handling(order, atOnce, retries, beforeRetry, deadLetter, deadline);
+    return new Handling(order, atOnce, retries, beforeRetry, deadLetter, deadline, once);
   }
 
   /**
@@ -78,11 +97,45 @@ public record Handling(
    * and what went wrong.
    */
   public Handling deadLetter(String topic) {
-    return new Handling(order, atOnce, retries, pause, topic, deadline);
+    return new Handling(order, atOnce, retries, pause, topic, deadline, once);
   }
 
   /** Lets closing wait so long for messages that are being dealt with. */
   public Handling deadline(Duration longest) {
-    return new Handling(order, atOnce, retries, pause, deadLetter, longest);
+    return new Handling(order, atOnce, retries, pause, deadLetter, longest, once);
+  }
+
+  /**
+   * Leaves out a message whose id is among the last 100,000 that the group has done: one that was
+   * sent twice, or is read again after a crash.
+   *
+   * <pre>{@code
+   * Handling how = inKeyOrder().once(Order.class, Order::id);
+   * }</pre>
+   *
+   * <p>Messages with equal ids need equal keys, so that they come to the same member. The ids are
+   * kept in the topic {@code <topic>.<group>.done}. An id is written when its handler has returned;
+   * a crash between the two has that message done again.
+   */
+  public <T> Handling once(Class<T> type, Function<? super T, ?> id) {
+    return once(type, id, REMEMBERED_IDS);
+  }
+
+  /** The same, remembering so many ids. Each takes about 80 bytes of memory. */
+  public <T> Handling once(Class<T> type, Function<? super T, ?> id, int remembered) {
+    if (remembered < 1) {
+      throw new ClientException(
+          "once(..., " + remembered + "): at least one id has to be remembered");
+    }
+    Deserializer<T> reader = Formats.reader(type);
+    Once byId =
+        new Once(
+            message ->
+                Optional.ofNullable(message.value())
+                    .map(value -> reader.deserialize(value.duplicate()))
+                    .map(id)
+                    .map(Formats::writeKey),
+            remembered);
+    return new Handling(order, atOnce, retries, pause, deadLetter, deadline, byId);
   }
 }

@@ -75,6 +75,10 @@ final class KnownSettings {
    * @throws ClientException that says what was probably meant
    */
   static void check(ClientProperties settings) {
+    if (!settings.text("interceptor.classes", "").isBlank()) {
+      throw new ClientException(
+          "interceptor.classes names classes for Kafka's interfaces: use barnabas-kafka-clients, or call intercepted(...) of the producer or consumer");
+    }
     for (String name : settings.values().keySet()) {
       if (!NAMES.contains(name)) {
         NearestName.among(NAMES, name)

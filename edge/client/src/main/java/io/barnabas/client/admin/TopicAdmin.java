@@ -2,6 +2,8 @@ package io.barnabas.client.admin;
 
 import io.barnabas.client.Cluster;
 import io.barnabas.client.ServerErrorException;
+import io.barnabas.client.metadata.TopicView;
+import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.message.CreatePartitionsRequest;
 import io.barnabas.protocol.message.CreatePartitionsResponse;
 import io.barnabas.protocol.message.CreateTopicsRequest;
@@ -105,5 +107,19 @@ public final class TopicAdmin {
     response
         .responses()
         .forEach(result -> ServerErrorException.check(result.errorCode(), result.errorMessage()));
+  }
+
+  /** Creates a topic unless it is there. Who may only use the topic is not refused then. */
+  public void createIfAbsent(NewTopic topic) {
+    TopicView known = cluster.describeTopics(List.of(topic.name()), false).topic(topic.name());
+    if (known == null || known.error() != ErrorCode.NONE) {
+      try {
+        create(topic);
+      } catch (ServerErrorException e) {
+        if (e.code() != ErrorCode.TOPIC_ALREADY_EXISTS) {
+          throw e;
+        }
+      }
+    }
   }
 }

@@ -12,11 +12,9 @@ import io.barnabas.client.group.GroupConfig;
 import io.barnabas.client.group.Subscription;
 import io.barnabas.client.network.ClientLoop;
 import java.time.Duration;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
-import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -24,6 +22,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
@@ -50,19 +49,19 @@ public final class Consumer<K, V> implements AutoCloseable {
       ClientProperties.of("max.poll.interval.ms", Integer.toString(Integer.MAX_VALUE));
 
   private final ClientLoop loop;
-  private final ConsumerConfig config;
+
   private final @Nullable GroupConfig group;
   private final Reader reader;
-  private final Deserializer<? extends K> keys;
-  private final Deserializer<? extends V> values;
-  private final ArrayDeque<ChunkReader<K, V>> fetched = new ArrayDeque<>();
+  private final FetchedRecords<K, V> fetched;
   private final Progress progress = new Progress();
   private final Set<TopicPartition> assignment = new TreeSet<>();
   private final Set<TopicPartition> paused = new TreeSet<>();
+  private final List<ConsumerInterceptor<K, V>> interceptors = new CopyOnWriteArrayList<>();
   private RebalanceListener listener = new RebalanceListener() {};
   private @Nullable CompletableFuture<Step> question;
   private long lastCommitNs = System.nanoTime();
   private boolean isClosed;
+  private long closedByNs;
 
   private Consumer(
       ClientLoop loop,
@@ -72,11 +71,10 @@ public final class Consumer<K, V> implements AutoCloseable {
       Deserializer<? extends K> keys,
       Deserializer<? extends V> values) {
     this.loop = loop;
-    this.config = config;
+
     this.group = group;
     this.reader = reader;
-    this.keys = keys;
-    this.values = values;
+    this.fetched = new FetchedRecords<>(config, keys, values, progress);
   }
 
   /**
@@ -104,6 +102,12 @@ public final class Consumer<K, V> implements AutoCloseable {
             config.metadataMaxAgeMs());
     Reader reader = new Reader(loop.shard(), cluster.brokers(), topics, cluster.retries(), config);
     return new Consumer<>(loop, config, group, reader, keys, values);
+  }
+
+  /** Has somebody see what this consumer reads and commits, after those who do already. */
+  public Consumer<K, V> intercepted(ConsumerInterceptor<K, V> interceptor) {
+    interceptors.add(interceptor);
+    return this;
   }
 
   /** Reads these topics, shared with the other members of the group. */
@@ -136,7 +140,7 @@ public final class Consumer<K, V> implements AutoCloseable {
     }
     unsubscribe();
     listener = rebalanceListener;
-    loop.shard().execute(() -> reader.enter(mine, subscription));
+    loop.tell(() -> reader.enter(mine, subscription));
   }
 
   /** All partitions of a topic. */
@@ -170,7 +174,7 @@ public final class Consumer<K, V> implements AutoCloseable {
 
   private Set<TopicPartition> take(Collection<TopicPartition> partitions) {
     Set<TopicPartition> wanted = new TreeSet<>(partitions);
-    fetched.removeIf(one -> !wanted.contains(one.chunk().partition()));
+    fetched.drop(partition -> !wanted.contains(partition));
     assignment.clear();
     assignment.addAll(wanted);
     progress.retain(wanted);
@@ -183,7 +187,7 @@ public final class Consumer<K, V> implements AutoCloseable {
     if (!assignment.isEmpty()) {
       giveUp(assignment(), false);
     }
-    fetched.clear();
+    fetched.drop(_ -> true);
     run(reader::leave);
   }
 
@@ -206,19 +210,31 @@ public final class Consumer<K, V> implements AutoCloseable {
     if (isClosed) {
       throw new ClientException("the consumer is closed");
     }
-    long endNs = System.nanoTime() + timeout.toNanos();
+    long endNs = after(timeout);
     reader.polled();
     commitIfDue();
     while (true) {
       List<ConsumerRecord<K, V>> records = new ArrayList<>();
-      if (!reader.hasNews() && takeFetched(records)) {
+      if (!reader.hasNews() && fetched.take(records, paused)) {
+        for (ConsumerInterceptor<K, V> interceptor : interceptors) {
+          records = records.isEmpty() ? records : interceptor.onConsume(records);
+        }
         return records;
       }
-      long leftMs = TimeUnit.NANOSECONDS.toMillis(endNs - System.nanoTime());
-      if (!goOn(nextStep(Math.max(0, leftMs)))) {
+
+      if (!goOn(nextStep(msUntil(endNs)))) {
         return List.of();
       }
     }
+  }
+
+  /** People write "for ever" as more than nanoseconds can count. */
+  private static long after(Duration time) {
+    return System.nanoTime() + Math.min(TimeUnit.NANOSECONDS.convert(time), Long.MAX_VALUE / 4);
+  }
+
+  private static long msUntil(long timeNs) {
+    return Math.max(0, TimeUnit.NANOSECONDS.toMillis(timeNs - System.nanoTime()));
   }
 
   /** An interrupt does not take back the question: what is answered then is for the next call. */
@@ -236,9 +252,7 @@ public final class Consumer<K, V> implements AutoCloseable {
   /** Does what a step says; false if the time is over. */
   private boolean goOn(Step step) {
     switch (step) {
-      case Step.Records(List<Chunk> chunks) ->
-          chunks.forEach(
-              chunk -> fetched.add(new ChunkReader<>(chunk, keys, values, config.readCommitted())));
+      case Step.Records(List<Chunk> chunks) -> chunks.forEach(fetched::add);
       case Step.Started(Map<TopicPartition, CommittedOffset> places) ->
           places.forEach(progress::reached);
       case Step.Take(Set<TopicPartition> partitions) -> {
@@ -249,7 +263,7 @@ public final class Consumer<K, V> implements AutoCloseable {
         try {
           giveUp(change.partitions(), change.isLost());
         } finally {
-          loop.shard().execute(() -> change.done().complete(null));
+          loop.tell(() -> change.done().complete(null));
         }
       }
       case Step.Woken() -> throw new WakeupException();
@@ -260,52 +274,8 @@ public final class Consumer<K, V> implements AutoCloseable {
     return true;
   }
 
-  /**
-   * Whether that brought the user further. There may be no records all the same: markers of
-   * transactions take offsets too.
-   */
-  private boolean takeFetched(List<ConsumerRecord<K, V>> records) {
-    boolean isFurther = false;
-    Iterator<ChunkReader<K, V>> readers = fetched.iterator();
-    while (records.size() < config.maxPollRecords() && readers.hasNext()) {
-      ChunkReader<K, V> next = readers.next();
-      if (!paused.contains(next.chunk().partition())) {
-        isFurther = true;
-        if (takeFrom(next, records)) {
-          readers.remove();
-        }
-      }
-    }
-    return isFurther;
-  }
-
-  /**
-   * Whether nothing is left there. What goes wrong behind some records is told when those have been
-   * given.
-   */
-  private boolean takeFrom(ChunkReader<K, V> chunk, List<ConsumerRecord<K, V>> records) {
-    int epoch = chunk.chunk().lastEpoch();
-    boolean isAtEnd = false;
-    try {
-      while (!isAtEnd && records.size() < config.maxPollRecords()) {
-        ConsumerRecord<K, V> record = chunk.next();
-        isAtEnd = record == null;
-        if (record != null) {
-          records.add(record);
-          epoch = record.leaderEpoch();
-        }
-      }
-    } catch (ClientException e) {
-      if (records.isEmpty()) {
-        throw e;
-      }
-    }
-    progress.reached(chunk.chunk().partition(), new CommittedOffset(chunk.position(), epoch, ""));
-    return isAtEnd;
-  }
-
   private void giveUp(Set<TopicPartition> partitions, boolean isLost) {
-    fetched.removeIf(one -> partitions.contains(one.chunk().partition()));
+    fetched.drop(partitions::contains);
     try {
       if (isLost) {
         listener.onPartitionsLost(partitions);
@@ -360,8 +330,26 @@ public final class Consumer<K, V> implements AutoCloseable {
 
   /** Commits these offsets, each that of the next record to read. */
   public void commit(Map<TopicPartition, CommittedOffset> offsets) {
-    run(() -> reader.commit(offsets));
+    CompletableFuture<Void> result = beginCommit(offsets);
+    if (isClosed && !ClientLoop.awaitEnd(result, msUntil(closedByNs))) {
+      throw new ClientException(
+          "the group did not take the offsets before the consumer was closed");
+    }
+    ClientLoop.await(result);
     progress.committed(offsets);
+  }
+
+  private CompletableFuture<Void> beginCommit(Map<TopicPartition, CommittedOffset> offsets) {
+    return loop.begin(
+        () ->
+            reader
+                .commit(offsets)
+                .thenRun(
+                    () -> {
+                      if (!offsets.isEmpty()) {
+                        interceptors.forEach(one -> one.onCommit(offsets));
+                      }
+                    }));
   }
 
   /** As {@link #commit()}, and does not wait: the result tells when it is durable. */
@@ -371,7 +359,7 @@ public final class Consumer<K, V> implements AutoCloseable {
 
   /** As {@link #commit(Map)}, and does not wait. */
   public CompletableFuture<Void> commitLater(Map<TopicPartition, CommittedOffset> offsets) {
-    CompletableFuture<Void> result = loop.begin(() -> reader.commit(offsets));
+    CompletableFuture<Void> result = beginCommit(offsets);
     progress.committing(offsets, result);
     return result;
   }
@@ -383,7 +371,7 @@ public final class Consumer<K, V> implements AutoCloseable {
 
   /** Goes on at another place: an offset, a time, the start or the end. */
   public void seek(Collection<TopicPartition> partitions, StartPosition place) {
-    fetched.removeIf(one -> partitions.contains(one.chunk().partition()));
+    fetched.drop(partitions::contains);
     progress.forget(partitions);
     Map<TopicPartition, StartPosition> places = each(partitions, place);
     loop.call(() -> reader.seek(places)).forEach(progress::reached);
@@ -449,7 +437,7 @@ public final class Consumer<K, V> implements AutoCloseable {
    * next one. Any thread.
    */
   public void wakeUp() {
-    loop.shard().execute(reader::wakeUp);
+    loop.tell(reader::wakeUp);
   }
 
   /** Commits, if that is to be done automatically, and leaves the group. */
@@ -462,10 +450,14 @@ public final class Consumer<K, V> implements AutoCloseable {
   public void close(Duration deadline) {
     if (!isClosed) {
       isClosed = true;
-      if (!assignment.isEmpty()) {
-        giveUp(assignment(), false);
+      closedByNs = after(deadline);
+      try {
+        if (!assignment.isEmpty()) {
+          giveUp(assignment(), false);
+        }
+      } finally {
+        ClientLoop.awaitEnd(loop.begin(reader::close), msUntil(closedByNs));
       }
-      boolean _ = ClientLoop.awaitEnd(loop.begin(reader::close), deadline.toMillis());
     }
   }
 }

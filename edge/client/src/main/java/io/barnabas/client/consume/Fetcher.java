@@ -16,6 +16,7 @@ import io.barnabas.protocol.message.FetchResponse.PartitionData;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -43,6 +44,7 @@ final class Fetcher {
   private final Map<TopicPartition, Place> places = new TreeMap<>();
   private final Set<Integer> busy = new HashSet<>();
   private final Queue<Fetched> ready = new ArrayDeque<>();
+  private final Map<Integer, Integer> questions = new HashMap<>();
   private boolean isClosed;
 
   /** What has come from one leader. */
@@ -134,6 +136,8 @@ final class Fetcher {
 
   private void ask(int leader, List<Place> wanted) {
     busy.add(leader);
+    // A full answer leaves out the last partitions, so each is the first at times.
+    Collections.rotate(wanted, -(questions.merge(leader, 1, Integer::sum) - 1));
     FetchQuestion question = FetchQuestion.of(wanted, topics, config);
     long askedNs = shard.clock().monotonicNs();
     long timeoutMs = (long) config.fetching().maxWaitMs() + brokers.config().requestTimeoutMs();
@@ -153,11 +157,16 @@ final class Fetcher {
     }
   }
 
-  private void onFailure(int leader, ClientException failure) {
+  /** A partition that has moved is looked for, also while others of its old leader keep coming. */
+  private void report(ClientException failure) {
     if (!failure.isRetriable()) {
       listener.onFailure(failure);
     }
     topics.renew();
+  }
+
+  private void onFailure(int leader, ClientException failure) {
+    report(failure);
     shard
         .timers()
         .schedule(
@@ -189,6 +198,9 @@ final class Fetcher {
     if (!arrivals.isEmpty()) {
       ready.add(new Fetched(leader, arrivals));
       listener.onRecords();
+      if (failure != null) {
+        report(failure);
+      }
     } else if (failure != null) {
       onFailure(leader, failure);
     } else {

@@ -27,6 +27,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Queue;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -47,6 +48,7 @@ public final class Reader implements GroupReader, Fetcher.Listener {
   private final Fetcher fetcher;
   private final StartSearch starts;
   private final Queue<Step> rebalancing = new ArrayDeque<>();
+  private final Map<TopicPartition, CommittedOffset> newestCommits = new HashMap<>();
   private @Nullable GroupMember member;
   private @Nullable GroupCommits commits;
   private @Nullable ClientException failure;
@@ -105,7 +107,7 @@ public final class Reader implements GroupReader, Fetcher.Listener {
 
   @Override
   public long lastPollNs() {
-    return lastPollNs;
+    return asked == null ? lastPollNs : shard.clock().monotonicNs();
   }
 
   /** The next step; waits for one at most so long. */
@@ -140,7 +142,6 @@ public final class Reader implements GroupReader, Fetcher.Listener {
         answer(new Step.Records(chunks));
       }
     }
-    hasNews = failure != null || !rebalancing.isEmpty();
   }
 
   private void answer(Step step) {
@@ -151,7 +152,10 @@ public final class Reader implements GroupReader, Fetcher.Listener {
     }
   }
 
+  /** The user goes on as soon as the question is answered, and must find all as it is then. */
   private void forgetQuestion() {
+    hasNews = failure != null || !rebalancing.isEmpty();
+    polled();
     asked = null;
     if (timeout != null) {
       timeout.cancel();
@@ -364,7 +368,7 @@ public final class Reader implements GroupReader, Fetcher.Listener {
     return leaving == null ? CompletableFuture.completedStage(null) : leaving.leave();
   }
 
-  /** Has the user come back at once, now or the next time that he waits. */
+  /** Has the user come back at once, now or at the next wait. */
   void wakeUp() {
     rebalancing.add(new Step.Woken());
     answer();
@@ -414,14 +418,24 @@ public final class Reader implements GroupReader, Fetcher.Listener {
     answer();
   }
 
-  /** Commits offsets as the member that this is; repeats what may yet succeed. */
+  /**
+   * Commits offsets as the member that this is; repeats what may yet succeed. A repeated commit
+   * carries the offsets of later ones, or it would take those back.
+   */
   public CompletionStage<Void> commit(Map<TopicPartition, CommittedOffset> offsets) {
     GroupCommits known = commits;
     if (known == null) {
       return CompletableFuture.failedStage(
           new ClientException("a consumer without a group has nowhere to commit: set group.id"));
     }
-    return retries.repeat(brokers.config().patienceMs(), () -> known.commit(committer(), offsets));
+    newestCommits.putAll(offsets);
+    return retries.repeat(
+        brokers.config().patienceMs(),
+        () -> {
+          Map<TopicPartition, CommittedOffset> newest = new TreeMap<>(offsets);
+          newest.replaceAll(newestCommits::getOrDefault);
+          return known.commit(committer(), newest);
+        });
   }
 
   /** What the group has committed for these. */

@@ -6,6 +6,7 @@ import io.barnabas.client.TopicPartition;
 import io.barnabas.client.cluster.Coordinator;
 import io.barnabas.client.group.ClientSubscription.Former;
 import io.barnabas.client.group.assignor.Assignor;
+import io.barnabas.client.group.assignor.StandardAssignor;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.message.JoinGroupRequest;
 import io.barnabas.protocol.message.JoinGroupRequest.JoinGroupRequestProtocol;
@@ -15,7 +16,6 @@ import io.barnabas.protocol.message.SyncGroupRequest.SyncGroupRequestAssignment;
 import io.barnabas.protocol.message.SyncGroupResponse;
 import java.nio.ByteBuffer;
 import java.util.List;
-import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -127,7 +127,7 @@ final class ClassicEntry {
 
   private JoinGroupRequestProtocol protocol(
       Assignor assignor, Set<String> topics, Former former, Set<TopicPartition> owned) {
-    boolean sticky = assignor == Assignor.STICKY;
+    boolean sticky = assignor == StandardAssignor.STICKY;
     ByteBuffer userData = sticky ? StickyUserData.write(former) : null;
     Former told = new Former(assignor.isCooperative() ? owned : List.of(), former.generation());
     return new JoinGroupRequestProtocol()
@@ -137,7 +137,14 @@ final class ClassicEntry {
 
   private CompletionStage<Entered> sync(JoinGroupResponse joined) {
     onName.accept(joined.memberId());
-    Assignor assignor = Assignor.ofWireName(Objects.requireNonNullElse(joined.protocolName(), ""));
+    Assignor assignor =
+        config.assignors().stream()
+            .filter(one -> one.wireName().equals(joined.protocolName()))
+            .findFirst()
+            .orElseThrow(
+                () ->
+                    new ClientException(
+                        "the group has chosen an unknown assignor: " + joined.protocolName()));
     boolean leads = joined.leader().equals(joined.memberId());
     boolean assigns = leads && !joined.skipAssignment();
     CompletionStage<List<SyncGroupRequestAssignment>> assignments =

@@ -3,6 +3,7 @@ package io.barnabas.client.group;
 import io.barnabas.client.TopicPartition;
 import io.barnabas.client.group.assignor.Assignor;
 import io.barnabas.client.group.assignor.MemberSubscription;
+import io.barnabas.client.group.assignor.StandardAssignor;
 import io.barnabas.protocol.message.JoinGroupResponse.JoinGroupResponseMember;
 import io.barnabas.protocol.message.SyncGroupRequest.SyncGroupRequestAssignment;
 import java.util.List;
@@ -32,7 +33,7 @@ final class ClassicShares {
                         member.memberId(),
                         member.groupInstanceId(),
                         member.metadata(),
-                        assignor == Assignor.STICKY))
+                        assignor == StandardAssignor.STICKY))
             .toList();
     Set<String> all = new TreeSet<>();
     subscriptions.forEach(member -> all.addAll(member.topics()));
@@ -42,8 +43,10 @@ final class ClassicShares {
         .thenApply(
             counts -> {
               countsAssigned = counts;
-              return assignor.assign(counts, subscriptions).entrySet().stream()
-                  .map(share -> assignment(share.getKey(), share.getValue()))
+              Map<String, List<TopicPartition>> shares = assignor.assign(counts, subscriptions);
+              return subscriptions.stream()
+                  .map(MemberSubscription::memberId)
+                  .map(member -> assignment(member, shares.getOrDefault(member, List.of())))
                   .toList();
             });
   }

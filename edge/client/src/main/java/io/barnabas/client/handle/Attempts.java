@@ -3,6 +3,7 @@ package io.barnabas.client.handle;
 import io.barnabas.client.ClientException;
 import io.barnabas.client.Handler;
 import io.barnabas.client.Handling;
+import io.barnabas.client.Serializer;
 import io.barnabas.client.consume.ConsumerRecord;
 import io.barnabas.client.produce.Producer;
 import io.barnabas.client.produce.ProducerRecord;
@@ -43,20 +44,23 @@ public final class Attempts {
    * @param isWanted false when somebody else is to begin it anew
    * @throws ClientException if it failed for good and there is no place to put it aside
    */
-  boolean deal(ConsumerRecord<ByteBuffer, ByteBuffer> message, BooleanSupplier isWanted) {
+  boolean deal(Held message, BooleanSupplier isWanted) {
     Exception failure = null;
     for (int attempt = 0; attempt <= how.retries(); attempt++) {
       if (!isWanted.getAsBoolean() || !pause(attempt, isWanted)) {
         return false;
       }
       try {
-        handler.handle(message);
+        handler.handle(message.view());
         return true;
       } catch (Exception e) {
         failure = e;
       }
     }
-    putAside(message, failure);
+    if (!isWanted.getAsBoolean()) {
+      return false; // perhaps it has failed only because all is being closed
+    }
+    putAside(message.view(), failure);
     return true;
   }
 
@@ -110,11 +114,6 @@ public final class Attempts {
   }
 
   private static byte @Nullable [] copy(@Nullable ByteBuffer bytes) {
-    if (bytes == null) {
-      return null;
-    }
-    byte[] copy = new byte[bytes.remaining()];
-    bytes.get(bytes.position(), copy);
-    return copy;
+    return bytes == null ? null : Serializer.buffers().serialize(bytes);
   }
 }

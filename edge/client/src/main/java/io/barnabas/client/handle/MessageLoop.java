@@ -7,14 +7,21 @@ import io.barnabas.client.consume.Consumer;
 import io.barnabas.client.consume.ConsumerRecord;
 import io.barnabas.client.consume.RebalanceListener;
 import io.barnabas.client.consume.WakeupException;
+import io.barnabas.client.group.CommittedOffset;
 import java.nio.ByteBuffer;
 import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.LoggerFactory;
 
 /**
  * Reads a topic's messages and has them dealt with, until it is stopped or one fails for good. What
@@ -23,24 +30,35 @@ import org.jspecify.annotations.Nullable;
 public final class MessageLoop {
   private static final Duration POLL = Duration.ofSeconds(1);
   private static final long COMMIT_MS = 1_000;
-  private static final int MOST_IN_HAND = 10_000;
+  private static final Duration LAST_COMMIT = Duration.ofSeconds(5);
+
+  /** Reading pauses above this, and goes on at half of it. */
+  private static final long MAX_HELD_BYTES = 32 << 20;
 
   private final Consumer<ByteBuffer, ByteBuffer> consumer;
   private final Handling how;
   private final Attempts attempts;
   private final OrderedWork work;
-  private final DoneOffsets offsets = new DoneOffsets();
-  private final Set<TopicPartition> owned = ConcurrentHashMap.newKeySet();
+  private final Runnable onAssigned;
+  private final Map<TopicPartition, Tenure> tenures = new HashMap<>();
+  private final AtomicLong heldBytes = new AtomicLong();
   private final CountDownLatch end = new CountDownLatch(1);
   private volatile boolean isStopped;
-  private volatile boolean isPaused;
+  private boolean isPaused;
   private volatile @Nullable ClientException failure;
+  private CompletableFuture<Void> lastCommit = CompletableFuture.completedFuture(null);
   private long lastCommitNs = System.nanoTime();
 
   /**
    * @param consumer that commits nothing by itself
+   * @param onAssigned runs before the first message of new partitions
    */
-  public MessageLoop(Consumer<ByteBuffer, ByteBuffer> consumer, Handling how, Attempts attempts) {
+  public MessageLoop(
+      Consumer<ByteBuffer, ByteBuffer> consumer,
+      Handling how,
+      Attempts attempts,
+      Runnable onAssigned) {
+    this.onAssigned = onAssigned;
     this.consumer = consumer;
     this.how = how;
     this.attempts = attempts;
@@ -53,7 +71,7 @@ public final class MessageLoop {
    * @throws ClientException if a message failed for good and there is no place to put it aside
    */
   public void run(String topic) {
-    boolean isInterrupted = false;
+
     try {
       consumer.subscribe(Set.of(topic), new Handover());
       while (!isStopped && !Thread.currentThread().isInterrupted()) {
@@ -64,17 +82,24 @@ public final class MessageLoop {
         throw e;
       }
     } finally {
-      isInterrupted = Thread.interrupted();
-      isStopped = true;
-      consumer.close(how.deadline());
-      end.countDown();
-      if (isInterrupted) {
-        Thread.currentThread().interrupt();
-      }
+      close();
     }
     ClientException why = failure;
     if (why != null) {
       throw why;
+    }
+  }
+
+  private void close() {
+    boolean isInterrupted = Thread.interrupted();
+    isStopped = true;
+    try {
+      consumer.close(how.deadline().plus(LAST_COMMIT));
+    } finally {
+      end.countDown();
+      if (isInterrupted) {
+        Thread.currentThread().interrupt();
+      }
     }
   }
 
@@ -83,46 +108,57 @@ public final class MessageLoop {
       consumer.poll(POLL).forEach(this::begin);
     } catch (WakeupException e) {
       // There is room for more messages again, or it is the end.
+    } catch (ClientException e) {
+      if (!e.isRetriable()) {
+        throw e;
+      }
+      LoggerFactory.getLogger(MessageLoop.class).warn("Reading has to wait: {}", e.getMessage());
     }
-    if (isPaused && offsets.inHand() < MOST_IN_HAND / 2) {
+    if (isPaused && heldBytes.get() < MAX_HELD_BYTES / 2) {
       isPaused = false;
       consumer.resume(consumer.assignment());
-    } else if (!isPaused && offsets.inHand() >= MOST_IN_HAND) {
+    } else if (!isPaused && heldBytes.get() >= MAX_HELD_BYTES) {
       isPaused = true;
       consumer.pause(consumer.assignment());
     }
-    if (System.nanoTime() - lastCommitNs >= TimeUnit.MILLISECONDS.toNanos(COMMIT_MS)) {
-      CompletableFuture<Void> _ = consumer.commitLater(offsets.committable());
+    if (lastCommit.isDone()
+        && System.nanoTime() - lastCommitNs >= TimeUnit.MILLISECONDS.toNanos(COMMIT_MS)) {
+      lastCommit = consumer.commitLater(committable());
       lastCommitNs = System.nanoTime();
     }
   }
 
+  private Map<TopicPartition, CommittedOffset> committable() {
+    Map<TopicPartition, CommittedOffset> offsets = new TreeMap<>();
+    tenures.forEach((partition, tenure) -> offsets.put(partition, tenure.committable()));
+    return offsets;
+  }
+
   private void begin(ConsumerRecord<ByteBuffer, ByteBuffer> record) {
-    offsets.begin(record.partition(), record.offset());
-    work.add(orderKey(record), () -> deal(record));
+    Held message = new Held(record);
+    Tenure tenure = tenures.computeIfAbsent(record.partition(), _ -> new Tenure());
+    tenure.begin(message.offset());
+    heldBytes.addAndGet(message.sizeBytes());
+    work.add(message.lane(how.order()), () -> deal(message, tenure));
   }
 
-  private Object orderKey(ConsumerRecord<ByteBuffer, ByteBuffer> record) {
-    ByteBuffer key = record.key();
-    return switch (how.order()) {
-      case KEY -> key == null ? record : key;
-      case PARTITION -> record.partition();
-      case NONE -> record;
-    };
-  }
-
-  private void deal(ConsumerRecord<ByteBuffer, ByteBuffer> record) {
+  private void deal(Held message, Tenure tenure) {
     boolean isDone = false;
     try {
-      isDone = attempts.deal(record, () -> !isStopped && owned.contains(record.partition()));
-    } catch (ClientException e) {
-      failure = failure == null ? e : failure;
+      isDone = attempts.deal(message, () -> !isStopped && !tenure.isOver());
+    } catch (RuntimeException | Error e) {
+      failure = failure == null ? ClientException.of(e) : failure;
       stop();
     } finally {
-      offsets.end(record.partition(), record.offset(), isDone);
-      if (isPaused && offsets.inHand() == MOST_IN_HAND / 2 - 1) {
-        consumer.wakeUp();
-      }
+      tenure.finish(message.offset(), isDone);
+      release(message.sizeBytes());
+    }
+  }
+
+  private void release(long bytes) {
+    long left = heldBytes.addAndGet(-bytes);
+    if (left < MAX_HELD_BYTES / 2 && left + bytes >= MAX_HELD_BYTES / 2) {
+      consumer.wakeUp();
     }
   }
 
@@ -135,7 +171,7 @@ public final class MessageLoop {
   /** Waits for the end, as long as the messages in hand may take. */
   public void awaitEnd() {
     try {
-      boolean _ = end.await(2 * how.deadline().toMillis(), TimeUnit.MILLISECONDS);
+      boolean _ = end.await(how.deadline().plus(LAST_COMMIT).toMillis(), TimeUnit.MILLISECONDS);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
@@ -145,29 +181,45 @@ public final class MessageLoop {
   private final class Handover implements RebalanceListener {
     @Override
     public void onPartitionsAssigned(Set<TopicPartition> partitions) {
-      owned.addAll(partitions);
+
       if (isPaused) {
         consumer.pause(partitions);
+      }
+      try {
+        onAssigned.run();
+      } catch (ClientException e) {
+        throw new ClientException("can't begin with " + partitions + ": " + e.getMessage(), e);
       }
     }
 
     @Override
     public void onPartitionsRevoked(Set<TopicPartition> partitions) {
-      owned.removeAll(partitions);
+      long deadlineNs = System.nanoTime() + how.deadline().toNanos();
       try {
-        offsets.awaitEnd(partitions, how.deadline().toMillis());
-        consumer.commit(offsets.committable());
+        for (Tenure tenure : end(partitions)) {
+          tenure.awaitRest(deadlineNs);
+        }
+        consumer.commit(committable());
       } catch (InterruptedException e) {
         Thread.currentThread().interrupt();
+      } catch (ClientException e) {
+        LoggerFactory.getLogger(MessageLoop.class)
+            .warn("The last messages of {} will be read again: {}", partitions, e.getMessage());
       } finally {
-        offsets.forget(partitions);
+        tenures.keySet().removeAll(partitions);
       }
     }
 
     @Override
     public void onPartitionsLost(Set<TopicPartition> partitions) {
-      owned.removeAll(partitions);
-      offsets.forget(partitions);
+      end(partitions);
+      tenures.keySet().removeAll(partitions);
+    }
+
+    private List<Tenure> end(Set<TopicPartition> partitions) {
+      List<Tenure> ending = partitions.stream().map(tenures::get).filter(Objects::nonNull).toList();
+      ending.forEach(Tenure::end);
+      return ending;
     }
   }
 }

@@ -56,6 +56,6 @@ public final class BrokerConnection implements AutoCloseable {
   /** Closes the connection. One that is shared opens again for whoever needs it. */
   @Override
   public void close() {
-    loop.shard().execute(connections::close);
+    loop.tell(connections::close);
   }
 }

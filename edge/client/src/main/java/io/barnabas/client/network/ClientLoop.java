@@ -15,9 +15,12 @@ import io.barnabas.network.NettyShards;
 import io.barnabas.network.NettyTransport;
 import io.barnabas.network.ProcessLimits;
 import io.barnabas.network.SocketOptions;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
@@ -30,6 +33,7 @@ public final class ClientLoop implements AutoCloseable {
   private final Shard shard;
   private final Transport transport;
   private final Runnable end;
+  private final Set<Runnable> atEnd = ConcurrentHashMap.newKeySet();
 
   /**
    * @param end what is to be done at the end
@@ -67,24 +71,63 @@ public final class ClientLoop implements AutoCloseable {
 
   /** Has the loop begin some work; the stage tells what came of it, on the loop's thread. */
   public <R> CompletableFuture<R> begin(Supplier<? extends CompletionStage<R>> work) {
-    CompletableFuture<R> result = new CompletableFuture<>();
-    shard.execute(
-        () -> {
-          try {
-            work.get()
-                .whenComplete(
-                    (value, failure) -> {
-                      if (failure == null) {
-                        result.complete(value);
-                      } else {
-                        result.completeExceptionally(ClientException.of(failure));
-                      }
-                    });
-          } catch (RuntimeException e) {
-            result.completeExceptionally(ClientException.of(e));
-          }
-        });
+    CompletableFuture<R> result = promise();
+    boolean isTaken =
+        tell(
+            () -> {
+              try {
+                work.get()
+                    .whenComplete(
+                        (value, failure) -> {
+                          if (failure == null) {
+                            result.complete(value);
+                          } else {
+                            result.completeExceptionally(ClientException.of(failure));
+                          }
+                        });
+              } catch (RuntimeException e) {
+                result.completeExceptionally(ClientException.of(e));
+              }
+            });
+    if (!isTaken) {
+      result.completeExceptionally(closed());
+    }
     return result;
+  }
+
+  /** A result that fails when the loop has ended, unless somebody has completed it before. */
+  public <R> CompletableFuture<R> promise() {
+    CompletableFuture<R> result = new CompletableFuture<>();
+    Runnable fail = () -> result.completeExceptionally(closed());
+    atEnd.add(fail);
+    CompletableFuture<R> _ = result.whenComplete((_, _) -> atEnd.remove(fail));
+    return result;
+  }
+
+  /** Gives the loop a task; false if the loop has ended. */
+  public boolean tell(Runnable task) {
+    try {
+      shard.execute(task);
+      return true;
+    } catch (RejectedExecutionException _) {
+      return false;
+    }
+  }
+
+  private static ClientException closed() {
+    return new ClientException("the client has been closed");
+  }
+
+  /**
+   * Keeps the loop from waiting for itself.
+   *
+   * @throws ClientException on the loop's own thread
+   */
+  public void requireOtherThread() {
+    if (shard.isCurrent()) {
+      throw new ClientException(
+          "a callback runs on the client's own thread, and can't wait for the client: do this on another thread");
+    }
   }
 
   /**
@@ -93,6 +136,7 @@ public final class ClientLoop implements AutoCloseable {
    * @throws ClientException if the work fails, or the thread is interrupted
    */
   public <R> R call(Supplier<? extends CompletionStage<R>> work) {
+    requireOtherThread();
     return await(begin(work));
   }
 
@@ -127,10 +171,11 @@ public final class ClientLoop implements AutoCloseable {
     }
   }
 
-  /** Ends the thread; what it was doing comes to nothing. */
+  /** Ends the thread; whoever still waits for it is told so. */
   @Override
   public void close() {
     end.run();
+    atEnd.forEach(Runnable::run);
   }
 
   /** A client keeps nothing on a disk. */

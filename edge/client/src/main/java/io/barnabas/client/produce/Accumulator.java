@@ -6,7 +6,6 @@ import io.barnabas.client.metadata.TopicView;
 import io.barnabas.record.CompressionType;
 import io.barnabas.record.RecordBatchBuilder;
 import java.util.Arrays;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletionStage;
@@ -113,7 +112,11 @@ final class Accumulator {
   }
 
   private static @Nullable Sent addTo(Batch batch, SerializedRecord record) {
-    return batch.add(record.timestampMs(), record.key(), record.value(), record.headers());
+    Sent sent = batch.add(record.timestampMs(), record.key(), record.value(), record.headers());
+    if (sent != null && record.callback() != null) {
+      batch.tell(sent, record.callback());
+    }
+    return sent;
   }
 
   private Batch newBatch(TopicPartition partition, int bytes) {
@@ -169,12 +172,5 @@ final class Accumulator {
   private int waiting(String topic, PartitionView partition) {
     PartitionQueue queue = queues.get(new TopicPartition(topic, partition.index()));
     return queue == null ? 0 : queue.size();
-  }
-
-  /** All queues there are, in a fixed order. */
-  List<PartitionQueue> all() {
-    return queues.values().stream()
-        .sorted(Comparator.comparing(PartitionQueue::partition))
-        .toList();
   }
 }

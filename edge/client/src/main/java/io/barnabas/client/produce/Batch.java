@@ -1,13 +1,17 @@
 package io.barnabas.client.produce;
 
+import io.barnabas.client.ClientException;
 import io.barnabas.client.TopicPartition;
 import io.barnabas.record.RecordBatch;
 import io.barnabas.record.RecordBatchBuilder;
 import io.barnabas.record.RecordHeader;
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.LoggerFactory;
 
 /**
  * Records of one partition that are written together. It is open, and belongs to whoever holds its
@@ -20,7 +24,10 @@ final class Batch {
   private final double expectedRatio;
   private final long createdNs;
   private final CompletableFuture<Place> written = new CompletableFuture<>();
+  private final List<Listener> listeners = new ArrayList<>();
   private @Nullable ByteBuffer bytes;
+
+  private record Listener(Sent record, SendCallback callback) {}
 
   /**
    * Where the broker has put it.
@@ -58,6 +65,33 @@ final class Batch {
 
   CompletableFuture<Place> written() {
     return written;
+  }
+
+  /** Has somebody hear what becomes of a record. Only while the batch is open. */
+  void tell(Sent record, SendCallback callback) {
+    listeners.add(new Listener(record, callback));
+  }
+
+  /** Calls back in the order of the records; only then those go on who wait. */
+  void complete(Place place) {
+    callBack(one -> one.callback().onCompletion(one.record().metadata(place), null));
+    written.complete(place);
+  }
+
+  void fail(ClientException failure) {
+    callBack(one -> one.callback().onCompletion(null, failure));
+    written.completeExceptionally(failure);
+  }
+
+  private void callBack(Consumer<Listener> call) {
+    for (Listener listener : listeners) {
+      try {
+        call.accept(listener);
+      } catch (RuntimeException | AssertionError e) {
+        LoggerFactory.getLogger(Producer.class).error("A callback for {} has failed", partition, e);
+      }
+    }
+    listeners.clear();
   }
 
   /** Adds a record; null if it has no room for it. */

@@ -56,13 +56,22 @@ public final class BatchProducer {
     return accumulator.add(topic, partition, record);
   }
 
-  /** Waits until there may be memory for the record; false if there is none for so long. */
-  boolean awaitMemory(SerializedRecord record, long timeoutMs) throws InterruptedException {
-    shard.execute(sender::flush);
-    return memory.awaitFree(accumulator.batchBytes(record), timeoutMs);
+  /** Waits until there may be memory for the record; false if there is none until the deadline. */
+  boolean awaitMemory(SerializedRecord record, long deadlineNs) throws InterruptedException {
+    shard.execute(sender::hurry);
+    return memory.awaitFree(accumulator.batchBytes(record), deadlineNs);
   }
 
-  /** What has to do with transactions, on the shard. */
+  /** Begins a transaction. On the shard, as all that has to do with transactions. */
+  public CompletionStage<Void> begin() {
+    return sender.begin();
+  }
+
+  /** Commits or aborts the transaction. */
+  public CompletionStage<Void> end(boolean isCommitted) {
+    return isCommitted ? sender.commit() : sender.abort();
+  }
+
   Sender sender() {
     return sender;
   }

@@ -31,9 +31,9 @@ final class BufferMemory {
     }
   }
 
-  /** Waits until so much may be had, at most so long; false if that is over. */
-  synchronized boolean awaitFree(int bytes, long timeoutMs) throws InterruptedException {
-    long deadlineNs = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(timeoutMs);
+  /** Waits until so much may be had; false if the deadline comes first. */
+  synchronized boolean awaitFree(int bytes, long deadlineNs) throws InterruptedException {
+
     waiting++;
     try {
       while (usedBytes > 0 && usedBytes + bytes > limitBytes) {

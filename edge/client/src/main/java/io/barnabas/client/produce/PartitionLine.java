@@ -18,6 +18,7 @@ final class PartitionLine {
   private int nextSequence;
   private int underWay;
   private boolean isRepeating;
+  private boolean isKnownToLeader;
   private long notBeforeNs = Long.MIN_VALUE;
 
   /** A batch that has been sent, at least once. */
@@ -67,9 +68,12 @@ final class PartitionLine {
     return unacknowledged.size() > underWay;
   }
 
-  /** Whether something may be sent now. */
+  /**
+   * Whether something may be sent now. A leader takes any sequence number from a producer it does
+   * not know. So the first batch goes alone, or the second could be written in its place.
+   */
   boolean maySend(long nowNs) {
-    return nowNs >= notBeforeNs && !(isRepeating && underWay > 0);
+    return nowNs >= notBeforeNs && (underWay == 0 || (isKnownToLeader && !isRepeating));
   }
 
   long notBeforeNs() {
@@ -84,6 +88,7 @@ final class PartitionLine {
   /** Numbers the batches from 0 on for another identity, those that were sent too. */
   void identify(ProducerIdentity next) {
     identity = next;
+    isKnownToLeader = next.isNone();
     nextSequence = 0;
     unacknowledged.forEach(outstanding -> assign(outstanding.batch));
   }
@@ -123,6 +128,12 @@ final class PartitionLine {
     return outstanding;
   }
 
+  /** The leader has the batch. */
+  void acknowledge(Outstanding outstanding) {
+    isKnownToLeader = true;
+    remove(outstanding);
+  }
+
   /** The batch is done with: written, or given up. */
   void remove(Outstanding outstanding) {
     if (unacknowledged.remove(outstanding) && outstanding.isUnderWay) {
@@ -154,19 +165,19 @@ final class PartitionLine {
 
   /** Those that have been sent and are not under way now. */
   List<Outstanding> waitingToRepeat() {
-    return unacknowledged.stream().filter(one -> !one.isUnderWay).toList();
+    return hasToRepeat()
+        ? unacknowledged.stream().filter(one -> !one.isUnderWay).toList()
+        : List.of();
   }
 
-  /** Forgets all batches; what is under way is no concern any more. */
-  void clear() {
+  /** Takes out all batches; what is under way is no concern any more. */
+  List<Batch> dropAll() {
+    List<Batch> all = new ArrayList<>();
+    unacknowledged.forEach(one -> all.add(one.batch));
     unacknowledged.clear();
     underWay = 0;
-    synchronized (queue) {
-      Batch next;
-      do {
-        next = queue.take();
-      } while (next != null);
-    }
+    all.addAll(dropUnsent());
+    return all;
   }
 
   /** Takes out those that were never sent. */

@@ -63,7 +63,7 @@ public interface Partitioner {
   static Partitioner configured(ClientProperties settings) {
     String name = settings.text("partitioner.class", "");
     return switch (name.substring(name.lastIndexOf('.') + 1)) {
-      case "" -> byKey();
+      case "" -> settings.flag("partitioner.ignore.keys", false) ? (_, _, _) -> ANY : byKey();
       case "DefaultPartitioner" -> byKeyOrBatch();
       case "UniformStickyPartitioner" -> (_, _, _) -> ANY_BY_BATCH;
       case "RoundRobinPartitioner" -> roundRobin();

@@ -12,11 +12,16 @@ import io.barnabas.client.metadata.TopicView;
 import io.barnabas.client.network.ClientLoop;
 import java.nio.ByteBuffer;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.LoggerFactory;
 
 /**
  * Sends records. They are gathered for a few milliseconds, and a batch is written at once. Any
@@ -33,7 +38,7 @@ public final class Producer<K, V> implements AutoCloseable {
   private final Serializer<? super K> keys;
   private final Serializer<? super V> values;
   private final Partitioner partitioner;
-  private final @Nullable ProducerInterceptor<K, V> interceptor;
+  private final List<ProducerInterceptor<K, V>> interceptors;
 
   /** Shared by a producer and all that was made of it. */
   private static final class Ground {
@@ -41,6 +46,7 @@ public final class Producer<K, V> implements AutoCloseable {
     private final ProducerConfig config;
     private final Topics topics;
     private final BatchProducer batches;
+    private final CompletableFuture<Void> life;
     private volatile boolean isClosed;
     private volatile boolean hasTransaction;
 
@@ -49,6 +55,14 @@ public final class Producer<K, V> implements AutoCloseable {
       this.config = config;
       this.topics = topics;
       this.batches = batches;
+      this.life = loop.promise();
+      CompletableFuture<Void> _ = life.whenComplete((_, _) -> end());
+    }
+
+    /** On the loop, or after its end. Nobody is left waiting for a record. */
+    private void end() {
+      isClosed = true;
+      batches.abandon(new ClientException("the producer has been closed"));
     }
   }
 
@@ -57,12 +71,12 @@ public final class Producer<K, V> implements AutoCloseable {
       Serializer<? super K> keys,
       Serializer<? super V> values,
       Partitioner partitioner,
-      @Nullable ProducerInterceptor<K, V> interceptor) {
+      List<ProducerInterceptor<K, V>> interceptors) {
     this.ground = ground;
     this.keys = keys;
     this.values = values;
     this.partitioner = partitioner;
-    this.interceptor = interceptor;
+    this.interceptors = interceptors;
   }
 
   /**
@@ -76,6 +90,11 @@ public final class Producer<K, V> implements AutoCloseable {
       Serializer<? super K> keys,
       Serializer<? super V> values) {
     ProducerConfig config = ProducerConfig.from(settings);
+    if (config.delivery().mayReorder()) {
+      LoggerFactory.getLogger(Producer.class)
+          .warn(
+              "Without idempotence, retries can reorder records. To keep the order, set acks=all and enable.idempotence=true, or max.in.flight.requests.per.connection=1.");
+    }
     ClientLoop loop = cluster.loop();
     int maxAgeMs = settings.number("metadata.max.age.ms", 300_000);
     Topics topics = new Topics(loop.shard(), cluster.brokers(), cluster.retries(), true, maxAgeMs);
@@ -88,17 +107,22 @@ public final class Producer<K, V> implements AutoCloseable {
             config,
             bound -> ThreadLocalRandom.current().nextInt(bound));
     Ground ground = new Ground(loop, config, topics, batches);
-    return new Producer<>(ground, keys, values, Partitioner.configured(settings), null);
+    return new Producer<>(ground, keys, values, Partitioner.configured(settings), List.of());
   }
 
   /** The same producer, for records whose partition is chosen in another way. */
   public Producer<K, V> partitionedBy(Partitioner other) {
-    return new Producer<>(ground, keys, values, other, interceptor);
+    return new Producer<>(ground, keys, values, other, interceptors);
   }
 
-  /** The same producer, for records that somebody is to see before. */
+  /** The same producer, for records that somebody is to see, after those who see them already. */
   public Producer<K, V> intercepted(ProducerInterceptor<K, V> other) {
-    return new Producer<>(ground, keys, values, partitioner, other);
+    return new Producer<>(
+        ground,
+        keys,
+        values,
+        partitioner,
+        Stream.concat(interceptors.stream(), Stream.of(other)).toList());
   }
 
   /**
@@ -108,23 +132,29 @@ public final class Producer<K, V> implements AutoCloseable {
    * @throws ClientException if the topic is not there, or the record can't be sent at all
    */
   public Sent send(ProducerRecord<K, V> record) {
-    ProducerInterceptor<K, V> seer = interceptor;
-    if (seer == null) {
-      return take(record);
-    }
-    Sent sent = take(seer.onSend(record));
-    sent.tell(seer::onAcknowledgement);
-    return sent;
+    return interceptors.isEmpty() ? take(record, null) : send(record, (_, _) -> {});
   }
 
   /** As {@link #send(ProducerRecord)}, and calls back when it is known what became of it. */
   public Sent send(ProducerRecord<K, V> record, SendCallback callback) {
-    Sent sent = send(record);
-    sent.tell(callback);
-    return sent;
+    ProducerRecord<K, V> seen = record;
+    for (ProducerInterceptor<K, V> interceptor : interceptors) {
+      seen = interceptor.onSend(seen);
+    }
+    return take(
+        seen,
+        interceptors.isEmpty()
+            ? callback
+            : (metadata, failure) -> {
+              try {
+                interceptors.forEach(one -> one.onAcknowledgement(metadata, failure));
+              } finally {
+                callback.onCompletion(metadata, failure);
+              }
+            });
   }
 
-  private Sent take(ProducerRecord<K, V> record) {
+  private Sent take(ProducerRecord<K, V> record, @Nullable SendCallback callback) {
     requireOpen();
     TopicView topic = topic(record.topic());
     byte[] key = record.key() == null ? null : keys.serialize(record.key());
@@ -134,7 +164,8 @@ public final class Producer<K, V> implements AutoCloseable {
             record.timestampMs() == null ? System.currentTimeMillis() : record.timestampMs(),
             key == null ? null : ByteBuffer.wrap(key),
             value == null ? null : ByteBuffer.wrap(value),
-            record.headers());
+            record.headers(),
+            callback);
     requireFits(serialized);
     int partition = partition(topic, record, key);
     Sent sent = ground.batches.trySend(topic, partition, serialized);
@@ -151,7 +182,12 @@ public final class Producer<K, V> implements AutoCloseable {
     }
   }
 
-  private TopicView topic(String name) {
+  /**
+   * A topic as the producer knows it; waits for one that is used for the first time.
+   *
+   * @throws ClientException if it is not there
+   */
+  public TopicView topic(String name) {
     TopicView known = ground.topics.known(name);
     return known == null
         ? call(() -> ground.topics.topic(name, ground.config.batching().maxBlockMs()))
@@ -182,8 +218,11 @@ public final class Producer<K, V> implements AutoCloseable {
 
   private Sent sendWhenFree(TopicView topic, int partition, SerializedRecord record) {
     ProducerConfig.Batching batching = ground.config.batching();
+    ground.loop.requireOtherThread();
+    long deadlineNs = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(batching.maxBlockMs());
     try {
-      while (ground.batches.awaitMemory(record, batching.maxBlockMs())) {
+      while (ground.batches.awaitMemory(record, deadlineNs)) {
+        requireOpen();
         Sent sent = ground.batches.trySend(topic, partition, record);
         if (sent != null) {
           return sent;
@@ -230,7 +269,10 @@ public final class Producer<K, V> implements AutoCloseable {
 
   /** Begins a transaction. What another producer of the same id has left open is aborted. */
   public void beginTransaction() {
-    Void _ = call(ground.batches.sender()::begin);
+    if (ground.hasTransaction) {
+      throw new ClientException("a transaction is open: commit or abort it first");
+    }
+    Void _ = call(ground.batches::begin);
     ground.hasTransaction = true;
   }
 
@@ -250,14 +292,14 @@ public final class Producer<K, V> implements AutoCloseable {
    * @throws ClientException if a record is lost; then the transaction is to be aborted
    */
   public void commitTransaction() {
-    Void _ = call(ground.batches.sender()::commit);
+    Void _ = call(() -> ground.batches.end(true));
     ground.hasTransaction = false;
   }
 
   /** Takes back all that was sent since the transaction began. */
   public void abortTransaction() {
     ground.hasTransaction = false;
-    Void _ = call(ground.batches.sender()::abort);
+    Void _ = call(() -> ground.batches.end(false));
   }
 
   /** Sends what is left, and waits for it for as long as {@code delivery.timeout.ms} allows. */
@@ -270,13 +312,11 @@ public final class Producer<K, V> implements AutoCloseable {
   public void close(Duration deadline) {
     if (!ground.isClosed) {
       ground.isClosed = true;
-      boolean _ =
-          ClientLoop.awaitEnd(ground.loop.begin(ground.batches::flush), deadline.toMillis());
-      ground
-          .loop
-          .shard()
-          .execute(
-              () -> ground.batches.abandon(new ClientException("the producer has been closed")));
+      if (!ground.loop.shard().isCurrent()) {
+        ClientLoop.awaitEnd(
+            ground.loop.begin(ground.batches::flush), TimeUnit.MILLISECONDS.convert(deadline));
+      }
+      ground.loop.tell(() -> ground.life.complete(null));
     }
   }
 }

@@ -31,7 +31,12 @@ public record ProducerConfig(
    * @param timeoutMs how long a record may take, from {@code send} on
    */
   public record Delivery(
-      short acks, boolean idempotent, int maxInFlight, int retries, int timeoutMs) {}
+      short acks, boolean idempotent, int maxInFlight, int retries, int timeoutMs) {
+    /** Whether a batch that is sent again may come behind a later one. */
+    boolean mayReorder() {
+      return !idempotent && acks != 0 && retries > 0 && maxInFlight > 1;
+    }
+  }
 
   /**
    * How records are gathered.

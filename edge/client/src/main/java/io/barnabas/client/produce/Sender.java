@@ -12,6 +12,8 @@ import io.barnabas.client.produce.ProduceParts.Part;
 import io.barnabas.environment.DeadlineTimer;
 import io.barnabas.environment.Shard;
 import io.barnabas.protocol.ErrorCode;
+import io.barnabas.protocol.message.ApiVersionsRequest;
+import io.barnabas.protocol.message.ApiVersionsResponse;
 import io.barnabas.protocol.message.ProduceRequest;
 import io.barnabas.protocol.message.ProduceResponse;
 import io.barnabas.protocol.message.ProduceResponse.PartitionProduceResponse;
@@ -35,6 +37,8 @@ final class Sender {
   /** Of later versions brokers expect that partitions take part without being told. */
   private static final short TRANSACTIONAL_CEILING = 11;
 
+  private static final int CONFIRMED_EVERY_BYTES = 1 << 20;
+
   private final Shard shard;
   private final Brokers brokers;
   private final Topics topics;
@@ -46,6 +50,7 @@ final class Sender {
   private final Map<TopicPartition, PartitionLine> lines = new HashMap<>();
   private final SequencedSet<PartitionLine> active = new LinkedHashSet<>();
   private final Map<Integer, Integer> inFlight = new HashMap<>();
+  private final Map<Integer, Integer> unconfirmedBytes = new HashMap<>();
   private final List<CompletableFuture<Void>> awaitingQuiet = new ArrayList<>();
   private int requests;
   private int flushes;
@@ -152,6 +157,9 @@ final class Sender {
     if (line.notBeforeNs() > nowNs) {
       return line.notBeforeNs();
     }
+    if (line.hasToRepeat()) {
+      return Math.max(lateNs(line.waitingToRepeat().getFirst().batch()), nowNs + 1);
+    }
     PartitionQueue queue = line.queue();
     synchronized (queue) {
       Batch first = queue.first();
@@ -202,7 +210,8 @@ final class Sender {
     if (acks == 0) {
       return brokers
           .tell(leader, request)
-          .thenRun(() -> parts.all().forEach(part -> written(part, -1, -1)));
+          .thenRun(() -> parts.all().forEach(part -> written(part, -1, -1)))
+          .thenCompose(_ -> awaitReading(leader, parts.sizeBytes()));
     }
     short ceiling = request.highestVersion();
     if (transactions != null) {
@@ -212,6 +221,20 @@ final class Sender {
     return brokers
         .ask(leader, request, ceiling, ProduceResponse.class)
         .thenAccept(response -> parts.answered(response, this::settle));
+  }
+
+  /**
+   * Without acknowledgements nothing tells that a broker reads, and what it does not read piles up
+   * here. So now and then a request stays in flight until a question behind it is answered.
+   */
+  private CompletionStage<Void> awaitReading(int leader, int sentBytes) {
+    if (unconfirmedBytes.merge(leader, sentBytes, Integer::sum) < CONFIRMED_EVERY_BYTES) {
+      return CompletableFuture.completedStage(null);
+    }
+    unconfirmedBytes.remove(leader);
+    return brokers
+        .ask(leader, new ApiVersionsRequest(), (short) 0, ApiVersionsResponse.class)
+        .handle((_, _) -> null);
   }
 
   private void tellQuiet() {
@@ -246,8 +269,8 @@ final class Sender {
   }
 
   private static void written(Part part, long baseOffset, long appendTimeMs) {
-    part.line().remove(part.outstanding());
-    part.batch().written().complete(new Batch.Place(baseOffset, appendTimeMs));
+    part.line().acknowledge(part.outstanding());
+    part.batch().complete(new Batch.Place(baseOffset, appendTimeMs));
   }
 
   /**
@@ -293,7 +316,7 @@ final class Sender {
     if (transactions != null) {
       transactions.fail(failure);
     }
-    batch.written().completeExceptionally(new DeliveryException(batch, failure));
+    batch.fail(new DeliveryException(batch, failure));
   }
 
   private void giveUpWhatIsLate(PartitionLine line, long nowNs) {
@@ -341,6 +364,13 @@ final class Sender {
             });
   }
 
+  /** Memory is short, so nothing lingers. */
+  void hurry() {
+    if (flushes == 0) {
+      CompletionStage<Void> _ = flush();
+    }
+  }
+
   /** Begins a transaction, and waits for the end of the one before if that is not sure yet. */
   CompletionStage<Void> begin() {
     return transactions()
@@ -378,18 +408,14 @@ final class Sender {
   /** Takes back what was not sent, lets the rest arrive, and aborts. */
   CompletionStage<Void> abort() {
     ClientException reason = new ClientException("the transaction has been aborted");
-    active.forEach(
-        line -> line.dropUnsent().forEach(batch -> batch.written().completeExceptionally(reason)));
+    active.forEach(line -> line.dropUnsent().forEach(batch -> batch.fail(reason)));
     return flush().thenCompose(_ -> quiet()).thenCompose(_ -> transactions().end(false));
   }
 
   /** Gives up all there is. */
   void abandon(ClientException reason) {
     for (PartitionLine line : List.copyOf(active)) {
-      for (Batch batch : line.all()) {
-        fail(batch, reason);
-      }
-      line.clear();
+      line.dropAll().forEach(batch -> fail(batch, reason));
     }
     active.clear();
   }

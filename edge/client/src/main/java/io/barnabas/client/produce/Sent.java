@@ -3,7 +3,6 @@ package io.barnabas.client.produce;
 import io.barnabas.client.ClientException;
 import io.barnabas.client.network.ClientLoop;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
 
 /**
  * A record that the producer has taken. Whoever wants to know what became of it waits:
@@ -42,20 +41,10 @@ public final class Sent {
     return batch.written().thenApply(this::metadata);
   }
 
-  private RecordMetadata metadata(Batch.Place place) {
+  RecordMetadata metadata(Batch.Place place) {
     return new RecordMetadata(
         batch.partition(),
         place.baseOffset() < 0 ? -1 : place.baseOffset() + index,
         place.appendTimeMs() < 0 ? timestampMs : place.appendTimeMs());
-  }
-
-  /** Calls back, with either the metadata or the failure. */
-  void tell(SendCallback callback) {
-    CompletionStage<Batch.Place> written = batch.written();
-    written.whenComplete(
-        (place, failure) ->
-            callback.onCompletion(
-                failure == null ? metadata(place) : null,
-                failure == null ? null : ClientException.of(failure)));
   }
 }

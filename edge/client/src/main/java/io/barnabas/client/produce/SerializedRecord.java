@@ -5,16 +5,29 @@ import java.nio.ByteBuffer;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The content of a record as bytes. */
+/**
+ * The content of a record as bytes.
+ *
+ * @param callback null if nobody wants to hear what becomes of it
+ */
 public record SerializedRecord(
     long timestampMs,
     @Nullable ByteBuffer key,
     @Nullable ByteBuffer value,
-    List<RecordHeader> headers) {
+    List<RecordHeader> headers,
+    @Nullable SendCallback callback) {
   /** What a record takes beside key, value and headers, at most. */
   private static final int OVERHEAD_BYTES = 32;
 
   private static final int MAX_UTF_8_BYTES = 3;
+
+  public SerializedRecord(
+      long timestampMs,
+      @Nullable ByteBuffer key,
+      @Nullable ByteBuffer value,
+      List<RecordHeader> headers) {
+    this(timestampMs, key, value, headers, null);
+  }
 
   /** What it takes in a batch, at most. */
   int maxBytes() {

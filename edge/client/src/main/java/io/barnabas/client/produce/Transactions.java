@@ -55,6 +55,7 @@ final class Transactions {
   private @Nullable ProducerIdentity identity;
   private @Nullable ClientException failure;
   private boolean isAdding;
+  private CompletionStage<?> lastAddition = CompletableFuture.completedStage(null);
   private boolean hasOffsets;
 
   Transactions(ProducerConfig.Transactional config, Brokers brokers, Retries retries) {
@@ -100,12 +101,12 @@ final class Transactions {
   }
 
   /**
-   * Who the producer is. The first time, and after a transaction that has lost a record, the
-   * cluster ends what was open, and nobody can write under the old identity any more.
+   * Who the producer is. The first time, and after a transaction that has lost a record or did not
+   * end, the cluster ends what was open, and nobody can write under the old identity any more.
    */
   CompletionStage<ProducerIdentity> identify() {
     ProducerIdentity known = identity;
-    if (known != null && failure == null) {
+    if (known != null && failure == null && !isOpen()) {
       return CompletableFuture.completedStage(known);
     }
     InitProducerIdRequest request =
@@ -124,6 +125,7 @@ final class Transactions {
         .thenApply(
             response -> {
               failure = null;
+              forget();
               identity = new ProducerIdentity(response.producerId(), response.producerEpoch());
               return identity;
             });
@@ -160,24 +162,25 @@ final class Transactions {
             .v3AndBelowProducerId(current().id())
             .v3AndBelowProducerEpoch(current().epoch())
             .v3AndBelowTopics(topics(added));
-    repeat(
-            () ->
-                coordinator.ask(
-                    request,
-                    ADD_CEILING,
-                    AddPartitionsToTxnResponse.class,
-                    brokers.config().requestTimeoutMs(),
-                    Transactions::errorOf))
-        .whenComplete(
-            (_, why) -> {
-              isAdding = false;
-              if (why == null) {
-                enlisted.addAll(added);
-              } else {
-                fail(ClientException.of(why));
-              }
-              onNews.run();
-            });
+    lastAddition =
+        repeat(
+                () ->
+                    coordinator.ask(
+                        request,
+                        ADD_CEILING,
+                        AddPartitionsToTxnResponse.class,
+                        brokers.config().requestTimeoutMs(),
+                        Transactions::errorOf))
+            .whenComplete(
+                (_, why) -> {
+                  isAdding = false;
+                  if (why == null) {
+                    enlisted.addAll(added);
+                  } else {
+                    fail(ClientException.of(why));
+                  }
+                  onNews.run();
+                });
   }
 
   private ProducerIdentity current() {
@@ -294,7 +297,16 @@ final class Transactions {
 
   /** Commits or aborts; one that nothing takes part in needs no words. */
   CompletionStage<Void> end(boolean isCommitted) {
-    if (enlisted.isEmpty() && !hasOffsets) {
+    // A partition that is added behind the end would open a transaction that nobody ends.
+    return lastAddition.handle((_, _) -> null).thenCompose(_ -> endNow(isCommitted));
+  }
+
+  private boolean isOpen() {
+    return !enlisted.isEmpty() || hasOffsets;
+  }
+
+  private CompletionStage<Void> endNow(boolean isCommitted) {
+    if (!isOpen()) {
       return CompletableFuture.completedStage(null);
     }
     EndTxnRequest request =

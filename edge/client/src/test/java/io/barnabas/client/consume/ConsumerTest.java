@@ -155,7 +155,7 @@ class ConsumerTest {
     Consumer<String, String> consumer =
         consumer(new StartPosition.Earliest(), Map.of("isolation.level", "read_committed"));
     assertThat(poll(consumer)).containsExactly("committed");
-    assertThat(consumer.poll(PATIENCE)).isEmpty();
+    assertThat(consumer.poll(Duration.ofMillis(200))).isEmpty();
     assertThat(consumer.position(PARTITION)).isEqualTo(4);
   }
 

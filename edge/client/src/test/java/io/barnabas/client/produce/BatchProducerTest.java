@@ -89,7 +89,8 @@ class BatchProducerTest {
     RecordBatch batch = RecordBatch.at(data.records().bytes(), data.records().bytes().position());
     assertThat(batch.isCrcValid()).isTrue();
     if (batch.hasProducerId()) {
-      int expected = nextSequences.getOrDefault(batch.producerId(), 0);
+      // Brokers take any sequence number from a producer they do not know.
+      int expected = nextSequences.getOrDefault(batch.producerId(), batch.baseSequence());
       if (batch.baseSequence() < expected) {
         return ErrorCode.DUPLICATE_SEQUENCE_NUMBER;
       }
@@ -145,7 +146,7 @@ class BatchProducerTest {
     for (int i = 0; i < 20; i++) {
       Sent _ = send(producer, "a value of some length " + i);
     }
-    broker.pass(100);
+    broker.pass(1_000);
     assertThat(log).hasSizeBetween(15, 19);
     broker.run(producer::flush, 100);
     assertThat(log).hasSize(20);
@@ -224,6 +225,19 @@ class BatchProducerTest {
     assertThat(refusal("acks=1", "enable.idempotence=true")).contains("acks=all");
     assertThat(refusal("max.in.flight.requests.per.connection=6")).contains("use 5");
     assertThat(refusal("delivery.timeout.ms=1000")).contains("request.timeout.ms");
+  }
+
+  @Test
+  void onlyRetriesWithoutIdempotenceMayReorder() {
+    assertThat(mayReorder(Map.of("acks", "1"))).isTrue();
+    assertThat(mayReorder(Map.of())).isFalse();
+    assertThat(mayReorder(Map.of("acks", "1", "retries", "0"))).isFalse();
+    assertThat(mayReorder(Map.of("acks", "1", "max.in.flight.requests.per.connection", "1")))
+        .isFalse();
+  }
+
+  private static boolean mayReorder(Map<String, String> settings) {
+    return ProducerConfig.from(new ClientProperties(settings)).delivery().mayReorder();
   }
 
   private String refusal(String... settings) {

@@ -1,6 +1,7 @@
 package io.barnabas.conformance.library;
 
 import static io.barnabas.client.Handling.inKeyOrder;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -8,28 +9,43 @@ import io.barnabas.client.Barnabas;
 import io.barnabas.client.ClientException;
 import io.barnabas.client.ClientProperties;
 import io.barnabas.client.Deserializer;
+import io.barnabas.client.Handler;
 import io.barnabas.client.Serializer;
 import io.barnabas.client.TopicPartition;
+import io.barnabas.client.admin.NewTopic;
+import io.barnabas.client.admin.TopicAdmin;
 import io.barnabas.client.consume.Consumer;
+import io.barnabas.client.consume.ConsumerInterceptor;
 import io.barnabas.client.consume.ConsumerRecord;
+import io.barnabas.client.consume.RebalanceListener;
 import io.barnabas.client.consume.StartPosition;
+import io.barnabas.client.group.CommittedOffset;
+import io.barnabas.client.group.assignor.Assignor;
+import io.barnabas.client.group.assignor.MemberSubscription;
 import io.barnabas.client.produce.Producer;
+import io.barnabas.client.produce.ProducerInterceptor;
 import io.barnabas.client.produce.ProducerRecord;
 import io.barnabas.client.produce.RecordMetadata;
 import io.barnabas.client.produce.Sent;
 import io.barnabas.conformance.broker.Broker;
+import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -231,6 +247,166 @@ abstract class LibraryContract {
     }
     assertThat(charged).hasSize(10);
     assertThat(charged.values()).allSatisfy(orders -> assertThat(orders).isSorted());
+  }
+
+  @Test
+  void callbacksComeInOrderAndInterceptorsSeeAll() {
+    TopicPartition partition = new TopicPartition("library-seen", 0);
+    List<Long> offsets = new CopyOnWriteArrayList<>();
+    Map<TopicPartition, CommittedOffset> committed = new ConcurrentHashMap<>();
+    try (Barnabas barnabas = connect("linger.ms=1000");
+        Producer<String, String> producer =
+            producer(barnabas).intercepted(prefix(" ")).intercepted(prefix("value"));
+        Consumer<String, String> consumer = consumer(barnabas, "seen")) {
+      for (int i = 0; i < 4; i++) {
+        producer.send(
+            new ProducerRecord<>(partition.topic(), "" + i),
+            (written, _) -> offsets.add(written.offset()));
+      }
+      producer.flush();
+      assertThat(offsets).containsExactly(0L, 1L, 2L, 3L);
+      consumer.intercepted(
+          new ConsumerInterceptor<>() {
+            @Override
+            public List<ConsumerRecord<String, String>> onConsume(
+                List<ConsumerRecord<String, String>> records) {
+              return records.stream().filter(one -> one.offset() > 0).toList();
+            }
+
+            @Override
+            public void onCommit(Map<TopicPartition, CommittedOffset> durable) {
+              committed.putAll(durable);
+            }
+          });
+      consumer.assign(Set.of(partition));
+      assertThat(read(consumer, 3)).isEqualTo(values(1, 4));
+      consumer.commitLater().join();
+      assertThat(committed.get(partition).offset()).isEqualTo(4);
+    }
+  }
+
+  private static ProducerInterceptor<String, String> prefix(String text) {
+    return record -> new ProducerRecord<>(record.topic(), text + record.value());
+  }
+
+  /** Gives each member the last partition of each topic. */
+  public static final class LastOnly implements Assignor {
+    @Override
+    public String wireName() {
+      return "last-only";
+    }
+
+    @Override
+    public Map<String, List<TopicPartition>> assign(
+        Map<String, Integer> counts, Collection<MemberSubscription> members) {
+      List<TopicPartition> last =
+          counts.keySet().stream()
+              .map(topic -> new TopicPartition(topic, counts.get(topic) - 1))
+              .toList();
+      return members.stream().collect(Collectors.toMap(MemberSubscription::memberId, _ -> last));
+    }
+  }
+
+  @Test
+  void anAssignorOfOnesOwnSharesOutWhatAPatternMatches() {
+    try (Barnabas barnabas =
+            connect(
+                "partition.assignment.strategy=" + LastOnly.class.getName(),
+                "metadata.max.age.ms=200");
+        Consumer<String, String> consumer = consumer(barnabas, "own-assignor")) {
+      new TopicAdmin(barnabas.cluster()).create(NewTopic.of("library-matched", 3, 1));
+      Set<TopicPartition> assigned = new HashSet<>();
+      consumer.subscribe(
+          Pattern.compile("library-match.*"),
+          new RebalanceListener() {
+            @Override
+            public void onPartitionsAssigned(Set<TopicPartition> partitions) {
+              assigned.addAll(partitions);
+            }
+          });
+      while (assigned.isEmpty()) {
+        consumer.poll(Duration.ofMillis(50));
+      }
+      assertThat(assigned).containsExactly(new TopicPartition("library-matched", 2));
+    }
+  }
+
+  @Test
+  void theNextProducerOfAnIdShutsOutTheOneBefore() {
+    try (Barnabas barnabas = connect("transactional.id=library-fenced");
+        Producer<String, String> first = producer(barnabas);
+        Producer<String, String> second = producer(barnabas)) {
+      first.beginTransaction();
+      send(first, "library-fenced", 0, 1);
+      second.inTransaction(() -> send(second, "library-fenced", 1, 2));
+      assertThatThrownBy(first::commitTransaction).hasMessageContaining("has to be closed");
+    }
+  }
+
+  @Test
+  void whatWasDoneBeforeIsLeftOutAlsoByTheNextMember() throws Exception {
+    assertThat(chargeOnce(1, 2, 1, 2, 3)).containsExactly(1, 2, 3);
+    assertThat(chargeOnce(3, 1, 4, 4, 5)).containsExactly(4, 5);
+    assertThat(chargeOnce(5, 1, 6)).as("four ids are remembered").containsExactly(1, 6);
+  }
+
+  /** Sends orders, and has a new member charge them. The last one has to be new. */
+  private List<Integer> chargeOnce(int... numbers) throws Exception {
+    List<Integer> charged = new CopyOnWriteArrayList<>();
+    CountDownLatch last = new CountDownLatch(1);
+    Handler<Order> charge =
+        order -> {
+          charged.add(order.number());
+          if (order.number() == numbers[numbers.length - 1]) {
+            last.countDown();
+          }
+        };
+    try (Barnabas barnabas = connect()) {
+      for (int number : numbers) {
+        barnabas.send("library-once", "k", new Order("k", number, Instant.EPOCH));
+      }
+      Thread.ofVirtual()
+          .start(
+              () ->
+                  barnabas.consume(
+                      "library-once",
+                      "once",
+                      Order.class,
+                      charge,
+                      inKeyOrder().once(Order.class, Order::number, 4)));
+      last.await();
+    }
+    return charged;
+  }
+
+  @Test
+  void aMessageThatFailsForGoodEndsTheWorkAndIsReadAgain() {
+    try (Barnabas barnabas = connect()) {
+      barnabas.send("library-broken", "k", "first");
+      barnabas.send("library-broken", "k", "second");
+      assertThatThrownBy(
+              () ->
+                  barnabas.consume(
+                      "library-broken",
+                      "broken",
+                      String.class,
+                      text -> {
+                        throw new LinkageError(text);
+                      },
+                      inKeyOrder()))
+          .hasMessageContaining("first");
+      assertThatThrownBy(
+              () ->
+                  barnabas.consumeRecords(
+                      "library-broken",
+                      "broken",
+                      record -> {
+                        throw new IOException(
+                            UTF_8.decode(record.key()) + "=" + UTF_8.decode(record.value()));
+                      },
+                      inKeyOrder().retries(1)))
+          .hasMessageContainingAll("2 time(s)", "k=first", "deadLetter");
+    }
   }
 
   @Test

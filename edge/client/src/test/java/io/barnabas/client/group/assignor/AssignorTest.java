@@ -88,7 +88,7 @@ class AssignorTest {
 
   @Property
   void every_wanted_partition_has_one_owner_who_wants_it(
-      @ForAll("situations") Situation group, @ForAll Assignor assignor) {
+      @ForAll("situations") Situation group, @ForAll StandardAssignor assignor) {
     Map<String, List<TopicPartition>> assignment = assignor.assign(group.counts, group.members);
     assertThat(assignment.keySet())
         .containsExactlyInAnyOrderElementsOf(
@@ -117,12 +117,12 @@ class AssignorTest {
 
   @Property
   void range_is_that_of_the_official_client(@ForAll("situations") Situation group) {
-    assertSameAs(new RangeAssignor(), Assignor.RANGE, group);
+    assertSameAs(new RangeAssignor(), StandardAssignor.RANGE, group);
   }
 
   @Property
   void round_robin_is_that_of_the_official_client(@ForAll("situations") Situation group) {
-    assertSameAs(new RoundRobinAssignor(), Assignor.ROUND_ROBIN, group);
+    assertSameAs(new RoundRobinAssignor(), StandardAssignor.ROUND_ROBIN, group);
   }
 
   private static void assertSameAs(
@@ -163,7 +163,7 @@ class AssignorTest {
   @Property
   void sticky_shares_of_equals_differ_by_one_at_most(@ForAll("uniformSituations") Situation group) {
     List<Integer> sizes =
-        Assignor.STICKY.assign(group.counts, group.members).values().stream()
+        StandardAssignor.STICKY.assign(group.counts, group.members).values().stream()
             .map(List::size)
             .sorted()
             .toList();
@@ -173,7 +173,8 @@ class AssignorTest {
   /** No member could pass a partition to one with two fewer. */
   @Property
   void sticky_shares_are_even_among_those_who_want_the_same(@ForAll("situations") Situation group) {
-    Map<String, List<TopicPartition>> shares = Assignor.STICKY.assign(group.counts, group.members);
+    Map<String, List<TopicPartition>> shares =
+        StandardAssignor.STICKY.assign(group.counts, group.members);
     for (MemberSubscription giver : group.members) {
       for (MemberSubscription taker : group.members) {
         boolean couldGive =
@@ -187,17 +188,21 @@ class AssignorTest {
 
   @Property
   void when_nothing_changes_nothing_moves(@ForAll("situations") Situation group) {
-    Map<String, List<TopicPartition>> first = Assignor.STICKY.assign(group.counts, group.members);
+    Map<String, List<TopicPartition>> first =
+        StandardAssignor.STICKY.assign(group.counts, group.members);
     Situation after = group.after(first);
-    assertThat(sets(Assignor.STICKY.assign(after.counts, after.members))).isEqualTo(sets(first));
+    assertThat(sets(StandardAssignor.STICKY.assign(after.counts, after.members)))
+        .isEqualTo(sets(first));
   }
 
   @Property
   void when_an_equal_leaves_the_others_lose_nothing(@ForAll("uniformSituations") Situation group) {
-    Map<String, List<TopicPartition>> before = Assignor.STICKY.assign(group.counts, group.members);
+    Map<String, List<TopicPartition>> before =
+        StandardAssignor.STICKY.assign(group.counts, group.members);
     Situation rest = group.after(before).without(0);
     if (!rest.members.isEmpty()) {
-      Map<String, List<TopicPartition>> after = Assignor.STICKY.assign(rest.counts, rest.members);
+      Map<String, List<TopicPartition>> after =
+          StandardAssignor.STICKY.assign(rest.counts, rest.members);
       after.forEach((member, share) -> assertThat(share).containsAll(before.get(member)));
     }
   }
@@ -205,7 +210,8 @@ class AssignorTest {
   @Property
   void cooperation_never_gives_away_what_another_still_has(
       @ForAll("situations") Situation group, @ForAll("situations") Situation later) {
-    Map<String, List<TopicPartition>> before = Assignor.STICKY.assign(group.counts, group.members);
+    Map<String, List<TopicPartition>> before =
+        StandardAssignor.STICKY.assign(group.counts, group.members);
     Situation now = new Situation(later.counts, later.members).after(before);
     for (MemberSubscription holder : now.members) {
       cooperate(now)
@@ -222,7 +228,8 @@ class AssignorTest {
   @Property
   void cooperation_ends_with_everything_given_out(
       @ForAll("situations") Situation group, @ForAll("situations") Situation later) {
-    Map<String, List<TopicPartition>> before = Assignor.STICKY.assign(group.counts, group.members);
+    Map<String, List<TopicPartition>> before =
+        StandardAssignor.STICKY.assign(group.counts, group.members);
     Situation now = new Situation(later.counts, later.members).after(before);
     for (int round = 1; round < MAX_ROUNDS; round++) {
       now = now.after(cooperate(now));
@@ -233,14 +240,15 @@ class AssignorTest {
   @Property
   void cooperation_of_equals_ends_with_the_second_round(
       @ForAll("uniformSituations") Situation group, @ForAll("uniformSituations") Situation later) {
-    Map<String, List<TopicPartition>> before = Assignor.STICKY.assign(group.counts, group.members);
+    Map<String, List<TopicPartition>> before =
+        StandardAssignor.STICKY.assign(group.counts, group.members);
     Situation now = new Situation(later.counts, later.members).after(before);
     Situation next = now.after(cooperate(now));
     assertThat(flat(cooperate(next).values())).containsExactlyInAnyOrderElementsOf(wanted(next));
   }
 
   private static Map<String, List<TopicPartition>> cooperate(Situation group) {
-    return Assignor.COOPERATIVE_STICKY.assign(group.counts, group.members);
+    return StandardAssignor.COOPERATIVE_STICKY.assign(group.counts, group.members);
   }
 
   @Test
@@ -251,7 +259,7 @@ class AssignorTest {
         List.of(
             new MemberSubscription("m0", null, topics, List.of(partition), 2),
             new MemberSubscription("m1", null, topics, List.of(partition), 3));
-    assertThat(Assignor.STICKY.assign(Map.of("a", 1), members).get("m1"))
+    assertThat(StandardAssignor.STICKY.assign(Map.of("a", 1), members).get("m1"))
         .containsExactly(partition);
   }
 
@@ -260,7 +268,7 @@ class AssignorTest {
     assertThat(
             Assignor.parseList(
                 "org.apache.kafka.clients.consumer.CooperativeStickyAssignor, roundrobin"))
-        .containsExactly(Assignor.COOPERATIVE_STICKY, Assignor.ROUND_ROBIN);
+        .containsExactly(StandardAssignor.COOPERATIVE_STICKY, StandardAssignor.ROUND_ROBIN);
     assertThatThrownBy(() -> Assignor.parseList("mine"))
         .isInstanceOf(ClientException.class)
         .hasMessageContaining("partition.assignment.strategy");
