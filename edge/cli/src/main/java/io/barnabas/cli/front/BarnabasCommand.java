@@ -8,6 +8,7 @@ import io.barnabas.cli.cluster.ClusterCommand;
 import io.barnabas.cli.demo.DemoCommand;
 import io.barnabas.cli.doctor.DoctorCommand;
 import io.barnabas.cli.secure.SecureCommand;
+import io.barnabas.cli.ship.ShipCommand;
 import java.util.concurrent.Callable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -25,6 +26,7 @@ import picocli.CommandLine.Command;
       "  barnabas cluster try",
       "  barnabas doctor --bootstrap-server localhost:9092",
       "  barnabas secure kafka.example.org",
+      "  barnabas ship --file /var/log/app.log --topic logs",
       "  barnabas import-kafka --check /var/lib/kafka/data"
     })
 public final class BarnabasCommand implements Callable<Integer> {
@@ -38,7 +40,8 @@ public final class BarnabasCommand implements Callable<Integer> {
         .addSubcommand(new DoctorCommand(console))
         .addSubcommand(new ImportKafkaCommand(console))
         .addSubcommand(new PasswordCommand(console))
-        .addSubcommand(new SecureCommand(console));
+        .addSubcommand(new SecureCommand(console))
+        .addSubcommand(new ShipCommand(console));
   }
 
   /** Runs the tool. */
@@ -49,6 +52,6 @@ public final class BarnabasCommand implements Callable<Integer> {
   @Override
   public Integer call() {
     throw new UsageException(
-        "say what to do: cluster, demo, doctor, import-kafka, password or secure");
+        "say what to do: cluster, demo, doctor, import-kafka, password, secure or ship");
   }
 }

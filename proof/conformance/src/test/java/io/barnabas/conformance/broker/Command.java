@@ -41,6 +41,11 @@ public record Command(int exitCode, String output, String errors) {
   /** Runs a main class of this JDK on a class path, with {@code input} as its standard input. */
   public static Command java(
       String classPath, String mainClass, String input, List<String> arguments) throws IOException {
+    return run(input, ofJava(classPath, mainClass, arguments));
+  }
+
+  /** The command line of such a process. */
+  public static List<String> ofJava(String classPath, String mainClass, List<String> arguments) {
     List<String> command = new ArrayList<>();
     command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
     command.addAll(List.of("-Xmx128m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1"));
@@ -48,7 +53,7 @@ public record Command(int exitCode, String output, String errors) {
         List.of("--enable-native-access=ALL-UNNAMED", "--sun-misc-unsafe-memory-access=allow"));
     command.addAll(List.of("-cp", classPath, mainClass));
     command.addAll(arguments);
-    return run(input, command);
+    return command;
   }
 
   private static String read(Path file) throws IOException {

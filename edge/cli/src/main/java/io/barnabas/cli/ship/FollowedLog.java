@@ -1,0 +1,116 @@
+package io.barnabas.cli.ship;
+
+import java.io.Closeable;
+import java.io.IOException;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Gives the lines of a log, each once, while its files are rotated, truncated and edited. It stays
+ * with a file until a later one has a line, for writers go on in a file that was renamed.
+ */
+final class FollowedLog implements Closeable {
+  private final Path path;
+  private final Set<Path> allLogs;
+  private final int patience;
+  private Place place;
+  private @Nullable LineFile open;
+  private @Nullable Trail exhausted;
+  private int doubts;
+
+  /**
+   * @param saved empty to begin with the file that has the name now
+   * @param patience so many calls go by before a changed file is judged: an editor may be in the
+   *     middle of writing it
+   */
+  FollowedLog(Path path, Set<Path> allLogs, Optional<Place> saved, int patience)
+      throws IOException {
+    this.path = path;
+    this.allLogs = allLogs;
+    this.patience = patience;
+    this.place =
+        saved.isPresent()
+            ? saved.get()
+            : Place.after(
+                look().rotated().stream().mapToLong(Generation::modifiedMs).max().orElse(0));
+  }
+
+  /** The next lines, perhaps none. */
+  Lines next() throws IOException {
+    Lines lines = open == null ? search() : readOn(open);
+    place = lines.next();
+    return lines;
+  }
+
+  private Lines readOn(LineFile file) throws IOException {
+    Optional<Generation> live =
+        Generation.at(path).filter(one -> one.inode().equals(place.inode()));
+    Lines lines = file.read(place, false);
+    if (!lines.isEmpty()) {
+      doubts = 0;
+      return live.map(lines::in).orElse(lines);
+    }
+    doubts = live.isPresent() && file.holds(place) ? 0 : Math.min(doubts, patience) + 1;
+    return doubts > patience ? search() : lines;
+  }
+
+  private Trail look() throws IOException {
+    return new Trail(Generation.rotatedFrom(path, allLogs), Generation.at(path));
+  }
+
+  private Lines search() throws IOException {
+    Trail trail = look();
+    if (trail.equals(exhausted)) {
+      return Lines.noneAt(place);
+    }
+    try {
+      Lines lines = follow(trail.from(place));
+      if (trail.hasSameFilesAs(look())) {
+        exhausted = lines.isEmpty() ? trail : null;
+        return lines;
+      }
+    } catch (NoSuchFileException _) {
+      // It is being rotated just now; the next call looks again.
+    }
+    close();
+    return Lines.noneAt(place);
+  }
+
+  private Lines follow(List<Trail.Lead> leads) throws IOException {
+    for (Trail.Lead lead : leads) {
+      Lines lines = open(lead.file()).read(lead.from(), lead.isFinished());
+      if (!lines.isEmpty()) {
+        return lines.in(lead.file());
+      }
+    }
+    if (leads.isEmpty()) {
+      return Lines.noneAt(place);
+    }
+    Trail.Lead first = leads.getFirst();
+    if (first.from().offset() == 0) {
+      close();
+      return Lines.noneAt(first.from());
+    }
+    open(first.file());
+    return Lines.noneAt(first.from().in(first.file()));
+  }
+
+  private LineFile open(Generation file) throws IOException {
+    close();
+    doubts = 0;
+    open = new LineFile(file);
+    return open;
+  }
+
+  @Override
+  public void close() throws IOException {
+    if (open != null) {
+      open.close();
+      open = null;
+    }
+  }
+}

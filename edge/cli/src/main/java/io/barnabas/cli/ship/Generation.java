@@ -1,0 +1,81 @@
+package io.barnabas.cli.ship;
+
+import java.io.IOException;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.nio.file.attribute.BasicFileAttributes;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+
+/** One file of a log at one moment: the one that is written, or one that was rotated away. */
+record Generation(Path path, String inode, long sizeBytes, long modifiedMs) {
+  /**
+   * What rotation adds to a name: a number, a date, or "old". Editors' backups are not among them.
+   */
+  private static final String MARK = "[._-](\\d[\\dT._:-]*|old)";
+
+  /** Empty if there is no such file. */
+  static Optional<Generation> at(Path path) throws IOException {
+    try {
+      BasicFileAttributes file = Files.readAttributes(path, BasicFileAttributes.class);
+      return Optional.of(
+              new Generation(
+                  path,
+                  String.valueOf(file.fileKey()),
+                  file.size(),
+                  file.lastModifiedTime().toMillis()))
+          .filter(_ -> file.isRegularFile());
+    } catch (NoSuchFileException _) {
+      return Optional.empty();
+    }
+  }
+
+  /**
+   * The rotated files beside a log, the oldest first.
+   *
+   * @param otherLogs are left out, whatever they are called
+   */
+  static List<Generation> rotatedFrom(Path log, Set<Path> otherLogs) throws IOException {
+    List<Generation> found = new ArrayList<>();
+    Predicate<Path> isOwn = rotatedNames(log);
+    for (Path other : otherLogs.stream().filter(isOwn).toList()) {
+      isOwn = isOwn.and(rotatedNames(other).or(other::equals).negate());
+    }
+    try (DirectoryStream<Path> files =
+        Files.newDirectoryStream(log.resolveSibling(""), isOwn::test)) {
+      for (Path file : files) {
+        at(file).filter(one -> !one.isBeingPacked()).ifPresent(found::add);
+      }
+    }
+    found.sort(
+        Comparator.comparingLong(Generation::modifiedMs)
+            .thenComparing(Generation::path, Comparator.reverseOrder()));
+    return found;
+  }
+
+  private static Predicate<Path> rotatedNames(Path log) {
+    String name = log.getFileName().toString();
+    int dot = name.contains(".") ? name.lastIndexOf('.') : name.length();
+    String ending = Pattern.quote(name.substring(dot));
+    Pattern names =
+        Pattern.compile(
+            "%s(%s|%s)(\\.gz)?"
+                .formatted(Pattern.quote(name.substring(0, dot)), ending + MARK, MARK + ending));
+    return file -> names.matcher(file.getFileName().toString()).matches();
+  }
+
+  boolean isPacked() {
+    return path.toString().endsWith(".gz");
+  }
+
+  private boolean isBeingPacked() {
+    return isPacked() && Files.exists(Path.of(path.toString().replaceFirst("\\.gz$", "")));
+  }
+}
