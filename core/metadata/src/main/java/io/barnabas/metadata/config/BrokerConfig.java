@@ -148,6 +148,12 @@ public final class BrokerConfig {
     return text != null || key == null ? text : key.defaultValue();
   }
 
+  /** The same for one mechanism of SASL, which may have settings of its own at a listener. */
+  public @Nullable String textOf(String listener, String mechanism, String name) {
+    String own = textOf(listener, mechanism.toLowerCase(Locale.ROOT) + "." + name);
+    return own != null ? own : textOf(listener, name);
+  }
+
   /** The text that is set for one listener alone, null where none is. */
   public @Nullable String ownTextOf(String listener, String name) {
     return layers.text("listener.name." + listener.toLowerCase(Locale.ROOT) + "." + name);

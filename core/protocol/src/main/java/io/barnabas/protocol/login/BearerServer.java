@@ -11,15 +11,18 @@ import org.jspecify.annotations.Nullable;
 public final class BearerServer implements ServerExchange {
   private static final String REFUSAL = "{\"status\":\"invalid_token\"}";
 
-  /** Perhaps an identity to act as, then pairs, each with the sign 1 behind it. */
+  /**
+   * Perhaps an identity to act as, then pairs, each with the sign 1 behind it. Going back would
+   * take stack for each pair.
+   */
   private static final Pattern FIRST =
-      Pattern.compile("[ny],(?:a=([^,]*))?,\u0001(?:[A-Za-z]+=[^\u0001]*\u0001)*\u0001");
+      Pattern.compile("[ny],(?:a=([^,]*))?,\u0001(?:[A-Za-z]+=[^\u0001]*+\u0001)*+\u0001");
 
   private static final Pattern TOKEN = Pattern.compile("\u0001auth=[Bb]earer ([^\u0001]+)\u0001");
 
   private final TokenVerifier verifier;
   private TokenVerifier.@Nullable Token token;
-  private boolean refused;
+  private @Nullable LoginRefusedException refusal;
 
   public BearerServer(TokenVerifier verifier) {
     this.verifier = verifier;
@@ -31,8 +34,8 @@ public final class BearerServer implements ServerExchange {
     String text = new String(message, StandardCharsets.UTF_8);
     Matcher first = FIRST.matcher(text);
     Matcher bearer = TOKEN.matcher(text);
-    if (refused) {
-      throw new LoginRefusedException(REFUSAL);
+    if (refusal != null) {
+      throw new LoginRefusedException(REFUSAL, refusal);
     }
     if (!first.matches() || !bearer.find()) {
       throw new LoginRefusedException("Invalid OAUTHBEARER client first message");
@@ -41,7 +44,7 @@ public final class BearerServer implements ServerExchange {
       token = check(verifier.verify(bearer.group(1)), first.group(1));
       return new byte[0];
     } catch (LoginRefusedException e) {
-      refused = true;
+      refusal = e;
       return REFUSAL.getBytes(StandardCharsets.UTF_8);
     }
   }

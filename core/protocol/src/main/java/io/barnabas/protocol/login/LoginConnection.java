@@ -19,17 +19,14 @@ import io.barnabas.protocol.message.SaslHandshakeResponse;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
  * A connection that logs in first, and again before its login ends (KIP-368). What is sent
- * meanwhile waits. Answers come in the order of the requests, so the login's own can be told apart
- * from the rest. One shard.
+ * meanwhile waits. The login's own answers are known by their correlation id. One shard.
  */
 final class LoginConnection implements OutboundConnection, AnswerHandler {
   /** The first version whose tokens are in requests. */
@@ -38,42 +35,68 @@ final class LoginConnection implements OutboundConnection, AnswerHandler {
   /** The first version that tells how long a login lasts. */
   private static final short AUTHENTICATE_VERSION = 1;
 
+  /** Users of the connection count up from 0. Their requests may get no answer (acks=0). */
+  private static final int OWN_ID = -1;
+
   /** The share of a login's time after which it is renewed. */
   private static final double RENEW_AFTER = 0.8;
 
   private final Shard shard;
   private final LoginTransport terms;
+  private final InetSocketAddress address;
   private final AnswerHandler handler;
   private final List<Outbound> held = new ArrayList<>();
 
-  /** Of each request without an answer, the API if it is the login's own. */
-  private final ArrayDeque<Optional<ApiKey>> expected = new ArrayDeque<>();
+  /** The login's own request that has no answer yet. */
+  private @Nullable ApiKey asked;
 
   private @Nullable OutboundConnection connection;
   private @Nullable ClientExchange login;
   private @Nullable Timer renewal;
+  private boolean isLoggedIn;
+  private boolean isClosed;
 
-  LoginConnection(Shard shard, LoginTransport terms, AnswerHandler handler) {
+  LoginConnection(
+      Shard shard, LoginTransport terms, InetSocketAddress address, AnswerHandler handler) {
     this.shard = shard;
     this.terms = terms;
+    this.address = address;
     this.handler = handler;
   }
 
-  void open(InetSocketAddress address) {
+  void open() {
     connection = terms.transport().connect(shard, address, this);
     logIn();
   }
 
   private void logIn() {
-    ClientExchange begun = terms.logins().get();
+    terms
+        .logins()
+        .begin(address.getHostString())
+        .whenComplete((begun, failure) -> shard.execute(() -> onBegun(begun, failure)));
+  }
+
+  private void onBegun(ClientExchange begun, @Nullable Throwable failure) {
+    if (isClosed) {
+      return;
+    }
+    if (failure == null) {
+      shakeHands(begun);
+    } else {
+      fail(failure);
+    }
+  }
+
+  private void shakeHands(ClientExchange begun) {
+    isLoggedIn = false;
     login = begun;
     ask(new SaslHandshakeRequest().mechanism(begun.mechanism()), HANDSHAKE_VERSION);
   }
 
   private void ask(Message request, short version) {
     ApiKey api = Objects.requireNonNull(ApiKey.forId(request.apiKey()));
-    expected.add(Optional.of(api));
-    forward(RequestFrame.encode(api, version, 0, terms.clientId(), request));
+    asked = api;
+    forward(RequestFrame.encode(api, version, OWN_ID, terms.clientId(), request));
   }
 
   private void forward(Outbound frame) {
@@ -84,33 +107,38 @@ final class LoginConnection implements OutboundConnection, AnswerHandler {
 
   @Override
   public void send(Outbound frame) {
-    if (login != null) {
+    if (!isLoggedIn) {
       held.add(frame);
     } else {
-      expected.add(Optional.empty());
+
       forward(frame);
     }
   }
 
   @Override
   public void onAnswer(LentFrame frame) {
-    Optional<ApiKey> own = expected.isEmpty() ? Optional.empty() : expected.remove();
-    if (own.isEmpty()) {
+    ApiKey own = asked;
+    if (own == null || !isOwn(frame.bytes())) {
       handler.onAnswer(frame);
       return;
     }
+    asked = null;
     try {
       Message answer =
           ResponseFrame.read(
-              own.get(),
-              own.get() == ApiKey.SASL_HANDSHAKE ? HANDSHAKE_VERSION : AUTHENTICATE_VERSION,
+              own,
+              own == ApiKey.SASL_HANDSHAKE ? HANDSHAKE_VERSION : AUTHENTICATE_VERSION,
               frame.bytes());
       onLoginAnswer(answer);
     } catch (LoginRefusedException | MalformedMessageException e) {
-      fail(new IOException("The login failed: " + e.getMessage(), e));
+      fail(e);
     } finally {
       frame.release().run();
     }
+  }
+
+  private static boolean isOwn(ByteBuffer answer) {
+    return answer.remaining() >= Integer.BYTES && answer.getInt(answer.position()) == OWN_ID;
   }
 
   private void onLoginAnswer(Message answer) throws LoginRefusedException {
@@ -151,6 +179,7 @@ final class LoginConnection implements OutboundConnection, AnswerHandler {
 
   private void onLoggedIn(long lifetimeMs) {
     login = null;
+    isLoggedIn = true;
     if (lifetimeMs > 0) {
       renewal = shard.timers().schedule((long) (lifetimeMs * RENEW_AFTER), this::logIn);
     }
@@ -159,13 +188,13 @@ final class LoginConnection implements OutboundConnection, AnswerHandler {
     waiting.forEach(this::send);
   }
 
-  private void fail(IOException reason) {
-    close();
-    handler.onClosed(reason);
+  private void fail(Throwable cause) {
+    onClosed(new IOException("The login failed: " + cause.getMessage(), cause));
   }
 
   @Override
   public void close() {
+    isClosed = true;
     if (renewal != null) {
       renewal.cancel();
     }

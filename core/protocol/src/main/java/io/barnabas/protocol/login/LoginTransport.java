@@ -6,7 +6,6 @@ import io.barnabas.environment.Shard;
 import io.barnabas.environment.Transport;
 import java.net.InetSocketAddress;
 import java.util.concurrent.CompletionStage;
-import java.util.function.Supplier;
 
 /**
  * Logs in on every connection that it opens, before anything else is sent.
@@ -14,7 +13,7 @@ import java.util.function.Supplier;
  * @param clientId what the login's requests call this process
  * @param logins begins a new login
  */
-public record LoginTransport(Transport transport, String clientId, Supplier<ClientExchange> logins)
+public record LoginTransport(Transport transport, String clientId, ClientLogins logins)
     implements Transport {
   @Override
   public CompletionStage<Listening> listen(InetSocketAddress address, ConnectionAcceptor acceptor) {
@@ -23,8 +22,8 @@ public record LoginTransport(Transport transport, String clientId, Supplier<Clie
 
   @Override
   public OutboundConnection connect(Shard shard, InetSocketAddress address, AnswerHandler handler) {
-    LoginConnection connection = new LoginConnection(shard, this, handler);
-    connection.open(address);
+    LoginConnection connection = new LoginConnection(shard, this, address, handler);
+    connection.open();
     return connection;
   }
 }

@@ -33,7 +33,9 @@ public final class PlainServer implements ServerExchange {
       throw new LoginRefusedException("Authentication failed: password not specified");
     }
     if (!passwords.test(user, parts[2])) {
-      throw new LoginRefusedException("Authentication failed: Invalid username or password");
+      throw new LoginRefusedException(
+          "Authentication failed: Invalid username or password",
+          new LoginRefusedException("it calls itself " + user));
     }
     if (!parts[0].isEmpty() && !parts[0].equals(user)) {
       throw new LoginRefusedException(

@@ -65,7 +65,8 @@ public final class ScramCredential {
 
   /** Whether it is of this password; takes milliseconds. */
   public boolean matches(String password) {
-    return MessageDigest.isEqual(serverKey, of(mechanism, password, salt, iterations).serverKey());
+    return !password.isEmpty()
+        && MessageDigest.isEqual(serverKey, of(mechanism, password, salt, iterations).serverKey());
   }
 
   /** Nothing of the keys. */

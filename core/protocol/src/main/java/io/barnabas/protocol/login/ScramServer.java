@@ -54,7 +54,7 @@ public final class ScramServer implements ServerExchange {
     String actsAs = first.group(1);
     ScramCredential credential = credentials.apply(user);
     if (credential == null || credential.iterations() < ScramMechanism.MIN_ITERATIONS) {
-      throw refused();
+      throw refused("there is no user " + user);
     }
     if (actsAs != null && !actsAs.isEmpty() && !ScramMessage.unescape(actsAs).equals(user)) {
       throw new LoginRefusedException(
@@ -80,24 +80,24 @@ public final class ScramServer implements ServerExchange {
     if (proofAt < 0
         || !last.text('r').endsWith(login.nonce())
         || !new String(last.bytes('c'), StandardCharsets.UTF_8).equals(login.header())) {
-      throw refused();
+      throw refused("the last message of " + login.user() + " is of another login");
     }
     String transcript = login.transcript() + "," + text.substring(0, proofAt);
     byte[] clientKey = mechanism.sign(login.credential().storedKey(), transcript);
     byte[] proof = last.bytes('p');
     if (proof.length != clientKey.length) {
-      throw refused();
+      throw refused("the proof of " + login.user() + " is damaged");
     }
     ScramMechanism.xor(clientKey, proof);
     if (!MessageDigest.isEqual(mechanism.hash(clientKey), login.credential().storedKey())) {
-      throw refused();
+      throw refused("the password of " + login.user() + " is wrong");
     }
     principal = Principal.ofUser(login.user());
     return "v=" + ScramMessage.base64(mechanism.sign(login.credential().serverKey(), transcript));
   }
 
-  private LoginRefusedException refused() {
-    return LoginRefusedException.ofMechanism(mechanism.saslName());
+  private LoginRefusedException refused(String reason) {
+    return LoginRefusedException.ofMechanism(mechanism.saslName(), reason);
   }
 
   @Override

@@ -20,4 +20,9 @@ public interface ServerExchange {
   default OptionalLong expiresAtMs() {
     return OptionalLong.empty();
   }
+
+  /** Whether the client's last token gets no answer, unless it came in a request. */
+  default boolean endsSilently() {
+    return false;
+  }
 }

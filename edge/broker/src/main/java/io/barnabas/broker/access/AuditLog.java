@@ -9,6 +9,7 @@ import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.regex.Pattern;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -20,6 +21,8 @@ import org.slf4j.LoggerFactory;
 public final class AuditLog {
   private static final Logger log = LoggerFactory.getLogger("audit");
   private static final int KEPT = 1000;
+  private static final int MAX_LENGTH = 500;
+  private static final Pattern UNPRINTABLE = Pattern.compile("[\\p{Cc}\\p{Cf}\\p{Zl}\\p{Zp}]");
 
   /** How often the same event is written to the log. */
   private static final long REPEATED_AFTER_MS = 60_000;
@@ -42,8 +45,14 @@ public final class AuditLog {
 
   /** Notes what somebody did or wanted to do. */
   public void add(Kind kind, Requester who, String what) {
-    Key key = new Key(kind, who.principal().toString(), who.host(), what);
+    Key key = new Key(kind, printable(who.principal().toString()), who.host(), printable(what));
     home.execute(() -> keep(key, home.clock().wallMs()));
+  }
+
+  /** Clients choose names. These must not fill the memory, or look like lines of our log. */
+  public static String printable(String text) {
+    String cut = text.length() > MAX_LENGTH ? text.substring(0, MAX_LENGTH) + "..." : text;
+    return UNPRINTABLE.matcher(cut).replaceAll("?");
   }
 
   private void keep(Key key, long nowMs) {

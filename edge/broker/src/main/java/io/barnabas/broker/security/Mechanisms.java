@@ -5,6 +5,7 @@ import io.barnabas.metadata.config.InvalidConfigException;
 import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.network.login.ClientCredentials;
 import io.barnabas.network.login.JaasFile;
+import io.barnabas.network.login.KerberosService;
 import io.barnabas.network.login.Nonces;
 import io.barnabas.protocol.login.BearerServer;
 import io.barnabas.protocol.login.JaasText;
@@ -78,6 +79,12 @@ final class Mechanisms {
 
   private static Mechanism mechanism(
       String name, BrokerConfig config, String listener, Supplier<ClusterImage> image) {
+    if (name.equals(KerberosService.MECHANISM)) {
+      String rules = config.textOf(listener, name, "sasl.kerberos.principal.to.local.rules");
+      KerberosService service =
+          new KerberosService(entry(config, listener, name).options(), String.valueOf(rules));
+      return new Mechanism(service::begin, (_, _) -> false);
+    }
     if (name.equals(PLAIN)) {
       Map<String, String> passwords = passwords(config, listener);
       BiPredicate<String, String> known =
@@ -89,7 +96,7 @@ final class Mechanisms {
             .orElseThrow(
                 () ->
                     new InvalidConfigException(
-                        "The listener %s has sasl.enabled.mechanisms=%s; use SCRAM-SHA-256, SCRAM-SHA-512, PLAIN or OAUTHBEARER"
+                        "The listener %s has sasl.enabled.mechanisms=%s; use SCRAM-SHA-256, SCRAM-SHA-512, PLAIN, OAUTHBEARER or GSSAPI"
                             .formatted(listener, name)));
     OwnAccount own = OwnAccount.of(config, listener, scram);
     Function<String, @Nullable ScramCredential> credentials =
@@ -147,7 +154,13 @@ final class Mechanisms {
     if (text != null) {
       return Optional.of(ClientCredentials.parse(text));
     }
-    String module = mechanism.equals(PLAIN) ? "PlainLoginModule" : "ScramLoginModule";
+    String module =
+        switch (mechanism) {
+          case PLAIN -> "PlainLoginModule";
+          case BEARER -> "OAuthBearerLoginModule";
+          case KerberosService.MECHANISM -> "Krb5LoginModule";
+          default -> "ScramLoginModule";
+        };
     return JaasText.find(
         JaasFile.context(listener.toLowerCase(Locale.ROOT) + ".KafkaServer", "KafkaServer"),
         module);

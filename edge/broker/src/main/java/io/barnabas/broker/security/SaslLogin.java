@@ -1,5 +1,6 @@
 package io.barnabas.broker.security;
 
+import io.barnabas.broker.access.AuditLog;
 import io.barnabas.environment.Connection;
 import io.barnabas.environment.Exchange;
 import io.barnabas.environment.Outbound;
@@ -107,17 +108,11 @@ final class SaslLogin implements FrameHandler {
     String mechanism = request.mechanism();
     if (!terms.mechanisms().has(mechanism)) {
       response.errorCode(ErrorCode.UNSUPPORTED_SASL_MECHANISM.code());
-      refuse(
-          exchange, encode(frame, response), "there is no SASL mechanism " + printable(mechanism));
+      refuse(exchange, encode(frame, response), "there is no SASL mechanism " + mechanism);
       return;
     }
     state = new Answering(mechanism, terms.mechanisms().begin(mechanism), frame.version() > 0);
     exchange.respond(encode(frame, response));
-  }
-
-  /** What a stranger sends must not look like lines of our log. */
-  private static String printable(String text) {
-    return text.substring(0, Math.min(text.length(), 30)).replaceAll("[^\\w-]", "?");
   }
 
   private static Message body(RequestFrame frame) {
@@ -142,16 +137,21 @@ final class SaslLogin implements FrameHandler {
       exchange.respond(encode(frame, response));
     } catch (LoginRefusedException e) {
       response.errorCode(ErrorCode.SASL_AUTHENTICATION_FAILED.code()).errorMessage(e.getMessage());
-      refuse(exchange, encode(frame, response), e.getMessage());
+      refuse(exchange, encode(frame, response), e.reason());
     }
   }
 
   /** Version 0 of the handshake (KIP-43): a client that is refused sees its connection close. */
   private void onToken(Exchange exchange, Answering login) {
     try {
-      exchange.respond(Outbound.of(ByteBuffer.wrap(answer(login, exchange.frame()))));
+      byte[] answer = answer(login, exchange.frame());
+      if (state instanceof Known && login.exchange().endsSilently()) {
+        exchange.complete();
+      } else {
+        exchange.respond(Outbound.of(ByteBuffer.wrap(answer)));
+      }
     } catch (LoginRefusedException e) {
-      refuse(exchange, null, e.getMessage());
+      refuse(exchange, null, e.reason());
     }
   }
 
@@ -218,10 +218,15 @@ final class SaslLogin implements FrameHandler {
   }
 
   /** Late, for whoever guesses passwords is to get few answers. */
-  private void refuse(Exchange exchange, @Nullable Outbound answer, @Nullable String why) {
+  private void refuse(Exchange exchange, @Nullable Outbound answer, String why) {
     state = new Refused();
-    log.info("{} is refused at {}: {}", connection.remoteAddress(), terms.listener(), why);
-    service.onRefused(connection, String.valueOf(why));
+    exchange.release();
+    log.info(
+        "{} is refused at {}: {}",
+        connection.remoteAddress(),
+        terms.listener(),
+        AuditLog.printable(why));
+    service.onRefused(connection, why);
     connection
         .shard()
         .timers()

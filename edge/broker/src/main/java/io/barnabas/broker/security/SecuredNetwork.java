@@ -11,6 +11,7 @@ import io.barnabas.network.NettyTransport;
 import io.barnabas.network.login.ClientCredentials;
 import io.barnabas.network.login.ClientSecurity;
 import io.barnabas.network.tls.TlsSettings;
+import io.barnabas.protocol.login.ClientLogins;
 import io.barnabas.protocol.login.LoginTransport;
 import io.barnabas.protocol.login.TokenVerifier;
 import java.util.HashMap;
@@ -31,6 +32,7 @@ public final class SecuredNetwork implements Network {
   private final BrokerConfig started;
   private final NettyTransport plain;
   private final Map<String, Transport> encrypted = new ConcurrentHashMap<>();
+  private final Map<String, ClientLogins> accounts = new ConcurrentHashMap<>();
   private final Map<String, TokenVerifier> tokens = new HashMap<>();
   private @Nullable Object followed;
   private volatile BrokerConfig current;
@@ -87,13 +89,20 @@ public final class SecuredNetwork implements Network {
     if (!started.listeners().protocolOf(listener).hasLogin()) {
       return transport;
     }
-    ClientCredentials credentials = credentials(listener, mechanismName);
-    return new LoginTransport(transport, "broker-" + started.nodeId(), credentials::begin);
+    ClientLogins credentials = credentials(listener, mechanismName);
+    return new LoginTransport(transport, "broker-" + started.nodeId(), credentials);
   }
 
-  private ClientCredentials credentials(String listener, String mechanismName) {
+  /** All connections to a listener share one ticket or token. */
+  private ClientLogins credentials(String listener, String mechanismName) {
     String mechanism = Objects.requireNonNull(started.textOf(listener, mechanismName));
-    return new ClientCredentials(mechanism, Mechanisms.entry(started, listener, mechanism));
+    return accounts.computeIfAbsent(
+        listener,
+        _ ->
+            ClientCredentials.of(
+                mechanism,
+                Mechanisms.entry(started, listener, mechanism),
+                name -> started.textOf(listener, mechanism, name)));
   }
 
   @Override

@@ -49,4 +49,10 @@ class AuditLogTest {
     assertThat(latest.getFirst().what()).isEqualTo("topic 1499");
     assertThat(latest.getLast().what()).isEqualTo("topic 500");
   }
+
+  @Test
+  void aNameCanNeitherForgeALineNorFillTheMemory() {
+    log.add(Kind.REFUSED, ANN, "group\nCHANGED User:bob" + "x".repeat(30_000));
+    assertThat(latest().getFirst().what()).startsWith("group?CHANGED").hasSizeLessThan(600);
+  }
 }

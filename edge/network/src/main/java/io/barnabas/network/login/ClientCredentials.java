@@ -1,37 +1,67 @@
 package io.barnabas.network.login;
 
-import io.barnabas.protocol.login.ClientExchange;
+import io.barnabas.protocol.login.ClientLogins;
 import io.barnabas.protocol.login.JaasText;
 import io.barnabas.protocol.login.PlainClient;
 import io.barnabas.protocol.login.ScramClient;
 import io.barnabas.protocol.login.ScramMechanism;
-import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
-/**
- * Logs this process in at others.
- *
- * @param mechanism of SASL
- */
-public record ClientCredentials(String mechanism, JaasText.Entry entry) {
+/** Reads from its settings how this process logs in at others. */
+public final class ClientCredentials {
+  private ClientCredentials() {}
+
   /**
-   * Checks that there is what the mechanism needs.
+   * The logins by a mechanism of SASL.
    *
-   * @throws InvalidLoginException if not
+   * @param settings the text of a name, null where none is set
+   * @throws InvalidLoginException if something is missing that the mechanism needs
    */
-  public ClientCredentials {
-    if (!mechanism.equals("PLAIN") && ScramMechanism.forName(mechanism).isEmpty()) {
+  public static ClientLogins of(
+      String mechanism, JaasText.Entry entry, Function<String, @Nullable String> settings) {
+    return switch (mechanism) {
+      case "PLAIN", "SCRAM-SHA-256", "SCRAM-SHA-512" -> byPassword(mechanism, entry);
+      case "GSSAPI" -> new KerberosAccount(entry.options(), service(entry, settings));
+      case "OAUTHBEARER" -> new TokenEndpoint(entry.options(), settings);
+      default ->
+          throw new InvalidLoginException(
+              "The SASL mechanism %s is not there; use SCRAM-SHA-256, SCRAM-SHA-512, PLAIN, OAUTHBEARER or GSSAPI"
+                  .formatted(mechanism));
+    };
+  }
+
+  private static ClientLogins byPassword(String mechanism, JaasText.Entry entry) {
+    String user = option(entry, "username");
+    String password = option(entry, "password");
+    Optional<ScramMechanism> scram = ScramMechanism.forName(mechanism);
+    return _ ->
+        CompletableFuture.completedStage(
+            scram.isPresent()
+                ? new ScramClient(scram.get(), user, password, Nonces.next())
+                : new PlainClient(user, password));
+  }
+
+  private static String option(JaasText.Entry entry, String name) {
+    String value = entry.options().getOrDefault(name, "");
+    if (value.isEmpty()) {
       throw new InvalidLoginException(
-          "The SASL mechanism "
-              + mechanism
-              + " is not there; use SCRAM-SHA-256, SCRAM-SHA-512 or PLAIN");
+          "The login module " + entry.module() + " needs the option " + name);
     }
-    for (String option : new String[] {"username", "password"}) {
-      if (!entry.options().containsKey(option)) {
-        throw new InvalidLoginException(
-            "The login module " + entry.module() + " needs the option " + option);
-      }
+    return value;
+  }
+
+  private static String service(JaasText.Entry entry, Function<String, @Nullable String> settings) {
+    if (!entry.module().equals("Krb5LoginModule")) {
+      throw new InvalidLoginException(
+          entry.module() + " is not for GSSAPI, the default; set sasl.mechanism");
     }
+    return Objects.requireNonNullElse(
+        settings.apply("sasl.kerberos.service.name"),
+        entry.options().getOrDefault("serviceName", "kafka"));
   }
 
   /**
@@ -45,16 +75,5 @@ public record ClientCredentials(String mechanism, JaasText.Entry entry) {
     } catch (IllegalArgumentException e) {
       throw new InvalidLoginException("sasl.jaas.config can't be read: " + e.getMessage());
     }
-  }
-
-  /** A new login. */
-  public ClientExchange begin() {
-    Map<String, String> options = entry.options();
-    String user = options.getOrDefault("username", "");
-    String password = options.getOrDefault("password", "");
-    Optional<ScramMechanism> scram = ScramMechanism.forName(mechanism);
-    return scram.isPresent()
-        ? new ScramClient(scram.get(), user, password, Nonces.next())
-        : new PlainClient(user, password);
   }
 }

@@ -3,6 +3,7 @@ package io.barnabas.network.login;
 import io.barnabas.environment.Transport;
 import io.barnabas.network.NettyTransport;
 import io.barnabas.network.tls.TlsSettings;
+import io.barnabas.protocol.login.ClientLogins;
 import io.barnabas.protocol.login.JaasText;
 import io.barnabas.protocol.login.LoginTransport;
 import java.util.Optional;
@@ -15,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param tls empty for plaintext
  * @param credentials empty where nobody logs in
  */
-public record ClientSecurity(Optional<TlsSettings> tls, Optional<ClientCredentials> credentials) {
+public record ClientSecurity(Optional<TlsSettings> tls, Optional<ClientLogins> credentials) {
   public static final ClientSecurity NONE = new ClientSecurity(Optional.empty(), Optional.empty());
 
   /**
@@ -43,7 +44,7 @@ public record ClientSecurity(Optional<TlsSettings> tls, Optional<ClientCredentia
     };
   }
 
-  private static ClientCredentials credentials(Function<String, @Nullable String> values) {
+  private static ClientLogins credentials(Function<String, @Nullable String> values) {
     String mechanism = values.apply("sasl.mechanism");
     String text = values.apply("sasl.jaas.config");
     JaasText.Entry entry =
@@ -56,7 +57,7 @@ public record ClientSecurity(Optional<TlsSettings> tls, Optional<ClientCredentia
                         new InvalidLoginException(
                             "SASL needs credentials: set sasl.jaas.config, or name a file with"
                                 + " -Djava.security.auth.login.config in KAFKA_OPTS"));
-    return new ClientCredentials(mechanism == null ? "GSSAPI" : mechanism, entry);
+    return ClientCredentials.of(mechanism == null ? "GSSAPI" : mechanism, entry, values);
   }
 
   /** A transport that does all this on the connections it opens. */
@@ -64,7 +65,7 @@ public record ClientSecurity(Optional<TlsSettings> tls, Optional<ClientCredentia
     Transport encrypted =
         tls.<Transport>map(settings -> plain.withTls(() -> settings)).orElse(plain);
     return credentials
-        .<Transport>map(known -> new LoginTransport(encrypted, clientId, known::begin))
+        .<Transport>map(known -> new LoginTransport(encrypted, clientId, known))
         .orElse(encrypted);
   }
 }

@@ -1,5 +1,7 @@
 package io.barnabas.conformance.security;
 
+import io.barnabas.protocol.login.ServerExchange;
+import io.barnabas.protocol.login.ClientExchange;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
@@ -7,6 +9,9 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import io.barnabas.cli.Console;
 import io.barnabas.cli.Tool;
 import io.barnabas.cli.topics.TopicsCommand;
+import io.barnabas.client.ClientConfig;
+import io.barnabas.client.ClientProperties;
+import io.barnabas.client.Cluster;
 import io.barnabas.conformance.broker.Command;
 import io.barnabas.conformance.broker.Tools;
 import io.barnabas.conformance.client.Clients;
@@ -19,15 +24,22 @@ import io.barnabas.conformance.client.Reading;
 import io.barnabas.conformance.client.Release;
 import io.barnabas.conformance.client.Topics;
 import io.barnabas.conformance.security.SecuredBroker.Protocol;
+import io.barnabas.network.login.ClientCredentials;
+import io.barnabas.network.login.KerberosService;
+import io.barnabas.protocol.login.JaasText;
+import io.barnabas.protocol.login.LoginRefusedException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Random;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -40,7 +52,9 @@ class LoginTest {
           Path.of(System.getProperty("old.java.home", "/usr/lib/jvm/java-17-openjdk-amd64")),
           Path.of("/usr/lib/jvm/java-17-openjdk-arm64"));
 
-  @TempDir static Path folder;
+  private static final String WITH_JACKSON = ":target/kafka-tools/*";
+
+@TempDir static Path folder;
   private static SecuredBroker broker;
 
   @BeforeAll
@@ -70,6 +84,10 @@ class LoginTest {
     "V4_4, SASL_PLAINTEXT, PLAIN",
     "V4_4, SASL_SSL, SCRAM-SHA-256",
     "V4_4, SASL_SSL, SCRAM-SHA-512",
+    "V4_4, SASL_SSL, GSSAPI",
+    "V4_4, SASL_SSL, OAUTHBEARER",
+    "V3_9, SASL_PLAINTEXT, GSSAPI",
+    
     "V3_9, SASL_SSL, PLAIN",
     "V3_9, SASL_PLAINTEXT, SCRAM-SHA-512"
   })
@@ -92,9 +110,10 @@ class LoginTest {
   @ParameterizedTest
   @CsvSource({
     "V0_11, SASL_PLAINTEXT, PLAIN",
+    "V0_11, SASL_PLAINTEXT, GSSAPI",
     "V1_0, SASL_PLAINTEXT, SCRAM-SHA-256",
     "V2_8, SASL_SSL, SCRAM-SHA-512",
-    "V3_0, SASL_SSL, PLAIN"
+    "V3_9, SASL_SSL, OAUTHBEARER", "V3_0, SASL_SSL, PLAIN"
   })
   void olderClientsToo(Release release, Protocol protocol, String mechanism) throws IOException {
     Path java =
@@ -108,18 +127,25 @@ class LoginTest {
     Path settings =
         write(protocol, mechanism, "bootstrap.servers=" + broker.at(protocol).bootstrapServers());
     Command ended =
-        Command.run(
+        run(
             "",
+            mechanism,
             List.of(
                 java.toString(),
                 "-Xmx128m",
                 "-XX:TieredStopAtLevel=1",
                 "-cp",
-                release.folder().resolve("*").toString(),
+                release.folder().resolve("*") + (mechanism.equals("OAUTHBEARER") ? WITH_JACKSON : ""),
                 "src/test/resources/security/OldClient.java",
                 settings.toString(),
                 topic));
     assertThat(ended.output()).as(ended.errors()).isEqualTo("from an old client\n");
+  }
+
+  private static Command run(String input, String mechanism, List<String> command)
+      throws IOException {
+    List<String> environment = mechanism.equals("GSSAPI") ? Kdc.shared().environment() : List.of();
+    return Command.run(input, Stream.concat(environment.stream(), command.stream()).toList());
   }
 
   private static Path write(Protocol protocol, String mechanism, String... more)
@@ -135,6 +161,7 @@ class LoginTest {
   @CsvSource({
     "SSL, none",
     "SASL_PLAINTEXT, PLAIN",
+    "SASL_SSL, GSSAPI",
     "SASL_SSL, PLAIN",
     "SASL_SSL, SCRAM-SHA-256",
     "SASL_PLAINTEXT, SCRAM-SHA-512"
@@ -152,7 +179,10 @@ class LoginTest {
         new ArrayList<>(List.of("kcat", "-b", broker.at(protocol).bootstrapServers()));
     command.addAll(List.of("-X", "security.protocol=" + protocol));
     command.addAll(List.of("-X", "ssl.ca.location=" + broker.authority()));
-    if (!mechanism.equals("none")) {
+    if (mechanism.equals("GSSAPI")) {
+      command.addAll(List.of("-X", "sasl.kerberos.principal=" + Kdc.USER));
+      command.addAll(List.of("-X", "sasl.kerberos.keytab=" + Kdc.shared().keytab(Kdc.USER)));
+    } else if (!mechanism.equals("none")) {
       String user = mechanism.equals("PLAIN") ? "alice" : "bob";
       command.addAll(List.of("-X", "sasl.mechanisms=" + mechanism));
       command.addAll(List.of("-X", "sasl.username=" + user));
@@ -160,7 +190,7 @@ class LoginTest {
     }
     command.addAll(List.of(arguments));
     try {
-      return Command.run(input, command);
+      return run(input, mechanism, command);
     } catch (IOException e) {
       assumeTrue(Files.exists(Path.of("/usr/bin/kcat")), "kcat is not installed");
       throw e;
@@ -198,5 +228,105 @@ class LoginTest {
             .hasMessageContaining("uthentication failed");
       }
     }
+  }
+
+  @Tag("long")
+  @ParameterizedTest
+  @CsvSource({"PLAIN", "SCRAM-SHA-256", "GSSAPI", "OAUTHBEARER"})
+  void kafkasToolsLogInByEachMechanism(String mechanism) throws IOException {
+    String topic = topic();
+    Command ended =
+        run(
+            "",
+            mechanism,
+            List.of(
+                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "-D" + TokenProvider.ALLOWED + "=" + TokenProvider.SHARED.url("/token"),
+                "-cp",
+                "target/kafka-tools/*",
+                "org.apache.kafka.tools.TopicCommand",
+                "--list",
+                "--bootstrap-server",
+                broker.at(Protocol.SASL_SSL).bootstrapServers(),
+                "--command-config",
+                write(Protocol.SASL_SSL, mechanism).toString()));
+    assertThat(ended.output()).as(ended.errors()).contains(topic);
+  }
+
+  /** Has our own client ask for the topics. */
+  private static void logIn(String mechanism, Map<String, String> changed) {
+    Map<String, String> settings = broker.clientSettings(Protocol.SASL_SSL, mechanism);
+    settings.put("bootstrap.servers", broker.at(Protocol.SASL_SSL).bootstrapServers());
+    settings.putAll(changed);
+    try (Cluster cluster = new Cluster(ClientConfig.from(new ClientProperties(settings), "test"))) {
+      cluster.describeAllTopics();
+    }
+  }
+
+  @Test
+  void aTicketNamesItsUserByTheRules() {
+    logIn("GSSAPI", Map.of());
+    assertThatThrownBy(
+            () ->
+                logIn("GSSAPI", Map.of("sasl.jaas.config", Kdc.shared().loginModule(Kdc.STRANGER))))
+        .hasMessageContaining("Authentication failed");
+    assertThatThrownBy(() -> logIn("GSSAPI", Map.of("sasl.kerberos.service.name", "other")))
+        .hasMessageContaining("no ticket for other/localhost");
+    assertThat(broker.audit())
+        .contains("LOGGED_IN User:carol login")
+        .anyMatch(line -> line.endsWith("fits carol/elsewhere@CASTLE"));
+  }
+
+  @Test
+  void anOverheardKerberosLoginLetsNobodyInHoweverItIsChanged() throws Exception {
+    KerberosService service =
+        new KerberosService(
+            JaasText.parseEntry(Kdc.shared().loginModule(Kdc.BROKER)).options(), "DEFAULT");
+    ClientExchange client = ClientCredentials.of(
+                "GSSAPI", JaasText.parseEntry(Kdc.shared().loginModule(Kdc.USER)), _ -> null)
+            .begin("localhost")
+            .toCompletableFuture()
+            .join();
+List<byte[]> overheard = new ArrayList<>();
+ServerExchange server = service.begin();
+for (byte[] next = client.first(); !client.isComplete(); next = client.answer(server.answer(next))) { overheard.add(next); }
+assertThat(server.principal()).hasToString("User:carol");
+byte[] ticket = overheard.getFirst();
+    assertThatThrownBy(() -> service.begin().answer(ticket))
+        .rootCause()
+        .hasMessageContaining("replay");
+    
+for (int bit = 0; bit < 8 * ticket.length; bit++) {
+byte[] changed = ticket.clone(); changed[bit / 8] ^= (byte) (1 << (bit % 8)); overheard.set(0, changed);
+assertThat(getsIn(service.begin(), overheard)).as("bit %d", bit).isFalse();
+}}
+
+private static boolean getsIn(ServerExchange server, List<byte[]> tokens) {
+try { for (byte[] token : tokens) { server.answer(token); } return server.principal() != null; } catch (LoginRefusedException e) { return false; }
+}
+
+  @Test
+  void aKeytabWithoutTheBrokersKeyIsNamed() {
+    Map<String, String> options =
+        Map.of("principal", Kdc.BROKER, "keyTab", Kdc.shared().keytab(Kdc.USER).toString());
+    assertThatThrownBy(() -> new KerberosService(options, "DEFAULT"))
+        .hasMessageContaining(
+            "carol.keytab can't be read, or has no key of kafka/localhost@CASTLE");
+  }
+
+  @Test
+  void aTokenComesFromItsProviderOrFromAFile() throws IOException {
+    logIn("OAUTHBEARER", Map.of());
+    Path file = Files.writeString(folder.resolve("token"), TokenProvider.SHARED.token("erin"));
+    Map<String, String> fromFile =
+        Map.of("sasl.oauthbearer.token.endpoint.url", file.toUri().toString());
+    logIn("OAUTHBEARER", fromFile);
+    assertThat(broker.audit()).contains("LOGGED_IN User:dave login", "LOGGED_IN User:erin login");
+
+    Files.writeString(file, TokenProvider.SHARED.token("erin") + "AA");
+    assertThatThrownBy(() -> logIn("OAUTHBEARER", fromFile)).hasMessageContaining("invalid_token");
+    Files.writeString(file, "root:secret");
+    assertThatThrownBy(() -> logIn("OAUTHBEARER", fromFile))
+        .hasMessageContaining("no JSON web token");
   }
 }

@@ -26,8 +26,8 @@ import java.util.Map;
 import java.util.stream.Collectors;
 
 /**
- * A broker in this process with a listener of each security protocol. Alice logs in by PLAIN, and
- * bob by SCRAM.
+ * A broker in this process with a listener of each security protocol. Alice logs in by PLAIN, bob
+ * by SCRAM, carol by Kerberos and dave by OAuth.
  */
 final class SecuredBroker implements AutoCloseable {
   enum Protocol {
@@ -64,8 +64,17 @@ final class SecuredBroker implements AutoCloseable {
     properties.put("ssl.keystore.location", folder.resolve("broker.pem").toString());
     properties.put("ssl.truststore.type", "PEM");
     properties.put("ssl.truststore.location", folder.resolve("ca.pem").toString());
-    properties.put("sasl.enabled.mechanisms", "PLAIN,SCRAM-SHA-256,SCRAM-SHA-512");
+    properties.put(
+        "sasl.enabled.mechanisms",
+        "PLAIN,SCRAM-SHA-256,SCRAM-SHA-512,OAUTHBEARER" + (Kdc.isInstalled() ? ",GSSAPI" : ""));
+    properties.put("sasl.kerberos.principal.to.local.rules", "RULE:[1:$1]");
+    properties.putAll(TokenProvider.SHARED.brokerSettings());
     for (String listener : List.of("sasl_plaintext", "sasl_ssl")) {
+      if (Kdc.isInstalled()) {
+        properties.put(
+            "listener.name." + listener + ".gssapi.sasl.jaas.config",
+            Kdc.shared().loginModule(Kdc.BROKER));
+      }
       properties.put(
           "listener.name." + listener + ".plain.sasl.jaas.config",
           LOGIN_MODULES + "plain.PlainLoginModule required user_alice=\"alice-secret\";");
@@ -125,17 +134,45 @@ final class SecuredBroker implements AutoCloseable {
       settings.put("ssl.truststore.location", authority().toString());
     }
     if (protocol == Protocol.SASL_PLAINTEXT || protocol == Protocol.SASL_SSL) {
-      boolean isPlain = mechanism.equals("PLAIN");
       settings.put("sasl.mechanism", mechanism);
-      settings.put(
-          "sasl.jaas.config",
-          isPlain
-              ? LOGIN_MODULES
-                  + "plain.PlainLoginModule required username=\"alice\" password=\"alice-secret\";"
-              : LOGIN_MODULES
-                  + "scram.ScramLoginModule required username=\"bob\" password=\"bob-secret\";");
+      settings.putAll(account(mechanism));
     }
     return settings;
+  }
+
+  private static Map<String, String> account(String mechanism) {
+    String jaas = "sasl.jaas.config";
+    return switch (mechanism) {
+      case "PLAIN" ->
+          Map.of(
+              jaas,
+              LOGIN_MODULES
+                  + "plain.PlainLoginModule required username=\"alice\" password=\"alice-secret\";");
+      case "GSSAPI" ->
+          Map.of(jaas, Kdc.shared().loginModule(Kdc.USER), "sasl.kerberos.service.name", "kafka");
+      case "OAUTHBEARER" ->
+          Map.of(
+              jaas,
+              TokenProvider.loginModule("dave"),
+              "sasl.oauthbearer.token.endpoint.url",
+              TokenProvider.SHARED.url("/token"),
+              "sasl.oauthbearer.jwt.validator.class",
+              LOGIN_MODULES + "oauthbearer.ClientJwtValidator",
+              "sasl.login.callback.handler.class",
+              LOGIN_MODULES + "oauthbearer.OAuthBearerLoginCallbackHandler");
+      default ->
+          Map.of(
+              jaas,
+              LOGIN_MODULES
+                  + "scram.ScramLoginModule required username=\"bob\" password=\"bob-secret\";");
+    };
+  }
+
+  /** The lines of its audit log. */
+  List<String> audit() {
+    return process.observed().audit().stream()
+        .map(event -> event.kind() + " " + event.principal() + " " + event.what())
+        .toList();
   }
 
   Clients clients(Release release, Protocol protocol) {

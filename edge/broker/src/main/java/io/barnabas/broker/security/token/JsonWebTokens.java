@@ -33,6 +33,7 @@ public record JsonWebTokens(
     String subjectClaim,
     long skewMs)
     implements TokenVerifier {
+  private static final String MECHANISM = "OAUTHBEARER";
   private static final String PREFIX = "sasl.oauthbearer.";
   private static final ObjectMapper JSON = new ObjectMapper();
 
@@ -52,9 +53,9 @@ public record JsonWebTokens(
    * @throws InvalidConfigException if a setting is missing, or there are no keys
    */
   public static JsonWebTokens of(BrokerConfig config, String listener) {
-    String address = config.textOf(listener, PREFIX + "jwks.endpoint.url");
-    String issuer = config.textOf(listener, PREFIX + "expected.issuer");
-    String audience = config.textOf(listener, PREFIX + "expected.audience");
+    String address = config.textOf(listener, MECHANISM, PREFIX + "jwks.endpoint.url");
+    String issuer = config.textOf(listener, MECHANISM, PREFIX + "expected.issuer");
+    String audience = config.textOf(listener, MECHANISM, PREFIX + "expected.audience");
     if (address == null) {
       throw new InvalidConfigException("OAUTHBEARER needs " + PREFIX + "jwks.endpoint.url");
     }
@@ -68,7 +69,7 @@ public record JsonWebTokens(
           audience == null || audience.isBlank()
               ? List.of()
               : Arrays.stream(audience.split(",", -1)).map(String::strip).toList(),
-          String.valueOf(config.textOf(listener, PREFIX + "sub.claim.name")),
+          String.valueOf(config.textOf(listener, MECHANISM, PREFIX + "sub.claim.name")),
           1_000 * number(config, listener, "clock.skew.seconds"));
     } catch (IOException | IllegalArgumentException e) {
       throw new InvalidConfigException("The keys at " + address + " can't be read: " + e);
@@ -79,7 +80,8 @@ public record JsonWebTokens(
   private static void require(
       BrokerConfig config, String listener, @Nullable String value, String what) {
     boolean mayLack =
-        Boolean.parseBoolean(config.textOf(listener, PREFIX + "allow.unverified." + what));
+        Boolean.parseBoolean(
+            config.textOf(listener, MECHANISM, PREFIX + "allow.unverified." + what));
     if ((value == null || value.isBlank()) && !mayLack) {
       throw new InvalidConfigException(
           "OAUTHBEARER needs %sexpected.%s, or %sallow.unverified.%s=true"
@@ -88,7 +90,8 @@ public record JsonWebTokens(
   }
 
   private static long number(BrokerConfig config, String listener, String name) {
-    return Long.parseLong(String.valueOf(config.textOf(listener, PREFIX + name)).strip());
+    return Long.parseLong(
+        String.valueOf(config.textOf(listener, MECHANISM, PREFIX + name)).strip());
   }
 
   @Override

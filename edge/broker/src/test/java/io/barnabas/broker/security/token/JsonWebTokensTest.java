@@ -127,4 +127,11 @@ class JsonWebTokensTest {
     properties.put(PREFIX + "allow.unverified.audience", "true");
     assertThat(open().audiences()).isEmpty();
   }
+
+  @Test
+  void aMessageOfCountlessPairsIsRefusedLikeAnyOther() {
+    byte[] message = ("n,,\u0001" + "a=\u0001".repeat(150_000)).getBytes(StandardCharsets.UTF_8);
+    assertThatThrownBy(() -> new BearerServer(tokens).answer(message))
+        .isInstanceOf(LoginRefusedException.class);
+  }
 }

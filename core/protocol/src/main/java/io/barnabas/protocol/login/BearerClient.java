@@ -1,0 +1,35 @@
+package io.barnabas.protocol.login;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+/** Shows a token to a server: the client's side of OAUTHBEARER (RFC 7628). */
+public final class BearerClient implements ClientExchange {
+  private final String token;
+  private boolean complete;
+
+  public BearerClient(String token) {
+    this.token = token;
+  }
+
+  @Override
+  public String mechanism() {
+    return "OAUTHBEARER";
+  }
+
+  @Override
+  public byte[] first() {
+    return ("n,,\u0001auth=Bearer " + token + "\u0001\u0001").getBytes(UTF_8);
+  }
+
+  /** Any word of the server is a refusal, which has to be confirmed. */
+  @Override
+  public byte[] answer(byte[] challenge) {
+    complete = challenge.length == 0;
+    return new byte[] {1};
+  }
+
+  @Override
+  public boolean isComplete() {
+    return complete;
+  }
+}
