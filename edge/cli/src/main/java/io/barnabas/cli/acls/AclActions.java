@@ -43,7 +43,13 @@ final class AclActions {
           Set<Entry> known = find(target).getOrDefault(target, Set.of());
           entries.stream()
               .filter(known::contains)
-              .forEach(entry -> console.out().println("Acl " + entry + " already exists."));
+              .forEach(
+                  entry ->
+                      console
+                          .out()
+                          .println(
+                              "Acl (pattern=%s, entry=%s) already exists."
+                                  .formatted(target, entry)));
           List<Entry> missing = entries.stream().filter(entry -> !known.contains(entry)).toList();
           if (!missing.isEmpty()) {
             console

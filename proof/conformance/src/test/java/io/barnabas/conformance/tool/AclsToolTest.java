@@ -5,8 +5,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.barnabas.conformance.broker.BrokerProcess;
 import io.barnabas.conformance.broker.BrokerSettings;
+import io.barnabas.conformance.broker.ClassPath;
+import io.barnabas.conformance.broker.Command;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -27,11 +30,27 @@ import org.apache.kafka.common.resource.ResourceType;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Sets ACLs with the official client, and has them obeyed. */
 class AclsToolTest {
+  private static final String COMMANDS =
+      """
+    --add --allow-principal User:ANONYMOUS --cluster
+    --add --allow-principal User:ann --producer --idempotent --topic a --transactional-id t
+    --add --allow-principal User:bob --consumer --topic a --group g --resource-pattern-type prefixed
+    --add --allow-principal User:ann --deny-principal User:* --deny-host 10.0.0.1 --operation Write --topic a
+    --add --allow-principal User:ann --operation CreateTokens --user-principal User:bob
+    --list --topic ab --resource-pattern-type match
+    --list --principal User:bob
+    --remove --force --allow-principal User:ann --operation Create --topic a
+    --remove --force --group g --resource-pattern-type any
+    --list
+    """;
+
   private static BrokerProcess process;
   private static Admin admin;
 
@@ -87,5 +106,37 @@ class AclsToolTest {
         new KafkaProducer<>(settings, new StringSerializer(), new StringSerializer())) {
       producer.send(new ProducerRecord<>(topic, "value")).get();
     }
+  }
+
+  /** Kafka's tool prints from hash sets, so the order of lines and of resources is left out. */
+  @Tag("long")
+  @Timeout(300)
+  @Test
+  void ourToolPrintsWhatKafkasPrints() throws Exception {
+    List<String> kafkas =
+        transcript(
+            "target/kafka-tools/*:target/kafka-servers/4.3/*", "org.apache.kafka.tools.AclCommand");
+    List<String> ours = transcript(ClassPath.ofBroker(), "io.barnabas.cli.acls.AclsCommand");
+    assertThat(kafkas).anyMatch(line -> line.contains("Current ACLs"));
+    assertThat(ours).containsExactlyElementsOf(kafkas);
+  }
+
+  private static List<String> transcript(String classPath, String tool) throws Exception {
+    List<String> transcript = new ArrayList<>();
+    for (String line : COMMANDS.lines().toList()) {
+      Command ended =
+          Command.java(
+              classPath,
+              tool,
+              "",
+              List.of(("--bootstrap-server " + server() + " " + line).split(" ")));
+      transcript.add(line + " ends with " + ended.exitCode());
+      // The first of several ACLs has a space before it.
+      transcript.add(
+          "indented: " + ended.output().lines().filter(it -> it.startsWith(" ")).count());
+      ended.output().lines().map(it -> it.replaceFirst("^ ", "")).sorted().forEach(transcript::add);
+    }
+    admin.deleteAcls(List.of(AclBindingFilter.ANY)).all().get();
+    return transcript;
   }
 }
