@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.concurrent.Callable;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -27,6 +28,8 @@ import picocli.CommandLine.Parameters;
       "Makes a certificate authority, the broker's certificate, an administrator with a password,"
           + " and files with which clients connect; then writes the settings. The broker is to be"
           + " restarted after it.",
+      "",
+      "For a cluster, copy the folder security from the first node to the others, and run it there too.",
       "",
       "A second time it renews the certificate, which a running broker notices by itself."
     },
@@ -78,7 +81,7 @@ public final class SecureCommand implements Callable<Integer> {
     SecurityFolder folder = new SecurityFolder(file.resolveSibling("security"));
     List<String> names =
         hosts.isEmpty() ? List.of(InetAddress.getLocalHost().getHostName()) : hosts;
-    folder.certify(names);
+    folder.certify(Stream.concat(names.stream(), settings.controllerHosts().stream()).toList());
     if (settings.isSecured()) {
       console
           .out()
@@ -86,7 +89,7 @@ public final class SecureCommand implements Callable<Integer> {
               "The certificate in " + folder.broker() + " is new. Passwords stay as they are.");
       return;
     }
-    String password = newPassword();
+    String password = folder.password().orElseGet(SecureCommand::newPassword);
     String server = names.getFirst() + ":" + settings.port();
     folder.writeClientFiles(password);
     settings.secure(folder, names.getFirst(), password);

@@ -1,5 +1,6 @@
 package io.barnabas.cli.secure;
 
+import io.barnabas.metadata.config.PropertiesText;
 import io.barnabas.network.tls.issue.Authority;
 import io.barnabas.network.tls.issue.Identity;
 import java.io.IOException;
@@ -14,6 +15,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.SequencedSet;
 
 /** The folder beside the settings that has keys, certificates and files for clients. */
@@ -46,6 +48,14 @@ record SecurityFolder(Path path) {
 
   Path nativeClient() {
     return path.resolve("kcat.conf");
+  }
+
+  /** The administrator's, where the folder was copied from another node of the cluster. */
+  Optional<String> password() throws IOException {
+    return Files.exists(nativeClient())
+        ? Optional.ofNullable(
+            PropertiesText.parse(Files.readString(nativeClient()), List.of()).get("sasl.password"))
+        : Optional.empty();
   }
 
   /** Makes a certificate for a broker that has these names; its authority is made at first. */

@@ -2,6 +2,7 @@ package io.barnabas.cli.secure;
 
 import io.barnabas.metadata.config.BrokerConfig;
 import io.barnabas.metadata.config.HostDefaults;
+import io.barnabas.metadata.config.Listener;
 import io.barnabas.metadata.config.PropertiesText;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -9,6 +10,8 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * A broker's settings, to which those of its security are added at the end, where they count over
@@ -19,7 +22,8 @@ record ServerSettings(Path file, String text, BrokerConfig config) {
 
   /** Lines that would have no effect any more. */
   private static final Pattern REPLACED =
-      Pattern.compile("(?m)^\\s*(host\\.name|port|listeners|advertised\\.[a-z.]+)\\s*=");
+      Pattern.compile(
+          "(?m)^[ \\t]*(inter\\.broker\\.listener\\.name|host\\.name|port|listeners|advertised\\.[a-z.]+)\\s*=");
 
   private static final String OWNER_AND_GROUP = "rw-r-----";
 
@@ -36,7 +40,41 @@ record ServerSettings(Path file, String text, BrokerConfig config) {
 
   /** Where clients reach the broker, before and after. */
   int port() {
-    return config.listeners().bound().getFirst().port();
+    return (config.cluster().isBroker()
+            ? config.listeners().bound()
+            : config.listeners().controllers())
+        .getFirst()
+        .port();
+  }
+
+  /** The names by which other nodes reach this one's controller; its certificate needs them. */
+  List<String> controllerHosts() {
+    return config.listeners().advertisedControllers().stream()
+        .map(Listener::host)
+        .filter(host -> !host.isEmpty())
+        .toList();
+  }
+
+  /** One listener for clients, where the node has any, and the controller's as they were. */
+  private String listeners(String host, List<Listener> controllers) {
+    return Stream.concat(
+            Stream.of("SASL_SSL://" + host + ":" + port()).filter(_ -> config.cluster().isBroker()),
+            controllers.stream().map(Listener::toString))
+        .collect(Collectors.joining(","));
+  }
+
+  /** Who reaches a controller could change everything, so its listener is closed too. */
+  private static String ofControllers(String listener, String password) {
+    return """
+    listener.security.protocol.map=SASL_SSL:SASL_SSL,%s:SASL_SSL
+    sasl.mechanism.controller.protocol=%s
+    listener.name.%s.sasl.jaas.config=%s
+    """
+        .formatted(
+            listener,
+            SecurityFolder.MECHANISM,
+            (listener + "." + SecurityFolder.MECHANISM).toLowerCase(Locale.ROOT),
+            SecurityFolder.loginModule(password));
   }
 
   /**
@@ -50,8 +88,8 @@ record ServerSettings(Path file, String text, BrokerConfig config) {
         """
 
         %1$s. The passwords are in config/security; without these lines everybody is let in.
-        listeners=SASL_SSL://:%2$d
-        advertised.listeners=SASL_SSL://%3$s:%2$d
+        listeners=%2$s
+        advertised.listeners=%3$s
         security.inter.broker.protocol=SASL_SSL
         sasl.enabled.mechanisms=%4$s
         sasl.mechanism.inter.broker.protocol=%4$s
@@ -65,8 +103,8 @@ record ServerSettings(Path file, String text, BrokerConfig config) {
         """
             .formatted(
                 TITLE,
-                port(),
-                shownHost,
+                listeners("", config.listeners().controllers()),
+                listeners(shownHost, config.listeners().advertisedControllers()),
                 SecurityFolder.MECHANISM,
                 SecurityFolder.MECHANISM.toLowerCase(Locale.ROOT),
                 SecurityFolder.loginModule(password),
@@ -74,6 +112,12 @@ record ServerSettings(Path file, String text, BrokerConfig config) {
                 folder.authority(),
                 SecurityFolder.USER);
     String before = REPLACED.matcher(text.stripTrailing()).replaceAll("#$0");
-    SecurityFolder.write(file, before + "\n" + added, OWNER_AND_GROUP);
+    SecurityFolder.write(
+        file,
+        before
+            + "\n"
+            + added
+            + config.controllerListener().map(name -> ofControllers(name, password)).orElse(""),
+        OWNER_AND_GROUP);
   }
 }
