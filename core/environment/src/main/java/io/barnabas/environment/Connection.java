@@ -23,8 +23,14 @@ public interface Connection {
     return Optional.empty();
   }
 
-  /** Has longer frames close the connection from now on, as far as the transport allows them. */
-  default void limitFrames(int maxBytes) {}
+  /**
+   * Says that the client has yet to log in. A longer frame closes the connection, and so may a half
+   * one, when strangers hold too much memory together.
+   */
+  default void distrust(int maxFrameBytes) {}
+
+  /** Says that the client has logged in. */
+  default void trust() {}
 
   /** Takes no more requests, and closes when the answers that are ready have been written. */
   void closeWhenAnswered();

@@ -31,6 +31,7 @@ final class NettyConnection extends ChannelInboundHandlerAdapter
   private final Channel channel;
   private final ShardConnections siblings;
   private final Listener listener;
+  private final ConnectionMemory account;
   private final FrameReader reader;
   private final FrameWriter writer;
   private final ReadGate gate;
@@ -40,6 +41,7 @@ final class NettyConnection extends ChannelInboundHandlerAdapter
   private @Nullable FrameHandler handler;
   private long readNs;
   private long lastActivityNs;
+  private boolean isStranger;
   private boolean closed;
   private boolean draining;
   private boolean dispatching;
@@ -50,7 +52,7 @@ final class NettyConnection extends ChannelInboundHandlerAdapter
     this.channel = channel;
     this.siblings = siblings;
     this.listener = listener;
-    ConnectionMemory account = new ConnectionMemory(siblings.memory());
+    account = new ConnectionMemory(siblings.memory());
     reader = new FrameReader(account, listener.limits().maxFrameBytes());
     writer = new FrameWriter(channel);
     coldReads = new ColdReads(siblings.shard().disk(), (int) id, this::close);
@@ -100,8 +102,16 @@ final class NettyConnection extends ChannelInboundHandlerAdapter
   }
 
   @Override
-  public void limitFrames(int maxBytes) {
-    reader.limitFrames(Math.min(maxBytes, listener.limits().maxFrameBytes()));
+  public void distrust(int maxFrameBytes) {
+    isStranger = true;
+    reader.limitFrames(Math.min(maxFrameBytes, listener.limits().maxFrameBytes()));
+  }
+
+  @Override
+  public void trust() {
+    isStranger = false;
+    siblings.strangers().holds(this, 0);
+    reader.limitFrames(listener.limits().maxFrameBytes());
   }
 
   @Override
@@ -166,6 +176,9 @@ final class NettyConnection extends ChannelInboundHandlerAdapter
     if (!draining) {
       reader.releaseUnused();
       reconsiderReading();
+      if (isStranger) {
+        siblings.strangers().holds(this, account.heldBytes());
+      }
     }
   }
 

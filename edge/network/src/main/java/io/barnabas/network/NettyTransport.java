@@ -29,6 +29,9 @@ import java.util.function.Supplier;
 public final class NettyTransport implements Transport {
   private static final long REFRESH_CERTIFICATES_EVERY_MS = 5_000;
 
+  /** On each shard. */
+  private static final long MAX_STRANGERS_BYTES = 8 << 20;
+
   private final ConnectionLimits limits;
   private final SocketOptions options;
   private final ByteBufAllocator allocator;
@@ -48,7 +51,12 @@ public final class NettyTransport implements Transport {
     this.options = options;
     memory = new RequestMemory(processLimits.maxRequestBytes());
     allocator = NetworkMemory.allocator(shards.all().size());
-    connections = shards.all().stream().map(shard -> new ShardConnections(shard, memory)).toList();
+    long strangersBytes =
+        Math.min(MAX_STRANGERS_BYTES, processLimits.maxRequestBytes() / 4 / shards.all().size());
+    connections =
+        shards.all().stream()
+            .map(shard -> new ShardConnections(shard, memory, new Strangers(strangersBytes)))
+            .toList();
     admission = new Admission(processLimits, connections);
   }
 

@@ -11,13 +11,15 @@ final class ShardConnections {
 
   private final NettyShard shard;
   private final RequestMemory memory;
+  private final Strangers strangers;
   private final TurnEnd turnEnd;
   private final Set<NettyConnection> connections = new HashSet<>();
   private boolean sweeping;
 
-  ShardConnections(NettyShard shard, RequestMemory memory) {
+  ShardConnections(NettyShard shard, RequestMemory memory, Strangers strangers) {
     this.shard = shard;
     this.memory = memory;
+    this.strangers = strangers;
     turnEnd = new TurnEnd(shard.loop());
   }
 
@@ -27,6 +29,10 @@ final class ShardConnections {
 
   RequestMemory memory() {
     return memory;
+  }
+
+  Strangers strangers() {
+    return strangers;
   }
 
   TurnEnd turnEnd() {
@@ -43,6 +49,7 @@ final class ShardConnections {
 
   void remove(NettyConnection connection) {
     connections.remove(connection);
+    strangers.holds(connection, 0);
   }
 
   /** Those that one listener accepted. */

@@ -24,7 +24,8 @@ public record Authorizer(Set<String> superUsers, boolean allowsWithoutAcls) {
         || new Verdict(requester, operation).of(acls.of(type), name, allowsWithoutAcls);
   }
 
-  private boolean isSuperUser(Requester requester) {
+  /** Whether somebody needs no ACL. */
+  public boolean isSuperUser(Requester requester) {
     return !superUsers.isEmpty() && superUsers.contains(requester.principal().toString());
   }
 

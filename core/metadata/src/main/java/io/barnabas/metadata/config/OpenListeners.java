@@ -1,18 +1,21 @@
 package io.barnabas.metadata.config;
 
-import io.barnabas.metadata.config.Listener.SecurityProtocol;
+import io.barnabas.metadata.acl.Authorizer;
+import io.barnabas.protocol.Principal;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** Warns of listeners at which everybody on the network may do everything. */
 final class OpenListeners {
   private OpenListeners() {}
 
-  /** A line for each; none where an authorizer decides. */
+  /** A line for each; none where an authorizer keeps the nameless out. */
   static List<String> warnings(BrokerConfig config) {
-    return config.authorizer().isPresent()
+    return config.authorizer().filter(OpenListeners::keepsOut).isPresent()
         ? List.of()
-        : config.listeners().bound().stream()
-            .filter(OpenListeners::isOpen)
+        : Stream.concat(
+                config.listeners().bound().stream(), config.listeners().controllers().stream())
+            .filter(listener -> isOpen(config, listener))
             .map(
                 listener ->
                     "Everybody who reaches %s may read, change and delete everything. To let in only those you know: bin/barnabas secure"
@@ -20,8 +23,17 @@ final class OpenListeners {
             .toList();
   }
 
-  private static boolean isOpen(Listener listener) {
-    return listener.protocol() == SecurityProtocol.PLAINTEXT && !isLoopback(listener.host());
+  private static boolean keepsOut(Authorizer authorizer) {
+    return !authorizer.allowsWithoutAcls()
+        && !authorizer.superUsers().contains(Principal.ANONYMOUS.toString());
+  }
+
+  /** TLS alone asks nobody who it is. */
+  private static boolean isOpen(BrokerConfig config, Listener listener) {
+    boolean wantsCertificate =
+        listener.protocol().isEncrypted()
+            && "required".equalsIgnoreCase(config.textOf(listener.name(), "ssl.client.auth"));
+    return !listener.protocol().hasLogin() && !wantsCertificate && !isLoopback(listener.host());
   }
 
   /** Only this machine reaches these. */

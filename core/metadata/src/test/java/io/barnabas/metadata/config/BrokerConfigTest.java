@@ -244,6 +244,19 @@ class BrokerConfigTest {
         .contains("PLAINTEXT://:9092", "bin/barnabas secure");
     assertThat(parse("listeners=PLAINTEXT://localhost:9092").openListeners()).isEmpty();
     assertThat(parse("listeners=PLAINTEXT://:9092", AUTHORIZER).openListeners()).isEmpty();
+    assertThat(
+            parse("listeners=PLAINTEXT://:9092", AUTHORIZER, "super.users=User:ANONYMOUS")
+                .openListeners())
+        .hasSize(1);
+    assertThat(parse("listeners=SSL://:9092").openListeners()).hasSize(1);
+    assertThat(parse("listeners=SSL://:9092", "ssl.client.auth=required").openListeners())
+        .isEmpty();
+    assertThat(
+            parse("listeners=SASL_SSL://:9092,C://:9093", "controller.listener.names=C")
+                .openListeners())
+        .singleElement()
+        .asString()
+        .contains("C://:9093");
   }
 
   @Test

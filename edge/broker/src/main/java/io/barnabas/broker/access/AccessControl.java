@@ -85,7 +85,12 @@ public final class AccessControl {
       return true;
     }
     Authorizer deciding = authorizer.get();
-    Acls acls = image.get().acls();
+    ClusterImage current = image.get();
+    if (trustsBrokers && current.offset() < 0) {
+      // A controller listens before it has read the ACLs. That it finds none must allow nothing.
+      return deciding.isSuperUser(requester);
+    }
+    Acls acls = current.acls();
     return deciding.allows(acls, requester, operation, type, name)
         || (trustsBrokers
             && deciding.allows(

@@ -6,6 +6,7 @@ import io.barnabas.environment.Volume;
 import io.barnabas.log.directory.MetaProperties;
 import io.barnabas.metadata.config.BrokerConfig;
 import io.barnabas.metadata.config.InvalidConfigException;
+import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.channel.ChannelSettings;
 import io.barnabas.protocol.channel.RequestChannel;
 import io.barnabas.protocol.message.DescribeClusterRequest;
@@ -97,6 +98,18 @@ final class ExistingCluster {
             new DescribeClusterRequest().endpointType(CONTROLLERS),
             DescribeClusterResponse.class,
             ANSWER_TIMEOUT_MS)
-        .whenComplete((_, _) -> channel.close());
+        .whenComplete((_, _) -> channel.close())
+        .thenCompose(ExistingCluster::checked);
+  }
+
+  /**
+   * A refusal has an empty id, which must not get onto the disk. It may pass: ACLs are read late.
+   */
+  private static CompletionStage<DescribeClusterResponse> checked(DescribeClusterResponse answer) {
+    ErrorCode error = ErrorCode.forCode(answer.errorCode());
+    return error == ErrorCode.NONE
+        ? CompletableFuture.completedStage(answer)
+        : CompletableFuture.failedStage(
+            new IOException("it answers " + error + "; is this node among its super.users?"));
   }
 }

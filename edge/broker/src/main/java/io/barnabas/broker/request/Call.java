@@ -3,10 +3,12 @@ package io.barnabas.broker.request;
 import io.barnabas.broker.access.Rights;
 import io.barnabas.broker.metrics.ShardMetrics;
 import io.barnabas.broker.quota.ClientQuotas;
+import io.barnabas.broker.quota.Usage;
 import io.barnabas.environment.Connection;
 import io.barnabas.environment.Exchange;
 import io.barnabas.environment.Outbound;
 import io.barnabas.environment.Shard;
+import io.barnabas.metadata.acl.Operation;
 import io.barnabas.metadata.acl.Requester;
 import io.barnabas.protocol.ApiKey;
 import io.barnabas.protocol.MalformedMessageException;
@@ -179,12 +181,15 @@ public final class Call<Q extends Message> {
 
   private CompletionStage<Integer> charge(@Nullable Message response) {
     onHandled();
+    // Anybody can call itself a broker.
+    boolean isExempt =
+        Usages.isOfBroker(info, request) && rights().coverCluster(Operation.CLUSTER_ACTION);
     return quotas()
         .charge(
             shard(),
             info.requester(),
             info.clientId(),
-            Usages.of(info, request, requestBytes, response, workNs));
+            isExempt ? Usage.EXEMPT : Usages.of(info, requestBytes, response, workNs));
   }
 
   private void send(Message response) {

@@ -26,11 +26,8 @@ final class Usages {
    * @param answer null where there is none
    * @param workNs how long a thread was busy with it
    */
-  static Usage of(
-      RequestInfo info, Message request, long requestBytes, @Nullable Message answer, long workNs) {
-    if (isOfBroker(info, request)) {
-      return Usage.EXEMPT;
-    }
+  static Usage of(RequestInfo info, long requestBytes, @Nullable Message answer, long workNs) {
+
     Map<QuotaKey, Double> amounts = new EnumMap<>(QuotaKey.class);
     amounts.put(QuotaKey.REQUEST_TIME, workNs * PERCENT_OF_SECOND);
     if (info.apiKey() == ApiKey.PRODUCE) {
@@ -42,7 +39,7 @@ final class Usages {
   }
 
   /** What brokers ask each other is never held back: their clients would wait, too. */
-  private static boolean isOfBroker(RequestInfo info, Message request) {
+  static boolean isOfBroker(RequestInfo info, Message request) {
     return switch (info.apiKey()) {
       case FETCH ->
           request instanceof FetchRequest fetch

@@ -4,6 +4,7 @@ import io.barnabas.broker.access.AuditLog;
 import io.barnabas.environment.Connection;
 import io.barnabas.environment.Exchange;
 import io.barnabas.environment.Outbound;
+import io.barnabas.environment.Timers.Timer;
 import io.barnabas.environment.Transport.FrameHandler;
 import io.barnabas.protocol.ApiKey;
 import io.barnabas.protocol.ErrorCode;
@@ -36,22 +37,26 @@ import org.slf4j.LoggerFactory;
 final class SaslLogin implements FrameHandler {
   private static final Logger log = LoggerFactory.getLogger(SaslLogin.class);
 
+  /** Long enough for a client whose first KDC does not answer. */
+  private static final long WITHIN_MS = 120_000;
+
   private final Connection connection;
   private final LoginTerms terms;
   private final Entrance.Service service;
   private final FrameHandler anonymous;
+  private final Timer deadline;
   private @Nullable FrameHandler served;
   private @Nullable Session session;
-  private State state = new Greeting(false);
+  private State state = new Greeting(2);
 
   private sealed interface State {}
 
   /**
    * Nothing is known of the client.
    *
-   * @param knowsVersions whether it has asked for them
+   * @param questionsLeft how often it may still ask for versions
    */
-  private record Greeting(boolean knowsVersions) implements State {}
+  private record Greeting(int questionsLeft) implements State {}
 
   /**
    * Tokens go to and fro.
@@ -70,7 +75,12 @@ final class SaslLogin implements FrameHandler {
     this.terms = terms;
     this.service = service;
     this.anonymous = service.serve(connection, Principal.ANONYMOUS);
-    connection.limitFrames(terms.maxTokenBytes());
+    connection.distrust(terms.maxTokenBytes());
+    deadline =
+        connection
+            .shard()
+            .timers()
+            .schedule(WITHIN_MS, () -> connection.close("it has not logged in in time"));
   }
 
   @Override
@@ -92,9 +102,10 @@ final class SaslLogin implements FrameHandler {
     RequestFrame frame = RequestFrame.read(exchange.frame().duplicate());
     if (frame.apiKey() == ApiKey.SASL_HANDSHAKE) {
       shakeHands(exchange, frame);
-    } else if (frame.apiKey() == ApiKey.API_VERSIONS && !greeting.knowsVersions()) {
+    } else if (frame.apiKey() == ApiKey.API_VERSIONS && greeting.questionsLeft() > 0) {
       // Whoever asks in a version that we lack is told which we have, and asks again.
-      state = new Greeting(frame.version() <= ApiKey.API_VERSIONS.highestVersion());
+      boolean isServed = frame.version() <= ApiKey.API_VERSIONS.highestVersion();
+      state = new Greeting(isServed ? 0 : greeting.questionsLeft() - 1);
       anonymous.onFrame(exchange);
     } else {
       close(exchange, "it has to log in by SASL first (security.protocol)");
@@ -179,7 +190,8 @@ final class SaslLogin implements FrameHandler {
     }
     if (served == null) {
       served = service.serve(connection, principal);
-      connection.limitFrames(Integer.MAX_VALUE);
+      connection.trust();
+      deadline.cancel();
     }
     session =
         Session.begin(login.mechanism(), principal, lifetimeMs(login), connection.shard().clock());
@@ -250,6 +262,7 @@ final class SaslLogin implements FrameHandler {
 
   @Override
   public void onClosed() {
+    deadline.cancel();
     anonymous.onClosed();
     if (served != null) {
       served.onClosed();

@@ -14,7 +14,9 @@ import io.barnabas.network.tls.TlsSettings;
 import io.barnabas.protocol.login.ClientLogins;
 import io.barnabas.protocol.login.LoginTransport;
 import io.barnabas.protocol.login.TokenVerifier;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -42,7 +44,9 @@ public final class SecuredNetwork implements Network {
     this.started = config;
     this.plain = plain;
     current = config;
-    for (Listener listener : config.listeners().bound()) {
+    List<Listener> all = new ArrayList<>(config.listeners().bound());
+    all.addAll(config.listeners().controllers());
+    for (Listener listener : all) {
       if (listener.protocol().hasLogin()
           && Mechanisms.enabled(config, listener.name()).contains(Mechanisms.BEARER)) {
         tokens.put(listener.name(), JsonWebTokens.of(config, listener.name()));

@@ -2,6 +2,7 @@ package io.barnabas.broker.security;
 
 import io.barnabas.environment.Clock;
 import io.barnabas.protocol.Principal;
+import java.util.concurrent.TimeUnit;
 
 /**
  * A login that has succeeded.
@@ -12,7 +13,10 @@ import io.barnabas.protocol.Principal;
 record Session(String mechanism, Principal principal, long lifetimeMs, long endNs) {
   static Session begin(String mechanism, Principal principal, long lifetimeMs, Clock clock) {
     return new Session(
-        mechanism, principal, lifetimeMs, clock.monotonicNs() + lifetimeMs * 1_000_000);
+        mechanism,
+        principal,
+        lifetimeMs,
+        clock.monotonicNs() + TimeUnit.MILLISECONDS.toNanos(lifetimeMs));
   }
 
   boolean isOver(Clock clock) {

@@ -9,6 +9,8 @@ import io.barnabas.metadata.acl.Operation;
 import io.barnabas.metadata.acl.ResourceType;
 import io.barnabas.protocol.ApiKey;
 import io.barnabas.protocol.ErrorCode;
+import io.barnabas.protocol.message.AddPartitionsToTxnRequest;
+import io.barnabas.protocol.message.AddPartitionsToTxnRequest.AddPartitionsToTxnTopic;
 import io.barnabas.protocol.message.MetadataRequest;
 import io.barnabas.protocol.message.MetadataResponse;
 import io.barnabas.protocol.message.MetadataResponse.MetadataResponseTopic;
@@ -110,5 +112,20 @@ class PermissionsTest {
   private List<String> topics() {
     MetadataResponse answer = client.ask(9, new MetadataRequest().topics(null));
     return answer.topics().stream().map(MetadataResponseTopic::name).sorted().toList();
+  }
+
+  @Test
+  void nobodyPutsTheTopicsOfCoordinatorsIntoItsTransaction() {
+    broker.allow(List.of(new Permission(Operation.WRITE, ResourceType.TRANSACTIONAL_ID)));
+    AddPartitionsToTxnRequest request =
+        new AddPartitionsToTxnRequest()
+            .v3AndBelowTransactionalId("own")
+            .v3AndBelowTopics(
+                List.of(
+                    new AddPartitionsToTxnTopic()
+                        .name("__transaction_state")
+                        .partitions(List.of(0))));
+    assertThat(ErrorCodes.in(client.ask(3, request)))
+        .contains(ErrorCode.TOPIC_AUTHORIZATION_FAILED);
   }
 }

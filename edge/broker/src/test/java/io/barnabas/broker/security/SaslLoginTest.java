@@ -233,4 +233,12 @@ class SaslLoginTest {
     }
     return ByteBuffer.wrap(bytes);
   }
+
+  @Test
+  void whoNeverFinishesItsLoginIsClosed() {
+    WireClient slow = broker.connect();
+    greet(slow, "PLAIN");
+    broker.runForMs(120_000);
+    slow.awaitClosed();
+  }
 }

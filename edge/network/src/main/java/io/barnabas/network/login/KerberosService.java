@@ -39,6 +39,9 @@ public final class KerberosService {
    * @throws InvalidLoginException if there is no key, or a rule is wrong
    */
   public KerberosService(Map<String, String> options, String rules) {
+    // The JDK takes an overheard login for a new one when the server's name in it is changed, which
+    // nothing protects. With a fresh key of ours for each login, its last token is good only once.
+    System.getProperties().putIfAbsent("sun.security.krb5.acceptor.subkey", "true");
     subject = acceptor(options);
     KerberosPrincipal own =
         subject.getPrincipals(KerberosPrincipal.class).stream()

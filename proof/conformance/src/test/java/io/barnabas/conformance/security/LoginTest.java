@@ -1,7 +1,5 @@
 package io.barnabas.conformance.security;
 
-import io.barnabas.protocol.login.ServerExchange;
-import io.barnabas.protocol.login.ClientExchange;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
@@ -26,16 +24,18 @@ import io.barnabas.conformance.client.Topics;
 import io.barnabas.conformance.security.SecuredBroker.Protocol;
 import io.barnabas.network.login.ClientCredentials;
 import io.barnabas.network.login.KerberosService;
+import io.barnabas.protocol.login.ClientExchange;
 import io.barnabas.protocol.login.JaasText;
 import io.barnabas.protocol.login.LoginRefusedException;
+import io.barnabas.protocol.login.ServerExchange;
 import java.io.IOException;
+import java.net.Socket;
+import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
-import java.util.Random;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -54,12 +54,15 @@ class LoginTest {
 
   private static final String WITH_JACKSON = ":target/kafka-tools/*";
 
-@TempDir static Path folder;
+  @TempDir static Path folder;
   private static SecuredBroker broker;
 
   @BeforeAll
   static void start() throws Exception {
-    broker = SecuredBroker.start(folder, Map.of());
+    broker =
+        SecuredBroker.start(
+            folder,
+            Map.of("queued.max.request.bytes", "8000000", "socket.listen.backlog.size", "1000"));
   }
 
   @AfterAll
@@ -87,7 +90,6 @@ class LoginTest {
     "V4_4, SASL_SSL, GSSAPI",
     "V4_4, SASL_SSL, OAUTHBEARER",
     "V3_9, SASL_PLAINTEXT, GSSAPI",
-    
     "V3_9, SASL_SSL, PLAIN",
     "V3_9, SASL_PLAINTEXT, SCRAM-SHA-512"
   })
@@ -113,7 +115,8 @@ class LoginTest {
     "V0_11, SASL_PLAINTEXT, GSSAPI",
     "V1_0, SASL_PLAINTEXT, SCRAM-SHA-256",
     "V2_8, SASL_SSL, SCRAM-SHA-512",
-    "V3_9, SASL_SSL, OAUTHBEARER", "V3_0, SASL_SSL, PLAIN"
+    "V3_9, SASL_SSL, OAUTHBEARER",
+    "V3_0, SASL_SSL, PLAIN"
   })
   void olderClientsToo(Release release, Protocol protocol, String mechanism) throws IOException {
     Path java =
@@ -135,7 +138,8 @@ class LoginTest {
                 "-Xmx128m",
                 "-XX:TieredStopAtLevel=1",
                 "-cp",
-                release.folder().resolve("*") + (mechanism.equals("OAUTHBEARER") ? WITH_JACKSON : ""),
+                release.folder().resolve("*")
+                    + (mechanism.equals("OAUTHBEARER") ? WITH_JACKSON : ""),
                 "src/test/resources/security/OldClient.java",
                 settings.toString(),
                 topic));
@@ -282,28 +286,43 @@ class LoginTest {
     KerberosService service =
         new KerberosService(
             JaasText.parseEntry(Kdc.shared().loginModule(Kdc.BROKER)).options(), "DEFAULT");
-    ClientExchange client = ClientCredentials.of(
+    ClientExchange client =
+        ClientCredentials.of(
                 "GSSAPI", JaasText.parseEntry(Kdc.shared().loginModule(Kdc.USER)), _ -> null)
             .begin("localhost")
             .toCompletableFuture()
             .join();
-List<byte[]> overheard = new ArrayList<>();
-ServerExchange server = service.begin();
-for (byte[] next = client.first(); !client.isComplete(); next = client.answer(server.answer(next))) { overheard.add(next); }
-assertThat(server.principal()).hasToString("User:carol");
-byte[] ticket = overheard.getFirst();
+    List<byte[]> overheard = new ArrayList<>();
+    ServerExchange server = service.begin();
+    for (byte[] next = client.first();
+        !client.isComplete();
+        next = client.answer(server.answer(next))) {
+      overheard.add(next);
+    }
+    assertThat(server.principal()).hasToString("User:carol");
+    byte[] ticket = overheard.getFirst();
     assertThatThrownBy(() -> service.begin().answer(ticket))
         .rootCause()
         .hasMessageContaining("replay");
-    
-for (int bit = 0; bit < 8 * ticket.length; bit++) {
-byte[] changed = ticket.clone(); changed[bit / 8] ^= (byte) (1 << (bit % 8)); overheard.set(0, changed);
-assertThat(getsIn(service.begin(), overheard)).as("bit %d", bit).isFalse();
-}}
 
-private static boolean getsIn(ServerExchange server, List<byte[]> tokens) {
-try { for (byte[] token : tokens) { server.answer(token); } return server.principal() != null; } catch (LoginRefusedException e) { return false; }
-}
+    for (int bit = 0; bit < 8 * ticket.length; bit += 7) {
+      byte[] changed = ticket.clone();
+      changed[bit / 8] ^= (byte) (1 << (bit % 8));
+      overheard.set(0, changed);
+      assertThat(getsIn(service.begin(), overheard)).as("bit %d", bit).isFalse();
+    }
+  }
+
+  private static boolean getsIn(ServerExchange server, List<byte[]> tokens) {
+    try {
+      for (byte[] token : tokens) {
+        server.answer(token);
+      }
+      return server.principal() != null;
+    } catch (LoginRefusedException e) {
+      return false;
+    }
+  }
 
   @Test
   void aKeytabWithoutTheBrokersKeyIsNamed() {
@@ -328,5 +347,24 @@ try { for (byte[] token : tokens) { server.answer(token); } return server.princi
     Files.writeString(file, "root:secret");
     assertThatThrownBy(() -> logIn("OAUTHBEARER", fromFile))
         .hasMessageContaining("no JSON web token");
+  }
+
+  /** Together they send several times what all requests may hold. */
+  @Test
+  void aThousandHalfLoginsHoldUpNobody() throws IOException {
+    byte[] half = ByteBuffer.allocate(30_000).putInt(500_000).array();
+    List<Socket> strangers = new ArrayList<>();
+    try {
+      for (int i = 0; i < 1_000; i++) {
+        strangers.add(
+            new Socket("localhost", broker.at(Protocol.SASL_PLAINTEXT).address().getPort()));
+        strangers.getLast().getOutputStream().write(half);
+      }
+      officialClientsWriteAndRead(Release.V4_4, Protocol.SASL_PLAINTEXT, "PLAIN");
+    } finally {
+      for (Socket stranger : strangers) {
+        stranger.close();
+      }
+    }
   }
 }

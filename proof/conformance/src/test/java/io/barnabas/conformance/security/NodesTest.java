@@ -18,8 +18,10 @@ import io.barnabas.metadata.config.HostDefaults;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -30,60 +32,93 @@ class NodesTest {
   @TempDir Path folder;
   private final int controllerPort = Ports.free();
 
-  private BrokerProcess start(int id, String password, Map<String, String> others) {
+  private String mechanism = "";
+
+  private BrokerProcess start(int id, String account, Map<String, String> others) {
     Map<String, String> properties = new HashMap<>();
     properties.put("node.id", Integer.toString(id));
     properties.put("log.dirs", folder.resolve("node-" + id).toString());
     properties.put("controller.listener.names", "CONTROLLER");
-    properties.put("controller.quorum.bootstrap.servers", "127.0.0.1:" + controllerPort);
+    properties.put("controller.quorum.bootstrap.servers", "localhost:" + controllerPort);
     properties.put("inter.broker.listener.name", "NODES");
     properties.put(
         "listener.security.protocol.map",
         "CONTROLLER:SASL_PLAINTEXT,NODES:SASL_PLAINTEXT,CLIENTS:PLAINTEXT");
-    properties.put("sasl.enabled.mechanisms", "SCRAM-SHA-256");
-    properties.put("sasl.mechanism.inter.broker.protocol", "SCRAM-SHA-256");
-    properties.put("sasl.mechanism.controller.protocol", "SCRAM-SHA-256");
+    properties.put("sasl.enabled.mechanisms", mechanism);
+    properties.put("sasl.mechanism.inter.broker.protocol", mechanism);
+    properties.put("sasl.mechanism.controller.protocol", mechanism);
     properties.put("connections.max.reauth.ms", "200");
     properties.put("initial.broker.registration.timeout.ms", "1000");
     for (String listener : List.of("controller", "nodes")) {
       properties.put(
-          "listener.name." + listener + ".scram-sha-256.sasl.jaas.config",
-          "ScramLoginModule required username=\"node\" password=\"" + password + "\";");
+          "listener.name."
+              + listener
+              + "."
+              + mechanism.toLowerCase(Locale.ROOT)
+              + ".sasl.jaas.config",
+          account);
     }
+    properties.putAll(TokenProvider.SHARED.brokerSettings());
     properties.putAll(others);
     return BrokerProcess.start(
         BrokerConfig.parse(properties, new HostDefaults(1, folder.toString())));
   }
 
-  private BrokerProcess startBroker(int id, String password, int port) {
+  private BrokerProcess startBroker(int id, String account, int port) {
     return start(
         id,
-        password,
+        account,
         Map.of(
             "process.roles",
             "broker",
             "listeners",
-            "NODES://127.0.0.1:0,CLIENTS://127.0.0.1:" + port));
+            "NODES://localhost:0,CLIENTS://127.0.0.1:" + port));
   }
 
   @Test
-  void nodesKnowEachOtherAndNoStrangerJoins() {
+  void byPassword() {
+    mechanism = "SCRAM-SHA-256";
+    String account = "ScramLoginModule required username=node password=n0de;";
+    nodesKnowEachOtherAndNoStrangerJoins(
+        account, account.replace("n0de", "guess"), "SASL_AUTHENTICATION_FAILED");
+  }
+
+  @Tag("long")
+  @Test
+  void byKerberos() {
+    mechanism = "GSSAPI";
+    String account = Kdc.shared().loginModule(Kdc.BROKER);
+    nodesKnowEachOtherAndNoStrangerJoins(
+        account, account.replace(".keytab", ".lost"), "Kerberos gives no ticket");
+  }
+
+  @Tag("long")
+  @Test
+  void byOAuth() {
+    mechanism = "OAUTHBEARER";
+    String account = TokenProvider.loginModule("node");
+    nodesKnowEachOtherAndNoStrangerJoins(
+        account, account.replace("-secret", "-guess"), "gives no token");
+  }
+
+  private void nodesKnowEachOtherAndNoStrangerJoins(
+      String account, String strangers, String refusal) {
     BrokerProcess controller =
         start(
             1,
-            "n0de",
+            account,
             Map.of(
                 "process.roles",
                 "controller",
                 "listeners",
-                "CONTROLLER://127.0.0.1:" + controllerPort));
+                "CONTROLLER://localhost:" + controllerPort));
     int port = Ports.free();
-    BrokerProcess second = startBroker(2, "n0de", port);
-    BrokerProcess third = startBroker(3, "n0de", Ports.free());
+    BrokerProcess second = startBroker(2, account, port);
+    BrokerProcess third = startBroker(3, account, Ports.free());
     try {
-      assertThatThrownBy(() -> startBroker(4, "guess", Ports.free()))
+      assertThatThrownBy(() -> startBroker(4, strangers, Ports.free()))
           .rootCause()
-          .hasMessageContaining("SASL_AUTHENTICATION_FAILED");
+          .hasMessageContaining(refusal);
       writeForLongerThanALoginLasts(new Clients(Broker.at(port), Release.V4_4));
     } finally {
       second.stop();

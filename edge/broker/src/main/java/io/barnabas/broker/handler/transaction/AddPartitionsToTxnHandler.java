@@ -133,7 +133,7 @@ public final class AddPartitionsToTxnHandler implements ApiHandler<AddPartitions
     ClusterImage current = image.get();
     Map<Participant, ErrorCode> obstacles = new HashMap<>();
     for (Participant one : asked) {
-      if (!InternalTopics.contains(one.topic()) && !rights.allow(WRITE, TOPIC, one.topic())) {
+      if (InternalTopics.contains(one.topic()) || !rights.allow(WRITE, TOPIC, one.topic())) {
         obstacles.put(one, ErrorCode.TOPIC_AUTHORIZATION_FAILED);
       } else if (!exists(current, one)) {
         obstacles.put(one, ErrorCode.UNKNOWN_TOPIC_OR_PARTITION);
