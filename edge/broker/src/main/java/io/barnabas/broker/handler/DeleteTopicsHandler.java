@@ -39,8 +39,11 @@ public final class DeleteTopicsHandler implements ApiHandler<DeleteTopicsRequest
   @Override
   public void handle(Call<DeleteTopicsRequest> call) {
     Rights rights = call.rights();
+    Sifted<DeleteTopicState> known =
+        Sifted.of(asked(call.request()), topic -> canBeJudged(rights, topic));
+    Failure unknown = new Failure(ErrorCode.UNKNOWN_TOPIC_ID, ErrorCode.UNKNOWN_TOPIC_ID.message());
     Sifted<DeleteTopicState> topics =
-        Sifted.of(asked(call.request()), topic -> mayDelete(rights, topic.name(), topic.topicId()));
+        Sifted.of(known.allowed(), topic -> mayDelete(rights, topic.name(), topic.topicId()));
     call.answer(
         call.quotas()
             .change(
@@ -51,6 +54,7 @@ public final class DeleteTopicsHandler implements ApiHandler<DeleteTopicsRequest
             .thenCompose(limited -> delete(call, limited))
             .thenApply(
                 answer -> withRefusals(answer, topics.refused(), Failure.of(Rights.refusal(TOPIC))))
+            .thenApply(answer -> withRefusals(answer, known.refused(), unknown))
             .thenApply(answer -> forVersion(call.version(), answer)));
   }
 
@@ -91,6 +95,15 @@ public final class DeleteTopicsHandler implements ApiHandler<DeleteTopicsRequest
             request.topics().stream(),
             request.topicNames().stream().map(name -> new DeleteTopicState().name(name)))
         .toList();
+  }
+
+  /**
+   * The controller may know an id that this broker has not heard of yet, and would not ask ACLs.
+   */
+  private static boolean canBeJudged(Rights rights, DeleteTopicState topic) {
+    return topic.topicId().equals(Uuid.ZERO)
+        || rights.topicName(topic.topicId()) != null
+        || rights.coverCluster(DELETE);
   }
 
   private static boolean mayDelete(Rights rights, @Nullable String name, Uuid id) {
