@@ -1,9 +1,20 @@
 package io.barnabas.protocol;
 
-/** Names who sends a request, as ACLs and quotas do: {@code User:alice}. */
-public record Principal(String type, String name) {
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Names who sends a request, as ACLs and quotas do: {@code User:alice}.
+ *
+ * @param isDelegate whether it has only a delegation token of that user. It has the user's rights,
+ *     and so is equal to it, but gets no further tokens.
+ */
+public record Principal(String type, String name, boolean isDelegate) {
   /** Whoever did not have to say who it is. */
   public static final Principal ANONYMOUS = new Principal("User", "ANONYMOUS");
+
+  public Principal(String type, String name) {
+    this(type, name, false);
+  }
 
   /** Reads what {@link #toString} gives. Text without a colon is a type whose name is empty. */
   public static Principal parse(String text) {
@@ -15,6 +26,16 @@ public record Principal(String type, String name) {
 
   public static Principal ofUser(String name) {
     return new Principal("User", name);
+  }
+
+  @Override
+  public boolean equals(@Nullable Object other) {
+    return other instanceof Principal that && name.equals(that.name) && type.equals(that.type);
+  }
+
+  @Override
+  public int hashCode() {
+    return 31 * type.hashCode() + name.hashCode();
   }
 
   @Override

@@ -8,16 +8,20 @@ import static io.barnabas.metadata.acl.Operation.ALTER;
 import static io.barnabas.metadata.acl.Operation.ALTER_CONFIGS;
 import static io.barnabas.metadata.acl.Operation.CLUSTER_ACTION;
 import static io.barnabas.metadata.acl.Operation.CREATE;
+import static io.barnabas.metadata.acl.Operation.CREATE_TOKENS;
 import static io.barnabas.metadata.acl.Operation.DELETE;
 import static io.barnabas.metadata.acl.Operation.DESCRIBE;
 import static io.barnabas.metadata.acl.Operation.DESCRIBE_CONFIGS;
+import static io.barnabas.metadata.acl.Operation.DESCRIBE_TOKENS;
 import static io.barnabas.metadata.acl.Operation.IDEMPOTENT_WRITE;
 import static io.barnabas.metadata.acl.Operation.READ;
 import static io.barnabas.metadata.acl.Operation.WRITE;
 import static io.barnabas.metadata.acl.ResourceType.CLUSTER;
+import static io.barnabas.metadata.acl.ResourceType.DELEGATION_TOKEN;
 import static io.barnabas.metadata.acl.ResourceType.GROUP;
 import static io.barnabas.metadata.acl.ResourceType.TOPIC;
 import static io.barnabas.metadata.acl.ResourceType.TRANSACTIONAL_ID;
+import static io.barnabas.metadata.acl.ResourceType.USER;
 
 import io.barnabas.broker.controller.QuorumClientHandler;
 import io.barnabas.broker.controller.UpdateFeaturesHandler;
@@ -60,6 +64,9 @@ import io.barnabas.broker.handler.group.OffsetFetchHandler;
 import io.barnabas.broker.handler.group.SyncGroupHandler;
 import io.barnabas.broker.handler.quota.AlterClientQuotasHandler;
 import io.barnabas.broker.handler.quota.DescribeClientQuotasHandler;
+import io.barnabas.broker.handler.token.CreateTokenHandler;
+import io.barnabas.broker.handler.token.DescribeTokensHandler;
+import io.barnabas.broker.handler.token.TokenEndHandler;
 import io.barnabas.broker.handler.transaction.AddOffsetsToTxnHandler;
 import io.barnabas.broker.handler.transaction.AddPartitionsToTxnHandler;
 import io.barnabas.broker.handler.transaction.DescribeTransactionsHandler;
@@ -251,6 +258,17 @@ public final class ServedApis {
                   ApiKey.ALTER_USER_SCRAM_CREDENTIALS,
                   it -> new AlterUserScramCredentialsHandler(it.controller()))
               .needs(ALTER, CLUSTER),
+
+          // Delegation tokens; a user's own need no permission
+          both(ApiKey.CREATE_DELEGATION_TOKEN, it -> new CreateTokenHandler(it.controller()))
+              .needs(CREATE_TOKENS, USER),
+          both(ApiKey.RENEW_DELEGATION_TOKEN, it -> TokenEndHandler.renewing(it.controller())),
+          both(ApiKey.EXPIRE_DELEGATION_TOKEN, it -> TokenEndHandler.expiring(it.controller())),
+          broker(
+                  ApiKey.DESCRIBE_DELEGATION_TOKEN,
+                  it -> new DescribeTokensHandler(it.config().tokens(), it.image()))
+              .needs(DESCRIBE, DELEGATION_TOKEN)
+              .needs(DESCRIBE_TOKENS, USER),
 
           // Groups
           broker(

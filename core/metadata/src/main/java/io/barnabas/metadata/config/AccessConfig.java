@@ -1,7 +1,9 @@
 package io.barnabas.metadata.config;
 
 import io.barnabas.metadata.acl.Authorizer;
+import io.barnabas.metadata.token.TokenTerms;
 import java.util.Arrays;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -34,6 +36,15 @@ final class AccessConfig {
         new Authorizer(
             superUsers(values.stringOf("super.users")),
             values.booleanOf("allow.everyone.if.no.acl.found")));
+  }
+
+  static TokenTerms tokens(ConfigLayers layers, ConfigValues values) {
+    String older = Objects.requireNonNullElse(layers.text("delegation.token.master.key"), "");
+    return new TokenTerms(
+        Objects.requireNonNullElse(layers.text("delegation.token.secret.key"), older).trim(),
+        values.longOf("delegation.token.expiry.time.ms"),
+        values.longOf("delegation.token.max.lifetime.ms"),
+        values.longOf("delegation.token.expiry.check.interval.ms"));
   }
 
   /** Principals with semicolons between them, for names may have commas. */

@@ -2,6 +2,7 @@ package io.barnabas.metadata.config;
 
 import io.barnabas.metadata.acl.Authorizer;
 import io.barnabas.metadata.quota.QuotaSettings;
+import io.barnabas.metadata.token.TokenTerms;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -166,6 +167,10 @@ public final class BrokerConfig {
   /** Decides who may do what; empty where everybody may do everything. */
   public Optional<Authorizer> authorizer() {
     return AccessConfig.authorizer(values);
+  }
+
+  public TokenTerms tokens() {
+    return AccessConfig.tokens(layers, values);
   }
 
   /** Over which time the use of clients is measured. */

@@ -1,5 +1,6 @@
 package io.barnabas.metadata.controller;
 
+import io.barnabas.metadata.acl.Requester;
 import io.barnabas.protocol.Message;
 import io.barnabas.protocol.message.AllocateProducerIdsRequest;
 import io.barnabas.protocol.message.AllocateProducerIdsResponse;
@@ -23,6 +24,8 @@ import io.barnabas.protocol.message.ControllerRegistrationRequest;
 import io.barnabas.protocol.message.ControllerRegistrationResponse;
 import io.barnabas.protocol.message.CreateAclsRequest;
 import io.barnabas.protocol.message.CreateAclsResponse;
+import io.barnabas.protocol.message.CreateDelegationTokenRequest;
+import io.barnabas.protocol.message.CreateDelegationTokenResponse;
 import io.barnabas.protocol.message.CreatePartitionsRequest;
 import io.barnabas.protocol.message.CreatePartitionsResponse;
 import io.barnabas.protocol.message.CreateTopicsRequest;
@@ -33,10 +36,14 @@ import io.barnabas.protocol.message.DeleteTopicsRequest;
 import io.barnabas.protocol.message.DeleteTopicsResponse;
 import io.barnabas.protocol.message.ElectLeadersRequest;
 import io.barnabas.protocol.message.ElectLeadersResponse;
+import io.barnabas.protocol.message.ExpireDelegationTokenRequest;
+import io.barnabas.protocol.message.ExpireDelegationTokenResponse;
 import io.barnabas.protocol.message.IncrementalAlterConfigsRequest;
 import io.barnabas.protocol.message.IncrementalAlterConfigsResponse;
 import io.barnabas.protocol.message.ListPartitionReassignmentsRequest;
 import io.barnabas.protocol.message.ListPartitionReassignmentsResponse;
+import io.barnabas.protocol.message.RenewDelegationTokenRequest;
+import io.barnabas.protocol.message.RenewDelegationTokenResponse;
 import io.barnabas.protocol.message.UnregisterBrokerRequest;
 import io.barnabas.protocol.message.UnregisterBrokerResponse;
 import io.barnabas.protocol.message.UnregisterControllerRequest;
@@ -129,4 +136,21 @@ public sealed interface Command<R> {
   /** Gives a broker a block of producer ids that no one else gets. */
   record AllocateProducerIds(AllocateProducerIdsRequest request)
       implements Command<AllocateProducerIdsResponse> {}
+
+  /** A command whose outcome depends on who gives it. */
+  sealed interface Personal<R> extends Command<R> {
+    Requester asker();
+  }
+
+  /** Makes a delegation token (KIP-48). */
+  record CreateToken(CreateDelegationTokenRequest request, Requester asker)
+      implements Personal<CreateDelegationTokenResponse> {}
+
+  /** Lets a token last for another period. */
+  record RenewToken(RenewDelegationTokenRequest request, Requester asker)
+      implements Personal<RenewDelegationTokenResponse> {}
+
+  /** Ends a token, now or later. */
+  record ExpireToken(ExpireDelegationTokenRequest request, Requester asker)
+      implements Personal<ExpireDelegationTokenResponse> {}
 }

@@ -1,5 +1,6 @@
 package io.barnabas.metadata.controller;
 
+import io.barnabas.environment.Clock;
 import io.barnabas.environment.Randomness;
 import io.barnabas.metadata.config.BrokerConfig;
 import io.barnabas.metadata.controller.Command.AllocateProducerIds;
@@ -12,14 +13,17 @@ import io.barnabas.metadata.controller.Command.AssignReplicasToDirs;
 import io.barnabas.metadata.controller.Command.BrokerHeartbeat;
 import io.barnabas.metadata.controller.Command.CreateAcls;
 import io.barnabas.metadata.controller.Command.CreatePartitions;
+import io.barnabas.metadata.controller.Command.CreateToken;
 import io.barnabas.metadata.controller.Command.CreateTopics;
 import io.barnabas.metadata.controller.Command.DeleteAcls;
 import io.barnabas.metadata.controller.Command.DeleteTopics;
 import io.barnabas.metadata.controller.Command.ElectLeaders;
+import io.barnabas.metadata.controller.Command.ExpireToken;
 import io.barnabas.metadata.controller.Command.IncrementalAlterConfigs;
 import io.barnabas.metadata.controller.Command.ListReassignments;
 import io.barnabas.metadata.controller.Command.RegisterBroker;
 import io.barnabas.metadata.controller.Command.RegisterController;
+import io.barnabas.metadata.controller.Command.RenewToken;
 import io.barnabas.metadata.controller.Command.UnregisterBroker;
 import io.barnabas.metadata.controller.Command.UnregisterController;
 import io.barnabas.metadata.controller.Command.UpdateFeatures;
@@ -28,10 +32,13 @@ import io.barnabas.metadata.controller.node.FeatureUpdate;
 import io.barnabas.metadata.controller.node.ReplicaDirectories;
 import io.barnabas.metadata.election.Elections;
 import io.barnabas.metadata.image.ClusterImage;
+import io.barnabas.metadata.token.TokenOffice;
 
 /** Decides every command; has no state of its own and changes none. */
 final class CommandHandler {
   private final BrokerConfig broker;
+  private final Randomness randomness;
+  private final Clock clock;
   private final TopicCreation topicCreation;
   private final TopicDeletion topicDeletion;
   private final PartitionGrowth partitionGrowth;
@@ -39,7 +46,9 @@ final class CommandHandler {
   private final ConfigReplacement configReplacement;
   private final ConfigIncrement configIncrement;
 
-  CommandHandler(BrokerConfig broker, Randomness randomness) {
+  CommandHandler(BrokerConfig broker, Randomness randomness, Clock clock) {
+    this.randomness = randomness;
+    this.clock = clock;
     this.broker = broker;
     this.topicCreation = new TopicCreation(broker, randomness);
     this.topicDeletion = new TopicDeletion(broker.deleteTopicEnable());
@@ -79,8 +88,16 @@ final class CommandHandler {
       case AlterReassignments c -> new Reassignment(elections(image), image).decide(c.request());
       case ListReassignments c -> ReassignmentList.decide(image, c.request());
       case AlterUserScramCredentials c -> ScramAlteration.decide(image, c.request());
+      case CreateToken c ->
+          tokens(image).create(c.request(), c.asker().principal(), randomness.nextUuid());
+      case RenewToken c -> tokens(image).renew(c.request(), c.asker().principal());
+      case ExpireToken c -> tokens(image).expire(c.request(), c.asker().principal());
       case AllocateProducerIds c -> ProducerIdAllocation.decide(image, c.request());
     };
+  }
+
+  private TokenOffice tokens(ClusterImage image) {
+    return new TokenOffice(broker.tokens(), image.tokens().values(), clock.wallMs());
   }
 
   private Elections elections(ClusterImage image) {

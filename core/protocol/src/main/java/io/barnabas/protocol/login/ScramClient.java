@@ -19,10 +19,23 @@ public final class ScramClient implements ClientExchange {
    * @param nonce never used before, and not to be guessed
    */
   public ScramClient(ScramMechanism mechanism, String user, String password, String nonce) {
+    this(mechanism, user, password, nonce, false);
+  }
+
+  /**
+   * @param isToken whether name and password are those of a delegation token
+   */
+  public ScramClient(
+      ScramMechanism mechanism, String user, String password, String nonce, boolean isToken) {
     this.mechanism = mechanism;
     this.password = password;
     this.nonce = nonce;
-    first = "n=" + ScramMessage.escape(user) + ",r=" + nonce;
+    first =
+        "n="
+            + ScramMessage.escape(user)
+            + ",r="
+            + nonce
+            + (isToken ? "," + ScramMessage.OF_TOKEN : "");
   }
 
   @Override

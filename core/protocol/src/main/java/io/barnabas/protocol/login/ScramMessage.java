@@ -1,12 +1,16 @@
 package io.barnabas.protocol.login;
 
 import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 import java.util.Base64;
 import java.util.HashMap;
 import java.util.Map;
 
 /** Takes the attributes of SCRAM's messages apart: {@code r=nonce,s=salt,i=4096}. */
 record ScramMessage(String text, Map<Character, String> attributes) {
+  /** The extension which says that the name is the id of a delegation token (KIP-48). */
+  static final String OF_TOKEN = "tokenauth=true";
+
   static ScramMessage parse(byte[] token) throws LoginRefusedException {
     return parse(new String(token, StandardCharsets.UTF_8));
   }
@@ -22,6 +26,10 @@ record ScramMessage(String text, Map<Character, String> attributes) {
       }
     }
     return new ScramMessage(text, attributes);
+  }
+
+  boolean isOfToken() {
+    return Arrays.stream(text.split(",", -1)).anyMatch(OF_TOKEN::equalsIgnoreCase);
   }
 
   String text(char name) throws LoginRefusedException {

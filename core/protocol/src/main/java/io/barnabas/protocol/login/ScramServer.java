@@ -3,6 +3,7 @@ package io.barnabas.protocol.login;
 import io.barnabas.protocol.Principal;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
+import java.util.OptionalLong;
 import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -18,23 +19,27 @@ public final class ScramServer implements ServerExchange {
 
   private final ScramMechanism mechanism;
   private final Function<String, @Nullable ScramCredential> credentials;
+  private final Function<String, @Nullable ScramAccount> tokens;
   private final String ownNonce;
   private @Nullable Started started;
   private @Nullable Principal principal;
 
   private record Started(
-      String user, ScramCredential credential, String header, String nonce, String transcript) {}
+      String user, ScramAccount account, String header, String nonce, String transcript) {}
 
   /**
    * @param credentials of a user's name, null where there is none of the mechanism
+   * @param tokens of a delegation token's id, null where there is none
    * @param ownNonce never used before, and not to be guessed
    */
   public ScramServer(
       ScramMechanism mechanism,
       Function<String, @Nullable ScramCredential> credentials,
+      Function<String, @Nullable ScramAccount> tokens,
       String ownNonce) {
     this.mechanism = mechanism;
     this.credentials = credentials;
+    this.tokens = tokens;
     this.ownNonce = ownNonce;
   }
 
@@ -52,10 +57,11 @@ public final class ScramServer implements ServerExchange {
     ScramMessage bare = ScramMessage.parse(first.group(2));
     String user = ScramMessage.unescape(bare.text('n'));
     String actsAs = first.group(1);
-    ScramCredential credential = credentials.apply(user);
-    if (credential == null || credential.iterations() < ScramMechanism.MIN_ITERATIONS) {
-      throw refused("there is no user " + user);
+    ScramAccount account = bare.isOfToken() ? tokens.apply(user) : accountOf(user);
+    if (account == null || account.credential().iterations() < ScramMechanism.MIN_ITERATIONS) {
+      throw refused("there is no " + (bare.isOfToken() ? "token " : "user ") + user);
     }
+    ScramCredential credential = account.credential();
     if (actsAs != null && !actsAs.isEmpty() && !ScramMessage.unescape(actsAs).equals(user)) {
       throw new LoginRefusedException(
           "Authentication failed: Client requested an authorization id that is different from"
@@ -66,8 +72,15 @@ public final class ScramServer implements ServerExchange {
         "r=%s,s=%s,i=%d"
             .formatted(nonce, ScramMessage.base64(credential.salt()), credential.iterations());
     String header = first.group().substring(0, first.start(2));
-    started = new Started(user, credential, header, nonce, bare.text() + "," + answer);
+    started = new Started(user, account, header, nonce, bare.text() + "," + answer);
     return answer;
+  }
+
+  private @Nullable ScramAccount accountOf(String user) {
+    ScramCredential credential = credentials.apply(user);
+    return credential == null
+        ? null
+        : new ScramAccount(credential, Principal.ofUser(user), OptionalLong.empty());
   }
 
   /**
@@ -83,17 +96,18 @@ public final class ScramServer implements ServerExchange {
       throw refused("the last message of " + login.user() + " is of another login");
     }
     String transcript = login.transcript() + "," + text.substring(0, proofAt);
-    byte[] clientKey = mechanism.sign(login.credential().storedKey(), transcript);
+    ScramCredential credential = login.account().credential();
+    byte[] clientKey = mechanism.sign(credential.storedKey(), transcript);
     byte[] proof = last.bytes('p');
     if (proof.length != clientKey.length) {
       throw refused("the proof of " + login.user() + " is damaged");
     }
     ScramMechanism.xor(clientKey, proof);
-    if (!MessageDigest.isEqual(mechanism.hash(clientKey), login.credential().storedKey())) {
+    if (!MessageDigest.isEqual(mechanism.hash(clientKey), credential.storedKey())) {
       throw refused("the password of " + login.user() + " is wrong");
     }
-    principal = Principal.ofUser(login.user());
-    return "v=" + ScramMessage.base64(mechanism.sign(login.credential().serverKey(), transcript));
+    principal = login.account().principal();
+    return "v=" + ScramMessage.base64(mechanism.sign(credential.serverKey(), transcript));
   }
 
   private LoginRefusedException refused(String reason) {
@@ -103,5 +117,10 @@ public final class ScramServer implements ServerExchange {
   @Override
   public @Nullable Principal principal() {
     return principal;
+  }
+
+  @Override
+  public OptionalLong expiresAtMs() {
+    return started == null ? OptionalLong.empty() : started.account().expiresAtMs();
   }
 }

@@ -29,7 +29,7 @@ class ScramTest {
   private static ScramServer server(ScramMechanism mechanism) {
     ScramCredential credential = ScramCredential.of(mechanism, PASSWORD, SALT, 4096);
     return new ScramServer(
-        mechanism, user -> user.equals(USER) ? credential : null, "theServersNonce");
+        mechanism, user -> user.equals(USER) ? credential : null, _ -> null, "theServersNonce");
   }
 
   private static org.apache.kafka.common.security.scram.internals.ScramMechanism official(
@@ -147,7 +147,7 @@ class ScramTest {
       ScramCredential.of(ScramMechanism.SCRAM_SHA_256, PASSWORD, SALT, 4096);
 
   private static ScramServer server0() {
-    return new ScramServer(ScramMechanism.SCRAM_SHA_256, _ -> KNOWN, "theServersNonce");
+    return new ScramServer(ScramMechanism.SCRAM_SHA_256, _ -> KNOWN, _ -> null, "theServersNonce");
   }
 
   private static byte[] damaged(byte[] token, Random random) {

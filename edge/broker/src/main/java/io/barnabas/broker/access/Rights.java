@@ -8,6 +8,7 @@ import io.barnabas.metadata.acl.Requester;
 import io.barnabas.metadata.acl.ResourceType;
 import io.barnabas.protocol.ApiKey;
 import io.barnabas.protocol.ErrorCode;
+import io.barnabas.protocol.Principal;
 import io.barnabas.protocol.RefusedException;
 import io.barnabas.protocol.primitive.Uuid;
 import java.util.EnumSet;
@@ -20,7 +21,12 @@ import org.jspecify.annotations.Nullable;
 /** What the sender of one request may do. */
 public final class Rights {
   private static final Set<Operation> CHANGES =
-      EnumSet.of(Operation.CREATE, Operation.DELETE, Operation.ALTER, Operation.ALTER_CONFIGS);
+      EnumSet.of(
+          Operation.CREATE,
+          Operation.DELETE,
+          Operation.ALTER,
+          Operation.ALTER_CONFIGS,
+          Operation.CREATE_TOKENS);
 
   private final AccessControl control;
   private final Requester requester;
@@ -125,6 +131,17 @@ public final class Rights {
   public <T> CompletionStage<T> ifAllowed(
       Operation operation, Supplier<? extends CompletionStage<T>> action) {
     return ifAllowed(operation, ResourceType.CLUSTER, ResourceType.CLUSTER_NAME, action);
+  }
+
+  /** Whether the client may deal with delegation tokens: it has a name, and not by a token. */
+  public boolean coverTokens() {
+    return !requester.principal().isDelegate()
+        && !requester.principal().equals(Principal.ANONYMOUS);
+  }
+
+  /** Tells the audit log of a change that needs no ACL. */
+  public void noteChange(String what) {
+    control.audit(Kind.CHANGED, requester, "%s (%s)".formatted(what, api.apiName()));
   }
 
   /** What to tell who may not do something to a resource of a type. */

@@ -18,6 +18,7 @@ import io.barnabas.protocol.ApiKey;
 import io.barnabas.protocol.Message;
 import io.barnabas.protocol.channel.ChannelSettings;
 import io.barnabas.protocol.channel.RequestChannel;
+import io.barnabas.protocol.message.EnvelopeResponse;
 import io.barnabas.quorum.QuorumMember;
 import io.barnabas.quorum.QuorumStore;
 import java.io.IOException;
@@ -172,7 +173,15 @@ public final class ActiveController implements ControllerLink {
   /** Also fails with an {@link IOException}; the command may have been carried out then. */
   @Override
   public <R> CompletionStage<R> submit(Command<R> command) {
-    return untilAnswered(() -> own.isLeading() ? sessions.submit(command) : ask(command.request()));
+    return untilAnswered(() -> own.isLeading() ? sessions.submit(command) : handOn(command));
+  }
+
+  private <R> CompletionStage<R> handOn(Command<R> command) {
+    if (command instanceof Command.Personal<R> personal) {
+      Envelope<R> envelope = new Envelope<>(personal);
+      return this.<EnvelopeResponse>ask(envelope.sealed()).thenApply(envelope::open);
+    }
+    return ask(command.request());
   }
 
   /** Asks the leader about the quorum, or for another one. Fails as {@link #submit} does. */

@@ -84,7 +84,9 @@ public final class EnvelopeHandler implements ApiHandler<EnvelopeRequest> {
     byte[] address = new byte[envelope.clientHostAddress().remaining()];
     envelope.clientHostAddress().slice().get(address);
     DefaultPrincipalData who = principal(envelope.requestPrincipal());
-    return Requester.of(new Principal(who.type(), who.name()), InetAddress.getByAddress(address));
+    return Requester.of(
+        new Principal(who.type(), who.name(), who.tokenAuthenticated()),
+        InetAddress.getByAddress(address));
   }
 
   /** As Kafka's default {@code principal.builder.class} writes it: a version, then the fields. */

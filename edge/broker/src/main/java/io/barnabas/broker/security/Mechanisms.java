@@ -98,6 +98,7 @@ final class Mechanisms {
                     new InvalidConfigException(
                         "The listener %s has sasl.enabled.mechanisms=%s; use SCRAM-SHA-256, SCRAM-SHA-512, PLAIN, OAUTHBEARER or GSSAPI"
                             .formatted(listener, name)));
+    TokenAccounts tokens = new TokenAccounts(config.tokens(), scram, image);
     OwnAccount own = OwnAccount.of(config, listener, scram);
     Function<String, @Nullable ScramCredential> credentials =
         user -> {
@@ -105,7 +106,7 @@ final class Mechanisms {
           return known != null ? known : own.find(user);
         };
     return new Mechanism(
-        () -> new ScramServer(scram, credentials, Nonces.next()),
+        () -> new ScramServer(scram, credentials, tokens::find, Nonces.next()),
         (user, password) -> {
           ScramCredential known = credentials.apply(user);
           return known != null && known.matches(password);

@@ -183,28 +183,32 @@ final class SaslLogin implements FrameHandler {
   }
 
   private void welcome(Answering login, Principal principal) throws LoginRefusedException {
-    if (session != null && !session.principal().equals(principal)) {
+    if (session != null && !session.isOf(principal)) {
       throw new LoginRefusedException(
           "Cannot change principals during re-authentication from %s: %s"
               .formatted(session.principal(), principal));
     }
+    long lifetimeMs = lifetimeMs(login, principal);
     if (served == null) {
       served = service.serve(connection, principal);
       connection.trust();
       deadline.cancel();
     }
-    session =
-        Session.begin(login.mechanism(), principal, lifetimeMs(login), connection.shard().clock());
+    session = Session.begin(login.mechanism(), principal, lifetimeMs, connection.shard().clock());
     state = new Known();
   }
 
   /** The credential's own end counts where it comes first. */
-  private long lifetimeMs(Answering login) {
+  private long lifetimeMs(Answering login, Principal principal) throws LoginRefusedException {
     long maxMs = terms.maxSessionMs(login.mechanism());
     if (login.exchange().expiresAtMs().isEmpty()) {
       return maxMs;
     }
     long leftMs = login.exchange().expiresAtMs().getAsLong() - connection.shard().clock().wallMs();
+    if (leftMs < 0 && principal.isDelegate()) {
+      throw LoginRefusedException.ofMechanism(
+          login.mechanism(), "the token of " + principal + " has ended");
+    }
     return Math.max(1, maxMs > 0 ? Math.min(maxMs, leftMs) : leftMs);
   }
 

@@ -19,6 +19,11 @@ record Session(String mechanism, Principal principal, long lifetimeMs, long endN
         clock.monotonicNs() + TimeUnit.MILLISECONDS.toNanos(lifetimeMs));
   }
 
+  /** A token must not prolong what a password has begun. */
+  boolean isOf(Principal other) {
+    return principal.equals(other) && principal.isDelegate() == other.isDelegate();
+  }
+
   boolean isOver(Clock clock) {
     return isLimited() && clock.monotonicNs() - endNs > 0;
   }

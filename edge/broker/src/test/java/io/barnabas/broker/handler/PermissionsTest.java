@@ -47,6 +47,10 @@ class PermissionsTest {
   private static final Set<ApiKey> OF_QUORUM =
       Set.of(ApiKey.DESCRIBE_QUORUM, ApiKey.ADD_RAFT_VOTER, ApiKey.REMOVE_RAFT_VOTER);
 
+  /** Refused to this client, which has no name. DelegationTokensTest shows their permissions. */
+  private static final Set<ApiKey> OF_USERS =
+      Set.of(ApiKey.CREATE_DELEGATION_TOKEN, ApiKey.DESCRIBE_DELEGATION_TOKEN);
+
   private final TestBroker broker =
       new TestBroker(
           Map.of(
@@ -58,7 +62,7 @@ class PermissionsTest {
     broker.createTopic(SampleRequests.TOPIC);
     List<String> wrong = new ArrayList<>();
     for (ApiRow<?> row : ServedApis.ofBrokers()) {
-      if (OF_QUORUM.contains(row.key())) {
+      if (OF_QUORUM.contains(row.key()) || OF_USERS.contains(row.key())) {
         continue;
       }
       for (Permission permission : row.permissions()) {
@@ -91,12 +95,16 @@ class PermissionsTest {
   }
 
   @Test
-  void onlyTheWayInIsForEverybody() {
+  void onlyTheWayInAndOnesOwnTokensNeedNoAcl() {
     assertThat(ServedApis.ofBrokers())
         .filteredOn(row -> row.permissions().isEmpty())
         .extracting(ApiRow::key)
         .containsExactlyInAnyOrder(
-            ApiKey.API_VERSIONS, ApiKey.SASL_HANDSHAKE, ApiKey.SASL_AUTHENTICATE);
+            ApiKey.API_VERSIONS,
+            ApiKey.SASL_HANDSHAKE,
+            ApiKey.SASL_AUTHENTICATE,
+            ApiKey.RENEW_DELEGATION_TOKEN,
+            ApiKey.EXPIRE_DELEGATION_TOKEN);
   }
 
   @Test

@@ -37,11 +37,12 @@ public final class ClientCredentials {
   private static ClientLogins byPassword(String mechanism, JaasText.Entry entry) {
     String user = option(entry, "username");
     String password = option(entry, "password");
+    boolean isToken = Boolean.parseBoolean(entry.options().get("tokenauth"));
     Optional<ScramMechanism> scram = ScramMechanism.forName(mechanism);
     return _ ->
         CompletableFuture.completedStage(
             scram.isPresent()
-                ? new ScramClient(scram.get(), user, password, Nonces.next())
+                ? new ScramClient(scram.get(), user, password, Nonces.next(), isToken)
                 : new PlainClient(user, password));
   }
 

@@ -1,0 +1,51 @@
+package io.barnabas.broker.cluster;
+
+import io.barnabas.metadata.controller.Command;
+import io.barnabas.protocol.ApiKey;
+import io.barnabas.protocol.ErrorCode;
+import io.barnabas.protocol.Principal;
+import io.barnabas.protocol.RefusedException;
+import io.barnabas.protocol.RequestFrame;
+import io.barnabas.protocol.ResponseFrame;
+import io.barnabas.protocol.message.DefaultPrincipalData;
+import io.barnabas.protocol.message.EnvelopeRequest;
+import io.barnabas.protocol.message.EnvelopeResponse;
+import io.barnabas.protocol.primitive.MessageWriter;
+import java.nio.ByteBuffer;
+import java.util.Objects;
+
+/** Carries a command to a controller in another process together with who gave it (KIP-590). */
+record Envelope<R>(Command.Personal<R> command) {
+  EnvelopeRequest sealed() {
+    Principal who = command.asker().principal();
+    MessageWriter principal = new MessageWriter();
+    principal.writeShort(DefaultPrincipalData.HIGHEST_VERSION);
+    new DefaultPrincipalData()
+        .type(who.type())
+        .name(who.name())
+        .tokenAuthenticated(who.isDelegate())
+        .write(principal, DefaultPrincipalData.HIGHEST_VERSION);
+    return new EnvelopeRequest()
+        .requestData(
+            RequestFrame.encode(api(), api().highestVersion(), 0, "", command.request()).bytes())
+        .requestPrincipal(principal.toOutbound().bytes())
+        .clientHostAddress(ByteBuffer.wrap(command.asker().address().getAddress()));
+  }
+
+  @SuppressWarnings("unchecked") // the response is that of the command
+  R open(EnvelopeResponse answer) {
+    ErrorCode error =
+        Objects.requireNonNullElse(
+            ErrorCode.forCode(answer.errorCode()), ErrorCode.UNKNOWN_SERVER_ERROR);
+    if (error != ErrorCode.NONE) {
+      throw new RefusedException(error, error.message());
+    }
+    return (R)
+        ResponseFrame.read(
+            api(), api().highestVersion(), Objects.requireNonNull(answer.responseData()).slice());
+  }
+
+  private ApiKey api() {
+    return Objects.requireNonNull(ApiKey.forId(command.request().apiKey()));
+  }
+}
