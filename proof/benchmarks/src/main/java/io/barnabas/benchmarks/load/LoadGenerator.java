@@ -41,8 +41,14 @@ public final class LoadGenerator implements AutoCloseable {
 
   /** Connects; the load begins with {@link #run} or {@link LoadConnection#fill}. */
   public LoadConnection connect(Workload workload, int maxInFlight) throws IOException {
+    return connect(broker, workload, maxInFlight);
+  }
+
+  /** Connects to another node of the cluster. */
+  public LoadConnection connect(InetSocketAddress node, Workload workload, int maxInFlight)
+      throws IOException {
     LoadConnection connection =
-        LoadConnection.open(selector, broker, isEncrypted, workload, maxInFlight);
+        LoadConnection.open(selector, node, isEncrypted, workload, maxInFlight);
     connections.add(connection);
     return connection;
   }

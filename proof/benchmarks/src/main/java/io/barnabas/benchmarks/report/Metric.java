@@ -40,6 +40,22 @@ public enum Metric {
   START("process start to first answer", "s", 2, Kind.AT_MOST, 0.7),
   IDLE_MEMORY("idle memory (RSS)", "MB", 0, Kind.AT_MOST, 120),
   LOADED_MEMORY("memory (RSS) after the load, default heap", "MB", 0, Kind.AT_MOST, 400),
+  CLUSTER_MEMORY("three nodes: memory (RSS) of the largest at rest", "MB", 0, Kind.AT_MOST, 130),
+  CLUSTER_BATCHES(
+      "three nodes: 160 × 100 B per batch, 6 partitions × 3 replicas, acks=all",
+      "records/s",
+      0,
+      Kind.AT_LEAST_TIMES,
+      2),
+  CLUSTER_STOP(
+      "a leader stops in order, until others have acknowledged a record in each of its partitions",
+      "s",
+      2,
+      Kind.AT_MOST,
+      0.2),
+  CLUSTER_KILL("kill -9 of a leader, likewise", "s", 2, Kind.AT_MOST, 1),
+  CLUSTER_KILL_CONTROLLER(
+      "kill -9 of a leader that is the active controller too, likewise", "s", 2, Kind.AT_MOST, 1),
   TOPICS("create 300 topics of 4 partitions", "s", 2, Kind.AT_MOST_TIMES, 0.2),
   COMMITS(
       "OffsetCommit, 200 groups, 32 connections, 5 in flight",

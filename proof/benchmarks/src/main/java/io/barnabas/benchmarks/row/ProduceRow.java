@@ -143,7 +143,7 @@ record ProduceRow(String name, Metric throughput, Optional<Metric> cpu, Shape sh
     }
   }
 
-  private static long acknowledged(List<ProduceWorkload> workloads) {
+  static long acknowledged(List<ProduceWorkload> workloads) {
     return workloads.stream().mapToLong(ProduceWorkload::acknowledged).sum();
   }
 }

@@ -60,6 +60,11 @@ public record Session(
         : LoadGenerator.towards(address);
   }
 
+  /** The same turn, in which another process is watched. */
+  Session of(BrokerProcess other) {
+    return new Session(contestant, other, data, windows, profiler, results, isEncrypted);
+  }
+
   Session encrypted() {
     return new Session(contestant, broker, data, windows, profiler, results, true);
   }

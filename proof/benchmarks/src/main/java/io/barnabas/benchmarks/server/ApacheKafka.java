@@ -20,7 +20,6 @@ import java.util.List;
 public record ApacheKafka(
     String title, Path libraries, Path loggingConfig, List<String> moreSettings, boolean encrypts)
     implements Contestant {
-  private static final String CLUSTER_ID = "4L6g3nShT-eMCtK--X86sw";
 
   private static final List<String> JVM_OPTIONS =
       List.of(
@@ -44,13 +43,18 @@ public record ApacheKafka(
 
   @Override
   public List<String> prepare(Path folder, int port) throws IOException {
+    return prepare(folder, port, moreSettings, List.of("--standalone"));
+  }
+
+  private List<String> prepare(Path folder, int port, List<String> more, List<String> formatOptions)
+      throws IOException {
     Path settings = folder.resolve("server.properties");
     Files.writeString(
         settings,
         settings(port, BrokerProcess.freePort(), folder.resolve("kraft-combined-logs"))
             + (encrypts ? String.join("\n", Certificates.settings(folder)) + "\n" : "")
-            + String.join("\n", moreSettings));
-    format(folder, settings);
+            + String.join("\n", more));
+    format(folder, settings, formatOptions);
     List<String> command = new ArrayList<>(List.of(java()));
     command.addAll(JVM_OPTIONS);
     command.add(
@@ -59,6 +63,14 @@ public record ApacheKafka(
     command.addAll(logging(folder));
     command.addAll(List.of("-cp", classPath(), "kafka.Kafka", settings.toString()));
     return command;
+  }
+
+  @Override
+  public List<String> prepareNode(Path folder, int port, List<String> node) throws IOException {
+    List<String> more = new ArrayList<>(moreSettings);
+    more.add("controller.quorum.bootstrap.servers=");
+    more.addAll(node);
+    return prepare(folder, port, more, List.of());
   }
 
   private String settings(int port, int controllerPort, Path logs) {
@@ -95,11 +107,12 @@ public record ApacheKafka(
             encrypts ? ",SSL://localhost:" + Contestant.tlsPort(port) : "");
   }
 
-  private void format(Path folder, Path settings) throws IOException {
+  private void format(Path folder, Path settings, List<String> options) throws IOException {
     List<String> command = new ArrayList<>(List.of(java(), "-Xmx256M"));
     command.addAll(logging(folder));
     command.addAll(List.of("-cp", classPath(), "kafka.tools.StorageTool", "format"));
-    command.addAll(List.of("--standalone", "-t", CLUSTER_ID, "-c", settings.toString()));
+    command.addAll(options);
+    command.addAll(List.of("-t", CLUSTER_ID, "-c", settings.toString()));
     BrokerProcess.runToEnd(command, folder.resolve("format.out"));
   }
 

@@ -1,6 +1,7 @@
 package io.barnabas.benchmarks.server;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -39,6 +40,25 @@ public record Barnabas(String title, Path root, List<String> settings, boolean e
     override(command, "group.initial.rebalance.delay.ms=3000");
     settings.forEach(setting -> override(command, setting));
     return command;
+  }
+
+  @Override
+  public List<String> prepareNode(Path folder, int port, List<String> node) throws IOException {
+    List<String> lines = new ArrayList<>(settings);
+    lines.addAll(node);
+    lines.add("log.dirs=" + folder.resolve("data"));
+    lines.add("console.port=" + BrokerProcess.freePort());
+    String file = Files.write(folder.resolve("server.properties"), lines).toString();
+    BrokerProcess.runToEnd(
+        List.of(
+            root.resolve("bin/kafka-storage.sh").toString(),
+            "format",
+            "-t",
+            CLUSTER_ID,
+            "-c",
+            file),
+        folder.resolve("format.out"));
+    return List.of(root.resolve("bin/kafka-server-start.sh").toString(), file);
   }
 
   private static void override(List<String> command, String setting) {

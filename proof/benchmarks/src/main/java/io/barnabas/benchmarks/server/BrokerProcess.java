@@ -3,6 +3,7 @@ package io.barnabas.benchmarks.server;
 import io.barnabas.benchmarks.wire.AdminConnection;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.BindException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
@@ -11,6 +12,7 @@ import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 
 /** A broker that runs. Closing ends its process and removes its folder. */
@@ -20,6 +22,11 @@ public final class BrokerProcess implements AutoCloseable {
 
   private static final long STOP_SECONDS = 30;
   private static final long RETRY_MS = 2;
+
+  /** From here on a client that retries can connect to itself, and take the broker's port. */
+  private static final int CLIENT_PORTS = 32_768;
+
+  private static final AtomicInteger LAST_PORT = new AtomicInteger(30_000);
 
   private final List<String> command;
   private final Process process;
@@ -62,12 +69,22 @@ public final class BrokerProcess implements AutoCloseable {
     return start(command, folder, address);
   }
 
+  /** Sends SIGKILL, and does not wait. */
+  public void kill() {
+    process.destroyForcibly();
+  }
+
+  /** Sends SIGTERM, and does not wait. */
+  public void askToStop() {
+    process.destroy();
+  }
+
   /** Where it keeps its data, configuration and output. */
   public Path folder() {
     return folder;
   }
 
-  private static BrokerProcess start(List<String> command, Path folder, InetSocketAddress address)
+  static BrokerProcess start(List<String> command, Path folder, InetSocketAddress address)
       throws IOException {
     ProcessBuilder builder =
         new ProcessBuilder(command)
@@ -122,10 +139,16 @@ public final class BrokerProcess implements AutoCloseable {
     Runtime.getRuntime().removeShutdownHook(endWithJvm);
   }
 
+  /** Gives each port once, and leaves the one after it for TLS. */
   static int freePort() throws IOException {
-    try (ServerSocket socket = new ServerSocket(0)) {
-      return socket.getLocalPort();
+    for (int port = LAST_PORT.addAndGet(2); port < CLIENT_PORTS; port = LAST_PORT.addAndGet(2)) {
+      try (ServerSocket _ = new ServerSocket(port)) {
+        return port;
+      } catch (BindException taken) {
+        // The next one may be free.
+      }
     }
+    throw new IOException("No port below " + CLIENT_PORTS + " is free");
   }
 
   /** Runs a command that ends by itself; throws with what it printed if it fails. */

@@ -18,6 +18,9 @@ public sealed interface Contestant permits ApacheKafka, Barnabas {
   /** The same without its journal. */
   String BARNABAS_PAGECACHE = BARNABAS + ", pagecache";
 
+  /** What folders are formatted with. */
+  String CLUSTER_ID = "4L6g3nShT-eMCtK--X86sw";
+
   /** Where it listens for TLS, seen from its other port. */
   static int tlsPort(int port) {
     return port + 1;
@@ -37,4 +40,11 @@ public sealed interface Contestant permits ApacheKafka, Barnabas {
    * @param port where the broker is to listen, on the loopback address
    */
   List<String> prepare(Path folder, int port) throws IOException;
+
+  /**
+   * The same for a node of a cluster.
+   *
+   * @param node {@code name=value} each: its id, its listeners and the voters
+   */
+  List<String> prepareNode(Path folder, int port, List<String> node) throws IOException;
 }

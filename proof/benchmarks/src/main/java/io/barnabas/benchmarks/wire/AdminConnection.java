@@ -11,6 +11,8 @@ import io.barnabas.protocol.message.CreateTopicsRequest;
 import io.barnabas.protocol.message.CreateTopicsRequest.CreatableTopic;
 import io.barnabas.protocol.message.CreateTopicsResponse;
 import io.barnabas.protocol.message.CreateTopicsResponse.CreatableTopicResult;
+import io.barnabas.protocol.message.DescribeQuorumRequest;
+import io.barnabas.protocol.message.DescribeQuorumResponse;
 import io.barnabas.protocol.message.InitProducerIdRequest;
 import io.barnabas.protocol.message.InitProducerIdResponse;
 import io.barnabas.protocol.message.ListOffsetsRequest;
@@ -20,6 +22,7 @@ import io.barnabas.protocol.message.ListOffsetsResponse;
 import io.barnabas.protocol.message.ListOffsetsResponse.ListOffsetsPartitionResponse;
 import io.barnabas.protocol.message.MetadataRequest;
 import io.barnabas.protocol.message.MetadataResponse;
+import io.barnabas.protocol.message.ProduceResponse;
 import io.barnabas.protocol.primitive.Uuid;
 import java.io.EOFException;
 import java.io.IOException;
@@ -68,8 +71,16 @@ public final class AdminConnection implements AutoCloseable {
 
   /** Creates a topic of one replica and gives its id. */
   public Uuid createTopic(String name, int partitions) throws IOException {
+    return createTopic(name, partitions, 1);
+  }
+
+  /** Creates a topic and gives its id. */
+  public Uuid createTopic(String name, int partitions, int replicas) throws IOException {
     CreatableTopic topic =
-        new CreatableTopic().name(name).numPartitions(partitions).replicationFactor((short) 1);
+        new CreatableTopic()
+            .name(name)
+            .numPartitions(partitions)
+            .replicationFactor((short) replicas);
     CreateTopicsRequest request =
         new CreateTopicsRequest().topics(List.of(topic)).timeoutMs(TIMEOUT_MS);
     var answer = (CreateTopicsResponse) call(ApiKey.CREATE_TOPICS, 7, request);
@@ -78,12 +89,42 @@ public final class AdminConnection implements AutoCloseable {
     return created.topicId();
   }
 
+  /** What the broker knows of all brokers and topics. */
+  public MetadataResponse metadata() throws IOException {
+    MetadataRequest everything = new MetadataRequest().topics(null).allowAutoTopicCreation(false);
+    return (MetadataResponse) call(ApiKey.METADATA, 12, everything);
+  }
+
+  /** The id of the node that leads the quorum. */
+  public int activeController() throws IOException {
+    var log =
+        new DescribeQuorumRequest.TopicData()
+            .topicName("__cluster_metadata")
+            .partitions(List.of(new DescribeQuorumRequest.PartitionData()));
+    var answer =
+        (DescribeQuorumResponse)
+            call(ApiKey.DESCRIBE_QUORUM, 2, new DescribeQuorumRequest().topics(List.of(log)));
+    requireNoError(answer.errorCode(), "DescribeQuorum");
+    return answer.topics().getFirst().partitions().getFirst().leaderId();
+  }
+
+  /** Sends a batch for one partition, and gives its offset; empty if the broker refuses it. */
+  public OptionalLong produce(ProduceFrame frame) throws IOException {
+    send(frame.numbered(0));
+    var answer =
+        (ProduceResponse)
+            ResponseFrame.read(
+                ApiKey.PRODUCE, ProduceFrame.VERSION, read(read(Integer.BYTES).getInt()));
+    var partition = answer.responses().getFirst().partitionResponses().getFirst();
+    return partition.errorCode() == 0
+        ? OptionalLong.of(partition.baseOffset())
+        : OptionalLong.empty();
+  }
+
   /** How many partitions of all topics have a leader. */
   public int partitionsWithLeader() throws IOException {
-    MetadataRequest everything = new MetadataRequest().topics(null).allowAutoTopicCreation(false);
-    var answer = (MetadataResponse) call(ApiKey.METADATA, 12, everything);
     return (int)
-        answer.topics().stream()
+        metadata().topics().stream()
             .flatMap(topic -> topic.partitions().stream())
             .filter(partition -> partition.errorCode() == 0 && partition.leaderId() >= 0)
             .count();

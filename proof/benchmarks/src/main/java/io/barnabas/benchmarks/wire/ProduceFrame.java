@@ -12,7 +12,7 @@ import java.util.List;
  */
 public final class ProduceFrame {
   private static final int KEY = 0;
-  private static final int VERSION = 13;
+  static final short VERSION = 13;
   private static final int ACKS_ALL = -1;
   private static final int TIMEOUT_MS = 30_000;
 

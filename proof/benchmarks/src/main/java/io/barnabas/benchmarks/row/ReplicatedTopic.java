@@ -1,0 +1,82 @@
+package io.barnabas.benchmarks.row;
+
+import io.barnabas.benchmarks.server.ThreeNodes;
+import io.barnabas.benchmarks.wire.AdminConnection;
+import io.barnabas.benchmarks.wire.Batch;
+import io.barnabas.benchmarks.wire.ProduceFrame;
+import io.barnabas.protocol.message.MetadataResponse;
+import io.barnabas.protocol.primitive.Uuid;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.OptionalLong;
+import java.util.concurrent.locks.LockSupport;
+
+/** Finds out who leads the partitions of a topic on three nodes, by offering each node a record. */
+record ReplicatedTopic(ThreeNodes cluster, Uuid id) {
+  private static final Duration PAUSE = Duration.ofMillis(5);
+  private static final Duration PATIENCE = Duration.ofMinutes(1);
+
+  /** A record that a leader has acknowledged. */
+  record Written(int partition, int leader, long offset) {}
+
+  /** Creates it when all nodes are there and have caught up. */
+  static ReplicatedTopic create(ThreeNodes cluster, String name) throws IOException {
+    try (AdminConnection admin = AdminConnection.open(cluster.node(0).address())) {
+      long startNs = System.nanoTime();
+      while (!isWhole(admin.metadata())) {
+        pause(startNs);
+      }
+      return new ReplicatedTopic(
+          cluster, admin.createTopic(name, ProduceRow.PARTITIONS, ThreeNodes.IDS.size()));
+    }
+  }
+
+  private static boolean isWhole(MetadataResponse known) {
+    return known.brokers().size() == ThreeNodes.IDS.size()
+        && known.topics().stream()
+            .flatMap(topic -> topic.partitions().stream())
+            .allMatch(partition -> partition.isrNodes().size() == partition.replicaNodes().size());
+  }
+
+  /** Writes one record to each partition. */
+  List<Written> writeToAll() throws IOException {
+    List<Written> written = new ArrayList<>();
+    for (int partition = 0; partition < ProduceRow.PARTITIONS; partition++) {
+      written.add(write(partition, ThreeNodes.IDS));
+    }
+    return written;
+  }
+
+  /** Offers a record to these nodes in turn, until one acknowledges it. */
+  Written write(int partition, List<Integer> nodes) throws IOException {
+    ProduceFrame frame = frame(partition, 1);
+    long startNs = System.nanoTime();
+    while (true) {
+      for (int node : nodes) {
+        try (AdminConnection connection = AdminConnection.open(cluster.node(node).address())) {
+          OptionalLong offset = connection.produce(frame);
+          if (offset.isPresent()) {
+            return new Written(partition, node, offset.getAsLong());
+          }
+        }
+      }
+      pause(startNs);
+    }
+  }
+
+  ProduceFrame frame(int partition, int records) {
+    return ProduceFrame.of(
+        id,
+        List.of(partition),
+        Batch.of(records, ProduceRow.VALUE_BYTES, System.currentTimeMillis()));
+  }
+
+  private static void pause(long startNs) {
+    if (System.nanoTime() - startNs > PATIENCE.toNanos()) {
+      throw new IllegalStateException("The cluster did not get ready in time");
+    }
+    LockSupport.parkNanos(PAUSE.toNanos());
+  }
+}

@@ -1,0 +1,95 @@
+package io.barnabas.benchmarks.server;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
+
+/** Runs a cluster of three processes, each a broker and a controller. Closing ends them all. */
+public final class ThreeNodes implements AutoCloseable {
+  public static final List<Integer> IDS = List.of(0, 1, 2);
+
+  private final Map<Integer, BrokerProcess> nodes = new ConcurrentHashMap<>();
+
+  private ThreeNodes() {}
+
+  /** Starts them side by side, for none answers before it has a majority. */
+  public static ThreeNodes start(Contestant contestant, Path parent) throws IOException {
+    List<String> controllers = new ArrayList<>();
+    for (int _ : IDS) {
+      controllers.add("localhost:" + BrokerProcess.freePort());
+    }
+    ThreeNodes cluster = new ThreeNodes();
+    List<CompletableFuture<Void>> starts = new ArrayList<>();
+    for (int id : IDS) {
+      Runnable start = () -> cluster.nodes.put(id, startNode(contestant, parent, id, controllers));
+      starts.add(CompletableFuture.runAsync(start, Thread::startVirtualThread));
+    }
+    try {
+      CompletableFuture.allOf(starts.toArray(CompletableFuture<?>[]::new)).join();
+      return cluster;
+    } catch (CompletionException e) {
+      cluster.close();
+      throw new IOException("The cluster did not start", e.getCause());
+    }
+  }
+
+  private static BrokerProcess startNode(
+      Contestant contestant, Path parent, int id, List<String> controllers) {
+    try {
+      Path folder = Files.createTempDirectory(parent, "node");
+      int port = BrokerProcess.freePort();
+      return BrokerProcess.start(
+          contestant.prepareNode(folder, port, settings(id, port, controllers)),
+          folder,
+          new InetSocketAddress(InetAddress.getLoopbackAddress(), port));
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  private static List<String> settings(int id, int port, List<String> controllers) {
+    String listeners =
+        "PLAINTEXT://localhost:%d,CONTROLLER://%s".formatted(port, controllers.get(id));
+    String voters =
+        IDS.stream()
+            .map(voter -> voter + "@" + controllers.get(voter))
+            .collect(Collectors.joining(","));
+    return List.of(
+        "process.roles=broker,controller",
+        "node.id=" + id,
+        "listeners=" + listeners,
+        "advertised.listeners=" + listeners,
+        "controller.listener.names=CONTROLLER",
+        "controller.quorum.voters=" + voters,
+        "min.insync.replicas=2");
+  }
+
+  public BrokerProcess node(int id) {
+    return Objects.requireNonNull(nodes.get(id));
+  }
+
+  /** Starts a node again on what it has left. */
+  public void restart(int id) throws IOException {
+    nodes.put(id, node(id).restart());
+  }
+
+  /** Kills them: the last to stop in order would wait for a majority that has gone. */
+  @Override
+  public void close() throws IOException {
+    nodes.values().forEach(BrokerProcess::kill);
+    for (BrokerProcess node : nodes.values()) {
+      node.close();
+    }
+  }
+}
