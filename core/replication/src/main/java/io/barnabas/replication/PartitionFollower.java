@@ -27,8 +27,9 @@ import org.slf4j.LoggerFactory;
 public final class PartitionFollower implements Role {
   private static final Logger LOG = LoggerFactory.getLogger(PartitionFollower.class);
   private static final long NS_PER_MS = 1_000_000;
-  private static final long BACKOFF_MS = 100;
   private static final long NO_ROOM_MS = 10_000;
+  private static final long FIRST_BACKOFF_MS = 10;
+  private static final long MAX_BACKOFF_MS = 100;
 
   private final Replica replica;
   private final ReplicaWorld world;
@@ -37,6 +38,7 @@ public final class PartitionFollower implements Role {
   private final ByteMarks bytes;
   private final DataWaiters consumers = new DataWaiters();
   private final CatchUp catchUp = new CatchUp();
+  private long backoffMs = FIRST_BACKOFF_MS;
   private long notBeforeNs;
   private boolean asked;
   private boolean ended;
@@ -288,8 +290,10 @@ public final class PartitionFollower implements Role {
     pause();
   }
 
+  /** The first pauses are short, for news of an election takes milliseconds. */
   private void pause() {
-    pause(BACKOFF_MS);
+    pause(backoffMs);
+    backoffMs = Math.min(2 * backoffMs, MAX_BACKOFF_MS);
   }
 
   private void pause(long durationMs) {

@@ -34,7 +34,7 @@ import org.slf4j.LoggerFactory;
  */
 final class LeaderFetcher {
   private static final Logger LOG = LoggerFactory.getLogger(LeaderFetcher.class);
-  private static final long RETRY_MS = 50;
+  private static final int RETRY_MS = 50;
 
   private final Shard shard;
   private final Transport transport;
@@ -138,11 +138,20 @@ final class LeaderFetcher {
                 new ReplicaState()
                     .replicaId(brokers.self())
                     .replicaEpoch(brokers.epochOf(brokers.self())))
-            .maxWaitMs(settings.maxWaitMs())
+            .maxWaitMs(maxWaitMs(wanted))
             .minBytes(settings.minBytes())
             .maxBytes(settings.maxBytes());
     session.ask(request, wanted);
     return request;
+  }
+
+  /**
+   * A partition that is left out can only join the next request, and its producers wait for that.
+   */
+  private int maxWaitMs(List<FetchPartition> wanted) {
+    return wanted.size() < followers.size()
+        ? Math.min(RETRY_MS, settings.maxWaitMs())
+        : settings.maxWaitMs();
   }
 
   private void onAnswer(@Nullable LentAnswer<FetchResponse> answer, @Nullable Throwable failure) {
