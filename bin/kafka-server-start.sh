@@ -47,8 +47,8 @@ fi
 prepare
 choose_cache "$broker_cache"
 # A JVM that has run out of memory would go on without what it could not do. So it ends and says why; the next start
-# recovers. The heap grows only when needed, and shrinks again.
+# recovers. The heap grows only when needed, and shrinks again. What the compiler has freed goes back to the system.
 output=kafkaServer
-become "$daemon" -XX:+ExitOnOutOfMemoryError \
+become "$daemon" -XX:+ExitOnOutOfMemoryError -XX:TrimNativeHeapInterval=2000 \
   -XX:MinHeapFreeRatio=20 -XX:MaxHeapFreeRatio=40 $KAFKA_HEAP_OPTS ${KAFKA_OPTS:-} $jmx \
   "-XX:AOTCache=$cache" "-Dbarnabas.home=$root" -cp "$class_path" kafka.Kafka "$@"
