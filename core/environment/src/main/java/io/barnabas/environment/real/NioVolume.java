@@ -4,6 +4,7 @@ import io.barnabas.environment.FileLockedException;
 import io.barnabas.environment.Volume;
 import io.barnabas.environment.VolumeFile;
 import java.io.Closeable;
+import java.io.File;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.OverlappingFileLockException;
@@ -132,11 +133,22 @@ public final class NioVolume implements Volume {
 
   @Override
   public long usableBytes(Path path) throws IOException {
-    return Files.getFileStore(path).getUsableSpace();
+    return onDisk(path).getUsableSpace();
   }
 
   @Override
   public long totalBytes(Path path) throws IOException {
-    return Files.getFileStore(path).getTotalSpace();
+    return onDisk(path).getTotalSpace();
+  }
+
+  /**
+   * Asks for no {@link java.nio.file.FileStore}: a chroot does not tell where its root is mounted.
+   */
+  private static File onDisk(Path path) throws IOException {
+    File file = path.toFile();
+    if (file.getTotalSpace() == 0) {
+      throw new IOException("The disk of " + path + " does not answer");
+    }
+    return file;
   }
 }
