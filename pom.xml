@@ -72,6 +72,8 @@
     <google-java-format.version>1.36.1</google-java-format.version>
     <spotless.version>3.11.0</spotless.version>
     <test.jvm.arguments/>
+    <!-- Most tests end before the second compiler has paid for its work. -->
+    <test.compiler>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m</test.compiler>
     <excludedGroups>long</excludedGroups>
   </properties>
 
@@ -197,7 +199,7 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
-          <argLine>--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -Xshare:auto -XX:+UseSerialGC ${test.jvm.arguments}</argLine>
+          <argLine>--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -Xshare:auto -XX:+UseSerialGC ${test.compiler} ${test.jvm.arguments}</argLine>
           <trimStackTrace>false</trimStackTrace>
         </configuration>
       </plugin>

@@ -11,6 +11,11 @@
   </parent>
   <artifactId>barnabas-simulator</artifactId>
 
+  <properties>
+    <!-- Simulations run long enough for the second compiler. -->
+    <test.compiler/>
+  </properties>
+
   <dependencies>
     <dependency><groupId>io.barnabas</groupId><artifactId>barnabas-broker</artifactId></dependency>
     <dependency><groupId>io.barnabas</groupId><artifactId>barnabas-client</artifactId></dependency>
