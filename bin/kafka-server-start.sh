@@ -28,6 +28,12 @@ case ${1:---override} in
   -*) echo "kafka-server-start.sh: unknown option $1" >&2; usage >&2; exit 1 ;;
 esac
 
+# This heap holds the state of some 100,000 partitions. Memory beside it is bounded by the same figure.
+# Guides add JMX_PORT to this block, so it comes before that is read.
+if [ "x${KAFKA_HEAP_OPTS:-}" = "x" ]; then
+  export KAFKA_HEAP_OPTS="-Xmx320m -Xms48m"
+fi
+
 # As in Kafka: JMX_PORT opens the port, and without KAFKA_JMX_OPTS whoever reaches it may read.
 jmx=
 if [ -n "${JMX_PORT:-}" ]; then
@@ -38,11 +44,6 @@ fi
 case "$jmx ${KAFKA_OPTS:-}" in
   *jmxremote* | *-javaagent:*) jmx="$jmx -Dbarnabas.jmx=true" ;;
 esac
-
-# This heap holds the state of some 100,000 partitions. Memory beside it is bounded by the same figure.
-if [ "x${KAFKA_HEAP_OPTS:-}" = "x" ]; then
-  export KAFKA_HEAP_OPTS="-Xmx320m -Xms48m"
-fi
 
 prepare
 choose_cache "$broker_cache"

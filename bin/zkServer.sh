@@ -1,35 +1,56 @@
 #!/bin/sh
-# Starts and stops a ZooKeeper server as ZooKeeper's script of this name does.
+# Starts and stops a ZooKeeper server as ZooKeeper's script of this name does. Each configuration is one server.
 here=$(dirname "$(readlink -f "$0")")
-config=${2:-$here/../config/zookeeper.properties}
+. "$here/launch"
+. "$here/stop"
+config=$(readlink -f "${2:-$root/config/zookeeper.properties}")
 
-usage() {
-  echo "Usage: zkServer.sh {start|start-foreground|stop|restart|status} [zookeeper.properties]" >&2
-  exit 1
+is_meant() {
+  [ "${1##*QuorumPeerMain }" = "$config" ]
+}
+
+signal() {
+  SIGNAL=$1 stop_servers org.apache.zookeeper.server.quorum.QuorumPeerMain is_meant 2> /dev/null
+}
+
+start() {
+  if signal 0; then
+    echo "Starting zookeeper ... already running with $config"
+    exit 1
+  fi
+  "$here/zookeeper-server-start.sh" -daemon "$config" || exit 1
+  # A wrong setting or a taken port ends it within a moment.
+  sleep 1
+  if ! signal 0; then
+    echo "Starting zookeeper ... FAILED TO START. The reason is in ${LOG_DIR:-$root/logs}."
+    exit 1
+  fi
+  echo "Starting zookeeper ... STARTED"
+}
+
+stop() {
+  if signal TERM; then
+    while signal 0; do sleep 0.2; done
+    echo "Stopping zookeeper ... STOPPED"
+  else
+    echo "Stopping zookeeper ... no zookeeper to stop with $config"
+  fi
 }
 
 # Says whether it leads, follows, or is alone.
 status() {
   port=$(sed -n 's/^clientPort *= *//p' "$config" | tail -n 1)
   echo "Using config: $config"
-  . "$here/launch"
   answer=$(launch_zookeeper_client org.apache.zookeeper.client.FourLetterWordMain localhost "${port:-2181}" srvr 2> /dev/null)
-  mode=$(echo "$answer" | grep '^Mode: ') || {
+  echo "$answer" | grep '^Mode: ' || {
     echo "Error contacting service. It is probably not running."
     exit 1
   }
-  echo "$mode"
 }
 
 case ${1:-} in
-  start) "$here/zookeeper-server-start.sh" -daemon "$config" && echo "Starting zookeeper ... STARTED" ;;
+  start | stop | status) "$1" ;;
   start-foreground) exec "$here/zookeeper-server-start.sh" "$config" ;;
-  stop) "$here/zookeeper-server-stop.sh" > /dev/null && echo "Stopping zookeeper ... STOPPED" ;;
-  restart)
-    "$0" stop "$config"
-    while "$here/zookeeper-server-stop.sh" > /dev/null; do sleep 0.2; done
-    "$0" start "$config"
-    ;;
-  status) status ;;
-  *) usage ;;
+  restart) stop && start ;;
+  *) echo "Usage: zkServer.sh {start|start-foreground|stop|restart|status} [zookeeper.properties]" >&2; exit 1 ;;
 esac

@@ -26,5 +26,5 @@ if grep -q '^server\.' "$config"; then
     exit 1
   fi
 fi
-output=zookeeper
+output=zookeeper${id:+-$id}
 launch_zookeeper org.apache.zookeeper.server.quorum.QuorumPeerMain $daemon "$config"

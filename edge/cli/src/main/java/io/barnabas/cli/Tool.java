@@ -7,6 +7,7 @@ import java.io.PrintWriter;
 import java.util.List;
 import java.util.Optional;
 import picocli.CommandLine;
+import picocli.CommandLine.ParseResult;
 
 /** Runs a command as a tool: parses its options, and turns what goes wrong into a line. */
 public final class Tool {
@@ -77,7 +78,13 @@ public final class Tool {
   private static int usageError(Console console, CommandLine command, Exception e) {
     String name = command.getCommandSpec().qualifiedName();
     console.err().println(name + ": " + e.getMessage());
-    console.err().println("Try '" + name + " --help'.");
+    ParseResult parsed = command.getParseResult();
+    if (parsed != null && parsed.originalArgs().isEmpty()) {
+      // Guides call a tool without arguments to see its options.
+      command.usage(command.getErr());
+    } else {
+      console.err().println("Try '" + name + " --help'.");
+    }
     return FAILED;
   }
 }

@@ -63,7 +63,8 @@ record DirectoryContent(
     try {
       return volume.lock(path.resolve(LOCK_FILE));
     } catch (FileLockedException e) {
-      throw new LogException.StorageFailure(path + " is in use by another broker", e);
+      throw new LogException.StorageFailure(
+          path + " is in use by another broker: stop that one, or change log.dirs", e);
     }
   }
 

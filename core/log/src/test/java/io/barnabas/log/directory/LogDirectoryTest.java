@@ -79,7 +79,7 @@ class LogDirectoryTest {
     open();
     assertThatThrownBy(this::open)
         .isInstanceOf(LogException.StorageFailure.class)
-        .hasMessage(path + " is in use by another broker");
+        .hasMessage(path + " is in use by another broker: stop that one, or change log.dirs");
   }
 
   @Test

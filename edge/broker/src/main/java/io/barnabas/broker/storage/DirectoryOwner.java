@@ -32,7 +32,7 @@ final class DirectoryOwner {
     Optional<String> its = owner.clusterId();
     if (clusterId.isPresent() && its.isPresent() && !its.equals(clusterId)) {
       throw new ForeignDirectoryException(
-          "The log directory %s belongs to cluster %s, another one of log.dirs to cluster %s"
+          "The log directory %s belongs to cluster %s, another one of log.dirs to cluster %s, as their meta.properties say: take one of them out of log.dirs"
               .formatted(directory.path(), its.get(), clusterId.get()));
     }
     return clusterId.or(() -> its);

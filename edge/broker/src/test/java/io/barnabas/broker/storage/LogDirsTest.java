@@ -147,7 +147,7 @@ class LogDirsTest {
     assertThatThrownBy(() -> open(3, A, B))
         .cause()
         .isInstanceOf(LogException.StorageFailure.class)
-        .hasMessage("/disk/b is in use by another broker");
+        .hasMessage("/disk/b is in use by another broker: stop that one, or change log.dirs");
 
     close(used);
     close(open(3, A));

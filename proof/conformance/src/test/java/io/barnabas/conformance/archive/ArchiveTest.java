@@ -120,6 +120,25 @@ class ArchiveTest {
   }
 
   @Test
+  void aDataFolderIsNotSharedWithAnotherInstallationOrUser()
+      throws IOException, InterruptedException {
+    Archive archive = Archive.unpack(made.getFirst(), folder);
+    Path data = temporary.resolve("data");
+    String[] onSameData = {"--override", "log.dirs=" + data, "--override", "port=" + Ports.free()};
+    Process first = startBroker(Archive.checkout(), "--override", "log.dirs=" + data);
+    try {
+      assertRefused(
+          archive.run("", "kafka-server-start.sh", onSameData), data.toString(), "log.dirs");
+    } finally {
+      first.destroyForcibly().waitFor();
+    }
+
+    Command.run("", List.of("chmod", "-R", "a-w", data.toString()));
+    assertRefused(
+        archive.asNobody().run("", "kafka-server-start.sh", onSameData), "may not write to");
+  }
+
+  @Test
   void anArchiveThatWasCutShortSaysSo() throws IOException {
     byte[] whole = Files.readAllBytes(made.getFirst());
     Path part = temporary.resolve("part.tgz");
