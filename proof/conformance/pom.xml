@@ -254,6 +254,40 @@
                 <artifactItem><groupId>at.yawk.lz4</groupId><artifactId>lz4-java</artifactId><version>1.10.2</version><outputDirectory>${servers.folder}/4.3</outputDirectory></artifactItem>
                 <artifactItem><groupId>org.xerial.snappy</groupId><artifactId>snappy-java</artifactId><version>1.1.10.7</version><outputDirectory>${servers.folder}/4.3</outputDirectory></artifactItem>
                 <artifactItem><groupId>com.github.luben</groupId><artifactId>zstd-jni</artifactId><version>1.5.6-10</version><outputDirectory>${servers.folder}/4.3</outputDirectory></artifactItem>
+                <artifactItem><groupId>org.apache.kafka</groupId><artifactId>kafka_2.13</artifactId><version>${kafka.version}</version><outputDirectory>${servers.folder}/4.4</outputDirectory></artifactItem>
+                <artifactItem><groupId>org.apache.kafka</groupId><artifactId>kafka-clients</artifactId><version>${kafka.version}</version><outputDirectory>${servers.folder}/4.4</outputDirectory></artifactItem>
+                <artifactItem><groupId>org.apache.kafka</groupId><artifactId>kafka-coordinator-common</artifactId><version>${kafka.version}</version><outputDirectory>${servers.folder}/4.4</outputDirectory></artifactItem>
+                <artifactItem><groupId>org.apache.kafka</groupId><artifactId>kafka-group-coordinator</artifactId><version>${kafka.version}</version><outputDirectory>${servers.folder}/4.4</outputDirectory></artifactItem>
+                <artifactItem><groupId>org.apache.kafka</groupId><artifactId>kafka-group-coordinator-api</artifactId><version>${kafka.version}</version><outputDirectory>${servers.folder}/4.4</outputDirectory></artifactItem>
+                <artifactItem><groupId>org.apache.kafka</groupId><artifactId>kafka-metadata</artifactId><version>${kafka.version}</version><outputDirectory>${servers.folder}/4.4</outputDirectory></artifactItem>
+                <artifactItem><groupId>org.apache.kafka</groupId><artifactId>kafka-raft</artifactId><version>${kafka.version}</version><outputDirectory>${servers.folder}/4.4</outputDirectory></artifactItem>
+                <artifactItem><groupId>org.apache.kafka</groupId><artifactId>kafka-server</artifactId><version>${kafka.version}</version><outputDirectory>${servers.folder}/4.4</outputDirectory></artifactItem>
+                <artifactItem><groupId>org.apache.kafka</groupId><artifactId>kafka-server-common</artifactId><version>${kafka.version}</version><outputDirectory>${servers.folder}/4.4</outputDirectory></artifactItem>
+                <artifactItem><groupId>org.apache.kafka</groupId><artifactId>kafka-share-coordinator</artifactId><version>${kafka.version}</version><outputDirectory>${servers.folder}/4.4</outputDirectory></artifactItem>
+                <artifactItem><groupId>org.apache.kafka</groupId><artifactId>kafka-storage</artifactId><version>${kafka.version}</version><outputDirectory>${servers.folder}/4.4</outputDirectory></artifactItem>
+                <artifactItem><groupId>org.apache.kafka</groupId><artifactId>kafka-storage-api</artifactId><version>${kafka.version}</version><outputDirectory>${servers.folder}/4.4</outputDirectory></artifactItem>
+                <artifactItem><groupId>org.apache.kafka</groupId><artifactId>kafka-transaction-coordinator</artifactId><version>${kafka.version}</version><outputDirectory>${servers.folder}/4.4</outputDirectory></artifactItem>
+                <artifactItem><groupId>org.scala-lang</groupId><artifactId>scala-library</artifactId><version>2.13.18</version><outputDirectory>${servers.folder}/4.4</outputDirectory></artifactItem>
+                <artifactItem><groupId>com.typesafe.scala-logging</groupId><artifactId>scala-logging_2.13</artifactId><version>3.9.6</version><outputDirectory>${servers.folder}/4.4</outputDirectory></artifactItem>
+                <artifactItem><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-annotations</artifactId><version>2.21</version><outputDirectory>${servers.folder}/4.4</outputDirectory></artifactItem>
+                <artifactItem><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-core</artifactId><version>2.21.7</version><outputDirectory>${servers.folder}/4.4</outputDirectory></artifactItem>
+                <artifactItem><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId><version>2.21.7</version><outputDirectory>${servers.folder}/4.4</outputDirectory></artifactItem>
+                <artifactItem><groupId>com.fasterxml.jackson.dataformat</groupId><artifactId>jackson-dataformat-yaml</artifactId><version>2.21.7</version><outputDirectory>${servers.folder}/4.4</outputDirectory></artifactItem>
+                <artifactItem><groupId>org.apache.logging.log4j</groupId><artifactId>log4j-api</artifactId><version>2.25.5</version><outputDirectory>${servers.folder}/4.4</outputDirectory></artifactItem>
+                <artifactItem><groupId>org.apache.logging.log4j</groupId><artifactId>log4j-core</artifactId><version>2.25.5</version><outputDirectory>${servers.folder}/4.4</outputDirectory></artifactItem>
+                <artifactItem><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId><version>1.7.36</version><outputDirectory>${servers.folder}/4.4</outputDirectory></artifactItem>
+                <artifactItem><groupId>com.yammer.metrics</groupId><artifactId>metrics-core</artifactId><version>2.2.0</version><outputDirectory>${servers.folder}/4.4</outputDirectory></artifactItem>
+                <artifactItem><groupId>org.hdrhistogram</groupId><artifactId>HdrHistogram</artifactId><version>2.2.2</version><outputDirectory>${servers.folder}/4.4</outputDirectory></artifactItem>
+                <artifactItem><groupId>org.pcollections</groupId><artifactId>pcollections</artifactId><version>4.0.2</version><outputDirectory>${servers.folder}/4.4</outputDirectory></artifactItem>
+                <artifactItem><groupId>com.google.re2j</groupId><artifactId>re2j</artifactId><version>1.8</version><outputDirectory>${servers.folder}/4.4</outputDirectory></artifactItem>
+                <artifactItem><groupId>com.dynatrace.hash4j</groupId><artifactId>hash4j</artifactId><version>0.22.0</version><outputDirectory>${servers.folder}/4.4</outputDirectory></artifactItem>
+                <artifactItem><groupId>commons-validator</groupId><artifactId>commons-validator</artifactId><version>1.10.1</version><outputDirectory>${servers.folder}/4.4</outputDirectory></artifactItem>
+                <artifactItem><groupId>net.sourceforge.argparse4j</groupId><artifactId>argparse4j</artifactId><version>0.7.0</version><outputDirectory>${servers.folder}/4.4</outputDirectory></artifactItem>
+                <artifactItem><groupId>net.sf.jopt-simple</groupId><artifactId>jopt-simple</artifactId><version>5.0.4</version><outputDirectory>${servers.folder}/4.4</outputDirectory></artifactItem>
+                <artifactItem><groupId>at.yawk.lz4</groupId><artifactId>lz4-java</artifactId><version>1.11.2</version><outputDirectory>${servers.folder}/4.4</outputDirectory></artifactItem>
+                <artifactItem><groupId>org.xerial.snappy</groupId><artifactId>snappy-java</artifactId><version>1.1.10.7</version><outputDirectory>${servers.folder}/4.4</outputDirectory></artifactItem>
+                <artifactItem><groupId>com.github.luben</groupId><artifactId>zstd-jni</artifactId><version>1.5.7-17</version><outputDirectory>${servers.folder}/4.4</outputDirectory></artifactItem>
+                <artifactItem><groupId>org.slf4j</groupId><artifactId>slf4j-simple</artifactId><version>1.7.36</version><outputDirectory>${servers.folder}/logging</outputDirectory></artifactItem>
               </artifactItems>
             </configuration>
           </execution>

@@ -202,7 +202,7 @@ public final class QuorumStore implements MetadataStore {
 
   @Override
   public CompletionStage<Void> upgradeKraftVersion(boolean validateOnly) {
-    CompletableFuture<Void> stage = new CompletableFuture<>();
+    CompletableFuture<Void> stage = expected();
     int leaderEpoch = epoch;
     thread.run(
         _ -> {

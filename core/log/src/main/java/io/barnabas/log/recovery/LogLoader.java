@@ -16,6 +16,7 @@ import io.barnabas.log.segment.Segment;
 import io.barnabas.log.segment.SegmentContent;
 import io.barnabas.log.write.Flusher;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.List;
@@ -136,7 +137,11 @@ public final class LogLoader {
 
   private LeaderEpochs readEpochs(Volume volume) throws IOException {
     try {
-      return LeaderEpochs.decode(epochFile(), volume.readFully(epochFile()));
+      ByteBuffer content = volume.readFully(epochFile());
+      // Kafka's followers leave an empty file until they get a record.
+      return content.hasRemaining()
+          ? LeaderEpochs.decode(epochFile(), content)
+          : new LeaderEpochs();
     } catch (NoSuchFileException e) {
       return new LeaderEpochs();
     }

@@ -77,6 +77,20 @@ public final class KafkaMetadataLog {
     return new KafkaMetadataLog(MetadataLogLoader.load(volume, folder), quorum);
   }
 
+  /**
+   * Deletes what Kafka derives from its log, before a quorum of ours goes on in it. We do not keep
+   * those files up to date, and Kafka makes them anew when it comes back.
+   */
+  public static void dropIndexes(Volume volume, Path logDir) throws IOException {
+    Path folder = logDir.resolve(FileNames.FOLDER);
+    for (Volume.Entry entry : volume.list(folder)) {
+      if (entry.name().matches("leader-epoch-checkpoint|\\d+\\.(index|timeindex|snapshot)")) {
+        volume.delete(folder.resolve(entry.name()));
+      }
+    }
+    volume.syncDirectory(folder);
+  }
+
   /** The records of the newest snapshot; none where there is no snapshot. */
   public List<Message> snapshot() {
     return snapshot;

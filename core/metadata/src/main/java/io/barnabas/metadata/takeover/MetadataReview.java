@@ -59,7 +59,7 @@ public final class MetadataReview {
     if (others.remove(nodeId) ? !others.isEmpty() : !controllers.isEmpty()) {
       findings.add(
           Finding.refused(
-              "the metadata are those of the controllers %s, and this is node %d: only a single node that is broker and controller can be taken over"
+              "the metadata are those of the controllers %s, and this is node %d: only a single node that is broker and controller can be taken over by itself; to keep it in its cluster, start with its server.properties"
                   .formatted(new TreeSet<>(controllers), nodeId)));
     }
   }

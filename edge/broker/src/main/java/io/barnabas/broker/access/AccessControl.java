@@ -65,6 +65,11 @@ public final class AccessControl {
     }
   }
 
+  /** The same for requests that no broker has checked. */
+  public AccessControl ofClients() {
+    return new AccessControl(authorizer, image, false, audit);
+  }
+
   boolean isOn() {
     return authorizer.isPresent();
   }

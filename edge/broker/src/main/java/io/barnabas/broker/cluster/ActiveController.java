@@ -173,6 +173,7 @@ public final class ActiveController implements ControllerLink {
   /** Also fails with an {@link IOException}; the command may have been carried out then. */
   @Override
   public <R> CompletionStage<R> submit(Command<R> command) {
+
     return untilAnswered(() -> own.isLeading() ? sessions.submit(command) : handOn(command));
   }
 
@@ -187,7 +188,7 @@ public final class ActiveController implements ControllerLink {
   /** Asks the leader about the quorum, or for another one. Fails as {@link #submit} does. */
   public CompletionStage<Message> askLeader(ApiKey api, Message request, short version) {
     return untilAnswered(
-        () -> own.isLeading() ? store.answer(api, request, version) : ask(request));
+        () -> own.isLeading() ? store.answer(api, request, version) : ask(request, version));
   }
 
   private <R> CompletionStage<R> untilAnswered(Supplier<CompletionStage<R>> question) {
@@ -219,12 +220,16 @@ public final class ActiveController implements ControllerLink {
   }
 
   private <R> CompletionStage<R> ask(Message request) {
+    return ask(request, request.highestVersion());
+  }
+
+  private <R> CompletionStage<R> ask(Message request, short highestVersion) {
     Optional<InetSocketAddress> address = store.leader();
     if (address.isEmpty()) {
       return CompletableFuture.failedStage(new NotLeaderException(own.epoch(), own.epoch()));
     }
     return channelTo(address.get())
-        .ask(request, Message.class, PATIENCE_MS)
+        .ask(request, highestVersion, Message.class, PATIENCE_MS)
         .thenApply(ActiveController::answerOf);
   }
 

@@ -20,9 +20,14 @@ import io.barnabas.protocol.message.BrokerRegistrationResponse;
 import io.barnabas.protocol.primitive.Uuid;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
+import java.util.stream.Stream;
 
 /** Makes this broker known to the controller. To be used on the home shard. */
 final class BrokerIdentity {
+  /** Tells our registrations from Apache Kafka's, whose crash may take the ends of logs. */
+  private static final FeatureRange JOURNAL =
+      new FeatureRange("barnabas.journal", (short) 0, (short) 1);
+
   private final BrokerConfig config;
   private final LogDirs logDirs;
   private final ControllerLink controller;
@@ -42,18 +47,22 @@ final class BrokerIdentity {
    */
   CompletionStage<Long> register(Shard home, List<Listener> advertised, Uuid incarnation) {
     BrokerRegistrationRequest request =
-        new BrokerRegistrationRequest()
-            .brokerId(config.nodeId())
-            .clusterId(logDirs.clusterId())
-            .incarnationId(incarnation)
-            .previousBrokerEpoch(rememberedEpoch())
-            .listeners(advertised.stream().map(BrokerIdentity::endpoint).toList())
-            .features(features())
-            .rack(config.rack())
-            .logDirs(logDirs.directoryIds());
+        describe(advertised, incarnation).previousBrokerEpoch(rememberedEpoch());
     return Patience.of(config, home)
         .untilAnswered(
             () -> controller.submit(new Command.RegisterBroker(request)).thenApply(this::epochOf));
+  }
+
+  /** What this broker says of itself. */
+  BrokerRegistrationRequest describe(List<Listener> advertised, Uuid incarnation) {
+    return new BrokerRegistrationRequest()
+        .brokerId(config.nodeId())
+        .clusterId(logDirs.clusterId())
+        .incarnationId(incarnation)
+        .listeners(advertised.stream().map(BrokerIdentity::endpoint).toList())
+        .features(features())
+        .rack(config.rack())
+        .logDirs(logDirs.directoryIds());
   }
 
   /**
@@ -62,7 +71,9 @@ final class BrokerIdentity {
    */
   private long rememberedEpoch() {
     BrokerRegistration lastRun = controller.image().brokers().get(config.nodeId());
-    return lastRun != null && hasDisksOf(lastRun) && (wasClosedInOrder() || isAllJournaled())
+    return lastRun != null
+            && hasDisksOf(lastRun)
+            && (wasClosedInOrder() || (lastRun.features().contains(JOURNAL) && isAllJournaled()))
         ? lastRun.epoch()
         : -1;
   }
@@ -104,7 +115,7 @@ final class BrokerIdentity {
   }
 
   private static List<Feature> features() {
-    return FeatureRange.ofThisRelease().stream()
+    return Stream.concat(FeatureRange.ofThisRelease().stream(), Stream.of(JOURNAL))
         .map(
             it ->
                 new Feature()

@@ -2,12 +2,14 @@ package io.barnabas.broker.cluster;
 
 import io.barnabas.broker.partition.Partitions;
 import io.barnabas.broker.security.Network;
+import io.barnabas.broker.storage.DirectoryReports;
 import io.barnabas.broker.storage.GivenPartitions;
 import io.barnabas.broker.storage.LogDirMoves;
 import io.barnabas.broker.storage.LogDirWatch;
 import io.barnabas.broker.storage.LogDirs;
 import io.barnabas.broker.storage.StrayLogs;
 import io.barnabas.broker.takeover.KafkaTakeover;
+import io.barnabas.broker.takeover.TieredTopics;
 import io.barnabas.environment.Shard;
 import io.barnabas.log.directory.LogDirectory;
 import io.barnabas.log.journal.JournalTerms;
@@ -44,6 +46,7 @@ public final class ClusterMember {
   private final ControllerLink controller;
   private final Heartbeats heartbeats;
   private final LocalPartitions local;
+  private final DirectoryReports directories;
 
   /** The way by which other nodes reach this one's controller. */
   public interface Door {
@@ -69,6 +72,7 @@ public final class ClusterMember {
         new AlteredPartitions(
             config.nodeId(), heartbeats::epoch, new ControllerClient(home, controller));
     this.local = new LocalPartitions(config, shards, network.toBrokers(), logDirs, inSyncChanges);
+    this.directories = new DirectoryReports(home, config, controller, logDirs, local.logDirWatch());
   }
 
   private static ControllerLink controller(
@@ -103,6 +107,7 @@ public final class ClusterMember {
         .thenCompose(
             cluster ->
                 LogDirs.open(home, paths, config.nodeId(), journalTerms(config.storage()), cluster))
+        .thenCompose(logDirs -> logDirs.withMetadataDir(home, config.storage().metadataLogDir()))
         .thenApply(logDirs -> new ClusterMember(config, shards, network, logDirs, door.address()))
         .thenCompose(
             member ->
@@ -119,9 +124,10 @@ public final class ClusterMember {
   }
 
   private CompletionStage<Void> load(Door door) {
-    return takeOver()
+    return KafkaTakeover.of(home, logDirs, config)
         .thenCompose(_ -> openDoor(door))
         .thenCompose(_ -> controller.open())
+        .thenApply(loaded -> TieredTopics.requireNone(loaded, config.nodeId()))
         .thenCompose(loaded -> strays(loaded).clear())
         .thenCompose(_ -> beginEpochs())
         .thenCompose(_ -> clearWhatWentMeanwhile())
@@ -146,12 +152,6 @@ public final class ClusterMember {
         : CompletableFuture.completedStage(null);
   }
 
-  private CompletionStage<Void> takeOver() {
-    return config.cluster().isController()
-        ? KafkaTakeover.of(home, logDirs, Path.of(config.storage().metadataLogDir()))
-        : CompletableFuture.completedStage(null);
-  }
-
   /** Logs that were all closed in order have lost nothing of which consumers would have to hear. */
   private CompletionStage<Long> beginEpochs() {
     boolean isDue = !logDirs.directories().stream().allMatch(LogDirectory::wasCleanShutdown);
@@ -171,12 +171,18 @@ public final class ClusterMember {
    */
   public CompletionStage<Void> announce(List<Listener> advertised) {
     UUID incarnation = home.randomness().nextUuid();
-    return new BrokerIdentity(config, logDirs, controller)
-        .register(
-            home,
-            advertised,
-            new Uuid(incarnation.getMostSignificantBits(), incarnation.getLeastSignificantBits()))
-        .thenCompose(heartbeats::start);
+    BrokerIdentity identity = new BrokerIdentity(config, logDirs, controller);
+    Uuid run =
+        new Uuid(incarnation.getMostSignificantBits(), incarnation.getLeastSignificantBits());
+    return identity
+        .register(home, advertised, run)
+        .thenCompose(
+            epoch -> {
+              if (config.cluster().isQuorum()) {
+                directories.start(epoch, () -> identity.describe(advertised, run));
+              }
+              return heartbeats.start(epoch, directories::failed);
+            });
   }
 
   /** Hands over what this broker leads, before it closes; completes when others lead it. */
@@ -219,6 +225,7 @@ public final class ClusterMember {
    * else from being closed.
    */
   public CompletionStage<Void> stop() {
+    directories.close();
     return local
         .close()
         .thenCompose(

@@ -16,6 +16,7 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -65,7 +66,9 @@ final class ExistingCluster {
   }
 
   private static Optional<String> idOnDisk(Volume volume, BrokerConfig config) throws IOException {
-    for (String logDir : config.storage().logDirs()) {
+    List<String> directories = new ArrayList<>(config.storage().logDirs());
+    directories.add(config.storage().metadataLogDir());
+    for (String logDir : directories) {
       Optional<MetaProperties> owner = MetaProperties.read(volume, Path.of(logDir));
       if (owner.isPresent()) {
         return owner.get().clusterId();

@@ -9,8 +9,11 @@ import io.barnabas.metadata.image.BrokerRegistration;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.message.BrokerHeartbeatRequest;
 import io.barnabas.protocol.message.BrokerHeartbeatResponse;
+import io.barnabas.protocol.primitive.Uuid;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -36,6 +39,7 @@ final class Heartbeats {
   private final CompletableFuture<Void> inService = new CompletableFuture<>();
   private final CompletableFuture<Void> left = new CompletableFuture<>();
   private volatile long epoch = -1;
+  private Supplier<List<Uuid>> failedDirectories = List::of;
   private boolean isLeaving;
   private boolean isFailing;
   private boolean ended;
@@ -53,8 +57,10 @@ final class Heartbeats {
    * Begins; completes when the broker is in service and its own image says so.
    *
    * @param brokerEpoch what the registration gave
+   * @param failed tells the log directories that can't be used
    */
-  CompletionStage<Void> start(long brokerEpoch) {
+  CompletionStage<Void> start(long brokerEpoch, Supplier<List<Uuid>> failed) {
+    failedDirectories = failed;
     epoch = brokerEpoch;
     beat();
     return inService;
@@ -92,6 +98,7 @@ final class Heartbeats {
             .brokerId(nodeId)
             .brokerEpoch(epoch)
             .currentMetadataOffset(controller.image().offset())
+            .offlineLogDirs(failedDirectories.get())
             .wantShutDown(isLeaving);
     boolean wasLeaving = isLeaving;
     controller

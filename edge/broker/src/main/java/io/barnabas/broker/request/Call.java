@@ -1,5 +1,6 @@
 package io.barnabas.broker.request;
 
+import io.barnabas.broker.access.AccessControl;
 import io.barnabas.broker.access.Rights;
 import io.barnabas.broker.metrics.ShardMetrics;
 import io.barnabas.broker.quota.ClientQuotas;
@@ -93,7 +94,8 @@ public final class Call<Q extends Message> {
 
   /** What the sender may do. Whatever a handler does for it has to be asked for here first. */
   public Rights rights() {
-    return context.apis().access().of(info.requester(), info.apiKey());
+    AccessControl access = context.apis().access();
+    return (envelope == null ? access : access.ofClients()).of(info.requester(), info.apiKey());
   }
 
   public RequestInfo info() {

@@ -9,6 +9,7 @@ import io.barnabas.log.journal.JournalKey;
 import io.barnabas.log.journal.JournalTerms;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -47,6 +48,14 @@ public final class Journals {
         "The journal of the log directory %s can't be read: %s"
             .formatted(path, cause instanceof MalformedFileException ? cause.getMessage() : cause),
         cause);
+  }
+
+  /** The directories in which a run that did not end in order has left a journal. */
+  public List<Path> leftIn() {
+    return byDirectory.entrySet().stream()
+        .filter(it -> it.getValue().foundSequence() > 0)
+        .map(Map.Entry::getKey)
+        .toList();
   }
 
   public Map<Path, Journal> byDirectory() {

@@ -4,6 +4,7 @@ import io.barnabas.broker.partition.PartitionPlace;
 import io.barnabas.environment.Shard;
 import io.barnabas.log.TopicPartition;
 import io.barnabas.log.directory.LogDirectory;
+import io.barnabas.log.directory.MetaProperties;
 import io.barnabas.log.directory.PartitionFolder;
 import io.barnabas.log.journal.JournalTerms;
 import io.barnabas.protocol.primitive.Uuid;
@@ -42,6 +43,7 @@ public final class LogDirs {
   private final Placement placement = new Placement();
   private final Map<TopicPartition, String> undecided = new HashMap<>();
   private final Map<TopicPartition, Path> wishes = new HashMap<>();
+  private Optional<Uuid> metadataDirId = Optional.empty();
   private Function<Path, OptionalLong> usableBytes = _ -> OptionalLong.of(0);
 
   LogDirs(
@@ -109,12 +111,34 @@ public final class LogDirs {
     return owned.stream().flatMap(directory -> directory.owner().directoryId().stream()).toList();
   }
 
-  /** The id of one of the open directories; of another path, that of the first. */
+  /**
+   * Learns the id of {@code metadata.log.dir}. Kafka formats that too where it is none of these,
+   * and a quorum knows its voters by that id.
+   */
+  public CompletionStage<LogDirs> withMetadataDir(Shard shard, String metadataDir) {
+    Path path = Path.of(metadataDir);
+    if (owned.stream().anyMatch(it -> it.path().equals(path))
+        || offline.stream().anyMatch(it -> it.path().equals(path))) {
+      return CompletableFuture.completedStage(this);
+    }
+    return shard
+        .disk()
+        .lane(path.hashCode())
+        .submit(volume -> MetaProperties.read(volume, path))
+        .thenApply(
+            owner -> {
+              metadataDirId = owner.flatMap(MetaProperties::directoryId);
+              return this;
+            });
+  }
+
+  /** The id of an open directory or of the metadata's; where that has none, that of the first. */
   public Uuid directoryId(Path path) {
     return owned.stream()
         .filter(directory -> directory.path().equals(path))
         .flatMap(directory -> directory.owner().directoryId().stream())
         .findFirst()
+        .or(() -> metadataDirId)
         .orElseGet(() -> directoryIds().getFirst());
   }
 

@@ -13,7 +13,15 @@ final class Placement {
   private final Map<TopicPartition, List<LogDirectory>> directoriesOf = new HashMap<>();
   private final Map<LogDirectory, Integer> partitionCounts = new HashMap<>();
 
+  private long additions;
+
+  /** Goes up whenever a partition gets a place. */
+  long additions() {
+    return additions;
+  }
+
   void add(TopicPartition partition, LogDirectory directory) {
+    additions++;
     List<LogDirectory> before = directoriesOf.get(partition);
     if (before == null) {
       directoriesOf.put(partition, List.of(directory));

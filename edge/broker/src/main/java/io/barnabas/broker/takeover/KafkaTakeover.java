@@ -4,10 +4,14 @@ import io.barnabas.broker.storage.LogDirs;
 import io.barnabas.environment.Shard;
 import io.barnabas.environment.Volume;
 import io.barnabas.log.directory.DirectorySummary;
+import io.barnabas.metadata.config.BrokerConfig;
+import io.barnabas.metadata.config.ClusterConfig;
 import io.barnabas.metadata.store.KafkaMetadataLog;
 import io.barnabas.metadata.takeover.Finding;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -16,29 +20,39 @@ import org.slf4j.LoggerFactory;
  * Takes Kafka's log directories over at the start of a broker, where they are Kafka's: puts a
  * metadata log of ours in the place of Kafka's, which is kept. The logs of partitions stay as they
  * are. It is done whole or not at all, and a crash leaves something to be done again.
+ *
+ * <p>That is for a Kafka that was a cluster by itself. One node of several goes on in Kafka's
+ * metadata log as it is.
  */
 public final class KafkaTakeover {
   private static final Logger log = LoggerFactory.getLogger(KafkaTakeover.class);
 
   private final KafkaDirectories directories;
   private final long timestampMs;
+  private final BrokerConfig config;
+  private final List<Path> withJournal;
 
-  private KafkaTakeover(KafkaDirectories directories, long timestampMs) {
+  private KafkaTakeover(
+      KafkaDirectories directories, BrokerConfig config, List<Path> withJournal, long timestampMs) {
+    this.config = config;
+    this.withJournal = withJournal;
     this.directories = directories;
     this.timestampMs = timestampMs;
   }
 
   /**
-   * Completes when the metadata log is ours, or there is none yet; fails with {@link
+   * Completes when the metadata log can be opened, or there is none yet; fails with {@link
    * TakeoverRefusedException} where that can't be.
    *
    * @param home where the directories were opened
    */
-  public static CompletionStage<Void> of(Shard home, LogDirs logDirs, Path metadataDir) {
+  public static CompletionStage<Void> of(Shard home, LogDirs logDirs, BrokerConfig config) {
+    Path metadataDir = Path.of(config.storage().metadataLogDir());
     KafkaDirectories directories =
         new KafkaDirectories(
             logDirs.directories().stream().map(DirectorySummary::of).toList(), metadataDir);
-    KafkaTakeover takeover = new KafkaTakeover(directories, home.clock().wallMs());
+    KafkaTakeover takeover =
+        new KafkaTakeover(directories, config, logDirs.journals().leftIn(), home.clock().wallMs());
     return home.disk()
         .lane(metadataDir.hashCode())
         .submit(
@@ -51,19 +65,46 @@ public final class KafkaTakeover {
 
   private void run(Volume volume) throws IOException {
     Path metadataDir = directories.metadataDir();
-    directories.requireMetadata(volume);
+    if (config.cluster().isController()) {
+      directories.requireMetadata(volume);
+    }
     if (KafkaMetadataLog.finish(volume, metadataDir)) {
       log.info("The take-over of Kafka's directory {} is completed", metadataDir);
     }
     if (!directories.areKafkas(volume)) {
       return;
     }
-    TakeoverPlan plan = TakeoverPlan.make(volume, directories, directories.owner(volume));
+    requireNoJournal();
+    TakeoverPlan plan =
+        namesOtherNodes()
+            ? null
+            : TakeoverPlan.make(volume, directories, directories.owner(volume));
+    if (plan == null || (config.cluster().isQuorum() && plan.hasOtherNodes())) {
+      KafkaMetadataLog.dropIndexes(volume, metadataDir);
+      log.info("This node takes the place of an Apache Kafka, with its data in {}", metadataDir);
+      return;
+    }
     if (!plan.isPossible()) {
       throw new TakeoverRefusedException(plan.refusal(metadataDir));
     }
     Path kept = plan.log().replace(volume, metadataDir, plan.takenOver(), timestampMs);
     tell(plan, kept);
+  }
+
+  private boolean namesOtherNodes() {
+    ClusterConfig cluster = config.cluster();
+    return !cluster.isBroker()
+        || !cluster.isController()
+        || (cluster.isQuorum() && Set.copyOf(cluster.controllers()).size() > 1);
+  }
+
+  /** Kafka does not know journals. Its logs may have other records at the same offsets by now. */
+  private void requireNoJournal() {
+    if (!withJournal.isEmpty()) {
+      throw new TakeoverRefusedException(
+          "Apache Kafka has run on %s since Barnabas crashed there, so the journal no longer fits the logs: move the files *.journal away (bin/kafka-dump-log.sh shows what is in them)"
+              .formatted(withJournal.getFirst()));
+    }
   }
 
   private static void tell(TakeoverPlan plan, Path kept) {

@@ -4,6 +4,7 @@ import io.barnabas.environment.Volume;
 import io.barnabas.log.LogException;
 import io.barnabas.log.directory.DirectorySummary;
 import io.barnabas.log.directory.MetaProperties;
+import io.barnabas.metadata.image.BrokerRegistration;
 import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.metadata.image.KnownFeature;
 import io.barnabas.metadata.image.MetadataReplayException;
@@ -17,6 +18,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Describes what a take-over would come to.
@@ -90,6 +92,20 @@ public record TakeoverPlan(
   /** What was found of one weight, as sentences without full stop. */
   public List<String> findings(Finding.Weight weight) {
     return findings.stream().filter(f -> f.weight() == weight).map(Finding::text).toList();
+  }
+
+  /**
+   * Whether Kafka's cluster has another controller, or another broker that lives or has replicas.
+   */
+  boolean hasOtherNodes() {
+    Stream<Integer> brokers =
+        image.topics().all().stream()
+            .flatMap(topic -> topic.partitions().stream())
+            .flatMap(partition -> partition.replicas().stream());
+    Stream<Integer> alive =
+        image.brokers().values().stream().filter(it -> !it.isFenced()).map(BrokerRegistration::id);
+    return Stream.concat(log.controllers().stream(), Stream.concat(brokers, alive))
+        .anyMatch(id -> id != owner.nodeId());
   }
 
   /** How many partitions there are in all. */

@@ -3,9 +3,12 @@ package io.barnabas.broker.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.barnabas.broker.simulated.SimulatedQuorum;
+import io.barnabas.broker.simulated.WireClient;
 import io.barnabas.protocol.message.CreateTopicsRequest;
 import io.barnabas.protocol.message.CreateTopicsRequest.CreatableTopic;
 import io.barnabas.protocol.message.CreateTopicsResponse;
+import io.barnabas.protocol.message.DescribeClusterRequest;
+import io.barnabas.protocol.message.DescribeClusterResponse;
 import io.barnabas.protocol.message.DescribeQuorumRequest;
 import io.barnabas.protocol.message.DescribeQuorumResponse;
 import io.barnabas.protocol.message.DescribeQuorumResponse.ReplicaState;
@@ -14,7 +17,13 @@ import io.barnabas.protocol.message.MetadataResponse;
 import io.barnabas.protocol.message.MetadataResponse.MetadataResponseTopic;
 import io.barnabas.protocol.message.RemoveRaftVoterRequest;
 import io.barnabas.protocol.message.RemoveRaftVoterResponse;
+import io.barnabas.protocol.message.UpdateFeaturesRequest;
+import io.barnabas.protocol.message.UpdateFeaturesRequest.FeatureUpdateKey;
+import io.barnabas.protocol.message.UpdateFeaturesResponse;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 
 /** Three nodes, each a broker and a controller, simulated with Kafka's own Raft library. */
@@ -41,6 +50,10 @@ class QuorumTest {
   }
 
   private List<ReplicaState> voterStates(int askedNode) {
+    return voterStates(askedNode, 2);
+  }
+
+  private List<ReplicaState> voterStates(int askedNode, int version) {
     DescribeQuorumRequest question =
         new DescribeQuorumRequest()
             .topics(
@@ -49,7 +62,7 @@ class QuorumTest {
                         .topicName("__cluster_metadata")
                         .partitions(
                             List.of(new DescribeQuorumRequest.PartitionData().partitionIndex(0)))));
-    DescribeQuorumResponse answer = cluster.connect(askedNode).ask(2, question);
+    DescribeQuorumResponse answer = cluster.connect(askedNode).ask(version, question);
     return answer.topics().getFirst().partitions().getFirst().currentVoters();
   }
 
@@ -109,5 +122,43 @@ class QuorumTest {
       cluster.await(() -> topics(killed).contains("after-" + killed));
     }
     cluster.await(() -> topics(2).equals(List.of("a", "after-1", "after-2", "after-3")));
+  }
+
+  @Test
+  void everyNodeDescribesTheQuorumToOldClients() {
+    cluster.start(1, 2, 3);
+    for (int node = 1; node <= 3; node++) {
+      assertThat(voterStates(node, 0)).hasSize(3);
+      assertThat(voterStates(node, 1)).hasSize(3);
+    }
+  }
+
+  @Test
+  void fixedVotersCanBeRemovedAfterKraftVersionIsUpgraded() {
+    cluster.start(1, 2, 3);
+    UpdateFeaturesRequest upgrade =
+        new UpdateFeaturesRequest()
+            .featureUpdates(
+                List.of(
+                    new FeatureUpdateKey().feature("kraft.version").maxVersionLevel((short) 1)));
+    cluster.await(
+        () -> cluster.connect(1).<UpdateFeaturesResponse>ask(2, upgrade).errorCode() == 0);
+    create(1, "a");
+    remove(3);
+    cluster.await(() -> voters(2).equals(List.of(1, 2)));
+  }
+
+  @Test
+  void everyControllerNamesAllAndTheActiveOne() {
+    cluster.start(1, 2, 3);
+    Set<Integer> active = new HashSet<>();
+    for (int node = 1; node <= 3; node++) {
+      WireClient controller = cluster.connectToController(node);
+      Supplier<DescribeClusterResponse> answer =
+          () -> controller.ask(1, new DescribeClusterRequest().endpointType((byte) 2));
+      cluster.await(() -> answer.get().brokers().size() == 3);
+      active.add(answer.get().controllerId());
+    }
+    assertThat(active).hasSize(1).isSubsetOf(1, 2, 3);
   }
 }

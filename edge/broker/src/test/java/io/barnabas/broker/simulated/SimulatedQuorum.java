@@ -222,6 +222,10 @@ public final class SimulatedQuorum {
     return new WireClient(world, port(node));
   }
 
+  public WireClient connectToController(int node) {
+    return new WireClient(world, controllerPort(node));
+  }
+
   public SimulatedWorld world() {
     return world;
   }

@@ -190,4 +190,15 @@ class KafkaTakeoverTest {
     assertThat(broker.failedStart()).hasMessageContainingAll(DATA.toString(), "ZooKeeper");
     assertThat(files(DATA)).isEqualTo(before);
   }
+
+  @Test
+  void aJournalFromBeforeKafkasLastRunIsNotReplayed() throws IOException {
+    broker.start();
+    topics().produce("orders", 1, Topics.batch(10));
+    elect(4);
+    broker.crash();
+    assertThat(broker.failedStart())
+        .hasMessageContainingAll("Apache Kafka has run on " + DATA, "*.journal");
+    assertThat(volume.exists(DATA.resolve("1.journal"))).isTrue();
+  }
 }

@@ -60,15 +60,27 @@ public final class DiskRaftLog implements RaftLog {
       }
     }
     BatchIndex index = new BatchIndex();
-    Segments segments = Segments.open(volume, folder, batch -> addNext(index, batch));
+    SnapshotFiles snapshots = SnapshotFiles.open(volume, folder);
+    // Kafka keeps a week of batches that its latest snapshot stands for, two of each second.
+    OffsetAndEpoch latest = snapshots.latest().orElse(new OffsetAndEpoch(0, 0));
+    snapshots.deleteBefore(latest);
+    Segments segments =
+        Segments.open(
+            volume,
+            folder,
+            batch -> {
+              if (batch.nextOffset() > latest.offset()) {
+                addNext(index, batch);
+              }
+            });
     try {
-      DiskRaftLog log = new DiskRaftLog(segments, SnapshotFiles.open(volume, folder), index);
+      DiskRaftLog log = new DiskRaftLog(segments, snapshots, index);
       log.startOffset = log.findStart(folder);
       log.highWatermark = log.startOffset;
       index.dropBefore(log.startOffset);
       log.truncateToLatestSnapshot();
       return log;
-    } catch (IOException | RuntimeException e) {
+    } catch (RuntimeException e) {
       segments.abandon();
       throw e;
     }

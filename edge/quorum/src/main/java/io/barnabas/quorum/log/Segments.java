@@ -21,6 +21,7 @@ final class Segments {
   private static final Logger log = LoggerFactory.getLogger(Segments.class);
   private static final String SUFFIX = ".log";
   private static final int OFFSET_DIGITS = 20;
+  private static final int PIECE_BYTES = 1 << 20;
 
   private final Volume volume;
   private final Path folder;
@@ -95,23 +96,48 @@ final class Segments {
 
   private void load(long baseOffset, Segment segment, Consumer<BatchIndex.Entry> batches)
       throws IOException {
-    ByteBuffer content = ByteBuffer.allocate(Math.toIntExact(segment.file.size()));
-    segment.file.read(content, 0);
-    content.flip();
+    long fileBytes = segment.file.size();
+    // In pieces: a segment that Kafka has written may be larger than the heap.
+    boolean goesOn = true;
+    while (goesOn && segment.sizeBytes < fileBytes) {
+      goesOn = loadPiece(baseOffset, segment, batches);
+    }
+    if (segment.sizeBytes < fileBytes) {
+      cutDamage(baseOffset, segment, fileBytes - segment.sizeBytes);
+    }
+  }
+
+  /** Takes the next whole batches into the segment; false where there is none. */
+  private static boolean loadPiece(
+      long baseOffset, Segment segment, Consumer<BatchIndex.Entry> batches) throws IOException {
+    ByteBuffer piece = readNext(segment, PIECE_BYTES);
+    if (piece.limit() == PIECE_BYTES && !isBatchAt(piece, 0)) {
+      // A batch begins with its offset, and with the size of all that follows these two.
+      piece =
+          readNext(
+              segment,
+              Long.BYTES + Integer.BYTES + Integer.toUnsignedLong(piece.getInt(Long.BYTES)));
+    }
     int position = 0;
-    while (isBatchAt(content, position)) {
-      RecordBatch batch = RecordBatch.at(content, position);
-      Place place = new Place(baseOffset, position, batch.sizeBytes());
+    while (isBatchAt(piece, position)) {
+      RecordBatch batch = RecordBatch.at(piece, position);
+      Place place = new Place(baseOffset, segment.sizeBytes + position, batch.sizeBytes());
       batches.accept(
           new BatchIndex.Entry(
               batch.baseOffset(), batch.nextOffset(), batch.partitionLeaderEpoch(), place));
       position += batch.sizeBytes();
     }
-    segment.sizeBytes = position;
-    segment.syncedBytes = position;
-    if (position < content.limit()) {
-      cutDamage(baseOffset, segment, content.limit() - position);
-    }
+    segment.sizeBytes += position;
+    segment.syncedBytes = segment.sizeBytes;
+    return position > 0;
+  }
+
+  private static ByteBuffer readNext(Segment segment, long maxBytes) throws IOException {
+    ByteBuffer piece =
+        ByteBuffer.allocate(
+            Math.toIntExact(Math.min(maxBytes, segment.file.size() - segment.sizeBytes)));
+    segment.file.read(piece, segment.sizeBytes);
+    return piece.flip();
   }
 
   private static boolean isBatchAt(ByteBuffer content, int position) {

@@ -219,4 +219,20 @@ class DiskRaftLogTest {
     log.appendAsFollower(batch(0, 5, 1), 4);
     assertThat(log.endOffset().offset()).isZero();
   }
+
+  @Test
+  void aLongSegmentIsReadInPiecesAndKnownFromItsLatestSnapshotOn() throws IOException {
+    for (int i = 0; i < 30; i++) {
+      append(1, 5_000);
+    }
+    append(1, 150_000);
+    append(2, 1);
+    commitAll();
+    snapshot(new OffsetAndEpoch(10_000, 1));
+    snapshot(new OffsetAndEpoch(145_000, 1));
+    reopen();
+    assertThat(log.startOffset()).isEqualTo(145_000);
+    assertThat(read(145_000, Isolation.UNCOMMITTED, Integer.MAX_VALUE))
+        .containsExactly(145_000L, 150_000L, 300_000L);
+  }
 }

@@ -1,5 +1,6 @@
 package io.barnabas.conformance.broker;
 
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -9,29 +10,34 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Apache Kafka, broker and controller in one process, so that a scenario can be shown to be true of
- * it.
+ * Apache Kafka, broker and controller in one process unless the settings name its roles, so that a
+ * scenario can be shown to be true of it.
  *
  * @param jars the folder of its jars
  */
 record ApacheKafka(Path jars) implements Make {
   private static final String CLUSTER_ID = "4L6g3nShT-eMCtK--X86sw";
   private static final String PROTOCOLS = "listener.security.protocol.map";
+  private static final Path LOGGING = Path.of("target", "kafka-servers", "logging", "*");
   private static final String HEAP = "-Xmx512m";
 
   @Override
   public List<String> prepare(BrokerSettings settings, String java, List<String> commonOptions)
       throws IOException {
     Path properties = settings.folder().resolve("broker.properties");
-    BrokerSettings complete = complete(settings);
+    BrokerSettings complete =
+        settings.configs().containsKey("process.roles") ? settings : complete(settings);
     Files.writeString(properties, complete.properties());
     if (!Files.exists(settings.dataFolder().resolve("meta.properties"))) {
-      format(java, properties);
+      format(properties);
     }
     List<String> command = new ArrayList<>(List.of(java));
     command.addAll(commonOptions);
     command.addAll(SharedClasses.of("kafka-" + jars.getFileName()));
     command.addAll(List.of(HEAP, "-Dkafka.logs.dir=" + settings.folder()));
+    command.add(
+        "-Dorg.slf4j.simpleLogger.defaultLogLevel="
+            + System.getProperty("kafka.log.level", "warn"));
     command.addAll(List.of("-cp", classPath(), "kafka.Kafka", properties.toString()));
     return command;
   }
@@ -60,26 +66,19 @@ record ApacheKafka(Path jars) implements Make {
         : protocols + "," + base;
   }
 
-  private void format(String java, Path properties) throws IOException {
-    Command format =
-        Command.run(
-            "",
-            List.of(
-                java,
-                "-cp",
-                classPath(),
-                "kafka.tools.StorageTool",
-                "format",
-                "-t",
-                CLUSTER_ID,
-                "-c",
-                properties.toString()));
+  @Override
+  public Command storageTool(List<String> arguments) throws IOException {
+    return Command.java(classPath(), "kafka.tools.StorageTool", "", arguments);
+  }
+
+  private void format(Path properties) throws IOException {
+    Command format = storageTool(List.of("format", "-t", CLUSTER_ID, "-c", properties.toString()));
     if (format.exitCode() != 0) {
       throw new IOException("Kafka's format failed: " + format.output() + format.errors());
     }
   }
 
   private String classPath() {
-    return jars.resolve("*").toString();
+    return jars.resolve("*") + File.pathSeparator + LOGGING;
   }
 }

@@ -25,4 +25,9 @@ record Barnabas() implements Make {
     command.addAll(List.of("--override", "num.network.threads=" + SHARDS));
     return command;
   }
+
+  @Override
+  public Command storageTool(List<String> arguments) throws IOException {
+    return Tools.ofBarnabas("io.barnabas.cli.storage.StorageCommand", arguments);
+  }
 }

@@ -77,7 +77,8 @@ public record BrokerSettings(
     return Integer.parseInt(listener.substring(listener.lastIndexOf(':') + 1));
   }
 
-  String properties() {
+  /** The text of its server.properties. */
+  public String properties() {
     return configs.entrySet().stream()
         .map(config -> config.getKey() + "=" + config.getValue() + "\n")
         .collect(Collectors.joining());

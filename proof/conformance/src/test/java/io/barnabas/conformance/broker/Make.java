@@ -15,6 +15,14 @@ public interface Make {
   List<String> prepare(BrokerSettings settings, String java, List<String> commonOptions)
       throws IOException;
 
+  /** Runs its {@code kafka-storage.sh}. */
+  Command storageTool(List<String> arguments) throws IOException;
+
+  /** Ours. */
+  static Make barnabas() {
+    return new Barnabas();
+  }
+
   /**
    * The one under test: ours, unless {@code -Dconformance.kafka} names a folder with Apache Kafka's
    * jars. A scenario that is right passes with both; what only ours has is not asked of the other.

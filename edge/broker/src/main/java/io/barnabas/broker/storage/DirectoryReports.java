@@ -1,0 +1,166 @@
+package io.barnabas.broker.storage;
+
+import io.barnabas.environment.Shard;
+import io.barnabas.environment.Timers.Timer;
+import io.barnabas.log.TopicPartition;
+import io.barnabas.log.directory.LogDirectory;
+import io.barnabas.metadata.config.BrokerConfig;
+import io.barnabas.metadata.controller.Command;
+import io.barnabas.metadata.controller.ControllerLink;
+import io.barnabas.metadata.image.BrokerRegistration;
+import io.barnabas.metadata.image.ReplicaSet;
+import io.barnabas.metadata.image.TopicImage;
+import io.barnabas.protocol.message.AssignReplicasToDirsRequest;
+import io.barnabas.protocol.message.AssignReplicasToDirsRequest.DirectoryData;
+import io.barnabas.protocol.message.AssignReplicasToDirsRequest.PartitionData;
+import io.barnabas.protocol.message.AssignReplicasToDirsRequest.TopicData;
+import io.barnabas.protocol.message.BrokerRegistrationRequest;
+import io.barnabas.protocol.primitive.Uuid;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Tells the controller in which log directory each replica is, and which directories work
+ * (KIP-858). It compares what is with what the metadata say, so a report that got lost is made
+ * again. To be used on the home shard.
+ */
+public final class DirectoryReports {
+  private static final long LOOK_EVERY_MS = 1_000;
+
+  /** Kafka's controllers take no more than 2,250 at a time. */
+  private static final int MAX_REPLICAS = 2_000;
+
+  private final Shard home;
+  private final int nodeId;
+  private final ControllerLink controller;
+  private final LogDirs logDirs;
+  private final LogDirWatch watch;
+
+  /** The count of {@link Placement#additions} at which the metadata were last found right. */
+  private long agreedAt = -1;
+
+  private @Nullable Timer next;
+  private boolean isOn;
+
+  private record Replica(Uuid directory, Uuid topicId, int partition) {}
+
+  public DirectoryReports(
+      Shard home,
+      BrokerConfig config,
+      ControllerLink controller,
+      LogDirs logDirs,
+      LogDirWatch watch) {
+    this.home = home;
+    this.nodeId = config.nodeId();
+    this.controller = controller;
+    this.logDirs = logDirs;
+    this.watch = watch;
+  }
+
+  /**
+   * Begins to report.
+   *
+   * @param registration makes the request with which this run has registered
+   */
+  public void start(long brokerEpoch, Supplier<BrokerRegistrationRequest> registration) {
+    isOn = true;
+    look(brokerEpoch, registration);
+  }
+
+  /** The directories that have failed, for heartbeats. The protocol can't say that all have. */
+  public List<Uuid> failed() {
+    return isOn && !ids(true).isEmpty() ? ids(false) : List.of();
+  }
+
+  private List<Uuid> ids(boolean usable) {
+    return logDirs.owned().stream()
+        .filter(it -> watch.isUsable(it.path()) == usable)
+        .map(it -> logDirs.directoryId(it.path()))
+        .toList();
+  }
+
+  private void look(long epoch, Supplier<BrokerRegistrationRequest> registration) {
+    report(epoch, registration)
+        .whenComplete(
+            (_, _) -> {
+              if (isOn) {
+                next = home.timers().schedule(LOOK_EVERY_MS, () -> look(epoch, registration));
+              }
+            });
+  }
+
+  private CompletionStage<?> report(long epoch, Supplier<BrokerRegistrationRequest> registration) {
+    BrokerRegistration self = controller.image().brokers().get(nodeId);
+    if (self != null && self.epoch() == epoch && !self.logDirs().containsAll(ids(true))) {
+      // A directory works again. Only a registration can say so; that of the same run keeps its
+      // epoch.
+      return controller.submit(new Command.RegisterBroker(registration.get().logDirs(ids(true))));
+    }
+    long additions = logDirs.placement().additions();
+    List<Replica> misplaced = additions == agreedAt ? List.of() : misplaced();
+    if (misplaced.isEmpty()) {
+      agreedAt = additions;
+      return CompletableFuture.completedStage(null);
+    }
+    return controller.submit(new Command.AssignReplicasToDirs(request(epoch, misplaced)));
+  }
+
+  private List<Replica> misplaced() {
+    List<Replica> found = new ArrayList<>();
+    for (TopicImage topic : controller.image().topics().all()) {
+      for (int number = 0;
+          number < topic.partitions().size() && found.size() < MAX_REPLICAS;
+          number++) {
+        ReplicaSet replicas = topic.partitions().get(number).replicaSet();
+        if (replicas.replicas().contains(nodeId)) {
+          Uuid actual = directoryOf(new TopicPartition(topic.name(), number));
+          if (!actual.equals(replicas.directoryOf(nodeId))) {
+            found.add(new Replica(actual, topic.id(), number));
+          }
+        }
+      }
+    }
+    return found;
+  }
+
+  private Uuid directoryOf(TopicPartition partition) {
+    List<LogDirectory> places = logDirs.placement().directoriesOf(partition);
+    return places.isEmpty()
+        ? ReplicaSet.LOST_DIRECTORY
+        : logDirs.directoryId(places.getFirst().path());
+  }
+
+  private AssignReplicasToDirsRequest request(long epoch, List<Replica> replicas) {
+    Map<Uuid, Map<Uuid, TopicData>> byDirectory = new LinkedHashMap<>();
+    for (Replica replica : replicas) {
+      byDirectory
+          .computeIfAbsent(replica.directory(), _ -> new LinkedHashMap<>())
+          .computeIfAbsent(
+              replica.topicId(), id -> new TopicData().topicId(id).partitions(new ArrayList<>()))
+          .partitions()
+          .add(new PartitionData().partitionIndex(replica.partition()));
+    }
+    List<DirectoryData> directories = new ArrayList<>();
+    byDirectory.forEach(
+        (id, topics) ->
+            directories.add(new DirectoryData().id(id).topics(List.copyOf(topics.values()))));
+    return new AssignReplicasToDirsRequest()
+        .brokerId(nodeId)
+        .brokerEpoch(epoch)
+        .directories(directories);
+  }
+
+  /** Reports no more. */
+  public void close() {
+    isOn = false;
+    if (next != null) {
+      next.cancel();
+    }
+  }
+}

@@ -1,0 +1,34 @@
+package io.barnabas.broker.takeover;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.barnabas.metadata.image.ClusterImage;
+import io.barnabas.metadata.image.ConfigResource;
+import io.barnabas.metadata.image.ImageDelta;
+import io.barnabas.protocol.metadata.ConfigRecord;
+import io.barnabas.protocol.metadata.PartitionRecord;
+import io.barnabas.protocol.metadata.TopicRecord;
+import io.barnabas.protocol.primitive.Uuid;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class TieredTopicsTest {
+  @Test
+  void onlyABrokerWithAReplicaOfOneIsRefused() {
+    ImageDelta delta = new ImageDelta(ClusterImage.empty("c"));
+    Uuid id = new Uuid(1, 1);
+    delta.replay(new TopicRecord().name("far").topicId(id));
+    delta.replay(new PartitionRecord().topicId(id).partitionId(0).replicas(List.of(1)));
+    delta.replay(
+        new ConfigRecord()
+            .resourceType(ConfigResource.Type.TOPIC.id())
+            .resourceName("far")
+            .name("remote.storage.enable")
+            .value("true"));
+    ClusterImage image = delta.apply();
+    assertThat(TieredTopics.requireNone(image, 2)).isSameAs(image);
+    assertThatThrownBy(() -> TieredTopics.requireNone(image, 1))
+        .hasMessageContaining("Topic far is tiered");
+  }
+}
