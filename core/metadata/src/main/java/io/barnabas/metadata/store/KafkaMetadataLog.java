@@ -66,14 +66,17 @@ public final class KafkaMetadataLog {
   }
 
   /**
-   * Reads it, and changes nothing.
+   * Reads it, or one of ours, and changes nothing.
    *
    * @throws MetadataStoreException where it is damaged, or has records of a later release
    */
   public static KafkaMetadataLog read(Volume volume, Path logDir) throws IOException {
     Path folder = logDir.resolve(FileNames.FOLDER);
+    Path state = folder.resolve(QuorumState.FILE_NAME);
     QuorumState quorum =
-        QuorumState.decode(volume.readFully(folder.resolve(QuorumState.FILE_NAME)));
+        volume.exists(state)
+            ? QuorumState.decode(volume.readFully(state))
+            : new QuorumState(-1, Set.of());
     return new KafkaMetadataLog(MetadataLogLoader.load(volume, folder), quorum);
   }
 
@@ -104,6 +107,11 @@ public final class KafkaMetadataLog {
   /** The offset behind the last record. */
   public long endOffset() {
     return end.endOffset();
+  }
+
+  /** The epoch of the last record. */
+  public int epoch() {
+    return end.epoch();
   }
 
   /** The ids of all controllers that are named anywhere. */

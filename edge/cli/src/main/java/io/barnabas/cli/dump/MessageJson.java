@@ -15,14 +15,14 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** Shows records and messages as JSON, with the fields that Kafka's tool shows, in its order. */
-final class MessageJson {
+public final class MessageJson {
   private static final JsonNodeFactory NODES = JsonNodeFactory.instance;
   private static final Pattern WORD_START = Pattern.compile("(?<=[a-z])(?=[A-Z])");
 
   private MessageJson() {}
 
   /** A metadata record with its type, as {@code {"type":"TOPIC_RECORD","version":0,"data":…}}. */
-  static String ofMetadata(Message record, short version) {
+  public static String ofMetadata(Message record, short version) {
     String type = WORD_START.matcher(record.getClass().getSimpleName()).replaceAll("_");
     ObjectNode node = NODES.objectNode();
     node.put("type", type.toUpperCase(Locale.ROOT));

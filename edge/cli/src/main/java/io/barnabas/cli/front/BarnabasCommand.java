@@ -7,6 +7,7 @@ import io.barnabas.cli.UsageException;
 import io.barnabas.cli.cluster.ClusterCommand;
 import io.barnabas.cli.demo.DemoCommand;
 import io.barnabas.cli.doctor.DoctorCommand;
+import io.barnabas.cli.metadata.MetadataCommand;
 import io.barnabas.cli.secure.SecureCommand;
 import io.barnabas.cli.ship.ShipCommand;
 import java.util.concurrent.Callable;
@@ -39,6 +40,7 @@ public final class BarnabasCommand implements Callable<Integer> {
         .addSubcommand(new DemoCommand(console))
         .addSubcommand(new DoctorCommand(console))
         .addSubcommand(new ImportKafkaCommand(console))
+        .addSubcommand(MetadataCommand.create(console))
         .addSubcommand(new PasswordCommand(console))
         .addSubcommand(new SecureCommand(console))
         .addSubcommand(new ShipCommand(console));
@@ -52,6 +54,6 @@ public final class BarnabasCommand implements Callable<Integer> {
   @Override
   public Integer call() {
     throw new UsageException(
-        "say what to do: cluster, demo, doctor, import-kafka, password, secure or ship");
+        "say what to do: cluster, demo, doctor, import-kafka, metadata, password, secure or ship");
   }
 }

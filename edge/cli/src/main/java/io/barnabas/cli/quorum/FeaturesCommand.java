@@ -4,37 +4,38 @@ import io.barnabas.cli.Console;
 import io.barnabas.cli.Tool;
 import io.barnabas.cli.ToolVersion;
 import io.barnabas.cli.UsageException;
-import io.barnabas.client.ClientException;
+import io.barnabas.metadata.image.KnownFeature;
+import io.barnabas.metadata.image.MetadataVersion;
+import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.message.ApiVersionsRequest;
 import io.barnabas.protocol.message.ApiVersionsResponse;
 import io.barnabas.protocol.message.ApiVersionsResponse.FinalizedFeatureKey;
 import io.barnabas.protocol.message.ApiVersionsResponse.SupportedFeatureKey;
+import io.barnabas.protocol.message.UpdateFeaturesRequest;
+import io.barnabas.protocol.message.UpdateFeaturesResponse;
 import java.nio.file.Path;
 import java.util.Comparator;
-import java.util.List;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Parameters;
 
 /** The command behind kafka-features.sh. */
 @Command(
     name = "kafka-features.sh",
     versionProvider = ToolVersion.class,
     sortOptions = false,
-    customSynopsis = "kafka-features.sh --bootstrap-server HOST:PORT describe",
-    description = "Shows the features of a cluster and their levels.",
-    footer = {"", "Example:", "  kafka-features.sh --bootstrap-server localhost:9092 describe"})
+    customSynopsis = "kafka-features.sh --bootstrap-server HOST:PORT ACTION [OPTION]...",
+    description = "Shows and changes the levels of a cluster's features.",
+    footer = {
+      "",
+      "Examples:",
+      "  kafka-features.sh --bootstrap-server localhost:9092 describe",
+      "  kafka-features.sh --bootstrap-server localhost:9092 upgrade --release-version 4.4"
+    })
 public final class FeaturesCommand implements Callable<Integer> {
-  private static final String METADATA_VERSION = "metadata.version";
-
-  /** What Kafka calls the level that this release writes. */
-  private static final short METADATA_LEVEL = 33;
-
-  private static final String METADATA_LEVEL_NAME = "4.4-IV2";
 
   private final Console console;
   @Mixin private final NodeConnection connection = new NodeConnection();
@@ -52,12 +53,11 @@ public final class FeaturesCommand implements Callable<Integer> {
   /** The command with its actions. */
   public static CommandLine create(Console console) {
     FeaturesCommand features = new FeaturesCommand(console);
-    CommandLine line = new CommandLine(features).addSubcommand(new Describe(features));
-    for (String change : List.of("upgrade", "downgrade", "disable")) {
-      line.addSubcommand(
-          change, new CommandLine(new Change()).setUnmatchedOptionsArePositionalParams(true));
-    }
-    return line;
+    return new CommandLine(features)
+        .addSubcommand(new Describe(features))
+        .addSubcommand("upgrade", new FeatureChange.Move(features, "upgrade"))
+        .addSubcommand("downgrade", new FeatureChange.Move(features, "downgrade"))
+        .addSubcommand(new FeatureChange.Disable(features));
   }
 
   /** Runs the tool. */
@@ -67,7 +67,19 @@ public final class FeaturesCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    throw new UsageException("say what to do: describe");
+    throw new UsageException("say what to do: describe, upgrade, downgrade or disable");
+  }
+
+  Console console() {
+    return console;
+  }
+
+  UpdateFeaturesResponse update(UpdateFeaturesRequest request) {
+    return connection.ask(
+        request,
+        UpdateFeaturesResponse.class,
+        it -> it.errorCode() != ErrorCode.NOT_CONTROLLER.code(),
+        config);
   }
 
   private void describe() {
@@ -101,8 +113,8 @@ public final class FeaturesCommand implements Callable<Integer> {
   }
 
   private static String level(String feature, short level) {
-    return feature.equals(METADATA_VERSION) && level == METADATA_LEVEL
-        ? METADATA_LEVEL_NAME
+    return feature.equals(KnownFeature.METADATA_VERSION.featureName())
+        ? MetadataVersion.nameOf(level)
         : Short.toString(level);
   }
 
@@ -114,23 +126,6 @@ public final class FeaturesCommand implements Callable<Integer> {
     @Override
     public void run() {
       features.describe();
-    }
-  }
-
-  /** Says what happens instead. */
-  @Command(
-      versionProvider = ToolVersion.class,
-      hidden = true,
-      description = "Not needed: a cluster gets the levels of its release by itself.")
-  private static final class Change implements Runnable {
-    @Parameters(hidden = true)
-    @SuppressWarnings("UnusedVariable")
-    private List<String> anything = List.of();
-
-    @Override
-    public void run() {
-      throw new ClientException(
-          "a cluster gets the levels of its release by itself, and keeps them; there is nothing to change");
     }
   }
 }

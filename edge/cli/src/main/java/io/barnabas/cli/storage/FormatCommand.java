@@ -2,16 +2,20 @@ package io.barnabas.cli.storage;
 
 import io.barnabas.cli.Console;
 import io.barnabas.cli.UsageException;
+import io.barnabas.cli.quorum.LevelOptions;
 import io.barnabas.client.ClientException;
 import io.barnabas.metadata.config.BrokerConfig;
+import io.barnabas.metadata.config.ClusterConfig;
 import io.barnabas.protocol.Message;
 import io.barnabas.protocol.primitive.Uuid;
 import io.barnabas.quorum.InitialVoters.Voter;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** {@code kafka-storage.sh format}. */
@@ -68,12 +72,7 @@ final class FormatCommand implements Callable<Integer> {
       description = "Join the controllers that are there.")
   private boolean joins;
 
-  @Option(
-      names = {"--release-version", "-r", "--feature", "-f"},
-      paramLabel = "VALUE",
-      description = "Taken so that scripts go on working; without effect.")
-  @SuppressWarnings("UnusedVariable")
-  private List<String> releases = List.of();
+  @Mixin private final LevelOptions levels = new LevelOptions();
 
   FormatCommand(Console console) {
     this.console = console;
@@ -96,14 +95,12 @@ final class FormatCommand implements Callable<Integer> {
       console.out().println("All of the log directories are already formatted.");
       return DONE;
     }
-    List<Message> records = NewUsers.of(users);
+    List<Message> records = new ArrayList<>(levels.ofNewCluster());
+    records.addAll(NewUsers.of(users));
     Path metadataDir = Path.of(server.storage().metadataLogDir());
     Uuid metadataDirId = RandomUuid.next();
     List<Voter> voters = voters(server, metadataDirId);
-    if (!records.isEmpty() && Math.max(voters.size(), server.cluster().controllers().size()) > 1) {
-      throw new ClientException(
-          "each of several controllers would begin with users of its own: format without --add-scram, and add them with kafka-configs.sh");
-    }
+
     Uuid ownId =
         voters.stream()
             .filter(voter -> voter.nodeId() == server.nodeId())
@@ -112,14 +109,25 @@ final class FormatCommand implements Callable<Integer> {
             .orElse(metadataDirId);
     directories.format(
         unformatted, clusterId, path -> path.equals(metadataDir) ? ownId : RandomUuid.next());
-    if (!voters.isEmpty()) {
-      directories.nameVoters(InitialControllers.of(server, voters));
-    }
-    if (!records.isEmpty()) {
-      directories.begin(records);
+    if (unformatted.size() == directories.paths().size() || unformatted.contains(metadataDir)) {
+      beginMetadata(server, directories, voters, records);
     }
     unformatted.forEach(path -> console.out().println("Formatting log directory " + path + "."));
     return DONE;
+  }
+
+  /** A node that joins others gets all from them. */
+  private void beginMetadata(
+      BrokerConfig server, LogDirectories directories, List<Voter> voters, List<Message> records) {
+    ClusterConfig cluster = server.cluster();
+    if (!voters.isEmpty()
+        || (cluster.isQuorum() && cluster.isController() && cluster.hasFixedVoters())) {
+      directories.nameVoters(InitialControllers.of(server, voters), records);
+    } else if ((levels.areGiven() || !users.isEmpty())
+        && !joins
+        && InitialControllers.knowsNoOther(server)) {
+      directories.begin(records);
+    }
   }
 
   /** Those that the log is to name; none where the configuration does, or nobody else will come. */

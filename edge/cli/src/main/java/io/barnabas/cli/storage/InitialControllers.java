@@ -2,9 +2,11 @@ package io.barnabas.cli.storage;
 
 import io.barnabas.client.ClientException;
 import io.barnabas.metadata.config.BrokerConfig;
+import io.barnabas.metadata.config.ClusterConfig;
 import io.barnabas.protocol.primitive.Uuid;
 import io.barnabas.quorum.InitialVoters;
 import io.barnabas.quorum.InitialVoters.Voter;
+import io.barnabas.quorum.QuorumMember;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.List;
@@ -12,7 +14,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** The controllers with which a new cluster begins, as an option names them. */
-final class InitialControllers {
+public final class InitialControllers {
   private static final Pattern FORM = Pattern.compile("(\\d+)@\\[?([^\\[\\]]+)\\]?:(\\d+):(.{22})");
 
   private InitialControllers() {}
@@ -50,7 +52,7 @@ final class InitialControllers {
   }
 
   /** The controller of a configuration, as the only one. */
-  static Voter alone(BrokerConfig config, Uuid directoryId) {
+  public static Voter alone(BrokerConfig config, Uuid directoryId) {
     return config.listeners().advertisedControllers().stream()
         .findFirst()
         .map(
@@ -66,7 +68,16 @@ final class InitialControllers {
                     "a controller needs a listener that controller.listener.names names"));
   }
 
-  static InitialVoters of(BrokerConfig config, List<Voter> voters) {
+  public static InitialVoters of(BrokerConfig config, List<Voter> voters) {
     return new InitialVoters(config.cluster().quorum().listener(), voters);
+  }
+
+  /** Whether a node would begin a cluster on an empty log, rather than look for one. */
+  public static boolean knowsNoOther(BrokerConfig config) {
+    ClusterConfig cluster = config.cluster();
+    return !cluster.isQuorum()
+        || (cluster.isController()
+            && QuorumMember.othersThan(alone(config, Uuid.ZERO).address(), cluster.controllers())
+                .isEmpty());
   }
 }

@@ -40,7 +40,7 @@ public final class LogDirectories {
     return paths;
   }
 
-  static boolean isFormatted(Path path) {
+  public static boolean isFormatted(Path path) {
     return Files.exists(path.resolve(MetaProperties.FILE_NAME));
   }
 
@@ -79,10 +79,10 @@ public final class LogDirectories {
     }
   }
 
-  /** Writes the first voters into the metadata log. */
-  void nameVoters(InitialVoters voters) {
+  /** Writes the first voters into the metadata log, with what their first leader is to append. */
+  void nameVoters(InitialVoters voters, List<Message> records) {
     try {
-      voters.write(new NioVolume(), metadataDir.resolve("__cluster_metadata-0"));
+      voters.write(new NioVolume(), metadataDir.resolve("__cluster_metadata-0"), records);
     } catch (IOException e) {
       throw new ClientException("can't write the metadata log in " + metadataDir + ": " + e, e);
     }

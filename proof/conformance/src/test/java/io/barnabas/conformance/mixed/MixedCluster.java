@@ -160,6 +160,12 @@ final class MixedCluster implements AutoCloseable {
     awaitWhole();
   }
 
+  /** Has a node stand still; nobody notices before its session ends. */
+  void freeze(int id) throws IOException {
+    assertThat(Command.run("", List.of("kill", "-STOP", "" + processes.get(id).pid())).exitCode())
+        .isZero();
+  }
+
   void kill(int id) throws IOException {
     processes.get(id).kill();
     forget(id);

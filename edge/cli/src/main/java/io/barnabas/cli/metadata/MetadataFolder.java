@@ -1,0 +1,124 @@
+package io.barnabas.cli.metadata;
+
+import io.barnabas.cli.storage.InitialControllers;
+import io.barnabas.cli.storage.LogDirectories;
+import io.barnabas.client.ClientException;
+import io.barnabas.environment.FileLockedException;
+import io.barnabas.environment.Volume;
+import io.barnabas.environment.real.NioVolume;
+import io.barnabas.log.directory.MetaProperties;
+import io.barnabas.metadata.config.BrokerConfig;
+import io.barnabas.metadata.takeover.MetadataCopy;
+import io.barnabas.protocol.primitive.Uuid;
+import io.barnabas.quorum.InitialVoters;
+import io.barnabas.quorum.InitialVoters.Voter;
+import java.io.Closeable;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+
+/** Reads and replaces the metadata log of a node, on its disk. */
+final class MetadataFolder {
+  private static final String NAME = "__cluster_metadata-0";
+
+  private final Volume volume = new NioVolume();
+  private final BrokerConfig config;
+  private final Path directory;
+
+  MetadataFolder(BrokerConfig config) {
+    this.config = config;
+    this.directory = Path.of(config.storage().metadataLogDir()).toAbsolutePath();
+  }
+
+  Path path() {
+    return directory.resolve(NAME);
+  }
+
+  /**
+   * The directory that says whose the log is. Kafka formats the metadata's own too; a broker of
+   * ours does not.
+   */
+  private Path formatted() {
+    return LogDirectories.isFormatted(directory)
+        ? directory
+        : Path.of(config.storage().logDirs().getFirst());
+  }
+
+  /** Empty for a node that is new. */
+  Optional<String> clusterId() throws IOException {
+    return MetaProperties.read(volume, formatted()).flatMap(MetaProperties::clusterId);
+  }
+
+  /** Empty where there is no log. */
+  Optional<MetadataCopy> read() throws IOException {
+    Optional<String> cluster = clusterId();
+    return cluster.isEmpty() || !volume.exists(path())
+        ? Optional.empty()
+        : Optional.of(MetadataCopy.read(volume, directory, cluster.get()));
+  }
+
+  /** Whether a node has written into the log; an import leaves only a snapshot. */
+  boolean hasSegments() throws IOException {
+    return volume.list(path()).stream().anyMatch(entry -> entry.name().endsWith(".log"));
+  }
+
+  /** Takes the lock that a running node of either make has. */
+  Closeable lock() throws IOException {
+    try {
+      return volume.lock(formatted().resolve(".lock"));
+    } catch (FileLockedException e) {
+      throw new ClientException(
+          "a node runs on " + formatted() + ": stop all nodes of the cluster first", e);
+    }
+  }
+
+  /**
+   * Writes a log beside the present one.
+   *
+   * @param isOnlyVoter whether the log is to name this node so; else it names nobody
+   */
+  Path prepare(MetadataCopy copy, boolean isOnlyVoter) throws IOException {
+    List<Voter> self =
+        isOnlyVoter ? List.of(InitialControllers.alone(config, directoryId())) : List.of();
+    InitialVoters voters = InitialControllers.of(config, self);
+    Path prepared = prepareEmpty();
+    voters.writeAgreed(volume, prepared, copy.image(), copy.epoch());
+    if (config.cluster().isQuorum()) {
+      voters.writeElection(volume, prepared, copy.epoch());
+    }
+    return prepared;
+  }
+
+  private Uuid directoryId() throws IOException {
+    return MetaProperties.read(volume, formatted())
+        .flatMap(MetaProperties::directoryId)
+        .orElseThrow(
+            () -> new ClientException(formatted() + " has no directory.id in its meta.properties"));
+  }
+
+  Path prepareEmpty() throws IOException {
+    Path prepared = unusedName();
+    volume.createDirectories(prepared);
+    return prepared;
+  }
+
+  /** Puts a prepared log in place; returns where the former one is kept. */
+  Optional<Path> replaceBy(Path prepared) throws IOException {
+    Optional<Path> kept = volume.exists(path()) ? Optional.of(unusedName()) : Optional.empty();
+    if (kept.isPresent()) {
+      volume.move(path(), kept.get());
+    }
+    volume.move(prepared, path());
+    volume.syncDirectory(directory);
+    return kept;
+  }
+
+  /**
+   * Kafka does not start beside a folder whose name it does not know, but it leaves strays alone.
+   */
+  private Path unusedName() {
+    return directory.resolve(NAME + "." + UUID.randomUUID().toString().replace("-", "") + "-stray");
+  }
+}

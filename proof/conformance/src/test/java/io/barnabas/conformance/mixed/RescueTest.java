@@ -1,0 +1,169 @@
+package io.barnabas.conformance.mixed;
+
+import static io.barnabas.conformance.mixed.MixedCluster.BARNABAS;
+import static io.barnabas.conformance.mixed.MixedCluster.BOTH;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.barnabas.conformance.broker.Command;
+import io.barnabas.conformance.broker.Folders;
+import io.barnabas.conformance.broker.KafkaServer;
+import io.barnabas.conformance.broker.Make;
+import io.barnabas.conformance.broker.Tools;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.TopicPartition;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.CleanupMode;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A cluster comes back from exported metadata, as the README says. */
+@Tag("long")
+@Timeout(600)
+class RescueTest {
+  private static final TopicPartition ORDERS = new TopicPartition("orders", 0);
+
+  @TempDir(cleanup = CleanupMode.ON_SUCCESS)
+  Path folder;
+
+  private final List<Integer> written = new ArrayList<>();
+
+  @Test
+  void twoOfThreeMachinesAreLostForGood() throws Exception {
+    try (MixedCluster cluster = new MixedCluster(folder, BOTH, BOTH, BOTH).withVotersInTheLog()) {
+      live(
+          cluster,
+          List.of(BARNABAS, BARNABAS, BARNABAS),
+          "--initial-controllers",
+          cluster.initialControllers());
+      Folders.delete(cluster.folder(1));
+      Folders.delete(cluster.folder(2));
+      importOn(cluster, 3, export(cluster, 3), "--standalone");
+      cluster.start(3, BARNABAS);
+      cluster.await(
+          () ->
+              assertThat(cluster.partitions())
+                  .allMatch(it -> it.leader() != null && it.leader().id() == 3));
+      cluster.set("controller.quorum.auto.join.enable", "true");
+      cluster.start(1, BARNABAS);
+      cluster.start(2, BARNABAS);
+      assertAllIsThere(cluster);
+      cluster.await(
+          () ->
+              assertThat(cluster.admin().describeMetadataQuorum().quorumInfo().get().voters())
+                  .hasSize(3));
+      cluster.kill(3);
+      write(cluster);
+    }
+  }
+
+  @Test
+  void allAddressesOfAMixedClusterHaveChanged() throws Exception {
+    try (MixedCluster cluster = new MixedCluster(folder, BOTH, BOTH, BOTH).withVotersInTheLog()) {
+      live(
+          cluster,
+          List.of(BARNABAS, KafkaServer.V4_4.make(), BARNABAS),
+          "--initial-controllers",
+          cluster.initialControllers());
+      cluster.giveAddresses();
+      cluster.withFixedVoters();
+      Path newest =
+          Stream.of(export(cluster, 1), export(cluster, 2), export(cluster, 3))
+              .max(Comparator.naturalOrder())
+              .orElseThrow();
+      for (int id = 1; id <= 3; id++) {
+        importOn(cluster, id, newest);
+      }
+      for (int id = 1; id <= 3; id++) {
+        cluster.start(id, cluster.make(id));
+      }
+      assertAllIsThere(cluster);
+    }
+  }
+
+  /** Leaves records and a group's offset behind, and kills all nodes. */
+  private void live(MixedCluster cluster, List<Make> makes, String... format) throws Exception {
+    for (int id = 1; id <= 3; id++) {
+      cluster.begin(id, makes.get(id - 1), format);
+    }
+    cluster.awaitWhole();
+    cluster.admin().createTopics(List.of(new NewTopic(ORDERS.topic(), 1, (short) 3))).all().get();
+    write(cluster);
+    try (var consumer = Load.consumer(cluster, Map.of("group.id", "billing"))) {
+      consumer.commitSync(Map.of(ORDERS, new OffsetAndMetadata(7)));
+    }
+    cluster.awaitWhole();
+    for (int id = 3; id >= 1; id--) {
+      cluster.freeze(id);
+    }
+    for (int id = 1; id <= 3; id++) {
+      cluster.kill(id);
+    }
+  }
+
+  private void write(MixedCluster cluster) throws Exception {
+    try (var producer = Load.producer(cluster, Map.of())) {
+      for (int i = 0; i < 20; i++) {
+        producer.send(new ProducerRecord<>(ORDERS.topic(), written.size())).get();
+        written.add(written.size());
+      }
+    }
+  }
+
+  private void assertAllIsThere(MixedCluster cluster) throws Exception {
+    cluster.awaitWhole();
+    write(cluster);
+    try (var consumer = Load.consumer(cluster, Map.of("group.id", "billing"))) {
+      assertThat(consumer.committed(Set.of(ORDERS)).get(ORDERS).offset()).isEqualTo(7);
+      consumer.assign(List.of(ORDERS));
+      consumer.seek(ORDERS, 0);
+      List<Integer> read = new ArrayList<>();
+      cluster.await(
+          () -> {
+            consumer.poll(Duration.ofMillis(100)).forEach(it -> read.add(it.value()));
+            assertThat(read).isEqualTo(written);
+          });
+    }
+    ReplicaBytes.assertEqual(cluster);
+  }
+
+  /** The file is named so that the newest comes last. */
+  private Path export(MixedCluster cluster, int id) throws IOException {
+    Command export = metadata(Stream.of("export", "--config", cluster.configFile(id)));
+    Matcher age = Pattern.compile("epoch (\\d+), offset (\\d+)").matcher(export.errors());
+    assertThat(age.find()).isTrue();
+    return Files.writeString(
+        folder.resolve("%9s-%9s.json".formatted(age.group(1), age.group(2))), export.output());
+  }
+
+  private static void importOn(MixedCluster cluster, int id, Path file, String... options)
+      throws IOException {
+    metadata(
+        Stream.concat(
+            Stream.of("import", "--config", cluster.configFile(id), file.toString()),
+            Stream.of(options)));
+  }
+
+  private static Command metadata(Stream<String> arguments) throws IOException {
+    Command run =
+        Tools.ofBarnabas(
+            "io.barnabas.cli.front.BarnabasCommand",
+            Stream.concat(Stream.of("metadata"), arguments).toList());
+    assertThat(run.exitCode()).as(run.errors()).isZero();
+    return run;
+  }
+}
