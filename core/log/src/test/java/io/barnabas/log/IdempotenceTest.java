@@ -100,6 +100,7 @@ class IdempotenceTest {
     append(1, 0, "a");
     append(1, 1, "b");
     log = fixture.restart(log);
+    assertThat(append(1, 0, "a")).isEqualTo(new AppendResult(0, 0, -1, 0, true));
     assertThat(append(1, 1, "b")).isEqualTo(new AppendResult(1, 1, -1, 0, true));
     assertThatThrownBy(() -> append(0, 2, "c"))
         .isInstanceOf(LogException.InvalidProducerEpoch.class);

@@ -34,6 +34,7 @@ import org.apache.kafka.storage.internals.log.EpochEntry;
 import org.apache.kafka.storage.internals.log.LogDirFailureChannel;
 import org.apache.kafka.storage.internals.log.ProducerStateEntry;
 import org.apache.kafka.storage.internals.log.ProducerStateManager;
+import org.apache.kafka.storage.internals.log.ProducerStateManagerConfig;
 import org.apache.kafka.storage.internals.log.TransactionIndex;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -156,11 +157,16 @@ class KafkaFilesTest {
   @Test
   void kafkaReadsTheProducerSnapshot() throws Exception {
     filled();
-    List<ProducerStateEntry> entries =
-        ProducerStateManager.readSnapshot(
-            identity().folder().resolve("00000000000000000060.snapshot").toFile());
-    assertThat(entries).hasSize(1);
-    ProducerStateEntry entry = entries.getFirst();
+    ProducerStateManager kafkas =
+        new ProducerStateManager(
+            new org.apache.kafka.common.TopicPartition("t", 0),
+            identity().folder().toFile(),
+            60_000,
+            new ProducerStateManagerConfig(60_000, false),
+            org.apache.kafka.common.utils.Time.SYSTEM);
+    kafkas.truncateAndReload(0, 60, 1000);
+    assertThat(kafkas.activeProducers()).hasSize(1);
+    ProducerStateEntry entry = kafkas.lastEntry(77).orElseThrow();
     assertThat(entry.producerId()).isEqualTo(77);
     assertThat(entry.producerEpoch()).isEqualTo((short) 1);
     assertThat(entry.batchMetadata()).containsExactly(new BatchMetadata(59, 59, 1, 1000));

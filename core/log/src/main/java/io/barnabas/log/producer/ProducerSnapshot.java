@@ -8,7 +8,11 @@ import java.util.zip.CRC32C;
 
 /**
  * The file of a log's producers as of an offset, in Kafka's format (schema {@code
- * ProducerSnapshot}, version 1). Of a producer's batches it holds the last one.
+ * ProducerSnapshot}, version 1).
+ *
+ * <p>Kafka writes one entry for each producer, with its last batch. Here each remembered batch has
+ * one, the last one last, which is the one that Kafka keeps when it reads. Else a producer that
+ * repeats an earlier batch after a restart is refused, and writes it twice under a new epoch.
  */
 public final class ProducerSnapshot {
   private static final short VERSION = 1;
@@ -16,23 +20,28 @@ public final class ProducerSnapshot {
   private static final int ENTRIES_POSITION = 6;
   private static final int HEADER_BYTES = 10;
   private static final int ENTRY_BYTES = 46;
+  private static final ProducerBatch NO_BATCH = new ProducerBatch(-1, -1, 0, -1);
 
   private ProducerSnapshot() {}
 
   public static ByteBuffer encode(ProducerStates states) {
-    List<ProducerState> entries = states.inOrder();
-    ByteBuffer bytes = ByteBuffer.allocate(HEADER_BYTES + entries.size() * ENTRY_BYTES);
-    bytes.putShort(VERSION).putInt(0).putInt(entries.size());
-    entries.forEach(entry -> write(bytes, entry));
+    List<ProducerState> producers = states.inOrder();
+    int entries = producers.stream().mapToInt(it -> Math.max(1, it.batches().size())).sum();
+    ByteBuffer bytes = ByteBuffer.allocate(HEADER_BYTES + entries * ENTRY_BYTES);
+    bytes.putShort(VERSION).putInt(0).putInt(entries);
+    for (ProducerState producer : producers) {
+      if (producer.batches().isEmpty()) {
+        write(bytes, producer, NO_BATCH);
+      }
+      producer.batches().forEach(batch -> write(bytes, producer, batch));
+    }
     bytes.flip();
     return bytes.putInt(CRC_POSITION, checksum(bytes));
   }
 
-  private static void write(ByteBuffer bytes, ProducerState state) {
-    ProducerBatch last = state.lastBatch();
-    bytes.putLong(state.producerId()).putShort(state.epoch()).putInt(state.lastSequence());
-    bytes.putLong(last == null ? -1 : last.lastOffset());
-    bytes.putInt(last == null ? 0 : last.offsetDelta());
+  private static void write(ByteBuffer bytes, ProducerState state, ProducerBatch batch) {
+    bytes.putLong(state.producerId()).putShort(state.epoch()).putInt(batch.lastSequence());
+    bytes.putLong(batch.lastOffset()).putInt(batch.offsetDelta());
     bytes.putLong(state.lastTimestampMs());
     bytes.putInt(state.coordinatorEpoch());
     bytes.putLong(state.transactionStart());

@@ -4,6 +4,7 @@ import io.barnabas.log.LogException;
 import io.barnabas.record.RecordBatch;
 import io.barnabas.record.TransactionMarker;
 import java.util.ArrayDeque;
+import java.util.Collection;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -66,6 +67,11 @@ public final class ProducerState {
 
   public @Nullable ProducerBatch lastBatch() {
     return batches.peekLast();
+  }
+
+  /** Those that are remembered, the oldest first. */
+  Collection<ProducerBatch> batches() {
+    return batches;
   }
 
   int lastSequence() {

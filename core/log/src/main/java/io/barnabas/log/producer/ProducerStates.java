@@ -180,8 +180,12 @@ public final class ProducerStates {
             batch.producerId(), firstOffset, batch.baseOffset(), lastStableOffset);
   }
 
+  /** Takes an entry of a snapshot; one of a known producer adds its batch. */
   void restore(ProducerState state) {
-    byId.put(state.producerId(), state);
+    ProducerState known = byId.putIfAbsent(state.producerId(), state);
+    if (known != null) {
+      state.batches().forEach(batch -> known.add(state.epoch(), batch));
+    }
     if (state.isInTransaction()) {
       transactions.begin(state.transactionStart());
     }
