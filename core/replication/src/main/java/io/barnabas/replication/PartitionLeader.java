@@ -310,10 +310,15 @@ public final class PartitionLeader implements Role {
     PartitionLog log = log();
     long offset = wanted.fetchOffset();
     if (offset >= log.logStartOffset() && offset <= log.writtenOffset()) {
-      long needed = Math.max(log.highWatermark(), epochStartOffset);
+      long needed = Math.max(log.highWatermark(), epochStart());
       inSync.onFetch(reader, wanted, log.writtenOffset(), needed);
       advance();
     }
+  }
+
+  /** What was still being written at the election may have failed. */
+  private long epochStart() {
+    return Math.min(epochStartOffset, log().logEndOffset());
   }
 
   private long mark(Reader reader) {
@@ -374,8 +379,8 @@ public final class PartitionLeader implements Role {
     if (epoch == leaderEpoch()) {
       return new EpochEnd(epoch, log().writtenOffset());
     }
-    // What was still being written at the election may have failed.
-    long startOffset = Math.min(epochStartOffset, log().logEndOffset());
+
+    long startOffset = epochStart();
     OptionalInt latest = log().leaderEpochs().latest();
     boolean isAfterAll = epoch < leaderEpoch() && epoch > latest.orElse(LeaderEpoch.UNKNOWN);
     return isAfterAll
@@ -398,7 +403,7 @@ public final class PartitionLeader implements Role {
    * watermark may be lower than what an earlier leader has told (KIP-207).
    */
   public boolean knowsHighWatermark() {
-    return log().highWatermark() >= Math.min(epochStartOffset, log().logEndOffset());
+    return log().highWatermark() >= epochStart();
   }
 
   private static <T> CompletionStage<T> refused(ErrorCode error, String message) {
