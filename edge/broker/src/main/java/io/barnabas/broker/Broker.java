@@ -231,8 +231,9 @@ public final class Broker {
                     .thenCompose(_ -> coordination.stop(member.home()))
                     .thenCompose(_ -> listeners.close())
                     .thenRun(coordination::disconnect)
-                    .thenCompose(_ -> controller.close())
                     .thenCompose(_ -> member.stop())
+                    // A controller that resigns listens until it has heard of its successor.
+                    .thenCompose(_ -> controller.close())
                     .whenComplete(
                         (_, failure) -> {
                           if (failure == null) {

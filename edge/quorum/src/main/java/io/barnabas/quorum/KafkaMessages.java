@@ -7,9 +7,11 @@ import io.barnabas.protocol.Message;
 import io.barnabas.protocol.primitive.MessageWriter;
 import java.nio.ByteBuffer;
 import org.apache.kafka.common.message.ApiMessageType;
+import org.apache.kafka.common.message.FetchSnapshotResponseData;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.ByteBufferAccessor;
 import org.apache.kafka.common.protocol.MessageUtil;
+import org.apache.kafka.common.record.internal.MemoryRecords;
 
 /** Turns requests and responses of ours into Kafka's objects and back, by way of their bytes. */
 final class KafkaMessages {
@@ -52,6 +54,13 @@ final class KafkaMessages {
   }
 
   static Message response(ApiKey api, ApiMessage response, short version) {
+    if (response instanceof FetchSnapshotResponseData snapshot) {
+      // The library leaves the records of a refusal null, which can't be written.
+      snapshot.topics().stream()
+          .flatMap(topic -> topic.partitions().stream())
+          .filter(partition -> partition.unalignedRecords() == null)
+          .forEach(partition -> partition.setUnalignedRecords(MemoryRecords.EMPTY));
+    }
     return ApiMessages.readResponse(api, version, bytes(response, version));
   }
 

@@ -12,7 +12,10 @@ import io.barnabas.protocol.message.FetchResponse;
 import io.barnabas.protocol.message.VoteResponse;
 import java.net.ConnectException;
 import java.net.InetSocketAddress;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
@@ -43,6 +46,11 @@ final class Peers implements NetworkChannel {
   private final QuorumMember self;
   private final Map<Way, RequestChannel> channels = new HashMap<>();
   private final Signs signs;
+
+  /** What the library has sent in this poll; of its thread. */
+  private final List<Outgoing> outgoing = new ArrayList<>();
+
+  private volatile long leadersHighWatermark = Long.MAX_VALUE;
   private int lastCorrelationId;
   private boolean closed;
 
@@ -57,6 +65,8 @@ final class Peers implements NetworkChannel {
     /** Its machine refuses connections: its process is dead. */
     void onGone(InetSocketAddress address);
   }
+
+  private record Outgoing(int node, Runnable sending) {}
 
   private record Way(InetSocketAddress address, boolean isForNews) {}
 
@@ -87,7 +97,7 @@ final class Peers implements NetworkChannel {
     InetSocketAddress address =
         InetSocketAddress.createUnresolved(
             request.destination().host(), request.destination().port());
-    home.execute(
+    Runnable sending =
         () ->
             channel(new Way(address, api == ApiKey.FETCH))
                 .ask(message, Message.class, self.settings().requestTimeoutMs())
@@ -116,8 +126,19 @@ final class Peers implements NetworkChannel {
                                     new RaftResponse.Inbound(
                                         request.correlationId(),
                                         response,
-                                        request.destination())))));
+                                        request.destination()))));
+    outgoing.add(new Outgoing(request.destination().id(), sending));
     return answer;
+  }
+
+  /**
+   * Sends in the order of the nodes. The library's order differs from one JVM to the next, and a
+   * seed would not run the same way again.
+   */
+  void flush() {
+    outgoing.sort(Comparator.comparingInt(Outgoing::node));
+    outgoing.forEach(request -> home.execute(request.sending()));
+    outgoing.clear();
   }
 
   private static short errorOf(Message response) {
@@ -137,11 +158,25 @@ final class Peers implements NetworkChannel {
     if (closed) {
       return;
     }
+    if (response instanceof FetchResponseData fetched && !isRefused(fetched)) {
+      fetched.responses().forEach(topic -> topic.partitions().forEach(this::noteHighWatermark));
+    }
     if (response instanceof FetchResponseData fetched && isRefused(fetched)) {
       home.timers().schedule(PACE_MS, () -> thread.run(_ -> delivery.run()));
     } else {
       thread.run(_ -> delivery.run());
     }
+  }
+
+  private void noteHighWatermark(FetchResponseData.PartitionData fetched) {
+    if (fetched.highWatermark() >= 0) {
+      leadersHighWatermark = fetched.highWatermark();
+    }
+  }
+
+  /** What a leader has told last; beyond all offsets until one has. Any thread. */
+  long leadersHighWatermark() {
+    return leadersHighWatermark;
   }
 
   private static boolean isRefused(FetchResponseData fetched) {

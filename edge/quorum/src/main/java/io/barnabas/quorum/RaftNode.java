@@ -6,6 +6,8 @@ import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.Message;
 import io.barnabas.protocol.RefusedException;
+import io.barnabas.protocol.metadata.BeginTransactionRecord;
+import io.barnabas.protocol.metadata.EndTransactionRecord;
 import io.barnabas.quorum.log.DiskRaftLog;
 import io.barnabas.quorum.log.ElectionFile;
 import java.io.IOException;
@@ -18,6 +20,8 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.CompletionStage;
+import java.util.stream.Gatherers;
+import java.util.stream.Stream;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.config.AbstractConfig;
 import org.apache.kafka.common.errors.InvalidUpdateVersionException;
@@ -27,7 +31,6 @@ import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.utils.Time;
 import org.apache.kafka.raft.Endpoints;
 import org.apache.kafka.raft.KafkaRaftClient;
-import org.apache.kafka.raft.LeaderAndEpoch;
 import org.apache.kafka.raft.QuorumConfig;
 import org.apache.kafka.raft.RaftAccess;
 import org.apache.kafka.raft.RaftRequest;
@@ -52,6 +55,9 @@ final class RaftNode implements RaftThread.Pollable {
 
   private static final int RECORDS_PER_BATCH = 1_000;
 
+  /** As in Kafka. A batch may have 8 MiB, and the death of a large broker changes more. */
+  private static final int MAX_RECORDS_AT_ONCE = 10_000;
+
   /** Enough for five controllers with ids in a row. */
   private static final int TURNS = 5;
 
@@ -67,6 +73,7 @@ final class RaftNode implements RaftThread.Pollable {
   private final CommitListener committed;
   private @Nullable DiskRaftLog log;
   private @Nullable KafkaRaftClient<Message> client;
+  private long endAtStart;
   private boolean isCaughtUp;
   private int epochGivenUp = -1;
   private volatile short kraftVersion;
@@ -101,6 +108,7 @@ final class RaftNode implements RaftThread.Pollable {
   void open(Volume volume) throws IOException {
     DiskRaftLog opened = DiskRaftLog.open(volume, member.folder());
     log = opened;
+    endAtStart = opened.endOffset().offset();
     QuorumSettings settings = member.settings();
     Endpoints endpoints =
         Endpoints.fromInetSocketAddresses(
@@ -158,6 +166,8 @@ final class RaftNode implements RaftThread.Pollable {
   @Override
   public void poll() {
     client().poll();
+    RaftAccess.rereadVotersAfterTruncation(client());
+    peers.flush();
   }
 
   @Override
@@ -168,21 +178,42 @@ final class RaftNode implements RaftThread.Pollable {
   @Override
   public void afterPolls() {
     kraftVersion = client().kraftVersion().featureLevel();
-    LeaderAndEpoch leader = client().leaderAndEpoch();
-    if (!isCaughtUp
-        && leader.leaderId().isPresent()
-        && client().highWatermark().isPresent()
-        && committed.nextOffset() >= client().highWatermark().getAsLong()) {
+    if (!isCaughtUp && committed.nextOffset() >= offsetToCatchUpWith()) {
       isCaughtUp = true;
       sink.onCaughtUp();
     }
   }
 
+  /**
+   * All that the leader has committed, and all that this node may have acted on before: on older
+   * metadata, a broker would delete logs that it was given since. A follower's own high watermark
+   * does not tell, for it ends with what has been fetched.
+   */
+  private long offsetToCatchUpWith() {
+    return client().leaderAndEpoch().isLeader(member.nodeId())
+        ? client().highWatermark().orElse(Long.MAX_VALUE)
+        : Math.max(peers.leadersHighWatermark(), Math.min(endAtStart, client().logEndOffset()));
+  }
+
   /** Returns the offset of the last record, which is not committed yet. */
   long append(int epoch, List<Message> records) {
-    long lastOffset = client().prepareAppend(epoch, records);
+    long lastOffset =
+        records.size() > MAX_RECORDS_AT_ONCE
+            ? prepareTransaction(epoch, records)
+            : client().prepareAppend(epoch, records);
     client().schedulePreparedAppend();
     return lastOffset;
+  }
+
+  /** Several batches that count together or not at all (KIP-868). */
+  private long prepareTransaction(int epoch, List<Message> records) {
+    client().prepareAppend(epoch, List.of(new BeginTransactionRecord()));
+    inBatches(records).forEach(batch -> client().prepareAppend(epoch, batch));
+    return client().prepareAppend(epoch, List.of(new EndTransactionRecord()));
+  }
+
+  private static Stream<List<Message>> inBatches(List<Message> records) {
+    return records.stream().gather(Gatherers.windowFixed(RECORDS_PER_BATCH));
   }
 
   /**
@@ -240,9 +271,7 @@ final class RaftNode implements RaftThread.Pollable {
       try (SnapshotWriter<Message> writer = begun.get()) {
         List<Message> records = new ArrayList<>();
         image.forEachRecord(records::add);
-        for (int from = 0; from < records.size(); from += RECORDS_PER_BATCH) {
-          writer.append(records.subList(from, Math.min(from + RECORDS_PER_BATCH, records.size())));
-        }
+        inBatches(records).forEach(writer::append);
         writer.freeze();
       }
     }

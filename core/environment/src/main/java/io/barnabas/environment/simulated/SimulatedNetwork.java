@@ -13,12 +13,13 @@ import java.util.Map;
  */
 public final class SimulatedNetwork {
   private static final int FIRST_FREE_PORT = 40_000;
+  private static final int FREE_PORTS = 25_000;
 
   private final SimulatedWorld world;
   private final Map<Integer, SimulatedListener> listeners = new HashMap<>();
   private final Map<Integer, SimulatedVolume> machines = new HashMap<>();
   private final Map<Way, SimulatedLink> links = new HashMap<>();
-  private int nextPort = FIRST_FREE_PORT;
+  private int portsGiven;
   private long connections;
 
   SimulatedNetwork(SimulatedWorld world) {
@@ -41,7 +42,7 @@ public final class SimulatedNetwork {
   }
 
   private SimulatedClient connect(int port, SimulatedClient client) {
-    InetSocketAddress from = address(nextPort++);
+    InetSocketAddress from = address(freePort());
     client.toServer("connect", () -> client.reach(listeners.get(port), from));
     return client;
   }
@@ -59,7 +60,7 @@ public final class SimulatedNetwork {
 
   /** A free port for those who ask for port 0. */
   int freePort() {
-    return nextPort++;
+    return FIRST_FREE_PORT + portsGiven++ % FREE_PORTS;
   }
 
   boolean isTaken(int port) {

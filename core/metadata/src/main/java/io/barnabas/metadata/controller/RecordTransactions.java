@@ -8,8 +8,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Holds back the records of a transaction until its end (KIP-868). This controller never begins
- * one, but the logs of Kafka's have them.
+ * Holds back the records of a transaction until its end (KIP-868). A quorum writes one where a
+ * change is too large for a batch.
  */
 public final class RecordTransactions {
   private final List<Message> heldBack = new ArrayList<>();

@@ -98,11 +98,26 @@ public final class BrokerSessions {
   /** Takes a sign of life. */
   public CompletionStage<BrokerHeartbeatResponse> heartbeat(BrokerHeartbeatRequest request) {
     BrokerRegistration broker = controller.image().brokers().get(request.brokerId());
-    if (broker != null && broker.epoch() == request.brokerEpoch()) {
+    if (broker != null && broker.epoch() == request.brokerEpoch() && controller.isLeading()) {
       heard.add(broker.id());
       extend(broker.id(), broker.epoch());
     }
-    return controller.submit(new Command.BrokerHeartbeat(request));
+    return controller
+        .submit(new Command.BrokerHeartbeat(request))
+        .whenComplete((_, _) -> watch(request.brokerId()));
+  }
+
+  /**
+   * A broker's session may have ended before the record was committed that puts it into service.
+   */
+  private void watch(int id) {
+    BrokerRegistration broker = controller.image().brokers().get(id);
+    if (broker != null
+        && !broker.isFenced()
+        && !expiries.containsKey(id)
+        && controller.isLeading()) {
+      extend(id, broker.epoch());
+    }
   }
 
   private void extend(int broker, long epoch) {
@@ -113,6 +128,7 @@ public final class BrokerSessions {
 
   /** When this process itself was held up, what the brokers said meanwhile is still to be read. */
   private void expire(int broker, long epoch, long dueNs) {
+    expiries.remove(broker);
     if (shard.clock().monotonicNs() - dueNs > MAX_LATE_NS) {
       extend(broker, epoch);
     } else {
@@ -141,8 +157,10 @@ public final class BrokerSessions {
         .submit(new Command.BrokerHeartbeat(wish))
         .exceptionally(
             failure -> {
-              log.warn("Broker {} can't be fenced: {}", id, failure.toString());
-              extend(id, epoch);
+              if (controller.epoch() >= 0) {
+                log.warn("Broker {} can't be fenced: {}", id, failure.toString());
+                extend(id, epoch);
+              }
               return null;
             });
   }

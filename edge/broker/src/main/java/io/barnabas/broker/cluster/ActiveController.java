@@ -188,7 +188,10 @@ public final class ActiveController implements ControllerLink {
   /** Asks the leader about the quorum, or for another one. Fails as {@link #submit} does. */
   public CompletionStage<Message> askLeader(ApiKey api, Message request, short version) {
     return untilAnswered(
-        () -> own.isLeading() ? store.answer(api, request, version) : ask(request, version));
+        () ->
+            own.isLeading()
+                ? store.answer(api, request, version).thenApply(ActiveController::answerOf)
+                : ask(request, version));
   }
 
   private <R> CompletionStage<R> untilAnswered(Supplier<CompletionStage<R>> question) {

@@ -52,7 +52,8 @@ public final class ControllerClient {
     }
   }
 
-  private static Throwable told(Throwable failure) {
+  /** A failure of the controller, as those hear it who have asked. */
+  public static Throwable told(Throwable failure) {
     Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
     return switch (cause) {
       case NotLeaderException e -> refused(ErrorCode.NOT_CONTROLLER, e);

@@ -2,6 +2,7 @@ package io.barnabas.broker.cluster;
 
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.Message;
+import io.barnabas.protocol.message.AddRaftVoterResponse;
 import io.barnabas.protocol.message.AllocateProducerIdsResponse;
 import io.barnabas.protocol.message.AlterClientQuotasResponse;
 import io.barnabas.protocol.message.AlterConfigsResponse;
@@ -18,11 +19,13 @@ import io.barnabas.protocol.message.CreatePartitionsResponse;
 import io.barnabas.protocol.message.CreateTopicsResponse;
 import io.barnabas.protocol.message.DeleteAclsResponse;
 import io.barnabas.protocol.message.DeleteTopicsResponse;
+import io.barnabas.protocol.message.DescribeQuorumResponse;
 import io.barnabas.protocol.message.ElectLeadersResponse;
 import io.barnabas.protocol.message.EnvelopeResponse;
 import io.barnabas.protocol.message.ExpireDelegationTokenResponse;
 import io.barnabas.protocol.message.IncrementalAlterConfigsResponse;
 import io.barnabas.protocol.message.ListPartitionReassignmentsResponse;
+import io.barnabas.protocol.message.RemoveRaftVoterResponse;
 import io.barnabas.protocol.message.RenewDelegationTokenResponse;
 import io.barnabas.protocol.message.UnregisterBrokerResponse;
 import io.barnabas.protocol.message.UnregisterControllerResponse;
@@ -35,7 +38,11 @@ public final class LeadersAnswer {
 
   /** Whether nothing was done because the controller that was asked does not lead. */
   public static boolean isOfNoLeader(Message answer) {
-    return errors(answer).anyMatch(error -> error == ErrorCode.NOT_CONTROLLER.code());
+    return errors(answer)
+        .anyMatch(
+            error ->
+                error == ErrorCode.NOT_CONTROLLER.code()
+                    || error == ErrorCode.NOT_LEADER_OR_FOLLOWER.code());
   }
 
   /** Of the whole request, or of each part where there is none for the whole. */
@@ -68,6 +75,12 @@ public final class LeadersAnswer {
       case AlterConfigsResponse it -> it.responses().stream().map(part -> part.errorCode());
       case IncrementalAlterConfigsResponse it ->
           it.responses().stream().map(part -> part.errorCode());
+      case AddRaftVoterResponse it -> Stream.of(it.errorCode());
+      case RemoveRaftVoterResponse it -> Stream.of(it.errorCode());
+      case DescribeQuorumResponse it ->
+          it.topics().stream()
+              .flatMap(topic -> topic.partitions().stream())
+              .map(part -> part.errorCode());
       default -> Stream.of();
     };
   }

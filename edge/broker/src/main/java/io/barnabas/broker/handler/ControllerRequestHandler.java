@@ -66,6 +66,8 @@ public final class ControllerRequestHandler<Q extends Message, R extends Message
     call.answer(
         call.rights()
             .ifAllowed(operation, () -> decision.apply(call.shard(), call.request()))
-            .exceptionally(failure -> refusal.apply(Failure.of(failure).error().code())));
+            .exceptionally(
+                failure ->
+                    refusal.apply(Failure.of(ControllerClient.told(failure)).error().code())));
   }
 }

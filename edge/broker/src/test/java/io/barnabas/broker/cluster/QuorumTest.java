@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.barnabas.broker.simulated.SimulatedQuorum;
 import io.barnabas.broker.simulated.WireClient;
+import io.barnabas.environment.simulated.SimulatedLink;
 import io.barnabas.protocol.message.CreateTopicsRequest;
 import io.barnabas.protocol.message.CreateTopicsRequest.CreatableTopic;
 import io.barnabas.protocol.message.CreateTopicsResponse;
@@ -54,6 +55,10 @@ class QuorumTest {
   }
 
   private List<ReplicaState> voterStates(int askedNode, int version) {
+    return quorum(askedNode, version).currentVoters();
+  }
+
+  private DescribeQuorumResponse.PartitionData quorum(int askedNode, int version) {
     DescribeQuorumRequest question =
         new DescribeQuorumRequest()
             .topics(
@@ -63,7 +68,7 @@ class QuorumTest {
                         .partitions(
                             List.of(new DescribeQuorumRequest.PartitionData().partitionIndex(0)))));
     DescribeQuorumResponse answer = cluster.connect(askedNode).ask(version, question);
-    return answer.topics().getFirst().partitions().getFirst().currentVoters();
+    return answer.topics().getFirst().partitions().getFirst();
   }
 
   private void remove(int voter) {
@@ -107,6 +112,40 @@ class QuorumTest {
     cluster.await(() -> voters(2).equals(List.of(1, 2)));
     cluster.kill(3);
     create(1, "a");
+  }
+
+  @Test
+  void aChangeOfVotersIsSeenWhereItReplacesRecordsThatWereNeverCommitted() {
+    cluster = SimulatedQuorum.ofInitialVoters(9);
+    cluster.start(1, 2, 3);
+    int deposed = quorum(1, 2).leaderId();
+    int other = deposed % 3 + 1;
+    int third = other % 3 + 1;
+    List<SimulatedLink> links = List.of(cluster.link(deposed, other), cluster.link(deposed, third));
+    links.forEach(SimulatedLink::cut);
+    cluster
+        .connect(deposed)
+        .send(
+            7,
+            new CreateTopicsRequest()
+                .topics(
+                    List.of(
+                        new CreatableTopic()
+                            .name("never")
+                            .numPartitions(100)
+                            .replicationFactor((short) 1))));
+    cluster.world().runFor(500_000_000);
+    cluster.kill(deposed);
+    create(other, "a");
+    links.forEach(SimulatedLink::heal);
+    cluster.start(deposed);
+
+    remove(other);
+    remove(third);
+
+    cluster.kill(other);
+    cluster.kill(third);
+    cluster.await(() -> voters(deposed).equals(List.of(deposed)));
   }
 
   @Test

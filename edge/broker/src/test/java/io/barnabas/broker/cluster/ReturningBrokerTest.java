@@ -20,6 +20,7 @@ import io.barnabas.protocol.message.ProduceResponse.PartitionProduceResponse;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -91,6 +92,26 @@ class ReturningBrokerTest {
     cluster.await(() -> partition().isrNodes().size() == 2);
     cluster.world().runFor(SECOND_NS);
     assertThat(produce(partition().leaderId()).baseOffset()).isEqualTo(1);
+  }
+
+  /** Each snapshot begins a segment, and a fetch ends with its segment. */
+  @Test
+  void itKeepsItsLogsThoughTheMetadataComeInPieces() {
+    cluster.kill(SimulatedCluster.CONTROLLER);
+    cluster.await(
+        cluster.begin(
+            SimulatedCluster.CONTROLLER,
+            Map.of("metadata.log.max.record.bytes.between.snapshots", "100")));
+    cluster.start(1);
+    cluster.stop(1);
+    cluster.start(1);
+    Topics topics = new Topics(cluster.connect(1));
+    IntStream.range(0, 20).forEach(i -> topics.create("earlier-" + i, 1));
+    topics.create("t", 1);
+    cluster.await(() -> produce(1).errorCode() == 0);
+    cluster.kill(1);
+    cluster.start(1);
+    assertThat(produce(1).baseOffset()).isEqualTo(1);
   }
 
   @Test

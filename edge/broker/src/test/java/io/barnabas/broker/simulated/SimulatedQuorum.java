@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.barnabas.broker.Broker;
 import io.barnabas.broker.security.Network;
+import io.barnabas.environment.simulated.SimulatedLink;
 import io.barnabas.environment.simulated.SimulatedProcess;
 import io.barnabas.environment.simulated.SimulatedVolume;
 import io.barnabas.environment.simulated.SimulatedWorld;
@@ -83,7 +84,7 @@ public final class SimulatedQuorum {
             "true"));
   }
 
-  private static int controllerPort(int node) {
+  public static int controllerPort(int node) {
     return 20_000 + node;
   }
 
@@ -205,9 +206,12 @@ public final class SimulatedQuorum {
 
   /** The machine is gone without a word. */
   public void vanish(int node) {
-    SimulatedVolume gone = volume(node);
-    machines.values().forEach(other -> world.network().link(gone, other.volume).cut());
+    machines.keySet().forEach(other -> link(node, other).cut());
     kill(node);
+  }
+
+  public SimulatedLink link(int from, int to) {
+    return world.network().link(volume(from), volume(to));
   }
 
   public SimulatedVolume volume(int node) {

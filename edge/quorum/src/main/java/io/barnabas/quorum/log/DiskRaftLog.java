@@ -123,9 +123,12 @@ public final class DiskRaftLog implements RaftLog {
     return append(records, epoch, true);
   }
 
+  /** The library syncs on voters only. A broker must not forget what it has acted on either. */
   @Override
   public LogAppendInfo appendAsFollower(Records records, int epoch) {
-    return append(records, epoch, false);
+    LogAppendInfo appended = append(records, epoch, false);
+    flush(false);
+    return appended;
   }
 
   private LogAppendInfo append(Records records, int epoch, boolean isLeader) {

@@ -1,5 +1,7 @@
 package org.apache.kafka.raft;
 
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.VarHandle;
 import java.net.InetSocketAddress;
 import java.util.Collection;
 import java.util.Optional;
@@ -11,6 +13,7 @@ import org.apache.kafka.common.memory.MemoryPool;
 import org.apache.kafka.common.network.ListenerName;
 import org.apache.kafka.common.utils.Time;
 import org.apache.kafka.common.utils.internals.LogContext;
+import org.apache.kafka.raft.internals.KRaftControlRecordStateMachine;
 import org.apache.kafka.server.common.serialization.RecordSerde;
 
 /**
@@ -20,6 +23,11 @@ import org.apache.kafka.server.common.serialization.RecordSerde;
 public final class RaftAccess {
   private static final SupportedVersionRange KRAFT_VERSIONS =
       new SupportedVersionRange((short) 0, (short) 1);
+
+  private static final VarHandle VOTERS =
+      field(KafkaRaftClient.class, "partitionState", KRaftControlRecordStateMachine.class);
+  private static final VarHandle VOTERS_READ_UP_TO =
+      field(KRaftControlRecordStateMachine.class, "nextOffset", long.class);
 
   private RaftAccess() {}
 
@@ -96,6 +104,27 @@ public final class RaftAccess {
       if (follower.remainingFetchTimeMs(nowMs) > timeoutMs) {
         follower.overrideFetchTimeout(nowMs, timeoutMs);
       }
+    }
+  }
+
+  /**
+   * To be called after each poll. Release 4.4.0 does not look for changes of voters in the records
+   * that take the place of truncated ones, and so would count votes by an outdated set.
+   */
+  public static void rereadVotersAfterTruncation(KafkaRaftClient<?> client) {
+    KRaftControlRecordStateMachine voters =
+        (KRaftControlRecordStateMachine) VOTERS.getVolatile(client);
+    if ((long) VOTERS_READ_UP_TO.getVolatile(voters) > client.logEndOffset()) {
+      VOTERS_READ_UP_TO.setVolatile(voters, client.logEndOffset());
+    }
+  }
+
+  private static VarHandle field(Class<?> owner, String name, Class<?> type) {
+    try {
+      return MethodHandles.privateLookupIn(owner, MethodHandles.lookup())
+          .findVarHandle(owner, name, type);
+    } catch (ReflectiveOperationException e) {
+      throw new LinkageError("This release of the Raft library has no field " + name, e);
     }
   }
 }
