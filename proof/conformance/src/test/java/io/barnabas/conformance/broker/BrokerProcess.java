@@ -42,9 +42,15 @@ public final class BrokerProcess implements AutoCloseable {
 
   /** Starts a broker and waits for nothing. */
   public static BrokerProcess launch(BrokerSettings settings) throws IOException {
+    return launch(List.of(), settings);
+  }
+
+  /** The same through a command that gives its process to the broker, as nsenter does. */
+  public static BrokerProcess launch(List<String> through, BrokerSettings settings)
+      throws IOException {
     Path folder = Files.createDirectories(settings.folder());
     Process process =
-        new ProcessBuilder(settings.command())
+        new ProcessBuilder(Stream.concat(through.stream(), settings.command().stream()).toList())
             .redirectOutput(folder.resolve("stdout").toFile())
             .redirectError(folder.resolve("stderr").toFile())
             .start();

@@ -3,6 +3,7 @@ package io.barnabas.conformance.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.barnabas.conformance.broker.Broker;
+import io.barnabas.conformance.broker.BrokerProcess;
 import io.barnabas.conformance.broker.Command;
 import io.barnabas.conformance.broker.Tools;
 import io.barnabas.conformance.client.Clients;
@@ -10,6 +11,8 @@ import io.barnabas.conformance.client.OfficialAdmin;
 import io.barnabas.conformance.client.OfficialConsumer;
 import io.barnabas.conformance.client.OfficialProducer;
 import io.barnabas.conformance.client.Outgoing;
+import io.barnabas.conformance.client.Release;
+import io.barnabas.conformance.faults.Load;
 import io.barnabas.conformance.group.Eventually;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -36,7 +39,7 @@ class QuorumFailoverTest {
       try (OfficialProducer producer =
           Clients.newest(survivor).producer("request.timeout.ms", "3000")) {
         producer.send(records());
-        cluster.process(active).kill();
+        killUnderLoad(cluster.process(active), survivor);
         producer.send(records());
         create(survivor, "after", 2);
         cluster.restart(active);
@@ -47,6 +50,20 @@ class QuorumFailoverTest {
       }
       assertThat(count(survivor)).isEqualTo(3 * RECORDS);
       create(survivor, "last", 3);
+    }
+  }
+
+  /** The oldest release is the first that is idempotent. */
+  private static void killUnderLoad(BrokerProcess process, Broker survivor) throws IOException {
+    try (Load load =
+        Load.on(
+            survivor,
+            List.of(Release.V0_11, Release.V2_8, Release.V4_4),
+            "request.timeout.ms",
+            "30000")) {
+      load.awaitProgress();
+      process.kill();
+      load.check();
     }
   }
 

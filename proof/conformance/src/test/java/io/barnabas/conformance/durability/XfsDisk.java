@@ -13,7 +13,7 @@ import java.util.stream.Stream;
  * the loss of its device. What was not synced until then, data, lengths and names, is gone when it
  * is mounted again. (What the file system has handed to the device without a flush stays, though.)
  */
-final class XfsDisk implements AutoCloseable {
+public final class XfsDisk implements AutoCloseable {
   /** A sparse file; the tests write a small part of it. */
   private static final long SIZE_BYTES = 8L << 30;
 
@@ -30,7 +30,7 @@ final class XfsDisk implements AutoCloseable {
    *
    * @throws IOException with what the system says, if it can't be had here
    */
-  static XfsDisk mountedUnder(Path folder) throws IOException {
+  public static XfsDisk mountedUnder(Path folder) throws IOException {
     XfsDisk disk =
         new XfsDisk(folder.resolve("image"), Files.createDirectories(folder.resolve("xfs")));
     try (RandomAccessFile file = new RandomAccessFile(disk.image.toFile(), "rw")) {
@@ -47,22 +47,22 @@ final class XfsDisk implements AutoCloseable {
         .anyMatch(folder -> Files.isExecutable(Path.of(folder, "mkfs.xfs")));
   }
 
-  Path folder() {
+  public Path folder() {
     return mountPoint;
   }
 
   /** Has everything written so far survive. */
-  void sync() throws IOException {
+  public void sync() throws IOException {
     run("sync", "-f", mountPoint.toString());
   }
 
   /** From now on every call fails, and nothing in memory reaches the device any more. */
-  void cutPower() throws IOException {
+  public void cutPower() throws IOException {
     run("xfs_io", "-x", "-c", "shutdown", mountPoint.toString());
   }
 
   /** Mounts what the device has; nobody may have a file of it open. */
-  void restorePower() throws IOException {
+  public void restorePower() throws IOException {
     unmount();
     mount();
   }

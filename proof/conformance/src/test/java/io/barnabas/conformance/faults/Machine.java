@@ -1,0 +1,172 @@
+package io.barnabas.conformance.faults;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.barnabas.conformance.broker.Broker;
+import io.barnabas.conformance.broker.BrokerProcess;
+import io.barnabas.conformance.broker.BrokerSettings;
+import io.barnabas.conformance.broker.Command;
+import io.barnabas.conformance.broker.Make;
+import io.barnabas.conformance.durability.XfsDisk;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * Runs a broker and controller with a network and a disk of its own. This process routes between
+ * the machines, so it must have namespaces of its own; all goes when they do.
+ */
+final class Machine {
+  private static final Pattern ELECTION =
+      Pattern.compile("\"leaderId\":(-?\\d+),\"leaderEpoch\":(\\d+)");
+
+  private final int id;
+  private final XfsDisk disk;
+  private final BrokerSettings settings;
+  private BrokerProcess process;
+
+  /** Starts one of the machines 1 to 3. */
+  Machine(int id, Path folder, Map<String, String> overrides) throws IOException {
+    this.id = id;
+    disk = XfsDisk.mountedUnder(folder);
+    Map<String, String> configs = new HashMap<>(overrides);
+    configs.put("node.id", Integer.toString(id));
+    configs.put("process.roles", "broker,controller");
+    configs.put("controller.listener.names", "CONTROLLER");
+    configs.put("controller.quorum.voters", "1@10.0.1.2:9093,2@10.0.2.2:9093,3@10.0.3.2:9093");
+    configs.put("listeners", "PLAINTEXT://%s:9092,CONTROLLER://%s:9093".formatted(host(), host()));
+    configs.put("log.dirs", disk.folder().resolve("data").toString());
+    configs.put("leader.imbalance.check.interval.seconds", "2");
+    settings = new BrokerSettings(folder, configs, List.of("-Xmx256m"), Make.underTest());
+    Files.writeString(
+        Files.createDirectory(settings.dataFolder()).resolve("meta.properties"),
+        "version=1\ncluster.id=4L6g3nShT-eMCtK--X86sw\nnode.id=" + id + "\n");
+    disk.sync();
+    connect();
+    process = launch();
+  }
+
+  private void connect() throws IOException {
+    shell(
+        """
+    ip netns add node$N
+    ip link add name to$N type veth peer name eth0 netns node$N
+    ip address add 10.0.$N.1/24 dev to$N
+    ip link set to$N up
+    ip -n node$N address add 10.0.$N.2/24 dev eth0
+    ip -n node$N link set lo up
+    ip -n node$N link set eth0 up
+    ip -n node$N route add default via 10.0.$N.1
+    """
+            .replace("$N", Integer.toString(id)));
+  }
+
+  private BrokerProcess launch() throws IOException {
+    return BrokerProcess.launch(List.of("nsenter", "--net=/run/netns/node" + id), settings);
+  }
+
+  private static void shell(String script) throws IOException {
+    Command ended = Command.run("", List.of("sh", "-ec", script));
+    assertThat(ended.exitCode()).as("%s: %s", script, ended.errors()).isZero();
+  }
+
+  private String host() {
+    return "10.0." + id + ".2";
+  }
+
+  Broker broker() {
+    return new Broker(new InetSocketAddress(host(), 9092));
+  }
+
+  void awaitReady() throws IOException {
+    process.awaitOutput(Pattern.compile("Barnabas is ready"));
+  }
+
+  /** Of the active controller. */
+  record Election(int leader, int epoch) {}
+
+  Election election() throws IOException {
+    Matcher found =
+        ELECTION.matcher(
+            Files.readString(settings.dataFolder().resolve("__cluster_metadata-0/quorum-state")));
+    assertThat(found.find()).isTrue();
+    return new Election(Integer.parseInt(found.group(1)), Integer.parseInt(found.group(2)));
+  }
+
+  /** Ends a fault. */
+  interface Repair {
+    void run() throws IOException;
+  }
+
+  private void start() throws IOException {
+    process = launch();
+  }
+
+  Repair kill() throws IOException {
+    process.kill();
+    return this::start;
+  }
+
+  Repair stop() throws IOException {
+    process.stop();
+    return this::start;
+  }
+
+  Repair suspend() throws IOException {
+    shell("kill -STOP " + process.pid());
+    return () -> shell("kill -CONT " + process.pid());
+  }
+
+  /** What was not synced is gone. */
+  Repair cutPower() throws IOException {
+    disk.cutPower();
+    process.kill();
+    return () -> {
+      disk.restorePower();
+      start();
+    };
+  }
+
+  /** Packets to another machine are dropped on the way, without a word. Clients reach both. */
+  Repair cutLinkTo(Machine other) throws IOException {
+    String rule = "from %s to %s blackhole".formatted(host(), other.host());
+    shell("ip rule add " + rule);
+    return () -> shell("ip rule del " + rule);
+  }
+
+  Repair fillDisk() throws IOException {
+    Path ballast = disk.folder().resolve("ballast");
+    shell(
+        "fallocate -l %d '%s'; ! dd if=/dev/zero bs=4k >> '%s'"
+            .formatted(
+                Files.getFileStore(disk.folder()).getUsableSpace() - (8 << 20), ballast, ballast));
+    return () -> Files.delete(ballast);
+  }
+
+  Repair delaySyncs(int delayMs) throws IOException {
+    Path trace = settings.folder().resolve("syncs");
+    Process tracer =
+        new ProcessBuilder(
+                "strace",
+                "-f",
+                "-e",
+                "trace=fsync,fdatasync",
+                "-e",
+                "inject=fsync,fdatasync:delay_enter=" + delayMs + "ms",
+                "-p",
+                Long.toString(process.pid()))
+            .redirectError(trace.toFile())
+            .start();
+    return () -> {
+      tracer.destroy();
+      tracer.onExit().join();
+      assertThat(trace).content().contains("DELAYED");
+    };
+  }
+}
