@@ -72,9 +72,9 @@ final class ControllerNode {
             named,
             "listeners",
             "PLAINTEXT://:9092" + (isVoter ? ",CONTROLLER://:" + (FIRST_PORT + id) : ""),
-            // A few hundred records are enough for one.
+            // A few records are enough for one.
             "metadata.log.max.record.bytes.between.snapshots",
-            "4000"),
+            "1000"),
         new HostDefaults(1, ROOT.toString()));
   }
 

@@ -15,7 +15,7 @@ import java.util.List;
 
 /** Creates one topic after the other, by whichever controller says that it leads. */
 final class TopicMaker {
-  private static final int MAX_PAUSE_NS = 40_000_000;
+  private static final int MAX_PAUSE_NS = 200_000_000;
   private static final int BROKER = 1;
 
   private final SimulatedWorld world;

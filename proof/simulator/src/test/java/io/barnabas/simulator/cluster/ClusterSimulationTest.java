@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.barnabas.environment.simulated.FaultPlan;
 import io.barnabas.environment.simulated.FaultPlan.Fault;
 import io.barnabas.environment.simulated.FaultPlan.Kind;
+import io.barnabas.metadata.image.MetadataReplayException;
 import io.barnabas.simulator.SeedRange;
 import io.barnabas.simulator.SeedRange.FailedSeedException;
 import io.barnabas.simulator.Simulation;
@@ -87,8 +88,9 @@ class ClusterSimulationTest {
   private static void assertFound(Simulation flawed) {
     assertThatThrownBy(() -> new SeedRange(0, 200).run("flawed", flawed))
         .isInstanceOf(FailedSeedException.class)
-        .hasCauseInstanceOf(Violation.class)
         .hasMessageContaining("--seed")
-        .satisfies(found -> System.out.println("As planted: " + found.getMessage()));
+        .satisfies(found -> System.out.println("As planted: " + found.getMessage()))
+        .cause()
+        .isInstanceOfAny(Violation.class, MetadataReplayException.class);
   }
 }

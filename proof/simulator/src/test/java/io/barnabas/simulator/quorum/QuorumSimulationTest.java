@@ -6,7 +6,7 @@ import io.barnabas.simulator.SeedRange;
 import org.junit.jupiter.api.Test;
 
 class QuorumSimulationTest {
-  private static final long SEEDS = 10;
+  private static final long SEEDS = 20;
 
   @Test
   void everySeedHolds() {
