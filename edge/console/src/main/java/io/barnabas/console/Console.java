@@ -25,6 +25,7 @@ import java.util.concurrent.TimeUnit;
  */
 public final class Console implements AutoCloseable {
   private static final int GROUP_SECONDS = 10;
+  private static final int CERTIFICATE_SECONDS = 5;
 
   private final ObservedBroker broker;
   private final WebServer server;
@@ -62,7 +63,9 @@ public final class Console implements AutoCloseable {
             broker::note);
     Routes forAll = new Routes();
     forAll.get(
-        "/metrics", _ -> Answer.text(PrometheusText.of(broker.figures(), console.watch.groups())));
+        "/metrics",
+        logins.forPrograms(
+            _ -> Answer.text(PrometheusText.of(broker.figures(), console.watch.groups()))));
     forAll.get("/api/cluster", _ -> Answer.json(new ClusterName(broker.cluster().clusterId())));
     logins.addTo(forAll);
     console.server.start(
@@ -82,6 +85,14 @@ public final class Console implements AutoCloseable {
     ScheduledFuture<?> _ =
         console.sampler.scheduleAtFixedRate(
             console.watch::sample, GROUP_SECONDS, GROUP_SECONDS, TimeUnit.SECONDS);
+    if (config.tls().isPresent()) {
+      ScheduledFuture<?> _ =
+          console.sampler.scheduleWithFixedDelay(
+              config.tls().get()::refresh,
+              CERTIFICATE_SECONDS,
+              CERTIFICATE_SECONDS,
+              TimeUnit.SECONDS);
+    }
     return console;
   }
 

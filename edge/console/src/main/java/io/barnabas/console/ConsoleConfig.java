@@ -1,7 +1,9 @@
 package io.barnabas.console;
 
+import io.barnabas.network.tls.TlsContext;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Where the console is to be found.
@@ -12,9 +14,16 @@ import java.util.List;
  * @param logDirs the broker's; the first one has the console's files too
  * @param history a JDBC address for the history, empty for a file
  * @param drivers the folder for JDBC drivers
+ * @param tls empty for plain HTTP
  */
 public record ConsoleConfig(
-    String host, int port, boolean anyPort, List<Path> logDirs, String history, Path drivers) {
+    String host,
+    int port,
+    boolean anyPort,
+    List<Path> logDirs,
+    String history,
+    Path drivers,
+    Optional<TlsContext> tls) {
   /** Where the console keeps a file. */
   Path file(String name) {
     return logDirs.getFirst().resolve(name);

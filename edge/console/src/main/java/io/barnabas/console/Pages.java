@@ -3,6 +3,9 @@ package io.barnabas.console;
 import io.barnabas.client.admin.ConfigAdmin;
 import io.barnabas.client.admin.ConfigResource;
 import io.barnabas.client.admin.GroupAdmin;
+import io.barnabas.console.access.Permissions;
+import io.barnabas.console.access.Sight;
+import io.barnabas.console.access.UserRoutes;
 import io.barnabas.console.alert.Watch;
 import io.barnabas.console.audit.AuditedRoutes;
 import io.barnabas.console.broker.BrokerPage;
@@ -62,10 +65,12 @@ final class Pages {
   Routes routes() {
     Routes routes = new Routes();
     AuditedRoutes changes = new AuditedRoutes(routes, broker::note);
-    routes.get("/ke", _ -> new Answer.Redirect("/"));
+
     routes.get(
         "/api/overview",
-        _ -> Answer.json(Overview.of(cluster.get(), groups.get(), watch.alerts(), traffic)));
+        request ->
+            Answer.json(
+                Overview.of(seenCluster(request), seenGroups(request), watch.alerts(), traffic)));
     routes.get("/api/brokers", _ -> Answer.json(BrokerPage.of(cluster.get(), broker.figures())));
     addTopics(routes, changes);
     new MessageRoutes(clients, schemas).addTo(routes, changes);
@@ -73,7 +78,18 @@ final class Pages {
     routes.get("/api/audit", _ -> Answer.json(broker.audit()));
     addGroups(routes, changes);
     addAlerts(routes, changes);
-    return routes;
+    new UserRoutes(clients, broker.accounts().superUsers()).addTo(routes, changes);
+    return routes
+        .guarded(new Permissions(broker::note)::guard)
+        .get("/ke", _ -> new Answer.Redirect("/"));
+  }
+
+  private ClusterState seenCluster(Request request) {
+    return Sight.of(request).cluster(cluster.get());
+  }
+
+  private List<GroupLag> seenGroups(Request request) {
+    return Sight.of(request).groups(groups.get());
   }
 
   private Answer sql(Request request) {
@@ -89,7 +105,8 @@ final class Pages {
   private void addTopics(Routes routes, AuditedRoutes changes) {
     routes.get(
         "/api/topics",
-        request -> Answer.json(TopicList.of(cluster.get(), traffic::messagesPerSecond, request)));
+        request ->
+            Answer.json(TopicList.of(seenCluster(request), traffic::messagesPerSecond, request)));
     routes.get("/api/topics/{topic}", this::topic);
     changes.change(
         "POST",
@@ -136,7 +153,7 @@ final class Pages {
 
   private Answer topic(Request request) {
     String topic = request.name("topic");
-    return Answer.json(
+    TopicPage page =
         clients.ask(
             client ->
                 TopicPage.of(
@@ -144,7 +161,8 @@ final class Pages {
                     cluster.get(),
                     topic,
                     traffic.messagesPerSecond(topic),
-                    meanings(topic))));
+                    meanings(topic)));
+    return Answer.json(Sight.of(request).topic(page));
   }
 
   /** They are the same for all topics, and do not change. */
@@ -158,7 +176,7 @@ final class Pages {
   }
 
   private void addGroups(Routes routes, AuditedRoutes changes) {
-    routes.get("/api/groups", _ -> Answer.json(groups.get()));
+    routes.get("/api/groups", request -> Answer.json(seenGroups(request)));
     routes.get(
         "/api/groups/{group}/history",
         request -> Answer.json(watch.historyOf(request.name("group"), request.number("since", 0))));
@@ -174,7 +192,7 @@ final class Pages {
   record Silence(String about, long untilMs) {}
 
   private void addAlerts(Routes routes, AuditedRoutes changes) {
-    routes.get("/api/alerts", _ -> Answer.json(watch.state()));
+    routes.get("/api/alerts", request -> Answer.json(Sight.of(request).alerts(watch.state())));
     changes.change(
         "POST",
         "/api/alerts/silence",

@@ -209,7 +209,21 @@ public final class BrokerConfig {
                 values.stringOf("console.host"),
                 port,
                 layers.text("console.port") != null,
-                Objects.requireNonNullElse(layers.text("console.history.url"), "")));
+                Objects.requireNonNullElse(layers.text("console.history.url"), ""),
+                consoleTls()));
+  }
+
+  /** Passwords that a listener keeps secret are not to cross the network openly for the console. */
+  private Optional<String> consoleTls() {
+    Optional<String> secured =
+        listeners.bound().stream()
+            .filter(it -> it.protocol().isEncrypted() && it.protocol().hasLogin())
+            .map(Listener::name)
+            .findFirst();
+    if (values.find("console.tls") instanceof Boolean isWanted) {
+      return Optional.of(secured.orElse("console")).filter(_ -> isWanted);
+    }
+    return secured.filter(_ -> !OpenListeners.isLoopback(values.stringOf("console.host")));
   }
 
   /** The configs of a topic that sets none of its own. */

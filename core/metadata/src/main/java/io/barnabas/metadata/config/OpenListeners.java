@@ -37,7 +37,7 @@ final class OpenListeners {
   }
 
   /** Only this machine reaches these. */
-  private static boolean isLoopback(String host) {
+  static boolean isLoopback(String host) {
     return host.equalsIgnoreCase("localhost") || host.equals("::1") || host.startsWith("127.");
   }
 }

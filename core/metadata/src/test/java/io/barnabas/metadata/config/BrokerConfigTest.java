@@ -269,4 +269,13 @@ class BrokerConfigTest {
     assertThatThrownBy(() -> parse("authorizer.class.name=com.example.Mine"))
         .hasMessageContaining("com.example.Mine");
   }
+
+  @Test
+  void theConsoleOfASecuredBrokerHasTlsWhereOthersReachIt() {
+    String secured = "listeners=SASL_SSL://:9092";
+    String open = "console.host=0.0.0.0";
+    assertThat(parse(secured, open).console().orElseThrow().tlsListener()).contains("SASL_SSL");
+    assertThat(List.of(parse(secured), parse(open), parse(secured, open, "console.tls=false")))
+        .allMatch(config -> config.console().orElseThrow().tlsListener().isEmpty());
+  }
 }

@@ -5,9 +5,11 @@ import io.barnabas.console.ConsoleConfig;
 import io.barnabas.console.figures.ObservedBroker;
 import io.barnabas.metadata.config.BrokerConfig;
 import io.barnabas.metadata.config.ConsoleAddress;
+import io.barnabas.network.tls.InvalidTlsException;
+import io.barnabas.network.tls.TlsContext;
+import io.barnabas.network.tls.TlsSettings;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Optional;
 
 /** Starts the web console beside a broker; a broker whose console can't be had serves without. */
@@ -18,26 +20,41 @@ public final class ConsoleStart {
    * Starts the console where the configuration wants it; empty if it wants none, or can't have it.
    */
   public static Optional<Console> beside(ObservedBroker broker, BrokerConfig config) {
-    return config.console().flatMap(address -> open(broker, address, config.storage().logDirs()));
+    return config.console().flatMap(address -> open(broker, address, config));
   }
 
   private static Optional<Console> open(
-      ObservedBroker broker, ConsoleAddress address, List<String> logDirs) {
-    ConsoleConfig config =
-        new ConsoleConfig(
-            address.host(),
-            address.port(),
-            !address.isPortSet(),
-            logDirs.stream().map(Path::of).toList(),
-            address.historyUrl(),
-            Path.of(System.getProperty("barnabas.home", "."), "drivers"));
+      ObservedBroker broker, ConsoleAddress address, BrokerConfig settings) {
     try {
+      ConsoleConfig config =
+          new ConsoleConfig(
+              address.host(),
+              address.port(),
+              !address.isPortSet(),
+              settings.storage().logDirs().stream().map(Path::of).toList(),
+              address.historyUrl(),
+              Path.of(System.getProperty("barnabas.home", "."), "drivers"),
+              tls(address, settings));
       return Optional.of(Console.start(config, broker));
-    } catch (IOException e) {
+    } catch (IOException | InvalidTlsException e) {
       System.err.printf(
           "Warning: there is no web console: %s:%d can't be had (%s)%n",
           address.host(), address.port(), e.getMessage());
       return Optional.empty();
     }
+  }
+
+  private static Optional<TlsContext> tls(ConsoleAddress address, BrokerConfig config)
+      throws IOException {
+    Optional<TlsContext> tls =
+        address
+            .tlsListener()
+            .map(
+                listener ->
+                    new TlsContext(() -> TlsSettings.from(name -> config.textOf(listener, name))));
+    if (tls.isPresent() && !tls.get().canListen()) {
+      throw new IOException("console.tls needs a certificate; set ssl.keystore.location");
+    }
+    return tls;
   }
 }

@@ -1,21 +1,23 @@
 package io.barnabas.broker.security;
 
 import io.barnabas.console.login.Accounts;
+import io.barnabas.console.web.Permit;
 import io.barnabas.metadata.acl.Authorizer;
+import io.barnabas.metadata.acl.Requester;
 import io.barnabas.metadata.config.BrokerConfig;
 import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.protocol.Principal;
+import java.net.InetAddress;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Supplier;
 
-/**
- * Lets users of the broker into its console. Whoever is in may do everything, so with ACLs only the
- * super users are let in.
- */
+/** Lets users of the broker into its console. There they may do what their ACLs allow. */
 public final class ConsoleAccounts implements Accounts {
   private final List<Mechanisms> listeners;
   private final Optional<Authorizer> authorizer;
+  private final Supplier<ClusterImage> image;
 
   /** Those who can log in at any of the listeners. */
   public ConsoleAccounts(BrokerConfig config, Supplier<ClusterImage> image) {
@@ -23,8 +25,10 @@ public final class ConsoleAccounts implements Accounts {
         config.listeners().bound().stream()
             .filter(listener -> listener.protocol().hasLogin())
             .map(listener -> mechanisms(config, listener.name(), image))
+            .filter(Mechanisms::havePasswords)
             .toList();
     authorizer = config.authorizer();
+    this.image = image;
   }
 
   /** Nobody types a token. */
@@ -46,8 +50,27 @@ public final class ConsoleAccounts implements Accounts {
 
   @Override
   public boolean accepts(String user, String password) {
-    String principal = Principal.ofUser(user).toString();
-    return authorizer.map(known -> known.superUsers().contains(principal)).orElse(true)
-        && listeners.stream().anyMatch(mechanisms -> mechanisms.accept(user, password));
+    return listeners.stream().anyMatch(mechanisms -> mechanisms.accept(user, password));
+  }
+
+  @Override
+  public Permit permitOf(String user, String address) {
+    Requester who = Requester.of(Principal.ofUser(user), InetAddress.ofLiteral(address));
+    return authorizer
+        .<Permit>map(
+            it ->
+                (operation, type, name) ->
+                    it.allows(image.get().acls(), who, operation, type, name))
+        .orElse(Permit.EVERYTHING);
+  }
+
+  @Override
+  public Object stampOf(String user) {
+    return image.get().users().credentials(user);
+  }
+
+  @Override
+  public Set<String> superUsers() {
+    return authorizer.map(Authorizer::superUsers).orElse(Set.of());
   }
 }

@@ -23,6 +23,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.BiPredicate;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -174,6 +175,10 @@ final class Mechanisms {
   /** In the order of the configuration. */
   List<String> names() {
     return names;
+  }
+
+  boolean havePasswords() {
+    return !Set.of(BEARER, KerberosService.MECHANISM).containsAll(names);
   }
 
   boolean has(String name) {

@@ -1,5 +1,8 @@
 package io.barnabas.console.login;
 
+import io.barnabas.console.web.Permit;
+import java.util.Set;
+
 /** Knows who may log in. Any thread may ask. */
 public interface Accounts {
   /** Whether there is nobody yet who could log in. */
@@ -7,4 +10,19 @@ public interface Accounts {
 
   /** Whether this is the user's password. It takes its time, so that guessing does too. */
   boolean accepts(String user, String password);
+
+  /** What a user may do who comes from an address. */
+  default Permit permitOf(String user, String address) {
+    return Permit.EVERYTHING;
+  }
+
+  /** Something that changes when a user's password changes or goes. */
+  default Object stampOf(String user) {
+    return user;
+  }
+
+  /** The principals that need no ACL, as text. */
+  default Set<String> superUsers() {
+    return Set.of();
+  }
 }

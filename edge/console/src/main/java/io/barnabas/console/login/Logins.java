@@ -1,15 +1,22 @@
 package io.barnabas.console.login;
 
+import static io.barnabas.metadata.acl.Operation.DESCRIBE;
+import static io.barnabas.metadata.acl.ResourceType.CLUSTER;
+import static io.barnabas.metadata.acl.ResourceType.CLUSTER_NAME;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.barnabas.console.audit.AuditSink;
 import io.barnabas.console.figures.AuditEvent;
 import io.barnabas.console.web.Answer;
 import io.barnabas.console.web.BadRequestException;
 import io.barnabas.console.web.Entrance;
+import io.barnabas.console.web.Permit;
 import io.barnabas.console.web.Request;
 import io.barnabas.console.web.Routes;
 import io.barnabas.console.web.Visitor;
 import java.io.IOException;
 import java.time.InstantSource;
+import java.util.Base64;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -23,9 +30,6 @@ public final class Logins implements Entrance {
   private static final String SOMEBODY_HERE = "localhost";
 
   private static final String CONSOLE = "the web console";
-
-  /** Strangers choose what they call themselves, and the audit log keeps it. */
-  private static final int MAX_NAME = 100;
 
   private final Administrator administrator;
   private final Accounts users;
@@ -50,7 +54,7 @@ public final class Logins implements Entrance {
    * @param name null who has to log in
    * @param hasPassword whether there is one; without, it has to be set on this machine
    */
-  record State(@Nullable String name, boolean hasPassword) {}
+  record State(@Nullable String name, boolean hasPassword, boolean isAdministrator) {}
 
   record Login(String user, String password) {}
 
@@ -64,7 +68,13 @@ public final class Logins implements Entrance {
   /** What visitors may ask before they are let in. */
   public void addTo(Routes routes) {
     routes.get(
-        "/api/session", request -> Answer.json(new State(nameOf(request.visitor()), !isOpen())));
+        "/api/session",
+        request ->
+            Answer.json(
+                new State(
+                    nameOf(request.visitor()),
+                    !isOpen(),
+                    permitOf(request.visitor()).isOfAdministrator())));
     routes.add("POST", "/api/session", this::logIn);
     routes.add(
         "DELETE",
@@ -78,7 +88,47 @@ public final class Logins implements Entrance {
 
   @Override
   public @Nullable String nameOf(Visitor visitor) {
-    return isOpen() ? visitor.isHere() ? SOMEBODY_HERE : null : sessions.user(visitor.session());
+    if (isOpen()) {
+      return visitor.isHere() ? SOMEBODY_HERE : null;
+    }
+    User user = sessions.user(visitor.session());
+    return user == null ? null : user.name();
+  }
+
+  @Override
+  public Permit permitOf(Visitor visitor) {
+    if (isOpen()) {
+      return visitor.isHere() ? Permit.EVERYTHING : Permit.NOTHING;
+    }
+    User user = sessions.user(visitor.session());
+    return user == null ? Permit.NOTHING : user.permitAt(visitor);
+  }
+
+  /**
+   * Guards a page that programs read. It names topics and groups, so where the broker has users,
+   * other machines send the name and password of one (RFC 7617).
+   */
+  public Routes.Handler forPrograms(Routes.Handler page) {
+    return request -> {
+      if (!users.isEmpty() && !request.visitor().isHere()) {
+        String[] login = basicLogin(request.visitor().authorization());
+        if (login.length < 2) {
+          return Answer.refusal(
+              401, "send a user's name and password; Prometheus calls it basic_auth");
+        }
+        admit(request.visitor(), login[0], login[1]);
+      }
+      return page.answer(request);
+    };
+  }
+
+  private static String[] basicLogin(String header) {
+    try {
+      return new String(Base64.getDecoder().decode(header.replaceFirst("^Basic ", "")), UTF_8)
+          .split(":", 2);
+    } catch (IllegalArgumentException e) {
+      return new String[0];
+    }
   }
 
   /** Whether nobody could log in. */
@@ -88,33 +138,47 @@ public final class Logins implements Entrance {
 
   private Answer logIn(Request request) {
     Login login = request.body(Login.class);
-    check(request.visitor(), login.user(), login.password(), List.of(administrator, users));
+    User user = admit(request.visitor(), login.user(), login.password());
     audit.note(AuditEvent.Kind.LOGGED_IN, login.user(), request.visitor().address(), CONSOLE);
-    return new Answer.Session(sessions.open(login.user()));
+    return new Answer.Session(sessions.open(user));
   }
 
-  private void check(Visitor visitor, String user, String password, List<Accounts> accounts) {
+  private User admit(Visitor visitor, String name, String password) {
+    User user =
+        check(
+            visitor, Objects.requireNonNullElse(name, ""), password, List.of(users, administrator));
+    if (!user.permitAt(visitor).allows(DESCRIBE, CLUSTER, CLUSTER_NAME)) {
+      audit.note(AuditEvent.Kind.REFUSED, name, visitor.address(), CONSOLE);
+      throw new BadRequestException(
+          name + " may not describe the cluster; an administrator can give it a role");
+    }
+    return user;
+  }
+
+  /** One at a time: guessing takes one processor at most, and guesses side by side are counted. */
+  private synchronized User check(
+      Visitor visitor, String name, String password, List<Accounts> accounts) {
     if (attempts.areTooMany(visitor.address())) {
       throw new BadRequestException("there were too many wrong passwords; try again in a minute");
     }
-    boolean accepted;
-    synchronized (attempts) { // one at a time, so that guessing takes one processor at most
-      accepted = accounts.stream().anyMatch(known -> known.accepts(user, password));
+    for (Accounts known : accounts) {
+      User user = new User(name, known);
+      if (known.accepts(name, Objects.requireNonNullElse(password, ""))) {
+        return user;
+      }
     }
-    if (!accepted) {
-      attempts.failed(visitor.address());
-      String name = user.length() > MAX_NAME ? user.substring(0, MAX_NAME) : user;
-      audit.note(AuditEvent.Kind.NOT_LOGGED_IN, name, visitor.address(), CONSOLE);
-      throw new BadRequestException("the name or the password is wrong");
-    }
+    attempts.failed(visitor.address());
+    audit.note(AuditEvent.Kind.NOT_LOGGED_IN, name, visitor.address(), CONSOLE);
+    throw new BadRequestException("the name or the password is wrong");
   }
 
   /** Whoever changes it knows the old one, or is here where there is none yet. */
   private Answer setPassword(Request request) throws IOException {
     Change change = request.body(Change.class);
     if (administrator.isEmpty()) {
-      if (!request.visitor().isHere() || nameOf(request.visitor()) == null) {
-        throw new BadRequestException("the first password is set on the broker's own machine");
+      if (!request.visitor().isHere() || !request.permit().isOfAdministrator()) {
+        throw new BadRequestException(
+            "the first password is set on the broker's own machine, by an administrator");
       }
     } else {
       check(request.visitor(), Administrator.NAME, change.old(), List.of(administrator));
@@ -126,6 +190,6 @@ public final class Logins implements Entrance {
         request.visitor().address(),
         "set the password of the web console");
     sessions.closeAll();
-    return new Answer.Session(sessions.open(Administrator.NAME));
+    return new Answer.Session(sessions.open(new User(Administrator.NAME, administrator)));
   }
 }

@@ -21,14 +21,14 @@ final class Sessions {
   /** By their tokens; those that were silent for longest come first. */
   private final Map<String, Session> sessions = new LinkedHashMap<>(16, 0.75f, true);
 
-  private record Session(String user, long seenMs) {}
+  private record Session(User user, long seenMs) {}
 
   Sessions(InstantSource clock) {
     this.clock = clock;
   }
 
   /** Begins a session; gives the token that shows it. */
-  synchronized String open(String user) {
+  synchronized String open(User user) {
     byte[] bytes = new byte[TOKEN_BYTES];
     random.nextBytes(bytes);
     String token = Base64.getUrlEncoder().withoutPadding().encodeToString(bytes);
@@ -42,12 +42,12 @@ final class Sessions {
   }
 
   /** Whose session it is, null if there is none any more. */
-  synchronized @Nullable String user(String token) {
+  synchronized @Nullable User user(String token) {
     Session session = sessions.get(token);
     if (session == null) {
       return null;
     }
-    if (clock.millis() - session.seenMs() > KEPT_MS) {
+    if (clock.millis() - session.seenMs() > KEPT_MS || !session.user().hasSamePassword()) {
       sessions.remove(token);
       return null;
     }

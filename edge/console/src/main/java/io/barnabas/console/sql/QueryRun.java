@@ -14,6 +14,7 @@ import java.time.DateTimeException;
 import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Answers a query, with the rows so far from time to time. */
@@ -64,6 +65,16 @@ public final class QueryRun implements TopicScan.Visitor {
       TopicScan.run(cluster, query.topic(), Bounds.of(query.where()), run);
     } catch (BrokenQueryException e) {
       events.tell("broken", new Broken(String.valueOf(e.getMessage()), e.at()));
+    }
+  }
+
+  /** The topic that a request's query reads; empty for a broken one, which reads none. */
+  public static Optional<String> topicOf(Request request) {
+    try {
+      return Optional.of(
+          QueryParser.parse(request.text("query"), zone(request.text("zone"))).topic());
+    } catch (BrokenQueryException e) {
+      return Optional.empty();
     }
   }
 

@@ -3,8 +3,10 @@ package io.barnabas.console.web;
 import org.jspecify.annotations.Nullable;
 
 /** Knows who may see and change the cluster. */
-@FunctionalInterface
 public interface Entrance {
   /** The visitor's name, null if the visitor has to log in first. */
   @Nullable String nameOf(Visitor visitor);
+
+  /** What the visitor may do now. */
+  Permit permitOf(Visitor visitor);
 }

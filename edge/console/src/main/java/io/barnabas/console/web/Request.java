@@ -18,6 +18,7 @@ import java.util.Objects;
 public record Request(
     Visitor visitor,
     String user,
+    Permit permit,
     Map<String, String> names,
     Map<String, String> query,
     ByteBuffer body) {

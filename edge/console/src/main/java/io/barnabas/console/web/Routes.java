@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 
 /** Finds what answers a path. A part of a pattern in braces stands for anything, and names it. */
@@ -32,6 +33,21 @@ public final class Routes {
 
   public Routes get(String pattern, Handler handler) {
     return add("GET", pattern, handler);
+  }
+
+  /**
+   * The same routes, each with something in front of its handler.
+   *
+   * @param guard gets method and pattern, as in {@code GET /api/topics/{topic}}, and the handler
+   */
+  public Routes guarded(BiFunction<String, Handler, Handler> guard) {
+    Routes guarded = new Routes();
+    for (Route route : routes) {
+      String pattern = String.join("/", route.pattern());
+      guarded.add(
+          route.method(), pattern, guard.apply(route.method() + " " + pattern, route.handler()));
+    }
+    return guarded;
   }
 
   /**

@@ -33,13 +33,14 @@ final class SessionCookie {
    * Gives it to the browser, for as long as that is open; scripts do not see it, and other sites
    * can't use it.
    */
-  static void set(Headers request, Headers response, String session) {
+  static void set(Headers request, Headers response, String session, boolean isEncrypted) {
     response.set(
         "Set-Cookie",
         nameFor(request)
             + "="
             + session
             + "; Path=/; HttpOnly; SameSite=Strict"
+            + (isEncrypted ? "; Secure" : "")
             + (session.isEmpty() ? "; Max-Age=0" : ""));
   }
 }

@@ -6,5 +6,6 @@ package io.barnabas.console.web;
  * @param address the machine's
  * @param isHere whether the request comes from the machine that the console runs on
  * @param session what the console gave the browser at the login, empty for nothing
+ * @param authorization the header by which programs log in, empty for none
  */
-public record Visitor(String address, boolean isHere, String session) {}
+public record Visitor(String address, boolean isHere, String session, String authorization) {}

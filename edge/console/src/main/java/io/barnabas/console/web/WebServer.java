@@ -3,8 +3,12 @@ package io.barnabas.console.web;
 import com.sun.net.httpserver.Headers;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
+import com.sun.net.httpserver.HttpsConfigurator;
+import com.sun.net.httpserver.HttpsExchange;
+import com.sun.net.httpserver.HttpsServer;
 import io.barnabas.client.ClientException;
 import io.barnabas.console.ConsoleConfig;
+import io.barnabas.network.tls.TlsContext;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -14,6 +18,7 @@ import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.nio.channels.Channels;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.function.Supplier;
@@ -58,7 +63,7 @@ public final class WebServer implements AutoCloseable {
     SiteGuard guard = new SiteGuard(host);
     for (int port = config.port(); ; port++) {
       try {
-        return new WebServer(create(host, port), guard);
+        return new WebServer(create(new InetSocketAddress(host, port), config.tls()), guard);
       } catch (BindException taken) {
         if (!config.anyPort() || port >= config.port() + MORE_PORTS) {
           throw taken;
@@ -67,8 +72,14 @@ public final class WebServer implements AutoCloseable {
     }
   }
 
-  private static HttpServer create(InetAddress host, int port) throws IOException {
-    return HttpServer.create(new InetSocketAddress(host, port), BACKLOG);
+  private static HttpServer create(InetSocketAddress address, Optional<TlsContext> tls)
+      throws IOException {
+    if (tls.isEmpty()) {
+      return HttpServer.create(address, BACKLOG);
+    }
+    HttpsServer server = HttpsServer.create(address, BACKLOG);
+    server.setHttpsConfigurator(new HttpsConfigurator(tls.get().forJdkServer()));
+    return server;
   }
 
   /**
@@ -96,7 +107,12 @@ public final class WebServer implements AutoCloseable {
           exchange,
           user == null
               ? Answer.refusal(401, "log in first")
-              : answer(exchange, isFirst ? first : later.get(), visitor, user));
+              : answer(
+                  exchange,
+                  isFirst ? first : later.get(),
+                  visitor,
+                  user,
+                  entrance.permitOf(visitor)));
     }
   }
 
@@ -106,7 +122,8 @@ public final class WebServer implements AutoCloseable {
     return new Visitor(
         address.getHostAddress(),
         SiteGuard.isFromHere(address, exchange.getLocalAddress().getAddress(), headers),
-        SessionCookie.in(headers));
+        SessionCookie.in(headers),
+        Objects.requireNonNullElse(headers.getFirst("Authorization"), ""));
   }
 
   /** Makes something when it is needed, once. */
@@ -128,7 +145,8 @@ public final class WebServer implements AutoCloseable {
     }
   }
 
-  private Answer answer(HttpExchange exchange, Routes routes, Visitor visitor, String user) {
+  private Answer answer(
+      HttpExchange exchange, Routes routes, Visitor visitor, String user, Permit permit) {
     String method = exchange.getRequestMethod();
     String refusal = guard.refusal(method, exchange.getRequestHeaders());
     if (refusal != null) {
@@ -139,7 +157,7 @@ public final class WebServer implements AutoCloseable {
       Routes.Match match = routes.find(method, path);
       return match == null
           ? withoutRoute(method, path)
-          : match.handler().answer(requestOf(exchange, match, visitor, user));
+          : match.handler().answer(requestOf(exchange, match, visitor, user, permit));
     } catch (BadRequestException e) {
       return Answer.refusal(400, String.valueOf(e.getMessage()));
     } catch (ClientException e) {
@@ -161,7 +179,8 @@ public final class WebServer implements AutoCloseable {
   }
 
   private static Request requestOf(
-      HttpExchange exchange, Routes.Match match, Visitor visitor, String user) throws IOException {
+      HttpExchange exchange, Routes.Match match, Visitor visitor, String user, Permit permit)
+      throws IOException {
     int maxBytes = user.isEmpty() ? MAX_STRANGERS_BYTES : MAX_BODY_BYTES;
     byte[] body = exchange.getRequestBody().readNBytes(maxBytes + 1);
     if (body.length > maxBytes) {
@@ -170,6 +189,7 @@ public final class WebServer implements AutoCloseable {
     return new Request(
         visitor,
         user,
+        permit,
         match.names(),
         Request.parseQuery(Objects.requireNonNullElse(exchange.getRequestURI().getRawQuery(), "")),
         ByteBuffer.wrap(body));
@@ -201,7 +221,8 @@ public final class WebServer implements AutoCloseable {
         exchange.sendResponseHeaders(302, NO_BODY);
       }
       case Answer.Session(String token) -> {
-        SessionCookie.set(exchange.getRequestHeaders(), headers, token);
+        SessionCookie.set(
+            exchange.getRequestHeaders(), headers, token, exchange instanceof HttpsExchange);
         exchange.sendResponseHeaders(204, NO_BODY);
       }
       case Answer.Events(Answer.Source source) -> {
@@ -235,8 +256,11 @@ public final class WebServer implements AutoCloseable {
     InetSocketAddress address = server.getAddress();
     InetAddress host = address.getAddress();
     boolean local = host.isAnyLocalAddress() || host.isLoopbackAddress();
-    return "http://%s:%d"
-        .formatted(local ? "localhost" : address.getHostString(), address.getPort());
+    return "%s://%s:%d"
+        .formatted(
+            server instanceof HttpsServer ? "https" : "http",
+            local ? "localhost" : address.getHostString(),
+            address.getPort());
   }
 
   @Override

@@ -14,6 +14,7 @@ import { Group } from './page/group.js';
 import { Brokers } from './page/brokers.js';
 import { Sql } from './page/sql.js';
 import { Alerts } from './page/alerts.js';
+import { Users } from './page/users.js';
 import { Audit } from './page/audit.js';
 import { Login, PasswordDialog } from './page/login.js';
 
@@ -24,7 +25,8 @@ const pages = [
   { path: '/groups', icon: 'groups', name: 'Groups', page: Groups, one: Group },
   { path: '/brokers', icon: 'brokers', name: 'Brokers', page: Brokers },
   { path: '/alerts', icon: 'alerts', name: 'Alerts', page: Alerts },
-  { path: '/audit', icon: 'audit', name: 'Audit', page: Audit },
+  { path: '/users', icon: 'users', name: 'Users', page: Users, isForAdministrators: true },
+  { path: '/audit', icon: 'audit', name: 'Audit', page: Audit, isForAdministrators: true },
 ];
 
 const pageOf = (path) => {
@@ -53,7 +55,7 @@ const Shell = () => {
       <div class="side">
         <a class="brand" href="/"><img src="/icon.svg" alt="" /><span>Barnabas</span></a>
         <nav aria-label=${t('Pages')}>
-          ${pages.map(
+          ${pages.filter((page) => session.value.isAdministrator || !page.isForAdministrators).map(
             (page) => html`
               <a href=${page.path} aria-current=${page === found ? 'page' : undefined}>
                 <${Icon} name=${page.icon} />${t(page.name)}</a>`,
@@ -65,7 +67,7 @@ const Shell = () => {
             <button class="button quiet" onClick=${toggleLanguage}>${language === 'zh' ? 'English' : '中文'}</button>
           </div>
           <div class="row">
-            <button class="button quiet" onClick=${() => setSetsPassword(true)}>${t('Password…')}</button>
+            ${session.value.isAdministrator && html`<button class="button quiet" onClick=${() => setSetsPassword(true)}>${t('Password…')}</button>`}
             ${session.value.hasPassword && html`<button class="button quiet" onClick=${logOut}>${t('Log out')}</button>`}
           </div>
         </div>

@@ -22,6 +22,9 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -57,7 +60,9 @@ class LoginsTest {
     Routes forAll = new Routes();
     Logins logins = new Logins(new Administrator(file()), users, () -> now, this::note);
     logins.addTo(forAll);
-    server = WebServer.open(new ConsoleConfig("localhost", 0, true, List.of(folder), "", folder));
+    server =
+        WebServer.open(
+            new ConsoleConfig("localhost", 0, true, List.of(folder), "", folder, Optional.empty()));
     server.start(
         forAll,
         () -> new Routes().get("/api/name", request -> Answer.json(request.user())),
@@ -182,5 +187,16 @@ class LoginsTest {
 
     Files.writeString(file(), "something else");
     assertThat(logIn(PASSWORD).body()).contains("damaged; delete it");
+  }
+
+  @Test
+  void guessesSideBySideAreCountedToo() throws IOException {
+    setPassword("", PASSWORD);
+    HttpRequest guess = post("/api/session", "{'user':'admin','password':'guess'}").build();
+    List<CompletableFuture<HttpResponse<String>>> answers =
+        Stream.generate(() -> client.sendAsync(guess, HttpResponse.BodyHandlers.ofString()))
+            .limit(30)
+            .toList();
+    assertThat(answers).filteredOn(answer -> answer.join().body().contains("is wrong")).hasSize(10);
   }
 }

@@ -19,6 +19,7 @@ import java.util.Objects;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import javax.net.ssl.KeyManagerFactory;
+import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.TrustManagerFactory;
 import org.jspecify.annotations.Nullable;
@@ -37,6 +38,7 @@ public final class TlsContext {
 
   private final Supplier<TlsSettings> settings;
   private volatile Loaded loaded;
+  private volatile @Nullable SSLContext jdk;
 
   /**
    * What the files gave.
@@ -74,6 +76,29 @@ public final class TlsContext {
         loaded.client().newHandler(allocator, address.getHostString(), address.getPort()));
   }
 
+  /** The same certificate for a server of the JDK. It follows {@link #refresh} too. Blocks. */
+  public SSLContext forJdkServer() {
+    try {
+      SSLContext made = SSLContext.getInstance("TLS");
+      jdk = made;
+      renewJdk();
+      return made;
+    } catch (GeneralSecurityException e) {
+      throw new InvalidTlsException("TLS can't be set up", e);
+    }
+  }
+
+  private void renewJdk() {
+    SSLContext context = jdk;
+    try {
+      if (context != null) {
+        context.init(keys(loaded.settings()).getKeyManagers(), null, null);
+      }
+    } catch (GeneralSecurityException e) {
+      throw new InvalidTlsException("TLS can't be set up", e);
+    }
+  }
+
   private static SslHandler limited(SslHandler handler) {
     handler.setHandshakeTimeoutMillis(HANDSHAKE_WITHIN_MS);
     return handler;
@@ -88,6 +113,7 @@ public final class TlsContext {
     if (!current.equals(loaded.settings()) || !stamps(current).equals(loaded.stamps())) {
       try {
         loaded = load(current);
+        renewJdk();
         LOG.info("TLS uses the new content of {} from now on", files(current).toList());
       } catch (InvalidTlsException e) {
         // A file may be half written: it is looked at again, and what was read before stays.

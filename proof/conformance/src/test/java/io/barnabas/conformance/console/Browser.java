@@ -43,9 +43,14 @@ final class Browser implements AutoCloseable {
     }
     Map<String, Object> wanted =
         Map.of(
-            "goog:chromeOptions", Map.of("args", arguments),
-            "goog:loggingPrefs", Map.of("browser", "ALL"),
-            "timeouts", Map.of("implicit", PATIENCE_MS));
+            "acceptInsecureCerts",
+            true,
+            "goog:chromeOptions",
+            Map.of("args", arguments),
+            "goog:loggingPrefs",
+            Map.of("browser", "ALL"),
+            "timeouts",
+            Map.of("implicit", PATIENCE_MS));
     JsonNode opened = ask("POST", root, Map.of("capabilities", Map.of("alwaysMatch", wanted)));
     this.session = root + "/" + opened.get("sessionId").asText();
   }

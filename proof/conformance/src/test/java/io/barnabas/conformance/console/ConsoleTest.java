@@ -188,7 +188,7 @@ class ConsoleTest {
   private static void lookAround(Browser browser) throws IOException {
     browser.resize(500, 800);
     for (String page :
-        List.of("Overview", "Topics", "SQL", "Groups", "Brokers", "Alerts", "Audit")) {
+        List.of("Overview", "Topics", "SQL", "Groups", "Brokers", "Alerts", "Users", "Audit")) {
       browser.click(page);
       browser.see(page.equals("Overview") ? "Messages a second" : page);
       assertThat(browser.run("return document.documentElement.scrollWidth <= innerWidth"))

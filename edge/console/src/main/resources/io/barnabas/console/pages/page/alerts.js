@@ -1,5 +1,5 @@
 import { useState } from '../lib/hooks.js';
-import { send, useData } from '../api.js';
+import { send, session, useData } from '../api.js';
 import { ago } from '../format.js';
 import { t } from '../text.js';
 import { Field, Head, html, Loaded, tell } from '../ui.js';
@@ -94,7 +94,7 @@ export const Alerts = () => {
         ${alerts.length
           ? alerts.map((alert) => html`<${Alert} key=${alert.name} alert=${alert} onSilence=${silence} />`)
           : html`<div class="notice plain"><span class="dot good"></span><div>${t('There is no alert.')}</div></div>`}
-        <section class="card"><header><h2>${t('Where alerts are posted')}</h2></header><div class="body stack">
+        <section class="card" hidden=${!session.value.isAdministrator}><header><h2>${t('Where alerts are posted')}</h2></header><div class="body stack">
           ${channels.length > 0 && html`<div class="scroll"><table><tbody>${channels.map((channel) => html`
             <tr key=${channel.id}><td>${kinds[channel.kind]}</td><td class="mono address">${channel.url}</td><td class="num">
               <button class="button quiet" onClick=${() => act('POST', `/api/alerts/channels/${channel.id}/test`, {}, t('It has arrived.'))}>${t('Test')}</button>

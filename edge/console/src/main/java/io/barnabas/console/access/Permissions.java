@@ -1,0 +1,118 @@
+package io.barnabas.console.access;
+
+import static io.barnabas.metadata.acl.Operation.ALTER;
+import static io.barnabas.metadata.acl.Operation.ALTER_CONFIGS;
+import static io.barnabas.metadata.acl.Operation.CREATE;
+import static io.barnabas.metadata.acl.Operation.DELETE;
+import static io.barnabas.metadata.acl.Operation.DESCRIBE;
+import static io.barnabas.metadata.acl.Operation.READ;
+import static io.barnabas.metadata.acl.Operation.WRITE;
+import static io.barnabas.metadata.acl.ResourceType.CLUSTER;
+import static io.barnabas.metadata.acl.ResourceType.CLUSTER_NAME;
+import static io.barnabas.metadata.acl.ResourceType.GROUP;
+import static io.barnabas.metadata.acl.ResourceType.TOPIC;
+
+import io.barnabas.console.audit.AuditSink;
+import io.barnabas.console.figures.AuditEvent;
+import io.barnabas.console.group.OffsetReset;
+import io.barnabas.console.sql.QueryRun;
+import io.barnabas.console.topic.TopicChanges;
+import io.barnabas.console.web.Answer;
+import io.barnabas.console.web.Request;
+import io.barnabas.console.web.Routes;
+import io.barnabas.metadata.acl.Operation;
+import io.barnabas.metadata.acl.ResourceType;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Checks the permissions of each route: those that a client would need for the same. The console
+ * itself asks brokers with the rights of a node. A route that is not named here is for
+ * administrators.
+ */
+public record Permissions(AuditSink audit) {
+  private static final String OF_TOPIC = "/api/topics/{topic}";
+
+  private record Need(Operation operation, ResourceType type, String name) {
+    @Override
+    public String toString() {
+      return operation + " " + type + " " + name;
+    }
+  }
+
+  /** Puts the check in front of a route's handler. */
+  public Routes.Handler guard(String route, Routes.Handler handler) {
+    return request -> {
+      Optional<Need> lacking =
+          Stream.concat(onCluster(DESCRIBE), needs(route, request))
+              .filter(need -> !request.permit().allows(need.operation(), need.type(), need.name()))
+              .findFirst();
+      return lacking.isPresent() ? refuse(route, request, lacking.get()) : handler.answer(request);
+    };
+  }
+
+  private Answer refuse(String route, Request request, Need lacking) {
+    audit.note(
+        AuditEvent.Kind.REFUSED,
+        request.user(),
+        request.visitor().address(),
+        lacking + " (the web console)");
+    String why = request.user() + " lacks the permission " + lacking;
+    // A browser does not show a page why a stream of events was refused.
+    return route.matches(".*/(sql|search|live)")
+        ? new Answer.Events(events -> events.tell("failed", why))
+        : Answer.refusal(403, why);
+  }
+
+  private static Stream<Need> needs(String route, Request request) {
+    if (route.contains(OF_TOPIC)) {
+      return ofTopic(route.replace(OF_TOPIC, "").strip(), request);
+    }
+    return switch (route) {
+      case "GET /api/overview",
+          "GET /api/brokers",
+          "GET /api/topics",
+          "GET /api/groups",
+          "GET /api/alerts" ->
+          Stream.of();
+      case "GET /api/sql" ->
+          QueryRun.topicOf(request).stream().flatMap(topic -> on(READ, TOPIC, topic));
+      case "POST /api/topics" ->
+          request.permit().allows(CREATE, CLUSTER, CLUSTER_NAME)
+              ? Stream.of()
+              : on(CREATE, TOPIC, request.body(TopicChanges.Wish.class).name());
+      case "GET /api/groups/{group}/history" -> on(DESCRIBE, GROUP, request.name("group"));
+      case "DELETE /api/groups/{group}" -> on(DELETE, GROUP, request.name("group"));
+      case "POST /api/groups/{group}/offsets" ->
+          Stream.concat(
+              on(READ, GROUP, request.name("group")),
+              on(READ, TOPIC, request.body(OffsetReset.Wish.class).topic()));
+      default -> onCluster(ALTER);
+    };
+  }
+
+  private static Stream<Need> ofTopic(String route, Request request) {
+    String topic = request.name("topic");
+    return switch (route.replace("/{partition}/{offset}", "")) {
+      case "GET", "GET /schema" -> on(DESCRIBE, TOPIC, topic);
+      case "GET /messages", "GET /messages/value", "GET /search", "GET /live", "GET /export" ->
+          on(READ, TOPIC, topic);
+      case "POST /messages", "POST /import" -> on(WRITE, TOPIC, topic);
+      case "POST /messages/copy" ->
+          Stream.concat(on(READ, TOPIC, topic), on(WRITE, TOPIC, request.body(String.class)));
+      case "POST /partitions" -> on(ALTER, TOPIC, topic);
+      case "POST /settings", "POST /schema", "DELETE /schema" -> on(ALTER_CONFIGS, TOPIC, topic);
+      case "DELETE", "POST /empty" -> on(DELETE, TOPIC, topic);
+      default -> onCluster(ALTER);
+    };
+  }
+
+  private static Stream<Need> onCluster(Operation operation) {
+    return on(operation, CLUSTER, CLUSTER_NAME);
+  }
+
+  private static Stream<Need> on(Operation operation, ResourceType type, String name) {
+    return Stream.of(new Need(operation, type, Objects.requireNonNullElse(name, "")));
+  }
+}

@@ -1,0 +1,74 @@
+package io.barnabas.console.access;
+
+import io.barnabas.console.web.BadRequestException;
+import io.barnabas.metadata.acl.Acl;
+import io.barnabas.metadata.acl.Operation;
+import io.barnabas.metadata.acl.ResourcePattern;
+import io.barnabas.metadata.acl.ResourceType;
+import io.barnabas.protocol.message.CreateAclsRequest.AclCreation;
+import io.barnabas.protocol.message.DeleteAclsRequest.DeleteAclsFilter;
+import io.barnabas.protocol.message.DescribeAclsResponse.AclDescription;
+import io.barnabas.protocol.message.DescribeAclsResponse.DescribeAclsResource;
+import java.util.Optional;
+
+/**
+ * Allows an operation from any host: an ACL without its principal.
+ *
+ * @param name {@code *} for all
+ * @param prefixed whether it is about all names that begin so
+ */
+record Rule(Operation operation, ResourceType type, String name, boolean prefixed) {
+  Rule {
+    if (operation == null || type == null || name == null || name.isEmpty()) {
+      throw new BadRequestException("a rule has an operation, a kind and a name");
+    }
+  }
+
+  static Rule onAll(Operation operation, ResourceType type) {
+    return new Rule(
+        operation, type, type == ResourceType.CLUSTER ? ResourceType.CLUSTER_NAME : "*", false);
+  }
+
+  /** The rule of an ACL; empty for one that denies, or is for some hosts. */
+  static Optional<Rule> of(DescribeAclsResource resource, AclDescription acl) {
+    Operation operation = Operation.forId(acl.operation());
+    ResourceType type = ResourceType.forId(resource.resourceType());
+    return operation == null
+            || type == null
+            || acl.permissionType() != Acl.ALLOW_ID
+            || !acl.host().equals("*")
+        ? Optional.empty()
+        : Optional.of(
+            new Rule(
+                operation,
+                type,
+                resource.resourceName(),
+                resource.patternType() == ResourcePattern.PREFIXED_ID));
+  }
+
+  AclCreation creation(String principal) {
+    return new AclCreation()
+        .resourceType(type.id())
+        .resourceName(name)
+        .resourcePatternType(kindId())
+        .principal(principal)
+        .host("*")
+        .operation(operation.id())
+        .permissionType(Acl.ALLOW_ID);
+  }
+
+  DeleteAclsFilter deletion(String principal) {
+    return new DeleteAclsFilter()
+        .resourceTypeFilter(type.id())
+        .resourceNameFilter(name)
+        .patternTypeFilter(kindId())
+        .principalFilter(principal)
+        .hostFilter("*")
+        .operation(operation.id())
+        .permissionType(Acl.ALLOW_ID);
+  }
+
+  private byte kindId() {
+    return new ResourcePattern(type, name, prefixed).kindId();
+  }
+}

@@ -1,0 +1,196 @@
+package io.barnabas.console.access;
+
+import io.barnabas.client.Cluster;
+import io.barnabas.client.ServerErrorException;
+import io.barnabas.client.admin.AclAdmin;
+import io.barnabas.client.admin.ScramAdmin;
+import io.barnabas.console.audit.AuditedRoutes;
+import io.barnabas.console.cluster.Clients;
+import io.barnabas.console.web.Answer;
+import io.barnabas.console.web.BadRequestException;
+import io.barnabas.console.web.Request;
+import io.barnabas.console.web.Routes;
+import io.barnabas.metadata.acl.Acl;
+import io.barnabas.metadata.acl.AclFilter;
+import io.barnabas.metadata.acl.Operation;
+import io.barnabas.metadata.acl.ResourceType;
+import io.barnabas.protocol.ErrorCode;
+import io.barnabas.protocol.login.ScramMechanism;
+import io.barnabas.protocol.message.DeleteAclsRequest.DeleteAclsFilter;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.BiConsumer;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Answers what the page of users and roles asks. */
+public final class UserRoutes {
+  private static final String USER = "User:";
+  private static final int MIN_PASSWORD_LENGTH = 8;
+
+  private final Clients clients;
+  private final Set<String> superUsers;
+
+  public UserRoutes(Clients clients, Set<String> superUsers) {
+    this.clients = clients;
+    this.superUsers = superUsers;
+  }
+
+  record User(
+      String name, @Nullable Role role, boolean isSuper, boolean hasPassword, long otherAcls) {}
+
+  /**
+   * What the page shows; nothing where there is no authorizer.
+   *
+   * @param operations that each kind of resource has
+   */
+  record Page(
+      List<User> users,
+      Map<Role, Set<Rule>> roles,
+      Map<ResourceType, List<Operation>> operations) {}
+
+  /**
+   * What a user is to have.
+   *
+   * @param password null or empty to leave it as it is
+   */
+  record Wish(@Nullable Role role, @Nullable String password) {}
+
+  /** Adds the routes. */
+  public void addTo(Routes routes, AuditedRoutes changes) {
+    routes.get("/api/users", _ -> Answer.json(clients.ask(this::page)));
+    changes.change(
+        "POST",
+        "/api/users/{user}",
+        UserRoutes::inWords,
+        request -> change(request, UserRoutes::put));
+    changes.change(
+        "DELETE",
+        "/api/users/{user}",
+        "remove user {user}",
+        request -> change(request, UserRoutes::remove));
+    changes.change(
+        "POST",
+        "/api/roles/{role}",
+        "change role {role}",
+        request -> change(request, UserRoutes::edit));
+  }
+
+  private Page page(Cluster cluster) {
+    Page page =
+        new Page(new ArrayList<>(), new EnumMap<>(Role.class), new EnumMap<>(ResourceType.class));
+    try {
+      Roles roles = new Roles(new AclAdmin(cluster));
+      page.users().addAll(users(roles, new ScramAdmin(cluster).users().keySet()));
+      Stream.of(Role.values()).forEach(role -> page.roles().put(role, roles.rulesOf(role)));
+      Stream.of(ResourceType.values())
+          .forEach(type -> page.operations().put(type, type.operations()));
+    } catch (ServerErrorException e) {
+      if (e.code() != ErrorCode.SECURITY_DISABLED) {
+        throw e;
+      }
+    }
+    return page;
+  }
+
+  private List<User> users(Roles roles, Set<String> withPassword) {
+    Set<String> names = new TreeSet<>(withPassword);
+    Stream.concat(superUsers.stream(), roles.principals().stream())
+        .filter(it -> it.startsWith(USER))
+        .forEach(it -> names.add(it.substring(USER.length())));
+    return names.stream()
+        .map(
+            name ->
+                new User(
+                    name,
+                    roles.roleOf(USER + name).orElse(null),
+                    superUsers.contains(USER + name),
+                    withPassword.contains(name),
+                    roles.otherAcls(USER + name)))
+        .toList();
+  }
+
+  private synchronized Answer change(Request request, BiConsumer<Cluster, Request> change) {
+    if (superUsers.contains(USER + request.names().get("user"))) {
+      throw new BadRequestException(
+          "brokers may log in as this super user; change it in their settings");
+    }
+    return clients.ask(
+        cluster -> {
+          change.accept(cluster, request);
+          return Answer.done();
+        });
+  }
+
+  private static String inWords(Request request) {
+    Wish wish = request.body(Wish.class);
+    return "give user %s the role %s%s"
+        .formatted(
+            request.name("user"),
+            Objects.toString(wish.role(), "none"),
+            passwordIn(wish).isEmpty() ? "" : " and a password");
+  }
+
+  private static String passwordIn(Wish wish) {
+    return Objects.requireNonNullElse(wish.password(), "");
+  }
+
+  private static void put(Cluster cluster, Request request) {
+    Wish wish = request.body(Wish.class);
+    String password = passwordIn(wish);
+    if (!password.isEmpty()) {
+      if (password.length() < MIN_PASSWORD_LENGTH) {
+        throw new BadRequestException(
+            "a password has at least " + MIN_PASSWORD_LENGTH + " characters");
+      }
+      for (ScramMechanism mechanism : ScramMechanism.values()) {
+        new ScramAdmin(cluster)
+            .put(request.name("user"), mechanism, password, ScramMechanism.MIN_ITERATIONS);
+      }
+    }
+    new Roles(new AclAdmin(cluster)).assign(USER + request.name("user"), wish.role());
+  }
+
+  /** ACLs that deny stay: it may still get in by a certificate or a ticket. */
+  private static void remove(Cluster cluster, Request request) {
+    String user = request.name("user");
+    new AclAdmin(cluster)
+        .delete(
+            List.of(
+                new DeleteAclsFilter()
+                    .principalFilter(USER + user)
+                    .permissionType(Acl.ALLOW_ID)
+                    .resourceTypeFilter(AclFilter.ANY)
+                    .patternTypeFilter(AclFilter.ANY)
+                    .operation(AclFilter.ANY)
+                    .resourceNameFilter(null)
+                    .hostFilter(null)));
+    for (ScramMechanism mechanism : ScramMechanism.values()) {
+      try {
+        new ScramAdmin(cluster).delete(user, mechanism);
+      } catch (ServerErrorException e) {
+        if (e.code() != ErrorCode.RESOURCE_NOT_FOUND) {
+          throw e;
+        }
+      }
+    }
+  }
+
+  private static void edit(Cluster cluster, Request request) {
+    Role role =
+        Stream.of(Role.values())
+            .filter(it -> it.name().equals(request.name("role")))
+            .findFirst()
+            .orElseThrow(() -> new BadRequestException("there is no role " + request.name("role")));
+    Set<Rule> rules = Set.copyOf(List.of(request.body(Rule[].class)));
+    if (rules.isEmpty()) {
+      throw new BadRequestException("a role has at least one rule");
+    }
+    new Roles(new AclAdmin(cluster)).edit(role, rules);
+  }
+}

@@ -1,0 +1,25 @@
+package io.barnabas.console.login;
+
+import io.barnabas.console.web.Permit;
+import io.barnabas.console.web.Visitor;
+
+/**
+ * Names somebody who has logged in. The console's own administrator and a user of the broker may
+ * have the same name.
+ *
+ * @param accounts that knew the password
+ * @param stamp of the password at that time
+ */
+record User(String name, Accounts accounts, Object stamp) {
+  User(String name, Accounts accounts) {
+    this(name, accounts, accounts.stampOf(name));
+  }
+
+  boolean hasSamePassword() {
+    return stamp.equals(accounts.stampOf(name));
+  }
+
+  Permit permitAt(Visitor visitor) {
+    return accounts.permitOf(name, visitor.address());
+  }
+}

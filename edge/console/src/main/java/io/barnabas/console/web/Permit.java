@@ -1,0 +1,18 @@
+package io.barnabas.console.web;
+
+import io.barnabas.metadata.acl.Operation;
+import io.barnabas.metadata.acl.ResourceType;
+
+/** Says what one visitor may do, in the terms of ACLs. */
+@FunctionalInterface
+public interface Permit {
+  Permit EVERYTHING = (_, _, _) -> true;
+  Permit NOTHING = (_, _, _) -> false;
+
+  boolean allows(Operation operation, ResourceType type, String name);
+
+  /** Who may alter the cluster can give itself every other right. */
+  default boolean isOfAdministrator() {
+    return allows(Operation.ALTER, ResourceType.CLUSTER, ResourceType.CLUSTER_NAME);
+  }
+}

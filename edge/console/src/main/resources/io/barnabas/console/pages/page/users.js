@@ -1,0 +1,116 @@
+import { useState } from '../lib/hooks.js';
+import { send, useData } from '../api.js';
+import { t } from '../text.js';
+import { Dialog, Field, Head, html, Icon, Loaded } from '../ui.js';
+
+const roleNames = { ADMINISTRATOR: t('Administrator'), DEVELOPER: t('Developer'), GUEST: t('Guest') };
+const kinds = { CLUSTER: t('Cluster'), TOPIC: t('Topics'), GROUP: t('Groups'), TRANSACTIONAL_ID: t('Transactions') };
+const wordOf = (operation) => operation.toLowerCase().replaceAll('_', ' ');
+const pathOf = (name) => `/api/users/${encodeURIComponent(name)}`;
+
+// A line has all rules about the same names. "shop.*" stands for those that begin with "shop.".
+const linesOf = (rules) =>
+  Object.values(Object.groupBy(rules, (rule) => `${rule.type} ${rule.prefixed} ${rule.name}`))
+    .map((same) => ({
+      type: same[0].type,
+      names: same[0].name + (same[0].prefixed ? '*' : ''),
+      operations: same.map((rule) => rule.operation).sort(),
+    }))
+    .sort((a, b) => Object.keys(kinds).indexOf(a.type) - Object.keys(kinds).indexOf(b.type) || a.names.localeCompare(b.names));
+
+const rulesOf = ({ type, names, operations }) => {
+  const prefixed = names.length > 1 && names.endsWith('*');
+  return operations.map((operation) => ({ operation, type, prefixed, name: prefixed ? names.slice(0, -1) : names }));
+};
+
+const emptyLine = (type) => ({ type, names: type === 'CLUSTER' ? 'kafka-cluster' : '*', operations: [] });
+
+const LineEditor = ({ line, operations, onChange }) => {
+  const toggle = (operation, on) =>
+    onChange({ ...line, operations: on ? [...line.operations, operation] : line.operations.filter((it) => it !== operation) });
+  return html`
+    <div class="rule">
+      <div class="row">
+        <select aria-label=${t('Kind')} value=${line.type} onChange=${(event) => onChange(emptyLine(event.target.value))}>
+          ${Object.entries(kinds).map(([id, name]) => html`<option value=${id}>${name}</option>`)}</select>
+        ${line.type !== 'CLUSTER' && html`<input class="grow mono" name=${line.type} aria-label=${t('Name')} value=${line.names}
+          onInput=${(event) => onChange({ ...line, names: event.target.value.trim() })} />`}
+      </div>
+      <div class="row small">${['ALL', ...operations[line.type]].map((operation) => html`
+        <label class="check"><input type="checkbox" name="${line.type} ${operation}" checked=${line.operations.includes(operation)}
+          onChange=${(event) => toggle(operation, event.target.checked)} />${wordOf(operation)}</label>`)}</div>
+    </div>`;
+};
+
+const RoleDialog = ({ role, page, onClose }) => {
+  const [lines, setLines] = useState(linesOf(page.roles[role]));
+  return html`
+    <${Dialog} title=${roleNames[role]} action=${t('Save')} onClose=${onClose} onDo=${() => send('POST', `/api/roles/${role}`, lines.flatMap(rulesOf))}>
+      <p class="soft">${t('* stands for all names, shop.* for those that begin so. The console is for those who may describe the cluster.')}</p>
+      ${lines.map((line, at) => html`<${LineEditor} line=${line} operations=${page.operations} onChange=${(changed) => setLines(lines.with(at, changed))} />`)}
+      <div><button type="button" class="button" onClick=${() => setLines([...lines, emptyLine('TOPIC')])}><${Icon} name="plus" />${t('Add a rule')}</button></div>
+    <//>`;
+};
+
+const UserDialog = ({ user, onClose }) => {
+  const [name, setName] = useState(user?.name ?? '');
+  const [role, setRole] = useState(user ? (user.role ?? '') : 'GUEST');
+  const [password, setPassword] = useState('');
+  return html`
+    <${Dialog} title=${user?.name ?? t('Add a user')} action=${t('Save')} ready=${name} onClose=${onClose} onDo=${() => send('POST', pathOf(name), { role: role || null, password })}>
+      ${!user && html`<${Field} name=${t('Name')}><input name="name" data-first autocomplete="off" value=${name} onInput=${(event) => setName(event.target.value)} /><//>`}
+      <${Field} name=${t('Role')}><select name="role" value=${role} onChange=${(event) => setRole(event.target.value)}>
+        ${Object.entries({ ...roleNames, '': t('No role') }).map(([id, title]) => html`<option value=${id}>${title}</option>`)}</select><//>
+      <${Field} name=${t('New password')} note=${t('For SCRAM and for this console. Left empty, the user logs in as before.')}>
+        <input name="password" type="password" autocomplete="new-password" value=${password} onInput=${(event) => setPassword(event.target.value)} /><//>
+    <//>`;
+};
+
+const RemoveDialog = ({ user, onClose }) => html`
+  <${Dialog} title=${user.name} action=${t('Remove')} danger onClose=${onClose} onDo=${() => send('DELETE', pathOf(user.name))}>
+    <p>${t('The user loses its password, and every ACL that allows it something.')}</p>
+  <//>`;
+
+const UserRow = ({ user, open }) => html`
+  <tr>
+    <td class="address"><b>${user.name}</b></td>
+    <td><span class="tag ${user.isSuper || user.role ? 'accent' : ''}">${user.isSuper ? t('Super user') : (roleNames[user.role] ?? t('No role'))}</span></td>
+    <td class="soft wide-only">${user.hasPassword ? 'SCRAM' : ''}</td>
+    <td class="num soft wide-only">${user.otherAcls || ''}</td>
+    <td class="num">${!user.isSuper && html`
+      <button class="button quiet" onClick=${() => open(UserDialog, { user })}>${t('Edit…')}</button>
+      <button class="button quiet" onClick=${() => open(RemoveDialog, { user })}>${t('Remove')}…</button>`}</td>
+  </tr>`;
+
+const RoleCard = ({ role, page, open }) => html`
+  <section class="card">
+    <header><h2>${roleNames[role]}</h2><button class="button quiet" name=${role} onClick=${() => open(RoleDialog, { role, page })}>${t('Edit…')}</button></header>
+    <dl class="body rules">${linesOf(page.roles[role]).map((line) => html`
+      <dt class="soft">${kinds[line.type] ?? wordOf(line.type)} ${line.names !== emptyLine(line.type).names && html`<code>${line.names}</code>`}</dt>
+      <dd>${line.operations.map(wordOf).join(', ')}</dd>`)}</dl>
+  </section>`;
+
+export const Users = () => {
+  const state = useData('/api/users', 5000);
+  const [dialog, setDialog] = useState(null);
+  const close = () => {
+    setDialog(null);
+    state.reload();
+  };
+  const open = (Kind, about) => setDialog(html`<${Kind} ...${about} onClose=${close} />`);
+  const hasRoles = Object.keys(state.data?.roles ?? {}).length > 0;
+  return html`
+    <${Head} title=${t('Users')} note=${t('A role is a set of ACLs. It counts here, and for the user’s clients too.')}>
+      ${hasRoles && html`<button class="button main" onClick=${() => open(UserDialog)}><${Icon} name="plus" />${t('Add a user')}</button>`}
+    <//>
+    <${Loaded} of=${state}>${(page) => hasRoles
+      ? html`<div class="stack">
+          <div class="card scroll"><table>
+            <thead><tr><th>${t('Name')}</th><th>${t('Role')}</th><th class="wide-only">${t('Password')}</th><th class="num wide-only">${t('Other ACLs')}</th><th></th></tr></thead>
+            <tbody>${page.users.map((user) => html`<${UserRow} key=${user.name} user=${user} open=${open} />`)}</tbody>
+          </table></div>
+          <div class="three">${Object.keys(page.roles).map((role) => html`<${RoleCard} role=${role} page=${page} open=${open} />`)}</div>
+        </div>`
+      : html`<div class="card empty">${t('This broker has no authorizer, so everybody may do everything. To change that:')}<br /><code>bin/barnabas secure</code></div>`}<//>
+    ${dialog}`;
+};
