@@ -46,6 +46,16 @@ case "$jmx ${KAFKA_OPTS:-}" in
 esac
 
 prepare
+# Only a broker with zookeeper.connect has ZooKeeper's classes.
+settings="$*"
+if [ -f "$1" ] && [ -r "$1" ]; then
+  while read -r line || [ -n "$line" ]; do
+    settings="$settings ${line%%#*}"
+  done < "$1"
+fi
+case $settings in
+  *zookeeper.connect*) add_zookeeper_client ;;
+esac
 choose_cache "$broker_cache"
 # A JVM that has run out of memory would go on without what it could not do. So it ends and says why; the next start
 # recovers. The heap grows only when needed, and shrinks again. What the compiler has freed goes back to the system.

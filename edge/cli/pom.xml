@@ -70,7 +70,7 @@
             </configuration>
           </execution>
           <execution>
-            <!-- ZooKeeper comes along with what it needs beside our own jars; no broker has it on its class path. -->
+            <!-- ZooKeeper comes along with what it needs beside our own jars; only who needs it has it on the class path. -->
             <id>zookeeper</id>
             <phase>package</phase>
             <goals><goal>copy</goal></goals>

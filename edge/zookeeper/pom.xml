@@ -16,17 +16,19 @@
     <dependency><groupId>io.barnabas</groupId><artifactId>barnabas-protocol</artifactId></dependency>
     <dependency><groupId>io.barnabas</groupId><artifactId>barnabas-record</artifactId></dependency>
     <dependency><groupId>io.barnabas</groupId><artifactId>barnabas-metadata</artifactId></dependency>
-    <!-- Its server side is not needed to ask one, so neither are the jars that it names. -->
+    <!-- Optional: bin/launch adds the client to the class path of those who need it. -->
     <dependency>
       <groupId>org.apache.zookeeper</groupId>
       <artifactId>zookeeper</artifactId>
       <version>${zookeeper.version}</version>
+      <optional>true</optional>
       <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
     </dependency>
     <dependency>
       <groupId>org.apache.zookeeper</groupId>
       <artifactId>zookeeper-jute</artifactId>
       <version>${zookeeper.version}</version>
+      <optional>true</optional>
       <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
     </dependency>
     <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>

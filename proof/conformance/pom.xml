@@ -22,6 +22,9 @@
   <dependencies>
     <dependency><groupId>io.barnabas</groupId><artifactId>barnabas-broker</artifactId></dependency>
     <dependency><groupId>io.barnabas</groupId><artifactId>barnabas-cli</artifactId></dependency>
+    <dependency><groupId>org.apache.zookeeper</groupId><artifactId>zookeeper</artifactId><version>${zookeeper.version}</version><exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions></dependency>
+    <dependency><groupId>org.apache.zookeeper</groupId><artifactId>zookeeper-jute</artifactId><version>${zookeeper.version}</version><exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions></dependency>
+    <dependency><groupId>io.dropwizard.metrics</groupId><artifactId>metrics-core</artifactId><version>4.2.30</version><scope>runtime</scope></dependency>
     <dependency><groupId>io.barnabas</groupId><artifactId>barnabas-kafka-clients</artifactId><scope>test</scope></dependency>
     <dependency><groupId>io.barnabas</groupId><artifactId>barnabas-console</artifactId><version>${project.version}</version><type>test-jar</type><scope>test</scope></dependency>
     <dependency><groupId>io.barnabas</groupId><artifactId>barnabas-examples</artifactId><scope>test</scope></dependency>
@@ -194,6 +197,35 @@
             <goals><goal>copy</goal></goals>
             <configuration>
               <artifactItems>
+                <artifactItem><groupId>org.apache.kafka</groupId><artifactId>kafka_2.13</artifactId><version>2.8.2</version><outputDirectory>${servers.folder}/2.8</outputDirectory></artifactItem>
+                <artifactItem><groupId>org.apache.kafka</groupId><artifactId>kafka-clients</artifactId><version>2.8.2</version><outputDirectory>${servers.folder}/2.8</outputDirectory></artifactItem>
+                <artifactItem><groupId>org.apache.kafka</groupId><artifactId>kafka-metadata</artifactId><version>2.8.2</version><outputDirectory>${servers.folder}/2.8</outputDirectory></artifactItem>
+                <artifactItem><groupId>org.apache.kafka</groupId><artifactId>kafka-raft</artifactId><version>2.8.2</version><outputDirectory>${servers.folder}/2.8</outputDirectory></artifactItem>
+                <artifactItem><groupId>org.scala-lang</groupId><artifactId>scala-library</artifactId><version>2.13.5</version><outputDirectory>${servers.folder}/2.8</outputDirectory></artifactItem>
+                <artifactItem><groupId>org.scala-lang.modules</groupId><artifactId>scala-collection-compat_2.13</artifactId><version>2.3.0</version><outputDirectory>${servers.folder}/2.8</outputDirectory></artifactItem>
+                <artifactItem><groupId>org.scala-lang.modules</groupId><artifactId>scala-java8-compat_2.13</artifactId><version>0.9.1</version><outputDirectory>${servers.folder}/2.8</outputDirectory></artifactItem>
+                <artifactItem><groupId>com.typesafe.scala-logging</groupId><artifactId>scala-logging_2.13</artifactId><version>3.9.2</version><outputDirectory>${servers.folder}/2.8</outputDirectory></artifactItem>
+                <artifactItem><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-annotations</artifactId><version>2.10.5</version><outputDirectory>${servers.folder}/2.8</outputDirectory></artifactItem>
+                <artifactItem><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-core</artifactId><version>2.10.5</version><outputDirectory>${servers.folder}/2.8</outputDirectory></artifactItem>
+                <artifactItem><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId><version>2.10.5.1</version><outputDirectory>${servers.folder}/2.8</outputDirectory></artifactItem>
+                <artifactItem><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId><version>1.7.30</version><outputDirectory>${servers.folder}/2.8</outputDirectory></artifactItem>
+                <artifactItem><groupId>org.slf4j</groupId><artifactId>slf4j-log4j12</artifactId><version>1.7.25</version><outputDirectory>${servers.folder}/2.8</outputDirectory></artifactItem>
+                <artifactItem><groupId>log4j</groupId><artifactId>log4j</artifactId><version>1.2.17</version><outputDirectory>${servers.folder}/2.8</outputDirectory></artifactItem>
+                <artifactItem><groupId>com.yammer.metrics</groupId><artifactId>metrics-core</artifactId><version>2.2.0</version><outputDirectory>${servers.folder}/2.8</outputDirectory></artifactItem>
+                <artifactItem><groupId>net.sf.jopt-simple</groupId><artifactId>jopt-simple</artifactId><version>5.0.4</version><outputDirectory>${servers.folder}/2.8</outputDirectory></artifactItem>
+                <artifactItem><groupId>org.apache.zookeeper</groupId><artifactId>zookeeper</artifactId><version>3.5.9</version><outputDirectory>${servers.folder}/2.8</outputDirectory></artifactItem>
+                <artifactItem><groupId>org.apache.zookeeper</groupId><artifactId>zookeeper-jute</artifactId><version>3.5.9</version><outputDirectory>${servers.folder}/2.8</outputDirectory></artifactItem>
+                <artifactItem><groupId>org.apache.kafka</groupId><artifactId>kafka_2.12</artifactId><version>0.11.0.3</version><outputDirectory>${servers.folder}/0.11</outputDirectory></artifactItem>
+                <artifactItem><groupId>org.apache.kafka</groupId><artifactId>kafka-clients</artifactId><version>0.11.0.3</version><outputDirectory>${servers.folder}/0.11</outputDirectory></artifactItem>
+                <artifactItem><groupId>org.scala-lang</groupId><artifactId>scala-library</artifactId><version>2.12.2</version><outputDirectory>${servers.folder}/0.11</outputDirectory></artifactItem>
+                <artifactItem><groupId>org.scala-lang.modules</groupId><artifactId>scala-parser-combinators_2.12</artifactId><version>1.0.4</version><outputDirectory>${servers.folder}/0.11</outputDirectory></artifactItem>
+                <artifactItem><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId><version>1.7.25</version><outputDirectory>${servers.folder}/0.11</outputDirectory></artifactItem>
+                <artifactItem><groupId>org.slf4j</groupId><artifactId>slf4j-log4j12</artifactId><version>1.7.25</version><outputDirectory>${servers.folder}/0.11</outputDirectory></artifactItem>
+                <artifactItem><groupId>log4j</groupId><artifactId>log4j</artifactId><version>1.2.17</version><outputDirectory>${servers.folder}/0.11</outputDirectory></artifactItem>
+                <artifactItem><groupId>com.yammer.metrics</groupId><artifactId>metrics-core</artifactId><version>2.2.0</version><outputDirectory>${servers.folder}/0.11</outputDirectory></artifactItem>
+                <artifactItem><groupId>net.sf.jopt-simple</groupId><artifactId>jopt-simple</artifactId><version>5.0.3</version><outputDirectory>${servers.folder}/0.11</outputDirectory></artifactItem>
+                <artifactItem><groupId>com.101tec</groupId><artifactId>zkclient</artifactId><version>0.10</version><outputDirectory>${servers.folder}/0.11</outputDirectory></artifactItem>
+                <artifactItem><groupId>org.apache.zookeeper</groupId><artifactId>zookeeper</artifactId><version>3.4.10</version><outputDirectory>${servers.folder}/0.11</outputDirectory></artifactItem>
                 <artifactItem><groupId>org.apache.kafka</groupId><artifactId>kafka_2.13</artifactId><version>${kafka.older.version}</version><outputDirectory>${servers.folder}/3.9</outputDirectory></artifactItem>
                 <artifactItem><groupId>org.apache.kafka</groupId><artifactId>kafka-clients</artifactId><version>${kafka.older.version}</version><outputDirectory>${servers.folder}/3.9</outputDirectory></artifactItem>
                 <artifactItem><groupId>org.apache.kafka</groupId><artifactId>kafka-group-coordinator</artifactId><version>${kafka.older.version}</version><outputDirectory>${servers.folder}/3.9</outputDirectory></artifactItem>
@@ -215,6 +247,7 @@
                 <artifactItem><groupId>com.yammer.metrics</groupId><artifactId>metrics-core</artifactId><version>2.2.0</version><outputDirectory>${servers.folder}/3.9</outputDirectory></artifactItem>
                 <artifactItem><groupId>org.pcollections</groupId><artifactId>pcollections</artifactId><version>4.0.1</version><outputDirectory>${servers.folder}/3.9</outputDirectory></artifactItem>
                 <artifactItem><groupId>org.apache.zookeeper</groupId><artifactId>zookeeper</artifactId><version>3.8.4</version><outputDirectory>${servers.folder}/3.9</outputDirectory></artifactItem>
+                <artifactItem><groupId>org.apache.zookeeper</groupId><artifactId>zookeeper-jute</artifactId><version>3.8.4</version><outputDirectory>${servers.folder}/3.9</outputDirectory></artifactItem>
                 <artifactItem><groupId>commons-validator</groupId><artifactId>commons-validator</artifactId><version>1.7</version><outputDirectory>${servers.folder}/3.9</outputDirectory></artifactItem>
                 <artifactItem><groupId>net.sourceforge.argparse4j</groupId><artifactId>argparse4j</artifactId><version>0.7.0</version><outputDirectory>${servers.folder}/3.9</outputDirectory></artifactItem>
                 <artifactItem><groupId>net.sf.jopt-simple</groupId><artifactId>jopt-simple</artifactId><version>5.0.4</version><outputDirectory>${servers.folder}/3.9</outputDirectory></artifactItem>

@@ -49,6 +49,18 @@ public record ApiRow<P extends NodeParts>(
         List.of());
   }
 
+  /** An API of the controllers' listeners, where they are a quorum. */
+  static ApiRow<ControllerParts> voter(
+      ApiKey key, Function<ControllerParts, ApiHandler<?>> handler) {
+    return new ApiRow<>(
+        ControllerParts.class,
+        key,
+        key.lowestVersion(),
+        handler,
+        it -> it.quorum().isPresent(),
+        List.of());
+  }
+
   /** An API of all listeners. */
   static ApiRow<NodeParts> both(ApiKey key, Function<NodeParts, ApiHandler<?>> handler) {
     return new ApiRow<>(NodeParts.class, key, key.lowestVersion(), handler, _ -> true, List.of());

@@ -128,7 +128,10 @@ public final class Broker {
         .open(
             config.listeners().bound(),
             network,
-            listener -> new AddressQuota(apis.quotas(), entrance.of(listener, service)))
+            listener ->
+                new AddressQuota(
+                    apis.quotas(),
+                    entrance.of(listener, controller.beside(service, listener, access))))
         .thenApply(
             _ ->
                 new Broker(

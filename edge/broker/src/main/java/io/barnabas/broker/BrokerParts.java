@@ -42,7 +42,7 @@ public record BrokerParts(
     implements NodeParts {
   @Override
   public Optional<QuorumStore> quorum() {
-    return leader.map(ActiveController::store);
+    return leader.map(ActiveController::store).map(QuorumStore.class::cast);
   }
 
   @Override

@@ -1,6 +1,7 @@
 package io.barnabas.broker;
 
 import static io.barnabas.broker.ApiRow.controller;
+import static io.barnabas.broker.ApiRow.voter;
 import static io.barnabas.broker.handler.ControllerRequestHandler.asking;
 import static io.barnabas.broker.handler.ControllerRequestHandler.submitting;
 import static io.barnabas.metadata.acl.Operation.ALTER;
@@ -34,11 +35,14 @@ final class ControllerApis {
   static final List<ApiRow<?>> ROWS =
       List.of(
           // What brokers ask the controller; version 1 is the first that asks for controllers
-          controller(
+          voter(
                   ApiKey.DESCRIBE_CLUSTER,
                   it ->
                       new DescribeControllerHandler(
-                          it.nodeId(), it.store().listenerName(), it.store()::leaderId, it.image()))
+                          it.nodeId(),
+                          it.quorum().orElseThrow().listenerName(),
+                          it.quorum().orElseThrow()::leaderId,
+                          it.image()))
               .since(1)
               .needs(ALTER, CLUSTER),
           controller(
@@ -77,7 +81,7 @@ final class ControllerApis {
                           it.controller(),
                           e -> new AssignReplicasToDirsResponse().errorCode(e)))
               .needs(CLUSTER_ACTION, CLUSTER),
-          controller(
+          voter(
                   ApiKey.CONTROLLER_REGISTRATION,
                   it ->
                       submitting(
@@ -86,7 +90,7 @@ final class ControllerApis {
                           it.controller(),
                           e -> new ControllerRegistrationResponse().errorCode(e)))
               .needs(CLUSTER_ACTION, CLUSTER),
-          controller(ApiKey.ENVELOPE, _ -> new EnvelopeHandler()).needs(CLUSTER_ACTION, CLUSTER),
+          voter(ApiKey.ENVELOPE, _ -> new EnvelopeHandler()).needs(CLUSTER_ACTION, CLUSTER),
           controller(
                   ApiKey.ALLOCATE_PRODUCER_IDS,
                   it ->
@@ -110,7 +114,7 @@ final class ControllerApis {
                           CLUSTER_ACTION,
                           e -> new FetchSnapshotResponse().errorCode(e)))
               .needs(CLUSTER_ACTION, CLUSTER),
-          controller(
+          voter(
                   ApiKey.VOTE,
                   it ->
                       new QuorumHandler<>(
@@ -119,7 +123,7 @@ final class ControllerApis {
                           CLUSTER_ACTION,
                           e -> new VoteResponse().errorCode(e)))
               .needs(CLUSTER_ACTION, CLUSTER),
-          controller(
+          voter(
                   ApiKey.BEGIN_QUORUM_EPOCH,
                   it ->
                       new QuorumHandler<>(
@@ -128,7 +132,7 @@ final class ControllerApis {
                           CLUSTER_ACTION,
                           e -> new BeginQuorumEpochResponse().errorCode(e)))
               .needs(CLUSTER_ACTION, CLUSTER),
-          controller(
+          voter(
                   ApiKey.END_QUORUM_EPOCH,
                   it ->
                       new QuorumHandler<>(
@@ -137,7 +141,7 @@ final class ControllerApis {
                           CLUSTER_ACTION,
                           e -> new EndQuorumEpochResponse().errorCode(e)))
               .needs(CLUSTER_ACTION, CLUSTER),
-          controller(
+          voter(
                   ApiKey.DESCRIBE_QUORUM,
                   it ->
                       new QuorumHandler<>(
@@ -146,7 +150,7 @@ final class ControllerApis {
                           DESCRIBE,
                           e -> new DescribeQuorumResponse().errorCode(e)))
               .needs(DESCRIBE, CLUSTER),
-          controller(
+          voter(
                   ApiKey.ADD_RAFT_VOTER,
                   it ->
                       new QuorumHandler<>(
@@ -155,7 +159,7 @@ final class ControllerApis {
                           ALTER,
                           e -> new AddRaftVoterResponse().errorCode(e)))
               .needs(ALTER, CLUSTER),
-          controller(
+          voter(
                   ApiKey.REMOVE_RAFT_VOTER,
                   it ->
                       new QuorumHandler<>(
@@ -164,7 +168,7 @@ final class ControllerApis {
                           ALTER,
                           e -> new RemoveRaftVoterResponse().errorCode(e)))
               .needs(ALTER, CLUSTER),
-          controller(
+          voter(
                   ApiKey.UPDATE_RAFT_VOTER,
                   it ->
                       new QuorumHandler<>(

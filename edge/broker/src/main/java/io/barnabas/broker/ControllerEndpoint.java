@@ -6,6 +6,7 @@ import io.barnabas.broker.cluster.ClusterMember;
 import io.barnabas.broker.cluster.ControllerClient;
 import io.barnabas.broker.cluster.ControllerIdentity;
 import io.barnabas.broker.cluster.InternalTopics;
+import io.barnabas.broker.controller.SharedListener;
 import io.barnabas.broker.metrics.ShardMetrics;
 import io.barnabas.broker.request.ApiTable;
 import io.barnabas.broker.request.RequestDispatcher;
@@ -15,6 +16,7 @@ import io.barnabas.environment.Exchange;
 import io.barnabas.environment.Shard;
 import io.barnabas.environment.Transport.FrameHandler;
 import io.barnabas.metadata.config.BrokerConfig;
+import io.barnabas.metadata.config.Listener;
 import io.barnabas.metadata.controller.Controller;
 import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.metadata.session.BrokerSessions;
@@ -38,6 +40,7 @@ final class ControllerEndpoint implements ClusterMember.Door {
   private final String hostName;
   private final OpenListeners listeners = new OpenListeners();
   private @Nullable LeaderBalance balance;
+  private Entrance.@Nullable Service withoutListener;
   private @Nullable ControllerIdentity identity;
 
   /**
@@ -74,7 +77,9 @@ final class ControllerEndpoint implements ClusterMember.Door {
     AtomicReference<ClusterImage> image = new AtomicReference<>(controller.image());
     controller.addListener((_, after, _) -> image.set(after));
     controller.addListener(topicGrowth(controller));
-    identity = ControllerIdentity.start(quorum, config, address().getHostString());
+    if (config.cluster().isQuorum()) {
+      identity = ControllerIdentity.start(quorum, config, address().getHostString());
+    }
     ApiTable table =
         ServedApis.of(
             new ControllerParts(
@@ -93,9 +98,21 @@ final class ControllerEndpoint implements ClusterMember.Door {
                     table, connection, principal, new ShardMetrics(connection.shard())),
                 () -> home.execute(() -> sessions.onConnectionClosed(connection.id())));
     balance = LeaderBalance.start(home, controller, config.cluster());
+    if (config.cluster().zooKeeper().isPresent()) {
+      withoutListener = service;
+    }
     listeners.serve();
     return listeners.open(
         config.listeners().controllers(), network, listener -> entrance.of(listener, service));
+  }
+
+  /**
+   * Who serves at one of the broker's listeners: the controller too, where it has none of its own.
+   */
+  Entrance.Service beside(Entrance.Service broker, Listener listener, AccessControl access) {
+    return withoutListener != null && listener.name().equalsIgnoreCase(config.interBrokerListener())
+        ? new SharedListener(broker, withoutListener, access)
+        : broker;
   }
 
   private TopicGrowth topicGrowth(Controller controller) {

@@ -6,6 +6,7 @@ import io.barnabas.broker.quota.ClientQuotas;
 import io.barnabas.environment.Shard;
 import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.metadata.session.BrokerSessions;
+import io.barnabas.metadata.store.SharedStore;
 import io.barnabas.quorum.QuorumStore;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -22,11 +23,11 @@ record ControllerParts(
     ControllerClient controller,
     AccessControl access,
     BrokerSessions sessions,
-    QuorumStore store)
+    SharedStore store)
     implements NodeParts {
   @Override
   public Optional<QuorumStore> quorum() {
-    return Optional.of(store);
+    return store instanceof QuorumStore quorum ? Optional.of(quorum) : Optional.empty();
   }
 
   /** Brokers have charged the clients for whom they ask. */

@@ -15,7 +15,7 @@ public sealed interface NodeParts permits BrokerParts, ControllerParts {
 
   ControllerClient controller();
 
-  /** The controllers' quorum; none where the node is a cluster by itself. */
+  /** The controllers' quorum; none where the node is alone, or has a ZooKeeper. */
   Optional<QuorumStore> quorum();
 
   /** Decides who may do what at this node's listeners. */

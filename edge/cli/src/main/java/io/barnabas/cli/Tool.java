@@ -5,7 +5,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.barnabas.client.ClientException;
 import java.io.PrintWriter;
 import java.util.List;
-import java.util.Optional;
 import picocli.CommandLine;
 import picocli.CommandLine.ParseResult;
 
@@ -41,10 +40,11 @@ public final class Tool {
             .setParameterExceptionHandler((e, _) -> usageError(console, e.getCommandLine(), e))
             .setExecutionExceptionHandler((e, command, _) -> failure(console, command, e));
     addStandardOptions(line);
-    Optional<String> zooKeeper = ZooKeeperOption.valueIn(List.of(arguments));
-    return zooKeeper.isPresent()
-        ? usageError(console, line, ZooKeeperOption.refusal(zooKeeper.get()))
-        : line.execute(arguments);
+    try {
+      return line.execute(ZooKeeperOption.replaced(List.of(arguments)).toArray(String[]::new));
+    } catch (UsageException e) {
+      return usageError(console, line, e);
+    }
   }
 
   private static void addStandardOptions(CommandLine line) {

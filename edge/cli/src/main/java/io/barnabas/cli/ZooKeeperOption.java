@@ -1,48 +1,79 @@
 package io.barnabas.cli;
 
+import io.barnabas.metadata.config.InvalidConfigException;
+import io.barnabas.metadata.config.ZooKeeperSettings;
+import io.barnabas.metadata.store.MetadataStoreException;
+import io.barnabas.zookeeper.layout.LiveBroker;
+import io.barnabas.zookeeper.session.Znodes;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 
 /**
- * Answers whoever gives a tool {@code --zookeeper}, as guides for Kafka before 3.0 do. There is
- * nothing to find in a ZooKeeper, but mostly a broker is beside it.
+ * Lets tools take {@code --zookeeper}, as guides for Kafka before 3.0 give it: finds the brokers
+ * there.
  */
 final class ZooKeeperOption {
   private static final String NAME = "--zookeeper";
+  private static final String BOOTSTRAP = "--bootstrap-server";
   private static final int BROKER_PORT = 9092;
   private static final int TIME_OUT_MS = 1_000;
 
   private ZooKeeperOption() {}
 
-  /** The ZooKeeper's address, if the option is among the arguments. */
-  static Optional<String> valueIn(List<String> arguments) {
+  /**
+   * The arguments with the brokers in the place of ZooKeeper. Brokers that are named already count.
+   *
+   * @throws UsageException if none is found
+   */
+  static List<String> replaced(List<String> arguments) {
+    List<String> others = new ArrayList<>();
+    String address = null;
     for (int i = 0; i < arguments.size(); i++) {
       String argument = arguments.get(i);
       if (argument.startsWith(NAME + "=")) {
-        return Optional.of(argument.substring(NAME.length() + 1));
-      }
-      if (argument.equals(NAME)) {
-        return Optional.of(i + 1 < arguments.size() ? arguments.get(i + 1) : "");
+        address = argument.substring(NAME.length() + 1);
+      } else if (argument.equals(NAME)) {
+        i++;
+        address = i < arguments.size() ? arguments.get(i) : "";
+      } else {
+        others.add(argument);
       }
     }
-    return Optional.empty();
+    if (address != null && others.stream().noneMatch(it -> it.startsWith(BOOTSTRAP))) {
+      others.add(BOOTSTRAP + "=" + brokersAt(address));
+    }
+    return others;
   }
 
-  /**
-   * Names the option to use instead, and the broker if one answers.
-   *
-   * @param address as {@code host:2181,host:2181/chroot}
-   */
-  static UsageException refusal(String address) {
+  private static String brokersAt(String address) {
+    try (Znodes znodes = Znodes.visit(ZooKeeperSettings.at(address))) {
+      List<String> brokers =
+          LiveBroker.all(znodes).values().stream()
+              .flatMap(it -> it.bootstrapServer().stream())
+              .toList();
+      if (brokers.isEmpty()) {
+        throw refusal(
+            "ZooKeeper at "
+                + address
+                + " knows of no running broker; the address needs the chroot that zookeeper.connect has",
+            address);
+      }
+      return String.join(",", brokers);
+    } catch (MetadataStoreException | InvalidConfigException e) {
+      throw refusal(String.valueOf(e.getMessage()), address);
+    }
+  }
+
+  /** Mostly a broker is where its ZooKeeper was looked for. */
+  private static UsageException refusal(String why, String address) {
     String named = address.replaceFirst("[:,/].*", "");
     String host = named.isEmpty() ? "localhost" : named;
-    String found = answers(host) ? " One answers at " + host + "." : "";
+    String found = answers(host) ? " A broker answers at " + host + "." : "";
     return new UsageException(
-        "Tools ask a broker here, not ZooKeeper.%s Use --bootstrap-server %s:%d"
-            .formatted(found, host, BROKER_PORT));
+        "%s.%s Use %s %s:%d".formatted(why, found, BOOTSTRAP, host, BROKER_PORT));
   }
 
   private static boolean answers(String host) {

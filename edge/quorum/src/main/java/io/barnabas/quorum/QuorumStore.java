@@ -2,10 +2,11 @@ package io.barnabas.quorum;
 
 import io.barnabas.environment.Shard;
 import io.barnabas.environment.Transport;
+import io.barnabas.metadata.config.Listener;
 import io.barnabas.metadata.image.ClusterImage;
-import io.barnabas.metadata.store.MetadataStore;
 import io.barnabas.metadata.store.MetadataStoreException;
 import io.barnabas.metadata.store.NotLeaderException;
+import io.barnabas.metadata.store.SharedStore;
 import io.barnabas.protocol.ApiKey;
 import io.barnabas.protocol.Message;
 import java.net.InetSocketAddress;
@@ -34,7 +35,7 @@ import org.slf4j.LoggerFactory;
  * <p>A node whose disk fails takes no part until it can open its log again. The library then begins
  * anew, as after a restart, and the listener hears only what is news to it.
  */
-public final class QuorumStore implements MetadataStore {
+public final class QuorumStore implements SharedStore {
   private static final Logger log = LoggerFactory.getLogger(QuorumStore.class);
 
   private static final int NO_LEADER = -1;
@@ -170,12 +171,7 @@ public final class QuorumStore implements MetadataStore {
     return stage;
   }
 
-  /**
-   * Answers a request of another node's Raft library, or one about the quorum. Fails with {@link
-   * NotLeaderException} while this node takes no part.
-   *
-   * @param version that of the request and of the answer
-   */
+  @Override
   public CompletionStage<Message> answer(ApiKey api, Message request, short version) {
     CompletableFuture<Message> answer = expected();
     thread.run(
@@ -226,12 +222,12 @@ public final class QuorumStore implements MetadataStore {
     return leaderId;
   }
 
-  /** Where the active controller listens, if there is one and it is not this node. */
+  @Override
   public Optional<InetSocketAddress> leader() {
     return Optional.ofNullable(leader);
   }
 
-  /** Names who is told each time that {@link #leader} may be another. */
+  @Override
   public void onOtherLeader(Runnable told) {
     onOtherLeader = told;
   }

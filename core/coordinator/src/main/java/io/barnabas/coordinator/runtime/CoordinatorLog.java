@@ -60,5 +60,5 @@ public interface CoordinatorLog {
    *
    * @param maxBytes the largest batch, before it is compressed
    */
-  record BatchForm(int maxBytes, CompressionType compression) {}
+  record BatchForm(int maxBytes, CompressionType compression, RecordDialect dialect) {}
 }

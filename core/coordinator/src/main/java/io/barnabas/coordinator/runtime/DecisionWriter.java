@@ -127,8 +127,9 @@ final class DecisionWriter {
       List<CoordinatorRecord> records,
       PendingAnswer<?> answer,
       @Nullable ProducerIdentity producer) {
-    EncodedRecords encoded = EncodedRecords.of(records);
-    int maxBytes = coordinatorLog.batchForm().maxBytes();
+    CoordinatorLog.BatchForm form = coordinatorLog.batchForm();
+    EncodedRecords encoded = EncodedRecords.of(records, form.dialect());
+    int maxBytes = form.maxBytes();
     if (RecordBatch.HEADER_BYTES + encoded.maxBytes() > maxBytes) {
       answer.fail(tooLarge(encoded, maxBytes));
       return;

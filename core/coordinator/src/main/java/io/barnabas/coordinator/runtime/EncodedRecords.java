@@ -21,12 +21,13 @@ record EncodedRecords(List<KeyValue> records, int maxBytes) {
     }
   }
 
-  static EncodedRecords of(List<CoordinatorRecord> records) {
+  static EncodedRecords of(List<CoordinatorRecord> records, RecordDialect dialect) {
     List<KeyValue> encoded = new ArrayList<>(records.size());
     int maxBytes = 0;
     for (CoordinatorRecord record : records) {
       KeyValue next =
-          new KeyValue(RecordCodec.encodeKey(record.key()), RecordCodec.encodeValue(record));
+          new KeyValue(
+              RecordCodec.encodeKey(record.key()), RecordCodec.encodeValue(dialect.spell(record)));
       encoded.add(next);
       maxBytes = Math.addExact(maxBytes, next.sizeBytes() + MAX_OVERHEAD_BYTES);
     }

@@ -94,7 +94,7 @@ final class SimulatedLog implements CoordinatorLog {
 
   @Override
   public BatchForm batchForm() {
-    return new BatchForm(maxBatchBytes, CompressionType.NONE);
+    return new BatchForm(maxBatchBytes, CompressionType.NONE, RecordDialect.NEWEST);
   }
 
   @Override

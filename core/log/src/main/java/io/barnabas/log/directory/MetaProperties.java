@@ -15,10 +15,10 @@ import java.util.Properties;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Identifies the owner of a log directory: Kafka's {@code meta.properties}. Version 1 is written;
- * version 0, which calls the node id {@code broker.id}, is read too.
+ * Identifies the owner of a log directory: Kafka's {@code meta.properties}. Version 0 calls the
+ * node id {@code broker.id}.
  *
- * @param version 0 where a Kafka that was managed by ZooKeeper has written it, else 1
+ * @param version {@link #WITH_ZOOKEEPER} or {@link #WITH_LOG}
  * @param clusterId empty only where version 0 did not say
  * @param directoryId empty where the directory was made before directories had ids
  */
@@ -27,15 +27,21 @@ public record MetaProperties(
   /** The name of the file in the log directory. */
   public static final String FILE_NAME = "meta.properties";
 
+  /** The version where the cluster keeps its metadata in ZooKeeper. */
+  public static final int WITH_ZOOKEEPER = 0;
+
+  /** The version where it keeps them in a log. */
+  public static final int WITH_LOG = 1;
+
   private static final String VERSION = "version";
   private static final String CLUSTER_ID = "cluster.id";
   private static final String NODE_ID = "node.id";
   private static final String BROKER_ID = "broker.id";
   private static final String DIRECTORY_ID = "directory.id";
 
-  /** As this release writes it. */
+  /** Of a cluster without ZooKeeper. */
   public MetaProperties(Optional<String> clusterId, int nodeId, Optional<Uuid> directoryId) {
-    this(1, clusterId, nodeId, directoryId);
+    this(WITH_LOG, clusterId, nodeId, directoryId);
   }
 
   /** What a log directory says, empty where it is new. Blocking. */
@@ -49,12 +55,15 @@ public record MetaProperties(
   }
 
   /** Written by hand: {@link Properties#store} puts the time of day into the file. */
-  ByteBuffer encode() {
+  public ByteBuffer encode() {
     StringBuilder text = new StringBuilder();
     clusterId.ifPresent(id -> text.append(CLUSTER_ID + "=").append(id).append('\n'));
     directoryId.ifPresent(id -> text.append(DIRECTORY_ID + "=").append(id).append('\n'));
-    text.append(NODE_ID + "=").append(nodeId).append('\n');
-    text.append(VERSION + "=1\n");
+    text.append(version == WITH_ZOOKEEPER ? BROKER_ID : NODE_ID)
+        .append('=')
+        .append(nodeId)
+        .append('\n');
+    text.append(VERSION + "=").append(version).append('\n');
     return UTF_8.encode(text.toString());
   }
 

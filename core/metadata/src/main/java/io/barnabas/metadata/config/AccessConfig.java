@@ -13,6 +13,10 @@ final class AccessConfig {
   /** Kafka's own, whose decisions are made here too. */
   private static final String STANDARD = "org.apache.kafka.metadata.authorizer.StandardAuthorizer";
 
+  /** Those of Kafka with ZooKeeper, which decide in the same way. */
+  private static final Set<String> EARLIER =
+      Set.of("kafka.security.authorizer.AclAuthorizer", "kafka.security.auth.SimpleAclAuthorizer");
+
   private AccessConfig() {}
 
   /**
@@ -27,7 +31,7 @@ final class AccessConfig {
     if (name.isEmpty()) {
       return Optional.empty();
     }
-    if (!name.equals(STANDARD)) {
+    if (!name.equals(STANDARD) && !EARLIER.contains(name)) {
       throw new InvalidConfigException(
           "Invalid value %s for configuration authorizer.class.name: it must be %s, or empty for no authorizer"
               .formatted(name, STANDARD));

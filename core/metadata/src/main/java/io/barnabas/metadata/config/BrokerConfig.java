@@ -38,7 +38,7 @@ public final class BrokerConfig {
             });
     this.listeners = Listeners.from(layers, values);
     this.nodeId = nodeId(layers, values);
-    this.cluster = new ClusterConfig(values, nodeId);
+    this.cluster = new ClusterConfig(layers, values, nodeId);
   }
 
   /**

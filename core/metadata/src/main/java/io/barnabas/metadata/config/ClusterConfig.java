@@ -6,6 +6,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -30,13 +31,19 @@ public final class ClusterConfig {
   private final List<String> roles;
   private final Map<Integer, InetSocketAddress> voters;
   private final List<InetSocketAddress> controllers;
+  private final Optional<ZooKeeperSettings> zooKeeper;
 
   /**
    * @throws InvalidConfigException where the configs do not agree
    */
-  ClusterConfig(ConfigValues values, int nodeId) {
+  ClusterConfig(ConfigLayers layers, ConfigValues values, int nodeId) {
     this.values = values;
     this.roles = values.listOf("process.roles");
+    this.zooKeeper =
+        Optional.ofNullable((String) values.find("zookeeper.connect"))
+            .filter(
+                it -> !it.isEmpty() && (layers.text("process.roles") == null || roles.isEmpty()))
+            .map(this::zooKeeperAt);
     this.voters = parseVoters();
     this.controllers = findControllers();
     if (!voters.isEmpty()) {
@@ -106,11 +113,34 @@ public final class ClusterConfig {
 
   /**
    * Whether the log of the metadata is one that controllers agree on, be it a single one for now.
-   * Else it is this node's own.
    */
   public boolean isQuorum() {
     boolean isForOthers = !listenerNames().isEmpty() && !(controllers.isEmpty() && roles.isEmpty());
-    return isForOthers || !isBroker() || !isController();
+    return zooKeeper.isEmpty() && (isForOthers || !isBroker() || !isController());
+  }
+
+  /** Whether the node is a cluster by itself. */
+  public boolean isAlone() {
+    return zooKeeper.isEmpty() && !isQuorum();
+  }
+
+  /**
+   * The ensemble that keeps the metadata. As in Kafka, a node with {@code process.roles} has none.
+   */
+  public Optional<ZooKeeperSettings> zooKeeper() {
+    return zooKeeper;
+  }
+
+  /** How this node would reach an ensemble at an address. */
+  public ZooKeeperSettings zooKeeperAt(String connect) {
+    return ZooKeeperSettings.of(connect, values);
+  }
+
+  /** The id above which ZooKeeper numbers brokers that have none; empty where it does not. */
+  public Optional<Integer> lastReservedId() {
+    return zooKeeper
+        .filter(_ -> values.booleanOf("broker.id.generation.enable"))
+        .map(_ -> values.intOf("reserved.broker.max.id"));
   }
 
   /** Whether the configuration names the voters for good; else the log does. */

@@ -84,6 +84,12 @@ public final class ConfigTable {
     return key != null && key.updateMode() != UpdateMode.READ_ONLY && key.allows(value);
   }
 
+  /** Whether a config, or that of a listener, must never be shown. */
+  public boolean isSensitive(String name) {
+    ConfigKey key = find(ConfigSynonyms.tableName(name));
+    return key != null && key.isSensitive();
+  }
+
   /** All definitions, in the table's order. */
   public Collection<ConfigKey> keys() {
     return keys.values();

@@ -32,6 +32,10 @@ final class ConfigWarnings {
     if (properties.containsKey("listeners") && properties.containsKey("port")) {
       warnings.add("port has no effect beside listeners=" + properties.get("listeners"));
     }
+    if (properties.containsKey("zookeeper.connect")
+        && !properties.getOrDefault("process.roles", "").isBlank()) {
+      warnings.add("zookeeper.connect has no effect beside process.roles");
+    }
     if (!unused.isEmpty()) {
       warnings.add(
           "Known to Kafka, but without effect in this release: " + String.join(", ", unused));

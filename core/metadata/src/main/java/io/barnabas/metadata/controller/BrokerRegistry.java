@@ -29,12 +29,12 @@ final class BrokerRegistry {
 
   private final Elections elections;
   private final ClusterImage image;
-  private final int controllerId;
+  private final int loneNodeId;
 
-  BrokerRegistry(Elections elections, ClusterImage image, int controllerId) {
+  BrokerRegistry(Elections elections, ClusterImage image, int loneNodeId) {
     this.elections = elections;
     this.image = image;
-    this.controllerId = controllerId;
+    this.loneNodeId = loneNodeId;
   }
 
   /**
@@ -105,9 +105,9 @@ final class BrokerRegistry {
         : elections.withoutForgetfulBroker(known.id());
   }
 
-  /** The controller's own broker has begun them before it opened its logs. */
+  /** A node that is a cluster by itself has begun them before it opened its logs. */
   private List<Message> newEpochs(BrokerRegistration known) {
-    return known.isInControlledShutdown() || known.id() == controllerId
+    return known.isInControlledShutdown() || known.id() == loneNodeId
         ? List.of()
         : NewEpochs.of(image, known.id());
   }

@@ -79,7 +79,8 @@ final class CommandHandler {
       case UnregisterBroker c -> brokers(image).unregister(c.request());
       case RegisterController c -> ControllerRegistry.register(c.request());
       case UnregisterController c ->
-          ControllerRegistry.unregister(image, broker.nodeId(), c.request());
+          ControllerRegistry.unregister(
+              image, broker.cluster().isAlone() ? broker.nodeId() : -1, c.request());
       case UpdateFeatures c -> new FeatureUpdate(image, broker.nodeId()).decide(c.request());
       case AssignReplicasToDirs c ->
           new ReplicaDirectories(elections(image), image).assign(c.request());

@@ -134,7 +134,7 @@ public final class BrokerRegistration {
   }
 
   /** The record that gives exactly this state; not to be changed. */
-  RegisterBrokerRecord toRecord() {
+  public RegisterBrokerRecord toRecord() {
     return record;
   }
 

@@ -3,6 +3,7 @@ package io.barnabas.metadata.image;
 import io.barnabas.metadata.quota.QuotaEntity;
 import io.barnabas.metadata.quota.Quotas;
 import io.barnabas.metadata.token.DelegationToken;
+import io.barnabas.protocol.Message;
 import io.barnabas.protocol.metadata.ConfigRecord;
 import io.barnabas.protocol.metadata.FeatureLevelRecord;
 import io.barnabas.protocol.metadata.ProducerIdsRecord;
@@ -13,7 +14,9 @@ import io.barnabas.protocol.metadata.RemoveUserScramCredentialRecord;
 import io.barnabas.protocol.metadata.TopicRecord;
 import io.barnabas.protocol.metadata.UnregisterBrokerRecord;
 import io.barnabas.protocol.metadata.UnregisterControllerRecord;
+import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
@@ -26,16 +29,23 @@ import org.jspecify.annotations.Nullable;
 public final class ImageDifference {
   private final ClusterImage before;
   private final ClusterImage after;
-  private final ImageDelta delta;
+  private final List<Message> records = new ArrayList<>();
 
   private ImageDifference(ClusterImage before, ClusterImage after) {
     this.before = before;
     this.after = after;
-    this.delta = new ImageDelta(before);
   }
 
   /** The delta from the first to the second; apply it up to the second's offset. */
   public static ImageDelta between(ClusterImage before, ClusterImage after) {
+    ImageDelta delta = new ImageDelta(before);
+    records(before, after).forEach(delta::replay);
+    delta.replaceOthers(after.others());
+    return delta;
+  }
+
+  /** The records that lead from the first to the second, but for those without effect. */
+  public static List<Message> records(ClusterImage before, ClusterImage after) {
     ImageDifference difference = new ImageDifference(before, after);
     difference.features();
     difference.brokers();
@@ -47,14 +57,14 @@ public final class ImageDifference {
     difference.tokens();
     difference.quotas();
     difference.rest();
-    return difference.delta;
+    return difference.records;
   }
 
   private void features() {
     for (String name : union(before.features().keySet(), after.features().keySet())) {
       short level = after.features().getOrDefault(name, (short) 0);
       if (level != before.features().getOrDefault(name, (short) 0)) {
-        delta.replay(new FeatureLevelRecord().name(name).featureLevel(level));
+        records.add(new FeatureLevelRecord().name(name).featureLevel(level));
       }
     }
   }
@@ -62,13 +72,12 @@ public final class ImageDifference {
   private void brokers() {
     for (BrokerRegistration broker : before.brokers().values()) {
       if (!after.brokers().containsKey(broker.id())) {
-        delta.replay(
-            new UnregisterBrokerRecord().brokerId(broker.id()).brokerEpoch(broker.epoch()));
+        records.add(new UnregisterBrokerRecord().brokerId(broker.id()).brokerEpoch(broker.epoch()));
       }
     }
     for (BrokerRegistration broker : after.brokers().values()) {
       if (!broker.equals(before.brokers().get(broker.id()))) {
-        delta.replay(broker.toRecord());
+        records.add(broker.toRecord());
       }
     }
   }
@@ -77,21 +86,21 @@ public final class ImageDifference {
     before
         .controllers()
         .keySet()
-        .forEach(id -> delta.replay(new UnregisterControllerRecord().controllerId(id)));
-    after.controllers().values().forEach(delta::replay);
+        .forEach(id -> records.add(new UnregisterControllerRecord().controllerId(id)));
+    after.controllers().values().forEach(records::add);
   }
 
   /** Those that are gone come first: their names may have been given again. */
   private void topics() {
     for (TopicImage topic : before.topics().all()) {
       if (after.topics().find(topic.id()) == null) {
-        delta.replay(new RemoveTopicRecord().topicId(topic.id()));
+        records.add(new RemoveTopicRecord().topicId(topic.id()));
       }
     }
     for (TopicImage topic : after.topics().all()) {
       TopicImage known = before.topics().find(topic.id());
       if (known == null) {
-        delta.replay(new TopicRecord().name(topic.name()).topicId(topic.id()));
+        records.add(new TopicRecord().name(topic.name()).topicId(topic.id()));
       }
       partitions(known, topic);
     }
@@ -101,7 +110,7 @@ public final class ImageDifference {
     for (int number = 0; number < topic.partitions().size(); number++) {
       PartitionImage partition = topic.partitions().get(number);
       if (known == null || !partition.equals(known.partition(number))) {
-        delta.replay(partition.toRecord(topic.id(), number));
+        records.add(partition.toRecord(topic.id(), number));
       }
     }
   }
@@ -113,7 +122,7 @@ public final class ImageDifference {
       for (String name : new TreeSet<>(union(old.keySet(), current.keySet()))) {
         String value = current.get(name);
         if (value == null || !value.equals(old.get(name))) {
-          delta.replay(
+          records.add(
               new ConfigRecord()
                   .resourceType(resource.type().id())
                   .resourceName(resource.name())
@@ -134,14 +143,14 @@ public final class ImageDifference {
   private void acls() {
     before.acls().byId().keySet().stream()
         .filter(id -> !after.acls().byId().containsKey(id))
-        .forEach(id -> delta.replay(new RemoveAccessControlEntryRecord().id(id)));
+        .forEach(id -> records.add(new RemoveAccessControlEntryRecord().id(id)));
     after
         .acls()
         .byId()
         .forEach(
             (id, acl) -> {
               if (!acl.equals(before.acls().byId().get(id))) {
-                delta.replay(acl.toRecord(id));
+                records.add(acl.toRecord(id));
               }
             });
   }
@@ -152,7 +161,7 @@ public final class ImageDifference {
         .forEachRecord(
             known -> {
               if (!after.users().credentials(known.name()).containsKey(known.mechanism())) {
-                delta.replay(
+                records.add(
                     new RemoveUserScramCredentialRecord()
                         .name(known.name())
                         .mechanism(known.mechanism()));
@@ -164,7 +173,7 @@ public final class ImageDifference {
             current -> {
               if (!current.equals(
                   before.users().credentials(current.name()).get(current.mechanism()))) {
-                delta.replay(current);
+                records.add(current);
               }
             });
   }
@@ -173,9 +182,9 @@ public final class ImageDifference {
     for (String id : union(before.tokens().keySet(), after.tokens().keySet())) {
       DelegationToken token = after.tokens().get(id);
       if (token == null) {
-        delta.replay(new RemoveDelegationTokenRecord().tokenId(id));
+        records.add(new RemoveDelegationTokenRecord().tokenId(id));
       } else if (!token.equals(before.tokens().get(id))) {
-        delta.replay(token.toRecord());
+        records.add(token.toRecord());
       }
     }
   }
@@ -188,9 +197,9 @@ public final class ImageDifference {
           new TreeSet<>(union(old.of(entity).keySet(), current.of(entity).keySet()))) {
         Double value = current.of(entity).get(key);
         if (value == null) {
-          delta.replay(Quotas.record(entity, key).remove(true));
+          records.add(Quotas.record(entity, key).remove(true));
         } else if (!value.equals(old.of(entity).get(key))) {
-          delta.replay(Quotas.record(entity, key).value(value));
+          records.add(Quotas.record(entity, key).value(value));
         }
       }
     }
@@ -198,9 +207,8 @@ public final class ImageDifference {
 
   private void rest() {
     if (after.nextProducerId() != before.nextProducerId()) {
-      delta.replay(new ProducerIdsRecord().brokerId(-1).nextProducerId(after.nextProducerId()));
+      records.add(new ProducerIdsRecord().brokerId(-1).nextProducerId(after.nextProducerId()));
     }
-    delta.replaceOthers(after.others());
   }
 
   private static <T> Set<T> union(Set<T> some, Set<T> others) {

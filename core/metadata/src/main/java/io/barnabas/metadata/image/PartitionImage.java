@@ -84,7 +84,7 @@ public record PartitionImage(
   }
 
   /** The record that gives exactly this state. */
-  PartitionRecord toRecord(Uuid topicId, int partition) {
+  public PartitionRecord toRecord(Uuid topicId, int partition) {
     return new PartitionRecord()
         .topicId(topicId)
         .partitionId(partition)

@@ -41,7 +41,7 @@ public record CommittedBatch(
    *
    * @throws MetadataStoreException if a record in it is malformed or not known
    */
-  static CommittedBatch decode(RecordBatch batch) {
+  public static CommittedBatch decode(RecordBatch batch) {
     try {
       return new CommittedBatch(
           batch.baseOffset(),

@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.TreeSet;
 
 /** Looks through the configs that were set at run time. */
-final class ConfigReview {
+public final class ConfigReview {
   private static final String TIERED = "remote.storage.enable";
 
   private final List<Finding> findings = new ArrayList<>();
@@ -20,7 +20,8 @@ final class ConfigReview {
 
   private ConfigReview() {}
 
-  static List<Finding> of(ClusterImage image) {
+  /** What has no effect here, and what is in the way. */
+  public static List<Finding> of(ClusterImage image) {
     ConfigReview review = new ConfigReview();
     image.configs().forEach(review::look);
     if (!review.withoutEffect.isEmpty()) {

@@ -2,6 +2,7 @@ package io.barnabas.protocol.primitive;
 
 import java.nio.ByteBuffer;
 import java.util.Base64;
+import java.util.UUID;
 
 /** 128 bits that name a topic, a directory or a member; shown in URL-safe base64, 22 characters. */
 public record Uuid(long mostSignificantBits, long leastSignificantBits)
@@ -10,6 +11,11 @@ public record Uuid(long mostSignificantBits, long leastSignificantBits)
   public static final Uuid ZERO = new Uuid(0, 0);
 
   private static final int SIZE_BYTES = 16;
+
+  /** The same bits. */
+  public static Uuid of(UUID id) {
+    return new Uuid(id.getMostSignificantBits(), id.getLeastSignificantBits());
+  }
 
   /** Parses what {@link #toString} gives; anything else is an {@link IllegalArgumentException}. */
   public static Uuid parse(String text) {

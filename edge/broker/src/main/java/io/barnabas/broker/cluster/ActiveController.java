@@ -14,6 +14,7 @@ import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.metadata.session.BrokerProbe;
 import io.barnabas.metadata.session.BrokerSessions;
 import io.barnabas.metadata.store.NotLeaderException;
+import io.barnabas.metadata.store.SharedStore;
 import io.barnabas.protocol.ApiKey;
 import io.barnabas.protocol.Message;
 import io.barnabas.protocol.channel.ChannelSettings;
@@ -21,6 +22,8 @@ import io.barnabas.protocol.channel.RequestChannel;
 import io.barnabas.protocol.message.EnvelopeResponse;
 import io.barnabas.quorum.QuorumMember;
 import io.barnabas.quorum.QuorumStore;
+import io.barnabas.zookeeper.Candidate;
+import io.barnabas.zookeeper.ZooKeeperStore;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
@@ -34,8 +37,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Reaches the active controller of a quorum, in this process or in another. While one leader gives
- * way to the next, commands wait. To be used on the home shard.
+ * Reaches the active controller of several nodes, in this process or in another. While one leader
+ * gives way to the next, commands wait. To be used on the home shard.
  */
 public final class ActiveController implements ControllerLink {
   private static final Logger log = LoggerFactory.getLogger(ActiveController.class);
@@ -56,12 +59,12 @@ public final class ActiveController implements ControllerLink {
   private final BrokerConfig config;
   private final Controller own;
   private final BrokerSessions sessions;
-  private final QuorumStore store;
+  private final SharedStore store;
   private @Nullable RequestChannel leader;
   private boolean closed;
 
   /**
-   * This node's part in a quorum; it begins with {@link #open}.
+   * This node's part in a quorum, or in a cluster with ZooKeeper; it begins with {@link #open}.
    *
    * @param address where other nodes reach this node's controller, if it has one
    */
@@ -71,17 +74,7 @@ public final class ActiveController implements ControllerLink {
       Network network,
       LogDirs logDirs,
       InetSocketAddress address) {
-    QuorumStore store =
-        new QuorumStore(
-            home,
-            network.toControllers(),
-            new QuorumMember(
-                config.nodeId(),
-                logDirs.directoryId(Path.of(config.storage().metadataLogDir())),
-                logDirs.clusterId(),
-                Path.of(config.storage().metadataLogDir()).resolve(METADATA_FOLDER),
-                address,
-                config.cluster().quorum()));
+    SharedStore store = storeOf(config, home, network, logDirs, address);
     Controller own = new Controller(home, store, config, logDirs.clusterId());
     BrokerSessions sessions =
         new BrokerSessions(
@@ -90,6 +83,31 @@ public final class ActiveController implements ControllerLink {
             config.cluster().sessionTimeoutMs(),
             new BrokerProbe(home, network.toBrokers()));
     return new ActiveController(home, network.toControllers(), config, own, sessions, store);
+  }
+
+  private static SharedStore storeOf(
+      BrokerConfig config,
+      Shard home,
+      Network network,
+      LogDirs logDirs,
+      InetSocketAddress address) {
+    if (config.cluster().zooKeeper().isPresent()) {
+      return new ZooKeeperStore(
+          home,
+          network.toControllers(),
+          Candidate.of(
+              config, logDirs.clusterId(), address.getHostString(), logDirs.directoryIds()));
+    }
+    return new QuorumStore(
+        home,
+        network.toControllers(),
+        new QuorumMember(
+            config.nodeId(),
+            logDirs.directoryId(Path.of(config.storage().metadataLogDir())),
+            logDirs.clusterId(),
+            Path.of(config.storage().metadataLogDir()).resolve(METADATA_FOLDER),
+            address,
+            config.cluster().quorum()));
   }
 
   /**
@@ -101,7 +119,7 @@ public final class ActiveController implements ControllerLink {
       BrokerConfig config,
       Controller own,
       BrokerSessions sessions,
-      QuorumStore store) {
+      SharedStore store) {
     this.home = home;
     this.transport = transport;
     this.config = config;
@@ -123,7 +141,7 @@ public final class ActiveController implements ControllerLink {
     return sessions;
   }
 
-  public QuorumStore store() {
+  public SharedStore store() {
     return store;
   }
 
@@ -155,6 +173,11 @@ public final class ActiveController implements ControllerLink {
   }
 
   private void tellThatItWaits() {
+    if (config.cluster().zooKeeper().isPresent()) {
+      log.warn(
+          "No controller leads yet: this broker waits for the one that /controller in ZooKeeper names, or for the end of its session");
+      return;
+    }
     log.warn(
         "No controller leads yet: this node waits until most of the controllers at {} reach each other",
         Patience.controllersOf(config));
@@ -252,8 +275,7 @@ public final class ActiveController implements ControllerLink {
         current.close();
       }
       current =
-          new RequestChannel(
-              home, transport, address, ChannelSettings.of("broker-" + config.nodeId()));
+          new RequestChannel(home, transport, address, ChannelSettings.of(SharedStore.CLIENT_ID));
       leader = current;
     }
     return current;

@@ -12,6 +12,7 @@ import io.barnabas.broker.takeover.KafkaTakeover;
 import io.barnabas.broker.takeover.TieredTopics;
 import io.barnabas.environment.Shard;
 import io.barnabas.log.directory.LogDirectory;
+import io.barnabas.log.directory.MetaProperties;
 import io.barnabas.log.journal.JournalTerms;
 import io.barnabas.metadata.config.BrokerConfig;
 import io.barnabas.metadata.config.Listener;
@@ -22,9 +23,11 @@ import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.metadata.store.LocalMetadataStore;
 import io.barnabas.protocol.primitive.Uuid;
 import io.barnabas.replication.InSyncChanges;
+import io.barnabas.zookeeper.ZooKeeperStore;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -81,7 +84,7 @@ public final class ClusterMember {
       Network network,
       LogDirs logDirs,
       InetSocketAddress address) {
-    if (config.cluster().isQuorum()) {
+    if (!config.cluster().isAlone()) {
       return ActiveController.of(config, home, network, logDirs, address);
     }
     Path metadataDir = Path.of(config.storage().metadataLogDir());
@@ -103,10 +106,15 @@ public final class ClusterMember {
       BrokerConfig config, List<? extends Shard> shards, Network network, Door door) {
     List<Path> paths = config.storage().logDirs().stream().map(Path::of).toList();
     Shard home = shards.getFirst();
+    int version =
+        config.cluster().zooKeeper().isPresent()
+            ? MetaProperties.WITH_ZOOKEEPER
+            : MetaProperties.WITH_LOG;
     return ExistingCluster.idOf(config, home, network.toControllers(), door.address())
         .thenCompose(
             cluster ->
-                LogDirs.open(home, paths, config.nodeId(), journalTerms(config.storage()), cluster))
+                LogDirs.open(
+                    home, paths, config.nodeId(), journalTerms(config.storage()), cluster, version))
         .thenCompose(logDirs -> logDirs.withMetadataDir(home, config.storage().metadataLogDir()))
         .thenApply(logDirs -> new ClusterMember(config, shards, network, logDirs, door.address()))
         .thenCompose(
@@ -178,11 +186,19 @@ public final class ClusterMember {
         .register(home, advertised, run)
         .thenCompose(
             epoch -> {
-              if (config.cluster().isQuorum()) {
+              if (!config.cluster().isAlone()) {
                 directories.start(epoch, () -> identity.describe(advertised, run));
               }
               return heartbeats.start(epoch, directories::failed);
-            });
+            })
+        .thenCompose(_ -> showInZooKeeper());
+  }
+
+  private CompletionStage<Void> showInZooKeeper() {
+    return controller instanceof ActiveController active
+            && active.store() instanceof ZooKeeperStore store
+        ? store.announce(Objects.requireNonNull(controller.image().brokers().get(config.nodeId())))
+        : CompletableFuture.completedStage(null);
   }
 
   /** Hands over what this broker leads, before it closes; completes when others lead it. */
@@ -206,9 +222,11 @@ public final class ClusterMember {
     return controller;
   }
 
-  /** The way to the leader of the controllers; none where the node is a cluster by itself. */
+  /** The way to the leader of the controllers; none where they are no quorum. */
   public Optional<ActiveController> quorum() {
-    return controller instanceof ActiveController quorum ? Optional.of(quorum) : Optional.empty();
+    return controller instanceof ActiveController quorum && config.cluster().isQuorum()
+        ? Optional.of(quorum)
+        : Optional.empty();
   }
 
   public Partitions partitions() {

@@ -1,5 +1,6 @@
 package io.barnabas.broker.cluster;
 
+import io.barnabas.broker.takeover.ZooKeeperCluster;
 import io.barnabas.environment.Shard;
 import io.barnabas.environment.Transport;
 import io.barnabas.environment.Volume;
@@ -11,6 +12,7 @@ import io.barnabas.protocol.channel.ChannelSettings;
 import io.barnabas.protocol.channel.RequestChannel;
 import io.barnabas.protocol.message.DescribeClusterRequest;
 import io.barnabas.protocol.message.DescribeClusterResponse;
+import io.barnabas.protocol.primitive.Uuid;
 import io.barnabas.quorum.QuorumMember;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -48,7 +50,13 @@ final class ExistingCluster {
    */
   static CompletionStage<Optional<String>> idOf(
       BrokerConfig config, Shard home, Transport transport, InetSocketAddress own) {
-    if (!config.cluster().isQuorum()) {
+    if (config.cluster().zooKeeper().isPresent()) {
+      Uuid proposed = Uuid.of(home.randomness().nextUuid());
+      return home.disk()
+          .lane(0)
+          .submit(volume -> Optional.of(new ZooKeeperCluster(volume, config).join(proposed)));
+    }
+    if (config.cluster().isAlone()) {
       return CompletableFuture.completedStage(Optional.empty());
     }
     List<InetSocketAddress> others =

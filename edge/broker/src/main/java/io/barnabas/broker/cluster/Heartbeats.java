@@ -50,7 +50,7 @@ final class Heartbeats {
     this.controller = controller;
     this.nodeId = config.nodeId();
     this.intervalMs = config.cluster().heartbeatIntervalMs();
-    this.isLocal = !config.cluster().isQuorum();
+    this.isLocal = config.cluster().isAlone();
   }
 
   /**

@@ -11,24 +11,24 @@ import io.barnabas.environment.Shard;
 import io.barnabas.metadata.acl.Operation;
 import io.barnabas.metadata.session.BrokerSessions;
 import io.barnabas.metadata.store.NotLeaderException;
+import io.barnabas.metadata.store.SharedStore;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.Message;
 import io.barnabas.protocol.message.FetchRequest;
 import io.barnabas.protocol.message.FetchResponse;
-import io.barnabas.quorum.QuorumStore;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 
 /**
- * Has the Raft library answer what the nodes of a quorum ask each other.
+ * Has the store answer what the nodes that share it ask each other.
  *
  * @param home the controller's shard
  * @param operation what the sender has to be allowed to do to the cluster
  * @param refusal makes the answer that has only an error code
  */
 public record QuorumHandler<Q extends Message>(
-    Shard home, QuorumStore store, Operation operation, Function<Short, Message> refusal)
+    Shard home, SharedStore store, Operation operation, Function<Short, Message> refusal)
     implements ApiHandler<Q> {
 
   /**
@@ -36,7 +36,7 @@ public record QuorumHandler<Q extends Message>(
    * its death.
    */
   public static ApiHandler<FetchRequest> following(
-      Shard home, QuorumStore store, BrokerSessions sessions) {
+      Shard home, SharedStore store, BrokerSessions sessions) {
     QuorumHandler<FetchRequest> handler =
         new QuorumHandler<>(
             home, store, CLUSTER_ACTION, error -> new FetchResponse().errorCode(error));

@@ -2,8 +2,10 @@ package io.barnabas.broker.coordinator;
 
 import io.barnabas.broker.partition.Failure;
 import io.barnabas.coordinator.runtime.CoordinatorLog;
+import io.barnabas.coordinator.runtime.RecordDialect;
 import io.barnabas.log.AppendResult;
 import io.barnabas.log.LogConfig;
+import io.barnabas.metadata.config.ClusterConfig;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.RefusedException;
 import io.barnabas.record.CompressionType;
@@ -20,13 +22,19 @@ public final class PartitionCoordinatorLog implements CoordinatorLog {
   private final PartitionLeader leader;
   private final CompressionType compression;
   private final int commitTimeoutMs;
+  private final RecordDialect dialect;
 
   /**
    * @param compression of what the coordinator writes
    * @param commitTimeoutMs how long an asker waits until what was decided is committed
+   * @param cluster one with ZooKeeper may go back to an old Kafka
    */
   public PartitionCoordinatorLog(
-      PartitionLeader leader, CompressionType compression, int commitTimeoutMs) {
+      PartitionLeader leader,
+      CompressionType compression,
+      int commitTimeoutMs,
+      ClusterConfig cluster) {
+    this.dialect = cluster.zooKeeper().isPresent() ? RecordDialect.KAFKA_2 : RecordDialect.NEWEST;
     this.leader = leader;
     this.compression = compression;
     this.commitTimeoutMs = commitTimeoutMs;
@@ -61,7 +69,7 @@ public final class PartitionCoordinatorLog implements CoordinatorLog {
   public BatchForm batchForm() {
     LogConfig config = leader.log().config();
     int maxBytes = Math.min(config.messages().maxBytes(), config.segments().bytes());
-    return new BatchForm(maxBytes, compression);
+    return new BatchForm(maxBytes, compression, dialect);
   }
 
   @Override

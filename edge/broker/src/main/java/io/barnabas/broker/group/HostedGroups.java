@@ -11,6 +11,7 @@ import io.barnabas.coordinator.group.GroupRecordTypes;
 import io.barnabas.coordinator.runtime.CoordinatorRuntime;
 import io.barnabas.environment.Shard;
 import io.barnabas.metadata.config.BrokerConfig;
+import io.barnabas.metadata.config.ClusterConfig;
 import io.barnabas.metadata.config.CoordinatorConfig;
 import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.metadata.image.ConfigResource;
@@ -26,6 +27,7 @@ public final class HostedGroups {
   private final ConsumerSettings consumer;
   private final GroupSettings settings;
   private final GroupCounters counters;
+  private final ClusterConfig cluster;
 
   private HostedGroups(BrokerConfig config, ClusterMember member, GroupCounters counters) {
     this.config = config.coordinator();
@@ -33,6 +35,7 @@ public final class HostedGroups {
     consumer.onBrokerConfigs(member.image().get());
     this.settings = GroupSettings.of(this.config, consumer, member.image(), counters);
     this.counters = counters;
+    this.cluster = config.cluster();
   }
 
   /** Begins to coordinate the groups of the partitions that the member leads and will lead. */
@@ -64,7 +67,8 @@ public final class HostedGroups {
         new PartitionCoordinatorLog(
             leader,
             CompressionType.ofId(config.offsetsTopicCompressionCodec()),
-            config.offsetsCommitTimeoutMs()),
+            config.offsetsCommitTimeoutMs(),
+            cluster),
         new GroupRecordTypes(),
         settings::coordinator,
         counters);

@@ -82,6 +82,9 @@ public final class SecuredNetwork implements Network {
 
   @Override
   public Transport toControllers() {
+    if (started.cluster().zooKeeper().isPresent()) {
+      return toBrokers();
+    }
     return started
         .controllerListener()
         .map(listener -> loggedIn(listener, "sasl.mechanism.controller.protocol"))

@@ -2,10 +2,11 @@ package io.barnabas.broker.storage;
 
 import io.barnabas.log.directory.LogDirectory;
 import io.barnabas.log.directory.MetaProperties;
+import java.nio.file.Path;
 import java.util.Optional;
 
 /** Refuses a log directory that is another node's or another cluster's. */
-final class DirectoryOwner {
+public final class DirectoryOwner {
   private DirectoryOwner() {}
 
   /**
@@ -13,17 +14,14 @@ final class DirectoryOwner {
    * @return the cluster, as far as it is known now
    * @throws ForeignDirectoryException if the directory is not this node's in that cluster
    */
-  static Optional<String> check(LogDirectory directory, Optional<String> clusterId, int nodeId) {
+  static Optional<String> check(
+      LogDirectory directory, Optional<String> clusterId, int nodeId, int version) {
     Optional<MetaProperties> found = directory.metaProperties();
     if (found.isEmpty()) {
       return clusterId;
     }
     MetaProperties owner = found.get();
-    if (owner.version() == 0) {
-      throw new ForeignDirectoryException(
-          "The log directory %s is that of a Kafka that ZooKeeper manages (meta.properties has version 0): migrate it to KRaft with Kafka 3.9 first, or set log.dirs to another folder"
-              .formatted(directory.path()));
-    }
+    checkMode(directory.path(), owner, version);
     if (owner.nodeId() != nodeId) {
       throw new ForeignDirectoryException(
           "The log directory %s belongs to node %d, and node.id is %d: set node.id=%d, or log.dirs to this node's own folder"
@@ -48,6 +46,24 @@ final class DirectoryOwner {
       throw new ForeignDirectoryException(
           "The log directories belong to cluster %s, and the controller leads cluster %s: set log.dirs to another folder, or correct controller.quorum.bootstrap.servers"
               .formatted(own.get(), joined.get()));
+    }
+  }
+
+  /**
+   * Checks that a directory's cluster keeps its metadata where the configuration says.
+   *
+   * @param version of {@link MetaProperties}, as the configuration wants it
+   * @throws ForeignDirectoryException if not
+   */
+  public static void checkMode(Path logDir, MetaProperties owner, int version) {
+    if (owner.version() != version) {
+      String advice =
+          version == MetaProperties.WITH_LOG
+              ? "with ZooKeeper: set zookeeper.connect, or migrate it to KRaft"
+              : "without ZooKeeper: leave out zookeeper.connect, set log.dirs to another folder, or migrate it";
+      throw new ForeignDirectoryException(
+          "The log directory %s is of a cluster %s with bin/barnabas metadata move"
+              .formatted(logDir, advice));
     }
   }
 }

@@ -4,7 +4,7 @@ package io.barnabas.broker.storage;
 public final class ForeignDirectoryException extends RuntimeException {
   private static final long serialVersionUID = 1L;
 
-  ForeignDirectoryException(String message) {
+  public ForeignDirectoryException(String message) {
     super(message);
   }
 }

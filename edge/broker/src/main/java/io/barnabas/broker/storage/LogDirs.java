@@ -77,10 +77,16 @@ public final class LogDirs {
    *
    * @param cluster the id of the cluster that the node joins; empty where it begins one or has its
    *     own
+   * @param version of {@link MetaProperties}: whether the cluster has a ZooKeeper
    */
   public static CompletionStage<LogDirs> open(
-      Shard shard, List<Path> paths, int nodeId, JournalTerms terms, Optional<String> cluster) {
-    return new LogDirsOpening(shard, nodeId, terms, cluster).open(paths);
+      Shard shard,
+      List<Path> paths,
+      int nodeId,
+      JournalTerms terms,
+      Optional<String> cluster,
+      int version) {
+    return new LogDirsOpening(shard, nodeId, terms, cluster, version).open(paths);
   }
 
   /** Those of the directories that are open. */

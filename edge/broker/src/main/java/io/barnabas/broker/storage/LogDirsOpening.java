@@ -11,7 +11,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
@@ -29,13 +28,16 @@ final class LogDirsOpening {
 
   private final Shard shard;
   private final int nodeId;
+  private final int version;
   private final Journals journals;
   private final Optional<String> cluster;
   private final List<LogDirectory> opened = new ArrayList<>();
   private final List<OfflineDirectory> offline = new ArrayList<>();
   private @Nullable Throwable firstFailure;
 
-  LogDirsOpening(Shard shard, int nodeId, JournalTerms terms, Optional<String> cluster) {
+  LogDirsOpening(
+      Shard shard, int nodeId, JournalTerms terms, Optional<String> cluster, int version) {
+    this.version = version;
     this.cluster = cluster;
     this.shard = shard;
     this.nodeId = nodeId;
@@ -97,7 +99,7 @@ final class LogDirsOpening {
     offline.forEach(dir -> log.error("{}; its partitions are offline", dir.cause()));
     Optional<String> known = Optional.empty();
     for (LogDirectory directory : opened) {
-      known = DirectoryOwner.check(directory, known, nodeId);
+      known = DirectoryOwner.check(directory, known, nodeId, version);
     }
     DirectoryOwner.checkCluster(known, cluster);
     String clusterId = known.or(() -> cluster).orElseGet(() -> uuid().toString());
@@ -106,7 +108,7 @@ final class LogDirsOpening {
     for (LogDirectory directory : opened) {
       Optional<MetaProperties> found = directory.metaProperties();
       Optional<Uuid> id = found.flatMap(MetaProperties::directoryId).or(() -> Optional.of(uuid()));
-      MetaProperties own = new MetaProperties(Optional.of(clusterId), nodeId, id);
+      MetaProperties own = new MetaProperties(version, Optional.of(clusterId), nodeId, id);
       owned.add(new OwnedDirectory(directory, own));
       if (!found.equals(Optional.of(own))) {
         writes.add(directory.write(own).toCompletableFuture());
@@ -117,7 +119,6 @@ final class LogDirsOpening {
   }
 
   private Uuid uuid() {
-    UUID unique = shard.randomness().nextUuid();
-    return new Uuid(unique.getMostSignificantBits(), unique.getLeastSignificantBits());
+    return Uuid.of(shard.randomness().nextUuid());
   }
 }

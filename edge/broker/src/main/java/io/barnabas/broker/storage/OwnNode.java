@@ -4,6 +4,7 @@ import io.barnabas.environment.Shard;
 import io.barnabas.environment.Volume;
 import io.barnabas.log.directory.MetaProperties;
 import io.barnabas.metadata.config.BrokerConfig;
+import io.barnabas.zookeeper.Admission;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -26,8 +27,26 @@ public final class OwnNode {
     List<Path> logDirs = config.storage().logDirs().stream().map(Path::of).toList();
     return home.disk()
         .lane(logDirs.hashCode())
-        .submit(volume -> owner(volume, logDirs))
-        .thenApply(owner -> owner.map(found -> withNodeOf(config, found)).orElse(config));
+        .submit(
+            volume ->
+                owner(volume, logDirs)
+                    .map(found -> withNodeOf(config, found))
+                    .orElseGet(() -> numbered(config)));
+  }
+
+  /** ZooKeeper gives an id to a new broker that has none. Blocking. */
+  private static BrokerConfig numbered(BrokerConfig config) {
+    return config
+        .cluster()
+        .lastReservedId()
+        .filter(_ -> !config.namesNode())
+        .map(
+            last ->
+                last
+                    + Admission.ask(
+                        config.cluster().zooKeeper().orElseThrow(), Admission::nextBrokerNumber))
+        .map(config::withNodeId)
+        .orElse(config);
   }
 
   /** A directory that can't be read is none of this one's business: opening it will fail. */

@@ -24,6 +24,13 @@ record KafkaDirectories(List<DirectorySummary> directories, Path metadataDir) {
     return KafkaMetadataLog.isIn(volume, metadataDir);
   }
 
+  /** Whether one was found without an id. Kafka before 3.7 drops it at every start. */
+  boolean haveLostIds() {
+    return directories.stream()
+        .flatMap(it -> it.metaProperties().stream())
+        .anyMatch(it -> it.directoryId().isEmpty());
+  }
+
   boolean wereClosedInOrder() {
     return directories.stream().allMatch(DirectorySummary::wasCleanShutdown);
   }
@@ -63,7 +70,7 @@ record KafkaDirectories(List<DirectorySummary> directories, Path metadataDir) {
     if (its.get().version() == 0) {
       throw new TakeoverRefusedException(
           path
-              + " is the log directory of a Kafka that ZooKeeper manages: migrate it to KRaft with Kafka 3.9 first");
+              + " is the log directory of a Kafka that ZooKeeper manages: name its server.properties instead");
     }
     if (known.isPresent() && !isSame(known.get(), its.get())) {
       throw new TakeoverRefusedException(

@@ -64,6 +64,12 @@ public final class KafkaTakeover {
   }
 
   private void run(Volume volume) throws IOException {
+    if (config.cluster().zooKeeper().isPresent()) {
+      if (directories.haveLostIds()) {
+        requireNoJournal();
+      }
+      return;
+    }
     Path metadataDir = directories.metadataDir();
     if (config.cluster().isController()) {
       directories.requireMetadata(volume);

@@ -14,6 +14,7 @@ import io.barnabas.coordinator.transaction.TransactionConfig;
 import io.barnabas.coordinator.transaction.TransactionCoordinator;
 import io.barnabas.environment.Shard;
 import io.barnabas.metadata.config.BrokerConfig;
+import io.barnabas.metadata.config.ClusterConfig;
 import io.barnabas.metadata.config.TransactionTerms;
 import io.barnabas.protocol.coordinator.TransactionRecords;
 import io.barnabas.record.CompressionType;
@@ -24,6 +25,7 @@ import java.util.List;
 public final class HostedTransactions {
   private final TransactionConfig config;
   private final int commitTimeoutMs;
+  private final ClusterConfig cluster;
 
   private HostedTransactions(BrokerConfig broker) {
     TransactionTerms terms = broker.transactions();
@@ -33,6 +35,7 @@ public final class HostedTransactions {
             terms.timeoutCheckIntervalMs(),
             terms.idExpirationMs(),
             terms.expirationCheckIntervalMs());
+    this.cluster = broker.cluster();
     this.commitTimeoutMs = broker.coordinator().offsetsCommitTimeoutMs();
   }
 
@@ -76,7 +79,7 @@ public final class HostedTransactions {
       Shard shard, PartitionLeader leader, MarkerWriter markers, ProducerIds producerIds) {
     return new CoordinatorRuntime<>(
         shard,
-        new PartitionCoordinatorLog(leader, CompressionType.NONE, commitTimeoutMs),
+        new PartitionCoordinatorLog(leader, CompressionType.NONE, commitTimeoutMs, cluster),
         RecordTypes.of(TransactionRecords::readKey, TransactionRecords::readValue),
         context ->
             new TransactionCoordinator(context, config, leader.leaderEpoch(), markers, producerIds),

@@ -10,6 +10,7 @@ import io.barnabas.environment.simulated.SimulatedWorld;
 import io.barnabas.log.LogException;
 import io.barnabas.log.TopicPartition;
 import io.barnabas.log.directory.LogDirectory;
+import io.barnabas.log.directory.MetaProperties;
 import io.barnabas.log.journal.JournalTerms;
 import io.barnabas.protocol.primitive.Uuid;
 import java.io.IOException;
@@ -61,7 +62,8 @@ class LogDirsTest {
                 List.of(paths),
                 nodeId,
                 JournalTerms.DEFAULT,
-                Optional.empty()));
+                Optional.empty(),
+                MetaProperties.WITH_LOG));
   }
 
   private void close(LogDirs dirs) {

@@ -1,11 +1,15 @@
 package io.barnabas.cli.front;
 
+import io.barnabas.broker.storage.ForeignDirectoryException;
 import io.barnabas.broker.takeover.TakeoverPlan;
 import io.barnabas.broker.takeover.TakeoverRefusedException;
 import io.barnabas.cli.Console;
 import io.barnabas.cli.UsageException;
+import io.barnabas.cli.storage.ServerConfigFile;
 import io.barnabas.client.ClientException;
 import io.barnabas.environment.real.NioVolume;
+import io.barnabas.metadata.config.InvalidConfigException;
+import io.barnabas.metadata.store.MetadataStoreException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -26,7 +30,9 @@ import picocli.CommandLine.Parameters;
       "",
       "There is no import to be run: the broker itself takes Kafka's directories over when it is"
           + " started on them. It must have been a single node, broker and controller in one"
-          + " process (KRaft), of Kafka 3.9 or 4. Kafka's own metadata log is kept aside."
+          + " process (KRaft), of Kafka 3.9 or 4. Kafka's own metadata log is kept aside.",
+      "",
+      "For a Kafka with ZooKeeper, 0.11 to 3.9 and of any size, name its server.properties. It may be running meanwhile."
     },
     footer = {
       "",
@@ -45,7 +51,8 @@ final class ImportKafkaCommand implements Callable<Integer> {
   @Parameters(
       paramLabel = "DIR",
       arity = "1..*",
-      description = "All of Kafka's log.dirs, in its order.")
+      description =
+          "All of Kafka's log.dirs, in its order; or, with ZooKeeper, its server.properties.")
   private List<Path> logDirs = List.of();
 
   @Option(
@@ -69,6 +76,9 @@ final class ImportKafkaCommand implements Callable<Integer> {
       throw new UsageException(
           "say --check; to take the directories over, start the broker on them: kafka-server-start.sh --override log.dirs=...");
     }
+    if (logDirs.size() == 1 && Files.isRegularFile(logDirs.getFirst())) {
+      return checkWithZooKeeper(logDirs.getFirst());
+    }
     List<Path> paths = logDirs.stream().map(ImportKafkaCommand::existing).toList();
     Path metadata = metadataDir == null ? paths.getFirst() : existing(metadataDir);
     try {
@@ -76,6 +86,16 @@ final class ImportKafkaCommand implements Callable<Integer> {
       new PlanReport(console.out()).print(plan, paths);
       return plan.isPossible() ? POSSIBLE : IMPOSSIBLE;
     } catch (TakeoverRefusedException | IOException e) {
+      throw new ClientException(String.valueOf(e.getMessage()), e);
+    }
+  }
+
+  private int checkWithZooKeeper(Path file) {
+    try {
+      return new ZooKeeperCheck(console.out(), file, ServerConfigFile.read(file)).run()
+          ? POSSIBLE
+          : IMPOSSIBLE;
+    } catch (InvalidConfigException | MetadataStoreException | ForeignDirectoryException e) {
       throw new ClientException(String.valueOf(e.getMessage()), e);
     }
   }

@@ -55,7 +55,7 @@ final class PlanReport {
         .count();
   }
 
-  private void list(String title, List<String> lines) {
+  void list(String title, List<String> lines) {
     if (!lines.isEmpty()) {
       out.println();
       out.println(title);

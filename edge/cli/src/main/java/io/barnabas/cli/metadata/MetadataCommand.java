@@ -11,7 +11,7 @@ import picocli.CommandLine.Command;
     name = "metadata",
     versionProvider = ToolVersion.class,
     description =
-        "Save a cluster's metadata, or rescue a cluster whose controllers are lost or have moved.",
+        "Save a cluster's metadata, move them from or to ZooKeeper, or rescue a cluster whose controllers are lost or have moved.",
     footer = {
       "",
       "Examples:",
@@ -25,11 +25,12 @@ public final class MetadataCommand implements Runnable {
   public static CommandLine create(Console console) {
     return new CommandLine(new MetadataCommand())
         .addSubcommand(new ExportCommand(console))
-        .addSubcommand(new ImportCommand(console));
+        .addSubcommand(new ImportCommand(console))
+        .addSubcommand(new MoveCommand(console));
   }
 
   @Override
   public void run() {
-    throw new UsageException("say what to do: export or import");
+    throw new UsageException("say what to do: export, import or move");
   }
 }

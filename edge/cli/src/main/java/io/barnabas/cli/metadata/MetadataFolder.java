@@ -8,6 +8,7 @@ import io.barnabas.environment.Volume;
 import io.barnabas.environment.real.NioVolume;
 import io.barnabas.log.directory.MetaProperties;
 import io.barnabas.metadata.config.BrokerConfig;
+import io.barnabas.metadata.store.KafkaMetadataLog;
 import io.barnabas.metadata.takeover.MetadataCopy;
 import io.barnabas.protocol.primitive.Uuid;
 import io.barnabas.quorum.InitialVoters;
@@ -17,6 +18,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 
 /** Reads and replaces the metadata log of a node, on its disk. */
@@ -106,13 +108,26 @@ final class MetadataFolder {
 
   /** Puts a prepared log in place; returns where the former one is kept. */
   Optional<Path> replaceBy(Path prepared) throws IOException {
+    Optional<Path> kept = retire();
+    volume.move(prepared, path());
+    volume.syncDirectory(directory);
+    return kept;
+  }
+
+  /** Puts the log aside, if there is one; returns where it is kept. */
+  Optional<Path> retire() throws IOException {
     Optional<Path> kept = volume.exists(path()) ? Optional.of(unusedName()) : Optional.empty();
     if (kept.isPresent()) {
       volume.move(path(), kept.get());
     }
-    volume.move(prepared, path());
-    volume.syncDirectory(directory);
     return kept;
+  }
+
+  /** The voters, as the configuration or the log names them. */
+  Set<Integer> controllers() throws IOException {
+    return config.cluster().hasFixedVoters()
+        ? config.cluster().quorum().voters().keySet()
+        : KafkaMetadataLog.read(volume, directory).controllers();
   }
 
   /**

@@ -1,0 +1,69 @@
+package io.barnabas.broker.controller;
+
+import io.barnabas.broker.access.AccessControl;
+import io.barnabas.broker.security.Entrance;
+import io.barnabas.environment.Connection;
+import io.barnabas.environment.Exchange;
+import io.barnabas.environment.Transport.FrameHandler;
+import io.barnabas.metadata.acl.Operation;
+import io.barnabas.metadata.acl.Requester;
+import io.barnabas.metadata.store.SharedStore;
+import io.barnabas.protocol.ApiKey;
+import io.barnabas.protocol.MalformedMessageException;
+import io.barnabas.protocol.Principal;
+import io.barnabas.protocol.RequestFrame;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Lets brokers reach a controller that has no listener of its own, as with ZooKeeper. They come by
+ * the listener for brokers, and say by their client id whom they want. Clients never see the
+ * controller's APIs.
+ *
+ * @param access the broker's
+ */
+public record SharedListener(
+    Entrance.Service broker, Entrance.Service controller, AccessControl access)
+    implements Entrance.Service {
+  @Override
+  public FrameHandler serve(Connection connection, Principal principal) {
+    return new FrameHandler() {
+      private @Nullable FrameHandler chosen;
+
+      @Override
+      public void onFrame(Exchange exchange) {
+        if (chosen == null) {
+          chosen =
+              (isForController(exchange, principal) ? controller : broker)
+                  .serve(connection, principal);
+        }
+        chosen.onFrame(exchange);
+      }
+
+      @Override
+      public void onClosed() {
+        if (chosen != null) {
+          chosen.onClosed();
+        }
+      }
+    };
+  }
+
+  /** Only who may act for the cluster gets past the quotas and the audit log. */
+  private boolean isForController(Exchange first, Principal principal) {
+    try {
+      return SharedStore.CLIENT_ID.equals(RequestFrame.read(first.frame().duplicate()).clientId())
+          && access
+              .of(
+                  Requester.of(principal, first.connection().remoteAddress().getAddress()),
+                  ApiKey.API_VERSIONS)
+              .coverCluster(Operation.CLUSTER_ACTION);
+    } catch (MalformedMessageException e) {
+      return false;
+    }
+  }
+
+  @Override
+  public void onRefused(Connection connection, String why) {
+    broker.onRefused(connection, why);
+  }
+}

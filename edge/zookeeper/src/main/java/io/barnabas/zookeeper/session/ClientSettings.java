@@ -1,0 +1,42 @@
+package io.barnabas.zookeeper.session;
+
+import io.barnabas.metadata.config.ZooKeeperSettings;
+import org.apache.zookeeper.client.ZKClientConfig;
+
+/** Translates Kafka's settings into those of ZooKeeper's client (KIP-515). */
+final class ClientSettings {
+  /** The list of all topics may be longer than any znode. Kafka allows as much. */
+  private static final int MAX_ANSWER_BYTES = 4 << 20;
+
+  private ClientSettings() {}
+
+  static ZKClientConfig of(ZooKeeperSettings settings) {
+    ZKClientConfig config = new ZKClientConfig();
+    if (config.getProperty(ZKClientConfig.JUTE_MAXBUFFER) == null) {
+      config.setProperty(ZKClientConfig.JUTE_MAXBUFFER, Integer.toString(MAX_ANSWER_BYTES));
+    }
+    if (!settings.tls().isEmpty()) {
+      config.setProperty(ZKClientConfig.SECURE_CLIENT, "true");
+      config.setProperty(
+          ZKClientConfig.ZOOKEEPER_CLIENT_CNXN_SOCKET,
+          "org.apache.zookeeper.ClientCnxnSocketNetty");
+      settings
+          .tls()
+          .forEach((name, value) -> config.setProperty("zookeeper.ssl." + nameOf(name), value));
+      boolean checksName =
+          "HTTPS".equalsIgnoreCase(settings.tls().get("endpoint.identification.algorithm"));
+      config.setProperty("zookeeper.ssl.hostnameVerification", Boolean.toString(checksName));
+    }
+    return config;
+  }
+
+  private static String nameOf(String kafkas) {
+    return switch (kafkas) {
+      case "cipher.suites" -> "ciphersuites";
+      case "enabled.protocols" -> "enabledProtocols";
+      case "crl.enable" -> "crl";
+      case "ocsp.enable" -> "ocsp";
+      default -> kafkas.replace("store.", "Store.");
+    };
+  }
+}
