@@ -148,6 +148,36 @@ public enum Metric {
   SEARCH_P99_ALONE("produce at 1,000 requests/s, once more: p99", "ms", 2, Kind.NONE, 0),
   SEARCH_P99("the same while the web console searches a topic: p99", "ms", 2, Kind.NONE, 0),
   SEARCHED("the search meanwhile", "M records/s", 2, Kind.NONE, 0),
+  THEIR_PRODUCER(
+      "kafka-clients: produce 100 B records to 6 partitions", "records/CPU s", 0, Kind.NONE, 0),
+  OUR_PRODUCER(
+      "our library: produce 100 B records to 6 partitions",
+      "records/CPU s",
+      0,
+      new Target(
+          Kind.AT_LEAST_TIMES, 2, new Yardstick.OtherFigure(THEIR_PRODUCER, "kafka-clients"))),
+  THEIR_CONSUMER("kafka-clients: consume them", "records/CPU s", 0, Kind.NONE, 0),
+  OUR_CONSUMER(
+      "our library: consume them",
+      "records/CPU s",
+      0,
+      new Target(
+          Kind.AT_LEAST_TIMES, 2, new Yardstick.OtherFigure(THEIR_CONSUMER, "kafka-clients"))),
+  THEIR_WAITING(
+      "kafka-clients: send and wait, 1,000 virtual threads", "records/s", 0, Kind.NONE, 0),
+  THEIR_WAITING_AT_ONCE("the same with linger.ms=0", "records/s", 0, Kind.NONE, 0),
+  OUR_WAITING(
+      "our library: send and wait, 1,000 virtual threads",
+      "records/s",
+      0,
+      new Target(
+          Kind.AT_LEAST_TIMES, 3, new Yardstick.OtherFigure(THEIR_WAITING, "kafka-clients"))),
+  THEIR_FIRST("kafka-clients: first message from an empty JVM", "s", 2, Kind.NONE, 0),
+  OUR_FIRST(
+      "our library: first message from an empty JVM",
+      "s",
+      2,
+      new Target(Kind.AT_MOST_TIMES, 0.5, new Yardstick.OtherFigure(THEIR_FIRST, "kafka-clients"))),
   RESTART_KILL(
       "restart after kill -9, 1,000 partitions, until all answer", "s", 2, Kind.AT_MOST_TIMES, 0.2),
   RESTART_KILL_FIRST("of that, until the first answer", "s", 2, Kind.NONE, 0),

@@ -108,6 +108,7 @@ public record Rows(int coldGigabytes, int restartGigabytes) {
             new CatchUpRow(CATCH_UP_GIGABYTES * GIGABYTE),
             new ColdRow(coldGigabytes * GIGABYTE),
             new SearchRow(GIGABYTE),
+            new LibraryRow(),
             new RestartRow("restart-kill", 1000, restartGigabytes * GIGABYTE, true),
             new RestartRow("restart-2000", 2000, 0, false),
             new ClusterRow(),
