@@ -27,6 +27,7 @@
     <module>edge/console</module>
     <module>edge/broker</module>
     <module>edge/cli</module>
+    <module>examples/log-pipeline</module>
     <module>proof/simulator</module>
     <module>proof/conformance</module>
     <module>proof/benchmarks</module>
@@ -61,6 +62,8 @@
     <commons-net.version>3.13.0</commons-net.version>
     <h2.version>2.3.232</h2.version>
     <jspecify.version>1.0.1</jspecify.version>
+    <spring-boot.version>4.2.1</spring-boot.version>
+    <spring-kafka.version>4.2.1</spring-kafka.version>
 
     <junit.version>5.14.4</junit.version>
     <assertj.version>3.27.7</assertj.version>

@@ -15,5 +15,6 @@
     <dependency><groupId>io.barnabas</groupId><artifactId>barnabas-client</artifactId></dependency>
     <!-- For its interfaces, which the application has already. -->
     <dependency><groupId>org.apache.kafka</groupId><artifactId>kafka-clients</artifactId></dependency>
+    <dependency><groupId>org.springframework.kafka</groupId><artifactId>spring-kafka</artifactId><version>${spring-kafka.version}</version><optional>true</optional></dependency>
   </dependencies>
 </project>

@@ -1,31 +1,37 @@
 package io.barnabas.adapter.kafka;
 
+import static io.barnabas.adapter.kafka.Conversions.asKafka;
+import static io.barnabas.client.Deserializer.bytes;
+
 import io.barnabas.client.Barnabas;
 import io.barnabas.client.ClientException;
 import io.barnabas.client.ClientProperties;
-import io.barnabas.client.Deserializer;
+import io.barnabas.client.admin.OffsetLookup;
+import io.barnabas.client.admin.OffsetSpec;
+import io.barnabas.client.consume.ConsumerRecord;
 import io.barnabas.client.consume.RebalanceListener;
 import io.barnabas.client.consume.StartPosition;
+import io.barnabas.client.group.CommittedOffset;
 import io.barnabas.client.group.Committer;
 import io.barnabas.client.metadata.ClusterView;
+import io.barnabas.client.network.ClientLoop;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Queue;
 import java.util.Set;
-import java.util.concurrent.CompletionStage;
-import java.util.function.Supplier;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.regex.Pattern;
 import org.apache.kafka.clients.consumer.CloseOptions;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerGroupMetadata;
+import org.apache.kafka.clients.consumer.ConsumerInterceptor;
 import org.apache.kafka.clients.consumer.ConsumerRebalanceListener;
-import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.ConsumerRecords;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.clients.consumer.OffsetAndTimestamp;
@@ -36,13 +42,14 @@ import org.apache.kafka.common.MetricName;
 import org.apache.kafka.common.PartitionInfo;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
-import org.apache.kafka.common.header.Headers;
 import org.apache.kafka.common.metrics.KafkaMetric;
-import org.apache.kafka.common.record.TimestampType;
+import org.apache.kafka.common.serialization.Deserializer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Our consumer as one of Kafka's. It has no metrics. For one thread, but for {@link #wakeup}.
+ * Our consumer as one of Kafka's. It has no metrics. Only {@code poll} and {@code close} heed a
+ * time-out; other calls wait for {@code default.api.timeout.ms}. For one thread, but for {@link
+ * #wakeup}.
  *
  * <pre>{@code
  * Consumer<String, String> consumer = new AdaptedConsumer<>(configs);
@@ -52,54 +59,63 @@ public final class AdaptedConsumer<K, V> implements Consumer<K, V> {
   private final Barnabas barnabas;
   private final io.barnabas.client.consume.Consumer<byte[], byte[]> consumer;
   private final String group;
-  private final org.apache.kafka.common.serialization.Deserializer<K> keys;
-  private final org.apache.kafka.common.serialization.Deserializer<V> values;
+  private final boolean readCommitted;
+  private final Plugins plugins;
+  private final Decoding<K, V> decoding;
+  private final List<ConsumerInterceptor<K, V>> interceptors;
+
+  /** Kafka's callbacks and interceptors count on being called by the thread that polls. */
+  private final Queue<Runnable> callbacks = new ConcurrentLinkedQueue<>();
+
+  private CompletableFuture<?> lastCommit = CompletableFuture.completedFuture(null);
   private Set<String> subscription = Set.of();
 
   /** With deserializers that the settings name. */
-  @SuppressWarnings("unchecked") // the settings say what K and V are
   public AdaptedConsumer(Map<String, ?> configs) {
-    this(
-        configs,
-        Conversions.configured(
-            configs,
-            "key.deserializer",
-            org.apache.kafka.common.serialization.Deserializer.class,
-            true),
-        Conversions.configured(
-            configs,
-            "value.deserializer",
-            org.apache.kafka.common.serialization.Deserializer.class,
-            false));
+    this(configs, null, null);
   }
 
+  /** With these deserializers; null stands for the one that the settings name. */
   public AdaptedConsumer(
-      Map<String, ?> configs,
-      org.apache.kafka.common.serialization.Deserializer<K> keys,
-      org.apache.kafka.common.serialization.Deserializer<V> values) {
+      Map<String, ?> configs, @Nullable Deserializer<K> keys, @Nullable Deserializer<V> values) {
     ClientProperties settings = Conversions.settings(configs);
-    this.barnabas = Barnabas.connect(settings);
+    this.plugins = new Plugins(configs);
+    this.decoding =
+        new Decoding<>(
+            plugins.one(keys, "key.deserializer", Deserializer.class),
+            plugins.one(values, "value.deserializer", Deserializer.class));
+    this.interceptors = plugins.all(Plugins.INTERCEPTORS, ConsumerInterceptor.class);
     this.group = settings.text("group.id", "");
-    this.consumer = barnabas.consumer(group, Deserializer.bytes(), Deserializer.bytes());
-    this.keys = keys;
-    this.values = values;
-  }
-
-  private static <R> R asKafka(Supplier<R> work) {
+    this.readCommitted = settings.text("isolation.level", "").equals("read_committed");
+    this.barnabas = asKafka(() -> Barnabas.connect(settings));
     try {
-      return work.get();
+      this.consumer = barnabas.consumer(group, bytes(), bytes()).intercepted(new CommitNews());
     } catch (ClientException e) {
+      barnabas.close();
       throw Conversions.exception(e);
     }
   }
 
-  private static void asKafka(Runnable work) {
-    Void _ =
-        asKafka(
-            () -> {
-              work.run();
-              return null;
-            });
+  /** Tells Kafka's interceptors of all commits, the automatic ones too. */
+  private final class CommitNews
+      implements io.barnabas.client.consume.ConsumerInterceptor<byte[], byte[]> {
+    @Override
+    public List<ConsumerRecord<byte[], byte[]>> onConsume(
+        List<ConsumerRecord<byte[], byte[]>> records) {
+      return records;
+    }
+
+    @Override
+    public void onCommit(Map<io.barnabas.client.TopicPartition, CommittedOffset> offsets) {
+      callbacks.add(
+          () -> Plugins.tell(interceptors, one -> one.onCommit(Conversions.kafkas(offsets))));
+    }
+  }
+
+  private void callBack() {
+    for (Runnable next = callbacks.poll(); next != null; next = callbacks.poll()) {
+      next.run();
+    }
   }
 
   @Override
@@ -184,46 +200,17 @@ public final class AdaptedConsumer<K, V> implements Consumer<K, V> {
 
   @Override
   public ConsumerRecords<K, V> poll(Duration timeout) {
-    return asKafka(
-        () -> {
-          Map<TopicPartition, List<ConsumerRecord<K, V>>> records = new LinkedHashMap<>();
-          Map<TopicPartition, OffsetAndMetadata> next = new HashMap<>();
-          for (var record : consumer.poll(timeout)) {
-            TopicPartition partition = Conversions.kafkas(record.partition());
-            records.computeIfAbsent(partition, _ -> new ArrayList<>()).add(kafkas(record));
-            next.put(partition, new OffsetAndMetadata(record.offset() + 1, ""));
-          }
-          return new ConsumerRecords<>(records, next);
-        });
-  }
-
-  private ConsumerRecord<K, V> kafkas(
-      io.barnabas.client.consume.ConsumerRecord<byte[], byte[]> record) {
-    Headers headers = Conversions.kafkas(record.headers());
-    byte[] key = record.key();
-    byte[] value = record.value();
-    return new ConsumerRecord<>(
-        record.topic(),
-        record.partition().partition(),
-        record.offset(),
-        record.timestampMs(),
-        record.timestampMs() < 0
-            ? TimestampType.NO_TIMESTAMP_TYPE
-            : TimestampType.forName(
-                record.timestampType() == io.barnabas.record.TimestampType.CREATE_TIME
-                    ? "CreateTime"
-                    : "LogAppendTime"),
-        key == null ? -1 : key.length,
-        value == null ? -1 : value.length,
-        keys.deserialize(record.topic(), headers, key),
-        values.deserialize(record.topic(), headers, value),
-        headers,
-        record.leaderEpoch() < 0 ? Optional.empty() : Optional.of(record.leaderEpoch()));
+    callBack();
+    ConsumerRecords<K, V> records = asKafka(() -> decoding.of(consumer.poll(timeout), consumer));
+    return records.isEmpty()
+        ? records
+        : Plugins.through(interceptors, records, ConsumerInterceptor::onConsume);
   }
 
   @Override
   public void commitSync() {
     asKafka(() -> consumer.commit());
+    callBack();
   }
 
   @Override
@@ -234,6 +221,7 @@ public final class AdaptedConsumer<K, V> implements Consumer<K, V> {
   @Override
   public void commitSync(Map<TopicPartition, OffsetAndMetadata> offsets) {
     asKafka(() -> consumer.commit(Conversions.ours(offsets)));
+    callBack();
   }
 
   @Override
@@ -262,13 +250,19 @@ public final class AdaptedConsumer<K, V> implements Consumer<K, V> {
   @Override
   public void commitAsync(
       Map<TopicPartition, OffsetAndMetadata> offsets, @Nullable OffsetCommitCallback callback) {
-    CompletionStage<Void> result = consumer.commitLater(Conversions.ours(offsets));
-    result.whenComplete(
-        (_, failure) -> {
-          if (callback != null) {
-            callback.onComplete(offsets, failure == null ? null : Conversions.exception(failure));
-          }
-        });
+    callBack();
+    lastCommit =
+        consumer
+            .commitLater(Conversions.ours(offsets))
+            .whenComplete(
+                (_, failure) -> {
+                  if (callback != null) {
+                    callbacks.add(
+                        () ->
+                            callback.onComplete(
+                                offsets, failure == null ? null : Conversions.exception(failure)));
+                  }
+                });
   }
 
   @Override
@@ -365,31 +359,22 @@ public final class AdaptedConsumer<K, V> implements Consumer<K, V> {
     asKafka(() -> consumer.resume(Conversions.ours(partitions)));
   }
 
-  /**
-   * A partition without a record of that time or later has none in the answer. The times are those
-   * asked for.
-   */
+  /** A partition without a record of that time or later has null in the answer. */
   @Override
   public Map<TopicPartition, OffsetAndTimestamp> offsetsForTimes(Map<TopicPartition, Long> times) {
-    return asKafka(
-        () -> {
-          Map<TopicPartition, Long> ends = endOffsets(times.keySet());
-          Map<TopicPartition, OffsetAndTimestamp> found = new HashMap<>();
-          times.forEach(
-              (partition, time) -> {
-                io.barnabas.client.TopicPartition ours = Conversions.ours(partition);
-                long offset =
-                    consumer
-                        .offsets(Set.of(ours), new StartPosition.AtTime(time))
-                        .getOrDefault(ours, 0L);
+    Map<io.barnabas.client.TopicPartition, OffsetSpec> wanted = new HashMap<>();
+    times.forEach(
+        (partition, time) -> wanted.put(Conversions.ours(partition), OffsetSpec.ofTime(time)));
+    Map<TopicPartition, OffsetAndTimestamp> found = new HashMap<>();
+    asKafka(() -> new OffsetLookup(barnabas.cluster()).find(wanted, readCommitted))
+        .forEach(
+            (partition, one) ->
                 found.put(
-                    partition,
-                    offset < ends.getOrDefault(partition, 0L)
-                        ? new OffsetAndTimestamp(offset, time)
-                        : null);
-              });
-          return found;
-        });
+                    Conversions.kafkas(partition),
+                    one.isFound()
+                        ? new OffsetAndTimestamp(one.offset(), one.timestampMs())
+                        : null));
+    return found;
   }
 
   @Override
@@ -481,8 +466,13 @@ public final class AdaptedConsumer<K, V> implements Consumer<K, V> {
   @Override
   @SuppressWarnings("deprecation") // as long as the interface has it
   public void close(Duration timeout) {
-    consumer.close(timeout);
-    barnabas.close();
+    long startNs = System.nanoTime();
+    try (plugins;
+        barnabas) {
+      ClientLoop.awaitEnd(lastCommit, timeout.toMillis());
+      asKafka(() -> consumer.close(timeout.minusNanos(System.nanoTime() - startNs)));
+      callBack();
+    }
   }
 
   @Override

@@ -1,28 +1,32 @@
 package io.barnabas.adapter.kafka;
 
+import static io.barnabas.adapter.kafka.Conversions.asKafka;
+
 import io.barnabas.client.Barnabas;
 import io.barnabas.client.ClientException;
-import io.barnabas.client.Serializer;
-import io.barnabas.client.metadata.ClusterView;
-import io.barnabas.client.produce.Sent;
+import io.barnabas.client.metadata.TopicView;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Future;
-import java.util.function.Supplier;
 import org.apache.kafka.clients.consumer.ConsumerGroupMetadata;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.clients.producer.Callback;
+import org.apache.kafka.clients.producer.Partitioner;
 import org.apache.kafka.clients.producer.Producer;
+import org.apache.kafka.clients.producer.ProducerInterceptor;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.clients.producer.RecordMetadata;
+import org.apache.kafka.common.Cluster;
 import org.apache.kafka.common.Metric;
 import org.apache.kafka.common.MetricName;
 import org.apache.kafka.common.PartitionInfo;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.errors.ApiException;
 import org.apache.kafka.common.metrics.KafkaMetric;
+import org.apache.kafka.common.serialization.Serializer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -35,51 +39,36 @@ import org.jspecify.annotations.Nullable;
 public final class AdaptedProducer<K, V> implements Producer<K, V> {
   private final Barnabas barnabas;
   private final io.barnabas.client.produce.Producer<byte[], byte[]> producer;
-  private final org.apache.kafka.common.serialization.Serializer<K> keys;
-  private final org.apache.kafka.common.serialization.Serializer<V> values;
+  private final Plugins plugins;
+  private final Serializer<K> keys;
+  private final Serializer<V> values;
+  private final List<ProducerInterceptor<K, V>> interceptors;
+  private final List<Partitioner> partitioners;
+  private final Map<String, Described> described = new ConcurrentHashMap<>();
+
+  /** A topic in our classes and in Kafka's. */
+  private record Described(TopicView ours, Cluster kafkas) {}
 
   /** With serializers that the settings name. */
-  @SuppressWarnings("unchecked") // the settings say what K and V are
   public AdaptedProducer(Map<String, ?> configs) {
-    this(
-        configs,
-        Conversions.configured(
-            configs,
-            "key.serializer",
-            org.apache.kafka.common.serialization.Serializer.class,
-            true),
-        Conversions.configured(
-            configs,
-            "value.serializer",
-            org.apache.kafka.common.serialization.Serializer.class,
-            false));
+    this(configs, null, null);
   }
 
+  /** With these serializers; null stands for the one that the settings name. */
   public AdaptedProducer(
-      Map<String, ?> configs,
-      org.apache.kafka.common.serialization.Serializer<K> keys,
-      org.apache.kafka.common.serialization.Serializer<V> values) {
-    this.barnabas = Barnabas.connect(Conversions.settings(configs));
-    this.producer = barnabas.producer(Serializer.bytes(), Serializer.bytes());
-    this.keys = keys;
-    this.values = values;
-  }
-
-  private static <R> R asKafka(Supplier<R> work) {
+      Map<String, ?> configs, @Nullable Serializer<K> keys, @Nullable Serializer<V> values) {
+    this.plugins = new Plugins(configs);
+    this.keys = plugins.one(keys, "key.serializer", Serializer.class);
+    this.values = plugins.one(values, "value.serializer", Serializer.class);
+    this.interceptors = plugins.all(Plugins.INTERCEPTORS, ProducerInterceptor.class);
+    this.partitioners = plugins.all(Plugins.PARTITIONER, Partitioner.class);
+    this.barnabas = asKafka(() -> Barnabas.connect(Conversions.settings(configs)));
     try {
-      return work.get();
+      this.producer = barnabas.producer(bytes -> bytes, bytes -> bytes);
     } catch (ClientException e) {
+      barnabas.close();
       throw Conversions.exception(e);
     }
-  }
-
-  private static void asKafka(Runnable work) {
-    Void _ =
-        asKafka(
-            () -> {
-              work.run();
-              return null;
-            });
   }
 
   /** Ends what another producer of the same id has left open. */
@@ -124,49 +113,54 @@ public final class AdaptedProducer<K, V> implements Producer<K, V> {
     return send(record, null);
   }
 
+  /**
+   * As with Kafka's producer, what has to do with the brokers is told by the result, and not
+   * thrown.
+   */
   @Override
-  public Future<RecordMetadata> send(ProducerRecord<K, V> record, @Nullable Callback callback) {
+  public Future<RecordMetadata> send(ProducerRecord<K, V> given, @Nullable Callback callback) {
+    ProducerRecord<K, V> record = Plugins.through(interceptors, given, ProducerInterceptor::onSend);
     byte[] key = keys.serialize(record.topic(), record.headers(), record.key());
     byte[] value = values.serialize(record.topic(), record.headers(), record.value());
-    int keyBytes = key == null ? -1 : key.length;
-    int valueBytes = value == null ? -1 : value.length;
-    CompletableFuture<RecordMetadata> result = new CompletableFuture<>();
-    Sent _ =
-        asKafka(
-            () ->
-                producer.send(
-                    new io.barnabas.client.produce.ProducerRecord<>(
-                        record.topic(),
-                        record.partition(),
-                        record.timestamp(),
-                        key,
-                        value,
-                        Conversions.ours(record.headers())),
-                    (metadata, failure) -> {
-                      RecordMetadata written =
-                          metadata == null ? null : kafkas(metadata, keyBytes, valueBytes);
-                      Exception why = failure == null ? null : Conversions.exception(failure);
-                      if (callback != null) {
-                        callback.onCompletion(written, why);
-                      }
-                      if (why == null) {
-                        result.complete(written);
-                      } else {
-                        result.completeExceptionally(why);
-                      }
-                    }));
-    return result;
+    Receipt receipt = new Receipt(record, key, value, interceptors, callback);
+    try {
+      producer.send(
+          new io.barnabas.client.produce.ProducerRecord<>(
+              record.topic(),
+              partition(record, key, value),
+              record.timestamp(),
+              key,
+              value,
+              Conversions.ours(record.headers())),
+          receipt);
+    } catch (ClientException e) {
+      if (!(Conversions.exception(e) instanceof ApiException)) {
+        throw Conversions.exception(e);
+      }
+      receipt.onCompletion(null, e);
+    }
+    return receipt.result();
   }
 
-  private static RecordMetadata kafkas(
-      io.barnabas.client.produce.RecordMetadata metadata, int keyBytes, int valueBytes) {
-    return new RecordMetadata(
-        Conversions.kafkas(metadata.partition()),
-        metadata.offset(),
-        0,
-        metadata.timestampMs(),
-        keyBytes,
-        valueBytes);
+  private @Nullable Integer partition(
+      ProducerRecord<K, V> record, byte @Nullable [] key, byte @Nullable [] value) {
+    if (record.partition() != null || partitioners.isEmpty()) {
+      return record.partition();
+    }
+    return partitioners
+        .getFirst()
+        .partition(
+            record.topic(), record.key(), key, record.value(), value, clusterWith(record.topic()));
+  }
+
+  private Cluster clusterWith(String name) {
+    TopicView topic = producer.topic(name);
+    Described known = described.get(name);
+    if (known == null || !known.ours().equals(topic)) {
+      known = new Described(topic, Conversions.kafkas(barnabas.cluster().view(), topic));
+      described.put(name, known);
+    }
+    return known.kafkas();
   }
 
   @Override
@@ -176,13 +170,7 @@ public final class AdaptedProducer<K, V> implements Producer<K, V> {
 
   @Override
   public List<PartitionInfo> partitionsFor(String topic) {
-    return asKafka(
-        () -> {
-          ClusterView view = barnabas.cluster().describeTopics(List.of(topic), true);
-          return view.allTopics().stream()
-              .flatMap(one -> Conversions.partitions(view, one).stream())
-              .toList();
-        });
+    return asKafka(() -> clusterWith(topic).partitionsForTopic(topic));
   }
 
   @Override
@@ -203,13 +191,13 @@ public final class AdaptedProducer<K, V> implements Producer<K, V> {
 
   @Override
   public void close() {
-    producer.close();
-    barnabas.close();
+    close(Duration.ofMillis(Long.MAX_VALUE)); // delivery.timeout.ms ends it sooner
   }
 
   @Override
   public void close(Duration timeout) {
     producer.close(timeout);
     barnabas.close();
+    plugins.close();
   }
 }

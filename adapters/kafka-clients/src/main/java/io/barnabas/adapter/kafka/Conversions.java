@@ -8,6 +8,7 @@ import io.barnabas.client.group.CommittedOffset;
 import io.barnabas.client.metadata.ClusterView;
 import io.barnabas.client.metadata.PartitionView;
 import io.barnabas.client.metadata.TopicView;
+import io.barnabas.client.network.ConnectionException;
 import io.barnabas.record.RecordHeader;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -18,12 +19,17 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import org.apache.kafka.clients.consumer.CommitFailedException;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
+import org.apache.kafka.common.Cluster;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.Node;
 import org.apache.kafka.common.PartitionInfo;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.errors.InterruptException;
+import org.apache.kafka.common.errors.TimeoutException;
 import org.apache.kafka.common.header.Header;
 import org.apache.kafka.common.header.Headers;
 import org.apache.kafka.common.header.internals.RecordHeaders;
@@ -46,6 +52,7 @@ final class Conversions {
             values.put(name, text(value));
           }
         });
+    values.keySet().removeAll(Plugins.SETTINGS);
     return new ClientProperties(values);
   }
 
@@ -53,29 +60,20 @@ final class Conversions {
     return value instanceof Class<?> type ? type.getName() : value.toString();
   }
 
-  /** An instance of a class that is configured by its name, by itself, or as an instance. */
-  static <T> T configured(Map<String, ?> configs, String name, Class<T> type, boolean isKey) {
-    Object value = configs.get(name);
-    if (type.isInstance(value)) {
-      return type.cast(value);
-    }
+  /** Does some work, and throws what Kafka's clients would. */
+  static <R> R asKafka(Supplier<R> work) {
     try {
-      Object made =
-          switch (value) {
-            case Class<?> known -> Utils.newInstance(known);
-            case String className -> Utils.newInstance(className, type);
-            case null, default -> throw new KafkaException(name + " is missing");
-          };
-      switch (made) {
-        case org.apache.kafka.common.serialization.Serializer<?> one ->
-            one.configure(configs, isKey);
-        case org.apache.kafka.common.serialization.Deserializer<?> one ->
-            one.configure(configs, isKey);
-        default -> {}
-      }
-      return type.cast(made);
-    } catch (ClassNotFoundException e) {
-      throw new KafkaException(name + "=" + value + " is not on the class path", e);
+      return work.get();
+    } catch (ClientException e) {
+      throw exception(e);
+    }
+  }
+
+  static void asKafka(Runnable work) {
+    try {
+      work.run();
+    } catch (ClientException e) {
+      throw exception(e);
     }
   }
 
@@ -84,12 +82,26 @@ final class Conversions {
     return switch (ClientException.causeOf(failure)) {
       case KafkaException known -> known;
       case WakeupException _ -> new org.apache.kafka.common.errors.WakeupException();
-      case ServerErrorException refused ->
-          Errors.forCode(refused.code().code()).exception(refused.getMessage());
-      case ClientException other when other.getCause() instanceof ServerErrorException refused ->
-          Errors.forCode(refused.code().code()).exception(other.getMessage());
-      case Throwable other -> new KafkaException(other.getMessage(), other);
+      case ClientException other when other.getCause() instanceof InterruptedException ->
+          new InterruptException(other.getMessage());
+      case Throwable other -> byCause(other);
     };
+  }
+
+  private static KafkaException byCause(Throwable failure) {
+    for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
+      if (cause instanceof ServerErrorException refused) {
+        return switch (refused.code()) {
+          case ILLEGAL_GENERATION, UNKNOWN_MEMBER_ID ->
+              new CommitFailedException(failure.getMessage());
+          default -> Errors.forCode(refused.code().code()).exception(failure.getMessage());
+        };
+      }
+      if (cause instanceof ConnectionException) {
+        return new TimeoutException(failure.getMessage(), failure);
+      }
+    }
+    return new KafkaException(failure.getMessage(), failure);
   }
 
   static io.barnabas.client.TopicPartition ours(TopicPartition partition) {
@@ -165,6 +177,12 @@ final class Conversions {
                     nodes(cluster, partition.replicas()),
                     nodes(cluster, partition.inSyncReplicas())))
         .toList();
+  }
+
+  /** The cluster with one topic, as partitioners see it. */
+  static Cluster kafkas(ClusterView cluster, TopicView topic) {
+    List<Node> nodes = cluster.nodes().keySet().stream().map(id -> node(cluster, id)).toList();
+    return new Cluster(cluster.clusterId(), nodes, partitions(cluster, topic), Set.of(), Set.of());
   }
 
   private static @Nullable Node node(ClusterView cluster, PartitionView partition) {

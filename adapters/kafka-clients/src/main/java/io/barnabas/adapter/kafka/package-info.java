@@ -1,14 +1,5 @@
 /**
- * Our producer and consumer behind Kafka's own interfaces, for frameworks that expect those. With
- * Spring Kafka:
- *
- * <pre>{@code
- * new DefaultKafkaProducerFactory<K, V>(configs) {
- *   protected Producer<K, V> createRawProducer(Map<String, Object> raw) {
- *     return new AdaptedProducer<>(raw);
- *   }
- * };
- * }</pre>
+ * Puts our producer and consumer behind Kafka's own interfaces, for frameworks that expect those.
  */
 @NullMarked
 package io.barnabas.adapter.kafka;
