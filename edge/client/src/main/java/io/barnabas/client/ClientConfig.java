@@ -9,6 +9,10 @@ import java.util.List;
 /**
  * Holds the settings that every kind of client needs.
  *
+ * <pre>{@code
+ * ClientConfig config = ClientConfig.of("localhost:9092", "my-tool");
+ * }</pre>
+ *
  * @param bootstrapServers asked in turn until one answers; they tell the other brokers
  * @param clientId the name brokers see
  * @param requestTimeoutMs how long an answer may take

@@ -6,6 +6,14 @@ import java.util.concurrent.ExecutionException;
 /**
  * Reports that a client can't do what it was asked for. The message is for the person at the
  * keyboard: what is wrong, where, and what to do about it.
+ *
+ * <pre>{@code
+ * try {
+ *   barnabas.send("orders", order.customer(), order);
+ * } catch (ClientException e) {
+ *   System.err.println(e.getMessage());
+ * }
+ * }</pre>
  */
 public class ClientException extends RuntimeException {
   public ClientException(String message) {

@@ -8,7 +8,14 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Properties;
 
-/** Names and values with Kafka's names, read with a check of each value. Immutable. */
+/**
+ * Names and values with Kafka's names, read with a check of each value. Immutable.
+ *
+ * <pre>{@code
+ * var settings = ClientProperties.load(Path.of("client.properties"));
+ * Barnabas secured = Barnabas.connect(settings.overriddenBy(Map.of("client.id", "shop")));
+ * }</pre>
+ */
 public record ClientProperties(Map<String, String> values) {
   public ClientProperties {
     values = Map.copyOf(values);

@@ -27,6 +27,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * A cluster as those ask it who may wait: administrators, tools, pages. Opens nothing until it is
  * asked something. Any thread.
+ *
+ * <pre>{@code
+ * int partitions = barnabas.cluster().topic("orders").partitions().size();
+ * }</pre>
  */
 public final class Cluster implements AutoCloseable {
   private final ClientConfig config;

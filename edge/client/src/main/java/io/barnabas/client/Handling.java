@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * add what you need:
  *
  * <pre>{@code
- * inKeyOrder().retries(5).deadLetter("orders.failed")
+ * Handling how = inKeyOrder().retries(5).deadLetter("orders.failed");
  * }</pre>
  *
  * @param order which messages wait for others

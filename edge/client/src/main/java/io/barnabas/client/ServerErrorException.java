@@ -3,7 +3,17 @@ package io.barnabas.client;
 import io.barnabas.protocol.ErrorCode;
 import org.jspecify.annotations.Nullable;
 
-/** A broker answered with an error. The message is the broker's own where it sent one. */
+/**
+ * A broker answered with an error. The message is the broker's own where it sent one.
+ *
+ * <pre>{@code
+ * try {
+ *   new GroupAdmin(cluster).delete("billing");
+ * } catch (ServerErrorException e) {
+ *   boolean hasMembers = e.code() == ErrorCode.NON_EMPTY_GROUP;
+ * }
+ * }</pre>
+ */
 public final class ServerErrorException extends ClientException {
   private final ErrorCode code;
 

@@ -1,6 +1,12 @@
 package io.barnabas.client;
 
-/** One partition of a topic. Written as Kafka writes it: {@code orders-3}. */
+/**
+ * One partition of a topic. Written as Kafka writes it: {@code orders-3}.
+ *
+ * <pre>{@code
+ * consumer.seek(new TopicPartition("orders", 3), 0);
+ * }</pre>
+ */
 public record TopicPartition(String topic, int partition) implements Comparable<TopicPartition> {
   @Override
   public int compareTo(TopicPartition other) {

@@ -16,6 +16,13 @@ import java.util.List;
 /**
  * Makes, lists and deletes ACLs, in the terms of the protocol. Each method returns when the cluster
  * has done it, and throws {@link ServerErrorException} if the cluster refused.
+ *
+ * <pre>{@code
+ * var all = new DescribeAclsRequest().resourceNameFilter(null).principalFilter(null);
+ * byte any = 1;
+ * all.hostFilter(null).resourceTypeFilter(any).patternTypeFilter(any);
+ * var acls = new AclAdmin(cluster).list(all.operation(any).permissionType(any));
+ * }</pre>
  */
 public final class AclAdmin {
   private final Cluster cluster;

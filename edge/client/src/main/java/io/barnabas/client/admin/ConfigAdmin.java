@@ -12,7 +12,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 
-/** Reads and changes configurations; throws {@link ServerErrorException} if the cluster refuses. */
+/**
+ * Reads and changes configurations; throws {@link ServerErrorException} if the cluster refuses.
+ *
+ * <pre>{@code
+ * new ConfigAdmin(cluster)
+ *     .alter(ConfigResource.topic("orders"), List.of(ConfigChange.set("retention.ms", "-1")));
+ * }</pre>
+ */
 public final class ConfigAdmin {
   private final Cluster cluster;
 

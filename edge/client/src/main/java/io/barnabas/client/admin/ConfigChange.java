@@ -2,7 +2,13 @@ package io.barnabas.client.admin;
 
 import org.jspecify.annotations.Nullable;
 
-/** A change of one configuration (KIP-339). */
+/**
+ * A change of one configuration (KIP-339).
+ *
+ * <pre>{@code
+ * ConfigChange backToDefault = ConfigChange.delete("retention.ms");
+ * }</pre>
+ */
 public record ConfigChange(String name, Operation operation, @Nullable String value) {
   /** What is done, with Kafka's numbers; the last two are for lists. */
   public enum Operation {

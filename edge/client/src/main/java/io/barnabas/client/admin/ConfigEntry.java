@@ -6,6 +6,12 @@ import org.jspecify.annotations.Nullable;
 /**
  * A configuration in force.
  *
+ * <pre>{@code
+ * for (ConfigEntry entry : new ConfigAdmin(cluster).describe(ConfigResource.topic("orders"))) {
+ *   System.out.println(entry.name() + "=" + entry.value());
+ * }
+ * }</pre>
+ *
  * @param value null if it has none, or is secret
  * @param synonyms every place it could come from, the one in force first
  */

@@ -3,6 +3,10 @@ package io.barnabas.client.admin;
 /**
  * Something that has configurations.
  *
+ * <pre>{@code
+ * List<ConfigEntry> settings = new ConfigAdmin(cluster).describe(ConfigResource.broker(1));
+ * }</pre>
+ *
  * @param name the topic's name, the broker's id, or empty for the default of all brokers
  */
 public record ConfigResource(Type type, String name) {

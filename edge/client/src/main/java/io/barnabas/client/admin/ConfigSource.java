@@ -1,6 +1,12 @@
 package io.barnabas.client.admin;
 
-/** Names the layer a configuration's value comes from; in the order of Kafka's numbers, from 0. */
+/**
+ * Names the layer a configuration's value comes from; in the order of Kafka's numbers, from 0.
+ *
+ * <pre>{@code
+ * Predicate<ConfigEntry> isChanged = entry -> entry.source() != ConfigSource.DEFAULT_CONFIG;
+ * }</pre>
+ */
 public enum ConfigSource {
   UNKNOWN,
   DYNAMIC_TOPIC_CONFIG,

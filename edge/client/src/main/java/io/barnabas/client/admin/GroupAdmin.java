@@ -12,7 +12,13 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 
-/** Lists and deletes groups; throws {@link ServerErrorException} if a broker refuses. */
+/**
+ * Lists and deletes groups; throws {@link ServerErrorException} if a broker refuses.
+ *
+ * <pre>{@code
+ * new GroupAdmin(cluster).delete("billing");
+ * }</pre>
+ */
 public final class GroupAdmin {
   private final Cluster cluster;
 

@@ -17,7 +17,13 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Describes groups of both protocols. */
+/**
+ * Describes groups of both protocols.
+ *
+ * <pre>{@code
+ * GroupDescription billing = new GroupDescriber(cluster).describe("billing");
+ * }</pre>
+ */
 public final class GroupDescriber {
   private static final String DEAD = "Dead";
 

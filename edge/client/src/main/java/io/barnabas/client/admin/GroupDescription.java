@@ -8,6 +8,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * A group and its members.
  *
+ * <pre>{@code
+ * boolean isSettled = !new GroupDescriber(cluster).describe("billing").isRebalancing();
+ * }</pre>
+ *
  * @param state as the broker calls it: Stable, Empty and so on
  * @param assignor empty if there is none at the moment
  * @param epochs null for a classic group

@@ -7,6 +7,12 @@ import org.jspecify.annotations.Nullable;
 /**
  * A member of a group.
  *
+ * <pre>{@code
+ * for (var member : new GroupDescriber(cluster).describe("billing").members()) {
+ *   System.out.println(member.host() + " reads " + member.assigned());
+ * }
+ * }</pre>
+ *
  * @param assigned the partitions it has, in order
  * @param progress null in a classic group
  */

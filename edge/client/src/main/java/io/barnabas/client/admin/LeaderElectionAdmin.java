@@ -18,7 +18,13 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/** Has leaders elected on request (KIP-460). */
+/**
+ * Has leaders elected on request (KIP-460).
+ *
+ * <pre>{@code
+ * new LeaderElectionAdmin(cluster).elect(LeaderElectionAdmin.Kind.PREFERRED, Set.of(partition));
+ * }</pre>
+ */
 public final class LeaderElectionAdmin {
   private final Cluster cluster;
 

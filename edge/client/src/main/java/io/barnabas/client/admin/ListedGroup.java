@@ -3,6 +3,10 @@ package io.barnabas.client.admin;
 /**
  * A group as a list shows it.
  *
+ * <pre>{@code
+ * List<ListedGroup> idle = new GroupAdmin(cluster).list(List.of("Empty"), List.of());
+ * }</pre>
+ *
  * @param protocolType "consumer" for consumers, empty for one that has offsets only
  * @param state as the broker calls it, empty if the broker did not tell
  * @param type as the broker calls it, empty if the broker did not tell

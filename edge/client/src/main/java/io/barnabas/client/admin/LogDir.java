@@ -7,6 +7,12 @@ import java.util.List;
 /**
  * A folder that a broker keeps partitions in.
  *
+ * <pre>{@code
+ * for (LogDir directory : new LogDirAdmin(cluster).describe(1)) {
+ *   System.out.println(directory.path() + " has " + directory.usableBytes() + " bytes left");
+ * }
+ * }</pre>
+ *
  * @param error KAFKA_STORAGE_ERROR if the folder is out of service, else NONE
  * @param replicas the partitions in it, sorted
  * @param totalBytes size of the file system, -1 if the broker does not tell

@@ -13,7 +13,13 @@ import io.barnabas.protocol.message.DescribeLogDirsResponse;
 import java.util.Comparator;
 import java.util.List;
 
-/** Tells what lies in the log directories of a broker. */
+/**
+ * Tells what lies in the log directories of a broker.
+ *
+ * <pre>{@code
+ * ErrorCode result = new LogDirAdmin(cluster).move(1, partition, "/disk2/data");
+ * }</pre>
+ */
 public final class LogDirAdmin {
   private final Cluster cluster;
 

@@ -6,6 +6,10 @@ import java.util.Map;
 /**
  * A topic to create.
  *
+ * <pre>{@code
+ * new TopicAdmin(cluster).create(NewTopic.of("orders", 6, 3));
+ * }</pre>
+ *
  * @param partitions -1 for the cluster's default, and with an assignment
  * @param replicationFactor -1 for the cluster's default, and with an assignment
  * @param assignment for each partition the brokers of its replicas, the preferred leader first;

@@ -12,7 +12,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 
-/** Finds offsets: the first, the last, that of a time. Follows leaders that move. */
+/**
+ * Finds offsets: the first, the last, that of a time. Follows leaders that move.
+ *
+ * <pre>{@code
+ * var ends = new OffsetLookup(cluster).find(Map.of(partition, OffsetSpec.LATEST), false);
+ * }</pre>
+ */
 public final class OffsetLookup {
   private static final int CONSUMER_REPLICA_ID = -1;
 

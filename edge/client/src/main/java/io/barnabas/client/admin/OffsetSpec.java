@@ -3,6 +3,10 @@ package io.barnabas.client.admin;
 /**
  * Says which offset of a partition is asked for.
  *
+ * <pre>{@code
+ * OffsetSpec anHourAgo = OffsetSpec.ofTime(System.currentTimeMillis() - 3_600_000);
+ * }</pre>
+ *
  * @param timestamp milliseconds since the epoch, or one of Kafka's negative stand-ins
  */
 public record OffsetSpec(long timestamp) {

@@ -23,7 +23,13 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/** Tells which producers write to partitions, and ends a transaction on one of them (KIP-664). */
+/**
+ * Tells which producers write to partitions, and ends a transaction on one of them (KIP-664).
+ *
+ * <pre>{@code
+ * var writers = new ProducerAdmin(cluster).describe(Set.of(partition));
+ * }</pre>
+ */
 public final class ProducerAdmin {
   private final Cluster cluster;
 

@@ -13,6 +13,10 @@ import java.util.List;
 /**
  * Sets and shows quotas, in the terms of the protocol. Throws {@link ServerErrorException} if the
  * cluster refused.
+ *
+ * <pre>{@code
+ * new QuotaAdmin(cluster).list(List.of()).forEach(System.out::println);
+ * }</pre>
  */
 public final class QuotaAdmin {
   private final Cluster cluster;

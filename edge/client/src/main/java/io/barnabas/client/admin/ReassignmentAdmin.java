@@ -23,7 +23,13 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** Moves partitions to other brokers (KIP-455). */
+/**
+ * Moves partitions to other brokers (KIP-455).
+ *
+ * <pre>{@code
+ * var refused = new ReassignmentAdmin(cluster).begin(Map.of(partition, List.of(2, 3, 4)));
+ * }</pre>
+ */
 public final class ReassignmentAdmin {
   private final Cluster cluster;
 

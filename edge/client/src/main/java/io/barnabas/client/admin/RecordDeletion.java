@@ -11,7 +11,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 
-/** Deletes the oldest records of partitions. Follows leaders that move. */
+/**
+ * Deletes the oldest records of partitions. Follows leaders that move.
+ *
+ * <pre>{@code
+ * new RecordDeletion(cluster).deleteBefore(Map.of(partition, 1_000L)).get(partition).orThrow();
+ * }</pre>
+ */
 public final class RecordDeletion {
   private final Cluster cluster;
 

@@ -15,7 +15,13 @@ import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** Manages the users that log in by SCRAM (KIP-554). */
+/**
+ * Manages the users that log in by SCRAM (KIP-554).
+ *
+ * <pre>{@code
+ * Set<String> users = new ScramAdmin(cluster).users().keySet();
+ * }</pre>
+ */
 public final class ScramAdmin {
   private static final int SALT_BYTES = 18;
 

@@ -16,6 +16,10 @@ import java.util.List;
 /**
  * Creates, grows and deletes topics. Each method returns when the cluster has done it, and throws
  * {@link ServerErrorException} if the cluster refused.
+ *
+ * <pre>{@code
+ * new TopicAdmin(cluster).createIfAbsent(NewTopic.of("orders", 6, 3));
+ * }</pre>
  */
 public final class TopicAdmin {
   private final Cluster cluster;

@@ -22,6 +22,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * Lists and describes topics: with DescribeTopicPartitions (KIP-966), which tells of eligible
  * leader replicas and comes in pages, or with Metadata where the broker lacks it.
+ *
+ * <pre>{@code
+ * List<TopicView> topics = new TopicDescriber(cluster).all();
+ * }</pre>
  */
 public final class TopicDescriber {
   private final Cluster cluster;

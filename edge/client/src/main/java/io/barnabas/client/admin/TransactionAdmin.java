@@ -22,6 +22,10 @@ import java.util.TreeMap;
 /**
  * Tells of transactions as their coordinators know them, and ends them; throws {@link
  * ServerErrorException} if a broker refuses.
+ *
+ * <pre>{@code
+ * new TransactionAdmin(cluster).terminate("transfer");
+ * }</pre>
  */
 public final class TransactionAdmin {
   /** Of a producer that will never begin a transaction. */

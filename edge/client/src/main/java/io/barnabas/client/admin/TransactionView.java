@@ -6,6 +6,10 @@ import java.util.List;
 /**
  * The newest transaction of an id.
  *
+ * <pre>{@code
+ * Optional<TransactionView> newest = new TransactionAdmin(cluster).describe("transfer");
+ * }</pre>
+ *
  * @param coordinatorId the broker that coordinates it
  * @param state by Kafka's name
  * @param startTimeMs in milliseconds since the epoch, -1 before the first transaction

@@ -28,6 +28,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Reaches the brokers of a cluster: first those that the configuration names, then those that they
  * tell of. One shard.
+ *
+ * <p>Internal: applications have no use for it.
  */
 public final class Brokers {
   private final ClientConfig config;

@@ -20,6 +20,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Asks the broker that coordinates one group, or one transactional id, and finds out again when it
  * has moved. One shard.
+ *
+ * <p>Internal: applications have no use for it.
  */
 public final class Coordinator {
   /** From version 4 on keys come in batches; there is one key here. */

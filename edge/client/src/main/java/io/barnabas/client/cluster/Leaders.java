@@ -20,7 +20,11 @@ import java.util.function.ToIntFunction;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Asks the leaders of partitions, and asks again where a leader has moved. One shard. */
+/**
+ * Asks the leaders of partitions, and asks again where a leader has moved. One shard.
+ *
+ * <p>Internal: applications have no use for it.
+ */
 public final class Leaders {
   private final Brokers brokers;
   private final Retries retries;

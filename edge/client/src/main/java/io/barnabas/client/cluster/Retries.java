@@ -11,6 +11,8 @@ import java.util.function.Supplier;
  * Repeats work that failed for a reason that may pass: a broken connection, a leader that moved.
  * One shard.
  *
+ * <p>Internal: applications have no use for it.
+ *
  * @param backoffMs pause after the first failure ({@code retry.backoff.ms}); each further one
  *     doubles it
  * @param maxBackoffMs the longest pause ({@code retry.backoff.max.ms})

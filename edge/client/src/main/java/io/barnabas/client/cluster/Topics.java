@@ -25,6 +25,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Knows the topics in use: their partitions, and who leads them. Asks again when that is old, or
  * has turned out to be wrong. One shard, but for {@link #known}.
+ *
+ * <p>Internal: applications have no use for it.
  */
 public final class Topics {
   private final Shard shard;

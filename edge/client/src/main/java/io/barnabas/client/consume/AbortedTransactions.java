@@ -13,6 +13,8 @@ import java.util.Set;
 /**
  * Recognises the batches of aborted transactions among those of one fetch (KIP-98): a transaction
  * is in the list with its first offset, and ends with its producer's abort marker.
+ *
+ * <p>Internal: applications have no use for it.
  */
 public final class AbortedTransactions {
   private final PriorityQueue<AbortedTransaction> toCome =

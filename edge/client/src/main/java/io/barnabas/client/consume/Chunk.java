@@ -10,6 +10,8 @@ import java.util.List;
 /**
  * One partition's batches from one answer, as they came.
  *
+ * <p>Internal: applications have no use for it.
+ *
  * @param fromOffset records before it were not asked for
  * @param nextOffset what comes behind
  * @param lastEpoch of the last batch's leader

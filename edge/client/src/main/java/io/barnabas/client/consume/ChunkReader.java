@@ -10,7 +10,11 @@ import java.nio.ByteBuffer;
 import java.util.Iterator;
 import org.jspecify.annotations.Nullable;
 
-/** Decodes a chunk record by record, as they are wanted. For one thread. */
+/**
+ * Decodes a chunk record by record, as they are wanted. For one thread.
+ *
+ * <p>Internal: applications have no use for it.
+ */
 public final class ChunkReader<K, V> {
   /** A batch is at most this when decompressed; larger ones are taken for an attack. */
   private static final int MAX_EXPANDED_BYTES = 1 << 30;

@@ -6,6 +6,8 @@ import io.barnabas.client.ClientProperties;
 /**
  * Holds the settings of a consumer, but for those of its group.
  *
+ * <p>Internal: applications have no use for it.
+ *
  * @param fetching how much is read at a time
  * @param readCommitted whether records of transactions that are open or aborted are left out
  * @param resetPolicy where to go on when an offset is no longer, or not yet, there

@@ -9,6 +9,12 @@ import org.jspecify.annotations.Nullable;
 /**
  * A record as it was read.
  *
+ * <pre>{@code
+ * for (ConsumerRecord<String, Order> record : consumer.poll(Duration.ofSeconds(1))) {
+ *   System.out.println(record.offset() + ": " + record.value());
+ * }
+ * }</pre>
+ *
  * @param timestampMs milliseconds since the epoch, -1 if the record has none
  * @param timestampType whose time that is
  * @param key null if the record has none

@@ -22,7 +22,6 @@ import io.barnabas.protocol.ErrorCode;
 import java.util.ArrayDeque;
 import java.util.Collection;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Queue;
@@ -38,6 +37,8 @@ import org.jspecify.annotations.Nullable;
  * Reads for one consumer: does what its group wants, and fetches ahead. Its user hears of it all as
  * {@link Step}s, one at a time. What {@link Consumer} does with a thread that may wait, the
  * simulator does without any. One shard, where nothing else is said.
+ *
+ * <p>Internal: applications have no use for it.
  */
 public final class Reader implements GroupReader, Fetcher.Listener {
   private final Shard shard;
@@ -236,7 +237,7 @@ public final class Reader implements GroupReader, Fetcher.Listener {
   }
 
   private CompletionStage<Void> knowTopics(Collection<TopicPartition> partitions) {
-    Set<String> names = new HashSet<>();
+    Set<String> names = new TreeSet<>();
     partitions.forEach(partition -> names.add(partition.topic()));
     return CompletableFuture.allOf(
         names.stream()
@@ -327,7 +328,7 @@ public final class Reader implements GroupReader, Fetcher.Listener {
   }
 
   /** Reads these partitions, and no others, without a group that shares them out. */
-  void assign(Set<TopicPartition> partitions) {
+  public void assign(Set<TopicPartition> partitions) {
     Set<TopicPartition> others = owned();
     others.removeAll(partitions);
     fetcher.remove(others);

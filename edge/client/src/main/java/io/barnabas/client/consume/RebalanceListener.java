@@ -6,6 +6,14 @@ import java.util.Set;
 /**
  * Hears which partitions a consumer gets and gives up. Called by {@code poll} and {@code close}, on
  * their thread.
+ *
+ * <pre>{@code
+ * consumer.subscribe(Set.of("orders"), new RebalanceListener() {
+ *   public void onPartitionsAssigned(Set<TopicPartition> partitions) {
+ *     consumer.seek(partitions, new StartPosition.Latest());
+ *   }
+ * });
+ * }</pre>
  */
 public interface RebalanceListener {
   /** These are read from now on; the place to begin may be changed with {@code seek}. */

@@ -7,6 +7,8 @@ import java.time.Duration;
 
 /**
  * Lists the values of {@code auto.offset.reset}: where to go on without an offset that is there.
+ *
+ * <p>Internal: applications have no use for it.
  */
 public sealed interface ResetPolicy {
   /** At a place that stays the same. */

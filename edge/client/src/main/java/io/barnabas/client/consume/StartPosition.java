@@ -1,6 +1,12 @@
 package io.barnabas.client.consume;
 
-/** Says where reading a partition begins. */
+/**
+ * Says where reading a partition begins.
+ *
+ * <pre>{@code
+ * consumer.seek(consumer.assignment(), new StartPosition.Earliest());
+ * }</pre>
+ */
 public sealed interface StartPosition {
   /** At the first record that is still there. */
   record Earliest() implements StartPosition {}

@@ -7,7 +7,11 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 
-/** What a consumer's user is to do next. */
+/**
+ * What a consumer's user is to do next.
+ *
+ * <p>Internal: applications have no use for it.
+ */
 public sealed interface Step {
   /** There are records. */
   record Records(List<Chunk> chunks) implements Step {}

@@ -16,6 +16,8 @@ import java.util.TreeMap;
 /**
  * Reads and writes what the leader of a classic group gives a member, in the bytes that the broker
  * passes on.
+ *
+ * <p>Internal: applications have no use for it.
  */
 public final class ClientAssignment {
   /** The first version has all that is used here, and every consumer reads it. */

@@ -5,6 +5,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * Identifies who commits offsets.
  *
+ * <pre>{@code
+ * producer.addOffsets("billing", consumer.committer(), Map.of(partition, CommittedOffset.at(42)));
+ * }</pre>
+ *
  * @param memberId empty if it is not a member
  * @param generationOrEpoch the generation of a classic group, or the member's epoch
  */

@@ -22,7 +22,11 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.IntStream;
 
-/** Reads and writes the offsets that a group has committed; one attempt each. One shard. */
+/**
+ * Reads and writes the offsets that a group has committed; one attempt each. One shard.
+ *
+ * <p>Internal: applications have no use for it.
+ */
 public final class GroupCommits {
   /** From version 8 on several groups are asked for at once. */
   private static final short FETCH_CEILING = 7;

@@ -10,6 +10,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Holds the settings of a member of a group.
  *
+ * <p>Internal: applications have no use for it.
+ *
  * @param instanceId of a static member (KIP-345), null for a dynamic one
  * @param rackId null if it has none
  * @param assignors of a classic group, the preferred one first

@@ -4,7 +4,11 @@ import io.barnabas.client.cluster.Brokers;
 import io.barnabas.client.cluster.Retries;
 import io.barnabas.environment.Shard;
 
-/** Makes members of groups, in the protocol that is configured. */
+/**
+ * Makes members of groups, in the protocol that is configured.
+ *
+ * <p>Internal: applications have no use for it.
+ */
 public final class GroupMembers {
   private GroupMembers() {}
 

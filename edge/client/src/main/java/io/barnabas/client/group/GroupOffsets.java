@@ -15,7 +15,13 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 
-/** The offsets a group has committed; throws {@link ServerErrorException} if they are refused. */
+/**
+ * The offsets a group has committed; throws {@link ServerErrorException} if they are refused.
+ *
+ * <pre>{@code
+ * Map<TopicPartition, CommittedOffset> offsets = new GroupOffsets(cluster).fetchAll("billing");
+ * }</pre>
+ */
 public final class GroupOffsets {
   private final Cluster cluster;
 

@@ -5,7 +5,11 @@ import io.barnabas.client.TopicPartition;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
 
-/** Reads the partitions that a member has. One shard. */
+/**
+ * Reads the partitions that a member has. One shard.
+ *
+ * <p>Internal: applications have no use for it.
+ */
 public interface GroupReader {
   Set<TopicPartition> owned();
 

@@ -2,7 +2,13 @@ package io.barnabas.client.group;
 
 import java.util.Set;
 
-/** Says what a member wants to read. */
+/**
+ * Says what a member wants to read.
+ *
+ * <pre>{@code
+ * consumer.subscribe(new Subscription.Matching("orders-.*"));
+ * }</pre>
+ */
 public sealed interface Subscription {
   /** These topics. */
   record Topics(Set<String> names) implements Subscription {

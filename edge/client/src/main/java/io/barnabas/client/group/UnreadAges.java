@@ -18,6 +18,11 @@ import java.util.Set;
 /**
  * Tells how old the oldest record is that a group has not read, which is its lag in time. It reads
  * that record of each partition, of which a few bytes do.
+ *
+ * <pre>{@code
+ * var unread = Map.of(partition, new UnreadAges.Unread(42, 50));
+ * Duration lag = new UnreadAges(cluster, InstantSource.system()).of(unread).get(partition);
+ * }</pre>
  */
 public final class UnreadAges {
   private static final ClientProperties FEW_BYTES =

@@ -18,6 +18,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Has a message dealt with, and again if it failed; at last puts it aside. Runs on the message's
  * own thread.
+ *
+ * <p>Internal: applications have no use for it.
  */
 public final class Attempts {
   private static final long LONGEST_PAUSE_MS = 60_000;

@@ -31,6 +31,8 @@ import org.slf4j.LoggerFactory;
 /**
  * Remembers the ids of the latest messages that a group has done. They are written to a topic, so
  * that the next member knows them too. Any thread.
+ *
+ * <p>Internal: applications have no use for it.
  */
 public final class DoneIds {
   private static final ClientProperties READING =

@@ -26,6 +26,8 @@ import org.slf4j.LoggerFactory;
 /**
  * Reads a topic's messages and has them dealt with, until it is stopped or one fails for good. What
  * is done is committed every second, and before a partition goes to another member.
+ *
+ * <p>Internal: applications have no use for it.
  */
 public final class MessageLoop {
   private static final Duration POLL = Duration.ofSeconds(1);

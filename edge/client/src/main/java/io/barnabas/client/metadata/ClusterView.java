@@ -11,6 +11,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * The cluster at one moment. Immutable.
  *
+ * <pre>{@code
+ * Set<String> names = cluster.describeAllTopics().topics().keySet();
+ * }</pre>
+ *
  * @param clusterId null if the broker did not tell
  * @param controllerId the broker that takes administrative requests, -1 if unknown
  * @param topics those asked for, by name

@@ -12,7 +12,11 @@ import java.util.Map;
 import java.util.SequencedMap;
 import org.jspecify.annotations.Nullable;
 
-/** Metadata requests, and what their answers mean. */
+/**
+ * Metadata requests, and what their answers mean.
+ *
+ * <p>Internal: applications have no use for it.
+ */
 public final class MetadataReading {
   private MetadataReading() {}
 

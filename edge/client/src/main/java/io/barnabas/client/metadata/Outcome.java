@@ -4,7 +4,16 @@ import io.barnabas.client.ClientException;
 import io.barnabas.client.ServerErrorException;
 import java.util.function.Supplier;
 
-/** Holds what became of a question about one partition. */
+/**
+ * Holds what became of a question about one partition.
+ *
+ * <pre>{@code
+ * var outcome = new RecordDeletion(cluster).deleteBefore(Map.of(partition, 42L)).get(partition);
+ * if (outcome instanceof Outcome.Failed<Long>(ClientException failure)) {
+ *   note(failure);
+ * }
+ * }</pre>
+ */
 public sealed interface Outcome<V> {
   /** The leader answered. */
   record Answered<V>(V value) implements Outcome<V> {}

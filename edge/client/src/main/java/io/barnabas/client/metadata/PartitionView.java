@@ -6,6 +6,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * One partition as a broker described it.
  *
+ * <pre>{@code
+ * List<Integer> inSync = cluster.topic("orders").partition(0).inSyncReplicas();
+ * }</pre>
+ *
  * @param leaderId -1 if there is no leader
  * @param leaderEpoch -1 if the broker did not tell
  * @param eligibleLeaderReplicas (KIP-966) null if the broker can't tell

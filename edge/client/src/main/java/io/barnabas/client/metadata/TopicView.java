@@ -9,6 +9,10 @@ import java.util.List;
 /**
  * One topic as a broker described it.
  *
+ * <pre>{@code
+ * boolean isLed = cluster.topic("orders").partitions().stream().allMatch(PartitionView::hasLeader);
+ * }</pre>
+ *
  * @param id {@link Uuid#ZERO} if the broker has no topic ids
  * @param error why the rest is empty, or NONE
  * @param partitions in the order of their indexes

@@ -1,6 +1,10 @@
 package io.barnabas.client.network;
 
-/** An answer still to be read from its connection. Answers are read in the order of requests. */
+/**
+ * An answer still to be read from its connection. Answers are read in the order of requests.
+ *
+ * <p>Internal: applications have no use for it.
+ */
 @FunctionalInterface
 public interface Answer<R> {
   /**

@@ -6,7 +6,13 @@ import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Locates a broker. */
+/**
+ * Locates a broker.
+ *
+ * <pre>{@code
+ * int port = BrokerAddress.parse("kafka1:9092").port();
+ * }</pre>
+ */
 public record BrokerAddress(String host, int port) {
   private static final Pattern SYNTAX =
       Pattern.compile("(?:[A-Za-z0-9_]+://)?(\\[[0-9A-Fa-f:.%]+]|[^\\s:\\[\\]/]+):([0-9]{1,5})");

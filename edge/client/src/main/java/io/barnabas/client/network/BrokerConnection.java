@@ -4,7 +4,11 @@ import io.barnabas.protocol.ApiKey;
 import io.barnabas.protocol.Message;
 import java.util.concurrent.CompletableFuture;
 
-/** Asks one broker, and waits for the answers. Any thread. */
+/**
+ * Asks one broker, and waits for the answers. Any thread.
+ *
+ * <p>Internal: applications have no use for it.
+ */
 public final class BrokerConnection implements AutoCloseable {
 
   private final ClientLoop loop;

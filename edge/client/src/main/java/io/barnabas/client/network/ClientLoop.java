@@ -28,6 +28,8 @@ import java.util.function.Supplier;
 /**
  * Runs a client: one thread, with its connections, for all that it does. Other threads ask it, and
  * wait.
+ *
+ * <p>Internal: applications have no use for it.
  */
 public final class ClientLoop implements AutoCloseable {
   private final Shard shard;

@@ -10,7 +10,17 @@ import java.net.ProtocolException;
 import java.net.SocketTimeoutException;
 import java.net.UnknownHostException;
 
-/** A broker can't be reached, or the connection to it broke; another attempt may succeed. */
+/**
+ * A broker can't be reached, or the connection to it broke; another attempt may succeed.
+ *
+ * <pre>{@code
+ * try {
+ *   cluster.refresh();
+ * } catch (ConnectionException e) {
+ *   System.err.println("No broker answers: " + e.getMessage());
+ * }
+ * }</pre>
+ */
 public final class ConnectionException extends ClientException {
   private ConnectionException(String message, Exception cause) {
     super(message, cause);

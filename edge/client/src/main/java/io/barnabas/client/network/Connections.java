@@ -21,6 +21,8 @@ import java.util.concurrent.CompletionStage;
  * Keeps one connection to each broker that is asked, with many requests under way. A broker answers
  * them in order, so whoever waits for data, or for a group, needs connections of its own. One
  * shard.
+ *
+ * <p>Internal: applications have no use for it.
  */
 public final class Connections {
   private final Shard shard;

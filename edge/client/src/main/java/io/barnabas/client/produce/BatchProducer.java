@@ -13,6 +13,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Sends serialized records, and never waits: what {@link Producer} does with threads that may wait,
  * the simulator does without any.
+ *
+ * <p>Internal: applications have no use for it.
  */
 public final class BatchProducer {
   private final Shard shard;

@@ -8,6 +8,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Holds the settings of a producer.
  *
+ * <p>Internal: applications have no use for it.
+ *
  * @param delivery how a batch is brought to its leader
  * @param batching how records are gathered
  * @param compressionLevel -1 or 0 leaves it to the codec

@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
  * A record to send.
  *
  * <pre>{@code
- * new ProducerRecord<>("orders", customer, order)
+ * producer.send(new ProducerRecord<>("orders", order.customer(), order));
  * }</pre>
  *
  * @param partition null to let the producer choose: records with equal keys go to the same one

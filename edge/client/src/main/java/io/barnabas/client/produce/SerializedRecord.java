@@ -8,6 +8,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * The content of a record as bytes.
  *
+ * <p>Internal: applications have no use for it.
+ *
  * @param callback null if nobody wants to hear what becomes of it
  */
 public record SerializedRecord(

@@ -9,6 +9,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * Holds what a member wants, and what it had.
  *
+ * <pre>{@code
+ * Predicate<MemberSubscription> wantsOrders = member -> member.topics().contains("orders");
+ * }</pre>
+ *
  * @param instanceId null if it is not a static member
  * @param owned the partitions it had in that generation
  * @param generation -1 if it was in none

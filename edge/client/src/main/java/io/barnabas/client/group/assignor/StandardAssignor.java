@@ -7,7 +7,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Shares out partitions as one of Kafka's four assignors does. */
+/**
+ * Shares out partitions as one of Kafka's four assignors does.
+ *
+ * <pre>{@code
+ * ClientProperties.of("partition.assignment.strategy", StandardAssignor.ROUND_ROBIN.wireName());
+ * }</pre>
+ */
 public enum StandardAssignor implements Assignor {
   /** Neighbouring partitions of each topic. */
   RANGE("range", "RangeAssignor"),
