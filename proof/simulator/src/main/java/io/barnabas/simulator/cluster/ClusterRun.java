@@ -16,8 +16,10 @@ import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 
 /** Runs one seed of a cluster simulation. */
 final class ClusterRun {
@@ -120,6 +122,30 @@ final class ClusterRun {
     patience.waitFor(() -> false, (2_000 + chance.nextInt(4_000)) * MS);
     troubles.end();
     administrator.end();
+  }
+
+  /** Runs with a guest as the only client. */
+  Outcome host(Function<Guest.Venue, Guest> arrival) {
+    cluster.nodes().forEach(ClusterNode::start);
+    requireOfAll(ClusterNode::isReady, "does not start");
+    quorum.start();
+    String servers =
+        cluster.brokers().stream()
+            .map(node -> "127.0.0.1:" + ClusterShape.brokerPort(node.id()))
+            .collect(Collectors.joining(","));
+    Guest guest =
+        arrival.apply(
+            new Guest.Venue(
+                world,
+                watch,
+                servers,
+                cluster.brokers().stream().map(ClusterNode::volume).toList()));
+    Troubles troubles = new Troubles(world, cluster, quorum);
+    troubles.start();
+    patience.waitFor(() -> false, (3_000 + chance.nextInt(4_000)) * MS);
+    troubles.end();
+    String work = guest.finish();
+    return new Outcome(world.trace().hash(), work);
   }
 
   /** All machines lose their power under load. No election may be unclean for that. */

@@ -46,6 +46,17 @@ record ClusterShape(
     log.flush.offset.checkpoint.interval.ms=200
     log.journal.file.bytes=1048576
     log.journal.files=2
+    offsets.topic.num.partitions=1
+    offsets.topic.replication.factor=3
+    transaction.state.log.num.partitions=1
+    transaction.state.log.replication.factor=3
+    transaction.state.log.min.isr=2
+    group.initial.rebalance.delay.ms=0
+    group.min.session.timeout.ms=100
+    group.consumer.min.heartbeat.interval.ms=100
+    group.consumer.heartbeat.interval.ms=300
+    group.consumer.min.session.timeout.ms=100
+    group.consumer.session.timeout.ms=1500
     """,
           List.of());
 

@@ -2,6 +2,7 @@ package io.barnabas.simulator.cluster;
 
 import io.barnabas.simulator.Simulation;
 import io.barnabas.simulator.Simulation.Outcome;
+import java.util.function.Function;
 
 /**
  * Simulates controllers that agree and brokers that replicate, first while everything goes wrong
@@ -28,6 +29,13 @@ public final class ClusterSimulation implements Simulation {
   /** The same with one trouble only: the whole site loses its power. */
   public static Outcome runWithPowerCut(long seed) {
     return run(new ClusterRun(seed, ClusterShape.of(seed), Flaws.NONE), ClusterRun::powerCutPhase);
+  }
+
+  /** The same troubles for a guest, in a small cluster. */
+  public static Outcome runWith(long seed, Function<Guest.Venue, Guest> arrival) {
+    return new ClusterRun(
+            seed, new ClusterShape(3, 3 + Math.floorMod(seed, 2), true, false, 2), Flaws.NONE)
+        .host(arrival);
   }
 
   /** The same without anything that goes wrong. */

@@ -1,7 +1,6 @@
 package io.barnabas.simulator.library;
 
 import io.barnabas.client.ClientConfig;
-import io.barnabas.client.TopicPartition;
 import io.barnabas.client.cluster.Brokers;
 import io.barnabas.client.cluster.Retries;
 import io.barnabas.client.network.Connections;
@@ -21,6 +20,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 
 /** One seed of a library simulation. */
 final class LibraryRun {
@@ -48,9 +48,12 @@ final class LibraryRun {
     SimulatedProcess client = world.start(world.newVolume(Path.of("/client")), 1);
     Shard shard = client.shards().getFirst();
     Retries retries = new Retries(shard, 10, 200);
-    writer = new NumberWriter(shard, brokers(client), retries, chance.fork(), TOPIC, PARTITIONS);
+    writer =
+        new NumberWriter(shard, brokers(client), retries, chance.fork(), TOPIC, PARTITIONS, 20);
     for (String protocol : List.of("classic", "consumer")) {
-      readers.add(new NumberReader(shard, brokers(client), retries, watch, TOPIC, protocol));
+      readers.add(
+          new NumberReader(
+              shard, brokers(client), retries, watch, TOPIC, protocol, new TreeMap<>()));
     }
   }
 
@@ -113,13 +116,7 @@ final class LibraryRun {
     patience.waitFor(() -> false, 2_000 * MS);
     writer.end();
     patience.require(writer::isAllWritten, "A record is never written");
-    for (int partition = 0; partition < PARTITIONS; partition++) {
-      TopicPartition name = new TopicPartition(TOPIC, partition);
-      int count = writer.count(partition);
-      patience.require(
-          () -> readers.stream().allMatch(reader -> reader.count(name) == count),
-          "The readers miss something of " + name);
-    }
+    writer.requireReadBy(readers, patience);
     broker.stop(patience);
   }
 

@@ -39,10 +39,20 @@ final class NumberReader {
   private final Reader reader;
   private final Watch watch;
   private final Map<TopicPartition, CommittedOffset> positions = new TreeMap<>();
-  private final Map<TopicPartition, Integer> highest = new TreeMap<>();
+  private final Map<TopicPartition, Integer> highest;
 
+  /**
+   * @param highest the highest numbers read, shared by the members of the group
+   */
   NumberReader(
-      Shard shard, Brokers brokers, Retries retries, Watch watch, String topic, String protocol) {
+      Shard shard,
+      Brokers brokers,
+      Retries retries,
+      Watch watch,
+      String topic,
+      String protocol,
+      Map<TopicPartition, Integer> highest) {
+    this.highest = highest;
     this.shard = shard;
     this.watch = watch;
     ClientProperties settings =
@@ -54,6 +64,12 @@ final class NumberReader {
                 protocol,
                 "auto.offset.reset",
                 "earliest",
+                "heartbeat.interval.ms",
+                "300",
+                "session.timeout.ms",
+                "6000",
+                "max.poll.interval.ms",
+                "6000",
                 "fetch.max.wait.ms",
                 "50"));
     this.reader =
@@ -99,7 +115,9 @@ final class NumberReader {
   /** Commits what it can; the next reader begins there. */
   private void giveUp(Step.GiveUp change) {
     CompletionStage<Void> committed =
-        change.isLost() ? CompletableFuture.completedStage(null) : reader.commit(positions);
+        change.isLost()
+            ? CompletableFuture.completedStage(null)
+            : reader.commit(new TreeMap<>(positions));
     committed.whenComplete(
         (_, _) -> {
           positions.keySet().removeAll(change.partitions());

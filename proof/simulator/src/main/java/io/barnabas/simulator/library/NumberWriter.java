@@ -3,6 +3,7 @@ package io.barnabas.simulator.library;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.barnabas.client.ClientProperties;
+import io.barnabas.client.TopicPartition;
 import io.barnabas.client.cluster.Brokers;
 import io.barnabas.client.cluster.Retries;
 import io.barnabas.client.cluster.Topics;
@@ -14,6 +15,7 @@ import io.barnabas.client.produce.SerializedRecord;
 import io.barnabas.environment.Shard;
 import io.barnabas.environment.Timers.Timer;
 import io.barnabas.environment.simulated.SeededRandomness;
+import io.barnabas.simulator.Patience;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,7 +23,7 @@ import java.util.Map;
 
 /** Sends numbers that count up to each partition of a topic, and never gives up. */
 final class NumberWriter {
-  private static final int MAX_PAUSE_MS = 20;
+
   private static final int MOST_AT_ONCE = 30;
 
   private final Shard shard;
@@ -30,6 +32,7 @@ final class NumberWriter {
   private final BatchProducer producer;
   private final String topic;
   private final int[] next;
+  private final int maxPauseMs;
   private final List<Sent> sent = new ArrayList<>();
   private boolean isOver;
 
@@ -39,7 +42,9 @@ final class NumberWriter {
       Retries retries,
       SeededRandomness chance,
       String topic,
-      int partitions) {
+      int partitions,
+      int maxPauseMs) {
+    this.maxPauseMs = maxPauseMs;
     this.shard = shard;
     this.chance = chance;
     this.topic = topic;
@@ -66,7 +71,7 @@ final class NumberWriter {
   }
 
   void start() {
-    Timer _ = shard.timers().schedule(chance.nextInt(MAX_PAUSE_MS), this::write);
+    Timer _ = shard.timers().schedule(chance.nextInt(maxPauseMs), this::write);
   }
 
   private void write() {
@@ -99,7 +104,7 @@ final class NumberWriter {
   }
 
   boolean isAllWritten() {
-    return isOver && sent.stream().allMatch(Sent::isDone);
+    return isOver && sent.reversed().stream().allMatch(Sent::isDone);
   }
 
   /** How many were written; none may have failed. */
@@ -107,8 +112,13 @@ final class NumberWriter {
     return sent.stream().filter(one -> one.isDone() && one.toFuture().join() != null).count();
   }
 
-  /** How many numbers a partition has got. */
-  int count(int partition) {
-    return next[partition];
+  /** Lets time pass until the readers have all that was written. */
+  void requireReadBy(List<NumberReader> readers, Patience patience) {
+    for (int partition = 0; partition < next.length; partition++) {
+      TopicPartition name = new TopicPartition(topic, partition);
+      patience.require(
+          () -> readers.stream().allMatch(reader -> reader.count(name) == next[name.partition()]),
+          "The readers miss something of " + name);
+    }
   }
 }
