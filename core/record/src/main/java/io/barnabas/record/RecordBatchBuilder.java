@@ -54,6 +54,12 @@ public final class RecordBatchBuilder {
     reserveHeader(records);
   }
 
+  /** Takes memory for so many bytes of records at once, so that they need not move as more come. */
+  public RecordBatchBuilder expecting(int bytes) {
+    records.room(bytes);
+    return this;
+  }
+
   public RecordBatchBuilder baseOffset(long offset) {
     this.baseOffset = offset;
     return this;

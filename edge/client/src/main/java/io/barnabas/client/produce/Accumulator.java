@@ -61,17 +61,15 @@ final class Accumulator {
     boolean mayMoveOn = partition == Partitioner.ANY_BY_BATCH;
     while (true) {
       StickyPartition chosen = partition < 0 ? stickyOf(topic) : null;
-      int index = chosen == null ? partition : chosen.index();
-      PartitionQueue queue =
-          queues.computeIfAbsent(new TopicPartition(topic.name(), index), PartitionQueue::new);
+      PartitionQueue queue = chosen == null ? queue(topic, partition) : chosen.queue();
       Addition addition;
       synchronized (queue) {
-        if (chosen != null && sticky.get(topic.name()) != chosen) {
+        if (chosen != null && chosen.isLeft()) {
           continue; // another thread has moved on
         }
         if (mayMoveOn && chosen != null && !hasRoom(queue, record)) {
           mayMoveOn = false;
-          sticky.replace(topic.name(), chosen, next(topic));
+          moveOn(topic, chosen);
           continue;
         }
         addition = add(queue, record);
@@ -84,6 +82,10 @@ final class Accumulator {
       }
       return addition.sent();
     }
+  }
+
+  private PartitionQueue queue(TopicView topic, int index) {
+    return queues.computeIfAbsent(new TopicPartition(topic.name(), index), PartitionQueue::new);
   }
 
   /** A batch that is only begun takes all; so does a partition without any. */
@@ -106,7 +108,7 @@ final class Accumulator {
     if (!memory.tryReserve(bytes)) {
       return new Addition(null, 0, false);
     }
-    Batch batch = newBatch(queue.partition(), bytes);
+    Batch batch = newBatch(queue, bytes);
     queue.add(batch);
     return new Addition(addTo(batch, record), batch.expectedBytes(), true);
   }
@@ -119,9 +121,11 @@ final class Accumulator {
     return sent;
   }
 
-  private Batch newBatch(TopicPartition partition, int bytes) {
+  private Batch newBatch(PartitionQueue queue, int bytes) {
+    TopicPartition partition = queue.partition();
     RecordBatchBuilder records =
-        new RecordBatchBuilder(config.compression(), config.compressionLevel());
+        new RecordBatchBuilder(config.compression(), config.compressionLevel())
+            .expecting(queue.lastBytes() > bytes / 4 ? bytes : 0);
     if (config.transactional() != null) {
       records.transactional();
     }
@@ -140,14 +144,20 @@ final class Accumulator {
   }
 
   private StickyPartition stickyOf(TopicView topic) {
-    return sticky.computeIfAbsent(topic.name(), _ -> next(topic));
+    StickyPartition known = sticky.get(topic.name());
+    return known == null ? sticky.computeIfAbsent(topic.name(), _ -> next(topic)) : known;
   }
 
   private void moveOnIfDone(
       TopicView topic, StickyPartition current, int bytes, boolean areBatchesFull) {
     if (current.isDoneAfter(bytes, config.batching().batchBytes(), areBatchesFull)) {
-      sticky.replace(topic.name(), current, next(topic));
+      moveOn(topic, current);
     }
+  }
+
+  private void moveOn(TopicView topic, StickyPartition current) {
+    sticky.put(topic.name(), next(topic));
+    current.leave();
   }
 
   /**
@@ -165,7 +175,7 @@ final class Accumulator {
     while (left >= most + 1 - waiting[chosen]) {
       left -= most + 1 - waiting[chosen++];
     }
-    return new StickyPartition(choice.get(chosen).index());
+    return new StickyPartition(queue(topic, choice.get(chosen).index()));
   }
 
   /** Read without its monitor: a size that is a little old does no harm. */

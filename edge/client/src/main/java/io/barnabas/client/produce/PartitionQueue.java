@@ -15,6 +15,7 @@ final class PartitionQueue {
   private final TopicPartition partition;
   private final ArrayDeque<Batch> batches = new ArrayDeque<>(2);
   private volatile int size;
+  private int lastBytes;
 
   PartitionQueue(TopicPartition partition) {
     this.partition = partition;
@@ -37,6 +38,12 @@ final class PartitionQueue {
     }
     batches.add(batch);
     size = batches.size();
+  }
+
+  /** The size of the newest batch, also if it has been taken out. */
+  int lastBytes() {
+    Batch open = open();
+    return open == null ? lastBytes : open.expectedBytes();
   }
 
   @Nullable Batch first() {
@@ -66,6 +73,7 @@ final class PartitionQueue {
     size = batches.size();
     if (first != null) {
       first.seal();
+      lastBytes = first.expectedBytes();
     }
     return first;
   }

@@ -1,21 +1,29 @@
 package io.barnabas.client.produce;
 
-import java.util.concurrent.atomic.AtomicInteger;
-
 /**
  * The partition that a topic's records without a key go to at the moment, and how much went there
- * (KIP-794). Any thread.
+ * (KIP-794). Whoever uses it holds its queue's monitor.
  */
 final class StickyPartition {
-  private final int index;
-  private final AtomicInteger producedBytes = new AtomicInteger();
+  private final PartitionQueue queue;
+  private int producedBytes;
+  private boolean isLeft;
 
-  StickyPartition(int index) {
-    this.index = index;
+  StickyPartition(PartitionQueue queue) {
+    this.queue = queue;
   }
 
-  int index() {
-    return index;
+  PartitionQueue queue() {
+    return queue;
+  }
+
+  /** Another one has taken its place. */
+  void leave() {
+    isLeft = true;
+  }
+
+  boolean isLeft() {
+    return isLeft;
   }
 
   /**
@@ -23,7 +31,7 @@ final class StickyPartition {
    * is only begun.
    */
   boolean isDoneAfter(int bytes, int batchBytes, boolean areBatchesFull) {
-    int produced = producedBytes.addAndGet(bytes);
-    return (produced >= batchBytes && areBatchesFull) || produced >= 2 * batchBytes;
+    producedBytes += bytes;
+    return (producedBytes >= batchBytes && areBatchesFull) || producedBytes >= 2 * batchBytes;
   }
 }
