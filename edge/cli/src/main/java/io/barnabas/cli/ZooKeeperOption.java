@@ -15,7 +15,7 @@ import java.util.List;
  * Lets tools take {@code --zookeeper}, as guides for Kafka before 3.0 give it: finds the brokers
  * there.
  */
-final class ZooKeeperOption {
+public final class ZooKeeperOption {
   private static final String NAME = "--zookeeper";
   private static final String BOOTSTRAP = "--bootstrap-server";
   private static final int BROKER_PORT = 9092;
@@ -48,7 +48,12 @@ final class ZooKeeperOption {
     return others;
   }
 
-  private static String brokersAt(String address) {
+  /**
+   * The brokers that a ZooKeeper knows, as bootstrap servers.
+   *
+   * @throws UsageException if none is found
+   */
+  public static String brokersAt(String address) {
     try (Znodes znodes = Znodes.visit(ZooKeeperSettings.at(address))) {
       List<String> brokers =
           LiveBroker.all(znodes).values().stream()

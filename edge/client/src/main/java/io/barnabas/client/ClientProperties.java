@@ -31,12 +31,18 @@ public record ClientProperties(Map<String, String> values) {
    * @throws ClientException if it can't be read
    */
   public static ClientProperties load(Path file) {
-    Properties loaded = new Properties();
+
     try (Reader reader = Files.newBufferedReader(file)) {
-      loaded.load(reader);
+      return read(reader);
     } catch (IOException | IllegalArgumentException e) {
       throw new ClientException("can't read the properties file " + file + ": " + e, e);
     }
+  }
+
+  /** Reads the text of a properties file. */
+  public static ClientProperties read(Reader text) throws IOException {
+    Properties loaded = new Properties();
+    loaded.load(text);
     Map<String, String> values = new HashMap<>();
     loaded.forEach((name, value) -> values.put((String) name, ((String) value).strip()));
     return new ClientProperties(values);

@@ -1,107 +1,104 @@
 package io.barnabas.console;
 
 import io.barnabas.console.alert.Watch;
-import io.barnabas.console.cluster.Clients;
+import io.barnabas.console.figures.ConsoleHost;
 import io.barnabas.console.figures.ObservedBroker;
-import io.barnabas.console.history.HistoryAddress;
 import io.barnabas.console.login.Administrator;
 import io.barnabas.console.login.Logins;
 import io.barnabas.console.metrics.PrometheusText;
-import io.barnabas.console.overview.TrafficHistory;
-import io.barnabas.console.schema.Schemas;
+import io.barnabas.console.remote.ClusterAddress;
 import io.barnabas.console.web.Answer;
 import io.barnabas.console.web.Routes;
 import io.barnabas.console.web.WebServer;
 import java.io.IOException;
 import java.time.InstantSource;
+import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The broker's web console. It takes samples from the start, whether anybody looks or not; what the
- * pages need is loaded at the first visit.
+ * Serves the web console, in a broker or by itself. It takes samples from the start, whether
+ * anybody looks or not; what the pages need is loaded at the first visit.
  */
 public final class Console implements AutoCloseable {
-  private static final int GROUP_SECONDS = 10;
   private static final int CERTIFICATE_SECONDS = 5;
 
-  private final ObservedBroker broker;
   private final WebServer server;
-  private final TrafficHistory traffic = new TrafficHistory();
-  private final Clients clients;
-  private final Watch watch;
-  private final ScheduledExecutorService sampler =
+  private final Logins logins;
+  private final Optional<ShownCluster> own;
+  private final OtherClusters others;
+  private final ScheduledExecutorService certificates =
       Executors.newSingleThreadScheduledExecutor(
-          Thread.ofPlatform().daemon().name("console-samples").factory());
+          Thread.ofPlatform().daemon().name("console-certificates").factory());
 
-  private Console(ObservedBroker broker, WebServer server, ConsoleConfig config) {
-    this.broker = broker;
-    this.server = server;
-    this.clients = new Clients(broker::connect);
-    this.watch =
-        new Watch(
-            broker,
-            clients,
-            new HistoryAddress(config.history(), config.drivers(), config.file("console")),
-            config.logDirs());
-  }
-
-  /**
-   * Begins to listen.
-   *
-   * @throws IOException if the address can't be had
-   */
-  public static Console start(ConsoleConfig config, ObservedBroker broker) throws IOException {
-    Console console = new Console(broker, WebServer.open(config), config);
-    Logins logins =
+  private Console(ConsoleConfig config, ConsoleHost host, List<ClusterAddress> configured)
+      throws IOException {
+    server = WebServer.open(config);
+    logins =
         new Logins(
             new Administrator(config.file("console.password")),
-            broker.accounts(),
+            host.accounts(),
             InstantSource.system(),
-            broker::note);
-    Routes forAll = new Routes();
-    forAll.get(
-        "/metrics",
-        logins.forPrograms(
-            _ -> Answer.text(PrometheusText.of(broker.figures(), console.watch.groups()))));
-    forAll.get("/api/cluster", _ -> Answer.json(new ClusterName(broker.cluster().clusterId())));
-    logins.addTo(forAll);
-    console.server.start(
-        forAll,
-        () ->
-            new Pages(
-                    broker,
-                    console.clients,
-                    console.traffic,
-                    console.watch,
-                    new Schemas(config.file("console.schemas")))
-                .routes(),
-        logins);
-    ScheduledFuture<?> _ =
-        console.sampler.scheduleAtFixedRate(
-            console::sample, 0, TrafficHistory.STEP_SECONDS, TimeUnit.SECONDS);
-    ScheduledFuture<?> _ =
-        console.sampler.scheduleAtFixedRate(
-            console.watch::sample, GROUP_SECONDS, GROUP_SECONDS, TimeUnit.SECONDS);
+            host::note);
+    own =
+        host instanceof ObservedBroker broker
+            ? Optional.of(new ShownCluster("", broker, host, config))
+            : Optional.empty();
+    others = new OtherClusters(host, config, configured);
     if (config.tls().isPresent()) {
       ScheduledFuture<?> _ =
-          console.sampler.scheduleWithFixedDelay(
+          certificates.scheduleWithFixedDelay(
               config.tls().get()::refresh,
               CERTIFICATE_SECONDS,
               CERTIFICATE_SECONDS,
               TimeUnit.SECONDS);
     }
-    return console;
+  }
+
+  /**
+   * Begins to listen, in a broker.
+   *
+   * @throws IOException if the address can't be had
+   */
+  public static Console start(ConsoleConfig config, ObservedBroker broker) throws IOException {
+    Console console = new Console(config, broker, List.of());
+    Watch watch = console.own.orElseThrow().watch();
+    return console.serve(
+        new Routes()
+            .get(
+                "/metrics",
+                console.logins.forPrograms(
+                    _ -> Answer.text(PrometheusText.of(broker.figures(), watch.groups()))))
+            .get("/api/cluster", _ -> Answer.json(new ClusterName(broker.cluster().clusterId()))));
+  }
+
+  /**
+   * Begins to listen, without a broker.
+   *
+   * @throws IOException if the address can't be had
+   */
+  public static Console startAlone(ConsoleConfig config, List<ClusterAddress> clusters)
+      throws IOException {
+    return new Console(config, new LoneHost(), clusters).serve(new Routes());
+  }
+
+  private Console serve(Routes forAll) {
+    logins.addTo(forAll);
+    server.start(
+        forAll,
+        () ->
+            others
+                .addTo(own.map(ShownCluster::routes).orElseGet(Routes::new))
+                .get("/ke", _ -> new Answer.Redirect("/")),
+        logins);
+    return this;
   }
 
   /** By it somebody recognizes the console of a cluster. */
   private record ClusterName(String id) {}
-
-  private void sample() {
-    traffic.add(broker.traffic(), System.currentTimeMillis(), System.nanoTime());
-  }
 
   /** The address of the first page. */
   public String url() {
@@ -110,9 +107,9 @@ public final class Console implements AutoCloseable {
 
   @Override
   public void close() {
-    sampler.shutdownNow();
+    certificates.shutdownNow();
     server.close();
-    watch.close();
-    clients.close();
+    own.ifPresent(ShownCluster::close);
+    others.close();
   }
 }

@@ -7,6 +7,7 @@ import io.barnabas.console.access.Permissions;
 import io.barnabas.console.access.Sight;
 import io.barnabas.console.access.UserRoutes;
 import io.barnabas.console.alert.Watch;
+import io.barnabas.console.audit.AuditSink;
 import io.barnabas.console.audit.AuditedRoutes;
 import io.barnabas.console.broker.BrokerPage;
 import io.barnabas.console.cluster.Clients;
@@ -14,7 +15,9 @@ import io.barnabas.console.cluster.ClusterReading;
 import io.barnabas.console.cluster.ClusterState;
 import io.barnabas.console.cluster.Recent;
 import io.barnabas.console.figures.AuditEvent;
+import io.barnabas.console.figures.ConsoleHost;
 import io.barnabas.console.figures.ObservedBroker;
+import io.barnabas.console.figures.ObservedCluster;
 import io.barnabas.console.group.GroupLag;
 import io.barnabas.console.group.GroupReading;
 import io.barnabas.console.group.OffsetReset;
@@ -31,13 +34,16 @@ import io.barnabas.console.web.Request;
 import io.barnabas.console.web.Routes;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Answers what the pages ask for. */
 final class Pages {
   private static final int KEPT_MS = 2_000;
 
-  private final ObservedBroker broker;
+  private final ConsoleHost host;
+  private final AuditSink audit;
+  private final ObservedCluster observed;
   private final TrafficHistory traffic;
   private final Clients clients;
   private final Watch watch;
@@ -47,12 +53,16 @@ final class Pages {
   private volatile @Nullable Map<String, String> meanings;
 
   Pages(
-      ObservedBroker broker,
+      ConsoleHost host,
+      AuditSink audit,
+      ObservedCluster observed,
       Clients clients,
       TrafficHistory traffic,
       Watch watch,
       Schemas schemas) {
-    this.broker = broker;
+    this.host = host;
+    this.audit = audit;
+    this.observed = observed;
     this.clients = clients;
     this.traffic = traffic;
     this.watch = watch;
@@ -64,24 +74,25 @@ final class Pages {
 
   Routes routes() {
     Routes routes = new Routes();
-    AuditedRoutes changes = new AuditedRoutes(routes, broker::note);
+    AuditedRoutes changes = new AuditedRoutes(routes, audit);
 
     routes.get(
         "/api/overview",
         request ->
             Answer.json(
                 Overview.of(seenCluster(request), seenGroups(request), watch.alerts(), traffic)));
-    routes.get("/api/brokers", _ -> Answer.json(BrokerPage.of(cluster.get(), broker.figures())));
+    routes.get("/api/brokers", _ -> Answer.json(BrokerPage.of(cluster.get(), observed)));
     addTopics(routes, changes);
     new MessageRoutes(clients, schemas).addTo(routes, changes);
     routes.get("/api/sql", this::sql);
-    routes.get("/api/audit", _ -> Answer.json(broker.audit()));
+    routes.get("/api/audit", _ -> Answer.json(host.audit()));
     addGroups(routes, changes);
     addAlerts(routes, changes);
-    new UserRoutes(clients, broker.accounts().superUsers()).addTo(routes, changes);
-    return routes
-        .guarded(new Permissions(broker::note)::guard)
-        .get("/ke", _ -> new Answer.Redirect("/"));
+    new UserRoutes(
+            clients,
+            observed instanceof ObservedBroker own ? own.accounts().superUsers() : Set.of())
+        .addTo(routes, changes);
+    return routes.guarded(new Permissions(audit)::guard);
   }
 
   private ClusterState seenCluster(Request request) {
@@ -234,7 +245,7 @@ final class Pages {
         clients.ask(client -> new OffsetReset(client).of(request.name("group"), wish));
     groups.forget();
     if (wish.apply()) {
-      broker.note(
+      audit.note(
           AuditEvent.Kind.CHANGED,
           request.user(),
           request.visitor().address(),

@@ -2,7 +2,7 @@ package io.barnabas.console.alert;
 
 import io.barnabas.client.ClientException;
 import io.barnabas.console.cluster.Clients;
-import io.barnabas.console.figures.ObservedBroker;
+import io.barnabas.console.figures.ObservedCluster;
 import io.barnabas.console.group.GroupLag;
 import io.barnabas.console.group.GroupReading;
 import io.barnabas.console.history.History;
@@ -26,8 +26,9 @@ import org.slf4j.LoggerFactory;
 public final class Watch implements AutoCloseable {
   private static final Logger log = LoggerFactory.getLogger(Watch.class);
 
-  private final ObservedBroker broker;
+  private final ObservedCluster cluster;
   private final Clients clients;
+  private final String label;
   private final HistoryAddress address;
   private final BrokerCheck brokerCheck;
   private final GroupCheck groupCheck = new GroupCheck();
@@ -39,9 +40,16 @@ public final class Watch implements AutoCloseable {
   /**
    * @param address of the database
    * @param logDirs of this broker
+   * @param label goes before each alert that is posted
    */
-  public Watch(ObservedBroker broker, Clients clients, HistoryAddress address, List<Path> logDirs) {
-    this.broker = broker;
+  public Watch(
+      ObservedCluster cluster,
+      Clients clients,
+      HistoryAddress address,
+      List<Path> logDirs,
+      String label) {
+    this.label = label;
+    this.cluster = cluster;
     this.clients = clients;
     this.address = address;
     this.brokerCheck = new BrokerCheck(logDirs);
@@ -56,19 +64,19 @@ public final class Watch implements AutoCloseable {
   /** Takes a sample; to be called every ten seconds. */
   public void sample() {
     long nowMs = System.currentTimeMillis();
-    List<Finding> findings = new ArrayList<>(brokerCheck.add(broker.cluster()));
+    List<Finding> findings = new ArrayList<>(brokerCheck.add(cluster.cluster()));
     try {
       // A broker without groups needs neither a client nor a database.
       groups =
-          broker.hasGroups() ? clients.ask(client -> new GroupReading(client).all()) : List.of();
+          cluster.hasGroups() ? clients.ask(client -> new GroupReading(client).all()) : List.of();
       findings.addAll(groupCheck.add(groups));
     } catch (ClientException e) {
       log.warn("The groups could not be looked after: {}", e.getMessage());
       return;
     }
     for (String text : alerts.add(findings, nowMs)) {
-      log.warn("{}", text);
-      Thread.ofVirtual().name("alert").start(() -> Post.toAll(channels(), text));
+      log.warn("{}{}", label, text);
+      Thread.ofVirtual().name("alert").start(() -> Post.toAll(channels(), label + text));
     }
     remember(nowMs);
   }

@@ -4,20 +4,27 @@ import io.barnabas.client.admin.LogDir;
 import io.barnabas.console.cluster.ClusterState;
 import io.barnabas.console.cluster.PartitionState;
 import io.barnabas.console.figures.BrokerFigures;
+import io.barnabas.console.figures.ObservedBroker;
+import io.barnabas.console.figures.ObservedCluster;
 import io.barnabas.console.figures.RequestFigures;
 import io.barnabas.protocol.ErrorCode;
 import java.lang.management.ManagementFactory;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The brokers, and what only the broker that the page comes from can tell of itself.
  *
- * @param self its id
+ * @param self its id; -1 in another cluster
  */
-public record BrokerPage(List<Row> brokers, int self, OwnProcess process, List<Api> requests) {
+public record BrokerPage(
+    List<Row> brokers, int self, @Nullable OwnProcess process, List<Api> requests) {
   private static final double US_IN_MS = 1000;
+  private static final int NOBODY = -1;
 
   /**
    * One broker.
@@ -45,17 +52,19 @@ public record BrokerPage(List<Row> brokers, int self, OwnProcess process, List<A
   /** How long the requests of an API took, lately. */
   public record Api(String name, long count, double medianMs, double p99Ms, double maxMs) {}
 
-  public static BrokerPage of(ClusterState cluster, BrokerFigures figures) {
+  public static BrokerPage of(ClusterState cluster, ObservedCluster observed) {
+    return observed instanceof ObservedBroker own
+        ? of(cluster, own.figures())
+        : new BrokerPage(
+            rows(cluster, observed.cluster().fenced(), NOBODY), NOBODY, null, List.of());
+  }
+
+  private static BrokerPage of(ClusterState cluster, BrokerFigures figures) {
     Runtime runtime = Runtime.getRuntime();
+    // Clients are told of some broker as the controller; only a broker itself knows.
+    int controller = figures.cluster().isController() ? figures.nodeId() : NOBODY;
     return new BrokerPage(
-        Stream.concat(
-                cluster.brokers().stream()
-                    .map(node -> rowOf(cluster, figures, node.id(), node.address().toString())),
-                figures.cluster().fenced().stream()
-                    .filter(id -> cluster.brokers().stream().noneMatch(node -> node.id() == id))
-                    .map(id -> rowOf(cluster, figures, id, "")))
-            .sorted(Comparator.comparingInt(Row::id))
-            .toList(),
+        rows(cluster, figures.cluster().fenced(), controller),
         figures.nodeId(),
         new OwnProcess(
             runtime.totalMemory() - runtime.freeMemory(),
@@ -68,12 +77,20 @@ public record BrokerPage(List<Row> brokers, int self, OwnProcess process, List<A
             .toList());
   }
 
-  private static Row rowOf(ClusterState cluster, BrokerFigures figures, int id, String address) {
+  private static List<Row> rows(ClusterState cluster, List<Integer> gone, int controller) {
+    Map<Integer, String> addresses = new TreeMap<>();
+    gone.forEach(id -> addresses.put(id, ""));
+    cluster.brokers().forEach(node -> addresses.put(node.id(), node.address().toString()));
+    return addresses.entrySet().stream()
+        .map(one -> rowOf(cluster, controller, one.getKey(), one.getValue()))
+        .toList();
+  }
+
+  private static Row rowOf(ClusterState cluster, int controller, int id, String address) {
     return new Row(
         id,
         address,
-        // Clients are told of some broker as the controller; only a broker itself knows.
-        id == figures.nodeId() && figures.cluster().isController(),
+        id == controller,
         (int) partitions(cluster).filter(partition -> partition.leader() == id).count(),
         (int) partitions(cluster).filter(partition -> partition.replicas().contains(id)).count(),
         (int)

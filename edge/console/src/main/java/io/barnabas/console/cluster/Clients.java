@@ -12,6 +12,8 @@ public final class Clients implements AutoCloseable {
   private final Supplier<Cluster> connect;
   private final BlockingQueue<Cluster> idle = new LinkedBlockingQueue<>(MAX_IDLE);
 
+  private volatile boolean isClosed;
+
   public Clients(Supplier<Cluster> connect) {
     this.connect = connect;
   }
@@ -35,12 +37,15 @@ public final class Clients implements AutoCloseable {
       if (!isDone || !idle.offer(cluster)) {
         // After a failure an answer may still be on its way.
         cluster.close();
+      } else if (isClosed) {
+        close();
       }
     }
   }
 
   @Override
   public void close() {
+    isClosed = true;
     for (Cluster cluster = idle.poll(); cluster != null; cluster = idle.poll()) {
       cluster.close();
     }

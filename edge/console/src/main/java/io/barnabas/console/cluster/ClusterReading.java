@@ -39,8 +39,8 @@ public final class ClusterReading {
 
   private ClusterState read() {
     view.nodes().keySet().forEach(this::readLogDirs);
-    Map<TopicPartition, Outcome<ListedOffset>> starts = offsets(OffsetSpec.EARLIEST);
-    Map<TopicPartition, Outcome<ListedOffset>> ends = offsets(OffsetSpec.LATEST);
+    Map<TopicPartition, Outcome<ListedOffset>> starts = offsets(cluster, view, OffsetSpec.EARLIEST);
+    Map<TopicPartition, Outcome<ListedOffset>> ends = offsets(cluster, view, OffsetSpec.LATEST);
     SortedMap<String, TopicState> topics = new TreeMap<>();
     for (TopicView topic : view.allTopics()) {
       List<PartitionState> partitions =
@@ -85,7 +85,9 @@ public final class ClusterReading {
         : topic.partitions().get(partition.partition()).leaderId();
   }
 
-  private Map<TopicPartition, Outcome<ListedOffset>> offsets(OffsetSpec specification) {
+  /** An offset of each partition that has a leader. */
+  public static Map<TopicPartition, Outcome<ListedOffset>> offsets(
+      Cluster cluster, ClusterView view, OffsetSpec specification) {
     Map<TopicPartition, OffsetSpec> wanted = new HashMap<>();
     for (TopicView topic : view.allTopics()) {
       for (PartitionView partition : topic.partitions()) {

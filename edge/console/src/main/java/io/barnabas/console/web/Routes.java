@@ -7,12 +7,15 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.BiFunction;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** Finds what answers a path. A part of a pattern in braces stands for anything, and names it. */
 public final class Routes {
   private final List<Route> routes = new ArrayList<>();
+  private final Map<String, Function<String, Optional<Routes>>> mounts = new HashMap<>();
 
   /** Answers one kind of request; what it throws is told to the visitor. */
   @FunctionalInterface
@@ -33,6 +36,14 @@ public final class Routes {
 
   public Routes get(String pattern, Handler handler) {
     return add("GET", pattern, handler);
+  }
+
+  /**
+   * Has {@code prefix + name + rest} answered by the routes of that name, as they answer the rest.
+   */
+  public Routes mount(String prefix, Function<String, Optional<Routes>> byName) {
+    mounts.put(prefix, byName);
+    return this;
   }
 
   /**
@@ -62,6 +73,20 @@ public final class Routes {
           route.method().equals(method) ? match(route.pattern(), parts) : null;
       if (names != null) {
         return new Match(route.handler(), names);
+      }
+    }
+    return findMounted(method, path);
+  }
+
+  private @Nullable Match findMounted(String method, String path) {
+    for (var mount : mounts.entrySet()) {
+      int end = path.indexOf('/', mount.getKey().length());
+      if (path.startsWith(mount.getKey()) && end > 0) {
+        return mount
+            .getValue()
+            .apply(path.substring(mount.getKey().length(), end))
+            .map(inner -> inner.find(method, path.substring(end)))
+            .orElse(null);
       }
     }
     return null;

@@ -5,8 +5,22 @@ import { signal } from './lib/signals.js';
 /** Who the visitor is: without a name the visitor has to log in. */
 export const session = signal({ name: '', hasPassword: false });
 
+/** The name of the cluster that is shown; empty for the broker's own. Another one means a new page. */
+export const cluster = new URLSearchParams(location.search).get('cluster') ?? '';
+
+/** The clusters to choose from. */
+export const clusters = signal({ hasOwn: true, others: [] });
+
+/** Where the shown cluster answers a path. */
+export const inCluster = (path) =>
+  cluster && !/^\/api\/(session|password|clusters)/.test(path) ? `/api/clusters/${encodeURIComponent(cluster)}${path}` : path;
+
 export const renewSession = async () => {
-  session.value = await get('/api/session');
+  const known = await get('/api/session');
+  if (known.name !== null) {
+    clusters.value = await get('/api/clusters');
+  }
+  session.value = known;
 };
 
 const answerOf = async (response) => {
@@ -22,7 +36,7 @@ const answerOf = async (response) => {
 
 const reach = async (path, options) => {
   try {
-    return await fetch(path, options);
+    return await fetch(inCluster(path), options);
   } catch (failure) {
     if (failure.name === 'AbortError') {
       throw failure;
@@ -83,7 +97,7 @@ export const useData = (path, everyMs = 0) => {
 
 /** Events of a path until it is closed: handlers by their names. */
 export const listen = (path, handlers) => {
-  const source = new EventSource(path);
+  const source = new EventSource(inCluster(path));
   Object.entries(handlers).forEach(([name, handler]) =>
     source.addEventListener(name, (event) => handler(event.data ? JSON.parse(event.data) : null)),
   );

@@ -2,7 +2,7 @@
 import { render } from './lib/preact.js';
 import { useEffect, useState } from './lib/hooks.js';
 import './lib/signals.js';
-import { renewSession, send, session } from './api.js';
+import { cluster, clusters, renewSession, send, session } from './api.js';
 import { html, Icon, place, Toast } from './ui.js';
 import { language, t, toggleLanguage } from './text.js';
 import { toggleTheme } from './theme.js';
@@ -16,9 +16,12 @@ import { Sql } from './page/sql.js';
 import { Alerts } from './page/alerts.js';
 import { Users } from './page/users.js';
 import { Audit } from './page/audit.js';
+import { ClusterChoice, Clusters } from './page/clusters.js';
 import { Login, PasswordDialog } from './page/login.js';
 
-const pages = [
+const clustersPage = { path: '/clusters', icon: 'clusters', name: 'Clusters', page: Clusters, isForAdministrators: true };
+
+const allPages = [
   { path: '/', icon: 'overview', name: 'Overview', page: Overview },
   { path: '/topics', icon: 'topics', name: 'Topics', page: Topics, one: Topic },
   { path: '/sql', icon: 'sql', name: 'SQL', page: Sql },
@@ -27,9 +30,12 @@ const pages = [
   { path: '/alerts', icon: 'alerts', name: 'Alerts', page: Alerts },
   { path: '/users', icon: 'users', name: 'Users', page: Users, isForAdministrators: true },
   { path: '/audit', icon: 'audit', name: 'Audit', page: Audit, isForAdministrators: true },
+  clustersPage,
 ];
 
-const pageOf = (path) => {
+const hasCluster = () => (cluster ? clusters.value.others.some((other) => other.name === cluster) : clusters.value.hasOwn);
+
+const pageOf = (pages, path) => {
   const [first, ...rest] = path.split('/').slice(1);
   const found = pages.find((page) => page.path === `/${first}`) ?? pages[0];
   return { found, parts: rest.map(decodeURIComponent) };
@@ -43,7 +49,8 @@ const logOut = async () => {
 const Shell = () => {
   const [setsPassword, setSetsPassword] = useState(false);
   const [path, search] = place.value.split('?');
-  const { found, parts } = pageOf(path);
+  const pages = hasCluster() ? allPages : [clustersPage];
+  const { found, parts } = pageOf(pages, path);
   const Page = parts.length && found.one ? found.one : found.page;
   useEffect(() => {
     scrollTo(0, 0);
@@ -54,6 +61,7 @@ const Shell = () => {
     <div class="shell">
       <div class="side">
         <a class="brand" href="/"><img src="/icon.svg" alt="" /><span>Barnabas</span></a>
+        ${hasCluster() && html`<${ClusterChoice} />`}
         <nav aria-label=${t('Pages')}>
           ${pages.filter((page) => session.value.isAdministrator || !page.isForAdministrators).map(
             (page) => html`

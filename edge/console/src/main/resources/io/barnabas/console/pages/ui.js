@@ -3,6 +3,7 @@ import htm from './lib/htm.js';
 import { h } from './lib/preact.js';
 import { useEffect, useRef, useState } from './lib/hooks.js';
 import { signal } from './lib/signals.js';
+import { cluster } from './api.js';
 import { t } from './text.js';
 
 export const html = htm.bind(h);
@@ -16,6 +17,7 @@ const shapes = {
   sql: 'M2.500 4.500 6 8l-3.500 3.500M8 12h5.500',
   audit: 'M4 2.500h8v11H4zM6.500 5.500h3M6.500 8h3M6.500 10.500h2',
   users: 'M5.500 13.500a3 3 0 1 0 0-6 3 3 0 0 0 0 6M7.700 8.300 13 3M11 5l2 2',
+  clusters: 'M8 2.500 14 5.500 8 8.500 2 5.500zM2 8.200l6 3 6-3M2 10.900l6 3 6-3',
   search: 'M7 12A5 5 0 1 0 7 2a5 5 0 0 0 0 10M10.500 10.500 14 14',
   theme: 'M8 2.500a5.500 5.500 0 1 0 0 11zM8 2.500a5.500 5.500 0 0 1 0 11',
   plus: 'M8 3v10M3 8h10',
@@ -28,8 +30,22 @@ export const Icon = ({ name }) => html`
 /** Where the visitor is; changes without loading the page anew. */
 export const place = signal(location.pathname + location.search);
 
+/** Addresses name their cluster, so that a bookmark or a second tab never shows another one. */
+const withCluster = (path) => {
+  const address = new URL(path, location.origin);
+  address.searchParams.set('cluster', cluster);
+  return cluster ? address.pathname + address.search : path;
+};
+
+for (const type of ['pointerdown', 'focusin']) {
+  document.addEventListener(type, (event) => {
+    const link = event.target.closest('a[href^="/"]:not([target], [download])');
+    link?.setAttribute('href', withCluster(link.getAttribute('href')));
+  });
+}
+
 export const go = (path, replace = false) => {
-  history[replace ? 'replaceState' : 'pushState'](null, '', path);
+  history[replace ? 'replaceState' : 'pushState'](null, '', withCluster(path));
   place.value = path;
 };
 
@@ -56,7 +72,7 @@ export const follow = (path) => (event) => {
 export const Head = ({ title, note, above, children }) => {
   const heading = useRef();
   useEffect(() => {
-    document.title = `${title} · Barnabas`;
+    document.title = `${title} · ${cluster || 'Barnabas'}`;
   }, [title]);
   return html`
     <div class="head">

@@ -62,6 +62,7 @@ class LogPipelineTest {
             LogPipeline.class,
             "--server.port=0",
             "--logging.level.root=warn",
+            "--logging.exception-conversion-word=%ex{0}",
             "--spring.datasource.url=jdbc:h2:mem:lines",
             "--spring.kafka.bootstrap-servers=127.0.0.1:"
                 + broker.addresses().getFirst().getPort());

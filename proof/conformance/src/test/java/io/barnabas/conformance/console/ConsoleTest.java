@@ -21,6 +21,7 @@ import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -61,6 +62,7 @@ class ConsoleTest {
       receiveAlerts(browser);
       lookAround(browser);
       deleteTopic(browser);
+
       assertThat(browser.complaints()).isEmpty();
     }
   }
@@ -208,5 +210,32 @@ class ConsoleTest {
     browser.see("There is no topic yet");
     browser.click("Audit");
     browser.see("delete topic odd_na-me.1");
+  }
+
+  @Test
+  @Tag("long")
+  void anotherClusterIsAddedAndVisited(@TempDir Path folder) throws IOException {
+    assumeTrue(isInstalled(), "there is no browser (Debian: apt install chromium-driver)");
+    try (BrokerProcess process =
+            BrokerProcess.start(BrokerSettings.in(folder).with("console.port", "0"));
+        Browser browser = Browser.start()) {
+      browser.open(process.awaitOutput(PAGE).group(1));
+      visitAsOtherCluster(browser, process.broker().bootstrapServers());
+      assertThat(browser.complaints()).isEmpty();
+    }
+  }
+
+  private static void visitAsOtherCluster(Browser browser, String servers) throws IOException {
+    browser.click("Clusters");
+    browser.click("Add a cluster");
+    browser.type("name", "far");
+    browser.type("servers", servers);
+    browser.click("Connect");
+    browser.click("far");
+    browser.see("Messages a second");
+    browser.click("Brokers");
+    browser.see("Leads");
+    assertThat(browser.run("return location.search")).isEqualTo("?cluster=far");
+    assertThat(browser.run("return document.body.innerText")).doesNotContain("heap in use");
   }
 }

@@ -36,10 +36,10 @@ export const Brokers = () => {
     <${Loaded} of=${brokers}>${(data) => html`
       <div class="stack">
         ${data.brokers.map((broker) => html`<${Broker} key=${broker.id} broker=${broker} process=${broker.id === data.self ? data.process : null} />`)}
-        <section class="card scroll"><header><h2>${t('Requests')} <span class="soft">${t('times of the last minutes, in milliseconds')}</span></h2></header><table>
+        ${data.process && html`<section class="card scroll"><header><h2>${t('Requests')} <span class="soft">${t('times of the last minutes, in milliseconds')}</span></h2></header><table>
           <thead><tr><th>${t('Request')}</th><th class="num">${t('Since the start')}</th><th class="num">${t('Half took less than')}</th><th class="num">${t('99 % took less than')}</th><th class="num">${t('Slowest')}</th></tr></thead>
           <tbody>${data.requests.map((api) => html`
             <tr><td class="mono">${api.name}</td><td class="num">${number(api.count)}</td><td class="num">${ms(api.medianMs)}</td><td class="num">${ms(api.p99Ms)}</td><td class="num">${ms(api.maxMs)}</td></tr>`)}</tbody>
-        </table></section>
+        </table></section>`}
       </div>`}<//>`;
 };

@@ -1,6 +1,6 @@
 // Files of a topic: its messages out and in, and the schema that explains them.
 import { useState } from '../lib/hooks.js';
-import { send, useData } from '../api.js';
+import { send, useData, inCluster } from '../api.js';
 import { number } from '../format.js';
 import { t } from '../text.js';
 import { Dialog, Field, html, tell } from '../ui.js';
@@ -63,7 +63,7 @@ export const Files = ({ topic, onChange }) => {
   };
   return html`
     <div class="row">
-      <a class="button quiet" href="${path}/export" download>${t('Export')}</a>
+      <a class="button quiet" href="${inCluster(path)}/export" download>${t('Export')}</a>
       <button class="button quiet" onClick=${() => setOpen('import')}>${t('Import…')}</button>
       <button class="button quiet" onClick=${() => setOpen('schema')}>${schema.data ? t('Schema: {name}', { name: schema.data }) : t('Schema…')}</button>
     </div>

@@ -1,6 +1,6 @@
 import { Fragment } from '../lib/preact.js';
 import { useEffect, useRef, useState } from '../lib/hooks.js';
-import { get, listen, query, send } from '../api.js';
+import { get, listen, query, send, inCluster } from '../api.js';
 import { brief, bytes, fullTime, number, time } from '../format.js';
 import { Preview, Whole } from '../payload.js';
 import { t } from '../text.js';
@@ -36,7 +36,7 @@ const Detail = ({ topic, message, columns, onResend, onCopy }) => {
           ${message.headers.map((header) => html`<dt>${header.name}</dt><dd class="mono"><${Preview} of=${header.value} /></dd>`)}
           <dt></dt><dd class="row">
             ${shown.value.kind !== 'binary' && html`<button class="button quiet" onClick=${copy}>${t('Copy')}</button>`}
-            <a class="button quiet" href="${path}/value" download>${t('Download')}</a>
+            <a class="button quiet" href="${inCluster(path)}/value" download>${t('Download')}</a>
             ${shown.value.kind !== 'binary' && shown.key.kind !== 'binary' && !shown.value.isCut && !shown.value.note &&
             html`<button class="button quiet" onClick=${() => onResend(shown)}>${t('Send again…')}</button>`}
             <button class="button quiet" onClick=${() => onCopy(message)}>${t('Copy to a topic…')}</button>

@@ -1,4 +1,4 @@
-import { useData } from '../api.js';
+import { cluster, useData } from '../api.js';
 import { Chart } from '../chart.js';
 import { brief, bytes, duration, number } from '../format.js';
 import { t } from '../text.js';
@@ -79,18 +79,18 @@ const Content = ({ data }) => {
         <div><dt>${t('Groups')}</dt><dd><a href="/groups">${number(data.groups)}</a>${data.behind.length ? html`<small> · ${t('{n} behind', { n: data.behind.length })}</small>` : ''}</dd></div>
         <div><dt>${t('Kept')}</dt><dd>${bytes(data.bytes)}</dd></div>
       </dl>
-      <div class="two">
+      <div class=${cluster ? '' : 'two'}>
         <section class="card"><header><h2>${t('Messages a second')}</h2></header><div class="body">
           <${Chart} times=${traffic.times} format=${brief} label=${t('Messages a second')}
             series=${[{ name: t('in'), tone: 'accent', values: traffic.messagesIn }]} />
         </div></section>
-        <section class="card"><header><h2>${t('Bytes a second')}</h2></header><div class="body">
+        ${!cluster && html`<section class="card"><header><h2>${t('Bytes a second')}</h2></header><div class="body">
           <${Chart} times=${traffic.times} format=${bytes} label=${t('Bytes a second')}
             series=${[
               { name: t('in'), tone: 'accent', values: traffic.bytesIn },
               { name: t('out'), tone: 'second', values: traffic.bytesOut },
             ]} />
-        </div></section>
+        </div></section>`}
       </div>
       <div class="three">
         <${Ranking} title=${t('Busiest topics')} empty=${t('Nothing is being written at the moment.')} all="/topics?sort=perSecond&down=true"

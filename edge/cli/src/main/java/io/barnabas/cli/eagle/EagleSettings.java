@@ -1,0 +1,107 @@
+package io.barnabas.cli.eagle;
+
+import io.barnabas.client.ClientException;
+import io.barnabas.client.ClientProperties;
+import io.barnabas.console.ConsoleConfig;
+import io.barnabas.console.remote.ClusterAddress;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.UnaryOperator;
+
+/** Reads Eagle's {@code system-config.properties}, and knows what of it was not used. */
+final class EagleSettings {
+  private final Map<String, String> values = new TreeMap<>();
+  private final Set<String> used = new HashSet<>();
+
+  /** Older releases say kafka.eagle where later ones say efak. */
+  EagleSettings(ClientProperties file) {
+    file.values()
+        .forEach((name, value) -> values.put(name.replace("kafka.eagle.", "efak."), value));
+  }
+
+  private String text(String name, String otherwise) {
+    used.add(name);
+    String value = values.getOrDefault(name, "");
+    return value.isEmpty() ? otherwise : value;
+  }
+
+  ConsoleConfig console(Path home) {
+    String port = text("efak.webui.port", "8048");
+    if (!port.matches("\\d{1,5}") || Integer.parseInt(port) > 65_535) {
+      throw ClientProperties.invalid("efak.webui.port", port, "a port up to 65535", null);
+    }
+    Path folder = home.resolve(text("efak.data.dir", "console-data"));
+    return new ConsoleConfig(
+        text("efak.webui.host", "localhost"),
+        Integer.parseInt(port),
+        false,
+        List.of(folder),
+        "",
+        home.resolve("drivers"),
+        Optional.empty());
+  }
+
+  /**
+   * @param brokersAt finds the brokers that a ZooKeeper knows
+   */
+  List<ClusterAddress> clusters(UnaryOperator<String> brokersAt) {
+    return Arrays.stream(text("efak.zk.cluster.alias", "").split(","))
+        .map(String::strip)
+        .filter(alias -> !alias.isEmpty())
+        .map(alias -> cluster(alias, brokersAt))
+        .toList();
+  }
+
+  private ClusterAddress cluster(String alias, UnaryOperator<String> brokersAt) {
+    String servers = text(alias + ".bootstrap.servers", "");
+    String zooKeeper = text(alias + ".zk.list", "");
+    if (servers.isEmpty() && zooKeeper.isEmpty()) {
+      throw new ClientException(
+          "the cluster %s has no address: set %<s.bootstrap.servers or %<s.zk.list"
+              .formatted(alias));
+    }
+    ClientProperties security =
+        new ClientProperties(security(alias, "ssl", "SSL"))
+            .overriddenBy(security(alias, "sasl", "SASL_PLAINTEXT"));
+    return new ClusterAddress(
+        alias,
+        servers.isEmpty() ? "ZooKeeper " + zooKeeper : servers,
+        () ->
+            security.overriddenBy(
+                Map.of(
+                    "bootstrap.servers",
+                    servers.isEmpty() ? brokersAt.apply(zooKeeper) : servers)));
+  }
+
+  /** Behind its prefix Eagle has Kafka's names, but for the protocol and its lists of topics. */
+  private Map<String, String> security(String alias, String layer, String defaultProtocol) {
+    String prefix = alias + ".efak." + layer + ".";
+    Map<String, String> settings = new HashMap<>();
+    for (String name : values.keySet()) {
+      if (name.startsWith(prefix)
+          && !name.substring(prefix.length()).matches("enable|protocol|client.id|cgroup.*")) {
+        settings.put(layer + "." + name.substring(prefix.length()), text(name, ""));
+      }
+    }
+    settings
+        .entrySet()
+        .removeIf(one -> one.getValue().isEmpty() && !one.getKey().endsWith("algorithm"));
+    settings.put("security.protocol", text(prefix + "protocol", defaultProtocol));
+    return Boolean.parseBoolean(text(prefix + "enable", "false")) ? settings : Map.of();
+  }
+
+  /** The names that have a value and that nobody has asked for. */
+  List<String> unused() {
+    return values.entrySet().stream()
+        .filter(one -> !used.contains(one.getKey()) && !one.getValue().matches("|false"))
+        .map(Map.Entry::getKey)
+        .toList();
+  }
+}
