@@ -13,7 +13,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
-import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.clients.consumer.CommitFailedException;
 import org.apache.kafka.clients.consumer.ConsumerRecords;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.producer.KafkaProducer;
@@ -49,15 +49,9 @@ final class Load implements AutoCloseable {
     this.cluster = cluster;
   }
 
-  static Load start(MixedCluster cluster) throws Exception {
-    cluster
-        .admin()
-        .createTopics(
-            Stream.of("numbers", "copies")
-                .map(it -> new NewTopic(it, PARTITIONS, (short) 3))
-                .toList())
-        .all()
-        .get();
+  static Load start(MixedCluster cluster) {
+    cluster.createTopic("numbers", PARTITIONS);
+    cluster.createTopic("copies", PARTITIONS);
     Load load = new Load(cluster);
     load.run(load::write);
     load.run(load::copy);
@@ -88,9 +82,7 @@ final class Load implements AutoCloseable {
             "delivery.timeout.ms",
             PATIENCE_MS,
             "transaction.timeout.ms",
-            900_000,
-            "enable.metrics.push",
-            false));
+            900_000));
     return new KafkaProducer<>(configs, new IntegerSerializer(), new IntegerSerializer());
   }
 
@@ -105,9 +97,7 @@ final class Load implements AutoCloseable {
             "auto.offset.reset",
             "earliest",
             "default.api.timeout.ms",
-            PATIENCE_MS,
-            "enable.metrics.push",
-            false));
+            PATIENCE_MS));
     return new KafkaConsumer<>(configs, new IntegerDeserializer(), new IntegerDeserializer());
   }
 
@@ -151,15 +141,25 @@ final class Load implements AutoCloseable {
         producer.beginTransaction();
         records.forEach(
             it -> producer.send(new ProducerRecord<>("copies", it.partition(), null, it.value())));
-        producer.sendOffsetsToTransaction(records.nextOffsets(), consumer.groupMetadata());
         producer.flush();
-        if (round % 4 == 0) {
+        if (!sendOffsets(producer, consumer, records) || round % 4 == 0) {
           producer.abortTransaction();
           rewind(consumer);
         } else {
           producer.commitTransaction();
         }
       }
+    }
+  }
+
+  /** False where the group has gone on to another epoch since the records were read. */
+  private static boolean sendOffsets(
+      KafkaProducer<?, ?> producer, KafkaConsumer<?, ?> consumer, ConsumerRecords<?, ?> records) {
+    try {
+      producer.sendOffsetsToTransaction(records.nextOffsets(), consumer.groupMetadata());
+      return true;
+    } catch (CommitFailedException _) {
+      return false;
     }
   }
 

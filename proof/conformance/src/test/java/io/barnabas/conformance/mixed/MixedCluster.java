@@ -25,6 +25,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.ListTopicsOptions;
+import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.QuorumInfo;
 import org.apache.kafka.clients.admin.TopicDescription;
 import org.apache.kafka.common.ElectionType;
@@ -154,7 +155,11 @@ final class MixedCluster implements AutoCloseable {
 
   /** One step of the README's way: stop, start the other make, wait until all is in sync. */
   void replace(int id, Make make) throws IOException {
-    processes.get(id).stop();
+    ProcessHandle running = ProcessHandle.of(processes.get(id).pid()).orElseThrow();
+    running.destroy();
+    // On a busy machine Kafka needs longer to hand over than a single node is given.
+    running.onExit().orTimeout(2, TimeUnit.MINUTES).join();
+    processes.get(id).awaitExit();
     forget(id);
     start(id, make);
     awaitWhole();
@@ -223,6 +228,18 @@ final class MixedCluster implements AutoCloseable {
     }
   }
 
+  /**
+   * With three replicas. An election may take the answer, and the next try then finds the topic.
+   */
+  void createTopic(String name, int partitions) {
+    await(
+        () -> {
+          if (!admin().listTopics().names().get().contains(name)) {
+            admin().createTopics(List.of(new NewTopic(name, partitions, (short) 3))).all().get();
+          }
+        });
+  }
+
   Collection<TopicDescription> topics() throws Exception {
     Set<String> names =
         admin().listTopics(new ListTopicsOptions().listInternal(true)).names().get();
@@ -241,13 +258,7 @@ final class MixedCluster implements AutoCloseable {
     if (admin == null) {
       admin =
           Admin.create(
-              Map.of(
-                  "bootstrap.servers",
-                  bootstrapServers(),
-                  "request.timeout.ms",
-                  10_000,
-                  "enable.metrics.push",
-                  false));
+              Map.of("bootstrap.servers", bootstrapServers(), "request.timeout.ms", 10_000));
     }
     return admin;
   }

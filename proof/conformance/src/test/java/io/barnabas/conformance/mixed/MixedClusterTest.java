@@ -64,6 +64,10 @@ class MixedClusterTest {
       cluster.replace(2, NEWER);
       assertThat(upgrade(cluster).output()).contains("metadata.version was upgraded to 33.");
       cluster.replace(4, NEWER);
+      cluster.replace(4, BARNABAS);
+      cluster.replace(3, BARNABAS);
+      cluster.replace(1, NEWER);
+      ReplicaBytes.assertEqual(cluster);
     }
   }
 
@@ -211,12 +215,14 @@ class MixedClusterTest {
     try (MixedCluster cluster =
         new MixedCluster(folder, "controller", "controller", "controller", "broker")
             .withVotersInTheLog()) {
+      // Each new controller begins with a snapshot that it fetches from the other make.
+      cluster.set("metadata.log.max.record.bytes.between.snapshots", "100");
       cluster.begin(1, OLDER, "--standalone");
-      cluster.begin(2, BARNABAS, "--no-initial-controllers");
-      cluster.begin(3, NEWER, "--no-initial-controllers");
       cluster.begin(4, NEWER);
-      cluster.awaitWhole();
+      cluster.await(cluster::activeController);
+      cluster.begin(2, BARNABAS, "--no-initial-controllers");
       handOver(cluster, 1, 2);
+      cluster.begin(3, NEWER, "--no-initial-controllers");
       handOver(cluster, 2, 3);
       cluster.await(() -> assertThat(cluster.topics()).hasSize(2));
     }
@@ -225,7 +231,7 @@ class MixedClusterTest {
   private static void handOver(MixedCluster cluster, int from, int to) throws Exception {
     try (Admin controllers =
         Admin.create(Map.of("bootstrap.controllers", cluster.controllerAddresses()))) {
-      cluster.await(() -> assertThat(controllers.describeCluster().nodes().get()).hasSize(3));
+      cluster.await(() -> assertThat(controllers.describeCluster().nodes().get()).hasSize(to));
       Node next =
           controllers.describeCluster().nodes().get().stream()
               .filter(it -> it.id() == to)

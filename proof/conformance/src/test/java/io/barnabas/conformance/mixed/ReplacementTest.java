@@ -11,7 +11,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
 import org.junit.jupiter.api.Tag;
@@ -67,7 +66,7 @@ class ReplacementTest {
   /** One make creates a topic and begins a transaction in it; the other ends that. */
   private static void replaceAll(MixedCluster cluster, Load load, Make make, String topic)
       throws Exception {
-    cluster.admin().createTopics(List.of(new NewTopic(topic, 1, (short) 3))).all().get();
+    cluster.createTopic(topic, 1);
     try (var producer = Load.producer(cluster, Map.of("transactional.id", "patient"));
         var consumer = Load.consumer(cluster, Map.of())) {
       producer.initTransactions();

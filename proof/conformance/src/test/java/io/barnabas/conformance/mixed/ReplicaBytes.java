@@ -14,7 +14,6 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.List;
-import java.util.concurrent.atomic.AtomicReference;
 import org.apache.kafka.clients.admin.TopicDescription;
 import org.apache.kafka.common.Node;
 import org.apache.kafka.common.TopicPartitionInfo;
@@ -28,7 +27,12 @@ final class ReplicaBytes {
   private ReplicaBytes() {}
 
   /** Every follower has the bytes that its leader has below the high watermark. */
-  static void assertEqual(MixedCluster cluster) throws Exception {
+  static void assertEqual(MixedCluster cluster) {
+    // Followers hear of the high watermark a moment later.
+    cluster.await(() -> compareAll(cluster));
+  }
+
+  private static void compareAll(MixedCluster cluster) throws Exception {
     long comparedBytes = 0;
     for (TopicDescription topic : cluster.topics()) {
       for (TopicPartitionInfo partition : topic.partitions()) {
@@ -38,23 +42,16 @@ final class ReplicaBytes {
     assertThat(comparedBytes).isPositive();
   }
 
-  private static int compare(MixedCluster cluster, String topic, TopicPartitionInfo partition) {
-    AtomicReference<byte[]> leaders = new AtomicReference<>();
-    cluster.await(
-        () ->
-            leaders.set(
-                read(cluster.broker(partition.leader().id()), topic, partition.partition())));
-    int sizeBytes = leaders.get().length;
+  private static int compare(MixedCluster cluster, String topic, TopicPartitionInfo partition)
+      throws IOException {
+    byte[] leaders = read(cluster.broker(partition.leader().id()), topic, partition.partition());
     for (Node replica : partition.replicas()) {
-      cluster.await(
-          () -> {
-            byte[] own = read(cluster.broker(replica.id()), topic, partition.partition());
-            assertThat(Arrays.mismatch(own, leaders.get()))
-                .as("where %s-%d differs on %s", topic, partition.partition(), replica)
-                .isIn(-1, sizeBytes);
-          });
+      byte[] own = read(cluster.broker(replica.id()), topic, partition.partition());
+      assertThat(Arrays.mismatch(own, leaders))
+          .as("where %s-%d differs on %s", topic, partition.partition(), replica)
+          .isIn(-1, leaders.length);
     }
-    return sizeBytes;
+    return leaders.length;
   }
 
   private static byte[] read(Broker broker, String topic, int partition) throws IOException {

@@ -21,7 +21,6 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
@@ -101,7 +100,7 @@ class RescueTest {
       cluster.begin(id, makes.get(id - 1), format);
     }
     cluster.awaitWhole();
-    cluster.admin().createTopics(List.of(new NewTopic(ORDERS.topic(), 1, (short) 3))).all().get();
+    cluster.createTopic(ORDERS.topic(), 1);
     write(cluster);
     try (var consumer = Load.consumer(cluster, Map.of("group.id", "billing"))) {
       consumer.commitSync(Map.of(ORDERS, new OffsetAndMetadata(7)));
