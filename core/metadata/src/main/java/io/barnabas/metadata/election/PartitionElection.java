@@ -65,7 +65,8 @@ final class PartitionElection {
   /** Those in sync last have all that is committed while too few are in sync to commit more. */
   private List<Integer> eligible() {
     int enough = Math.min(rules.minInsyncReplicas(), plan.replicas().size());
-    if (!rules.keepsEligible() || isr.size() >= enough) {
+    // With nobody in sync they are needed even if the feature has been switched off since.
+    if ((!rules.keepsEligible() && !before.isr().isEmpty()) || isr.size() >= enough) {
       return List.of();
     }
     return plan.replicas().stream()
@@ -120,7 +121,9 @@ final class PartitionElection {
       isr = List.of(leader);
       // One that may commit alone leaves the others behind.
       eligible =
-          isUnclean || rules.minInsyncReplicas() <= 1 ? List.of() : without(eligible, leader);
+          isUnclean || !rules.keepsEligible() || rules.minInsyncReplicas() <= 1
+              ? List.of()
+              : without(eligible, leader);
     }
   }
 

@@ -85,6 +85,14 @@ public final class BrokerRegistration {
         .toList();
   }
 
+  /** Whether a replica's folder is known, and is none of those that work. */
+  public boolean lacksDirectory(Uuid id) {
+    return !logDirs().isEmpty()
+        && !logDirs().contains(id)
+        && !id.equals(ReplicaSet.UNASSIGNED_DIRECTORY)
+        && !id.equals(ReplicaSet.MIGRATING_DIRECTORY);
+  }
+
   /** The log folder of a replica that the broker has yet to make. */
   public Uuid directoryOfNewReplica() {
     return switch (logDirs().size()) {

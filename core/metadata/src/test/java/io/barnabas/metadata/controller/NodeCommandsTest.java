@@ -138,4 +138,24 @@ class NodeCommandsTest {
         .extracting(PartitionImage::leader)
         .containsOnly(2);
   }
+
+  @Test
+  void anEligibleReplicaStillLeadsAfterTheFeatureIsSwitchedOff() {
+    fixture.registerBrokers(1, 2);
+    fixture.create(ControllerFixture.topic("t", 1, 2));
+    fixture
+        .controller
+        .image()
+        .brokers()
+        .forEach(
+            (id, it) ->
+                fixture.run(
+                    new Command.BrokerHeartbeat(
+                        ControllerFixture.heartbeat(id, it.epoch()).wantFence(true))));
+    assertThat(
+            update("eligible.leader.replicas.version", 0, FeatureUpdate.SAFE_DOWNGRADE).errorCode())
+        .isZero();
+    fixture.registerBrokers(1, 2);
+    assertThat(fixture.controller.image().topics().find("t").partition(0).leader()).isEqualTo(2);
+  }
 }

@@ -71,7 +71,9 @@ public record ListenerView(ClusterImage image, String listener, Set<TopicPartiti
     PartitionImage partition = topic.partitions().get(index);
     // Most of the time there are none, and an answer may have many thousand partitions.
     boolean isOffline =
-        !offline.isEmpty() && offline.contains(new TopicPartition(topic.name(), index));
+        !offline.isEmpty()
+            && partition.replicas().size() == 1
+            && offline.contains(new TopicPartition(topic.name(), index));
     return isOffline
         ? new PartitionView(NONE, ErrorCode.LEADER_NOT_AVAILABLE, partition.replicas())
         : new PartitionView(
@@ -101,8 +103,19 @@ public record ListenerView(ClusterImage image, String listener, Set<TopicPartiti
         : ErrorCode.LEADER_NOT_AVAILABLE;
   }
 
-  /** The replicas whose broker does not work. */
+  /** The replicas whose broker or disk does not work. */
   private List<Integer> offlineReplicas(PartitionImage partition) {
-    return partition.replicas().stream().filter(id -> !isWorking(id)).toList();
+    return partition.replicas().stream()
+        .filter(id -> !isWorking(id) || isOnFailedDisk(partition, id))
+        .toList();
+  }
+
+  /** One that is in sync is not, whatever directory was last noted for it. */
+  private boolean isOnFailedDisk(PartitionImage partition, int replica) {
+    if (partition.isr().contains(replica)) {
+      return false;
+    }
+    BrokerRegistration broker = image.brokers().get(replica);
+    return broker != null && broker.lacksDirectory(partition.replicaSet().directoryOf(replica));
   }
 }

@@ -12,6 +12,9 @@ import io.barnabas.metadata.image.ReplicaSet;
 import io.barnabas.protocol.message.CreateTopicsRequest;
 import io.barnabas.protocol.message.CreateTopicsRequest.CreatableReplicaAssignment;
 import io.barnabas.protocol.message.CreateTopicsRequest.CreatableTopic;
+import io.barnabas.protocol.message.MetadataRequest;
+import io.barnabas.protocol.message.MetadataResponse;
+import io.barnabas.protocol.message.MetadataResponse.MetadataResponsePartition;
 import io.barnabas.protocol.primitive.Uuid;
 import java.nio.file.Path;
 import java.util.List;
@@ -65,6 +68,11 @@ class ReplicaDirectoriesTest {
     return partitions().stream().map(it -> it.replicaSet().directoryOf(1)).toList();
   }
 
+  private MetadataResponsePartition secondAsToldBy(int broker) {
+    MetadataResponse answer = cluster.connect(broker).ask(9, new MetadataRequest().topics(null));
+    return answer.topics().getFirst().partitions().get(1);
+  }
+
   private void failSecondDisk() {
     cluster.volume(1).setFaults(it -> it.path().startsWith(SECOND) ? Fault.FAIL : Fault.NONE);
   }
@@ -78,6 +86,8 @@ class ReplicaDirectoriesTest {
         .extracting(PartitionImage::isr)
         .containsExactly(List.of(1, 2), List.of(2));
     assertThat(image.brokers().get(1).logDirs()).hasSize(1);
+    cluster.await(() -> secondAsToldBy(1).leaderId() == 2);
+    assertThat(secondAsToldBy(2).offlineReplicas()).containsExactly(1);
     cluster.volume(1).setFaults(FaultPlan.NONE);
     cluster.await(
         () -> partitions().get(1).leader() == 1 && image.brokers().get(1).logDirs().size() == 2);
