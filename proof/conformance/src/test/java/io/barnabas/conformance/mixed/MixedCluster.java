@@ -93,6 +93,7 @@ final class MixedCluster implements AutoCloseable {
 
   /** The configuration names the voters. */
   MixedCluster withFixedVoters() {
+    set("controller.quorum.bootstrap.servers", "");
     return set(
         "controller.quorum.voters",
         controllers.entrySet().stream()
