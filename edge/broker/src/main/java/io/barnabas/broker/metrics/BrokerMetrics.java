@@ -1,5 +1,6 @@
 package io.barnabas.broker.metrics;
 
+import io.barnabas.broker.cluster.ActiveController;
 import io.barnabas.broker.cluster.ClusterMember;
 import io.barnabas.broker.coordinator.HostedCoordinators;
 import io.barnabas.broker.partition.ShardPartitions;
@@ -29,7 +30,7 @@ import java.util.stream.Collectors;
 /** Adds up what all shards count, when somebody asks. */
 public final class BrokerMetrics {
   private final int nodeId;
-  private final boolean isController;
+  private volatile boolean isController;
   private final ClusterMember member;
   private final HostedCoordinators<GroupCoordinator> groups;
   private final GroupCounters groupCounters;
@@ -42,7 +43,12 @@ public final class BrokerMetrics {
       HostedCoordinators<GroupCoordinator> groups,
       GroupCounters groupCounters) {
     this.nodeId = config.nodeId();
-    this.isController = config.cluster().isController();
+    if (member.controller() instanceof ActiveController active) {
+      isController = active.own().isLeading();
+      active.own().addLeadershipListener(isLeading -> isController = isLeading);
+    } else {
+      isController = true;
+    }
     this.member = member;
     this.groups = groups;
     this.groupCounters = groupCounters;

@@ -25,7 +25,7 @@ final class ClusterCount {
   /**
    * Counts what the image has.
    *
-   * @param isController whether the one controller of the cluster is in this process
+   * @param isController whether the active controller of the cluster is in this process
    * @param offline partitions of this broker whose logs can't be had
    */
   static ClusterFigures of(ClusterImage image, int nodeId, boolean isController, int offline) {
