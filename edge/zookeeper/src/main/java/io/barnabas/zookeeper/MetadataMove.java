@@ -33,6 +33,7 @@ import java.util.stream.Stream;
 public final class MetadataMove {
   private static final String NOTE = "/barnabas/move";
   private static final String TO_KRAFT = "kraft";
+  private static final String ARRIVED = "arrived";
   private static final int NO_BROKER = -1;
 
   private final Znodes znodes;
@@ -104,8 +105,12 @@ public final class MetadataMove {
    */
   public boolean in(Copy copy) {
     Json note = note(znodes);
-    if (!note.has("to") && Admission.clusterId(znodes).isPresent()) {
+    if (note.has(ARRIVED)) {
       return true;
+    }
+    if (!note.has("to") && Admission.clusterId(znodes).isPresent()) {
+      throw new MetadataStoreException(
+          "This ZooKeeper has metadata of the cluster that this tool has not moved, and they may be stale: name a new chroot");
     }
     Election won = win();
     Set<Integer> nodes = new TreeSet<>(note.numbers("nodes"));
@@ -115,7 +120,7 @@ public final class MetadataMove {
     List<Integer> voters = note(znodes).numbers("voters");
     boolean isComplete = 2 * voters.stream().filter(nodes::contains).count() > voters.size();
     if (isComplete) {
-      znodes.write(List.of(won.guard(), new Change.Delete(NOTE, -1)));
+      write(Json.ofVersion(1).put(ARRIVED, true), won);
     }
     return isComplete;
   }

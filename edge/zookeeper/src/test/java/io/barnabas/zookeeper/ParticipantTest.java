@@ -184,6 +184,12 @@ class ParticipantTest {
         .hasOnlyElementsOfTypes(FeatureLevelRecord.class, PartitionRecord.class);
   }
 
+  @Test
+  void whatKafkasOwnMigrationHasLeftIsNotTakenForCurrent() {
+    assertThatThrownBy(() -> moveIn(new MetadataMove.Copy(0, image(), 1, Set.of(0))))
+        .hasMessageContaining("name a new chroot");
+  }
+
   private ClusterImage moveOut() {
     first.session().close();
     try (Znodes znodes = ensemble.connect()) {

@@ -4,6 +4,7 @@ import io.barnabas.broker.takeover.ZooKeeperCluster;
 import io.barnabas.cli.UsageException;
 import io.barnabas.client.ClientException;
 import io.barnabas.environment.real.NioVolume;
+import io.barnabas.log.directory.MetaProperties;
 import io.barnabas.metadata.config.BrokerConfig;
 import io.barnabas.metadata.config.ZooKeeperSettings;
 import io.barnabas.metadata.image.ClusterImage;
@@ -11,6 +12,7 @@ import io.barnabas.metadata.takeover.Finding;
 import io.barnabas.zookeeper.Survey;
 import io.barnabas.zookeeper.session.Znodes;
 import java.io.PrintStream;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
@@ -60,6 +62,11 @@ record ZooKeeperCheck(PrintStream out, Path file, BrokerConfig config) {
     out.println("  groups with their committed offsets (__consumer_offsets)");
     PlanReport report = new PlanReport(out);
     report.list("In " + file + ":", config.warnings());
+    report.list(
+        "No broker has used these log.dirs; their replicas begin empty (Kafka's default is /tmp/kafka-logs):",
+        config.storage().logDirs().stream()
+            .filter(it -> !Files.exists(Path.of(it, MetaProperties.FILE_NAME)))
+            .toList());
     report.list("Kept, as far as it goes:", texts(survey, Finding.Weight.KEPT));
     report.list(
         "Not taken along (ZooKeeper still has it):", texts(survey, Finding.Weight.LEFT_BEHIND));

@@ -15,6 +15,8 @@ final class ClientSettings {
     if (config.getProperty(ZKClientConfig.JUTE_MAXBUFFER) == null) {
       config.setProperty(ZKClientConfig.JUTE_MAXBUFFER, Integer.toString(MAX_ANSWER_BYTES));
     }
+    // Else the client refuses to log in by DIGEST-MD5, which is what Kafka's guides set up.
+    config.setProperty("zookeeper.fips-mode", System.getProperty("zookeeper.fips-mode", "false"));
     if (!settings.tls().isEmpty()) {
       config.setProperty(ZKClientConfig.SECURE_CLIENT, "true");
       config.setProperty(

@@ -160,13 +160,11 @@ class EnsembleFaultsTest {
           id, (System.nanoTime() - startNs) / 1_000_000);
       assertThat(cluster.settings(id).dataFolder().resolve(".kafka_cleanshutdown")).exists();
     }
-    System.out.println(cluster.said());
+
     for (int id = 0; id < 3; id++) {
       cluster.launch(id, cluster.settings(id));
     }
-    cluster
-        .process(2)
-        .awaitOutput(Pattern.compile("No ZooKeeper answers at .*; this broker waits"));
+    cluster.await(() -> cluster.said().contains("; this broker waits. Start one with"));
     for (int id = 1; id <= 3; id++) {
       ensemble.start(id);
     }

@@ -86,7 +86,12 @@ final class Installation implements AutoCloseable {
   Admin admin() {
     return Admin.create(
         Map.<String, Object>of(
-            "bootstrap.servers", bootstrapServers(), "request.timeout.ms", 10_000));
+            "bootstrap.servers",
+            bootstrapServers(),
+            "request.timeout.ms",
+            10_000,
+            "metadata.max.age.ms",
+            2_000));
   }
 
   void launch(int id, BrokerSettings with) throws IOException {
@@ -137,17 +142,18 @@ final class Installation implements AutoCloseable {
       }
       LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(100));
     }
-    throw new AssertionError("It has not come to be. The brokers say:\n" + said(), last);
+    System.out.println(said());
+    throw new AssertionError("It has not come to be", last);
   }
 
-  /** The output of all brokers, without the lines about single partitions. */
+  /** The output of all brokers, without the lines about single topics. */
   String said() {
     List<String> lines = new ArrayList<>();
     try {
       for (BrokerProcess process : processes.values()) {
         lines.add("--- " + process.broker().bootstrapServers());
         process.stdout().stream()
-            .filter(it -> !it.contains(" leads in epoch "))
+            .filter(it -> !it.contains(" leads in epoch ") && !it.contains("AuditLog"))
             .forEach(lines::add);
         lines.addAll(process.stderr());
       }

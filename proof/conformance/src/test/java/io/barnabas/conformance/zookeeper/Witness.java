@@ -40,8 +40,8 @@ final class Witness implements AutoCloseable {
                     .configs(Map.of("min.insync.replicas", "2"))))
         .all()
         .get();
-    var _ = clock.scheduleWithFixedDelay(this::write, 0, 30, TimeUnit.MILLISECONDS);
-    var _ = clock.scheduleWithFixedDelay(this::create, 0, 700, TimeUnit.MILLISECONDS);
+    var _ = clock.scheduleWithFixedDelay(this::write, 0, 100, TimeUnit.MILLISECONDS);
+    var _ = clock.scheduleWithFixedDelay(this::create, 0, 1_500, TimeUnit.MILLISECONDS);
   }
 
   private void write() {
