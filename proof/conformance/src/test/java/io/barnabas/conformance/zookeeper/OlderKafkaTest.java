@@ -18,6 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 /**
  * Barnabas takes over clusters of Apache Kafka with their configurations, ZooKeeper and folders.
  */
+@Tag("long")
 @Timeout(400)
 class OlderKafkaTest {
   @TempDir Path folder;
@@ -28,7 +29,6 @@ class OlderKafkaTest {
   }
 
   @Test
-  @Tag("long")
   void soIsOneOfKafka39() throws Exception {
     takeOverAndGiveBack(OldKafka.V3_9);
   }
@@ -58,7 +58,6 @@ class OlderKafkaTest {
   }
 
   @Test
-  @Tag("long")
   void aKilledKafka011IsTakenOverWithItsZooKeeper34() throws Exception {
     Ensemble old = new Ensemble(folder, 1, OldKafka.V0_11.command(List.of(Ensemble.MAIN_CLASS)));
     try (Installation cluster = new Installation(folder, old, 1)) {
