@@ -25,6 +25,7 @@ public final class Balance {
   private final Set<Integer> leaving;
   private final Map<String, PartitionLoad> partitions = new LinkedHashMap<>();
   private final Map<Integer, Double> shares = new TreeMap<>();
+  private final Map<Integer, Long> roomBytes = new TreeMap<>();
   private final Set<String> moved = new HashSet<>();
   private final List<Move> moves = new ArrayList<>();
   private final double totalBytes;
@@ -56,11 +57,16 @@ public final class Balance {
    * The moves, in the order in which they are best made.
    *
    * @param brokers all that work
-   * @param leaving those of them that are to have nothing in the end
+   * @param leaving those that are to have nothing in the end; they may be down
+   * @param roomBytes what more each broker can take, where that is known
    */
   public static List<Move> propose(
-      List<Place> brokers, Set<Integer> leaving, List<PartitionLoad> partitions) {
+      List<Place> brokers,
+      Set<Integer> leaving,
+      List<PartitionLoad> partitions,
+      Map<Integer, Long> roomBytes) {
     Balance balance = new Balance(brokers, leaving, partitions);
+    balance.roomBytes.putAll(roomBytes);
     leaving.forEach(balance::empty);
     while (balance.moveOne()) {
       // The next one is chosen by what is then where.
@@ -91,7 +97,7 @@ public final class Balance {
     for (PartitionLoad partition : List.copyOf(partitions.values())) {
       if (partition.replicas().contains(broker)) {
         staying().stream()
-            .filter(id -> !partition.replicas().contains(id))
+            .filter(id -> canMove(partition, id))
             .min(Comparator.comparing((Integer id) -> !keepsRacks(partition, broker, id)))
             .ifPresent(
                 id -> move(partition, broker, id, "broker %d is to be emptied".formatted(broker)));
@@ -121,11 +127,20 @@ public final class Balance {
 
   private @Nullable PartitionLoad best(int from, int to, double gap) {
     return partitions.values().stream()
-        .filter(it -> it.replicas().contains(from) && !it.replicas().contains(to))
+        .filter(it -> it.replicas().contains(from) && canMove(it, to))
         .filter(it -> !moved.contains(it.toString()) && keepsRacks(it, from, to))
         .filter(it -> share(it) < gap * (1 - TOLERANCE))
         .min(Comparator.comparingDouble(it -> Math.abs(gap - 2 * share(it))))
         .orElse(null);
+  }
+
+  /** A move needs a replica to copy from, and ends only when all that stay are in sync. */
+  private boolean canMove(PartitionLoad partition, int to) {
+    List<Integer> replicas = partition.replicas();
+    return !replicas.contains(to)
+        && partition.bytes() <= roomBytes.getOrDefault(to, Long.MAX_VALUE)
+        && replicas.stream().anyMatch(places::containsKey)
+        && replicas.stream().allMatch(id -> places.containsKey(id) || leaving.contains(id));
   }
 
   private String reason(int from, int to) {
@@ -153,6 +168,7 @@ public final class Balance {
   private void move(PartitionLoad partition, int from, int to, String reason) {
     shares.merge(from, -share(partition), Double::sum);
     shares.merge(to, share(partition), Double::sum);
+    roomBytes.computeIfPresent(to, (_, room) -> room - partition.bytes());
     moved.add(partition.toString());
     change(partition, replaced(partition, from, to), reason);
   }
@@ -177,7 +193,9 @@ public final class Balance {
   private void shareLeads() {
     Map<Integer, Integer> leads = new TreeMap<>();
     staying().forEach(id -> leads.put(id, 0));
-    partitions.values().forEach(it -> leads.merge(it.replicas().getFirst(), 1, Integer::sum));
+    partitions
+        .values()
+        .forEach(it -> leads.computeIfPresent(it.replicas().getFirst(), (_, count) -> count + 1));
     boolean isChanging = true;
     while (isChanging) {
       isChanging = false;

@@ -48,7 +48,7 @@ class BalanceTest {
   @Test
   void aBrokerThatJoinsGetsItsShare() {
     List<PartitionLoad> before = equalOnes(12, List.of(1, 2));
-    List<Move> moves = Balance.propose(brokers(3, 0), Set.of(), before);
+    List<Move> moves = Balance.propose(brokers(3, 0), Set.of(), before, Map.of());
     List<PartitionLoad> after = after(before, moves);
     for (int broker = 1; broker <= 3; broker++) {
       assertThat(bytesOn(broker, after)).isBetween(7 * GB, 9 * GB);
@@ -63,15 +63,48 @@ class BalanceTest {
     List<PartitionLoad> before = new ArrayList<>();
     List<List<Integer>> replicas = ReplicaSpread.over(brokers(4, 0), 40, 3, 0);
     replicas.forEach(it -> before.add(new PartitionLoad("t", before.size(), it, GB, 1_000)));
-    assertThat(Balance.propose(brokers(4, 0), Set.of(), before)).isEmpty();
+    assertThat(Balance.propose(brokers(4, 0), Set.of(), before, Map.of())).isEmpty();
   }
 
   @Test
   void aBrokerThatLeavesGivesAllAway() {
     List<PartitionLoad> before = equalOnes(9, List.of(1, 2, 3));
-    List<Move> moves = Balance.propose(brokers(4, 0), Set.of(2), before);
+    List<Move> moves = Balance.propose(brokers(4, 0), Set.of(2), before, Map.of());
     assertThat(bytesOn(2, after(before, moves))).isZero();
     assertThat(bytesOn(4, after(before, moves))).isEqualTo(9 * GB);
+  }
+
+  @Test
+  void busyPartitionsArePartedThoughTheDisksAreEven() {
+    List<PartitionLoad> before =
+        IntStream.range(0, 8)
+            .mapToObj(i -> new PartitionLoad("t", i, List.of(1 + i / 4), GB, i < 2 ? 1_000_000 : 0))
+            .toList();
+
+    List<PartitionLoad> after =
+        after(before, Balance.propose(brokers(2, 0), Set.of(), before, Map.of()));
+
+    assertThat(after)
+        .filteredOn(it -> it.bytesPerSecond() > 0)
+        .flatExtracting(PartitionLoad::replicas)
+        .containsExactlyInAnyOrder(1, 2);
+    assertThat(bytesOn(1, after)).isEqualTo(4 * GB);
+  }
+
+  @Test
+  void aBrokerGetsNoMoreThanItHasRoomFor() {
+    List<PartitionLoad> before = equalOnes(12, List.of(1, 2));
+    List<Move> moves = Balance.propose(brokers(3, 0), Set.of(), before, Map.of(3, 2 * GB + 1));
+    assertThat(bytesOn(3, after(before, moves))).isEqualTo(2 * GB);
+  }
+
+  @Test
+  void whatABrokerHasThatIsDownMovesOnlyIfThatLeaves() {
+    List<PartitionLoad> before = equalOnes(6, List.of(1, 9));
+    assertThat(Balance.propose(brokers(3, 0), Set.of(), before, Map.of())).isEmpty();
+    assertThat(
+            bytesOn(9, after(before, Balance.propose(brokers(3, 0), Set.of(9), before, Map.of()))))
+        .isZero();
   }
 
   /** Whatever the cluster looks like, nothing gets worse and no replica is lost. */
@@ -88,7 +121,8 @@ class BalanceTest {
             new PartitionLoad(
                 "t", i, ids.subList(0, 1 + random.nextInt(3)), random.nextLong(9 * GB), 0));
       }
-      List<PartitionLoad> after = after(before, Balance.propose(brokers, Set.of(), before));
+      List<PartitionLoad> after =
+          after(before, Balance.propose(brokers, Set.of(), before, Map.of()));
       assertThat(spread(brokers, after))
           .as("seed " + seed)
           .isLessThanOrEqualTo(spread(brokers, before));

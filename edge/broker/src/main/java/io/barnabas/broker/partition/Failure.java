@@ -1,5 +1,6 @@
 package io.barnabas.broker.partition;
 
+import io.barnabas.metadata.store.NotLeaderException;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.RefusedException;
 import java.util.concurrent.CompletionException;
@@ -26,6 +27,8 @@ public record Failure(ErrorCode error, @Nullable String message) {
   public static Failure of(Throwable failure) {
     return switch (causeOf(failure)) {
       case RefusedException refused -> new Failure(refused.error(), refused.getMessage());
+      case NotLeaderException deposed ->
+          new Failure(ErrorCode.NOT_CONTROLLER, deposed.getMessage());
       case Throwable defect -> {
         log.error("A request failed", defect);
         yield new Failure(ErrorCode.UNKNOWN_SERVER_ERROR, "the broker failed; its log says more");

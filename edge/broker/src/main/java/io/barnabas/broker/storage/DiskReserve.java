@@ -9,11 +9,13 @@ import io.barnabas.log.directory.DiskSpace;
  * @param bytes {@code log.disk.reserve.bytes}; -1 for a hundredth of the file system, at most 1 GiB
  */
 public record DiskReserve(long bytes) {
+  public static final DiskReserve DEFAULT = new DiskReserve(-1);
+
   private static final long MAX_DEFAULT_BYTES = 1L << 30;
   private static final int DEFAULT_SHARE = 100;
 
   /** Bytes that producers may still write. */
-  long allowed(DiskSpace room) {
+  public long allowed(DiskSpace room) {
     long kept = bytes >= 0 ? bytes : Math.min(MAX_DEFAULT_BYTES, room.totalBytes() / DEFAULT_SHARE);
     return Math.max(0, room.usableBytes() - kept);
   }

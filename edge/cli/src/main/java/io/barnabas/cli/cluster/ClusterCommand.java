@@ -2,6 +2,14 @@ package io.barnabas.cli.cluster;
 
 import io.barnabas.cli.Console;
 import io.barnabas.cli.UsageException;
+import io.barnabas.cli.cluster.balance.BalanceCommand;
+import io.barnabas.cli.cluster.hosts.DistributeCommand;
+import io.barnabas.cli.cluster.hosts.JoinCommand;
+import io.barnabas.cli.cluster.hosts.LeaveCommand;
+import io.barnabas.cli.cluster.hosts.RollingRestartCommand;
+import io.barnabas.cli.cluster.hosts.StartCommand;
+import io.barnabas.cli.cluster.hosts.StatusCommand;
+import io.barnabas.cli.cluster.hosts.StopCommand;
 import java.util.concurrent.Callable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -11,16 +19,23 @@ import picocli.CommandLine.Command;
 public final class ClusterCommand implements Callable<Integer> {
   private ClusterCommand() {}
 
-  /** The command with its subcommand. */
+  /** The command with its subcommands. */
   public static CommandLine create(Console console) {
     return new CommandLine(new ClusterCommand())
         .addSubcommand(new TryCommand(console))
+        .addSubcommand(new DistributeCommand(console))
+        .addSubcommand(new StartCommand(console))
+        .addSubcommand(new StopCommand(console))
+        .addSubcommand(new StatusCommand(console))
+        .addSubcommand(new RollingRestartCommand(console))
         .addSubcommand(new BalanceCommand(console))
+        .addSubcommand(new JoinCommand(console))
         .addSubcommand(new LeaveCommand(console));
   }
 
   @Override
   public Integer call() {
-    throw new UsageException("say what to do: try, balance or leave");
+    throw new UsageException(
+        "say what to do: try, distribute, start, stop, status, rolling-restart, balance, join or leave");
   }
 }

@@ -24,7 +24,7 @@ import picocli.CommandLine.Option;
     name = "describe",
     versionProvider = ToolVersion.class,
     description = "Show the state of the quorum, or how far each node has come.")
-final class DescribeAction implements Runnable {
+public final class DescribeAction implements Runnable {
   private static final byte BROKERS = 1;
   private static final byte CONTROLLERS = 2;
 
@@ -68,7 +68,8 @@ final class DescribeAction implements Runnable {
     }
   }
 
-  private static DescribeQuorumRequest question() {
+  /** Asks for the state of the quorum. */
+  public static DescribeQuorumRequest question() {
     return new DescribeQuorumRequest()
         .topics(
             List.of(

@@ -9,7 +9,6 @@ import io.barnabas.client.metadata.PartitionView;
 import io.barnabas.client.metadata.TopicView;
 import io.barnabas.protocol.ErrorCode;
 import java.io.PrintStream;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
@@ -58,6 +57,7 @@ final class Moves {
     }
     requireBrokers(plan);
     SortedMap<TopicPartition, List<Integer>> current = current(plan.replicas().keySet());
+    Disks.of(cluster).requireRoom(current, plan.replicas());
     out.printf(
         "Current partition replica assignment%n%n%s%n%nSave this to use as the"
             + " --reassignment-json-file option during rollback%n",
@@ -110,8 +110,8 @@ final class Moves {
               (partition, wanted) ->
                   moves.merge(
                       partition,
-                      move(current.getOrDefault(partition, List.of()), wanted),
-                      (known, _) -> move(sources(known), wanted)));
+                      PartitionMove.between(current.getOrDefault(partition, List.of()), wanted),
+                      (known, _) -> PartitionMove.between(known.origin(), wanted)));
       throttles.limit(moves, terms.bytesPerSecond());
       out.println("The inter-broker throttle limit was set to " + terms.bytesPerSecond() + " B/s");
     }
@@ -124,17 +124,6 @@ final class Moves {
               + terms.directoryBytesPerSecond()
               + " B/s");
     }
-  }
-
-  private static List<Integer> sources(PartitionMove known) {
-    return known.replicas().stream().filter(id -> !known.adding().contains(id)).toList();
-  }
-
-  private static PartitionMove move(List<Integer> sources, List<Integer> wanted) {
-    List<Integer> adding = wanted.stream().filter(id -> !sources.contains(id)).toList();
-    List<Integer> all = new ArrayList<>(sources);
-    all.addAll(adding);
-    return new PartitionMove(all, adding, List.of());
   }
 
   /** The brokers of partitions that must exist. */

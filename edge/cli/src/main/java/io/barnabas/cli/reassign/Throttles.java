@@ -1,5 +1,7 @@
 package io.barnabas.cli.reassign;
 
+import static io.barnabas.cli.Patience.patiently;
+
 import io.barnabas.client.Cluster;
 import io.barnabas.client.TopicPartition;
 import io.barnabas.client.admin.ConfigAdmin;
@@ -9,6 +11,7 @@ import io.barnabas.client.admin.PartitionMove;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -21,9 +24,11 @@ public final class Throttles {
   private static final String FOLLOWER_RATE = "follower.replication.throttled.rate";
   private static final String DIRECTORY_RATE = "replica.alter.log.dirs.io.max.bytes.per.second";
 
+  private final Cluster cluster;
   private final ConfigAdmin configs;
 
   public Throttles(Cluster cluster) {
+    this.cluster = cluster;
     this.configs = new ConfigAdmin(cluster);
   }
 
@@ -55,6 +60,7 @@ public final class Throttles {
                 List.of(
                     ConfigChange.set(LEADERS, String.join(",", sides.leaders())),
                     ConfigChange.set(FOLLOWERS, String.join(",", sides.followers())))));
+    brokers.retainAll(cluster.view().nodes().keySet());
     String rate = Long.toString(bytesPerSecond);
     for (int broker : brokers) {
       configs.alter(
@@ -71,7 +77,24 @@ public final class Throttles {
     }
   }
 
-  public void clearBrokers(Collection<Integer> brokers) {
+  /** Lifts what {@link #limit} has set, on the brokers that are in service. */
+  public void lift(Collection<TopicPartition> partitions) {
+    patiently(
+        cluster,
+        () -> {
+          Set<String> existing = cluster.describeAllTopics().topics().keySet();
+          clearTopics(
+              partitions.stream()
+                  .map(TopicPartition::topic)
+                  .distinct()
+                  .filter(existing::contains)
+                  .toList());
+          clearBrokers(cluster.view().nodes().keySet());
+          return true;
+        });
+  }
+
+  void clearBrokers(Collection<Integer> brokers) {
     for (int broker : brokers) {
       configs.alter(
           broker(broker),
@@ -82,7 +105,7 @@ public final class Throttles {
     }
   }
 
-  public void clearTopics(Collection<String> topics) {
+  void clearTopics(Collection<String> topics) {
     for (String topic : topics) {
       configs.alter(
           ConfigResource.topic(topic),

@@ -17,11 +17,36 @@ import java.util.Map;
  *
  * @param ports for each port that guides name, the free one that is typed in its place
  */
-record Terminal(Path home, Map<Integer, Integer> ports) implements AutoCloseable {
+public record Terminal(Path home, Map<Integer, Integer> ports) implements AutoCloseable {
   static Terminal inNewArchive(Path folder, Map<Integer, Integer> ports)
       throws IOException, InterruptedException {
     return new Terminal(
         Archive.unpack(Archive.made().getFirst(), folder).home().toRealPath(), ports);
+  }
+
+  /**
+   * The same files, but the runtime and the jars are links: for tests that copy them often.
+   * Processes are not told by their Java then, and whoever starts one ends it.
+   */
+  public static Terminal withSharedRuntime(Path home, Map<Integer, Integer> ports)
+      throws IOException {
+    Terminal terminal = new Terminal(Files.createDirectories(home), ports);
+    terminal
+        .begin(
+            """
+        set -e; checkout='%s'; assembly=$checkout/edge/cli/target/assembly
+        "$checkout/bin/barnabas" --version
+        cp -a "$checkout/bin" "$checkout/config" .; cp -Rs "$assembly/libs" .
+        ln -s "$assembly/runtime" runtime; touch libs/complete
+        """
+                .formatted(Archive.checkout().home()))
+        .awaitExit(0);
+    return terminal;
+  }
+
+  /** Types a line, and does not wait for it. */
+  public Job begin(String line) {
+    return Job.begin(home, withFreePorts(line));
   }
 
   /** Types a line, whatever comes of it. */
@@ -34,7 +59,7 @@ record Terminal(Path home, Map<Integer, Integer> ports) implements AutoCloseable
   }
 
   /** Types a line that has to succeed. */
-  String output(String line) {
+  public String output(String line) {
     Command result = typed(line);
     assertThat(result.exitCode()).as("%s: %s", line, result).isZero();
     return result.output();

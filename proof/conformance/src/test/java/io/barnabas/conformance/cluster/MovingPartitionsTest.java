@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.barnabas.cli.Console;
 import io.barnabas.cli.Tool;
+import io.barnabas.cli.configs.ConfigsCommand;
 import io.barnabas.cli.election.LeaderElectionCommand;
 import io.barnabas.cli.reassign.ReassignPartitionsCommand;
 import io.barnabas.conformance.broker.Broker;
@@ -25,8 +26,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
@@ -106,6 +109,20 @@ class MovingPartitionsTest {
 
   /** What a tool of ours prints, run in this process. */
   private static String ours(Tool.ToolFactory tool, String... arguments) {
+    Command run = run(tool, arguments);
+    assertThat(run.exitCode()).as(run.errors()).isZero();
+    return run.output();
+  }
+
+  /** Why a plan is not carried out. */
+  private static String refusalOf(String plan) {
+    Command run =
+        run(ReassignPartitionsCommand::new, "--execute", "--reassignment-json-file", plan);
+    assertThat(run.exitCode()).isOne();
+    return run.errors();
+  }
+
+  private static Command run(Tool.ToolFactory tool, String... arguments) {
     ByteArrayOutputStream out = new ByteArrayOutputStream();
     ByteArrayOutputStream err = new ByteArrayOutputStream();
     Console console =
@@ -114,8 +131,8 @@ class MovingPartitionsTest {
             new PrintStream(out, true, StandardCharsets.UTF_8),
             new PrintStream(err, true, StandardCharsets.UTF_8));
     int exitCode = Tool.run(tool, console, connected(arguments).toArray(String[]::new));
-    assertThat(exitCode).as(err.toString(StandardCharsets.UTF_8)).isZero();
-    return out.toString(StandardCharsets.UTF_8);
+    return new Command(
+        exitCode, out.toString(StandardCharsets.UTF_8), err.toString(StandardCharsets.UTF_8));
   }
 
   private static String kafkas(String tool, String... arguments) throws IOException {
@@ -176,6 +193,50 @@ class MovingPartitionsTest {
         .isEqualTo(kafkas("LeaderElectionCommand", elect));
     assertThat(read("moved"))
         .isEqualTo(IntStream.range(0, 2 * RECORDS).mapToObj(i -> "value " + i).toList());
+  }
+
+  @Test
+  void badPlansAreRefusedAndASlowOneIsCancelled() throws IOException {
+    try (OfficialAdmin admin = admin();
+        OfficialProducer producer = Clients.newest(broker()).producer()) {
+      admin.createAssignedTopic("slow", Map.of(0, List.of(1, 2)));
+      producer.send(Collections.nCopies(8, Outgoing.of("slow", 0, null, "x".repeat(600_000))));
+    }
+    assertThat(refusalOf(plan("slow", "1,,"))).contains("slow.json", "JSON");
+    assertThat(refusalOf(plan("slow", "1,9"))).contains("Unknown broker id 9");
+    assertThat(refusalOf(plan("slow", "1,1"))).contains("duplicate entries");
+    assertThat(refusalOf(plan("absent", "1"))).contains("absent-0");
+
+    String file = "--reassignment-json-file=" + plan("slow", "1,3");
+    ours(ReassignPartitionsCommand::new, "--execute", file, "--throttle=1000");
+    assertThat(ours(ReassignPartitionsCommand::new, "--list"))
+        .contains("slow-0: replicas: 1,3,2. adding: 3. removing: 2.");
+    assertThat(refusalOf(plan("slow", "2,3")))
+        .contains("there is an existing partition assignment");
+    assertThat(ours(ReassignPartitionsCommand::new, "--cancel", file))
+        .contains("Successfully cancelled");
+
+    String fewer = plan("slow", "2");
+    ours(ReassignPartitionsCommand::new, "--execute", "--reassignment-json-file", fewer);
+    awaitCompletion("slow", fewer);
+    assertThat(read("slow")).hasSize(8);
+  }
+
+  @Test
+  void aBrokersOwnConfigIsChangedThroughAnother() {
+    ours(
+        ConfigsCommand::new,
+        "--entity-type=brokers",
+        "--entity-name=3",
+        "--alter",
+        "--add-config=log.retention.ms=99999999");
+    Supplier<String> all = () -> ours(ConfigsCommand::new, "--entity-type=brokers", "--describe");
+    Eventually.holds(
+        () ->
+            all.get()
+                .matches(
+                    "(?s).*broker 2 are:\\s+Dynamic.*broker 3 are:\\s+log.retention.ms=99999999.*"),
+        all);
   }
 
   private static List<String> read(String topic) {

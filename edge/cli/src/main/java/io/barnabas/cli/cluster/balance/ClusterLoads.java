@@ -1,16 +1,18 @@
-package io.barnabas.cli.cluster;
+package io.barnabas.cli.cluster.balance;
 
+import static io.barnabas.cli.Patience.patiently;
+
+import io.barnabas.cli.reassign.Disks;
 import io.barnabas.client.Cluster;
 import io.barnabas.client.TopicPartition;
-import io.barnabas.client.admin.LogDir;
-import io.barnabas.client.admin.LogDirAdmin;
+import io.barnabas.client.admin.PartitionMove;
+import io.barnabas.client.admin.ReassignmentAdmin;
 import io.barnabas.client.metadata.PartitionView;
 import io.barnabas.client.metadata.TopicView;
 import io.barnabas.metadata.placement.PartitionLoad;
 import io.barnabas.metadata.placement.ReplicaSpread.Place;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
@@ -25,42 +27,32 @@ record ClusterLoads(Cluster cluster) {
   }
 
   /**
-   * Looks twice at all partitions.
+   * Looks twice at all partitions. One that is being moved counts where it is going.
    *
    * @param between the time between the two looks, in which what is written is counted
    */
   List<PartitionLoad> measure(Duration between) throws InterruptedException {
-    Map<TopicPartition, Long> before = sizes();
+    Map<TopicPartition, Long> before = Disks.of(cluster).sizeBytes();
     Thread.sleep(between);
-    Map<TopicPartition, Long> after = sizes();
+    Map<TopicPartition, Long> after = Disks.of(cluster).sizeBytes();
+    Map<TopicPartition, PartitionMove> ongoing =
+        patiently(cluster, new ReassignmentAdmin(cluster)::ongoing);
     List<PartitionLoad> loads = new ArrayList<>();
     for (TopicView topic : cluster.describeAllTopics().allTopics()) {
       for (PartitionView one : topic.partitions()) {
         TopicPartition name = new TopicPartition(topic.name(), one.index());
+        PartitionMove move = ongoing.get(name);
         long bytes = after.getOrDefault(name, 0L);
         long written = Math.max(0, bytes - before.getOrDefault(name, bytes));
         loads.add(
             new PartitionLoad(
                 topic.name(),
                 one.index(),
-                one.replicas(),
+                move == null ? one.replicas() : move.goal(),
                 bytes,
                 written * 1_000 / Math.max(1, between.toMillis())));
       }
     }
     return loads;
-  }
-
-  private Map<TopicPartition, Long> sizes() {
-    LogDirAdmin admin = new LogDirAdmin(cluster);
-    Map<TopicPartition, Long> sizes = new HashMap<>();
-    for (int broker : List.copyOf(cluster.view().nodes().keySet())) {
-      for (LogDir directory : admin.describe(broker)) {
-        directory
-            .replicas()
-            .forEach(replica -> sizes.merge(replica.partition(), replica.sizeBytes(), Math::max));
-      }
-    }
-    return sizes;
   }
 }

@@ -1,10 +1,8 @@
-package io.barnabas.cli.cluster;
+package io.barnabas.cli.cluster.balance;
 
 import io.barnabas.cli.ConnectionOptions;
 import io.barnabas.cli.Console;
 import io.barnabas.client.Cluster;
-import io.barnabas.metadata.placement.Move;
-import java.util.List;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -26,7 +24,7 @@ import picocli.CommandLine.Option;
       "  barnabas cluster balance --bootstrap-server localhost:9092",
       "  barnabas cluster balance --bootstrap-server localhost:9092 --execute"
     })
-final class BalanceCommand implements Callable<Integer> {
+public final class BalanceCommand implements Callable<Integer> {
   private final Console console;
   @Mixin private final ConnectionOptions connection = new ConnectionOptions();
   @Mixin private final MoveOptions options = new MoveOptions();
@@ -34,22 +32,20 @@ final class BalanceCommand implements Callable<Integer> {
   @Option(names = "--execute", description = "Carry the moves out, and wait for them.")
   private boolean execute;
 
-  BalanceCommand(Console console) {
+  public BalanceCommand(Console console) {
     this.console = console;
   }
 
   @Override
   public Integer call() throws InterruptedException {
     try (Cluster cluster = connection.cluster()) {
-      List<Move> moves = options.propose(cluster, Set.of());
-      if (moves.isEmpty()) {
-        console.out().println("The cluster is balanced: nothing to move.");
-        return 0;
-      }
-      MoveOptions.explain(console, moves);
+      cluster.refresh();
+      Balancing balancing = options.balancing(cluster, console, Set.of());
       if (execute) {
-        options.carryOut(cluster, console, moves, Set.of());
+        balancing.carryOut();
         console.out().println("The cluster is balanced.");
+      } else if (balancing.propose().isEmpty()) {
+        console.out().println("The cluster is balanced: nothing to move.");
       } else {
         console.out().println("Nothing is moved yet: --execute does it.");
       }

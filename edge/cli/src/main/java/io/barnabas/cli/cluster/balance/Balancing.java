@@ -1,0 +1,66 @@
+package io.barnabas.cli.cluster.balance;
+
+import io.barnabas.cli.reassign.Disks;
+import io.barnabas.client.Cluster;
+import io.barnabas.metadata.placement.Balance;
+import io.barnabas.metadata.placement.Move;
+import io.barnabas.metadata.placement.PartitionLoad;
+import java.io.PrintStream;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/** Plans moves, explains them, carries them out, and plans anew when a broker goes away. */
+public final class Balancing {
+  private static final double MB = 1e6;
+
+  private final Cluster cluster;
+  private final MoveSteps steps;
+  private final Set<Integer> leaving;
+  private final Duration watch;
+  private final PrintStream out;
+
+  Balancing(
+      Cluster cluster, MoveSteps steps, Set<Integer> leaving, Duration watch, PrintStream out) {
+    this.cluster = cluster;
+    this.steps = steps;
+    this.leaving = leaving;
+    this.watch = watch;
+    this.out = out;
+  }
+
+  /** Says what is to happen, and why. */
+  List<Move> propose() throws InterruptedException {
+    ClusterLoads loads = new ClusterLoads(cluster);
+    List<PartitionLoad> partitions = loads.measure(watch);
+    Map<Integer, Long> room = Disks.of(cluster).roomBytes();
+    List<Move> moves = Balance.propose(loads.brokers(), leaving, partitions, room);
+    moves.forEach(this::explain);
+    out.flush();
+    return moves;
+  }
+
+  private void explain(Move move) {
+    out.printf(
+        "%s: %s -> %s%s: %s%n",
+        move.partition(),
+        joined(move.partition().replicas()),
+        joined(move.replicas()),
+        move.copies() ? " (%.1f MB)".formatted(move.partition().bytes() / MB) : "",
+        move.reason());
+  }
+
+  private static String joined(List<Integer> brokers) {
+    return brokers.stream().map(String::valueOf).collect(Collectors.joining(","));
+  }
+
+  /** Returns when all has arrived. */
+  public void carryOut() throws InterruptedException {
+    steps.awaitEarlier();
+    while (!steps.run(propose())) {
+      out.println("Planning anew.");
+    }
+  }
+}

@@ -1,0 +1,80 @@
+package io.barnabas.cli.cluster.hosts;
+
+import io.barnabas.cli.Console;
+import io.barnabas.cli.UsageException;
+import io.barnabas.client.ClientConfig;
+import io.barnabas.client.ClientProperties;
+import io.barnabas.client.Cluster;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+
+/** Parses the options that say which machines a cluster has, and how they are reached. */
+final class HostsOptions {
+  @Option(
+      names = "--hosts",
+      paramLabel = "FILE",
+      description = "The machines, one a line: [user@]host [zookeeper] [setting=value]...")
+  private @Nullable Path hosts;
+
+  @Option(
+      names = "--folder",
+      paramLabel = "PATH",
+      description =
+          "Where Barnabas is on each of them. Default: barnabas-node, in the home folder.")
+  private String folder = "barnabas-node";
+
+  @Option(
+      names = "--ssh",
+      paramLabel = "COMMAND",
+      description = "ssh with options, as 'ssh -p 2222'.")
+  private String ssh = "ssh";
+
+  @Option(
+      names = "--timeout",
+      paramLabel = "SECONDS",
+      description = "How long a node may take to start, stop or catch up. Default: 600.")
+  private int timeoutSeconds = 600;
+
+  @Option(
+      names = "--command-config",
+      paramLabel = "FILE",
+      description = "A properties file with settings for the client.")
+  private @Nullable Path commandConfig;
+
+  Fleet fleet(Console console) {
+    if (hosts == null) {
+      throw new UsageException("--hosts is missing: a file with one host name a line");
+    }
+    Ssh shell = new Ssh(List.of(ssh.strip().split("\\s+", -1)), folder.replaceFirst("^~/", ""));
+    return new Fleet(
+        new HostsFile(new TextFile(hosts)),
+        shell,
+        this::client,
+        Duration.ofSeconds(timeoutSeconds),
+        console.out());
+  }
+
+  private Cluster client(List<Installation> nodes) {
+    if (commandConfig == null && nodes.stream().anyMatch(Installation::isSecured)) {
+      throw new UsageException(
+          "the cluster is secured: --command-config is missing, as config/security/client.properties");
+    }
+    return client(
+        nodes.stream().flatMap(node -> node.address().stream()).collect(Collectors.joining(",")));
+  }
+
+  Cluster client(String brokers) {
+    ClientProperties settings =
+        commandConfig == null
+            ? new ClientProperties(Map.of())
+            : ClientProperties.load(commandConfig);
+    return new Cluster(
+        ClientConfig.from(
+            settings.overriddenBy(Map.of("bootstrap.servers", brokers)), "barnabas-cli"));
+  }
+}

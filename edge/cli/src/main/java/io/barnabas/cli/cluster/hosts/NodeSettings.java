@@ -1,0 +1,168 @@
+package io.barnabas.cli.cluster.hosts;
+
+import io.barnabas.client.ClientException;
+import io.barnabas.metadata.config.BrokerConfig;
+import io.barnabas.metadata.config.Listener;
+import io.barnabas.metadata.config.Listeners;
+import io.barnabas.metadata.config.PropertiesText;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Writes each node's server.properties: what all have in common, and below it the node's id and
+ * addresses. The common listeners give names, protocols and ports.
+ */
+final class NodeSettings {
+  private static final String TITLE =
+      "# Written by barnabas cluster distribute. These lines count over those above.";
+  private static final String CONTROLLER = "CONTROLLER";
+  private static final String PROTOCOLS = "listener.security.protocol.map";
+
+  private final Installation common;
+  private final Listeners listeners;
+  private final List<Seat> seats;
+  private final String zooKeeper;
+
+  /**
+   * @param text of the common settings, or of some node's
+   */
+  NodeSettings(String text, List<Seat> seats, Ensemble ensemble) {
+    this.common = seats.getFirst().node().with(text.split(TITLE, 2)[0].stripTrailing() + "\n");
+    this.listeners = common.config().listeners();
+    this.seats = seats;
+    this.zooKeeper = ensemble.connect(common.setting("zookeeper.connect"));
+    if (listeners.bound().isEmpty()) {
+      throw new ClientException(
+          "the common settings must be a broker's, and these are only a controller's");
+    }
+    if (seats.stream().map(Seat::node).anyMatch(Installation::isAlone)) {
+      throw new ClientException(
+          "a node that was set up as a cluster by itself must become a controller first;"
+              + " see \"From one node to three\" in the README");
+    }
+    if (zooKeeper.isEmpty() && seats.stream().noneMatch(Seat::isController)) {
+      throw new ClientException(
+          "no host is a controller: give one process.roles=broker,controller");
+    }
+  }
+
+  /**
+   * @throws ClientException if the node would not start with them, or would lose its cluster
+   */
+  Installation of(Seat seat) {
+    Installation before = seat.node();
+    if (!before.isNew() && before.setting("zookeeper.connect").isEmpty() != zooKeeper.isEmpty()) {
+      throw new ClientException(
+          seat.host().name()
+              + ": a cluster can't change between ZooKeeper and its own controllers; leave zookeeper.connect as it was");
+    }
+    StringBuilder text = new StringBuilder(commonText()).append('\n').append(TITLE).append('\n');
+    own(seat)
+        .forEach(
+            (name, value) ->
+                text.append(name + "=" + value.replace("\\", "\\\\").replace("\n", "\\n") + "\n"));
+    Installation after = before.with(text.toString());
+    BrokerConfig _ = after.config();
+    return after;
+  }
+
+  /** A broker would warn that the port has no effect beside its own listeners. */
+  private String commonText() {
+    return common.setting("listeners").isEmpty()
+        ? common.settings().replaceAll("(?m)^port *= *", "listeners=PLAINTEXT://:")
+        : common.settings();
+  }
+
+  private Map<String, String> own(Seat seat) {
+    Map<String, String> own = new LinkedHashMap<>();
+    own.put("node.id", Integer.toString(seat.id()));
+    if (!common.setting("broker.id").isEmpty()) {
+      own.put("broker.id", Integer.toString(seat.id()));
+    }
+    own.put("listeners", listenersAt(seat, seat.host().boundName()));
+    own.put("advertised.listeners", listenersAt(seat, seat.host().name()));
+    if (zooKeeper.isEmpty()) {
+      addQuorum(own, seat);
+    } else {
+      own.put("zookeeper.connect", zooKeeper);
+    }
+    own.putAll(seat.host().settings());
+    return own;
+  }
+
+  private String listenersAt(Seat seat, String host) {
+    List<Listener> all = new ArrayList<>();
+    if (!seat.roles().equals("controller")) {
+      all.addAll(listeners.bound());
+    }
+    if (zooKeeper.isEmpty() && seat.isController()) {
+      all.add(controller());
+    }
+    return all.stream()
+        .map(it -> new Listener(it.name(), it.protocol(), host, it.port()).toString())
+        .collect(Collectors.joining(","));
+  }
+
+  private Listener controller() {
+    int lastPort = listeners.bound().stream().mapToInt(Listener::port).max().orElseThrow();
+    Listener made =
+        new Listener(
+            CONTROLLER,
+            listeners.protocolOf(common.config().interBrokerListener()),
+            "",
+            lastPort + 1);
+    return listeners.controllers().stream().findFirst().orElse(made);
+  }
+
+  private void addQuorum(Map<String, String> own, Seat seat) {
+    own.put("process.roles", seat.roles());
+    if (common.config().cluster().hasFixedVoters()) {
+      if (seat.node().isNew() && seat.isController()) {
+        throw new ClientException(
+            "take controller.quorum.voters out of the settings: the controllers follow from the file of hosts");
+      }
+      return;
+    }
+    Listener controller = controller();
+    own.put("controller.listener.names", controller.name());
+    own.put(
+        "controller.quorum.bootstrap.servers",
+        seats.stream()
+            .filter(Seat::isController)
+            .map(it -> it.host().at(controller.port()))
+            .collect(Collectors.joining(",")));
+    own.put("controller.quorum.auto.join.enable", Boolean.toString(seat.isController()));
+    if (listeners.controllers().isEmpty()
+        && controller.protocol() != Listener.SecurityProtocol.PLAINTEXT) {
+      addProtection(own, controller);
+    }
+  }
+
+  /**
+   * The controllers' listener is protected as the one between brokers is: it must be no back door.
+   */
+  private void addProtection(Map<String, String> own, Listener controller) {
+    own.put(
+        PROTOCOLS,
+        Stream.concat(listeners.bound().stream(), Stream.of(controller))
+            .map(it -> it.name() + ":" + it.protocol())
+            .collect(Collectors.joining(",")));
+    String prefix =
+        "listener.name." + common.config().interBrokerListener().toLowerCase(Locale.ROOT) + ".";
+    new TreeMap<>(PropertiesText.parse(common.settings(), List.of()))
+        .forEach(
+            (name, value) -> {
+              if (name.startsWith(prefix)) {
+                own.put("listener.name.controller." + name.substring(prefix.length()), value);
+              } else if (name.equals("sasl.mechanism.inter.broker.protocol")) {
+                own.put("sasl.mechanism.controller.protocol", value);
+              }
+            });
+  }
+}
