@@ -11,6 +11,7 @@ import io.barnabas.protocol.primitive.Uuid;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -42,7 +43,7 @@ public final class LogDirs {
   private final Journals journals;
   private final Placement placement = new Placement();
   private final Map<TopicPartition, String> undecided = new HashMap<>();
-  private final Map<TopicPartition, Path> wishes = new HashMap<>();
+  private final Map<TopicPartition, Path> wishes = new LinkedHashMap<>();
   private Optional<Uuid> metadataDirId = Optional.empty();
   private Function<Path, OptionalLong> usableBytes = _ -> OptionalLong.of(0);
 
@@ -245,7 +246,7 @@ public final class LogDirs {
 
   /** The wishes for logs that are elsewhere; they are forgotten. */
   Map<TopicPartition, Path> takeWishes() {
-    Map<TopicPartition, Path> taken = Map.copyOf(wishes);
+    Map<TopicPartition, Path> taken = new LinkedHashMap<>(wishes);
     wishes.clear();
     return taken;
   }

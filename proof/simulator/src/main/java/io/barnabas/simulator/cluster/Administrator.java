@@ -85,7 +85,7 @@ final class Administrator {
     return chosen;
   }
 
-  private static AlterPartitionReassignmentsRequest reassign(
+  static AlterPartitionReassignmentsRequest reassign(
       SimulatedPartition partition, @Nullable List<Integer> replicas) {
     return new AlterPartitionReassignmentsRequest()
         .topics(

@@ -22,6 +22,7 @@ import org.jspecify.annotations.Nullable;
 /** Runs a controller, a broker or both on a machine of its own, from time to time. */
 final class ClusterNode {
   static final Path ROOT = Path.of("/data");
+  static final Path SECOND_DIRECTORY = Path.of("/data/.second");
 
   /** As whoever starts processes again does it. */
   private static final long RESTART_NS = 50_000_000;

@@ -13,6 +13,7 @@ import io.barnabas.simulator.Violation;
 import io.barnabas.simulator.Watch;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
@@ -40,9 +41,16 @@ final class ClusterRun {
   private final QuorumWitness quorum;
 
   ClusterRun(long seed, ClusterShape shape, Flaws flaws) {
+    this(seed, shape, flaws, Map.of());
+  }
+
+  /**
+   * @param settings of all brokers, beside those of the shape
+   */
+  ClusterRun(long seed, ClusterShape shape, Flaws flaws, Map<String, String> settings) {
     world = new SimulatedWorld(seed);
     patience = new Patience(world, watch, LIMIT);
-    cluster = new SimulatedCluster(world, watch, shape, flaws);
+    cluster = new SimulatedCluster(world, watch, shape, flaws, settings);
     chance = world.randomness().fork();
     clients = new ClusterClients(world, watch);
     quorum = new QuorumWitness(clients, cluster);
@@ -65,7 +73,7 @@ final class ClusterRun {
   }
 
   /** Looks from time to time: after each event it would cost more than the event. */
-  private void require(BooleanSupplier condition, Supplier<String> otherwise) {
+  void require(BooleanSupplier condition, Supplier<String> otherwise) {
     long endNs = world.nowNs() + LIMIT;
     while (!condition.getAsBoolean()) {
       if (world.nowNs() > endNs) {
@@ -146,6 +154,25 @@ final class ClusterRun {
     troubles.end();
     String work = guest.finish();
     return new Outcome(world.trace().hash(), work);
+  }
+
+  /** An operator's tasks, each of which begins amid troubles. */
+  void operationPhase() {
+    Operator operator = new Operator(this, cluster, clients, partitions);
+    amidTroubles(() -> operator.moveLogsTo(ClusterNode.SECOND_DIRECTORY));
+    amidTroubles(operator::leaveAndJoin);
+    amidTroubles(operator::restartAll);
+    amidTroubles(() -> operator.moveLogsTo(ClusterNode.ROOT));
+  }
+
+  private void amidTroubles(Runnable task) {
+    Troubles troubles = new Troubles(world, cluster, quorum);
+    troubles.start();
+    long endNs = world.nowNs() + (800 + chance.nextInt(1_500)) * MS;
+    world.schedule(endNs - world.nowNs(), "troubles end", troubles::end);
+    patience.waitFor(() -> false, chance.nextInt(600) * MS);
+    task.run();
+    patience.waitFor(() -> false, Math.max(0, endNs - world.nowNs()) + MS);
   }
 
   /** All machines lose their power under load. No election may be unclean for that. */

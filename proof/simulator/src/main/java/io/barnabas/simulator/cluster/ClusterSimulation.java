@@ -2,6 +2,7 @@ package io.barnabas.simulator.cluster;
 
 import io.barnabas.simulator.Simulation;
 import io.barnabas.simulator.Simulation.Outcome;
+import java.util.Map;
 import java.util.function.Function;
 
 /**
@@ -36,6 +37,21 @@ public final class ClusterSimulation implements Simulation {
     return new ClusterRun(
             seed, new ClusterShape(3, 3 + Math.floorMod(seed, 2), true, false, 2), Flaws.NONE)
         .host(arrival);
+  }
+
+  /**
+   * The same while an operator is at work. Copies between directories are slow, to meet troubles.
+   */
+  public static Outcome runWithOperator(long seed) {
+    Map<String, String> settings =
+        Map.of(
+            "log.dirs",
+            ClusterNode.ROOT + "," + ClusterNode.SECOND_DIRECTORY,
+            "replica.alter.log.dirs.io.max.bytes.per.second",
+            "30000");
+    return run(
+        new ClusterRun(seed, ClusterShape.of(seed), Flaws.NONE, settings),
+        ClusterRun::operationPhase);
   }
 
   /** The same without anything that goes wrong. */

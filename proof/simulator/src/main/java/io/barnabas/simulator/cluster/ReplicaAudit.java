@@ -4,6 +4,7 @@ import io.barnabas.simulator.Violation;
 import io.barnabas.simulator.batch.BatchFormat;
 import io.barnabas.simulator.batch.SeenBatch;
 import java.nio.ByteBuffer;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -41,14 +42,16 @@ record ReplicaAudit(SimulatedPartition partition, SimulatedCluster cluster) {
   private List<SeenBatch> batchesOn(int brokerId) {
     ClusterNode node = cluster.broker(brokerId);
     List<SeenBatch> batches = new ArrayList<>();
-    node.volume()
-        .sureFiles(ClusterNode.ROOT.resolve(partition.toString()))
-        .forEach(
-            (name, content) -> {
-              if (name.endsWith(SEGMENT_SUFFIX)) {
-                batches.addAll(BatchFormat.decode(ByteBuffer.wrap(content)));
-              }
-            });
+    for (Path directory : List.of(ClusterNode.ROOT, ClusterNode.SECOND_DIRECTORY)) {
+      node.volume()
+          .sureFiles(directory.resolve(partition.toString()))
+          .forEach(
+              (name, content) -> {
+                if (name.endsWith(SEGMENT_SUFFIX)) {
+                  batches.addAll(BatchFormat.decode(ByteBuffer.wrap(content)));
+                }
+              });
+    }
     return batches;
   }
 

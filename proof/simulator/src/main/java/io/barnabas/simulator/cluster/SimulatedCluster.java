@@ -24,17 +24,24 @@ final class SimulatedCluster {
   private final Watch watch;
   private final ClusterShape shape;
   private final Flaws flaws;
+  private final Map<String, String> settings;
   private final Map<Integer, ClusterNode> nodes = new TreeMap<>();
   private final MetadataHistory history = new MetadataHistory();
   private final Set<Uuid> lostDirectories = new HashSet<>();
   private ClusterImage image = ClusterImage.empty("");
 
   /** All machines are off. */
-  SimulatedCluster(SimulatedWorld world, Watch watch, ClusterShape shape, Flaws flaws) {
+  SimulatedCluster(
+      SimulatedWorld world,
+      Watch watch,
+      ClusterShape shape,
+      Flaws flaws,
+      Map<String, String> settings) {
     this.world = world;
     this.watch = watch;
     this.shape = shape;
     this.flaws = flaws;
+    this.settings = settings;
     shape.firstVoters().forEach(id -> shape.format(id, add(id).volume()));
     IntStream.rangeClosed(1, shape.brokers())
         .filter(id -> !shape.isController(id))
@@ -43,6 +50,9 @@ final class SimulatedCluster {
 
   private ClusterNode add(int id) {
     Map<String, String> properties = shape.properties(id);
+    if (shape.isBroker(id)) {
+      properties.putAll(settings);
+    }
     properties.put("unclean.leader.election.enable", Boolean.toString(flaws.electsAnyone()));
     ClusterNode node = new ClusterNode(world, watch, properties, known -> onImage(id, known));
     node.volume().setFaults(flaws.disks());
