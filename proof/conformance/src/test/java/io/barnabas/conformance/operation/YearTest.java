@@ -11,11 +11,13 @@ import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Types the README's page "A year with a cluster", while an official client writes. */
+@Tag("long")
 @Timeout(value = 10, unit = TimeUnit.MINUTES)
 class YearTest {
   private static final Pattern PAGE =

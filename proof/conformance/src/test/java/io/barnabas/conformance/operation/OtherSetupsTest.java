@@ -18,7 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Looks after clusters over ssh that were set up in other ways than the README's. */
 @Tag("long")
 @Timeout(value = 10, unit = TimeUnit.MINUTES)
-class OtherClustersTest {
+class OtherSetupsTest {
   private static final String CREATE =
       "bin/kafka-topics.sh --bootstrap-server kafka1:9092 --create --topic orders --partitions 6"
           + " --replication-factor 3 --config min.insync.replicas=2";
