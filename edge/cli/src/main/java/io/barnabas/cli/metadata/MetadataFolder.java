@@ -30,6 +30,10 @@ final class MetadataFolder {
   private final Path directory;
 
   MetadataFolder(BrokerConfig config) {
+    if (config.cluster().zooKeeper().isPresent()) {
+      throw new ClientException(
+          "this node's cluster keeps its metadata in ZooKeeper: save and restore them there");
+    }
     this.config = config;
     this.directory = Path.of(config.storage().metadataLogDir()).toAbsolutePath();
   }

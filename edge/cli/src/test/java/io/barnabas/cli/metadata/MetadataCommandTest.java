@@ -128,4 +128,10 @@ class MetadataCommandTest {
     assertThat(export().out()).isEqualTo(before);
     assertThat(importing(older, "--force").exitCode()).isZero();
   }
+
+  @Test
+  void aClusterInZooKeeperIsLeftToThat() throws IOException {
+    Files.writeString(Path.of(config), "zookeeper.connect=localhost:2181");
+    assertThat(export().err()).contains("in ZooKeeper");
+  }
 }

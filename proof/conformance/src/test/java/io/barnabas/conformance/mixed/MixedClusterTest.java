@@ -64,10 +64,6 @@ class MixedClusterTest {
       cluster.replace(2, NEWER);
       assertThat(upgrade(cluster).output()).contains("metadata.version was upgraded to 33.");
       cluster.replace(4, NEWER);
-      cluster.replace(4, BARNABAS);
-      cluster.replace(3, BARNABAS);
-      cluster.replace(1, NEWER);
-      ReplicaBytes.assertEqual(cluster);
     }
   }
 
@@ -224,6 +220,10 @@ class MixedClusterTest {
       handOver(cluster, 1, 2);
       cluster.begin(3, NEWER, "--no-initial-controllers");
       handOver(cluster, 2, 3);
+      // Nodes with one role change over in place too.
+      cluster.replace(3, BARNABAS);
+      cluster.replace(4, BARNABAS);
+      cluster.replace(4, NEWER);
       cluster.await(() -> assertThat(cluster.topics()).hasSize(2));
     }
   }

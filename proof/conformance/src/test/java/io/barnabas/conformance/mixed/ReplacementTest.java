@@ -20,6 +20,7 @@ import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A cluster of Apache Kafka is replaced node by node and given back, while clients work. */
+@Tag("long")
 @Timeout(600)
 class ReplacementTest {
   @TempDir(cleanup = CleanupMode.ON_SUCCESS)
@@ -33,7 +34,6 @@ class ReplacementTest {
   }
 
   @Test
-  @Tag("long")
   void soAreThoseOfKafka44WithVotersInTheLogAndSeveralDisks() throws Exception {
     try (MixedCluster cluster = new MixedCluster(folder, BOTH, BOTH, BOTH).withVotersInTheLog()) {
       for (int id = 1; id <= 3; id++) {
