@@ -22,6 +22,7 @@ final class FaultRun {
 
   private final List<Machine> machines;
   private final Load load;
+  private int news;
 
   private enum Fault {
     KILL_STANDBY,
@@ -143,8 +144,9 @@ final class FaultRun {
     for (Machine machine : machines) {
       machine.awaitReady();
     }
-    load.awaitProgress();
+    load.awaitWrites();
     try (OfficialAdmin admin = Clients.newest(machines.getFirst().broker()).admin()) {
+      awaitNewsOnAll(admin);
       Eventually.holds(
           () ->
               admin.describeTopic(Load.TOPIC).values().stream()
@@ -153,5 +155,12 @@ final class FaultRun {
           () -> admin.describeTopic(Load.TOPIC));
     }
     load.awaitProgress();
+  }
+
+  /** A deposed leader gives stale answers until it hears from the controller, and none after. */
+  private void awaitNewsOnAll(OfficialAdmin admin) {
+    String topic = "news-" + news++;
+    admin.createAssignedTopic(topic, Map.of(0, List.of(1, 2, 3)));
+    Eventually.holds(() -> machines.stream().allMatch(it -> it.hosts(topic)), () -> topic);
   }
 }

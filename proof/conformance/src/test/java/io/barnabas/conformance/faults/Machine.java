@@ -84,6 +84,10 @@ final class Machine {
     return new Broker(new InetSocketAddress(host(), 9092));
   }
 
+  boolean hosts(String topic) {
+    return Files.exists(settings.dataFolder().resolve(topic + "-0"));
+  }
+
   void awaitReady() throws IOException {
     process.awaitOutput(Pattern.compile("Barnabas is ready"));
   }
