@@ -14,6 +14,11 @@ public interface InSyncChanges {
    */
   CompletionStage<Decision> propose(Shard asker, Proposal proposal);
 
+  /** Whether the controller is silent for so long that it may have elected others. */
+  default boolean isOutOfTouch() {
+    return false;
+  }
+
   /**
    * A set that a leader wants.
    *

@@ -1,7 +1,6 @@
 package io.barnabas.replication;
 
 import io.barnabas.environment.DeadlineTimer;
-import io.barnabas.environment.Shard;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.RefusedException;
 import java.util.ArrayList;
@@ -20,6 +19,7 @@ final class OffsetWaiters {
 
   private final PriorityQueue<Waiting> waiting = new PriorityQueue<>(1, BY_OFFSET);
   private final DeadlineTimer deadlines;
+  private final InSyncChanges controller;
   private final String whenLate;
 
   private record Waiting(long offset, long deadlineNs, CompletableFuture<Long> answer) {}
@@ -27,14 +27,14 @@ final class OffsetWaiters {
   /**
    * @param whenLate what those are told whose time is over
    */
-  OffsetWaiters(Shard shard, String whenLate) {
-    this.deadlines = new DeadlineTimer(shard, this::expire);
+  OffsetWaiters(ReplicaWorld world, String whenLate) {
+    this.deadlines = new DeadlineTimer(world.shard(), this::expire);
+    this.controller = world.inSyncChanges();
     this.whenLate = whenLate;
   }
 
   /**
-   * Completes with how far the replicas are, when that is far enough; fails with REQUEST_TIMED_OUT
-   * when the time is over.
+   * Completes with how far the replicas are, when that is far enough; fails when the time is over.
    */
   CompletionStage<Long> add(long offset, int timeoutMs) {
     long deadlineNs = deadlines.after(timeoutMs);
@@ -58,12 +58,15 @@ final class OffsetWaiters {
   private long expire(long nowNs) {
     List<Waiting> late = waiting.stream().filter(each -> each.deadlineNs() <= nowNs).toList();
     waiting.removeAll(late);
-    late.forEach(
-        each ->
-            each.answer()
-                .completeExceptionally(
-                    new RefusedException(ErrorCode.REQUEST_TIMED_OUT, whenLate)));
+    late.forEach(each -> each.answer().completeExceptionally(lateness()));
     return waiting.stream().mapToLong(Waiting::deadlineNs).min().orElse(DeadlineTimer.NONE);
+  }
+
+  /** After a time-out, a client comes here again. The other error has it ask who leads now. */
+  private RefusedException lateness() {
+    return new RefusedException(
+        controller.isOutOfTouch() ? ErrorCode.NOT_LEADER_OR_FOLLOWER : ErrorCode.REQUEST_TIMED_OUT,
+        whenLate);
   }
 
   void fail(RuntimeException why) {

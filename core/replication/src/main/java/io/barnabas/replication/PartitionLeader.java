@@ -59,9 +59,8 @@ public final class PartitionLeader implements Role {
     this.epochStartOffset = log().logEndOffset();
     this.bytes = ByteMarks.of(log());
     this.limitedCopies = new LimitedCopies(world.copyLimits().sending());
-    this.commits =
-        new OffsetWaiters(world.shard(), "written, but not by all replicas in sync in time");
-    this.deletions = new OffsetWaiters(world.shard(), "deleted, but not by all replicas in time");
+    this.commits = new OffsetWaiters(world, "written, but not by all replicas in sync in time");
+    this.deletions = new OffsetWaiters(world, "deleted, but not by all replicas in time");
     this.inSync =
         new InSyncReplicas(
             world,

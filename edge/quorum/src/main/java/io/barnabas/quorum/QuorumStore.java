@@ -20,7 +20,6 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.stream.Collectors;
 import org.apache.kafka.raft.Batch;
 import org.apache.kafka.raft.LeaderAndEpoch;
 import org.jspecify.annotations.Nullable;
@@ -273,7 +272,9 @@ public final class QuorumStore implements SharedStore {
     /** One other node may have been set up wrongly; if all others say so, it is this one. */
     @Override
     public void onForeign(InetSocketAddress other) {
-      noteForeign(other);
+      if (foreign.add(other)) {
+        survey.clusterOf(other).thenAccept(cluster -> tellOfForeign(other, cluster));
+      }
     }
 
     /** Another leader is elected at once, and not after the time-out for machines that vanish. */
@@ -285,26 +286,20 @@ public final class QuorumStore implements SharedStore {
     }
   }
 
-  private void noteForeign(InetSocketAddress other) {
-    if (foreign.add(other)) {
-      log.warn(
-          "The controller at {} belongs to another cluster than {}, the one of this node",
-          other,
-          member.clusterId());
-    }
-    if (foreign.containsAll(member.others())) {
-      opened.completeExceptionally(
-          new MetadataStoreException(
-              "The log directory with %s belongs to cluster %s, and the controllers at %s to another: set log.dirs to another folder, or correct %s"
-                  .formatted(
-                      member.folder(),
-                      member.clusterId(),
-                      foreign.stream()
-                          .map(it -> it.getHostString() + ":" + it.getPort())
-                          .collect(Collectors.joining(", ")),
-                      member.settings().voters().isEmpty()
-                          ? "controller.quorum.bootstrap.servers"
-                          : "controller.quorum.voters")));
+  private void tellOfForeign(InetSocketAddress other, String cluster) {
+    String line =
+        "%s says cluster %s, and the controller at %s belongs to %s: correct %s, or give the node that is wrong an empty folder in log.dirs"
+            .formatted(
+                member.folder().resolveSibling("meta.properties"),
+                member.clusterId(),
+                QuorumSurvey.text(other),
+                cluster,
+                member.settings().voters().isEmpty()
+                    ? "controller.quorum.bootstrap.servers"
+                    : "controller.quorum.voters");
+    if (!foreign.containsAll(member.others())
+        || !opened.completeExceptionally(new MetadataStoreException(line))) {
+      log.warn(line);
     }
   }
 
@@ -420,6 +415,9 @@ public final class QuorumStore implements SharedStore {
       fail(new NotLeaderException(epoch, newLeader.epoch()));
     }
     epoch = newLeader.epoch();
+    if (leaderId != NO_LEADER) {
+      log.info("Controller {} is the active one in epoch {}", leaderId, epoch);
+    }
     leader = leaderId == member.nodeId() ? null : address.orElse(null);
     onOtherLeader.run();
     Objects.requireNonNull(listener).onLeaderChanged(leaderId, epoch);

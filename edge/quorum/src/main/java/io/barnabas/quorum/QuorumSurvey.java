@@ -6,6 +6,8 @@ import io.barnabas.environment.Transport;
 import io.barnabas.metadata.store.MetadataStoreException;
 import io.barnabas.protocol.channel.ChannelSettings;
 import io.barnabas.protocol.channel.RequestChannel;
+import io.barnabas.protocol.message.DescribeClusterRequest;
+import io.barnabas.protocol.message.DescribeClusterResponse;
 import io.barnabas.protocol.message.DescribeQuorumRequest;
 import io.barnabas.protocol.message.DescribeQuorumResponse;
 import java.net.InetSocketAddress;
@@ -35,6 +37,7 @@ import org.slf4j.LoggerFactory;
 final class QuorumSurvey {
   private static final Logger log = LoggerFactory.getLogger(QuorumSurvey.class);
   private static final long INTERVAL_MS = 5_000;
+  private static final byte CONTROLLERS = 2;
 
   /** A restart is over before so many questions in a row have failed. */
   private static final int FAILURES_TO_TELL = 3;
@@ -157,12 +160,7 @@ final class QuorumSurvey {
         new DescribeQuorumRequest.TopicData()
             .topicName("__cluster_metadata")
             .partitions(List.of(new DescribeQuorumRequest.PartitionData()));
-    return channels
-        .computeIfAbsent(
-            controller,
-            _ ->
-                new RequestChannel(
-                    home, transport, controller, ChannelSettings.of("raft-" + member.nodeId())))
+    return channelTo(controller)
         .ask(
             new DescribeQuorumRequest().topics(List.of(metadata)),
             DescribeQuorumResponse.class,
@@ -176,6 +174,28 @@ final class QuorumSurvey {
               failures.remove(controller);
               return ledBy(controller, answer);
             });
+  }
+
+  /** The id of a controller's cluster, for the operator. */
+  CompletionStage<String> clusterOf(InetSocketAddress controller) {
+    return channelTo(controller)
+        .ask(
+            new DescribeClusterRequest().endpointType(CONTROLLERS),
+            DescribeClusterResponse.class,
+            member.settings().requestTimeoutMs())
+        .handle(
+            (answer, _) ->
+                answer == null || answer.clusterId().isEmpty()
+                    ? "another cluster"
+                    : "cluster " + answer.clusterId());
+  }
+
+  private RequestChannel channelTo(InetSocketAddress controller) {
+    return channels.computeIfAbsent(
+        controller,
+        _ ->
+            new RequestChannel(
+                home, transport, controller, ChannelSettings.of("raft-" + member.nodeId())));
   }
 
   private void noteFailure(InetSocketAddress controller, Throwable failure) {
@@ -203,7 +223,7 @@ final class QuorumSurvey {
         : Optional.of(new Quorum(asked, voters, Stream.concat(Stream.of(asked), told).toList()));
   }
 
-  private static String text(InetSocketAddress address) {
+  static String text(InetSocketAddress address) {
     return address.getHostString() + ":" + address.getPort();
   }
 

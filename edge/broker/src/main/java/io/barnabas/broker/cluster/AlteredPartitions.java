@@ -10,10 +10,9 @@ import io.barnabas.protocol.message.AlterPartitionResponse;
 import io.barnabas.replication.InSyncChanges;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
-import java.util.function.LongSupplier;
 
 /** Asks the controller for other in-sync sets, by AlterPartition. Any shard may ask. */
-record AlteredPartitions(int nodeId, LongSupplier brokerEpoch, ControllerClient controller)
+record AlteredPartitions(int nodeId, Heartbeats heartbeats, ControllerClient controller)
     implements InSyncChanges {
   @Override
   public CompletionStage<Decision> propose(Shard asker, Proposal proposal) {
@@ -31,7 +30,7 @@ record AlteredPartitions(int nodeId, LongSupplier brokerEpoch, ControllerClient 
     AlterPartitionRequest request =
         new AlterPartitionRequest()
             .brokerId(nodeId)
-            .brokerEpoch(brokerEpoch.getAsLong())
+            .brokerEpoch(heartbeats.epoch())
             .topics(
                 List.of(
                     new AlterPartitionRequest.TopicData()
@@ -40,6 +39,11 @@ record AlteredPartitions(int nodeId, LongSupplier brokerEpoch, ControllerClient 
     return controller
         .submit(asker, new Command.AlterPartition(request))
         .thenApply(AlteredPartitions::decision);
+  }
+
+  @Override
+  public boolean isOutOfTouch() {
+    return heartbeats.areOverdue();
   }
 
   private static Decision decision(AlterPartitionResponse answer) {

@@ -72,8 +72,7 @@ public final class ClusterMember {
     this.controller = controller(config, home, network, logDirs, address);
     this.heartbeats = new Heartbeats(home, controller, config);
     InSyncChanges inSyncChanges =
-        new AlteredPartitions(
-            config.nodeId(), heartbeats::epoch, new ControllerClient(home, controller));
+        new AlteredPartitions(config.nodeId(), heartbeats, new ControllerClient(home, controller));
     this.local = new LocalPartitions(config, shards, network.toBrokers(), logDirs, inSyncChanges);
     this.directories = new DirectoryReports(home, config, controller, logDirs, local.logDirWatch());
   }

@@ -13,6 +13,7 @@ import io.barnabas.protocol.primitive.Uuid;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -35,10 +36,12 @@ final class Heartbeats {
   private final ControllerLink controller;
   private final int nodeId;
   private final long intervalMs;
+  private final long sessionNs;
   private final boolean isLocal;
   private final CompletableFuture<Void> inService = new CompletableFuture<>();
   private final CompletableFuture<Void> left = new CompletableFuture<>();
   private volatile long epoch = -1;
+  private volatile long takenNs;
   private Supplier<List<Uuid>> failedDirectories = List::of;
   private boolean isLeaving;
   private boolean isFailing;
@@ -50,6 +53,7 @@ final class Heartbeats {
     this.controller = controller;
     this.nodeId = config.nodeId();
     this.intervalMs = config.cluster().heartbeatIntervalMs();
+    this.sessionNs = TimeUnit.MILLISECONDS.toNanos(config.cluster().sessionTimeoutMs());
     this.isLocal = config.cluster().isAlone();
   }
 
@@ -69,6 +73,11 @@ final class Heartbeats {
   /** The epoch of this run's registration, -1 before it. Any thread. */
   long epoch() {
     return epoch;
+  }
+
+  /** Whether the controller has taken none for a whole session. Any thread. */
+  boolean areOverdue() {
+    return !isLocal && home.clock().monotonicNs() - takenNs > sessionNs;
   }
 
   /** Hands over what this broker leads; completes when others lead it, or nobody can. */
@@ -118,6 +127,7 @@ final class Heartbeats {
       return;
     }
     isFailing = false;
+    takenNs = home.clock().monotonicNs();
     if (answer.shouldShutDown()) {
       end();
     } else if (isLeaving || !isSeenInService()) {

@@ -106,7 +106,9 @@ class QuorumMishapsTest {
             SimulatedBroker.LOG_DIR.resolve("meta.properties"),
             StandardCharsets.UTF_8.encode("version=1\ncluster.id=another\nnode.id=3\n"));
     assertThatThrownBy(() -> cluster.start(3))
-        .hasMessageContaining("belongs to cluster another, and the controllers at");
+        .hasMessageContainingAll(
+            "meta.properties says cluster another",
+            "belongs to cluster simulated: correct " + VOTERS);
     create(1, "a");
   }
 

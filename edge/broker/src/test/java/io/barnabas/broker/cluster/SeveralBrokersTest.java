@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.barnabas.broker.simulated.SimulatedCluster;
+import io.barnabas.broker.simulated.Topics;
 import io.barnabas.broker.simulated.WireClient;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.message.CreateTopicsRequest;
@@ -16,6 +17,7 @@ import io.barnabas.protocol.message.MetadataRequest.MetadataRequestTopic;
 import io.barnabas.protocol.message.MetadataResponse;
 import io.barnabas.protocol.message.MetadataResponse.MetadataResponseBroker;
 import io.barnabas.protocol.message.MetadataResponse.MetadataResponsePartition;
+import io.barnabas.protocol.message.ProduceResponse;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -119,6 +121,27 @@ class SeveralBrokersTest {
     cluster.start(SimulatedCluster.CONTROLLER);
     create(2, 4, 2);
     cluster.await(() -> partitions(1).size() == 4);
+  }
+
+  @Test
+  void aLeaderThatIsCutOffSendsProducersAwayAfterItsSession() {
+    cluster.start(1, 2);
+    create(1, 1, 2);
+    cluster.world().runFor(1_000_000_000L);
+    int leader = partitions(1).getFirst().leaderId();
+    cluster.link(leader, 3 - leader).cut();
+    cluster.link(leader, SimulatedCluster.CONTROLLER).cut();
+
+    assertThat(errorOfWrite(leader, 1_000)).isEqualTo(ErrorCode.REQUEST_TIMED_OUT);
+    assertThat(errorOfWrite(leader, 10_000)).isEqualTo(ErrorCode.NOT_LEADER_OR_FOLLOWER);
+  }
+
+  private ErrorCode errorOfWrite(int broker, int timeoutMs) {
+    ProduceResponse answer =
+        cluster
+            .connect(broker)
+            .ask(9, Topics.request(-1, "t", Map.of(0, Topics.batch(10))).timeoutMs(timeoutMs));
+    return Topics.error(answer.responses().getFirst().partitionResponses().getFirst());
   }
 
   @Test
