@@ -209,7 +209,8 @@ final class SegmentsLoader {
         log.size(),
         at,
         content.nextOffset());
-    if (endOffset == Long.MAX_VALUE) {
+    // A journal gives them back, or the log does not open.
+    if (endOffset == Long.MAX_VALUE && !config.flush().journaled()) {
       new LostBatches(log, log.size())
           .firstBehind(at, content.nextOffset())
           .ifPresent(

@@ -76,6 +76,14 @@ public final class Journals {
         });
   }
 
+  /** Durably notes that a log is deleted, if the last run has left entries of it. */
+  CompletionStage<Long> forget(Path directory, JournalKey key) {
+    Journal journal = byDirectory.get(directory);
+    return journal == null || journal.recovered(key).appends().isEmpty()
+        ? CompletableFuture.completedStage(0L)
+        : journal.forget(shard, key);
+  }
+
   /**
    * Ends them, when the logs are closed; what a log still needs stays for the next start. One that
    * can't be ended in order is logged, and keeps no other from it.

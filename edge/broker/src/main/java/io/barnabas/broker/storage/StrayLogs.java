@@ -6,6 +6,7 @@ import io.barnabas.log.TopicPartition;
 import io.barnabas.log.directory.LogDirectory;
 import io.barnabas.log.directory.PartitionFolder;
 import io.barnabas.log.directory.PartitionMetadata;
+import io.barnabas.log.journal.JournalKey;
 import io.barnabas.protocol.primitive.Uuid;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -83,10 +84,12 @@ public final class StrayLogs {
   /** Under another name first, for the partition may come back before all of the log is gone. */
   private CompletionStage<Void> deleteGivenAway(LogDirectory directory) {
     Map<Path, PartitionFolder> doomed = new LinkedHashMap<>();
+    CompletionStage<Long> forgotten = CompletableFuture.completedStage(0L);
     for (TopicPartition partition : List.copyOf(logDirs.placement().in(directory))) {
       if (!given.contains(partition)) {
         log.info("Partition {} was given to other brokers; its log here is deleted", partition);
         logDirs.placement().remove(partition, directory);
+        forgotten = forgotten.thenCompose(_ -> forget(directory, partition));
         String name = PartitionFolder.deletedName(partition, shard.randomness().nextUuid());
         doomed.put(
             directory.path().resolve(partition.toString()),
@@ -95,11 +98,23 @@ public final class StrayLogs {
     }
     return doomed.isEmpty()
         ? CompletableFuture.completedStage(null)
-        : shard
-            .disk()
-            .lane(directory.path().hashCode())
-            .submit(volume -> rename(volume, doomed))
+        : forgotten
+            .thenCompose(
+                _ ->
+                    shard
+                        .disk()
+                        .lane(directory.path().hashCode())
+                        .submit(volume -> rename(volume, doomed)))
             .thenAccept(renamed -> renamed.forEach(directory::delete));
+  }
+
+  /** Entries that outlived the log would keep its successor from opening after a crash. */
+  private CompletionStage<Long> forget(LogDirectory directory, TopicPartition partition) {
+    return given
+        .topicId(partition)
+        .map(id -> new JournalKey(id, partition.topic(), partition.partition()))
+        .map(key -> logDirs.journals().forget(directory.path(), key))
+        .orElseGet(() -> CompletableFuture.completedStage(0L));
   }
 
   private static List<PartitionFolder> rename(Volume volume, Map<Path, PartitionFolder> doomed)
