@@ -3,8 +3,10 @@ package io.barnabas.metadata.controller;
 import io.barnabas.metadata.config.BrokerConfig;
 import io.barnabas.metadata.config.ConfigRules;
 import io.barnabas.metadata.config.InvalidConfigException;
+import io.barnabas.metadata.election.Elections;
 import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.metadata.image.ConfigResource;
+import io.barnabas.metadata.image.ImageDelta;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.Message;
 import io.barnabas.protocol.RefusedException;
@@ -13,6 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
@@ -23,6 +26,9 @@ import org.jspecify.annotations.Nullable;
  * differs.
  */
 final class ConfigAlteration {
+  private static final Set<String> ABOUT_ELECTIONS =
+      Set.of("min.insync.replicas", "unclean.leader.election.enable");
+
   private final BrokerConfig broker;
 
   /**
@@ -68,7 +74,20 @@ final class ConfigAlteration {
       }
       outcomes.add(new ConfigOutcome(asked.type(), asked.name(), code, message));
     }
+    records.addAll(elections(image, records));
     return new ControllerResult<>(validateOnly ? List.of() : records, outcomes);
+  }
+
+  /** They are committed together with the configs that they follow from. */
+  private List<Message> elections(ClusterImage image, List<Message> configs) {
+    if (configs.stream()
+        .noneMatch(
+            it -> it instanceof ConfigRecord config && ABOUT_ELECTIONS.contains(config.name()))) {
+      return List.of();
+    }
+    ImageDelta delta = new ImageDelta(image);
+    configs.forEach(delta::replay);
+    return new Elections(broker, delta.apply()).underNewRules();
   }
 
   /**

@@ -110,6 +110,24 @@ public final class Elections {
     return changes;
   }
 
+  /**
+   * What follows when the configs about elections have changed. A leader with a lower minimum
+   * commits without the eligible replicas, so they must not lead any more.
+   */
+  public List<Message> underNewRules() {
+    List<Message> changes = new ArrayList<>();
+    for (TopicImage topic : image.topics().all()) {
+      for (int number = 0; number < topic.partitions().size(); number++) {
+        PartitionImage partition = topic.partitions().get(number);
+        if (partition.leader() == PartitionImage.NO_LEADER
+            || !partition.replicaSet().eligibleLeaders().isEmpty()) {
+          add(changes, elect(topic, number, rules(topic)));
+        }
+      }
+    }
+    return changes;
+  }
+
   /** The change of one partition whose replicas in sync are others now. */
   public Optional<PartitionChangeRecord> withInSync(
       TopicImage topic, int number, List<Integer> inSync) {

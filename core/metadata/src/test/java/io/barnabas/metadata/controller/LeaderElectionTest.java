@@ -4,9 +4,11 @@ import static io.barnabas.metadata.controller.ControllerFixture.heartbeat;
 import static io.barnabas.metadata.controller.ControllerFixture.registration;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.barnabas.metadata.image.ConfigResource;
 import io.barnabas.metadata.image.PartitionImage;
 import io.barnabas.metadata.image.TopicImage;
 import io.barnabas.protocol.ErrorCode;
+import io.barnabas.protocol.message.AlterConfigsRequest;
 import io.barnabas.protocol.message.AlterPartitionRequest;
 import io.barnabas.protocol.message.AlterPartitionRequest.BrokerState;
 import io.barnabas.protocol.message.AlterPartitionResponse;
@@ -160,6 +162,42 @@ class LeaderElectionTest {
     assertThat(partition().leader()).isEqualTo(2);
     assertThat(partition().isr()).containsExactly(2);
     assertThat(partition().replicaSet().eligibleLeaders()).containsExactly(1);
+  }
+
+  @Test
+  void nobodyStaysEligibleWhenTheLeaderMayCommitAlone() {
+    create("min.insync.replicas", "2");
+    fence(3, 2);
+    set("min.insync.replicas", "1");
+    fence(1);
+    unfence(2);
+    assertThat(partition().leader()).isEqualTo(PartitionImage.NO_LEADER);
+  }
+
+  @Test
+  void aLowerMinimumKeepsTheEligibleWhileNobodyLeads() {
+    create("min.insync.replicas", "2");
+    fence(3, 2, 1);
+    set("min.insync.replicas", "1");
+    assertThat(partition().replicaSet().eligibleLeaders()).containsExactly(1, 2);
+  }
+
+  @Test
+  void allowingUncleanElectionsHoldsOneAtOnce() {
+    create();
+    fence(2, 3, 1);
+    unfence(3);
+    set("unclean.leader.election.enable", "true");
+    assertThat(partition().leader()).isEqualTo(3);
+  }
+
+  private void set(String name, String value) {
+    var topic =
+        new AlterConfigsRequest.AlterConfigsResource()
+            .resourceType(ConfigResource.Type.TOPIC.id())
+            .resourceName("t")
+            .configs(List.of(new AlterConfigsRequest.AlterableConfig().name(name).value(value)));
+    fixture.run(new Command.AlterConfigs(new AlterConfigsRequest().resources(List.of(topic))));
   }
 
   @Test
