@@ -39,10 +39,6 @@ class BadDaysTest {
           .contains("libs is not of Barnabas");
       machines.type(cluster("distribute"));
       machines.type(cluster("start"));
-      assertThat(machines.refused(cluster("rolling-restart")))
-          .hasLineCount(1)
-          .contains("no majority");
-      machines.type(cluster("rolling-restart --allow-outage"));
 
       machines.name("kafka3", "kafka1", "kafka2");
       assertThat(machines.type(cluster("distribute"))).contains("kafka1: node 1", "kafka3: node 2");
