@@ -5,8 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.barnabas.cli.ToolRun;
 import io.barnabas.cli.consumer.ConsoleConsumerCommand;
 import io.barnabas.cli.dump.DumpLogCommand;
+import io.barnabas.cli.performance.ConsumerPerformanceCommand;
+import io.barnabas.cli.performance.ProducerPerformanceCommand;
 import io.barnabas.cli.producer.ConsoleProducerCommand;
 import io.barnabas.cli.topics.TopicsCommand;
+import io.barnabas.cli.verifiable.VerifiableConsumerCommand;
+import io.barnabas.cli.verifiable.VerifiableProducerCommand;
 import java.nio.file.Path;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -174,5 +178,39 @@ class ProduceAndConsumeTest {
         .contains("compresscodec: none")
         .contains("isvalid: true")
         .contains("payload: seen");
+  }
+
+  @Test
+  void the_verifiable_tools_tell_of_each_record_in_order() {
+    create("verified", 1);
+    ToolRun sent = broker.run(VerifiableProducerCommand::new, "--topic verified --max-messages 3");
+    assertThat(sent.out())
+        .containsSubsequence("\"offset\":0", "\"offset\":1", "\"offset\":2", "\"acked\":3");
+    ToolRun read =
+        broker.run(
+            VerifiableConsumerCommand::new,
+            "--topic verified --group-id verified --max-messages 3");
+    assertThat(read.out())
+        .containsSubsequence(
+            "partitions_assigned", "\"maxOffset\":2", "offsets_committed", "shutdown_complete");
+  }
+
+  @Test
+  void the_performance_tools_count_what_they_move() {
+    create("measured", 2);
+    assertThat(
+            broker
+                .run(
+                    ProducerPerformanceCommand::new,
+                    "--topic measured --num-records 1234 --record-size 10 --throughput -1")
+                .out())
+        .contains("1234 records sent");
+    assertThat(
+            broker
+                .run(
+                    ConsumerPerformanceCommand::new,
+                    "--topic measured --num-records 1234 --timeout 60000")
+                .out())
+        .contains(", 1234, ");
   }
 }

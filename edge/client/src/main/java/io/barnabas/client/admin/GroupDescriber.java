@@ -71,7 +71,9 @@ public final class GroupDescriber {
   private static @Nullable GroupDescription described(
       String groupId, Node coordinator, ConsumerGroupDescribeResponse answer) {
     ConsumerGroupDescribeResponse.DescribedGroup group = answer.groups().getFirst();
-    if (group.errorCode() == ErrorCode.GROUP_ID_NOT_FOUND.code()) {
+    // A broker whose new protocol is switched off has the API all the same.
+    if (group.errorCode() == ErrorCode.GROUP_ID_NOT_FOUND.code()
+        || group.errorCode() == ErrorCode.UNSUPPORTED_VERSION.code()) {
       return null;
     }
     ServerErrorException.check(group.errorCode(), group.errorMessage());

@@ -155,4 +155,14 @@ class GroupDescriberTest {
         .groupState("Stable")
         .groupType(type);
   }
+
+  @Test
+  void a_broker_whose_consumer_protocol_is_switched_off_is_asked_in_the_classic_way() {
+    answerAsConsumerGroup(
+        new ConsumerGroupDescribeResponse.DescribedGroup()
+            .errorCode(ErrorCode.UNSUPPORTED_VERSION.code()));
+    answerAsClassicGroup(
+        new DescribeGroupsResponse.DescribedGroup().groupId("g").groupState("Empty"));
+    assertThat(describe().state()).isEqualTo("Empty");
+  }
 }

@@ -4,6 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.barnabas.client.Barnabas;
 import io.barnabas.client.Json;
+import io.barnabas.client.TopicPartition;
+import io.barnabas.client.group.CommittedOffset;
+import io.barnabas.client.group.Committer;
+import io.barnabas.client.group.GroupOffsets;
 import io.barnabas.conformance.broker.Broker;
 import io.barnabas.conformance.group.Eventually;
 import io.barnabas.console.Console;
@@ -48,7 +52,13 @@ record ConsoleVisit(HttpClient http, String url) {
         Map.of("name", "library-shown", "partitions", 1, "settings", Map.of()));
     try (Barnabas barnabas = Barnabas.connect(broker.bootstrapServers())) {
       barnabas.send("library-shown", null, "from afar");
+      new GroupOffsets(barnabas.cluster())
+          .commit(
+              "far-readers",
+              Committer.OUTSIDE,
+              Map.of(new TopicPartition("library-shown", 0), CommittedOffset.at(0)));
     }
+    see("/far/api/groups", "far-readers");
     see("/far/api/topics/library-shown/messages", "from afar");
     see("/far/api/topics/library-shown", "retention.ms");
     see("/far/api/brokers", "usableBytes");

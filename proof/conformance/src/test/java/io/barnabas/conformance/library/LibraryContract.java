@@ -29,7 +29,6 @@ import io.barnabas.client.produce.RecordMetadata;
 import io.barnabas.client.produce.Sent;
 import io.barnabas.conformance.broker.Broker;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -49,7 +48,6 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -409,11 +407,6 @@ abstract class LibraryContract {
                       inKeyOrder().retries(1)))
           .hasMessageContainingAll("2 time(s)", "k=first", "deadLetter");
     }
-  }
-
-  @Test
-  void aConsoleElsewhereShowsTheClusterAlsoAfterItsRestart(@TempDir Path folder) throws Exception {
-    ConsoleVisit.to(broker(), folder);
   }
 
   @Test

@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The library with a genuine Apache Kafka. */
@@ -27,5 +28,10 @@ class LibraryOnKafkaTest extends LibraryContract {
   @Override
   Broker broker() {
     return kafka.broker();
+  }
+
+  @Test
+  void theConsoleShowsItAlsoAfterItsOwnRestart(@TempDir Path folder) throws IOException {
+    ConsoleVisit.to(broker(), folder);
   }
 }

@@ -31,7 +31,7 @@ const AddDialog = ({ onDone, onClose }) => {
 
 const State = ({ other: { trouble, alerts, brokers } }) => {
   if (trouble) {
-    return html`<span class="tag bad">${t('out of reach')}</span><div class="soft small" style=${{ whiteSpace: 'normal' }}>${trouble}</div>`;
+    return html`<span class="tag bad">${t('out of reach')}</span><div class="soft small">${trouble}</div>`;
   }
   return brokers
     ? html`<span class="dot ${alerts ? 'warn' : 'good'}"></span> ${alerts ? t('Something needs you') : t('answers')}`
@@ -51,10 +51,10 @@ export const Clusters = () => {
       <section class="card scroll"><table>
         <thead><tr><th>${t('Cluster')}</th><th>${t('Bootstrap servers')}</th><th class="num">${t('Brokers')}</th><th>${t('State')}</th><th></th></tr></thead>
         <tbody>
-          ${hasOwn && html`<tr><td><a class="name" target="_self" href="/">${t('This cluster')}</a></td><td colspan="4" class="soft">${t('The console runs in one of its brokers.')}</td></tr>`}
+          ${hasOwn && html`<tr><td class="nowrap"><a class="name" target="_self" href="/">${t('This cluster')}</a></td><td colspan="4" class="soft">${t('The console runs in one of its brokers.')}</td></tr>`}
           ${others.map((other) => html`
             <tr key=${other.name}>
-              <td><a class="name" target="_self" href=${homeOf(other.name)}>${other.name}</a></td>
+              <td class="nowrap"><a class="name" target="_self" href=${homeOf(other.name)}>${other.name}</a></td>
               <td class="mono">${other.where}</td>
               <td class="num">${other.brokers || '–'}</td>
               <td><${State} other=${other} /></td>
