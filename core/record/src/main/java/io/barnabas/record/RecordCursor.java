@@ -136,13 +136,13 @@ public final class RecordCursor {
   /** Nearly all lengths and differences take one or two bytes. */
   private int readInt() {
     int at = position;
-    if (at + 1 < recordEnd) {
+    if (at < recordEnd) {
       int first = bytes[at];
-      int second = bytes[at + 1];
       if (first >= 0) {
         position = at + 1;
         return unzigzag(first);
       }
+      int second = at + 1 < recordEnd ? bytes[at + 1] : -1;
       if (second >= 0) {
         position = at + 2;
         return unzigzag((first & 0x7f) | (second << 7));
