@@ -17,6 +17,7 @@ final class PartitionLine {
   private @Nullable ProducerIdentity identity;
   private int nextSequence;
   private int underWay;
+  private long sentBatches;
   private boolean isRepeating;
   private boolean isKnownToLeader;
   private long notBeforeNs = Long.MIN_VALUE;
@@ -24,10 +25,12 @@ final class PartitionLine {
   /** A batch that has been sent, at least once. */
   static final class Outstanding {
     private final Batch batch;
+    private final long number;
     private boolean isUnderWay;
     private int failures;
 
-    private Outstanding(Batch batch) {
+    private Outstanding(Batch batch, long number) {
+      this.number = number;
       this.batch = batch;
     }
 
@@ -73,7 +76,21 @@ final class PartitionLine {
    * not know. So the first batch goes alone, or the second could be written in its place.
    */
   boolean maySend(long nowNs) {
-    return nowNs >= notBeforeNs && (underWay == 0 || (isKnownToLeader && !isRepeating));
+    return nowNs >= notBeforeNs
+        && (underWay == 0 || (isKnownToLeader && !isRepeating))
+        && (hasToRepeat() || !isFarAhead());
+  }
+
+  /**
+   * Leaders recognize the last five batches only, so the oldest without an answer has to stay among
+   * them. The limit of requests does not see to that: it may hang at an old leader while a new one
+   * takes more.
+   */
+  private boolean isFarAhead() {
+    Outstanding oldest = unacknowledged.peek();
+    return oldest != null
+        && !ProducerIdentity.NONE.equals(identity)
+        && sentBatches - oldest.number >= ProducerConfig.MOST_IN_FLIGHT;
   }
 
   long notBeforeNs() {
@@ -117,7 +134,7 @@ final class PartitionLine {
       return null;
     }
     assign(batch);
-    Outstanding outstanding = new Outstanding(batch);
+    Outstanding outstanding = new Outstanding(batch, sentBatches++);
     unacknowledged.add(outstanding);
     return sent(outstanding);
   }

@@ -21,7 +21,7 @@ public record ProducerConfig(
     CompressionType compression,
     int compressionLevel,
     @Nullable Transactional transactional) {
-  private static final int MOST_IN_FLIGHT = 5;
+  static final int MOST_IN_FLIGHT = 5;
 
   /**
    * How a batch is brought to its leader.
