@@ -376,6 +376,11 @@ public final class ServedApis {
     return ROWS.stream().filter(row -> row.server().isAssignableFrom(BrokerParts.class)).toList();
   }
 
+  /** The APIs that only controllers serve. */
+  public static List<ApiRow<?>> ofControllers() {
+    return ControllerApis.ROWS;
+  }
+
   /** Makes the handlers of all that a broker's or a controller's listeners serve. */
   public static ApiTable of(NodeParts node) {
     return new ApiTable(

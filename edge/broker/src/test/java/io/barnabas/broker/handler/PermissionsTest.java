@@ -5,10 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.barnabas.broker.ApiRow;
 import io.barnabas.broker.ApiRow.Permission;
 import io.barnabas.broker.ServedApis;
+import io.barnabas.broker.simulated.SimulatedBroker;
 import io.barnabas.metadata.acl.Operation;
 import io.barnabas.metadata.acl.ResourceType;
 import io.barnabas.protocol.ApiKey;
 import io.barnabas.protocol.ErrorCode;
+import io.barnabas.protocol.Message;
 import io.barnabas.protocol.message.AddPartitionsToTxnRequest;
 import io.barnabas.protocol.message.AddPartitionsToTxnRequest.AddPartitionsToTxnTopic;
 import io.barnabas.protocol.message.MetadataRequest;
@@ -135,5 +137,27 @@ class PermissionsTest {
                         .partitions(List.of(0))));
     assertThat(ErrorCodes.in(client.ask(3, request)))
         .contains(ErrorCode.TOPIC_AUTHORIZATION_FAILED);
+  }
+
+  @Test
+  void aControllerRefusesEachOfItsApisToWhoHasNoAcl() throws ReflectiveOperationException {
+    SimulatedBroker controller = new SimulatedBroker(1);
+    String address = "127.0.0.1:" + SimulatedBroker.PORT;
+    controller
+        .set("process.roles", "controller")
+        .set("listeners", "CONTROLLER://" + address)
+        .set("controller.listener.names", "CONTROLLER")
+        .set("controller.quorum.bootstrap.servers", address)
+        .set("authorizer.class.name", "org.apache.kafka.metadata.authorizer.StandardAuthorizer");
+    controller.start();
+    for (ApiRow<?> row : ServedApis.ofControllers()) {
+      String type = MetadataRequest.class.getName().replace("Metadata", row.key().apiName());
+      Message empty = Class.forName(type).asSubclass(Message.class).getConstructor().newInstance();
+      Message answer =
+          controller
+              .connect()
+              .ask(new SampleRequests(ResourceType.CLUSTER).versionOf(row.key()), empty);
+      assertThat(ErrorCodes.in(answer)).as(type).contains(ErrorCode.CLUSTER_AUTHORIZATION_FAILED);
+    }
   }
 }

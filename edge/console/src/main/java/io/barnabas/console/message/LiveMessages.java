@@ -7,8 +7,11 @@ import io.barnabas.client.consume.Consumer;
 import io.barnabas.client.consume.ConsumerRecord;
 import io.barnabas.client.consume.StartPosition;
 import io.barnabas.console.schema.ValueDecoder;
+import io.barnabas.console.web.BadRequestException;
 import io.barnabas.console.web.EventStream;
 import io.barnabas.console.web.Request;
+import io.barnabas.metadata.acl.Operation;
+import io.barnabas.metadata.acl.ResourceType;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.time.Duration;
@@ -60,15 +63,21 @@ public final class LiveMessages {
           consumer.partitionsOf(request.name("topic")).stream()
               .filter(partition -> only < 0 || partition.partition() == only)
               .collect(Collectors.toMap(partition -> partition, _ -> new StartPosition.Latest())));
-      tellAll(consumer, decoder, events);
+      tellAll(request, consumer, decoder, events);
     }
   }
 
   private static void tellAll(
-      Consumer<ByteBuffer, ByteBuffer> consumer, @Nullable ValueDecoder decoder, EventStream events)
+      Request request,
+      Consumer<ByteBuffer, ByteBuffer> consumer,
+      @Nullable ValueDecoder decoder,
+      EventStream events)
       throws IOException {
     while (true) {
       List<ConsumerRecord<ByteBuffer, ByteBuffer>> records = consumer.poll(PATIENCE);
+      if (!request.permit().allows(Operation.READ, ResourceType.TOPIC, request.name("topic"))) {
+        throw new BadRequestException(request.user() + " may not read this topic any more");
+      }
       if (records.isEmpty()) {
         events.signOfLife();
       } else {

@@ -10,6 +10,8 @@ import io.barnabas.console.web.Answer;
 import io.barnabas.console.web.EventStream;
 import io.barnabas.console.web.Request;
 import io.barnabas.console.web.Routes;
+import io.barnabas.metadata.acl.Operation;
+import io.barnabas.metadata.acl.ResourceType;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
@@ -98,17 +100,29 @@ public final class MessageRoutes {
   private Answer importFile(Request request) throws IOException {
     return Answer.json(
         clients.ask(
-            client -> Transfer.importFrom(client, request.name("topic"), request.body().array())));
+            client ->
+                Transfer.importFrom(
+                    client,
+                    target(client, request, request.name("topic")),
+                    request.body().array())));
   }
 
   private Answer send(Request request) {
     Sending.Draft draft = request.body(Sending.Draft.class);
-    return done(client -> Sending.send(client, request.name("topic"), draft));
+    return done(
+        client -> Sending.send(client, target(client, request, request.name("topic")), draft));
   }
 
   private Answer copy(Request request) {
     String target = request.body(String.class);
-    return done(client -> Transfer.copy(client, request, target));
+    return done(client -> Transfer.copy(client, request, target(client, request, target)));
+  }
+
+  /** Writing to a topic that is not there would create it, with the rights of the node. */
+  private static String target(Cluster client, Request request, String topic) {
+    return request.permit().allows(Operation.CREATE, ResourceType.TOPIC, topic)
+        ? topic
+        : client.topic(topic).name();
   }
 
   private interface Change {

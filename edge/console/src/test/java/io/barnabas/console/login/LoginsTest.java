@@ -166,9 +166,14 @@ class LoginsTest {
   @Test
   void passwordsCannotBeTriedByTheThousand() throws IOException {
     setPassword("", PASSWORD);
-    for (int i = 0; i < 10; i++) {
-      assertThat(logIn("guess " + i).body()).contains("is wrong");
-    }
+    HttpRequest guess = post("/api/session", "{'user':'admin','password':'guess'}").build();
+    List<CompletableFuture<HttpResponse<String>>> sideBySide =
+        Stream.generate(() -> client.sendAsync(guess, HttpResponse.BodyHandlers.ofString()))
+            .limit(30)
+            .toList();
+    assertThat(sideBySide)
+        .filteredOn(answer -> answer.join().body().contains("is wrong"))
+        .hasSize(10);
     assertThat(logIn(PASSWORD).body()).contains("too many wrong passwords");
     assertThat(noted).contains("NOT_LOGGED_IN admin 127.0.0.1");
     assertThat(logIn("x".repeat(100_000)).body()).contains("can't be sent at once");
@@ -187,16 +192,5 @@ class LoginsTest {
 
     Files.writeString(file(), "something else");
     assertThat(logIn(PASSWORD).body()).contains("damaged; delete it");
-  }
-
-  @Test
-  void guessesSideBySideAreCountedToo() throws IOException {
-    setPassword("", PASSWORD);
-    HttpRequest guess = post("/api/session", "{'user':'admin','password':'guess'}").build();
-    List<CompletableFuture<HttpResponse<String>>> answers =
-        Stream.generate(() -> client.sendAsync(guess, HttpResponse.BodyHandlers.ofString()))
-            .limit(30)
-            .toList();
-    assertThat(answers).filteredOn(answer -> answer.join().body().contains("is wrong")).hasSize(10);
   }
 }

@@ -25,6 +25,8 @@ import java.util.Base64;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManagerFactory;
 import org.apache.kafka.clients.admin.Admin;
@@ -115,14 +117,16 @@ class RolesTest {
       return new Visitor(List.of("Cookie", cookie.split(";", 2)[0]));
     }
 
-    HttpResponse<String> asks(String line) {
+    HttpRequest request(String line) {
       String[] parts = (line + " ").split(" ", 3);
-      HttpRequest request =
-          HttpRequest.newBuilder(URI.create(console.url() + parts[1]))
-              .headers(headers.toArray(String[]::new))
-              .method(parts[0], HttpRequest.BodyPublishers.ofString(parts[2].replace('\'', '"')))
-              .build();
-      return http.sendAsync(request, HttpResponse.BodyHandlers.ofString()).join();
+      return HttpRequest.newBuilder(URI.create(console.url() + parts[1]))
+          .headers(headers.toArray(String[]::new))
+          .method(parts[0], HttpRequest.BodyPublishers.ofString(parts[2].replace('\'', '"')))
+          .build();
+    }
+
+    HttpResponse<String> asks(String line) {
+      return http.sendAsync(request(line), HttpResponse.BodyHandlers.ofString()).join();
     }
 
     HttpResponse<String> does(String line) {
@@ -195,19 +199,27 @@ class RolesTest {
     assertThat(developer.does("GET /api/topics/wages/messages").body()).contains("letter");
     admin.does(
         "POST /api/roles/DEVELOPER [{'operation':'DESCRIBE','type':'CLUSTER','name':'kafka-cluster'},"
-            + "{'operation':'ALL','type':'TOPIC','name':'shop.','prefixed':true}]");
+            + "{'operation':'READ','type':'TOPIC','name':'shop.','prefixed':true},"
+            + "{'operation':'WRITE','type':'TOPIC','name':'shop.','prefixed':true}]");
     for (String list : List.of("GET /api/topics", "GET /api/overview")) {
       assertThat(developer.does(list).body()).doesNotContain("wages");
     }
     developer.does("POST /api/topics/shop.orders/messages/0/0/copy 'shop.orders'");
     developer.isRefused("POST /api/topics/shop.orders/messages/0/0/copy 'wages'");
     developer.isRefused("POST /api/topics/wages/messages/0/0/copy 'shop.orders'");
+    assertThat(developer.asks("POST /api/topics/shop.new/messages {}").statusCode()).isEqualTo(422);
+    CompletableFuture<HttpResponse<Stream<String>>> live =
+        http.sendAsync(
+            developer.request("GET /api/topics/shop.orders/live"),
+            HttpResponse.BodyHandlers.ofLines());
+    Stream<String> events = live.join().body();
     try (Admin client = client("dev", PASSWORD)) {
       assertThat(client.listTopics().names().get()).containsExactly("shop.orders");
       admin.does("POST /api/users/dev {'role':null}");
       assertThat(client.listTopics().names().get()).isEmpty();
     }
     developer.isRefused("GET /api/overview");
+    assertThat(events).anyMatch(line -> line.contains("any more"));
   }
 
   @Test

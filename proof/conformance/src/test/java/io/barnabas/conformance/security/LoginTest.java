@@ -112,10 +112,8 @@ class LoginTest {
   @ParameterizedTest
   @CsvSource({
     "V0_11, SASL_PLAINTEXT, PLAIN",
-    "V0_11, SASL_PLAINTEXT, GSSAPI",
     "V1_0, SASL_PLAINTEXT, SCRAM-SHA-256",
     "V2_8, SASL_SSL, SCRAM-SHA-512",
-    "V3_9, SASL_SSL, OAUTHBEARER",
     "V3_0, SASL_SSL, PLAIN"
   })
   void olderClientsToo(Release release, Protocol protocol, String mechanism) throws IOException {
@@ -146,6 +144,19 @@ class LoginTest {
     assertThat(ended.output()).as(ended.errors()).isEqualTo("from an old client\n");
   }
 
+  @Tag("long")
+  @ParameterizedTest
+  @CsvSource({
+    "V0_11, SASL_PLAINTEXT, GSSAPI",
+    "V2_8, SASL_SSL, GSSAPI",
+    "V3_0, SASL_SSL, GSSAPI",
+    "V3_9, SASL_SSL, OAUTHBEARER"
+  })
+  void olderClientsShowTicketsAndTokens(Release release, Protocol protocol, String mechanism)
+      throws IOException {
+    olderClientsToo(release, protocol, mechanism);
+  }
+
   private static Command run(String input, String mechanism, List<String> command)
       throws IOException {
     List<String> environment = mechanism.equals("GSSAPI") ? Kdc.shared().environment() : List.of();
@@ -166,6 +177,7 @@ class LoginTest {
     "SSL, none",
     "SASL_PLAINTEXT, PLAIN",
     "SASL_SSL, GSSAPI",
+    "SASL_SSL, OAUTHBEARER",
     "SASL_SSL, PLAIN",
     "SASL_SSL, SCRAM-SHA-256",
     "SASL_PLAINTEXT, SCRAM-SHA-512"
@@ -186,6 +198,17 @@ class LoginTest {
     if (mechanism.equals("GSSAPI")) {
       command.addAll(List.of("-X", "sasl.kerberos.principal=" + Kdc.USER));
       command.addAll(List.of("-X", "sasl.kerberos.keytab=" + Kdc.shared().keytab(Kdc.USER)));
+    } else if (mechanism.equals("OAUTHBEARER")) {
+      assumeTrue(
+          Command.run("", List.of("sh", "-c", "kcat -V")).output().contains("oidc"),
+          "this librdkafka can't ask for tokens");
+      command.addAll(List.of("-X", "sasl.mechanisms=OAUTHBEARER"));
+      Stream.of(
+              "method=oidc",
+              "client.id=dave",
+              "client.secret=dave-secret",
+              "token.endpoint.url=" + TokenProvider.SHARED.url("/token"))
+          .forEach(setting -> command.addAll(List.of("-X", "sasl.oauthbearer." + setting)));
     } else if (!mechanism.equals("none")) {
       String user = mechanism.equals("PLAIN") ? "alice" : "bob";
       command.addAll(List.of("-X", "sasl.mechanisms=" + mechanism));

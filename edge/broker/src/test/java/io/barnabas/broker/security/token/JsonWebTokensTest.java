@@ -20,6 +20,7 @@ import java.security.interfaces.RSAPublicKey;
 import java.util.Base64;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Random;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -133,5 +134,21 @@ class JsonWebTokensTest {
     byte[] message = ("n,,\u0001" + "a=\u0001".repeat(150_000)).getBytes(StandardCharsets.UTF_8);
     assertThatThrownBy(() -> new BearerServer(tokens).answer(message))
         .isInstanceOf(LoginRefusedException.class);
+  }
+
+  @Test
+  void noDamagedTokenLetsAnybodyIn() throws Exception {
+    String start = "n,,\u0001auth=Bearer ";
+    String good = token(HEADER, claims("ann", "castle", "'kafka'", 600));
+    Random random = new Random(3);
+    // The last letter has bits that mean nothing.
+    for (int at = 0; at < good.length() - 1; at++) {
+      byte[] message = (start + good + "\u0001\u0001").getBytes(StandardCharsets.UTF_8);
+      message[start.length() + at] ^= (byte) (1 << random.nextInt(8));
+      BearerServer server = new BearerServer(tokens);
+      assertThatThrownBy(() -> server.answer(server.answer(message)))
+          .isInstanceOf(LoginRefusedException.class);
+      assertThat(server.principal()).isNull();
+    }
   }
 }
