@@ -108,7 +108,7 @@ public final class Broker {
       ControllerEndpoint controller) {
     OpenListeners listeners = new OpenListeners();
     Coordination coordination = Coordination.start(config, shards, member, network.toBrokers());
-    AuditLog audit = new AuditLog(member.home());
+    AuditLog audit = controller.audit();
     AccessControl access = AccessControl.ofBroker(config.authorizer(), member.image(), audit);
     ApiTable apis = ServedApis.of(parts(config, member, access, listeners, coordination));
     BrokerMetrics metrics =
@@ -143,7 +143,10 @@ public final class Broker {
                         member.image(),
                         member.home(),
                         new InnerView.Reach(
-                            inner, addresses(listeners, controller).getFirst(), network::asClient),
+                            inner,
+                            addresses(listeners, controller)
+                                .get(Network.ownClientsListener(config)),
+                            network::asClient),
                         audit),
                     listeners,
                     controller))

@@ -1,6 +1,7 @@
 package io.barnabas.broker;
 
 import io.barnabas.broker.access.AccessControl;
+import io.barnabas.broker.access.AuditLog;
 import io.barnabas.broker.cluster.ActiveController;
 import io.barnabas.broker.cluster.ClusterMember;
 import io.barnabas.broker.cluster.ControllerClient;
@@ -9,9 +10,10 @@ import io.barnabas.broker.cluster.InternalTopics;
 import io.barnabas.broker.controller.SharedListener;
 import io.barnabas.broker.metrics.ShardMetrics;
 import io.barnabas.broker.request.ApiTable;
-import io.barnabas.broker.request.RequestDispatcher;
+import io.barnabas.broker.security.ClientService;
 import io.barnabas.broker.security.Entrance;
 import io.barnabas.broker.security.Network;
+import io.barnabas.environment.Connection;
 import io.barnabas.environment.Exchange;
 import io.barnabas.environment.Shard;
 import io.barnabas.environment.Transport.FrameHandler;
@@ -22,11 +24,13 @@ import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.metadata.session.BrokerSessions;
 import io.barnabas.metadata.session.LeaderBalance;
 import io.barnabas.metadata.session.TopicGrowth;
+import io.barnabas.protocol.Principal;
 import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -38,6 +42,7 @@ final class ControllerEndpoint implements ClusterMember.Door {
   private final Shard home;
   private final Network network;
   private final String hostName;
+  private final AuditLog audit;
   private final OpenListeners listeners = new OpenListeners();
   private @Nullable LeaderBalance balance;
   private Entrance.@Nullable Service withoutListener;
@@ -53,6 +58,12 @@ final class ControllerEndpoint implements ClusterMember.Door {
     this.home = home;
     this.network = network;
     this.hostName = hostName;
+    this.audit = new AuditLog(home);
+  }
+
+  /** The whole node's: its controller listens first. */
+  AuditLog audit() {
+    return audit;
   }
 
   @Override
@@ -87,16 +98,14 @@ final class ControllerEndpoint implements ClusterMember.Door {
                 home,
                 image::get,
                 new ControllerClient(home, controller),
-                AccessControl.ofController(config.authorizer(), image::get),
+                AccessControl.ofController(config.authorizer(), image::get, audit),
                 sessions,
                 quorum.store()));
     Entrance entrance = new Entrance(config, image::get, network);
     Entrance.Service service =
-        (connection, principal) ->
-            new WatchedConnection(
-                new RequestDispatcher(
-                    table, connection, principal, new ShardMetrics(connection.shard())),
-                () -> home.execute(() -> sessions.onConnectionClosed(connection.id())));
+        new WatchedService(
+            new ClientService(table, ShardMetrics::new, audit),
+            id -> home.execute(() -> sessions.onConnectionClosed(id)));
     balance = LeaderBalance.start(home, controller, config.cluster());
     if (config.cluster().zooKeeper().isPresent()) {
       withoutListener = service;
@@ -123,6 +132,21 @@ final class ControllerEndpoint implements ClusterMember.Door {
             (int) config.coordinator().offsetsTopicReplicationFactor(),
             InternalTopics.TRANSACTIONS,
             (int) config.transactions().topicReplicationFactor()));
+  }
+
+  /** Tells the id of each connection that ends. */
+  private record WatchedService(Entrance.Service service, LongConsumer onEnd)
+      implements Entrance.Service {
+    @Override
+    public FrameHandler serve(Connection connection, Principal principal) {
+      return new WatchedConnection(
+          service.serve(connection, principal), () -> onEnd.accept(connection.id()));
+    }
+
+    @Override
+    public void onRefused(Connection connection, String why) {
+      service.onRefused(connection, why);
+    }
   }
 
   /** A connection whose end somebody wants to know of. */

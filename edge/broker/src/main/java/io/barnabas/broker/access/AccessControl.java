@@ -49,8 +49,8 @@ public final class AccessControl {
    * it hands on for its clients, and noted who they are, so that it may do everything.
    */
   public static AccessControl ofController(
-      Optional<Authorizer> authorizer, Supplier<ClusterImage> image) {
-    return new AccessControl(authorizer, image, true, null);
+      Optional<Authorizer> authorizer, Supplier<ClusterImage> image, @Nullable AuditLog audit) {
+    return new AccessControl(authorizer, image, true, audit);
   }
 
   /**

@@ -60,7 +60,7 @@ public final class Rights {
   private boolean noted(boolean isAllowed, Operation operation, ResourceType type, String name) {
     if (!isAllowed) {
       control.audit(Kind.REFUSED, requester, text(operation, type, name));
-    } else if (CHANGES.contains(operation)) {
+    } else if (CHANGES.contains(operation) && api != ApiKey.DESCRIBE_CLUSTER) {
       control.audit(Kind.CHANGED, requester, text(operation, type, name));
     }
     return isAllowed;

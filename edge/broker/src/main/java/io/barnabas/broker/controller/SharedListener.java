@@ -48,7 +48,7 @@ public record SharedListener(
     };
   }
 
-  /** Only who may act for the cluster gets past the quotas and the audit log. */
+  /** Only who may act for the cluster gets past the quotas. */
   private boolean isForController(Exchange first, Principal principal) {
     try {
       return SharedStore.CLIENT_ID.equals(RequestFrame.read(first.frame().duplicate()).clientId())

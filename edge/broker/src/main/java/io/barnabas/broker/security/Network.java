@@ -1,10 +1,13 @@
 package io.barnabas.broker.security;
 
 import io.barnabas.environment.Transport;
+import io.barnabas.metadata.config.BrokerConfig;
 import io.barnabas.metadata.config.InvalidConfigException;
 import io.barnabas.metadata.config.Listener;
 import io.barnabas.network.login.ClientSecurity;
 import io.barnabas.protocol.login.TokenVerifier;
+import java.util.List;
+import java.util.stream.IntStream;
 
 /** Gives each listener, and the way to other nodes, a transport that speaks its protocol. */
 public interface Network {
@@ -42,7 +45,20 @@ public interface Network {
     throw new InvalidConfigException("There is nobody to check tokens at " + listener);
   }
 
-  /** How a client in this process reaches other brokers, at the listener that is the first here. */
+  /**
+   * The index of the listener that clients in this process use. It is the first, unless that wants
+   * a login: a node has an account only where brokers meet.
+   */
+  static int ownClientsListener(BrokerConfig config) {
+    List<Listener> bound = config.listeners().bound();
+    return IntStream.range(0, bound.size())
+        .filter(_ -> bound.getFirst().protocol().hasLogin())
+        .filter(at -> bound.get(at).name().equalsIgnoreCase(config.interBrokerListener()))
+        .findFirst()
+        .orElse(0);
+  }
+
+  /** How a client in this process reaches other brokers, at {@link #ownClientsListener}. */
   default ClientSecurity asClient() {
     return ClientSecurity.NONE;
   }

@@ -114,7 +114,7 @@ public final class SecuredNetwork implements Network {
 
   @Override
   public ClientSecurity asClient() {
-    Listener listener = started.listeners().bound().getFirst();
+    Listener listener = started.listeners().bound().get(Network.ownClientsListener(started));
     return new ClientSecurity(
         listener.protocol().isEncrypted()
             ? Optional.of(settingsOf(listener.name(), listener.protocol()))

@@ -25,7 +25,7 @@ class AccessControlTest {
 
   private static boolean mayVote(String user, ClusterImage image) {
     return AccessControl.ofController(
-            Optional.of(new Authorizer(Set.of("User:node"), true)), () -> image)
+            Optional.of(new Authorizer(Set.of("User:node"), true)), () -> image, null)
         .of(Requester.of(Principal.ofUser(user), InetAddress.getLoopbackAddress()), ApiKey.VOTE)
         .coverCluster(Operation.CLUSTER_ACTION);
   }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.barnabas.broker.BrokerProcess;
+import io.barnabas.client.Cluster;
 import io.barnabas.conformance.broker.Broker;
 import io.barnabas.conformance.broker.Ports;
 import io.barnabas.conformance.client.Clients;
@@ -139,5 +140,22 @@ class NodesTest {
     assertThat(Reading.fromStart(clients, "shared", 1, ROUNDS))
         .extracting(Incoming::value)
         .containsExactlyElementsOf(IntStream.range(0, ROUNDS).mapToObj(i -> "v" + i).toList());
+  }
+
+  @Test
+  void theConsoleNeedsNoAccountAtTheListenerOfClients() {
+    Map<String, String> properties =
+        Map.of(
+            "listeners",
+            "SASL_PLAINTEXT://127.0.0.1:0,PLAINTEXT://127.0.0.1:0",
+            "sasl.enabled.mechanisms",
+            "SCRAM-SHA-256");
+    BrokerProcess broker =
+        BrokerProcess.start(BrokerConfig.parse(properties, new HostDefaults(1, folder.toString())));
+    try (Cluster cluster = broker.observed().connect()) {
+      assertThat(cluster.view().nodes()).hasSize(1);
+    } finally {
+      broker.stop();
+    }
   }
 }

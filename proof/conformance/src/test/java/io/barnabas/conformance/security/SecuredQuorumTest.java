@@ -52,6 +52,9 @@ class SecuredQuorumTest {
             + "initial.broker.registration.timeout.ms=1";
     assertThatThrownBy(() -> start(guessing)).hasStackTraceContaining("SASL_AUTHENTICATION_FAILED");
 
+    assertThat(nodes.get(0).observed().audit())
+        .anyMatch(event -> event.what().contains("the password of admin is wrong"));
+
     nodes.remove(0).stop();
     try (Admin admin = admin(1)) {
       admin.createTopics(List.of(new NewTopic("after", 1, (short) 2))).all().get();
