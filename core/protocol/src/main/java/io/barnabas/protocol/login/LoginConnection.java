@@ -70,6 +70,7 @@ final class LoginConnection implements OutboundConnection, AnswerHandler {
   }
 
   private void logIn() {
+    isLoggedIn = false;
     terms
         .logins()
         .begin(address.getHostString())
@@ -88,7 +89,6 @@ final class LoginConnection implements OutboundConnection, AnswerHandler {
   }
 
   private void shakeHands(ClientExchange begun) {
-    isLoggedIn = false;
     login = begun;
     ask(new SaslHandshakeRequest().mechanism(begun.mechanism()), HANDSHAKE_VERSION);
   }

@@ -9,7 +9,7 @@ public final class ScramClient implements ClientExchange {
   private static final String NO_BINDING = "n,,";
 
   private final ScramMechanism mechanism;
-  private final String password;
+  private final Salting password;
   private final String nonce;
   private final String first;
   private byte @Nullable [] serverSignature;
@@ -19,14 +19,25 @@ public final class ScramClient implements ClientExchange {
    * @param nonce never used before, and not to be guessed
    */
   public ScramClient(ScramMechanism mechanism, String user, String password, String nonce) {
-    this(mechanism, user, password, nonce, false);
+    this(
+        mechanism,
+        user,
+        (salt, iterations) -> mechanism.salt(password, salt, iterations),
+        nonce,
+        false);
+  }
+
+  /** Gives the salted password, perhaps from memory. */
+  @FunctionalInterface
+  public interface Salting {
+    byte[] salt(byte[] salt, int iterations);
   }
 
   /**
    * @param isToken whether name and password are those of a delegation token
    */
   public ScramClient(
-      ScramMechanism mechanism, String user, String password, String nonce, boolean isToken) {
+      ScramMechanism mechanism, String user, Salting password, String nonce, boolean isToken) {
     this.mechanism = mechanism;
     this.password = password;
     this.nonce = nonce;
@@ -66,7 +77,7 @@ public final class ScramClient implements ClientExchange {
     if (!challenge.text('r').startsWith(nonce)) {
       throw new LoginRefusedException("The server answers another login");
     }
-    byte[] salted = mechanism.salt(password, challenge.bytes('s'), iterations);
+    byte[] salted = password.salt(challenge.bytes('s'), iterations);
     String binding = ScramMessage.base64(NO_BINDING.getBytes(StandardCharsets.UTF_8));
     String last = "c=" + binding + ",r=" + challenge.text('r');
     String transcript = first + "," + challenge.text() + "," + last;

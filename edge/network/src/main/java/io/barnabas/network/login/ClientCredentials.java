@@ -5,14 +5,19 @@ import io.barnabas.protocol.login.JaasText;
 import io.barnabas.protocol.login.PlainClient;
 import io.barnabas.protocol.login.ScramClient;
 import io.barnabas.protocol.login.ScramMechanism;
+import java.util.Arrays;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** Reads from its settings how this process logs in at others. */
 public final class ClientCredentials {
+  private static final int MAX_SALTS = 256;
+
   private ClientCredentials() {}
 
   /**
@@ -39,11 +44,25 @@ public final class ClientCredentials {
     String password = option(entry, "password");
     boolean isToken = Boolean.parseBoolean(entry.options().get("tokenauth"));
     Optional<ScramMechanism> scram = ScramMechanism.forName(mechanism);
+    if (scram.isEmpty()) {
+      return _ -> CompletableFuture.completedStage(new PlainClient(user, password));
+    }
+    ScramClient.Salting salting = remembering(scram.get(), password);
     return _ ->
         CompletableFuture.completedStage(
-            scram.isPresent()
-                ? new ScramClient(scram.get(), user, password, Nonces.next(), isToken)
-                : new PlainClient(user, password));
+            new ScramClient(scram.get(), user, salting, Nonces.next(), isToken));
+  }
+
+  /** Salting holds a shard up for milliseconds, and a server has the same salt each time. */
+  private static ScramClient.Salting remembering(ScramMechanism mechanism, String password) {
+    Map<String, byte[]> salted = new ConcurrentHashMap<>();
+    return (salt, iterations) -> {
+      if (salted.size() > MAX_SALTS) {
+        salted.clear();
+      }
+      return salted.computeIfAbsent(
+          iterations + Arrays.toString(salt), _ -> mechanism.salt(password, salt, iterations));
+    };
   }
 
   private static String option(JaasText.Entry entry, String name) {

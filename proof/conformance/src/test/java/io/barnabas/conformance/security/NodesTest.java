@@ -29,6 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Brokers and a controller that log in at each other, again and again. */
 class NodesTest {
   private static final int ROUNDS = 20;
+  private static final int STRANGER = 4;
 
   @TempDir Path folder;
   private final int controllerPort = Ports.free();
@@ -49,7 +50,9 @@ class NodesTest {
     properties.put("sasl.mechanism.inter.broker.protocol", mechanism);
     properties.put("sasl.mechanism.controller.protocol", mechanism);
     properties.put("connections.max.reauth.ms", "200");
-    properties.put("initial.broker.registration.timeout.ms", "1000");
+    if (id == STRANGER) {
+      properties.put("initial.broker.registration.timeout.ms", "1000");
+    }
     for (String listener : List.of("controller", "nodes")) {
       properties.put(
           "listener.name."
@@ -117,7 +120,7 @@ class NodesTest {
     BrokerProcess second = startBroker(2, account, port);
     BrokerProcess third = startBroker(3, account, Ports.free());
     try {
-      assertThatThrownBy(() -> startBroker(4, strangers, Ports.free()))
+      assertThatThrownBy(() -> startBroker(STRANGER, strangers, Ports.free()))
           .rootCause()
           .hasMessageContaining(refusal);
       writeForLongerThanALoginLasts(new Clients(Broker.at(port), Release.V4_4));
