@@ -26,6 +26,7 @@ import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Has {@code barnabas secure} close three nodes that vote, and takes their leader away. */
@@ -39,6 +40,7 @@ class SecuredQuorumTest {
     nodes.values().parallelStream().forEach(BrokerProcess::stop);
   }
 
+  @Timeout(180)
   @Test
   void controllersLogInAtEachOtherAndNoStrangerVotes() throws Exception {
     for (int id = 0; id < 3; id++) {

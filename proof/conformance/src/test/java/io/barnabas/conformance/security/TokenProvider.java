@@ -116,6 +116,7 @@ final class TokenProvider {
 
   private static void answer(HttpExchange exchange, int status, byte[] body) throws IOException {
     try (exchange) {
+      exchange.getResponseHeaders().set("Content-Type", "application/json");
       exchange.sendResponseHeaders(status, body.length);
       exchange.getResponseBody().write(body);
     }
