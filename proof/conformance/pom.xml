@@ -225,6 +225,7 @@
                 <artifactItem><groupId>com.yammer.metrics</groupId><artifactId>metrics-core</artifactId><version>2.2.0</version><outputDirectory>${servers.folder}/0.11</outputDirectory></artifactItem>
                 <artifactItem><groupId>net.sf.jopt-simple</groupId><artifactId>jopt-simple</artifactId><version>5.0.3</version><outputDirectory>${servers.folder}/0.11</outputDirectory></artifactItem>
                 <artifactItem><groupId>com.101tec</groupId><artifactId>zkclient</artifactId><version>0.10</version><outputDirectory>${servers.folder}/0.11</outputDirectory></artifactItem>
+                <artifactItem><groupId>javax.xml.bind</groupId><artifactId>jaxb-api</artifactId><version>2.3.1</version><outputDirectory>${servers.folder}/0.11</outputDirectory></artifactItem>
                 <artifactItem><groupId>org.apache.zookeeper</groupId><artifactId>zookeeper</artifactId><version>3.4.10</version><outputDirectory>${servers.folder}/0.11</outputDirectory></artifactItem>
                 <artifactItem><groupId>org.apache.kafka</groupId><artifactId>kafka_2.13</artifactId><version>${kafka.older.version}</version><outputDirectory>${servers.folder}/3.9</outputDirectory></artifactItem>
                 <artifactItem><groupId>org.apache.kafka</groupId><artifactId>kafka-clients</artifactId><version>${kafka.older.version}</version><outputDirectory>${servers.folder}/3.9</outputDirectory></artifactItem>

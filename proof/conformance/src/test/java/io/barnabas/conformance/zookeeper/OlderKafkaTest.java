@@ -66,10 +66,11 @@ class OlderKafkaTest {
       OldKafka.V0_11.tool(
           "TopicCommand --create --topic letters --partitions 1 --replication-factor 1 --config retention.ms=-1 --zookeeper "
               + old.address());
-      console(cluster, "one\ntwo\n", "ConsoleProducer --request-required-acks 1 --broker-list");
+      console(cluster, "one\n", "ConsoleProducer --request-required-acks 1 --broker-list");
       String readOne =
           "ConsoleConsumer --from-beginning --max-messages 1 --consumer-property group.id=readers --bootstrap-server";
       assertThat(console(cluster, "", readOne)).isEqualTo("one\n");
+      console(cluster, "two\n", "ConsoleProducer --request-required-acks 1 --broker-list");
       BrokerSettings beside =
           BrokerSettings.in(folder.resolve("beside"))
               .with("zookeeper.connect", old.address())
