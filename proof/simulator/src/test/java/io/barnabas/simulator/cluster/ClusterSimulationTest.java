@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class ClusterSimulationTest {
-  private static final long SEEDS = 60;
+  private static final long SEEDS = 200;
 
   @Test
   void everySeedHolds() {
