@@ -34,7 +34,8 @@ final class RaftThread {
   /** Of the home shard. */
   private @Nullable Timer nextPoll;
 
-  private boolean failed;
+  /** It has failed or was closed: later failures only follow from that. */
+  private boolean hasEnded;
 
   /** Something to do on the thread, before the library is polled. */
   interface Work {
@@ -73,8 +74,8 @@ final class RaftThread {
             (waitMs, failure) -> {
               if (failure == null) {
                 pollAgainIn(waitMs);
-              } else if (!failed) {
-                failed = true;
+              } else if (!hasEnded) {
+                hasEnded = true;
                 onFailure.accept(failure);
               }
             });
@@ -128,6 +129,7 @@ final class RaftThread {
 
   /** Ends the thread when what was given to it is done. */
   void close() {
+    hasEnded = true;
     if (nextPoll != null) {
       nextPoll.cancel();
     }

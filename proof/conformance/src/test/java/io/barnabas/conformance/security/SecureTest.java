@@ -55,6 +55,11 @@ class SecureTest {
     assertThat(output).contains("for your eyes only\n");
     assertThat(typed("kcat -L -m 1 -b localhost:" + port).exitCode()).isNotZero();
     officialClientsReadWithTheSameFile();
+    String password =
+        typed("sed -n 's/^sasl.password=//p' config/security/kcat.conf").output().strip();
+    assertThat(read(home.resolve("logs/kafkaServer.out")))
+        .contains("User:admin")
+        .doesNotContain(password, "wonderland", "PRIVATE KEY");
     assertThat(typed("bin/barnabas secure").output()).contains("Passwords stay as they are");
   }
 
