@@ -47,6 +47,12 @@ final class DecisionWriter {
   /** The offset behind all that the machine knows to be committed. */
   private long knownEnd;
 
+  /**
+   * The outcome of the second batch under way, where it came before that of the first. A leader
+   * with too few replicas in sync refuses at once, while what it took before still waits for them.
+   */
+  private @Nullable Runnable earlyOutcome;
+
   private boolean turnEndAwaited;
   private boolean ended;
 
@@ -271,7 +277,7 @@ final class DecisionWriter {
   }
 
   private void write() {
-    while (underWay.size() < MAX_UNDER_WAY && !waiting.isEmpty()) {
+    while (earlyOutcome == null && underWay.size() < MAX_UNDER_WAY && !waiting.isEmpty()) {
       PendingBatch batch = waiting.removeFirst();
       underWay.add(batch);
       append(batch).whenComplete((offset, failure) -> onAppended(batch, offset, failure));
@@ -287,13 +293,24 @@ final class DecisionWriter {
   }
 
   private void onAppended(PendingBatch batch, @Nullable Long offset, @Nullable Throwable failure) {
-    if (ended || underWay.peekFirst() != batch) {
+    if (ended || !underWay.contains(batch)) {
       return; // it has failed already, with one before it
     }
-    if (offset == null) {
+    if (underWay.peekFirst() != batch) {
+      earlyOutcome = () -> onAppended(batch, offset, failure);
+    } else if (offset == null) {
       fail(refusal(failure));
-      return;
+    } else {
+      Runnable next = earlyOutcome;
+      onCommitted(batch, offset);
+      if (next != null) {
+        earlyOutcome = null;
+        next.run();
+      }
     }
+  }
+
+  private void onCommitted(PendingBatch batch, long offset) {
     metrics.onCommitted(
         batch.recordCount(),
         batch.uncompressedBytes(),
@@ -345,6 +362,7 @@ final class DecisionWriter {
 
   private List<PendingBatch> takeAll() {
     List<PendingBatch> all = uncommitted();
+    earlyOutcome = null;
     underWay.clear();
     waiting.clear();
     return all;

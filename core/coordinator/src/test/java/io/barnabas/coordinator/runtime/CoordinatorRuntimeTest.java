@@ -156,6 +156,7 @@ class CoordinatorRuntimeTest {
       }
       run.settle();
 
+      assertThat(answers).allMatch(CompletableFuture::isDone);
       List<Long> told =
           answers.stream()
               .filter(answer -> !answer.isCompletedExceptionally())

@@ -119,6 +119,11 @@ final class SimulatedLog implements CoordinatorLog {
   public CompletionStage<Long> append(ByteBuffer batch) {
     appends++;
     UnderWay appended = new UnderWay(batch, randomness.chance(failuresPerMille));
+    if (appended.fails && !underWay.isEmpty() && randomness.chance(500)) {
+      // As a leader with too few replicas in sync: at once, and before what it has taken is
+      // committed.
+      return CompletableFuture.failedStage(diskFull());
+    }
     underWay.add(appended);
     shard
         .timers()
