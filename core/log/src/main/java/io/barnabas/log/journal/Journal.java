@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
@@ -22,6 +23,9 @@ public final class Journal {
 
   /** The logs that something was found of and that are still there; null while all may be. */
   private volatile @Nullable Set<JournalKey> kept;
+
+  /** The logs that were found and deleted since. Their partitions may come back with new logs. */
+  private final Set<JournalKey> forgotten = ConcurrentHashMap.newKeySet();
 
   private Journal(
       CommitLane<JournalRequest, Long> lane,
@@ -64,7 +68,8 @@ public final class Journal {
   /** What was found of a log; to be read before the log lets go of it. */
   public RecoveredLog recovered(JournalKey key) {
     Set<JournalKey> wanted = kept;
-    return wanted == null || wanted.contains(key) ? recovered.of(key) : RecoveredLog.NOTHING;
+    boolean isThere = (wanted == null || wanted.contains(key)) && !forgotten.contains(key);
+    return isThere ? recovered.of(key) : RecoveredLog.NOTHING;
   }
 
   /** The last file that was found, 0 if there was none. */
@@ -98,6 +103,9 @@ public final class Journal {
    * found after a crash, and taken for those of a log of the same partition that came later.
    */
   public CompletionStage<Long> forget(Shard caller, JournalKey key) {
+    if (recovered.keys().contains(key)) {
+      forgotten.add(key);
+    }
     return cut(caller, key, 0).thenCompose(sequence -> release(caller, key, sequence));
   }
 

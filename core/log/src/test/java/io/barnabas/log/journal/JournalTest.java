@@ -201,6 +201,16 @@ class JournalTest {
     assertThat(files()).isEmpty();
   }
 
+  /** Its files may be gone by the time that its partition comes back to this broker. */
+  @Test
+  void nothingIsFoundOfALogThatWasForgotten() throws IOException {
+    await(append(KEY, 0, "a"));
+    crash();
+    await(journal.forget(shard(), KEY));
+    await(journal.releaseAllBut(shard(), Set.of(KEY)));
+    assertThat(found(KEY)).isEmpty();
+  }
+
   @Test
   void aFailedCommitIsRefusedAndTheNextOneWorks() throws IOException {
     await(append(KEY, 0, "a"));
