@@ -1,6 +1,6 @@
 #!/bin/sh
 # Runs Maven on a JDK of release 25 or later, whatever the default java is.
-# Takes the arguments of mvn. See decisions/0002-mvnw-uses-the-installed-maven.md.
+# Takes the arguments of mvn. See docs/decisions/0002-mvnw-uses-the-installed-maven.md.
 set -eu
 root=$(cd "$(dirname "$0")" && pwd)
 . "$root/bin/select-jdk" || exit 1

@@ -16,12 +16,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Types the README's page "A year with a cluster", while an official client writes. */
+/** Types the page "Cluster operations", while an official client writes. */
 @Tag("long")
 @Timeout(value = 10, unit = TimeUnit.MINUTES)
 class YearTest {
   private static final Pattern PAGE =
-      Pattern.compile("# A year with a cluster\n(.*?)\n##", Pattern.DOTALL);
+      Pattern.compile("# Manage a cluster over SSH\n(.*?)\n## ", Pattern.DOTALL);
   private static final Pattern COMMANDS = Pattern.compile("```sh\n(.*?)```", Pattern.DOTALL);
 
   private final ArrayDeque<String> lines = new ArrayDeque<>();
@@ -29,7 +29,7 @@ class YearTest {
 
   @BeforeEach
   void readThePage(@TempDir Path folder) throws IOException {
-    Matcher page = PAGE.matcher(Files.readString(Path.of("../../README.md")));
+    Matcher page = PAGE.matcher(Files.readString(Path.of("../../docs/operations/cluster.md")));
     assertThat(page.find()).isTrue();
     COMMANDS
         .matcher(page.group(1))

@@ -28,11 +28,11 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Types what the README says about security, in a folder like that of an unpacked archive. */
+/** Types what the manual says about security, in a folder like that of an unpacked archive. */
 class SecureTest {
   private static final Path CHECKOUT = Path.of("..", "..").toAbsolutePath().normalize();
   private static final Pattern CHAPTER =
-      Pattern.compile("## Keep others out\n(.*?)\n## ", Pattern.DOTALL);
+      Pattern.compile("## Enable TLS, authentication and ACLs\n(.*?)\n## ", Pattern.DOTALL);
   private static final Pattern COMMANDS = Pattern.compile("```sh\n(.*?)```", Pattern.DOTALL);
 
   @TempDir Path home;
@@ -86,7 +86,7 @@ class SecureTest {
   }
 
   private static List<String> commands() throws IOException {
-    Matcher chapter = CHAPTER.matcher(Files.readString(CHECKOUT.resolve("README.md")));
+    Matcher chapter = CHAPTER.matcher(Files.readString(CHECKOUT.resolve("docs/security.md")));
     assertThat(chapter.find()).isTrue();
     List<String> lines = new ArrayList<>();
     Matcher commands = COMMANDS.matcher(chapter.group(1));

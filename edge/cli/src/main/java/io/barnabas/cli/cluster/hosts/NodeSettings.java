@@ -44,7 +44,7 @@ final class NodeSettings {
     if (seats.stream().map(Seat::node).anyMatch(Installation::isAlone)) {
       throw new ClientException(
           "a node that was set up as a cluster by itself must become a controller first;"
-              + " see \"From one node to three\" in the README");
+              + " see \"From one node to three\" in docs/operations/cluster.md");
     }
     if (zooKeeper.isEmpty() && seats.stream().noneMatch(Seat::isController)) {
       throw new ClientException(
