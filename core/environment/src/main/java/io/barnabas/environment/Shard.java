@@ -29,4 +29,9 @@ public interface Shard extends Executor {
 
   /** The disk, whose results come back on this shard. */
   Disk disk();
+
+  /** The budget of the whole process. Any thread. */
+  default ResourceBudget budget() {
+    return ResourceBudget.DEFAULT;
+  }
 }

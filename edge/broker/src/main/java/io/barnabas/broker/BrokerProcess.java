@@ -2,6 +2,7 @@ package io.barnabas.broker;
 
 import io.barnabas.broker.security.SecuredNetwork;
 import io.barnabas.console.figures.ObservedBroker;
+import io.barnabas.environment.ResourceBudget;
 import io.barnabas.environment.real.DiskThreads;
 import io.barnabas.environment.real.NioVolume;
 import io.barnabas.environment.real.SystemClock;
@@ -12,6 +13,7 @@ import io.barnabas.network.ConnectionLimits;
 import io.barnabas.network.NettyShards;
 import io.barnabas.network.NettyTransport;
 import io.barnabas.network.ProcessLimits;
+import io.barnabas.network.ProcessResources;
 import io.barnabas.network.SocketOptions;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -36,13 +38,11 @@ public final class BrokerProcess {
    * @throws java.util.concurrent.CompletionException with what {@link Broker#start} failed with
    */
   public static BrokerProcess start(BrokerConfig config) {
+    ResourceBudget budget = ProcessResources.budget(config.numNetworkThreads());
     DiskThreads diskThreads = new DiskThreads(new NioVolume(), config.numIoThreads());
     NettyShards shards =
         NettyShards.start(
-            config.numNetworkThreads(),
-            new SystemClock(),
-            _ -> new SystemRandomness(),
-            diskThreads::diskOf);
+            budget, new SystemClock(), _ -> new SystemRandomness(), diskThreads::diskOf);
     try {
       SecuredNetwork network = new SecuredNetwork(config, transport(shards, config.sockets()));
       Broker broker =

@@ -3,6 +3,7 @@ package io.barnabas.network;
 import io.barnabas.environment.Clock;
 import io.barnabas.environment.Disk;
 import io.barnabas.environment.Randomness;
+import io.barnabas.environment.ResourceBudget;
 import io.barnabas.environment.Shard;
 import io.barnabas.environment.Timers;
 import io.netty.channel.SingleThreadEventLoop;
@@ -19,13 +20,16 @@ public final class NettyShard implements Shard {
   private final Randomness randomness;
   private final Timers timers;
   private final Disk disk;
+  private final ResourceBudget budget;
 
   NettyShard(
       int index,
       SingleThreadEventLoop loop,
       Clock clock,
       Randomness randomness,
-      Function<? super NettyShard, ? extends Disk> disks) {
+      Function<? super NettyShard, ? extends Disk> disks,
+      ResourceBudget budget) {
+    this.budget = budget;
     this.index = index;
     this.loop = loop;
     this.clock = clock;
@@ -76,5 +80,10 @@ public final class NettyShard implements Shard {
   @Override
   public Disk disk() {
     return disk;
+  }
+
+  @Override
+  public ResourceBudget budget() {
+    return budget;
   }
 }

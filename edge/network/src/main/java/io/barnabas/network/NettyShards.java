@@ -3,6 +3,7 @@ package io.barnabas.network;
 import io.barnabas.environment.Clock;
 import io.barnabas.environment.Disk;
 import io.barnabas.environment.Randomness;
+import io.barnabas.environment.ResourceBudget;
 import io.netty.channel.SingleThreadIoEventLoop;
 import io.netty.util.ResourceLeakDetector;
 import io.netty.util.concurrent.FastThreadLocalThread;
@@ -37,13 +38,23 @@ public final class NettyShards implements AutoCloseable {
       Clock clock,
       IntFunction<? extends Randomness> randomness,
       Function<? super NettyShard, ? extends Disk> disks) {
+    return start(ProcessResources.budget(count), clock, randomness, disks);
+  }
+
+  /** Starts as many shards as a budget is for. */
+  public static NettyShards start(
+      ResourceBudget budget,
+      Clock clock,
+      IntFunction<? extends Randomness> randomness,
+      Function<? super NettyShard, ? extends Disk> disks) {
+    int count = budget.shards();
     if (System.getProperty(LEAK_DETECTION) == null) {
       ResourceLeakDetector.setLevel(ResourceLeakDetector.Level.DISABLED);
     }
     List<NettyShard> shards = new ArrayList<>(count);
     for (int index = 0; index < count; index++) {
       SingleThreadIoEventLoop loop = loop("shard-" + index, false);
-      shards.add(new NettyShard(index, loop, clock, randomness.apply(index), disks));
+      shards.add(new NettyShard(index, loop, clock, randomness.apply(index), disks, budget));
     }
     return new NettyShards(List.copyOf(shards));
   }
@@ -56,7 +67,8 @@ public final class NettyShards implements AutoCloseable {
   public static NettyShards startForClient(
       String name, Clock clock, Randomness randomness, Disk disk) {
     SingleThreadIoEventLoop loop = loop(name, true);
-    return new NettyShards(List.of(new NettyShard(0, loop, clock, randomness, _ -> disk)));
+    return new NettyShards(
+        List.of(new NettyShard(0, loop, clock, randomness, _ -> disk, ResourceBudget.DEFAULT)));
   }
 
   /** A loop without a group, whose end would start Netty's global thread for a second. */

@@ -3,6 +3,7 @@ package io.barnabas.environment.simulated;
 import io.barnabas.environment.Clock;
 import io.barnabas.environment.Disk;
 import io.barnabas.environment.Randomness;
+import io.barnabas.environment.ResourceBudget;
 import io.barnabas.environment.Shard;
 import io.barnabas.environment.Timers;
 
@@ -13,11 +14,13 @@ public final class SimulatedShard implements Shard {
   private final SeededRandomness randomness;
   private final SimulatedDisk disk;
   private final OrderedWay inbox = new OrderedWay();
+  private final ResourceBudget budget;
   private boolean current;
 
   SimulatedShard(SimulatedProcess process, int index) {
     this.process = process;
     this.index = index;
+    budget = process.world().budget();
     randomness = process.world().randomness().fork();
     disk = new SimulatedDisk(process, this);
   }
@@ -86,5 +89,10 @@ public final class SimulatedShard implements Shard {
   @Override
   public Disk disk() {
     return disk;
+  }
+
+  @Override
+  public ResourceBudget budget() {
+    return budget.withShards(process.shards().size());
   }
 }

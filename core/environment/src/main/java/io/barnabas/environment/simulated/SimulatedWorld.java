@@ -1,5 +1,6 @@
 package io.barnabas.environment.simulated;
 
+import io.barnabas.environment.ResourceBudget;
 import java.nio.file.Path;
 import java.util.PriorityQueue;
 import java.util.function.BooleanSupplier;
@@ -16,6 +17,7 @@ public final class SimulatedWorld {
   private final Delays delays;
   private final SimulatedNetwork network;
   private long nowNs;
+  private ResourceBudget budget = ResourceBudget.DEFAULT;
   private long scheduled;
   private int processes;
 
@@ -122,5 +124,14 @@ public final class SimulatedWorld {
       int byTime = Long.compare(dueNs, other.dueNs);
       return byTime != 0 ? byTime : Long.compare(sequence, other.sequence);
     }
+  }
+
+  /** Sets the budget of the processes that start from now on. */
+  public void useBudget(ResourceBudget next) {
+    budget = next;
+  }
+
+  ResourceBudget budget() {
+    return budget;
   }
 }

@@ -1,0 +1,92 @@
+package io.barnabas.environment;
+
+/**
+ * What a process may use, divided into shares. Whatever grows with what clients do stays within one
+ * share. A share is a ceiling: nothing is allocated before it is needed.
+ *
+ * @param descriptors the limit on open files and sockets
+ * @param shards how many shards divide the shares
+ */
+public record ResourceBudget(long heapBytes, long directBytes, long descriptors, int shards) {
+  /** The same on every machine: for simulations, tests and tools. */
+  public static final ResourceBudget DEFAULT = new ResourceBudget(1L << 30, 1L << 30, 65_536, 1);
+
+  /** For jars, listeners, journals and the console, and for each shard's event loop. */
+  private static final int RESERVED_DESCRIPTORS = 128;
+
+  private static final int RESERVED_DESCRIPTORS_PER_SHARD = 4;
+
+  public ResourceBudget {
+    if (heapBytes <= 0 || directBytes <= 0 || descriptors <= 0 || shards <= 0) {
+      throw new IllegalArgumentException("Every part of a resource budget must be positive");
+    }
+  }
+
+  enum Resource {
+    HEAP,
+    DIRECT,
+    DESCRIPTORS
+  }
+
+  /** What the shares leave of a resource is headroom for the collector and for fixed costs. */
+  public enum Share {
+    /** Heap: metadata, replicas and their segments. */
+    PARTITIONS(Resource.HEAP, 25),
+    /** Heap: producer ids and aborted transactions of all partitions. */
+    PRODUCER_STATE(Resource.HEAP, 12),
+    /** Heap: groups, members and committed offsets. */
+    GROUPS(Resource.HEAP, 10),
+    /** Heap: transactional ids. */
+    TRANSACTIONS(Resource.HEAP, 4),
+    /** Heap: the cleaner's offset maps and buffers; journal replay, which ends before it begins. */
+    CLEANER(Resource.HEAP, 8),
+    /** Heap: batches while they are decompressed or converted. */
+    DECOMPRESSION(Resource.HEAP, 8),
+    /** Heap: searches, queries, exports and imports. */
+    CONSOLE(Resource.HEAP, 10),
+    /** Heap: the state of open connections. */
+    CONNECTIONS(Resource.HEAP, 5),
+    /** Heap: incremental fetch sessions. */
+    FETCH_SESSIONS(Resource.HEAP, 3),
+    /** Direct memory: requests until they are answered. */
+    REQUESTS(Resource.DIRECT, 35),
+    /** Direct memory: responses until the socket has taken them. */
+    RESPONSES(Resource.DIRECT, 15),
+    /** Direct memory: the newest data of the logs. */
+    TAIL_CACHE(Resource.DIRECT, 20),
+    /** Descriptors: accepted connections. */
+    SOCKETS(Resource.DESCRIPTORS, 55),
+    /** Descriptors: segment and index files. */
+    OPEN_FILES(Resource.DESCRIPTORS, 35);
+
+    final Resource resource;
+    final int percent;
+
+    Share(Resource resource, int percent) {
+      this.resource = resource;
+      this.percent = percent;
+    }
+  }
+
+  /** The share of the whole process, in bytes or descriptors; at least 1. */
+  public long of(Share share) {
+    long total =
+        switch (share.resource) {
+          case HEAP -> heapBytes;
+          case DIRECT -> directBytes;
+          case DESCRIPTORS ->
+              descriptors - RESERVED_DESCRIPTORS - (long) shards * RESERVED_DESCRIPTORS_PER_SHARD;
+        };
+    return Math.max(1, (long) ((double) total * share.percent / 100));
+  }
+
+  /** One shard's part of a share; at least 1. */
+  public long perShard(Share share) {
+    return Math.max(1, of(share) / shards);
+  }
+
+  /** The same resources for another number of shards. */
+  public ResourceBudget withShards(int count) {
+    return new ResourceBudget(heapBytes, directBytes, descriptors, count);
+  }
+}
