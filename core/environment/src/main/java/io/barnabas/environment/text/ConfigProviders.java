@@ -1,0 +1,95 @@
+package io.barnabas.environment.text;
+
+import java.nio.file.InvalidPathException;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Objects;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * Replaces {@code ${provider:[path:]key}} in settings, as {@code config.providers} says.
+ *
+ * <p>Kafka leaves a placeholder that it can't resolve in place, so that its text becomes the
+ * password. Here it is an error. Providers read this process's files and environment: never resolve
+ * settings that came over the network.
+ */
+public final class ConfigProviders {
+  private static final String PROVIDERS = "config.providers";
+  private static final Pattern PLACEHOLDER =
+      Pattern.compile("\\$\\{([^}:]*):(?:([^}:]*):)?([^}]*)}");
+  private static final Pattern SECRET_NAME = Pattern.compile("password|secret|jaas");
+
+  private final Map<String, ConfigProvider> providers = new HashMap<>();
+
+  private ConfigProviders(Map<String, String> settings, Map<String, String> environment)
+      throws UserTextException {
+    for (String alias : ConfigProvider.list(settings.getOrDefault(PROVIDERS, ""))) {
+      providers.put(alias, ConfigProvider.of(alias, settings, environment));
+    }
+  }
+
+  /** The settings with every placeholder replaced, and without {@code config.providers*}. */
+  public static Map<String, String> resolve(Map<String, String> settings) throws UserTextException {
+    return resolve(settings, System.getenv());
+  }
+
+  /** As {@link #resolve(Map)}, with the given environment variables. */
+  public static Map<String, String> resolve(
+      Map<String, String> settings, Map<String, String> environment) throws UserTextException {
+    ConfigProviders providers = new ConfigProviders(settings, environment);
+    Map<String, String> resolved = new LinkedHashMap<>();
+    for (Map.Entry<String, String> setting : settings.entrySet()) {
+      String name = setting.getKey();
+      if (!name.equals(PROVIDERS) && !name.startsWith(PROVIDERS + ".")) {
+        resolved.put(name, providers.expand(name, setting.getValue()));
+      }
+    }
+    return Collections.unmodifiableMap(resolved);
+  }
+
+  /** Whether the value is meant for a provider, and so must not be used as it stands. */
+  public static boolean hasPlaceholder(String name, String value) {
+    return PLACEHOLDER
+        .matcher(value)
+        .results()
+        .anyMatch(
+            found ->
+                ConfigProvider.CLASS_BY_ALIAS.containsKey(found.group(1))
+                    || (SECRET_NAME.matcher(name).find() && standsAlone(found.group(), value)));
+  }
+
+  /** A random password may contain what looks like a placeholder, but does not consist of one. */
+  private static boolean standsAlone(String placeholder, String value) {
+    return value.strip().equals(placeholder)
+        || value.contains('"' + placeholder + '"')
+        || value.contains("'" + placeholder + "'");
+  }
+
+  private String expand(String name, String value) throws UserTextException {
+    if (providers.isEmpty() && !hasPlaceholder(name, value)) {
+      return value;
+    }
+    StringBuilder expanded = new StringBuilder();
+    Matcher placeholder = PLACEHOLDER.matcher(value);
+    while (placeholder.find()) {
+      try {
+        placeholder.appendReplacement(expanded, Matcher.quoteReplacement(lookUp(placeholder)));
+      } catch (UserTextException | InvalidPathException e) {
+        throw new UserTextException(
+            name, "can't resolve " + placeholder.group() + ": " + e.getMessage());
+      }
+    }
+    return placeholder.appendTail(expanded).toString();
+  }
+
+  private String lookUp(Matcher placeholder) throws UserTextException {
+    ConfigProvider provider = providers.get(placeholder.group(1));
+    if (provider == null) {
+      throw new UserTextException(PROVIDERS, "does not list '" + placeholder.group(1) + "'");
+    }
+    return provider.get(Objects.requireNonNullElse(placeholder.group(2), ""), placeholder.group(3));
+  }
+}
