@@ -3,9 +3,8 @@ package io.barnabas.generator;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import net.jqwik.api.ForAll;
-import net.jqwik.api.Property;
-import net.jqwik.api.constraints.IntRange;
+import io.barnabas.property.Draw;
+import io.barnabas.property.Property;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -26,10 +25,10 @@ class VersionSetTest {
   }
 
   @Property
-  void aRangeHasExactlyItsVersions(
-      @ForAll @IntRange(max = 63) int one,
-      @ForAll @IntRange(max = 63) int other,
-      @ForAll @IntRange(max = 63) int version) {
+  void aRangeHasExactlyItsVersions(Draw draw) {
+    int one = draw.intIn(0, 63);
+    int other = draw.intIn(0, 63);
+    int version = draw.intIn(0, 63);
     int first = Math.min(one, other);
     int last = Math.max(one, other);
     VersionSet range = VersionSet.range(first, last);
@@ -40,11 +39,11 @@ class VersionSetTest {
   }
 
   @Property
-  void aJoinFollowsTheOlderSetBelowTheBoundaryOnly(
-      @ForAll long older,
-      @ForAll long newer,
-      @ForAll @IntRange(max = 64) int boundary,
-      @ForAll @IntRange(max = 63) int version) {
+  void aJoinFollowsTheOlderSetBelowTheBoundaryOnly(Draw draw) {
+    long older = draw.anyLong();
+    long newer = draw.anyLong();
+    int boundary = draw.intIn(0, 64);
+    int version = draw.intIn(0, 63);
     VersionSet joined = VersionSet.join(new VersionSet(older), new VersionSet(newer), boundary);
 
     VersionSet rule = new VersionSet(version < boundary ? older : newer);

@@ -1,13 +1,12 @@
 package io.barnabas.log;
 
-import net.jqwik.api.ForAll;
-import net.jqwik.api.Property;
-import net.jqwik.api.ShrinkingMode;
+import io.barnabas.property.Draw;
+import io.barnabas.property.Property;
 
 class LogModelTest {
-  @Property(tries = 300, shrinking = ShrinkingMode.OFF)
-  void aLogIsWhatWasAppendedToItHoweverItIsUsedAndRestarted(
-      @ForAll long seed, @ForAll boolean journaled) {
+  @Property(tries = 300)
+  void aLogIsWhatWasAppendedToItHoweverItIsUsedAndRestarted(long seed, Draw draw) {
+    boolean journaled = draw.anyBoolean();
     new LogModel(seed, journaled).run(60);
   }
 }

@@ -1,13 +1,12 @@
 package io.barnabas.log;
 
-import net.jqwik.api.ForAll;
-import net.jqwik.api.Property;
-import net.jqwik.api.ShrinkingMode;
+import io.barnabas.property.Draw;
+import io.barnabas.property.Property;
 
 class TransactionModelTest {
-  @Property(tries = 200, shrinking = ShrinkingMode.OFF)
-  void committedReadersSeeWhatWasCommittedHoweverTheLogIsUsedAndRestarted(
-      @ForAll long seed, @ForAll boolean journaled) {
+  @Property(tries = 200)
+  void committedReadersSeeWhatWasCommittedHoweverTheLogIsUsedAndRestarted(long seed, Draw draw) {
+    boolean journaled = draw.anyBoolean();
     new TransactionModel(seed, journaled).run(60);
   }
 }

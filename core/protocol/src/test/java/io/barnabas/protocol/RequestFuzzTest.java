@@ -2,18 +2,16 @@ package io.barnabas.protocol;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.barnabas.property.Draw;
+import io.barnabas.property.Property;
 import java.nio.ByteBuffer;
-import net.jqwik.api.ForAll;
-import net.jqwik.api.Property;
-import net.jqwik.api.constraints.ShortRange;
-import net.jqwik.api.constraints.Size;
 
 class RequestFuzzTest {
   @Property(tries = 3000)
-  void anyBytesBehindAnyHeadAreReadOrRefused(
-      @ForAll @ShortRange(min = -1, max = 100) short api,
-      @ForAll @ShortRange(min = -1, max = 20) short version,
-      @ForAll @Size(max = 200) byte[] rest) {
+  void anyBytesBehindAnyHeadAreReadOrRefused(Draw draw) {
+    short api = (short) draw.intIn(-1, 100);
+    short version = (short) draw.intIn(-1, 20);
+    byte[] rest = draw.bytes(0, 200);
     ByteBuffer frame = ByteBuffer.allocate(4 + rest.length);
     frame.putShort(api).putShort(version).put(rest).flip();
 
@@ -21,7 +19,8 @@ class RequestFuzzTest {
   }
 
   @Property(tries = 1000)
-  void anyBytesAreReadOrRefused(@ForAll @Size(max = 50) byte[] bytes) {
+  void anyBytesAreReadOrRefused(Draw draw) {
+    byte[] bytes = draw.bytes(0, 50);
     assertThat(isReadOrRefused(ByteBuffer.wrap(bytes))).isTrue();
   }
 

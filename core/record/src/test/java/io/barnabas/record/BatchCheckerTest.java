@@ -4,15 +4,12 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.barnabas.property.Draw;
+import io.barnabas.property.Property;
 import io.barnabas.record.InvalidBatchException.Reason;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.function.Consumer;
-import net.jqwik.api.ForAll;
-import net.jqwik.api.Property;
-import net.jqwik.api.constraints.Size;
-import net.jqwik.api.domains.Domain;
-import net.jqwik.api.domains.DomainContext;
 import org.apache.kafka.common.compress.Compression;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.SimpleRecord;
@@ -21,8 +18,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-@Domain(Samples.class)
-@Domain(DomainContext.Global.class)
 class BatchCheckerTest {
   private static final int MAX_BYTES = 3_000_000;
   private static final RecordLimits LIMITS = new RecordLimits(true, 1000, 2000, MAX_BYTES);
@@ -34,8 +29,9 @@ class BatchCheckerTest {
   }
 
   @Property(tries = 100)
-  void takesWhatKafkasProducerSends(
-      @ForAll List<Record> records, @ForAll CompressionType compression) {
+  void takesWhatKafkasProducerSends(Draw draw) {
+    List<Record> records = Samples.records(draw);
+    CompressionType compression = draw.oneOf(CompressionType.values());
     ByteBuffer sent =
         MemoryRecords.withIdempotentRecords(
                 Peer.compression(compression), 7, (short) 0, 0, Peer.toKafka(records))
@@ -139,8 +135,10 @@ class BatchCheckerTest {
   }
 
   @Property
-  void recordsOfGarbageAreReadOrRefused(
-      @ForAll byte[] garbage, @ForAll @Size(1) byte[] attributes, @ForAll int count) {
+  void recordsOfGarbageAreReadOrRefused(Draw draw) {
+    byte[] garbage = draw.bytes(0, 255);
+    byte[] attributes = draw.bytes(1, 1);
+    int count = draw.anyInt();
     ByteBuffer bytes = ByteBuffer.allocate(61 + garbage.length).put(61, garbage);
     bytes.putInt(8, bytes.limit() - 12).put(16, (byte) 2).put(22, attributes[0]).putInt(57, count);
     RecordBatch batch = RecordBatch.at(bytes, 0);
@@ -153,8 +151,10 @@ class BatchCheckerTest {
   }
 
   @Property
-  void aMutatedRecordIsReadOrRefused(
-      @ForAll List<Record> records, @ForAll int at, @ForAll byte mutation) {
+  void aMutatedRecordIsReadOrRefused(Draw draw) {
+    List<Record> records = Samples.records(draw);
+    int at = draw.anyInt();
+    byte mutation = draw.anyByte();
     RecordBatchBuilder builder = new RecordBatchBuilder();
     records.forEach(r -> builder.add(r.timestampMs(), r.key(), r.value(), r.headers()));
     ByteBuffer bytes = builder.build();

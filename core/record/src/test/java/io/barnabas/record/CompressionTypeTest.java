@@ -4,20 +4,17 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.barnabas.property.Draw;
+import io.barnabas.property.Property;
 import io.barnabas.record.InvalidBatchException.Reason;
 import java.io.ByteArrayOutputStream;
 import java.io.OutputStream;
 import java.nio.ByteBuffer;
+import java.util.EnumSet;
 import java.util.List;
 import net.jpountz.lz4.LZ4FrameOutputStream;
 import net.jpountz.lz4.LZ4FrameOutputStream.BLOCKSIZE;
 import net.jpountz.lz4.LZ4FrameOutputStream.FLG.Bits;
-import net.jqwik.api.Arbitraries;
-import net.jqwik.api.Arbitrary;
-import net.jqwik.api.ForAll;
-import net.jqwik.api.Property;
-import net.jqwik.api.Provide;
-import net.jqwik.api.constraints.IntRange;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -27,9 +24,8 @@ import org.xerial.snappy.Snappy;
 class CompressionTypeTest {
   private static final int BOUND = 1 << 20;
 
-  @Provide
-  Arbitrary<CompressionType> codecs() {
-    return Arbitraries.of(CompressionType.class).filter(type -> type != CompressionType.NONE);
+  private static CompressionType anyCodec(Draw draw) {
+    return draw.oneOf(List.copyOf(EnumSet.complementOf(EnumSet.of(CompressionType.NONE))));
   }
 
   private static ByteBuffer compress(CompressionType type, ByteBuffer plain) {
@@ -39,10 +35,10 @@ class CompressionTypeTest {
   }
 
   @Property(tries = 200)
-  void whatIsCompressedComesBack(
-      @ForAll CompressionType type,
-      @ForAll byte[] pattern,
-      @ForAll @IntRange(max = 300) int times) {
+  void whatIsCompressedComesBack(Draw draw) {
+    CompressionType type = draw.oneOf(CompressionType.values());
+    byte[] pattern = draw.bytes(0, 255);
+    int times = draw.intIn(0, 300);
     byte[] plain = new byte[pattern.length * times];
     for (int i = 0; i < plain.length; i++) {
       plain[i] = pattern[i % pattern.length];
@@ -60,15 +56,17 @@ class CompressionTypeTest {
   }
 
   @Property
-  void garbageIsRefused(@ForAll("codecs") CompressionType type, @ForAll byte[] garbage) {
+  void garbageIsRefused(Draw draw) {
+    CompressionType type = anyCodec(draw);
+    byte[] garbage = draw.bytes(0, 255);
     expandOrRefuse(type, ByteBuffer.wrap(garbage));
   }
 
   @Property
-  void mutatedDataIsDecompressedOrRefused(
-      @ForAll("codecs") CompressionType type,
-      @ForAll @IntRange(max = 100_000) int size,
-      @ForAll List<@IntRange(max = 1_000_000) Integer> flips) {
+  void mutatedDataIsDecompressedOrRefused(Draw draw) {
+    CompressionType type = anyCodec(draw);
+    int size = draw.intIn(0, 100_000);
+    List<Integer> flips = draw.list(0, 255, () -> draw.intIn(0, 1_000_000));
     ByteBuffer packed = compress(type, ByteBuffer.allocate(size));
     for (int flip : flips) {
       int index = flip / 8 % packed.limit();

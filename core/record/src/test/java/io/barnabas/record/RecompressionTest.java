@@ -3,21 +3,19 @@ package io.barnabas.record;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.barnabas.property.Draw;
+import io.barnabas.property.Property;
 import java.nio.ByteBuffer;
 import java.util.List;
-import net.jqwik.api.ForAll;
-import net.jqwik.api.Property;
-import net.jqwik.api.domains.Domain;
-import net.jqwik.api.domains.DomainContext;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.junit.jupiter.api.Test;
 
-@Domain(Samples.class)
-@Domain(DomainContext.Global.class)
 class RecompressionTest {
   @Property(tries = 200)
-  void onlyTheCodecChanges(
-      @ForAll List<Record> records, @ForAll CompressionType from, @ForAll CompressionType to) {
+  void onlyTheCodecChanges(Draw draw) {
+    List<Record> records = Samples.records(draw);
+    CompressionType from = draw.oneOf(CompressionType.values());
+    CompressionType to = draw.oneOf(CompressionType.values());
     ByteBuffer sent =
         MemoryRecords.withTransactionalRecords(
                 Peer.compression(from), 7, (short) 1, 40, Peer.toKafka(records))

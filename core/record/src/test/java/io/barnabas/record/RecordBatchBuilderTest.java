@@ -4,20 +4,16 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.barnabas.property.Draw;
+import io.barnabas.property.Property;
 import io.barnabas.record.InvalidBatchException.Reason;
 import java.nio.ByteBuffer;
 import java.util.List;
-import net.jqwik.api.ForAll;
-import net.jqwik.api.Property;
-import net.jqwik.api.domains.Domain;
-import net.jqwik.api.domains.DomainContext;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-@Domain(Samples.class)
-@Domain(DomainContext.Global.class)
 class RecordBatchBuilderTest {
   private static final int MAX_EXPANDED_BYTES = 10_000_000;
 
@@ -27,14 +23,18 @@ class RecordBatchBuilderTest {
   }
 
   @Property(tries = 300)
-  void kafkaReadsWhatWeWrite(@ForAll List<Record> records, @ForAll CompressionType compression) {
+  void kafkaReadsWhatWeWrite(Draw draw) {
+    List<Record> records = Samples.records(draw);
+    CompressionType compression = draw.oneOf(CompressionType.values());
     RecordBatchBuilder builder = new RecordBatchBuilder(compression, compression.defaultLevel());
     ByteBuffer batch = add(builder, records).build();
     assertThat(Peer.read(batch)).isEqualTo(records);
   }
 
   @Property(tries = 300)
-  void weReadWhatKafkaWrites(@ForAll List<Record> records, @ForAll CompressionType compression) {
+  void weReadWhatKafkaWrites(Draw draw) {
+    List<Record> records = Samples.records(draw);
+    CompressionType compression = draw.oneOf(CompressionType.values());
     ByteBuffer bytes =
         MemoryRecords.withRecords(Peer.compression(compression), Peer.toKafka(records)).buffer();
     RecordBatch batch = RecordBatch.at(bytes, 0);
@@ -44,7 +44,8 @@ class RecordBatchBuilderTest {
   }
 
   @Property(tries = 100)
-  void anUncompressedBatchIsTheSameBytesAsKafkas(@ForAll List<Record> records) {
+  void anUncompressedBatchIsTheSameBytesAsKafkas(Draw draw) {
+    List<Record> records = Samples.records(draw);
     ByteBuffer theirs =
         MemoryRecords.withIdempotentRecords(
                 70L,

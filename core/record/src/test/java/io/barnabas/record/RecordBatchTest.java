@@ -3,11 +3,9 @@ package io.barnabas.record;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.barnabas.property.Draw;
+import io.barnabas.property.Property;
 import java.nio.ByteBuffer;
-import net.jqwik.api.ForAll;
-import net.jqwik.api.Property;
-import net.jqwik.api.constraints.IntRange;
-import net.jqwik.api.constraints.LongRange;
 import org.apache.kafka.common.compress.Compression;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.MutableRecordBatch;
@@ -59,10 +57,10 @@ class RecordBatchTest {
   }
 
   @Property
-  void whatTheLeaderAssignsIsReadByKafkaUnderAValidChecksum(
-      @ForAll @LongRange(min = 0, max = Long.MAX_VALUE / 2) long offset,
-      @ForAll @IntRange(min = 0) int epoch,
-      @ForAll @LongRange(min = 0) long appendTimeMs) {
+  void whatTheLeaderAssignsIsReadByKafkaUnderAValidChecksum(Draw draw) {
+    long offset = draw.longIn(0, Long.MAX_VALUE / 2);
+    int epoch = draw.intIn(0, Integer.MAX_VALUE);
+    long appendTimeMs = draw.longIn(0, Long.MAX_VALUE);
     ByteBuffer bytes = transactionalBatch(0);
     RecordBatch batch = RecordBatch.at(bytes, 0);
     batch.assignOffset(offset);

@@ -4,11 +4,11 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.barnabas.property.Draw;
+import io.barnabas.property.Property;
 import io.barnabas.record.InvalidBatchException.Reason;
 import java.nio.ByteBuffer;
 import java.util.NoSuchElementException;
-import net.jqwik.api.ForAll;
-import net.jqwik.api.Property;
 import org.apache.kafka.common.compress.Compression;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.SimpleRecord;
@@ -68,7 +68,8 @@ class RecordBatchesTest {
   }
 
   @Property
-  void garbageIsEitherWalkedOrCorrupt(@ForAll byte[] garbage) {
+  void garbageIsEitherWalkedOrCorrupt(Draw draw) {
+    byte[] garbage = draw.bytes(0, 255);
     try {
       int bytes = RecordBatches.withPartialTail(ByteBuffer.wrap(garbage)).wholeBytes();
       assertThat(bytes).isBetween(0, garbage.length);

@@ -4,13 +4,11 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.barnabas.property.Draw;
+import io.barnabas.property.Property;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
-import net.jqwik.api.ForAll;
-import net.jqwik.api.Property;
-import net.jqwik.api.domains.Domain;
-import net.jqwik.api.domains.DomainContext;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
@@ -18,19 +16,19 @@ class RecordCursorTest {
   private static final int MAX_EXPANDED_BYTES = 1 << 20;
 
   @Property(tries = 200)
-  @Domain(Samples.class)
-  @Domain(DomainContext.Global.class)
-  void theRecordsAreWhatWasWritten(@ForAll List<Record> records, @ForAll boolean isDirect) {
+  void theRecordsAreWhatWasWritten(Draw draw) {
+    List<Record> records = Samples.records(draw);
+    boolean isDirect = draw.anyBoolean();
     assertThat(walk(isDirect ? direct(batch(records)) : batch(records)))
         .isEqualTo(Samples.withConsecutiveOffsets(records));
   }
 
   /** Whatever the bytes are, what is read stays inside them, and nothing but a refusal comes. */
   @Property(tries = 500)
-  @Domain(Samples.class)
-  @Domain(DomainContext.Global.class)
-  void damagedRecordsAreRefusedOrRead(
-      @ForAll List<Record> records, @ForAll int place, @ForAll byte damage) {
+  void damagedRecordsAreRefusedOrRead(Draw draw) {
+    List<Record> records = Samples.records(draw);
+    int place = draw.anyInt();
+    byte damage = draw.anyByte();
     ByteBuffer batch = batch(records);
     int bytes = batch.limit() - RecordBatch.HEADER_BYTES;
     int index = RecordBatch.HEADER_BYTES + Math.floorMod(place, bytes);

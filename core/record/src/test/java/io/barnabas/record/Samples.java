@@ -1,19 +1,16 @@
 package io.barnabas.record;
 
+import io.barnabas.property.Draw;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
-import net.jqwik.api.Arbitraries;
-import net.jqwik.api.Arbitrary;
-import net.jqwik.api.Combinators;
-import net.jqwik.api.Provide;
-import net.jqwik.api.domains.DomainContextBase;
 
 /** Random records: null keys and values, empty ones, headers, records that compress well. */
-public final class Samples extends DomainContextBase {
-  @Provide
-  Arbitrary<List<Record>> records() {
-    return record().list().ofMinSize(1).ofMaxSize(20).map(Samples::withConsecutiveOffsets);
+public final class Samples {
+  private Samples() {}
+
+  public static List<Record> records(Draw draw) {
+    return withConsecutiveOffsets(draw.list(1, 20, () -> record(draw)));
   }
 
   /** The records with the offsets 0, 1, 2 and so on. */
@@ -25,23 +22,21 @@ public final class Samples extends DomainContextBase {
     return numbered;
   }
 
-  private static Arbitrary<Record> record() {
-    return Combinators.combine(
-            Arbitraries.longs().between(-1, Long.MAX_VALUE / 4), bytes(), bytes(), headers())
-        .as((timestampMs, key, value, headers) -> new Record(0, timestampMs, key, value, headers));
+  private static Record record(Draw draw) {
+    return new Record(
+        0, draw.longIn(-1, Long.MAX_VALUE / 4), bytes(draw), bytes(draw), headers(draw));
   }
 
-  private static Arbitrary<List<RecordHeader>> headers() {
-    Arbitrary<String> keys = Arbitraries.of("", "trace", "trace", "ключ", "键");
-    return Combinators.combine(keys, bytes()).as(RecordHeader::new).list().ofMaxSize(3);
+  private static List<RecordHeader> headers(Draw draw) {
+    return draw.list(
+        0, 3, () -> new RecordHeader(draw.oneOf("", "trace", "trace", "ключ", "键"), bytes(draw)));
   }
 
-  private static Arbitrary<ByteBuffer> bytes() {
-    Arbitrary<byte[]> random = Arbitraries.bytes().array(byte[].class).ofMaxSize(100);
-    Arbitrary<byte[]> zeros = Arbitraries.integers().between(0, 100_000).map(byte[]::new);
-    return Arbitraries.frequencyOf(
-            net.jqwik.api.Tuple.of(9, random), net.jqwik.api.Tuple.of(1, zeros))
-        .map(ByteBuffer::wrap)
-        .injectNull(0.15);
+  private static ByteBuffer bytes(Draw draw) {
+    if (draw.chance(0.15)) {
+      return null;
+    }
+    return ByteBuffer.wrap(
+        draw.chance(0.9) ? draw.bytes(0, 100) : new byte[draw.intIn(0, 100_000)]);
   }
 }

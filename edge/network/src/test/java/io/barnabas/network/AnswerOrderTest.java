@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
 import io.barnabas.environment.Exchange;
 import io.barnabas.environment.Outbound;
+import io.barnabas.property.Draw;
+import io.barnabas.property.Property;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -13,15 +15,13 @@ import java.util.List;
 import java.util.Random;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
-import net.jqwik.api.ForAll;
-import net.jqwik.api.Property;
-import net.jqwik.api.constraints.IntRange;
 import org.junit.jupiter.api.Test;
 
 class AnswerOrderTest {
   @Property(tries = 30)
-  void answersLeaveInTheOrderOfTheRequestsHoweverTheyComplete(
-      @ForAll long seed, @ForAll @IntRange(min = 1, max = 200) int requests) throws Exception {
+  void answersLeaveInTheOrderOfTheRequestsHoweverTheyComplete(long seed, Draw draw)
+      throws Exception {
+    int requests = draw.intIn(1, 200);
     List<Exchange> open = new ArrayList<>();
     try (TestNetwork network =
             TestNetwork.open(

@@ -3,16 +3,15 @@ package io.barnabas.network;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.barnabas.property.Draw;
+import io.barnabas.property.Property;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.PooledByteBufAllocator;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
-import net.jqwik.api.Example;
-import net.jqwik.api.ForAll;
-import net.jqwik.api.Property;
-import net.jqwik.api.constraints.IntRange;
+import org.junit.jupiter.api.Test;
 
 class FrameReaderTest {
   private static final int MAX_FRAME_BYTES = 1 << 20;
@@ -24,11 +23,10 @@ class FrameReaderTest {
   private final List<byte[]> received = new ArrayList<>();
 
   @Property(tries = 50)
-  void framesComeOutAsTheyWentInHoweverTheyAreCut(
-      @ForAll long seed,
-      @ForAll @IntRange(min = 1, max = 30) int frames,
-      @ForAll @IntRange(min = 200, max = 50_000) int maxRead)
+  void framesComeOutAsTheyWentInHoweverTheyAreCut(long seed, Draw draw)
       throws InvalidFrameException {
+    int frames = draw.intIn(1, 30);
+    int maxRead = draw.intIn(200, 50_000);
     received.clear();
     lent.clear();
     Random random = new Random(seed);
@@ -86,7 +84,7 @@ class FrameReaderTest {
     reader.releaseUnused();
   }
 
-  @Example
+  @Test
   void memoryGrowsWithWhatArrivesAndNotWithWhatIsClaimed() throws InvalidFrameException {
     int claimed = MAX_FRAME_BYTES;
     ByteBuffer wire = ByteBuffer.allocate(4 + claimed).putInt(0, claimed);
@@ -100,7 +98,7 @@ class FrameReaderTest {
     lent.forEach(FrameMemory::release);
   }
 
-  @Example
+  @Test
   void anAnsweredRequestsMemoryComesBackWhileItsNeighbourIsOpen() throws InvalidFrameException {
     ByteBuffer wire = onTheWire(List.of(new byte[3000], new byte[100_000]));
     while (wire.hasRemaining()) {
@@ -113,7 +111,7 @@ class FrameReaderTest {
     assertThat(account.heldBytes()).isZero();
   }
 
-  @Example
+  @Test
   void lengthsOutOfRangeAreRefusedWithTheClaimAndTheLimit() {
     for (int length : new int[] {-1, Integer.MIN_VALUE, MAX_FRAME_BYTES + 1, Integer.MAX_VALUE}) {
       FrameReader fresh = new FrameReader(account, MAX_FRAME_BYTES);

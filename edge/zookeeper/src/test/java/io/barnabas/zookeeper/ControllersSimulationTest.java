@@ -8,6 +8,7 @@ import io.barnabas.metadata.image.ConfigResource;
 import io.barnabas.metadata.image.ImageDifference;
 import io.barnabas.metadata.image.PartitionImage;
 import io.barnabas.metadata.image.TopicImage;
+import io.barnabas.property.Property;
 import io.barnabas.protocol.primitive.Uuid;
 import io.barnabas.zookeeper.layout.ClusterZnodes;
 import io.barnabas.zookeeper.layout.Mirror;
@@ -16,17 +17,14 @@ import java.util.List;
 import java.util.Random;
 import java.util.Set;
 import java.util.stream.IntStream;
-import net.jqwik.api.ForAll;
-import net.jqwik.api.Property;
-import net.jqwik.api.ShrinkingMode;
 
 /**
  * Three controllers and an old tool write to one ZooKeeper, while sessions expire, writes break
  * off, and deposed controllers go on.
  */
 class ControllersSimulationTest {
-  @Property(tries = 8, shrinking = ShrinkingMode.OFF)
-  void whatAControllerShowsIsInZooKeeperAndIsNeverTakenBack(@ForAll long seed) {
+  @Property(tries = 8)
+  void whatAControllerShowsIsInZooKeeperAndIsNeverTakenBack(long seed) {
     for (int more = 0; more < Integer.getInteger("simulation.rounds", 1); more++) {
       new Run(seed + 1_000_003L * more).play();
     }

@@ -4,24 +4,21 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.barnabas.coordinator.runtime.RecordCodec;
+import io.barnabas.property.Draw;
+import io.barnabas.property.Property;
 import io.barnabas.protocol.MalformedMessageException;
 import io.barnabas.protocol.coordinator.OffsetCommitKey;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.stream.IntStream;
-import net.jqwik.api.Arbitraries;
-import net.jqwik.api.Arbitrary;
-import net.jqwik.api.Combinators;
-import net.jqwik.api.ForAll;
-import net.jqwik.api.Property;
-import net.jqwik.api.Provide;
 import org.junit.jupiter.api.Test;
 
 class OffsetKeysTest {
   private final OffsetKeys keys = new OffsetKeys();
 
   @Property(tries = 200)
-  void everyKeyIsReadAsItIs(@ForAll("keySequences") List<OffsetCommitKey> written) {
+  void everyKeyIsReadAsItIs(Draw draw) {
+    List<OffsetCommitKey> written = keySequences(draw);
     OffsetKeys reader = new OffsetKeys();
 
     List<OffsetCommitKey> read = written.stream().map(key -> reader.read(fields(key))).toList();
@@ -30,13 +27,9 @@ class OffsetKeysTest {
   }
 
   /** Few names, so that they repeat, and one is the beginning of another. */
-  @Provide
-  Arbitrary<List<OffsetCommitKey>> keySequences() {
-    Arbitrary<String> names = Arbitraries.of("", "a", "ab", "b", "gr\u00fcn", "x".repeat(200));
-    return Combinators.combine(names, names, Arbitraries.integers())
-        .as(OffsetKeysTest::key)
-        .list()
-        .ofMaxSize(30);
+  private static List<OffsetCommitKey> keySequences(Draw draw) {
+    List<String> names = List.of("", "a", "ab", "b", "gr\u00fcn", "x".repeat(200));
+    return draw.list(0, 30, () -> key(draw.oneOf(names), draw.oneOf(names), draw.anyInt()));
   }
 
   @Test

@@ -4,20 +4,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.barnabas.environment.Volume.OpenMode;
 import io.barnabas.environment.VolumeFile;
+import io.barnabas.property.Property;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.Arrays;
-import net.jqwik.api.ForAll;
-import net.jqwik.api.Property;
 
 class SimulatedVolumePropertyTest {
   private static final Path FILE = Path.of("/data/file");
 
   /** Appends of distinct bytes with syncs at random moments, as a log makes them. */
   @Property(tries = 300)
-  void aCrashLeavesTheSyncedPartAndBehindItOnlyWhatWasWrittenOrZeros(@ForAll long seed)
-      throws IOException {
+  void aCrashLeavesTheSyncedPartAndBehindItOnlyWhatWasWrittenOrZeros(long seed) throws IOException {
     SeededRandomness randomness = new SeededRandomness(seed);
     SimulatedVolume volume = new SimulatedVolume(seed, Path.of("/data"));
     byte[] written = new byte[1 + randomness.nextInt(5_000)];
@@ -55,7 +53,7 @@ class SimulatedVolumePropertyTest {
   }
 
   @Property(tries = 50)
-  void theSameSeedLosesTheSame(@ForAll long seed) throws IOException {
+  void theSameSeedLosesTheSame(long seed) throws IOException {
     assertThat(leftAfterCrash(seed)).isEqualTo(leftAfterCrash(seed));
   }
 

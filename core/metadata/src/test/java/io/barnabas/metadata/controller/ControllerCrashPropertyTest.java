@@ -9,6 +9,7 @@ import io.barnabas.environment.simulated.FaultPlan.Fault;
 import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.metadata.image.ConfigResource;
 import io.barnabas.metadata.image.ImageDelta;
+import io.barnabas.property.Property;
 import io.barnabas.protocol.message.CreatePartitionsRequest;
 import io.barnabas.protocol.message.CreatePartitionsRequest.CreatePartitionsTopic;
 import io.barnabas.protocol.message.DeleteTopicsRequest;
@@ -19,8 +20,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
-import net.jqwik.api.ForAll;
-import net.jqwik.api.Property;
 
 /** Random commands, and the machine stopping at any operation of its disk. */
 class ControllerCrashPropertyTest {
@@ -63,7 +62,7 @@ class ControllerCrashPropertyTest {
   }
 
   @Property(tries = 60)
-  void theImageAfterARestartIsTheImageBefore(@ForAll long seed) {
+  void theImageAfterARestartIsTheImageBefore(long seed) {
     Random random = new Random(seed);
     ControllerFixture fixture = new ControllerFixture(seed, SMALL_SNAPSHOTS);
     fixture.registerBrokers(1, 2);
@@ -87,7 +86,7 @@ class ControllerCrashPropertyTest {
 
   /** Images by their offset: what was shown must be there, at the same place, ever after. */
   @Property(tries = 120)
-  void nothingThatWasShownIsLostInACrash(@ForAll long seed) {
+  void nothingThatWasShownIsLostInACrash(long seed) {
     Random random = new Random(seed);
     ControllerFixture fixture = new ControllerFixture(seed, SMALL_SNAPSHOTS);
     fixture.registerBrokers(1, 2);

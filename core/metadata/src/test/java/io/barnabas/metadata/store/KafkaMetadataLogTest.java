@@ -10,6 +10,8 @@ import io.barnabas.environment.simulated.FaultPlan.Fault;
 import io.barnabas.metadata.Simulation;
 import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.metadata.image.ImageDelta;
+import io.barnabas.property.Draw;
+import io.barnabas.property.Property;
 import io.barnabas.protocol.Message;
 import io.barnabas.protocol.metadata.ConfigRecord;
 import io.barnabas.protocol.metadata.TopicRecord;
@@ -22,9 +24,6 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CompletionStage;
 import java.util.zip.CRC32C;
-import net.jqwik.api.ForAll;
-import net.jqwik.api.Property;
-import net.jqwik.api.constraints.IntRange;
 import org.junit.jupiter.api.Test;
 
 class KafkaMetadataLogTest {
@@ -140,11 +139,9 @@ class KafkaMetadataLogTest {
 
   /** The machine stops at any operation of its disk, and again at any of the next attempt. */
   @Property(tries = 200)
-  void aReplacementIsWholeOrNotAtAllAndCanBeRepeated(
-      @ForAll long seed,
-      @ForAll @IntRange(max = 40) int first,
-      @ForAll @IntRange(max = 40) int next)
-      throws IOException {
+  void aReplacementIsWholeOrNotAtAllAndCanBeRepeated(long seed, Draw draw) throws IOException {
+    int first = draw.intIn(0, 40);
+    int next = draw.intIn(0, 40);
     Simulation machine = new Simulation(seed);
     KafkaFolder.elect(machine.volume, machine.root, List.of(1)).append(RECORDS);
     Map<String, ByteBuffer> kafkas = files(machine.volume, folder);

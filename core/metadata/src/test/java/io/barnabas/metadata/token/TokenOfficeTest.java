@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.barnabas.metadata.controller.ControllerResult;
 import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.metadata.image.ImageDelta;
+import io.barnabas.property.Draw;
+import io.barnabas.property.Property;
 import io.barnabas.protocol.Principal;
 import io.barnabas.protocol.message.CreateDelegationTokenRequest;
 import io.barnabas.protocol.message.CreateDelegationTokenResponse;
@@ -12,8 +14,6 @@ import io.barnabas.protocol.message.ExpireDelegationTokenRequest;
 import io.barnabas.protocol.message.RenewDelegationTokenRequest;
 import java.util.List;
 import java.util.UUID;
-import net.jqwik.api.ForAll;
-import net.jqwik.api.Property;
 
 class TokenOfficeTest {
   private static final TokenTerms TERMS = new TokenTerms("secret", 100, 250, 50);
@@ -43,8 +43,9 @@ class TokenOfficeTest {
   }
 
   @Property(tries = 200)
-  void noWishMakesATokenOutliveItsLimitOrComeBack(
-      @ForAll long lifetimeMs, @ForAll List<Long> wishesMs) {
+  void noWishMakesATokenOutliveItsLimitOrComeBack(Draw draw) {
+    long lifetimeMs = draw.anyLong();
+    List<Long> wishesMs = draw.list(0, 255, draw::anyLong);
     nowMs += 1_000;
     CreateDelegationTokenResponse made = create(lifetimeMs);
     assertThat(image.tokens()).as("the old ones are cleared away").hasSize(1);

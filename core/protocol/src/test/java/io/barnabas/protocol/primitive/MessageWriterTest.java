@@ -6,15 +6,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.barnabas.environment.Outbound;
 import io.barnabas.environment.Outbound.Bytes;
+import io.barnabas.property.Draw;
+import io.barnabas.property.Property;
 import io.barnabas.protocol.UnwritableMessageException;
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
-import net.jqwik.api.ForAll;
-import net.jqwik.api.Property;
-import net.jqwik.api.constraints.IntRange;
-import net.jqwik.api.constraints.StringLength;
-import net.jqwik.api.constraints.UniqueElements;
 import org.junit.jupiter.api.Test;
 
 class MessageWriterTest {
@@ -28,7 +26,8 @@ class MessageWriterTest {
   }
 
   @Property(tries = 300)
-  void textIsReadAsItWasWritten(@ForAll @StringLength(max = 2000) String text) {
+  void textIsReadAsItWasWritten(Draw draw) {
+    String text = draw.text(2000);
     MessageWriter writer = new MessageWriter();
     writer.writeString(text, true);
     writer.writeString(text, false);
@@ -41,8 +40,9 @@ class MessageWriterTest {
   }
 
   @Property(tries = 200)
-  void taggedFieldsOfAnySizeFollowEachOther(
-      @ForAll @IntRange(max = 40_000) int first, @ForAll @IntRange(max = 300) int second) {
+  void taggedFieldsOfAnySizeFollowEachOther(Draw draw) {
+    int first = draw.intIn(0, 40_000);
+    int second = draw.intIn(0, 300);
     MessageWriter writer = new MessageWriter();
     for (int length : new int[] {first, second}) {
       int mark = writer.beginTag(length);
@@ -60,9 +60,9 @@ class MessageWriterTest {
   }
 
   @Property(tries = 200)
-  void unknownTaggedFieldsGoBetweenTheKnownOnes(
-      @ForAll @UniqueElements List<@IntRange(max = 100) Integer> tags,
-      @ForAll @IntRange(max = 100) int known) {
+  void unknownTaggedFieldsGoBetweenTheKnownOnes(Draw draw) {
+    List<Integer> tags = new ArrayList<>(draw.set(255, () -> draw.intIn(0, 100)));
+    int known = draw.intIn(0, 100);
     List<RawTaggedField> fields =
         tags.stream().sorted().map(tag -> new RawTaggedField(tag, ByteBuffer.allocate(0))).toList();
     MessageWriter writer = new MessageWriter();

@@ -3,13 +3,15 @@ package io.barnabas.protocol.primitive;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import net.jqwik.api.ForAll;
-import net.jqwik.api.Property;
+import io.barnabas.property.Draw;
+import io.barnabas.property.Property;
 import org.junit.jupiter.api.Test;
 
 class UuidTest {
   @Property(tries = 200)
-  void textIsThatOfKafka(@ForAll long most, @ForAll long least) {
+  void textIsThatOfKafka(Draw draw) {
+    long most = draw.anyLong();
+    long least = draw.anyLong();
     String official = new org.apache.kafka.common.Uuid(most, least).toString();
 
     assertThat(new Uuid(most, least)).hasToString(official);
@@ -17,8 +19,11 @@ class UuidTest {
   }
 
   @Property(tries = 200)
-  void orderIsThatOfKafka(
-      @ForAll long most, @ForAll long least, @ForAll long otherMost, @ForAll long otherLeast) {
+  void orderIsThatOfKafka(Draw draw) {
+    long most = draw.anyLong();
+    long least = draw.anyLong();
+    long otherMost = draw.anyLong();
+    long otherLeast = draw.anyLong();
     int official =
         new org.apache.kafka.common.Uuid(most, least)
             .compareTo(new org.apache.kafka.common.Uuid(otherMost, otherLeast));

@@ -6,6 +6,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.barnabas.property.Draw;
+import io.barnabas.property.Property;
 import io.barnabas.record.CompressionType;
 import io.barnabas.record.EndTransactionMarker;
 import io.barnabas.record.InvalidBatchException;
@@ -18,16 +20,10 @@ import io.barnabas.record.Samples;
 import io.barnabas.record.legacy.DownConversion.Converted;
 import java.nio.ByteBuffer;
 import java.util.List;
-import net.jqwik.api.ForAll;
-import net.jqwik.api.Property;
-import net.jqwik.api.domains.Domain;
-import net.jqwik.api.domains.DomainContext;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-@Domain(Samples.class)
-@Domain(DomainContext.Global.class)
 class DownConversionTest {
   private static final int BOUND = 10_000_000;
   private static final ByteBuffer VALUE = ByteBuffer.wrap("value".getBytes(UTF_8));
@@ -63,10 +59,10 @@ class DownConversionTest {
   }
 
   @Property(tries = 300)
-  void anOldConsumerReadsEveryRecordAtItsOffset(
-      @ForAll List<Record> records,
-      @ForAll(supplier = LegacySamples.Codecs.class) CompressionType compression,
-      @ForAll(supplier = LegacySamples.Magics.class) byte magic) {
+  void anOldConsumerReadsEveryRecordAtItsOffset(Draw draw) {
+    List<Record> records = Samples.records(draw);
+    CompressionType compression = LegacySamples.codec(draw);
+    byte magic = LegacySamples.magic(draw);
     List<Record> stored = withGaps(records, 70);
     Converted converted = to(magic).convert(LegacySamples.write((byte) 2, compression, stored), 0);
 
@@ -77,8 +73,9 @@ class DownConversionTest {
   }
 
   @Property(tries = 100)
-  void uncompressedMessagesAreTheSameBytesAsKafkas(
-      @ForAll List<Record> records, @ForAll(supplier = LegacySamples.Magics.class) byte magic) {
+  void uncompressedMessagesAreTheSameBytesAsKafkas(Draw draw) {
+    List<Record> records = Samples.records(draw);
+    byte magic = LegacySamples.magic(draw);
     List<Record> plain = without(records, magic);
     ByteBuffer stored = LegacySamples.write((byte) 2, CompressionType.NONE, plain);
     assertThat(to(magic).convert(stored, 0).messages())
@@ -86,9 +83,9 @@ class DownConversionTest {
   }
 
   @Property(tries = 100)
-  void v1BecomesV0AndStaysV1(
-      @ForAll List<Record> records,
-      @ForAll(supplier = LegacySamples.Codecs.class) CompressionType compression) {
+  void v1BecomesV0AndStaysV1(Draw draw) {
+    List<Record> records = Samples.records(draw);
+    CompressionType compression = LegacySamples.codec(draw);
     List<Record> stored = withGaps(records, 70);
     ByteBuffer v1 = LegacySamples.write((byte) 1, compression, stored);
     assertThat(to((byte) 1).convert(v1, 0).messages()).isEqualTo(v1);

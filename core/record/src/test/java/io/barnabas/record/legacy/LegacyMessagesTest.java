@@ -5,6 +5,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.barnabas.property.Draw;
+import io.barnabas.property.Property;
 import io.barnabas.record.CompressionType;
 import io.barnabas.record.GrowingBuffer;
 import io.barnabas.record.InvalidBatchException;
@@ -17,18 +19,12 @@ import io.barnabas.record.Samples;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
-import net.jqwik.api.ForAll;
-import net.jqwik.api.Property;
-import net.jqwik.api.domains.Domain;
-import net.jqwik.api.domains.DomainContext;
 import org.apache.kafka.common.record.TimestampType;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-@Domain(Samples.class)
-@Domain(DomainContext.Global.class)
 class LegacyMessagesTest {
   private static final int BOUND = 10_000_000;
   private static final Record RECORD =
@@ -49,10 +45,10 @@ class LegacyMessagesTest {
   }
 
   @Property(tries = 200)
-  void aWrapperReadsAsKafkaReadsIt(
-      @ForAll List<Record> records,
-      @ForAll(supplier = LegacySamples.Codecs.class) CompressionType compression,
-      @ForAll(supplier = LegacySamples.Magics.class) byte magic) {
+  void aWrapperReadsAsKafkaReadsIt(Draw draw) {
+    List<Record> records = Samples.records(draw);
+    CompressionType compression = LegacySamples.codec(draw);
+    byte magic = LegacySamples.magic(draw);
     ByteBuffer bytes = LegacySamples.write(magic, compression, withGaps(records, 70));
     List<Record> read = new ArrayList<>();
     for (RecordBatch message : RecordBatches.whole(bytes)) {
@@ -105,10 +101,10 @@ class LegacyMessagesTest {
   }
 
   @Property
-  void whateverIsInAWrapperIsReadOrRefused(
-      @ForAll(supplier = LegacySamples.Codecs.class) CompressionType compression,
-      @ForAll(supplier = LegacySamples.Magics.class) byte magic,
-      @ForAll byte[] garbage) {
+  void whateverIsInAWrapperIsReadOrRefused(Draw draw) {
+    CompressionType compression = LegacySamples.codec(draw);
+    byte magic = LegacySamples.magic(draw);
+    byte[] garbage = draw.bytes(0, 255);
     ByteBuffer bytes = wrapper(magic, CompressionType.NONE, ByteBuffer.wrap(garbage));
     bytes.put(17, (byte) compression.id());
     LegacySamples.seal(bytes);

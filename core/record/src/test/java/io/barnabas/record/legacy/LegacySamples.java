@@ -1,14 +1,13 @@
 package io.barnabas.record.legacy;
 
+import io.barnabas.property.Draw;
 import io.barnabas.record.CompressionType;
 import io.barnabas.record.Peer;
 import io.barnabas.record.Record;
 import java.nio.ByteBuffer;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.zip.CRC32;
-import net.jqwik.api.Arbitraries;
-import net.jqwik.api.Arbitrary;
-import net.jqwik.api.ArbitrarySupplier;
 import org.apache.kafka.common.record.TimestampType;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.MemoryRecordsBuilder;
@@ -21,19 +20,13 @@ final class LegacySamples {
   private LegacySamples() {}
 
   /** The codecs of the old formats. */
-  static final class Codecs implements ArbitrarySupplier<CompressionType> {
-    @Override
-    public Arbitrary<CompressionType> get() {
-      return Arbitraries.of(CompressionType.class).filter(type -> type != CompressionType.ZSTD);
-    }
+  static CompressionType codec(Draw draw) {
+    return draw.oneOf(List.copyOf(EnumSet.complementOf(EnumSet.of(CompressionType.ZSTD))));
   }
 
   /** The old formats. */
-  static final class Magics implements ArbitrarySupplier<Byte> {
-    @Override
-    public Arbitrary<Byte> get() {
-      return Arbitraries.of((byte) 0, (byte) 1);
-    }
+  static byte magic(Draw draw) {
+    return draw.oneOf((byte) 0, (byte) 1);
   }
 
   /** The records without headers and, in v0, without timestamps. */

@@ -5,6 +5,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.barnabas.property.Draw;
+import io.barnabas.property.Property;
 import io.barnabas.record.BatchChecker;
 import io.barnabas.record.CompressionType;
 import io.barnabas.record.InvalidBatchException;
@@ -16,16 +18,10 @@ import io.barnabas.record.Samples;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
-import net.jqwik.api.ForAll;
-import net.jqwik.api.Property;
-import net.jqwik.api.domains.Domain;
-import net.jqwik.api.domains.DomainContext;
 import org.apache.kafka.common.record.TimestampType;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.junit.jupiter.api.Test;
 
-@Domain(Samples.class)
-@Domain(DomainContext.Global.class)
 class UpConversionTest {
   private static final int BOUND = 10_000_000;
   private static final List<Record> ONE =
@@ -40,10 +36,10 @@ class UpConversionTest {
   }
 
   @Property(tries = 300)
-  void aProducersMessageSetBecomesOneBatchTheLogTakes(
-      @ForAll List<Record> records,
-      @ForAll(supplier = LegacySamples.Codecs.class) CompressionType compression,
-      @ForAll(supplier = LegacySamples.Magics.class) byte magic) {
+  void aProducersMessageSetBecomesOneBatchTheLogTakes(Draw draw) {
+    List<Record> records = Samples.records(draw);
+    CompressionType compression = LegacySamples.codec(draw);
+    byte magic = LegacySamples.magic(draw);
     List<Record> plain = without(records, magic);
     ByteBuffer sent =
         MemoryRecords.withRecords(magic, Peer.compression(compression), Peer.toKafka(plain))
@@ -54,8 +50,9 @@ class UpConversionTest {
   }
 
   @Property(tries = 50)
-  void severalWrappersBecomeOneBatch(
-      @ForAll List<Record> records, @ForAll(supplier = LegacySamples.Magics.class) byte magic) {
+  void severalWrappersBecomeOneBatch(Draw draw) {
+    List<Record> records = Samples.records(draw);
+    byte magic = LegacySamples.magic(draw);
     ByteBuffer wrapper = LegacySamples.write(magic, CompressionType.GZIP, without(records, magic));
     ByteBuffer batch = UpConversion.toV2(concat(wrapper, wrapper, wrapper), BOUND);
     List<Record> thrice = new ArrayList<>(records);
@@ -98,12 +95,12 @@ class UpConversionTest {
   }
 
   @Property
-  void mutatedSetsAreConvertedOrRefused(
-      @ForAll List<Record> records,
-      @ForAll(supplier = LegacySamples.Codecs.class) CompressionType compression,
-      @ForAll(supplier = LegacySamples.Magics.class) byte magic,
-      @ForAll int at,
-      @ForAll byte mutation) {
+  void mutatedSetsAreConvertedOrRefused(Draw draw) {
+    List<Record> records = Samples.records(draw);
+    CompressionType compression = LegacySamples.codec(draw);
+    byte magic = LegacySamples.magic(draw);
+    int at = draw.anyInt();
+    byte mutation = draw.anyByte();
     ByteBuffer sent = LegacySamples.write(magic, compression, records);
     sent.put(Math.floorMod(at, sent.limit()), mutation);
     // past the checksum, so that what lies behind it is tried too

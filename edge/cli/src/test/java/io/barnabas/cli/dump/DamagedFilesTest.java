@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.barnabas.cli.ToolRun;
+import io.barnabas.property.Property;
 import io.barnabas.record.CompressionType;
 import io.barnabas.record.EndTransactionMarker;
 import io.barnabas.record.RecordBatch;
@@ -17,10 +18,8 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
-import net.jqwik.api.ForAll;
-import net.jqwik.api.Property;
-import net.jqwik.api.lifecycle.AfterProperty;
-import net.jqwik.api.lifecycle.BeforeProperty;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 
 /** Whatever bytes a file has: the tool ends by itself, and never with an exception. */
 class DamagedFilesTest {
@@ -54,13 +53,13 @@ class DamagedFilesTest {
 
   private Path folder = Path.of("");
 
-  @BeforeProperty
+  @BeforeEach
   void makeFolder() throws IOException {
     folder = Files.createTempDirectory("damaged");
     Files.write(folder.resolve(BASE + ".log"), log());
   }
 
-  @AfterProperty
+  @AfterEach
   void removeFolder() throws IOException {
     for (String name : NAMES) {
       Files.deleteIfExists(folder.resolve(name));
@@ -88,7 +87,7 @@ class DamagedFilesTest {
   }
 
   @Property(tries = 300)
-  void a_log_with_some_bytes_changed(@ForAll long seed) throws IOException {
+  void a_log_with_some_bytes_changed(long seed) throws IOException {
     Random random = new Random(seed);
     byte[] bytes = log();
     for (int changes = 1 + random.nextInt(6); changes > 0; changes--) {
@@ -102,7 +101,7 @@ class DamagedFilesTest {
   }
 
   @Property(tries = 500)
-  void a_file_of_any_kind_with_any_bytes(@ForAll long seed) throws IOException {
+  void a_file_of_any_kind_with_any_bytes(long seed) throws IOException {
     Random random = new Random(seed);
     byte[] bytes = new byte[random.nextInt(200)];
     random.nextBytes(bytes);

@@ -5,14 +5,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.barnabas.cli.UsageException;
 import io.barnabas.client.TopicPartition;
+import io.barnabas.property.Draw;
+import io.barnabas.property.Property;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import net.jqwik.api.ForAll;
-import net.jqwik.api.Property;
-import net.jqwik.api.constraints.Chars;
-import net.jqwik.api.constraints.StringLength;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -29,8 +27,8 @@ class OffsetsCsvTest {
   }
 
   @Property
-  void what_is_written_with_groups_is_read(
-      @ForAll @StringLength(min = 1, max = 5) @Chars({'"', ',', ' ', 'g'}) String group) {
+  void what_is_written_with_groups_is_read(Draw draw) {
+    String group = String.join("", draw.list(1, 5, () -> draw.oneOf("\"", ",", " ", "g")));
     List<String> lines = OffsetsCsv.write(group, OFFSETS, true);
     assertThat(OffsetsCsv.read(lines, null)).containsExactly(Map.entry(group, OFFSETS));
   }

@@ -5,30 +5,23 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.barnabas.client.ClientException;
 import io.barnabas.client.TopicPartition;
+import io.barnabas.property.Draw;
+import io.barnabas.property.Property;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Set;
-import net.jqwik.api.Arbitraries;
-import net.jqwik.api.Arbitrary;
-import net.jqwik.api.Combinators;
-import net.jqwik.api.ForAll;
-import net.jqwik.api.Property;
-import net.jqwik.api.Provide;
 import org.apache.kafka.clients.consumer.ConsumerPartitionAssignor.Assignment;
 import org.apache.kafka.clients.consumer.internals.ConsumerProtocol;
 import org.junit.jupiter.api.Test;
 
 class ClientAssignmentTest {
-  @Provide
-  Arbitrary<Set<TopicPartition>> partitions() {
-    return Combinators.combine(Arbitraries.of("a", "b", "ü"), Arbitraries.integers().between(0, 9))
-        .as(TopicPartition::new)
-        .set();
+  private static Set<TopicPartition> partitions(Draw draw) {
+    return draw.set(60, () -> new TopicPartition(draw.oneOf("a", "b", "ü"), draw.intIn(0, 9)));
   }
 
   @Property(tries = 50)
-  void the_official_client_reads_what_is_written(
-      @ForAll("partitions") Set<TopicPartition> partitions) {
+  void the_official_client_reads_what_is_written(Draw draw) {
+    Set<TopicPartition> partitions = partitions(draw);
     Assignment read = ConsumerProtocol.deserializeAssignment(ClientAssignment.write(partitions));
     assertThat(read.partitions())
         .map(each -> new TopicPartition(each.topic(), each.partition()))
@@ -36,8 +29,8 @@ class ClientAssignmentTest {
   }
 
   @Property(tries = 50)
-  void what_the_official_client_writes_is_read(
-      @ForAll("partitions") Set<TopicPartition> partitions) {
+  void what_the_official_client_writes_is_read(Draw draw) {
+    Set<TopicPartition> partitions = partitions(draw);
     ByteBuffer bytes =
         ConsumerProtocol.serializeAssignment(
             new Assignment(

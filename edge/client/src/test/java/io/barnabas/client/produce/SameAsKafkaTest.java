@@ -3,15 +3,14 @@ package io.barnabas.client.produce;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.barnabas.client.TopicPartition;
+import io.barnabas.property.Draw;
+import io.barnabas.property.Property;
 import io.barnabas.record.RecordBatchBuilder;
 import io.barnabas.record.RecordHeader;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
-import net.jqwik.api.ForAll;
-import net.jqwik.api.Property;
-import net.jqwik.api.constraints.Size;
 import org.apache.kafka.clients.producer.internals.BuiltInPartitioner;
 import org.apache.kafka.common.compress.Compression;
 import org.apache.kafka.common.header.Header;
@@ -24,7 +23,8 @@ class SameAsKafkaTest {
   private static final int BATCH_BYTES = 1_000;
 
   @Property(tries = 500)
-  void a_key_goes_to_the_same_partition(@ForAll @Size(max = 40) byte[] key) {
+  void a_key_goes_to_the_same_partition(Draw draw) {
+    byte[] key = draw.bytes(0, 40);
     for (int partitions : new int[] {1, 6, 50}) {
       assertThat(Partitioner.byKey().partition(new ProducerRecord<>("t", "v"), key, partitions))
           .isEqualTo(BuiltInPartitioner.partitionForKey(key, partitions));
@@ -32,7 +32,7 @@ class SameAsKafkaTest {
   }
 
   @Property(tries = 100)
-  void records_are_cut_into_the_same_batches(@ForAll long seed) {
+  void records_are_cut_into_the_same_batches(long seed) {
     List<SerializedRecord> records = records(new Random(seed));
     assertThat(ours(records)).isEqualTo(kafkas(records));
   }

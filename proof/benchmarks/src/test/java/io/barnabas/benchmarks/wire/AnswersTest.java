@@ -4,11 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.barnabas.property.Draw;
+import io.barnabas.property.Property;
 import java.nio.ByteBuffer;
 import java.util.List;
-import net.jqwik.api.ForAll;
-import net.jqwik.api.Property;
-import net.jqwik.api.constraints.IntRange;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.message.FetchResponseData;
 import org.apache.kafka.common.message.FetchResponseData.FetchableTopicResponse;
@@ -23,10 +22,10 @@ import org.junit.jupiter.api.Test;
 
 class AnswersTest {
   @Property(tries = 100)
-  void produceIsRefusedExactlyWhenOnePartitionHasAnError(
-      @ForAll @IntRange(min = 1, max = 12) int partitions,
-      @ForAll @IntRange(max = 11) int failing,
-      @ForAll @IntRange(min = -1, max = 120) int errorCode) {
+  void produceIsRefusedExactlyWhenOnePartitionHasAnError(Draw draw) {
+    int partitions = draw.intIn(1, 12);
+    int failing = draw.intIn(0, 11);
+    int errorCode = draw.intIn(-1, 120);
     ByteBuffer answer = produceAnswer(partitions, failing, errorCode);
 
     if (failing < partitions && errorCode != 0) {
@@ -57,8 +56,8 @@ class AnswersTest {
   }
 
   @Property(tries = 100)
-  void fetchTellsTheSizeOfTheRecordsFromTheHeadAlone(
-      @ForAll @IntRange(min = 1, max = 200) int batches) {
+  void fetchTellsTheSizeOfTheRecordsFromTheHeadAlone(Draw draw) {
+    int batches = draw.intIn(1, 200);
     Batch batch = Batch.of(10, 100, 0);
     ByteBuffer records = ByteBuffer.allocate(batches * batch.sizeInBytes());
     for (int i = 0; i < batches; i++) {

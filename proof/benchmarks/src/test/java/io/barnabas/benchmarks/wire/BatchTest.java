@@ -2,10 +2,9 @@ package io.barnabas.benchmarks.wire;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.barnabas.property.Draw;
+import io.barnabas.property.Property;
 import java.nio.ByteBuffer;
-import net.jqwik.api.ForAll;
-import net.jqwik.api.Property;
-import net.jqwik.api.constraints.IntRange;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.MutableRecordBatch;
 import org.apache.kafka.common.record.internal.Record;
@@ -14,9 +13,9 @@ class BatchTest {
   private static final long NOW_MS = 1_700_000_000_000L;
 
   @Property(tries = 50)
-  void isReadByTheOfficialClientAsItWasAskedFor(
-      @ForAll @IntRange(min = 1, max = 300) int count,
-      @ForAll @IntRange(min = 0, max = 300) int size) {
+  void isReadByTheOfficialClientAsItWasAskedFor(Draw draw) {
+    int count = draw.intIn(1, 300);
+    int size = draw.intIn(0, 300);
     Batch batch = Batch.of(count, size, NOW_MS);
 
     MutableRecordBatch read = onlyBatch(batch.bytes());

@@ -4,12 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.barnabas.property.Draw;
+import io.barnabas.property.Property;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.stream.IntStream;
-import net.jqwik.api.ForAll;
-import net.jqwik.api.Property;
-import net.jqwik.api.constraints.IntRange;
 import org.apache.kafka.common.message.OffsetCommitRequestData;
 import org.apache.kafka.common.message.OffsetCommitRequestData.OffsetCommitRequestPartition;
 import org.apache.kafka.common.message.OffsetCommitResponseData;
@@ -44,10 +43,10 @@ class OffsetCommitFrameTest {
   }
 
   @Property(tries = 100)
-  void anAnswerIsRefusedExactlyWhenOnePartitionHasAnError(
-      @ForAll @IntRange(min = 1, max = 200) int partitions,
-      @ForAll @IntRange(max = 199) int failing,
-      @ForAll @IntRange(min = -1, max = 120) int errorCode) {
+  void anAnswerIsRefusedExactlyWhenOnePartitionHasAnError(Draw draw) {
+    int partitions = draw.intIn(1, 200);
+    int failing = draw.intIn(0, 199);
+    int errorCode = draw.intIn(-1, 120);
     ByteBuffer answer = answer(partitions, failing, errorCode);
 
     assertThat(answer.remaining()).isLessThanOrEqualTo(OffsetCommitAnswer.bytesToCheck(partitions));

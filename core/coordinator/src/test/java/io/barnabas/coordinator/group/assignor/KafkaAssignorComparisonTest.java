@@ -5,6 +5,8 @@ import static io.barnabas.coordinator.group.assignor.AssignmentChecks.moved;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.barnabas.coordinator.group.TopicCatalog;
+import io.barnabas.property.Draw;
+import io.barnabas.property.Property;
 import io.barnabas.protocol.primitive.Uuid;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -12,8 +14,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
-import net.jqwik.api.ForAll;
-import net.jqwik.api.Property;
 import org.apache.kafka.coordinator.group.api.assignor.ConsumerGroupPartitionAssignor;
 import org.apache.kafka.coordinator.group.api.assignor.SubscribedTopicDescriber;
 import org.apache.kafka.coordinator.group.api.assignor.SubscriptionType;
@@ -95,7 +95,8 @@ class KafkaAssignorComparisonTest {
   }
 
   @Property(tries = 200)
-  void rangesAreKafkas(@ForAll long seed, @ForAll boolean homogeneous) {
+  void rangesAreKafkas(long seed, Draw draw) {
+    boolean homogeneous = draw.anyBoolean();
     var kafkas = new org.apache.kafka.coordinator.group.assignor.RangeAssignor();
     EvolvingGroup group = new EvolvingGroup(seed, homogeneous);
     for (int i = 0; i < 8; i++) {
@@ -108,7 +109,7 @@ class KafkaAssignorComparisonTest {
   }
 
   @Property(tries = 200)
-  void uniformSharesAreAsEqualAsKafkasAndAsFewPartitionsMove(@ForAll long seed) {
+  void uniformSharesAreAsEqualAsKafkasAndAsFewPartitionsMove(long seed) {
     var kafkas = new org.apache.kafka.coordinator.group.assignor.UniformAssignor();
     EvolvingGroup group = new EvolvingGroup(seed, true);
     for (int i = 0; i < 8; i++) {
@@ -123,7 +124,7 @@ class KafkaAssignorComparisonTest {
   }
 
   @Property(tries = 200)
-  void sharesOfUnlikeSubscriptionsAreAtLeastAsEqualAsKafkas(@ForAll long seed) {
+  void sharesOfUnlikeSubscriptionsAreAtLeastAsEqualAsKafkas(long seed) {
     var kafkas = new org.apache.kafka.coordinator.group.assignor.UniformAssignor();
     EvolvingGroup group = new EvolvingGroup(seed, false);
     for (int i = 0; i < 8; i++) {

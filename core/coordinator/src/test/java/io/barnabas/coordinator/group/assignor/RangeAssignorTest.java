@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.barnabas.coordinator.group.TopicCatalog;
 import io.barnabas.coordinator.group.TopicCatalog.Topic;
+import io.barnabas.property.Draw;
+import io.barnabas.property.Property;
 import io.barnabas.protocol.primitive.Uuid;
 import java.util.List;
 import java.util.Map;
@@ -12,8 +14,6 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import net.jqwik.api.ForAll;
-import net.jqwik.api.Property;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
@@ -76,8 +76,8 @@ class RangeAssignorTest {
   }
 
   @Property(tries = 300)
-  void everySubscriberOfATopicGetsANeighbouringRangeOfEqualLength(
-      @ForAll long seed, @ForAll boolean homogeneous) {
+  void everySubscriberOfATopicGetsANeighbouringRangeOfEqualLength(long seed, Draw draw) {
+    boolean homogeneous = draw.anyBoolean();
     EvolvingGroup group = new EvolvingGroup(seed, homogeneous);
     for (int i = 0; i < 10; i++) {
       GroupSpec spec = group.spec();

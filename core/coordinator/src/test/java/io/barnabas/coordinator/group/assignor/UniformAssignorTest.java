@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.barnabas.coordinator.group.TopicCatalog;
 import io.barnabas.coordinator.group.TopicCatalog.Topic;
+import io.barnabas.property.Property;
 import io.barnabas.protocol.primitive.Uuid;
 import java.util.IntSummaryStatistics;
 import java.util.List;
@@ -15,8 +16,6 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import net.jqwik.api.ForAll;
-import net.jqwik.api.Property;
 import org.junit.jupiter.api.Test;
 
 class UniformAssignorTest {
@@ -97,7 +96,7 @@ class UniformAssignorTest {
   }
 
   @Property(tries = 300)
-  void equalSubscriptionsGetEqualSharesAndNothingMovesWithoutNeed(@ForAll long seed) {
+  void equalSubscriptionsGetEqualSharesAndNothingMovesWithoutNeed(long seed) {
     EvolvingGroup group = new EvolvingGroup(seed, true);
     for (int i = 0; i < 10; i++) {
       GroupSpec spec = group.spec();
@@ -113,7 +112,7 @@ class UniformAssignorTest {
   }
 
   @Property(tries = 300)
-  void aNewcomerMovesOnlyItsOwnShare(@ForAll long seed) {
+  void aNewcomerMovesOnlyItsOwnShare(long seed) {
     EvolvingGroup group = new EvolvingGroup(seed, true);
     group.accept(assignor.assign(group.spec(), group.catalog()));
     String newcomer = group.join();
@@ -122,7 +121,7 @@ class UniformAssignorTest {
   }
 
   @Property(tries = 300)
-  void whatALeaverLeavesIsAllThatIsHandedOut(@ForAll long seed) {
+  void whatALeaverLeavesIsAllThatIsHandedOut(long seed) {
     EvolvingGroup group = new EvolvingGroup(seed, true);
     group.accept(assignor.assign(group.spec(), group.catalog()));
     group.leave();
@@ -131,7 +130,7 @@ class UniformAssignorTest {
   }
 
   @Property(tries = 300)
-  void unlikeSubscriptionsGetSharesThatCouldNotBeMoreEqual(@ForAll long seed) {
+  void unlikeSubscriptionsGetSharesThatCouldNotBeMoreEqual(long seed) {
     EvolvingGroup group = new EvolvingGroup(seed, false);
     for (int i = 0; i < 10; i++) {
       GroupSpec spec = group.spec();

@@ -3,18 +3,17 @@ package io.barnabas.coordinator.group.consumer;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.barnabas.environment.simulated.SeededRandomness;
+import io.barnabas.property.Property;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
-import net.jqwik.api.ForAll;
-import net.jqwik.api.Property;
 
 /** Members come, go, are silent and lose answers; topics change; writes fail; brokers take over. */
 final class ConsumerGroupsPropertyTest {
   private static final List<String> NAMES = List.of("orders", "bills", "letters");
 
   @Property(tries = 100)
-  void noPartitionHasTwoReadersAndAllHaveOneInTheEnd(@ForAll long seed) {
+  void noPartitionHasTwoReadersAndAllHaveOneInTheEnd(long seed) {
     SeededRandomness random = new SeededRandomness(seed);
     SimulatedGroup group = new SimulatedGroup();
     group.stage().pass(1_000);
@@ -28,7 +27,7 @@ final class ConsumerGroupsPropertyTest {
   }
 
   @Property(tries = 50)
-  void epochsNeverGoBackAndAnotherBrokerKnowsTheSame(@ForAll long seed) {
+  void epochsNeverGoBackAndAnotherBrokerKnowsTheSame(long seed) {
     SeededRandomness random = new SeededRandomness(seed);
     SimulatedGroup group = new SimulatedGroup();
     group.stage().pass(1_000);

@@ -2,6 +2,8 @@ package io.barnabas.coordinator.group.offset;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.barnabas.property.Draw;
+import io.barnabas.property.Property;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.message.OffsetDeleteRequest;
 import io.barnabas.protocol.message.OffsetDeleteRequest.OffsetDeleteRequestPartition;
@@ -12,13 +14,6 @@ import io.barnabas.protocol.message.OffsetFetchResponse.OffsetFetchResponseTopic
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import net.jqwik.api.Arbitraries;
-import net.jqwik.api.Arbitrary;
-import net.jqwik.api.Combinators;
-import net.jqwik.api.ForAll;
-import net.jqwik.api.Property;
-import net.jqwik.api.Provide;
-import net.jqwik.api.Tuple;
 
 /** Whatever happens, a group has the offsets that a plain map would have. */
 class OffsetsModelTest {
@@ -52,34 +47,25 @@ class OffsetsModelTest {
     record Reload() implements Step {}
   }
 
-  @Provide
-  Arbitrary<List<Step>> steps() {
-    Arbitrary<Place> places =
-        Combinators.combine(
-                Arbitraries.of(GROUPS),
-                Arbitraries.of(TOPICS),
-                Arbitraries.integers().between(0, PARTITIONS - 1))
-            .as(Place::new);
-    Arbitrary<Step> commits =
-        Combinators.combine(places, Arbitraries.longs().between(0, 1000)).as(Step.Commit::new);
-    Arbitrary<Step> passes = Arbitraries.longs().between(1, 45_000).map(Step.Pass::new);
-    Arbitrary<Step> others =
-        Arbitraries.of(
-            new Step.HoldWrites(),
-            new Step.CommitWrites(),
-            new Step.FailWrites(),
-            new Step.Reload());
-    Arbitrary<Step> deletions =
-        Arbitraries.oneOf(
-            places.map(Step.Delete::new), Arbitraries.of(GROUPS).map(Step.DeleteGroup::new));
-    return Arbitraries.frequencyOf(
-            Tuple.of(6, commits), Tuple.of(2, deletions), Tuple.of(3, passes), Tuple.of(2, others))
-        .list()
-        .ofMaxSize(60);
+  private static Step step(Draw draw) {
+    Place place = new Place(draw.oneOf(GROUPS), draw.oneOf(TOPICS), draw.index(PARTITIONS));
+    return switch (draw.index(13)) {
+      case 0, 1, 2, 3, 4, 5 -> new Step.Commit(place, draw.longIn(0, 1000));
+      case 6 -> new Step.Delete(place);
+      case 7 -> new Step.DeleteGroup(draw.oneOf(GROUPS));
+      case 8, 9, 10 -> new Step.Pass(draw.longIn(1, 45_000));
+      default ->
+          draw.oneOf(
+              new Step.HoldWrites(),
+              new Step.CommitWrites(),
+              new Step.FailWrites(),
+              new Step.Reload());
+    };
   }
 
   @Property(tries = 500)
-  void aGroupHasWhatItCommitted(@ForAll("steps") List<Step> steps) {
+  void aGroupHasWhatItCommitted(Draw draw) {
+    List<Step> steps = draw.list(0, 60, () -> step(draw));
     Run run = new Run();
     steps.forEach(run::take);
     run.take(new Step.CommitWrites());

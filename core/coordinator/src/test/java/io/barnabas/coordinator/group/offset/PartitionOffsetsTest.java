@@ -3,13 +3,11 @@ package io.barnabas.coordinator.group.offset;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.barnabas.property.Draw;
+import io.barnabas.property.Property;
 import io.barnabas.protocol.primitive.Uuid;
 import java.util.List;
 import java.util.TreeMap;
-import net.jqwik.api.ForAll;
-import net.jqwik.api.Property;
-import net.jqwik.api.constraints.IntRange;
-import net.jqwik.api.constraints.Size;
 import org.junit.jupiter.api.Test;
 
 class PartitionOffsetsTest {
@@ -20,8 +18,8 @@ class PartitionOffsetsTest {
   }
 
   @Property(tries = 500)
-  void itIsAMapByAscendingPartition(
-      @ForAll @Size(max = 60) List<@IntRange(min = -12, max = 12) Integer> steps) {
+  void itIsAMapByAscendingPartition(Draw draw) {
+    List<Integer> steps = draw.list(0, 60, () -> draw.intIn(-12, 12));
     PartitionOffsets ours = new PartitionOffsets();
     TreeMap<Integer, CommittedOffset> model = new TreeMap<>();
     long next = 0;

@@ -4,9 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.re2j.Pattern;
 import com.google.re2j.PatternSyntaxException;
+import io.barnabas.property.Property;
 import java.util.Random;
-import net.jqwik.api.ForAll;
-import net.jqwik.api.Property;
 import org.junit.jupiter.api.Test;
 
 class ExpressionSizeTest {
@@ -61,7 +60,7 @@ class ExpressionSizeTest {
 
   /** An operator such as a star takes instructions of its own, and so does the whole. */
   @Property(tries = 5_000)
-  void theProgramIsNotMuchLargerThanEstimated(@ForAll long seed) {
+  void theProgramIsNotMuchLargerThanEstimated(long seed) {
     Random random = new Random(seed);
     StringBuilder text = new StringBuilder();
     int pieces = 1 + random.nextInt(14);

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.barnabas.client.ClientException;
 import io.barnabas.client.TopicPartition;
+import io.barnabas.property.Draw;
+import io.barnabas.property.Property;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -16,12 +18,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
-import net.jqwik.api.Arbitraries;
-import net.jqwik.api.Arbitrary;
-import net.jqwik.api.Combinators;
-import net.jqwik.api.ForAll;
-import net.jqwik.api.Property;
-import net.jqwik.api.Provide;
 import org.apache.kafka.clients.consumer.ConsumerPartitionAssignor.Subscription;
 import org.apache.kafka.clients.consumer.RangeAssignor;
 import org.apache.kafka.clients.consumer.RoundRobinAssignor;
@@ -56,24 +52,17 @@ class AssignorTest {
         member.memberId(), member.instanceId(), member.topics(), owned, GENERATION);
   }
 
-  @Provide
-  Arbitrary<Situation> situations() {
-    Arbitrary<Map<String, Integer>> counts =
-        Arbitraries.maps(Arbitraries.of("a", "b", "c", "d"), Arbitraries.integers().between(1, 7));
-    Arbitrary<List<Set<String>>> wishes =
-        Arbitraries.of("a", "b", "c", "d", "gone").set().list().ofMinSize(1).ofMaxSize(6);
-    return Combinators.combine(counts, wishes).as(AssignorTest::situation);
+  private static Situation anySituation(Draw draw) {
+    Map<String, Integer> counts = new HashMap<>();
+    for (String topic : draw.set(10, () -> draw.oneOf("a", "b", "c", "d"))) {
+      counts.put(topic, draw.intIn(1, 7));
+    }
+    return situation(
+        counts, draw.list(1, 6, () -> draw.set(12, () -> draw.oneOf("a", "b", "c", "d", "gone"))));
   }
 
-  @Provide
-  Arbitrary<Situation> uniformSituations() {
-    return Combinators.combine(
-            Arbitraries.integers().between(0, 30), Arbitraries.integers().between(1, 7))
-        .as(
-            (partitions, members) ->
-                situation(
-                    Map.of("a", partitions),
-                    IntStream.range(0, members).mapToObj(_ -> Set.of("a")).toList()));
+  private static Situation uniformSituation(Draw draw) {
+    return situation(Map.of("a", draw.intIn(0, 30)), draw.list(1, 7, () -> Set.of("a")));
   }
 
   private static Situation situation(Map<String, Integer> counts, List<Set<String>> wishes) {
@@ -87,8 +76,9 @@ class AssignorTest {
   }
 
   @Property
-  void every_wanted_partition_has_one_owner_who_wants_it(
-      @ForAll("situations") Situation group, @ForAll StandardAssignor assignor) {
+  void every_wanted_partition_has_one_owner_who_wants_it(Draw draw) {
+    Situation group = anySituation(draw);
+    StandardAssignor assignor = draw.oneOf(StandardAssignor.values());
     Map<String, List<TopicPartition>> assignment = assignor.assign(group.counts, group.members);
     assertThat(assignment.keySet())
         .containsExactlyInAnyOrderElementsOf(
@@ -116,12 +106,14 @@ class AssignorTest {
   }
 
   @Property
-  void range_is_that_of_the_official_client(@ForAll("situations") Situation group) {
+  void range_is_that_of_the_official_client(Draw draw) {
+    Situation group = anySituation(draw);
     assertSameAs(new RangeAssignor(), StandardAssignor.RANGE, group);
   }
 
   @Property
-  void round_robin_is_that_of_the_official_client(@ForAll("situations") Situation group) {
+  void round_robin_is_that_of_the_official_client(Draw draw) {
+    Situation group = anySituation(draw);
     assertSameAs(new RoundRobinAssignor(), StandardAssignor.ROUND_ROBIN, group);
   }
 
@@ -161,7 +153,8 @@ class AssignorTest {
   }
 
   @Property
-  void sticky_shares_of_equals_differ_by_one_at_most(@ForAll("uniformSituations") Situation group) {
+  void sticky_shares_of_equals_differ_by_one_at_most(Draw draw) {
+    Situation group = uniformSituation(draw);
     List<Integer> sizes =
         StandardAssignor.STICKY.assign(group.counts, group.members).values().stream()
             .map(List::size)
@@ -172,7 +165,8 @@ class AssignorTest {
 
   /** No member could pass a partition to one with two fewer. */
   @Property
-  void sticky_shares_are_even_among_those_who_want_the_same(@ForAll("situations") Situation group) {
+  void sticky_shares_are_even_among_those_who_want_the_same(Draw draw) {
+    Situation group = anySituation(draw);
     Map<String, List<TopicPartition>> shares =
         StandardAssignor.STICKY.assign(group.counts, group.members);
     for (MemberSubscription giver : group.members) {
@@ -187,7 +181,8 @@ class AssignorTest {
   }
 
   @Property
-  void when_nothing_changes_nothing_moves(@ForAll("situations") Situation group) {
+  void when_nothing_changes_nothing_moves(Draw draw) {
+    Situation group = anySituation(draw);
     Map<String, List<TopicPartition>> first =
         StandardAssignor.STICKY.assign(group.counts, group.members);
     Situation after = group.after(first);
@@ -196,7 +191,8 @@ class AssignorTest {
   }
 
   @Property
-  void when_an_equal_leaves_the_others_lose_nothing(@ForAll("uniformSituations") Situation group) {
+  void when_an_equal_leaves_the_others_lose_nothing(Draw draw) {
+    Situation group = uniformSituation(draw);
     Map<String, List<TopicPartition>> before =
         StandardAssignor.STICKY.assign(group.counts, group.members);
     Situation rest = group.after(before).without(0);
@@ -208,8 +204,9 @@ class AssignorTest {
   }
 
   @Property
-  void cooperation_never_gives_away_what_another_still_has(
-      @ForAll("situations") Situation group, @ForAll("situations") Situation later) {
+  void cooperation_never_gives_away_what_another_still_has(Draw draw) {
+    Situation group = anySituation(draw);
+    Situation later = anySituation(draw);
     Map<String, List<TopicPartition>> before =
         StandardAssignor.STICKY.assign(group.counts, group.members);
     Situation now = new Situation(later.counts, later.members).after(before);
@@ -226,8 +223,9 @@ class AssignorTest {
 
   /** One round gives up what is to move, the next gives it out; unlike wishes may take another. */
   @Property
-  void cooperation_ends_with_everything_given_out(
-      @ForAll("situations") Situation group, @ForAll("situations") Situation later) {
+  void cooperation_ends_with_everything_given_out(Draw draw) {
+    Situation group = anySituation(draw);
+    Situation later = anySituation(draw);
     Map<String, List<TopicPartition>> before =
         StandardAssignor.STICKY.assign(group.counts, group.members);
     Situation now = new Situation(later.counts, later.members).after(before);
@@ -238,8 +236,9 @@ class AssignorTest {
   }
 
   @Property
-  void cooperation_of_equals_ends_with_the_second_round(
-      @ForAll("uniformSituations") Situation group, @ForAll("uniformSituations") Situation later) {
+  void cooperation_of_equals_ends_with_the_second_round(Draw draw) {
+    Situation group = uniformSituation(draw);
+    Situation later = uniformSituation(draw);
     Map<String, List<TopicPartition>> before =
         StandardAssignor.STICKY.assign(group.counts, group.members);
     Situation now = new Situation(later.counts, later.members).after(before);
