@@ -1,6 +1,7 @@
 package io.barnabas.coordinator.runtime;
 
 import io.barnabas.protocol.MalformedMessageException;
+import io.barnabas.record.BatchChecker;
 import io.barnabas.record.ControlRecordType;
 import io.barnabas.record.EndTransactionMarker;
 import io.barnabas.record.InvalidBatchException;
@@ -15,8 +16,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Replays batches of a coordinator's log into a state machine. What is damaged or unknown is logged
- * with its offset and skipped: one bad record must not cost all groups beside it.
+ * Replays batches of a coordinator's log into a state machine. A corrupt batch ends the replay:
+ * without it the machine would serve older state. A record that is intact but unknown is logged and
+ * skipped, for every replica has the same one.
  */
 final class BatchReplay {
   private static final Logger log = LoggerFactory.getLogger(BatchReplay.class);
@@ -30,7 +32,6 @@ final class BatchReplay {
   private long nextOffset;
   private long replayed;
   private long skipped;
-  private long lastCorruptOffset = -1;
 
   BatchReplay(String logName, RecordCodec codec, StateMachine machine) {
     this.logName = logName;
@@ -48,7 +49,7 @@ final class BatchReplay {
     return replayed;
   }
 
-  /** Records, or whole batches, that were not. */
+  /** Records that were not. */
   long skipped() {
     return skipped;
   }
@@ -58,44 +59,33 @@ final class BatchReplay {
     nextOffset = Math.max(nextOffset, offset);
   }
 
-  /** Replays the batches of a slice, of which the last may be cut off. */
+  /**
+   * Replays the batches of a slice, of which the last may be cut off.
+   *
+   * @throws InvalidBatchException if one is corrupt
+   */
   void replay(ByteBuffer slice) {
-    try {
-      for (RecordBatch batch : RecordBatches.withPartialTail(slice)) {
-        replay(batch);
+    long previousEnd = 0;
+    for (RecordBatch batch : RecordBatches.withPartialTail(slice)) {
+      BatchChecker.checkCrc(batch);
+      // The checksum does not cover the base offset.
+      if (batch.baseOffset() < previousEnd) {
+        throw new InvalidBatchException(
+            InvalidBatchException.Reason.CORRUPT_MESSAGE,
+            "offset %d follows offset %d".formatted(batch.baseOffset(), previousEnd - 1));
       }
-    } catch (InvalidBatchException e) {
-      skip("what comes behind offset", nextOffset - 1, e);
+      previousEnd = batch.nextOffset();
+      replay(batch);
     }
   }
 
-  /** A damaged batch does not move the next offset: the batch behind it says where that is. */
   private void replay(RecordBatch batch) {
-    if (!batch.isCrcValid()) {
-      if (batch.baseOffset() > lastCorruptOffset) {
-        lastCorruptOffset = batch.baseOffset();
-        skipped++;
-        log.error(
-            "{}: the batch at offset {} is damaged, and skipped", logName, batch.baseOffset());
-      }
-      return;
+    if (batch.isLegacy()) {
+      replayLegacy(batch);
+    } else {
+      replayCurrent(batch);
     }
-    if (batch.lastOffset() >= nextOffset) {
-      replayRecords(batch);
-      nextOffset = batch.nextOffset();
-    }
-  }
-
-  private void replayRecords(RecordBatch batch) {
-    try {
-      if (batch.isLegacy()) {
-        replayLegacy(batch);
-      } else {
-        replayCurrent(batch);
-      }
-    } catch (InvalidBatchException e) {
-      skip("the rest of the batch at offset", batch.baseOffset(), e);
-    }
+    skipTo(batch.nextOffset());
   }
 
   /** A directory that a broker of old has written may have them. */
@@ -151,17 +141,12 @@ final class BatchReplay {
   }
 
   private void skipRecord(long offset, RuntimeException why) {
+    skipped++;
     if (why instanceof MalformedMessageException || why instanceof InvalidBatchException) {
-      skip("the record at offset", offset, why);
+      log.error("{}: the record at offset {} is skipped: {}", logName, offset, why.getMessage());
     } else {
-      skipped++;
       log.error(
           "{}: the record at offset {} can't be replayed, and is skipped", logName, offset, why);
     }
-  }
-
-  private void skip(String what, long offset, RuntimeException why) {
-    skipped++;
-    log.error("{}: {} {} is skipped: {}", logName, what, offset, why.getMessage());
   }
 }

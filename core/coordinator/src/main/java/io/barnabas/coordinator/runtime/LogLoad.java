@@ -1,37 +1,29 @@
 package io.barnabas.coordinator.runtime;
 
 import io.barnabas.environment.Shard;
+import io.barnabas.record.InvalidBatchException;
 import java.nio.ByteBuffer;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Replays a coordinator's log from its beginning, a slice in a turn of the shard, so that the
  * shard's other work is not held up. To be used once, on the shard.
  */
 final class LogLoad {
-  private static final Logger log = LoggerFactory.getLogger(LogLoad.class);
 
   /** A few milliseconds' work; and not large enough to be kept apart by the garbage collector. */
   private static final int SLICE_BYTES = 256 * 1024;
 
-  private static final int MAX_SLICE_BYTES = 1 << 30;
   private static final long COMMIT_POLL_MS = 5;
-
-  /** How many offsets are tried one by one where nothing can be read. */
-  private static final int SHORT_STEPS = 1_000;
 
   private final Shard shard;
   private final CoordinatorLog coordinatorLog;
   private final BatchReplay replay;
   private final CompletableFuture<Void> done = new CompletableFuture<>();
   private final long begunNs;
-  private int sliceBytes = SLICE_BYTES;
-  private int unreadable;
-  private long step = 1;
+
   private long bytes;
   private boolean cancelled;
 
@@ -75,11 +67,14 @@ final class LogLoad {
     } else if (offset >= coordinatorLog.committedOffset()) {
       shard.timers().schedule(COMMIT_POLL_MS, this::readOn);
     } else {
-      coordinatorLog.read(offset, sliceBytes).whenComplete(this::onSlice);
+      long committed = coordinatorLog.committedOffset();
+      coordinatorLog
+          .read(offset, SLICE_BYTES)
+          .whenComplete((slice, failure) -> onSlice(committed, slice, failure));
     }
   }
 
-  private void onSlice(@Nullable ByteBuffer slice, @Nullable Throwable failure) {
+  private void onSlice(long committed, @Nullable ByteBuffer slice, @Nullable Throwable failure) {
     if (cancelled) {
       return;
     }
@@ -87,20 +82,27 @@ final class LogLoad {
       onUnreadable(failure);
       return;
     }
-    long before = replay.nextOffset();
     try {
-      replay.replay(slice);
-    } catch (RuntimeException defect) {
-      done.completeExceptionally(defect);
-      return;
+      if (slice.hasRemaining()) {
+        replay(slice);
+      } else {
+        replay.skipTo(committed); // compaction has left nothing there
+      }
+      shard.execute(this::readOn);
+    } catch (RuntimeException e) {
+      done.completeExceptionally(e);
     }
-    if (replay.nextOffset() > before) {
-      bytes += slice.remaining();
-      sliceBytes = SLICE_BYTES;
-    } else {
-      passOver(slice);
+  }
+
+  private void replay(ByteBuffer slice) {
+    long before = replay.nextOffset();
+    replay.replay(slice);
+    if (replay.nextOffset() == before || replay.nextOffset() > coordinatorLog.endOffset()) {
+      throw new InvalidBatchException(
+          InvalidBatchException.Reason.CORRUPT_MESSAGE,
+          "a batch header at or after offset %d is corrupt".formatted(before));
     }
-    shard.execute(this::readOn);
+    bytes += slice.remaining();
   }
 
   private void onUnreadable(@Nullable Throwable failure) {
@@ -110,22 +112,5 @@ final class LogLoad {
       done.completeExceptionally(
           failure != null ? failure : new IllegalStateException("nothing was read"));
     }
-  }
-
-  /**
-   * What was read is damaged. If it fills the slice, a larger one may show what comes behind; else
-   * the way on is through a later offset, whose position the log's index knows.
-   */
-  private void passOver(ByteBuffer slice) {
-    if (slice.remaining() >= sliceBytes && sliceBytes < MAX_SLICE_BYTES) {
-      sliceBytes *= 2;
-      return;
-    }
-    long offset = replay.nextOffset();
-    log.error("{} can't be read at offset {}; that is skipped", coordinatorLog.name(), offset);
-    if (++unreadable > SHORT_STEPS) {
-      step *= 2;
-    }
-    replay.skipTo(Math.min(offset + step, coordinatorLog.committedOffset()));
   }
 }
