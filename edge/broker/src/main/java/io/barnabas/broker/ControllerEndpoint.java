@@ -131,7 +131,8 @@ final class ControllerEndpoint implements ClusterMember.Door {
             InternalTopics.OFFSETS,
             (int) config.coordinator().offsetsTopicReplicationFactor(),
             InternalTopics.TRANSACTIONS,
-            (int) config.transactions().topicReplicationFactor()));
+            (int) config.transactions().topicReplicationFactor()),
+        Map.of(InternalTopics.TRANSACTIONS, config.transactions().topicMinInSync()));
   }
 
   /** Tells the id of each connection that ends. */

@@ -6,28 +6,51 @@ import io.barnabas.metadata.controller.ImageListener;
 import io.barnabas.metadata.election.ReplicaPlan;
 import io.barnabas.metadata.image.BrokerRegistration;
 import io.barnabas.metadata.image.ClusterImage;
+import io.barnabas.metadata.image.ConfigResource;
 import io.barnabas.metadata.image.ImageDelta;
 import io.barnabas.metadata.image.TopicImage;
 import io.barnabas.protocol.message.AlterPartitionReassignmentsRequest;
 import io.barnabas.protocol.message.AlterPartitionReassignmentsRequest.ReassignablePartition;
 import io.barnabas.protocol.message.AlterPartitionReassignmentsRequest.ReassignableTopic;
+import io.barnabas.protocol.message.IncrementalAlterConfigsRequest;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Gives the coordinators' topics the replicas they should have, as soon as there are brokers for
  * them: they may have been made when there was one. To be used on the controller's shard.
  */
 public final class TopicGrowth implements ImageListener {
+  private static final Logger log = LoggerFactory.getLogger(TopicGrowth.class);
+  private static final String MIN_ISR = "min.insync.replicas";
+
   private final Controller controller;
   private final Map<String, Integer> replicasByTopic;
+  private final Map<String, Integer> minIsrByTopic;
+  private final Set<String> warnedOf = new HashSet<>();
 
   /**
    * @param replicasByTopic how many are wanted of each partition of a topic
    */
   public TopicGrowth(Controller controller, Map<String, Integer> replicasByTopic) {
+    this(controller, replicasByTopic, Map.of());
+  }
+
+  /**
+   * @param minIsrByTopic the {@code min.insync.replicas} of topics that were created with less for
+   *     lack of brokers
+   */
+  public TopicGrowth(
+      Controller controller,
+      Map<String, Integer> replicasByTopic,
+      Map<String, Integer> minIsrByTopic) {
+    this.minIsrByTopic = Map.copyOf(minIsrByTopic);
     this.controller = controller;
     this.replicasByTopic = Map.copyOf(replicasByTopic);
   }
@@ -60,12 +83,58 @@ public final class TopicGrowth implements ImageListener {
           if (!small.isEmpty()) {
             wishes.add(new ReassignableTopic().name(name).partitions(small));
           }
+          if (topic != null && controller.isLeading()) {
+            reviewMinIsr(image, topic, small, wanted);
+          }
         });
     if (!wishes.isEmpty()) {
       // What fails is tried again when a broker comes or goes, or the topic changes.
       controller.submit(
           new Command.AlterReassignments(new AlterPartitionReassignmentsRequest().topics(wishes)));
     }
+  }
+
+  /**
+   * Raises the minimum in the same commit as the reassignment that gives a replica to spare, or the
+   * last one. On a topic that does not grow, a lower one may be the operator's choice.
+   */
+  private void reviewMinIsr(
+      ClusterImage image,
+      TopicImage topic,
+      List<ReassignablePartition> growing,
+      int wantedReplicas) {
+    int wanted = Math.min(wantedReplicas, minIsrByTopic.getOrDefault(topic.name(), 0));
+    String current = image.configs(ConfigResource.ofTopic(topic.name())).get(MIN_ISR);
+    if (current == null || Integer.parseInt(current.trim()) >= wanted) {
+      return;
+    }
+    int enough = Math.min(wanted + 1, wantedReplicas);
+    if (growing.stream().anyMatch(it -> Objects.requireNonNull(it.replicas()).size() >= enough)) {
+      setMinIsr(topic.name(), wanted);
+    } else if (topic.partitions().getFirst().replicas().size() >= enough
+        && warnedOf.add(topic.name())) {
+      log.warn(
+          "{} has {}={} where {} is configured: raise it with bin/kafka-configs.sh, or the loss of one disk can lose transactions",
+          topic.name(),
+          MIN_ISR,
+          current,
+          wanted);
+    }
+  }
+
+  private void setMinIsr(String topic, int minIsr) {
+    var resource =
+        new IncrementalAlterConfigsRequest.AlterConfigsResource()
+            .resourceType(ConfigResource.Type.TOPIC.id())
+            .resourceName(topic)
+            .configs(
+                List.of(
+                    new IncrementalAlterConfigsRequest.AlterableConfig()
+                        .name(MIN_ISR)
+                        .value(Integer.toString(minIsr))));
+    controller.submit(
+        new Command.IncrementalAlterConfigs(
+            new IncrementalAlterConfigsRequest().resources(List.of(resource))));
   }
 
   /** The new replicas of neighbouring partitions begin with different brokers. */
