@@ -7,10 +7,12 @@ import static io.barnabas.metadata.acl.ResourceType.TRANSACTIONAL_ID;
 import io.barnabas.broker.access.Rights;
 import io.barnabas.broker.cluster.InternalTopics;
 import io.barnabas.broker.partition.Failure;
+import io.barnabas.broker.partition.PartitionQuestion;
 import io.barnabas.broker.partition.Partitions;
 import io.barnabas.broker.request.ApiHandler;
 import io.barnabas.broker.request.Call;
 import io.barnabas.broker.transaction.Enrollment;
+import io.barnabas.broker.transaction.TransactionalProducer;
 import io.barnabas.log.AppendResult;
 import io.barnabas.log.TopicPartition;
 import io.barnabas.metadata.image.ClusterImage;
@@ -47,7 +49,10 @@ public final class Produce {
   private final Call<ProduceRequest> call;
   private final ClusterImage image;
   private final Partitions partitions;
-  private final TransactionalAppend transactional;
+
+  /** By the index of their shard. */
+  private final List<VerificationQueues> verifications;
+
   private final List<TopicProduceResponse> answers;
   private boolean anyFailed;
 
@@ -60,21 +65,22 @@ public final class Produce {
   /** Answers produce requests. */
   public static ApiHandler<ProduceRequest> handler(
       Supplier<ClusterImage> image, Partitions partitions, Enrollment enrollment) {
-    return call -> new Produce(call, image.get(), partitions, enrollment).start();
+    List<VerificationQueues> verifications =
+        partitions.shards().stream()
+            .map(shard -> new VerificationQueues(shard, partitions, enrollment))
+            .toList();
+    return call -> new Produce(call, image.get(), partitions, verifications).start();
   }
 
   private Produce(
-      Call<ProduceRequest> call, ClusterImage image, Partitions partitions, Enrollment enrollment) {
+      Call<ProduceRequest> call,
+      ClusterImage image,
+      Partitions partitions,
+      List<VerificationQueues> verifications) {
     this.call = call;
     this.image = image;
     this.partitions = partitions;
-    this.transactional =
-        new TransactionalAppend(
-            call.shard(),
-            partitions,
-            enrollment,
-            Enrollment.Terms.ofProduce(call.version()),
-            call.request().transactionalId());
+    this.verifications = verifications;
     this.answers = new ArrayList<>(call.request().topicData().size());
   }
 
@@ -146,18 +152,33 @@ public final class Produce {
       TopicPartition partition = new TopicPartition(topic.name(), data.index());
       Acknowledgement wanted =
           new Acknowledgement(acks, call.request().timeoutMs(), lent::tellWritten);
-      if (RecordBatch.at(batches, batches.position()).isTransactional()) {
-        String id = call.request().transactionalId();
-        if (id != null) {
-          call.rights().require(WRITE, TRANSACTIONAL_ID, id);
-        }
-        return transactional.append(partition, batches, wanted);
-      }
       return partitions.askToAppend(
-          call.shard(), partition, batches.remaining(), leader -> leader.append(batches, wanted));
+          call.shard(), partition, batches.remaining(), appendOf(partition, batches, wanted));
     } catch (RefusedException e) {
       return CompletableFuture.failedStage(e);
     }
+  }
+
+  /**
+   * Without a transactional id there is no coordinator to ask, and the log begins no transaction.
+   */
+  private PartitionQuestion<AppendResult> appendOf(
+      TopicPartition partition, ByteBuffer batches, Acknowledgement acks) {
+    RecordBatch first = RecordBatch.at(batches, batches.position());
+    String id = call.request().transactionalId();
+    if (id == null || !first.isTransactional()) {
+      return leader -> leader.append(batches, acks);
+    }
+    call.rights().require(WRITE, TRANSACTIONAL_ID, id);
+    TransactionalAppend append =
+        new TransactionalAppend(
+            partition,
+            new TransactionalProducer(id, first.producerId(), first.producerEpoch()),
+            batches,
+            acks,
+            Enrollment.Terms.ofProduce(call.version()));
+    VerificationQueues queues = verifications.get(partitions.shardOf(partition).index());
+    return leader -> queues.append(leader, append);
   }
 
   /** Notes when one partition's log needs the request's memory no more. */

@@ -1,0 +1,110 @@
+package io.barnabas.broker.produce;
+
+import io.barnabas.broker.partition.Failure;
+import io.barnabas.broker.partition.PartitionQuestion;
+import io.barnabas.broker.partition.Partitions;
+import io.barnabas.broker.transaction.Enrollment;
+import io.barnabas.broker.transaction.TransactionalProducer;
+import io.barnabas.environment.Shard;
+import io.barnabas.log.AppendResult;
+import io.barnabas.log.LogException.UnverifiedTransaction;
+import io.barnabas.log.TopicPartition;
+import io.barnabas.log.producer.Verification;
+import io.barnabas.replication.PartitionLeader;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Appends transactional batches in the order in which they came. A log takes the first batch of a
+ * transaction only when the coordinator knows of the partition (KIP-890). The producer's later
+ * batches wait behind it: one that overtook would be out of sequence, which is fatal to a producer.
+ * What waits is part of a request, and so bounded by the memory for requests. To be used on the
+ * shard of the partitions.
+ */
+final class VerificationQueues {
+  private record Key(TopicPartition partition, TransactionalProducer producer) {}
+
+  private record Waiting(TransactionalAppend append, CompletableFuture<AppendResult> result) {
+    Key key() {
+      return new Key(append.partition(), append.producer());
+    }
+  }
+
+  private final Shard shard;
+  private final Partitions partitions;
+  private final Enrollment enrollment;
+  private final Map<Key, List<Waiting>> queues = new HashMap<>();
+
+  VerificationQueues(Shard shard, Partitions partitions, Enrollment enrollment) {
+    this.shard = shard;
+    this.partitions = partitions;
+    this.enrollment = enrollment;
+  }
+
+  CompletionStage<AppendResult> append(PartitionLeader leader, TransactionalAppend append) {
+    Waiting waiting = new Waiting(append, new CompletableFuture<>());
+    attempt(leader, waiting, null);
+    return waiting.result();
+  }
+
+  private void attempt(
+      PartitionLeader leader, Waiting waiting, @Nullable Verification verification) {
+    if (joinQueue(waiting)) {
+      return;
+    }
+    PartitionQuestion<AppendResult> append = it -> waiting.append().to(it, verification);
+    append
+        .attempt(leader)
+        .whenComplete(
+            (result, failure) -> {
+              if (failure == null) {
+                waiting.result().complete(result);
+              } else if (!(Failure.causeOf(failure) instanceof UnverifiedTransaction unverified)) {
+                waiting.result().completeExceptionally(failure);
+              } else if (!joinQueue(waiting)) {
+                verify(waiting, unverified.verification());
+              }
+            });
+  }
+
+  private boolean joinQueue(Waiting waiting) {
+    List<Waiting> queue = queues.get(waiting.key());
+    return queue != null && queue.add(waiting);
+  }
+
+  private void verify(Waiting first, Verification verification) {
+    Key key = first.key();
+    queues.put(key, new ArrayList<>(List.of(first)));
+    enrollment
+        .enroll(shard, key.producer(), key.partition(), first.append().terms())
+        .thenCompose(
+            _ ->
+                partitions.ask(
+                    shard, key.partition(), leader -> release(leader, key, verification)))
+        .exceptionally(
+            failure -> {
+              take(key).forEach(waiting -> waiting.result().completeExceptionally(failure));
+              return null;
+            });
+  }
+
+  /**
+   * A marker that came meanwhile has voided the verification, and the batches queue again. That is
+   * usual for a producer that goes on at once: it overtakes the marker of its last transaction.
+   */
+  private CompletionStage<Void> release(
+      PartitionLeader leader, Key key, Verification verification) {
+    take(key).forEach(waiting -> attempt(leader, waiting, verification));
+    return CompletableFuture.completedStage(null);
+  }
+
+  private List<Waiting> take(Key key) {
+    return Objects.requireNonNullElse(queues.remove(key), List.of());
+  }
+}
