@@ -31,6 +31,13 @@ public interface CoordinatorLog {
    */
   int producerEpoch(long producerId);
 
+  /**
+   * Checks a marker against all that has been appended.
+   *
+   * @throws RefusedException as {@link #append(TransactionMarker)} would fail
+   */
+  default void check(TransactionMarker marker) {}
+
   /** The form of batches that the log takes. */
   BatchForm batchForm();
 

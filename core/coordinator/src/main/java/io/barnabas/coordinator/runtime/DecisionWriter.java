@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -117,7 +118,9 @@ final class DecisionWriter {
   }
 
   private void takeMarker(TransactionMarker marker, PendingAnswer<Void> answer) {
-    requireNotFenced(new ProducerIdentity(marker.producerId(), marker.producerEpoch()));
+    if (isFenced(answer, fence -> fence.check(marker))) {
+      return;
+    }
     PendingBatch batch =
         PendingBatch.ofMarker(
             coordinatorLog.batchForm(), nextOffset(), shard.clock().monotonicNs(), marker);
@@ -140,8 +143,8 @@ final class DecisionWriter {
       answer.fail(tooLarge(encoded, maxBytes));
       return;
     }
-    if (producer != null) {
-      requireNotFenced(producer);
+    if (producer != null && isFenced(answer, fence -> fence.check(producer))) {
+      return;
     }
     long timestampMs = shard.clock().wallMs();
     PendingBatch batch = batchFor(encoded, maxBytes, producer);
@@ -152,19 +155,16 @@ final class DecisionWriter {
   }
 
   /**
-   * Refuses what the log would refuse when it is written: then all that is under way would fail
-   * with it.
+   * Fencing is final to the asker, so it is told only when the batches that fence are committed.
    */
-  private void requireNotFenced(ProducerIdentity producer) {
-    int newest = coordinatorLog.producerEpoch(producer.id());
-    for (PendingBatch batch : uncommitted()) {
-      newest = Math.max(newest, batch.producerEpoch(producer.id()));
-    }
-    if (producer.epoch() < newest) {
-      throw new RefusedException(
-          ErrorCode.INVALID_PRODUCER_EPOCH,
-          "The producer %d is in epoch %d, not %d"
-              .formatted(producer.id(), newest, producer.epoch()));
+  private boolean isFenced(PendingAnswer<?> answer, Consumer<ProducerFence> check) {
+    try {
+      check.accept(new ProducerFence(coordinatorLog, uncommitted()));
+      return false;
+    } catch (RefusedException fenced) {
+      answer.refuseAtCommit(fenced);
+      answerBehindAll(answer);
+      return true;
     }
   }
 
@@ -345,12 +345,22 @@ final class DecisionWriter {
         ErrorCode.UNKNOWN_SERVER_ERROR, "the coordinator's log failed; the broker's log says more");
   }
 
-  /** Back to what is committed. */
+  /**
+   * Back to what is committed. The error may be about one producer, and final to whoever gets it:
+   * all others are told to retry.
+   */
   private void fail(RefusedException why) {
     undoLog.undoAll();
+    RefusedException retry =
+        why.error() == ErrorCode.NOT_COORDINATOR
+            ? why
+            : new RefusedException(
+                ErrorCode.COORDINATOR_NOT_AVAILABLE,
+                "an earlier write to " + coordinatorLog.name() + " failed");
+    PendingBatch refused = underWay.peekFirst();
     for (PendingBatch batch : takeAll()) {
       metrics.onWriteFailed(batch.recordCount());
-      batch.fail(why);
+      batch.fail(batch == refused ? why : retry, retry);
     }
   }
 

@@ -14,6 +14,7 @@ final class PendingAnswer<T> {
 
   private final Decision<T> decision;
   private final CompletableFuture<T> answer = new CompletableFuture<>();
+  private @Nullable RefusedException refusal;
 
   PendingAnswer(Decision<T> decision) {
     this.decision = decision;
@@ -23,7 +24,16 @@ final class PendingAnswer<T> {
     return answer;
   }
 
+  /** The decision is not written; its asker hears why when all before it is committed. */
+  void refuseAtCommit(RefusedException why) {
+    refusal = why;
+  }
+
   void commit() {
+    if (refusal != null) {
+      fail(refusal);
+      return;
+    }
     tell(Decision.Outcome::committed);
     decision.response().whenComplete(this::complete);
   }

@@ -86,12 +86,13 @@ final class PendingBatch {
     return builder.uncompressedBytes();
   }
 
-  /** The epoch in which this producer has the log once the batch is written; -1 if it has none. */
-  int producerEpoch(long producerId) {
-    if (marker != null) {
-      return marker.producerId() == producerId ? marker.producerEpoch() : -1;
-    }
-    return producer != null && producer.id() == producerId ? producer.epoch() : -1;
+  /** In whose transaction its records are written; null for none, and for a marker. */
+  @Nullable ProducerIdentity producer() {
+    return producer;
+  }
+
+  @Nullable TransactionMarker marker() {
+    return marker;
   }
 
   /** When its first decision was taken. */
@@ -121,6 +122,13 @@ final class PendingBatch {
   /** The askers wait no longer; it may be committed all the same. */
   void giveUp(RefusedException why) {
     List.copyOf(answers).forEach(answer -> answer.giveUp(why));
+  }
+
+  /** Only the decision that began the batch is told why the log refused it. */
+  void fail(RefusedException why, RefusedException toOthers) {
+    for (int i = 0; i < answers.size(); i++) {
+      answers.get(i).fail(i == 0 ? why : toOthers);
+    }
   }
 
   void fail(RefusedException why) {

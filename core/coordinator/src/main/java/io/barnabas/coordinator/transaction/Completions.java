@@ -17,6 +17,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
 
 /**
  * Brings transactions to their end once it is decided: has the markers written, tries again until
@@ -26,6 +27,9 @@ import org.slf4j.LoggerFactory;
 final class Completions {
   private static final Logger log = LoggerFactory.getLogger(Completions.class);
   private static final long RETRY_MS = 100;
+
+  /** A change of leaders takes fewer. */
+  private static final int ATTEMPTS_BEFORE_WARNING = 100;
 
   /** Who waits longer is told CONCURRENT_TRANSACTIONS, and asks again. */
   private static final long PATIENCE_MS = 1_000;
@@ -109,7 +113,7 @@ final class Completions {
               raisesEpoch(registration));
       String transactionalId = registration.transactionalId();
       unmarked.put(transactionalId, new TreeSet<>(ending.participants()));
-      ending.participants().forEach(each -> write(transactionalId, each, marker));
+      ending.participants().forEach(each -> write(transactionalId, each, marker, 1));
       completeIfMarked(transactionalId);
     }
   }
@@ -120,7 +124,8 @@ final class Completions {
         && registration.producer().epoch() < Short.MAX_VALUE;
   }
 
-  private void write(String transactionalId, Participant participant, TransactionMarker marker) {
+  private void write(
+      String transactionalId, Participant participant, TransactionMarker marker, int attempt) {
     markers
         .write(participant, marker)
         .whenComplete(
@@ -128,8 +133,13 @@ final class Completions {
               if (failure == null) {
                 onMarked(transactionalId, participant);
               } else {
-                log.debug("No marker of {} for {} yet", transactionalId, participant, failure);
-                retry(() -> write(transactionalId, participant, marker));
+                log.atLevel(attempt == ATTEMPTS_BEFORE_WARNING ? Level.WARN : Level.DEBUG)
+                    .log(
+                        "The transaction marker of {} is not written to {} yet: {}",
+                        transactionalId,
+                        participant,
+                        failure.toString());
+                retry(() -> write(transactionalId, participant, marker, attempt + 1));
               }
             });
   }

@@ -31,6 +31,7 @@ final class SimulatedLog implements CoordinatorLog {
   private int appends;
   private boolean unreadable;
   private int delayMs;
+  private long refusedProducerId = -1;
 
   SimulatedLog(Shard shard, StoredBatches stored, SeededRandomness randomness) {
     this.shard = shard;
@@ -46,6 +47,11 @@ final class SimulatedLog implements CoordinatorLog {
   /** From now on an append takes so much longer. */
   void delayAppends(int ms) {
     delayMs = ms;
+  }
+
+  /** Refuses a producer's markers by a rule that the coordinator does not know. */
+  void refuseMarkersOf(long producerId) {
+    refusedProducerId = producerId;
   }
 
   void failReads(boolean fail) {
@@ -138,6 +144,10 @@ final class SimulatedLog implements CoordinatorLog {
 
   @Override
   public CompletionStage<Long> append(TransactionMarker marker) {
+    if (marker.producerId() == refusedProducerId) {
+      return CompletableFuture.failedStage(
+          new RefusedException(ErrorCode.INVALID_PRODUCER_EPOCH, "fenced"));
+    }
     return append(
         new EndTransactionMarker(marker.committed(), marker.coordinatorEpoch())
             .toBatch(marker.producerId(), marker.producerEpoch(), shard.clock().wallMs()));

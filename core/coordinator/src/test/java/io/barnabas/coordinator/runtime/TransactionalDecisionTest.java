@@ -106,4 +106,45 @@ class TransactionalDecisionTest {
     assertThat(world.refusal(raise(OLDER, "offset"))).isEqualTo(ErrorCode.INVALID_PRODUCER_EPOCH);
     assertThat(world.machine().count("offset")).isZero();
   }
+
+  @Test
+  void nobodyGetsTheErrorOfAnotherProducersBatch() {
+    world.log().delayAppends(100);
+    world.log().refuseMarkersOf(200);
+    CompletableFuture<Long> before = raise(PRODUCER, "offset");
+    CompletableFuture<Void> refused = end(new ProducerIdentity(200, (short) 0), false);
+    CompletableFuture<Long> read = world.ask(it -> it.read("offset"));
+    CompletableFuture<Void> commit = end(PRODUCER, true);
+
+    assertThat(world.await(before)).isEqualTo(1);
+    assertThat(world.refusal(refused)).isEqualTo(ErrorCode.INVALID_PRODUCER_EPOCH);
+    assertThat(world.refusal(read)).isEqualTo(ErrorCode.COORDINATOR_NOT_AVAILABLE);
+    assertThat(world.refusal(commit)).isEqualTo(ErrorCode.COORDINATOR_NOT_AVAILABLE);
+  }
+
+  @Test
+  void aMarkerIsNotFencedByABatchThatIsNeverCommitted() {
+    world.log().delayAppends(100);
+    world.log().failAppends(1000);
+    end(PRODUCER, false);
+
+    assertThat(world.refusal(end(OLDER, true))).isEqualTo(ErrorCode.COORDINATOR_NOT_AVAILABLE);
+  }
+
+  @Test
+  void markersAreCheckedAgainstBatchesThatAreNotWrittenYet() {
+    world.log().delayAppends(100);
+    end(PRODUCER, true);
+    raise(PRODUCER, "offset");
+    TransactionMarker ofOldCoordinator =
+        new TransactionMarker(PRODUCER.id(), PRODUCER.epoch(), false, 2);
+    TransactionMarker ofLastTransaction =
+        new TransactionMarker(PRODUCER.id(), PRODUCER.epoch(), false, 3, true);
+    var fenced = world.onShard(() -> world.runtime().endTransaction(ofOldCoordinator));
+    var late = world.onShard(() -> world.runtime().endTransaction(ofLastTransaction));
+
+    assertThat(world.refusal(fenced)).isEqualTo(ErrorCode.TRANSACTION_COORDINATOR_FENCED);
+    assertThat(world.refusal(late)).isEqualTo(ErrorCode.INVALID_PRODUCER_EPOCH);
+    assertThat(world.machine().events).doesNotContain("transaction of 100 aborted");
+  }
 }

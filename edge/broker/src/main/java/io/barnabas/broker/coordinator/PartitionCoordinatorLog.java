@@ -87,6 +87,11 @@ public final class PartitionCoordinatorLog implements CoordinatorLog {
   }
 
   @Override
+  public void check(TransactionMarker marker) {
+    leader.log().check(marker);
+  }
+
+  @Override
   public CompletionStage<Long> append(ByteBuffer batch) {
     return appended(leader.appendAsCoordinator(batch));
   }

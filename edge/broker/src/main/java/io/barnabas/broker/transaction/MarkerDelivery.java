@@ -73,17 +73,15 @@ final class MarkerDelivery implements MarkerWriter {
   }
 
   /**
-   * Sorts errors as Kafka does. A newer epoch is there only if somebody else has ended the
-   * transaction. A log that can't hold a marker has no records of the transaction either. What
-   * would be refused for ever is left until the coordinator is loaded anew.
+   * Sorts errors as Kafka does. A newer producer epoch is there only if somebody else has ended the
+   * transaction. A newer coordinator epoch proves nothing of the kind, so a fenced coordinator
+   * retries until it is unloaded. A log that can't hold a marker has no records of the transaction
+   * either. What would be refused for ever is left until the coordinator is loaded anew.
    */
   static CompletionStage<Void> onRefused(
       TopicPartition partition, TransactionMarker marker, Throwable failure) {
     return switch (Failure.of(failure).error()) {
-      case INVALID_PRODUCER_EPOCH,
-          TRANSACTION_COORDINATOR_FENCED,
-          UNSUPPORTED_FOR_MESSAGE_FORMAT,
-          UNSUPPORTED_VERSION -> {
+      case INVALID_PRODUCER_EPOCH, UNSUPPORTED_FOR_MESSAGE_FORMAT, UNSUPPORTED_VERSION -> {
         log.warn("{} is not written to {}: {}", marker, partition, failure.toString());
         yield CompletableFuture.completedStage(null);
       }

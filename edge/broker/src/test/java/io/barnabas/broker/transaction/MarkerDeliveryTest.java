@@ -7,6 +7,7 @@ import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.RefusedException;
 import io.barnabas.record.TransactionMarker;
 import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -36,5 +37,10 @@ class MarkerDeliveryTest {
   @EnumSource(names = {"MESSAGE_TOO_LARGE", "RECORD_LIST_TOO_LARGE"})
   void whatWouldBeRefusedForEverIsGivenUp(ErrorCode error) {
     assertThat(refusedWith(error)).isNotDone();
+  }
+
+  @Test
+  void aFencedCoordinatorDoesNotCompleteTheTransaction() {
+    assertThat(refusedWith(ErrorCode.TRANSACTION_COORDINATOR_FENCED)).isCompletedExceptionally();
   }
 }

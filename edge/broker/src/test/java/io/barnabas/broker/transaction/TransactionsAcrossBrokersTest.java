@@ -24,10 +24,18 @@ import io.barnabas.protocol.message.OffsetFetchRequest;
 import io.barnabas.protocol.message.OffsetFetchRequest.OffsetFetchRequestGroup;
 import io.barnabas.protocol.message.OffsetFetchRequest.OffsetFetchRequestTopics;
 import io.barnabas.protocol.message.OffsetFetchResponse;
+import io.barnabas.protocol.message.ProduceRequest;
+import io.barnabas.protocol.message.ProduceResponse;
 import io.barnabas.protocol.message.TxnOffsetCommitRequest;
 import io.barnabas.protocol.message.TxnOffsetCommitRequest.TxnOffsetCommitRequestPartition;
 import io.barnabas.protocol.message.TxnOffsetCommitRequest.TxnOffsetCommitRequestTopic;
 import io.barnabas.protocol.message.TxnOffsetCommitResponse;
+import io.barnabas.protocol.message.WriteTxnMarkersRequest;
+import io.barnabas.protocol.message.WriteTxnMarkersRequest.WritableTxnMarker;
+import io.barnabas.protocol.message.WriteTxnMarkersRequest.WritableTxnMarkerTopic;
+import io.barnabas.protocol.message.WriteTxnMarkersResponse;
+import io.barnabas.record.RecordBatchBuilder;
+import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -250,5 +258,103 @@ class TransactionsAcrossBrokersTest {
                 .groups(
                     List.of(new OffsetFetchRequestGroup().groupId(group).topics(List.of(topic)))));
     return answer.groups().getFirst().topics().getFirst().partitions().getFirst().committedOffset();
+  }
+
+  @Test
+  void staleMarkersCostNoOtherTransactionItsOffsets() {
+    String group = "billing";
+    int groupCoordinator = coordinatorOf(GROUP, group);
+    WireClient groups = cluster.connect(groupCoordinator);
+    cluster.await(() -> commitOffset(groups, group) == ErrorCode.NONE);
+    WireClient admin = cluster.connect(groupCoordinator);
+    assertThat(markerError(admin.ask(1, abortOfAnother(group, 7)))).isEqualTo(ErrorCode.NONE);
+    WriteTxnMarkersRequest stale = abortOfAnother(group, 6);
+    WritableTxnMarker commit =
+        abortOfAnother(group, 0)
+            .markers()
+            .getFirst()
+            .producerId(producer.producerId())
+            .producerEpoch(producer.epoch())
+            .transactionResult(true);
+
+    WriteTxnMarkersResponse response =
+        admin.ask(1, stale.markers(List.of(stale.markers().getFirst(), commit)));
+
+    assertThat(markerError(response)).isEqualTo(ErrorCode.TRANSACTION_COORDINATOR_FENCED);
+    assertThat(response.markers().getLast().topics().getFirst().partitions().getFirst().errorCode())
+        .isZero();
+    assertThat(committedOffset(groups, group)).isEqualTo(42);
+  }
+
+  private static WriteTxnMarkersRequest abortOfAnother(String group, int coordinatorEpoch) {
+    WritableTxnMarkerTopic offsets =
+        new WritableTxnMarkerTopic()
+            .name("__consumer_offsets")
+            .partitionIndexes(List.of(Math.abs(group.hashCode() % 50)));
+    return new WriteTxnMarkersRequest()
+        .markers(
+            List.of(
+                new WritableTxnMarker()
+                    .producerId(999_999)
+                    .coordinatorEpoch(coordinatorEpoch)
+                    .topics(List.of(offsets))));
+  }
+
+  private static ErrorCode markerError(WriteTxnMarkersResponse response) {
+    return ErrorCode.forCode(
+        response.markers().getFirst().topics().getFirst().partitions().getFirst().errorCode());
+  }
+
+  private ProduceRequest batchWithSequence(int leader, int sequence) {
+    ByteBuffer batch =
+        new RecordBatchBuilder()
+            .producer(producer.producerId(), producer.epoch(), sequence)
+            .transactional()
+            .add(0, null, ByteBuffer.allocate(10))
+            .build();
+    return Topics.request(-1, "orders", Map.of(partitions.get(leader).partition(), batch))
+        .transactionalId(ID);
+  }
+
+  private static ErrorCode produceError(ProduceResponse response) {
+    return Topics.error(response.responses().getFirst().partitionResponses().getFirst());
+  }
+
+  @Test
+  void noBatchOvertakesOneThatWaitsForTheCoordinator() {
+    int leader = otherThanCoordinator();
+    writeToAll();
+    cluster.link(coordinator, leader).slowBy(50_000_000);
+    WireClient client = cluster.connect(leader);
+    for (long gapMs = 0; gapMs <= 60; gapMs += 10) {
+      producer.end(true);
+      for (int sequence = 0; sequence < 5; sequence++) {
+        client.send(TransactionalProducer.PRODUCE_VERSION, batchWithSequence(leader, sequence));
+        cluster.world().runFor(gapMs * 1_000_000);
+      }
+      for (int sequence = 0; sequence < 5; sequence++) {
+        assertThat(
+                produceError(
+                    client.receive(TransactionalProducer.PRODUCE_VERSION, new ProduceRequest())))
+            .as("batch %d, %d ms after the one before", sequence, gapMs)
+            .isEqualTo(ErrorCode.NONE);
+      }
+    }
+  }
+
+  /** The first batch was refused by a broker that did not know the new topic yet. */
+  @Test
+  void aTransactionDoesNotBeginWithItsSecondBatch() {
+    WireClient client = cluster.connect(coordinator);
+
+    List<ErrorCode> errors =
+        IntStream.of(1, 0, 1)
+            .mapToObj(sequence -> batchWithSequence(coordinator, sequence))
+            .map(
+                request -> produceError(client.ask(TransactionalProducer.PRODUCE_VERSION, request)))
+            .toList();
+
+    assertThat(errors)
+        .containsExactly(ErrorCode.OUT_OF_ORDER_SEQUENCE_NUMBER, ErrorCode.NONE, ErrorCode.NONE);
   }
 }
