@@ -2,9 +2,7 @@ package io.barnabas.broker;
 
 import io.barnabas.metadata.config.InvalidConfigException;
 import io.barnabas.metadata.config.PropertiesText;
-import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -23,7 +21,9 @@ record CommandLine(@Nullable Path file, List<String> overrides) {
       String argument = arguments.get(i);
       if (argument.equals("--override")) {
         i++;
-        overrides.add(override(arguments, i));
+        overrides.add(override(i < arguments.size() ? arguments.get(i) : ""));
+      } else if (argument.startsWith("--override=")) {
+        overrides.add(override(argument.substring("--override=".length())));
       } else if (file == null && !argument.startsWith("-")) {
         file = Path.of(argument);
       } else {
@@ -34,11 +34,11 @@ record CommandLine(@Nullable Path file, List<String> overrides) {
     return new CommandLine(file, overrides);
   }
 
-  private static String override(List<String> arguments, int index) {
-    if (index >= arguments.size() || arguments.get(index).indexOf('=') <= 0) {
+  private static String override(String argument) {
+    if (argument.indexOf('=') <= 0) {
       throw new InvalidConfigException("--override wants name=value");
     }
-    return arguments.get(index);
+    return argument;
   }
 
   /**
@@ -47,18 +47,13 @@ record CommandLine(@Nullable Path file, List<String> overrides) {
    * @throws InvalidConfigException if the file can't be read
    */
   Map<String, String> properties() {
-    return PropertiesText.parse(file == null ? "" : read(file), overrides);
-  }
-
-  private static String read(Path file) {
-    try {
-      return Files.readString(file);
-    } catch (NoSuchFileException e) {
+    if (file == null) {
+      return PropertiesText.parse("", overrides);
+    }
+    if (Files.notExists(file)) {
       throw new InvalidConfigException(
           "There is no file " + file + " to read the configuration from");
-    } catch (IOException e) {
-      throw new InvalidConfigException(
-          "The configuration " + file + " can't be read: " + e.getMessage());
     }
+    return PropertiesText.read(file, overrides);
   }
 }

@@ -1,5 +1,7 @@
 package io.barnabas.metadata.config;
 
+import io.barnabas.environment.text.ConfigProviders;
+import io.barnabas.environment.text.UserTextException;
 import io.barnabas.metadata.acl.Authorizer;
 import io.barnabas.metadata.quota.QuotaSettings;
 import io.barnabas.metadata.token.TokenTerms;
@@ -42,14 +44,39 @@ public final class BrokerConfig {
   }
 
   /**
-   * Reads what a properties file, and what overrides it, set.
+   * Reads what a properties file, and what overrides it, set. Placeholders are resolved by {@code
+   * config.providers}.
    *
    * @throws InvalidConfigException for the first bad value, or values that do not agree
    */
   public static BrokerConfig parse(Map<String, String> properties, HostDefaults host) {
+    Map<String, String> resolved = new HashMap<>(properties);
+    try {
+      resolved.putAll(ConfigProviders.resolve(properties));
+    } catch (UserTextException e) {
+      throw new InvalidConfigException(String.valueOf(e.getMessage()), e);
+    }
+    return parseUnresolved(resolved, host);
+  }
+
+  /**
+   * As {@link #parse}, but placeholders stay as they are. For tools that inspect the file of
+   * another machine or user, never for a broker that is to run.
+   */
+  public static BrokerConfig parseUnresolved(Map<String, String> properties, HostDefaults host) {
     BrokerConfig config = new BrokerConfig(host, ConfigLayers.ofStatics(properties));
     config.checkAgreement();
+    ConfigRules.checkFile(properties);
     return config;
+  }
+
+  /**
+   * Checks what only a start refuses, so that tools can still read and repair such a file.
+   *
+   * @throws InvalidConfigException where controllers would use plaintext unasked
+   */
+  public static void checkStart(BrokerConfig config) {
+    config.listeners.checkControllerProtocols(config.values);
   }
 
   /**
@@ -129,8 +156,7 @@ public final class BrokerConfig {
    * The name of the listener by which brokers reach each other, by default that of its protocol.
    */
   public String interBrokerListener() {
-    Object name = values.find("inter.broker.listener.name");
-    return name != null ? (String) name : values.stringOf("security.inter.broker.protocol");
+    return Listeners.interBrokerName(values);
   }
 
   /** The name of the listener by which brokers reach controllers; empty where none is set. */
@@ -279,6 +305,16 @@ public final class BrokerConfig {
     return ConfigWarnings.of(layers.statics());
   }
 
+  /** Lines for the start-up log about settings in the file that are not needed here. */
+  public List<String> notes() {
+    return ConfigWarnings.notes(layers.statics());
+  }
+
+  /** Whether the file sets a name itself, rather than leaving it to the default. */
+  public boolean sets(String name) {
+    return layers.statics().containsKey(name);
+  }
+
   /** One line for each listener at which everybody on the network may do everything. */
   public List<String> openListeners() {
     return OpenListeners.warnings(this);
@@ -286,6 +322,9 @@ public final class BrokerConfig {
 
   /** The default of a config in this process, null where it has none. */
   @Nullable String defaultText(ConfigKey key) {
+    if (key.name().equals("log.message.timestamp.after.max.ms") && layers.predatesKafka4()) {
+      return Long.toString(Long.MAX_VALUE);
+    }
     String text = host.byName().get(key.name());
     return text != null ? text : key.defaultValue();
   }

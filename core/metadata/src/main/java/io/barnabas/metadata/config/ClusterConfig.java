@@ -21,6 +21,8 @@ public final class ClusterConfig {
       List.of(
           "controller.quorum.election.backoff.max.ms",
           "controller.quorum.election.timeout.ms",
+          "controller.quorum.fetch.max.bytes",
+          "controller.quorum.fetch.snapshot.max.bytes",
           "controller.quorum.fetch.timeout.ms",
           "controller.quorum.request.timeout.ms",
           "controller.quorum.retry.backoff.ms");
@@ -129,6 +131,11 @@ public final class ClusterConfig {
    */
   public Optional<ZooKeeperSettings> zooKeeper() {
     return zooKeeper;
+  }
+
+  /** The hosts of ZooKeeper and of the controllers, unless they are loopback. */
+  public List<String> remoteHosts() {
+    return Listeners.remoteHosts(values, "zookeeper.connect", VOTERS, BOOTSTRAP);
   }
 
   /** How this node would reach an ensemble at an address. */

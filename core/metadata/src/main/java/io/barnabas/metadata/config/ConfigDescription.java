@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Describes configs with their sources and synonyms, as Kafka's brokers do. */
@@ -37,8 +38,8 @@ public final class ConfigDescription {
     if (!names.isEmpty()) {
       synonyms.addAll(brokerSynonyms(names.getFirst().name()));
     }
-    String inherited = TopicConfig.inherited(broker.layers(), key.name());
-    String value = own != null ? own : Objects.requireNonNullElse(inherited, key.defaultValue());
+    String text = TopicConfig.text(broker.layers(), overrides, key.name());
+    String value = text != null ? text : key.defaultValue();
     return new ConfigEntry(key, value, sourceOf(synonyms), false, List.copyOf(synonyms));
   }
 
@@ -62,7 +63,17 @@ public final class ConfigDescription {
 
   /** All configs of this broker. */
   public List<ConfigEntry> ofBroker() {
-    return ConfigTable.BROKER.keys().stream().map(this::brokerEntry).toList();
+    Stream<ConfigKey> ofListeners =
+        BROKER_SOURCES.stream()
+            .flatMap(source -> broker.layers().layer(source).keySet().stream())
+            .filter(name -> ConfigTable.BROKER.find(name) == null)
+            .distinct()
+            .sorted()
+            .map(ConfigTable.BROKER::findPrefixed)
+            .filter(Objects::nonNull);
+    return Stream.concat(ConfigTable.BROKER.keys().stream(), ofListeners)
+        .map(this::brokerEntry)
+        .toList();
   }
 
   private ConfigEntry brokerEntry(ConfigKey key) {
@@ -80,7 +91,7 @@ public final class ConfigDescription {
         .dynamicDefault()
         .forEach(
             (name, value) -> {
-              ConfigKey key = ConfigTable.BROKER.find(name);
+              ConfigKey key = ConfigTable.BROKER.findPrefixed(name);
               if (key != null) {
                 entries.add(
                     entry(
@@ -116,7 +127,7 @@ public final class ConfigDescription {
         ConfigKey key = ConfigTable.BROKER.find(synonym);
         String text = textAt(source, synonym, key);
         if (text != null && (!synonyms.isEmpty() || synonym.equals(name))) {
-          boolean isHidden = key == null || key.isSensitive();
+          boolean isHidden = ConfigTable.BROKER.isSensitive(synonym);
           synonyms.add(new Synonym(synonym, isHidden ? null : text, source));
         }
       }

@@ -8,7 +8,6 @@ import org.jspecify.annotations.Nullable;
  * One config as its table defines it.
  *
  * @param defaultValue as text; null where no value is a valid state
- * @param used whether the value has an effect in this release
  */
 public record ConfigKey(
     String name,
@@ -16,8 +15,51 @@ public record ConfigKey(
     @Nullable String defaultValue,
     Allowed allowed,
     UpdateMode updateMode,
-    boolean used,
+    Support support,
     String documentation) {
+
+  /** A config that either works or is unsupported. */
+  public ConfigKey(
+      String name,
+      ConfigType type,
+      @Nullable String defaultValue,
+      Allowed allowed,
+      UpdateMode updateMode,
+      boolean used,
+      String documentation) {
+    this(
+        name,
+        type,
+        defaultValue,
+        allowed,
+        updateMode,
+        new Support(used ? Support.State.WORKS : Support.State.UNSUPPORTED, ""),
+        documentation);
+  }
+
+  /** Whether the value has an effect. */
+  public boolean used() {
+    return support.state() == Support.State.WORKS;
+  }
+
+  /** The state of one value: spelling out the default asks for nothing. */
+  public Support.State stateOf(String text) {
+    boolean isDefault =
+        text.isBlank()
+            || (defaultValue != null
+                && allows(text)
+                && parse(text).equals(type.parse(defaultValue)));
+    return isDefault ? Support.State.WORKS : support.state();
+  }
+
+  /** The same definition under the prefix of a listener. */
+  ConfigKey named(String fullName) {
+    return new ConfigKey(fullName, type, defaultValue, allowed, updateMode, support, documentation);
+  }
+
+  InvalidConfigException unsupported() {
+    return new InvalidConfigException(name + " is not supported: " + support.reason());
+  }
 
   /** Whether the value must never be shown. */
   public boolean isSensitive() {
@@ -32,6 +74,10 @@ public record ConfigKey(
   public Object parse(String text) {
     try {
       Object value = type.parse(text);
+      if (value instanceof List<?> list && !(allowed instanceof Allowed.OneOf)) {
+        // A stray comma in log.dirs must not name the working directory.
+        value = list.stream().filter(element -> !element.equals("")).toList();
+      }
       allowed.check(value);
       return value;
     } catch (IllegalArgumentException e) {
@@ -58,8 +104,9 @@ public record ConfigKey(
   }
 
   /**
-   * Reads one line of a table: name, type, default, allowed, update mode, effect and documentation,
-   * with bars between them. Default {@code null} means no value, and nothing means the empty text.
+   * Reads one line of a table: name, type, default, allowed, update mode, support and
+   * documentation, with bars between them. Default {@code null} means no value, and nothing means
+   * the empty text.
    */
   static ConfigKey parseLine(String line) {
     String[] columns = line.split("\\|", 7);
@@ -70,7 +117,7 @@ public record ConfigKey(
         defaultValue.equals("null") ? null : defaultValue,
         Allowed.parse(columns[3].strip()),
         UpdateMode.valueOf(columns[4].strip()),
-        columns[5].strip().equals("used"),
+        Support.parse(columns[5].strip()),
         columns[6].strip());
   }
 }

@@ -1,6 +1,7 @@
 package io.barnabas.metadata.config;
 
 import java.util.Map;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,6 +28,13 @@ public record ConfigLayers(
       text = dynamicDefault.get(name);
     }
     return text != null ? text : statics.get(name);
+  }
+
+  /** Whether the file was written for Kafka 3 or older, which allowed any timestamp (KIP-1030). */
+  boolean predatesKafka4() {
+    return Stream.of(
+            "zookeeper.connect", "inter.broker.protocol.version", "log.message.format.version")
+        .anyMatch(name -> !statics.getOrDefault(name, "").isBlank());
   }
 
   /** The layer of a source; those of topics and groups are not among them. */

@@ -1,10 +1,15 @@
 package io.barnabas.metadata.config;
 
+import io.barnabas.environment.text.ConfigProviders;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 
-/** Checks what somebody wants to set at run time. */
+/**
+ * Checks what somebody wants to set. Of a change at run time only the new values are judged: what
+ * was inherited from Kafka or an earlier release must not block it.
+ */
 public final class ConfigRules {
   private ConfigRules() {}
 
@@ -14,15 +19,22 @@ public final class ConfigRules {
    * @throws InvalidConfigException for an unknown name, a bad value, or values that do not agree
    */
   public static void checkTopic(Map<String, String> overrides, ConfigLayers broker) {
-    overrides.forEach(
-        (name, value) -> {
-          ConfigKey key = ConfigTable.TOPIC.find(name);
-          if (key == null) {
-            throw new InvalidConfigException(
-                "Unknown topic config name: " + name + hint(ConfigTable.TOPIC, name));
-          }
-          key.parse(value);
-        });
+    checkTopic(Map.of(), overrides, broker);
+  }
+
+  /** As {@link #checkTopic(Map, ConfigLayers)}, for a topic that has settings already. */
+  public static void checkTopic(
+      Map<String, String> before, Map<String, String> overrides, ConfigLayers broker) {
+    changed(before, overrides)
+        .forEach(
+            (name, value) -> {
+              ConfigKey key = ConfigTable.TOPIC.find(name);
+              if (key == null) {
+                throw new InvalidConfigException(
+                    "Unknown topic config name: " + name + hint(ConfigTable.TOPIC, name));
+              }
+              checkValue(key, value);
+            });
     TopicConfig.resolve(broker, overrides).checkAgreement();
   }
 
@@ -36,7 +48,16 @@ public final class ConfigRules {
    */
   public static void checkBroker(
       Map<String, String> values, boolean isForAll, BrokerConfig current) {
-    checkNames(values, isForAll);
+    checkBroker(Map.of(), values, isForAll, current);
+  }
+
+  /** As {@link #checkBroker(Map, boolean, BrokerConfig)}, where something is set already. */
+  public static void checkBroker(
+      Map<String, String> before,
+      Map<String, String> values,
+      boolean isForAll,
+      BrokerConfig current) {
+    checkNames(changed(before, values), isForAll);
     ConfigLayers layers = current.layers();
     BrokerConfig changed =
         isForAll
@@ -50,12 +71,13 @@ public final class ConfigRules {
     List<String> perBroker = new ArrayList<>();
     values.forEach(
         (name, value) -> {
-          ConfigKey key = ConfigTable.BROKER.find(ConfigSynonyms.tableName(name));
+          ConfigKey key = ConfigTable.BROKER.findPrefixed(name);
           if (key == null) {
             throw new InvalidConfigException(
                 "Unknown broker config name: " + name + hint(ConfigTable.BROKER, name));
           }
-          key.parse(value);
+          checkValue(key, value);
+          checkApplicable(key, value);
           switch (key.updateMode()) {
             case READ_ONLY -> fixed.add(name);
             case PER_BROKER -> perBroker.add(name);
@@ -79,7 +101,61 @@ public final class ConfigRules {
    *     bounds, or values that do not agree
    */
   public static void checkGroup(Map<String, String> values, BrokerConfig broker) {
-    GroupOverrides.check(values, broker);
+    checkGroup(Map.of(), values, broker);
+  }
+
+  /** As {@link #checkGroup(Map, BrokerConfig)}, for a group that has settings already. */
+  public static void checkGroup(
+      Map<String, String> before, Map<String, String> values, BrokerConfig broker) {
+    Map<String, String> judged = changed(before, values);
+    judged.forEach(
+        (name, value) -> {
+          ConfigKey key = ConfigTable.GROUP.find(name);
+          if (key != null) {
+            checkValue(key, value);
+          }
+        });
+    judged.putAll(ConfigTable.GROUP.usable(values));
+    GroupOverrides.check(judged, broker);
+  }
+
+  /** Refuses a file with a setting that can be neither honoured nor safely ignored. */
+  static void checkFile(Map<String, String> properties) {
+    new TreeMap<>(properties)
+        .forEach(
+            (name, value) -> {
+              ConfigKey key = ConfigTable.BROKER.findPrefixed(name);
+              if (key != null && key.stateOf(value) == Support.State.REFUSED) {
+                throw key.unsupported();
+              }
+            });
+  }
+
+  private static Map<String, String> changed(
+      Map<String, String> before, Map<String, String> after) {
+    Map<String, String> changed = new TreeMap<>(after);
+    changed.entrySet().removeIf(it -> it.getValue().equals(before.get(it.getKey())));
+    return changed;
+  }
+
+  private static void checkValue(ConfigKey key, String value) {
+    key.parse(value);
+    switch (key.stateOf(value)) {
+      case WORKS, NOT_NEEDED -> {}
+      case UNSUPPORTED, REFUSED -> throw key.unsupported();
+    }
+  }
+
+  /** Providers at run time would let a client read the broker's files and environment. */
+  private static void checkApplicable(ConfigKey key, String value) {
+    String name = key.name();
+    if (name.equals("config.providers") || ConfigProviders.hasPlaceholder(name, value)) {
+      throw new InvalidConfigException(
+          name + ": config providers work only in the broker's properties file");
+    }
+    if (ConfigWarnings.hasIgnoredPrefix(name)) {
+      throw new InvalidConfigException(name + " can't be set for one listener");
+    }
   }
 
   static String hint(ConfigTable table, String name) {

@@ -1,5 +1,6 @@
 package io.barnabas.metadata.config;
 
+import io.barnabas.environment.text.ConfigProviders;
 import io.barnabas.protocol.NearestName;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -80,8 +81,17 @@ public final class ConfigTable {
   }
 
   private boolean isUsable(String name, String value) {
+    ConfigKey key = findPrefixed(name);
+    return key != null
+        && key.updateMode() != UpdateMode.READ_ONLY
+        && key.allows(value)
+        && !ConfigProviders.hasPlaceholder(name, value);
+  }
+
+  /** As {@link #find}, also for a name with the prefix of a listener, which the result keeps. */
+  public @Nullable ConfigKey findPrefixed(String name) {
     ConfigKey key = find(ConfigSynonyms.tableName(name));
-    return key != null && key.updateMode() != UpdateMode.READ_ONLY && key.allows(value);
+    return key == null ? null : key.named(name);
   }
 
   /** Whether a config, or that of a listener, must never be shown. */

@@ -3,32 +3,43 @@ package io.barnabas.metadata.config;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 
 /** Warns of lines in a properties file that have no effect. */
 final class ConfigWarnings {
   private static final List<String> PLUGIN_PREFIXES =
-      List.of("config.providers.", "rsm.config.", "rlmm.config.", "confluent.");
+      List.of("rsm.config.", "rlmm.config.", "confluent.");
 
   /** What a listener can have settings of its own for. */
   private static final List<String> LISTENER_PREFIXES =
-      List.of("ssl.", "sasl.", "connections.max.reauth.", "connection.failed.authentication.");
+      List.of(
+          "ssl.",
+          "sasl.",
+          "principal.builder.",
+          "connections.max.reauth.",
+          "connection.failed.authentication.");
 
   private ConfigWarnings() {}
 
-  /** A line for each unknown name, and one for all the names that have no effect yet. */
+  /** Lines for the names that are unknown, unsupported, or hidden by others. */
   static List<String> of(Map<String, String> properties) {
     List<String> warnings = new ArrayList<>();
     List<String> unused = new ArrayList<>();
     for (Map.Entry<String, String> property : new TreeMap<>(properties).entrySet()) {
       String name = property.getKey();
-      ConfigKey key = ConfigTable.BROKER.find(ConfigSynonyms.tableName(name));
+      if (name.startsWith("config.providers.")) {
+        continue;
+      }
+      ConfigKey key = ConfigTable.BROKER.findPrefixed(name);
       if (key == null && PLUGIN_PREFIXES.stream().noneMatch(name::startsWith)) {
         warnings.add(unknown(name));
-      } else if (key == null || isUnused(name, key, property.getValue())) {
+      } else if (key == null || hasIgnoredPrefix(name)) {
         unused.add(name);
       }
     }
+    warnings.addAll(byReason(properties, Support.State.UNSUPPORTED, "Unsupported, and ignored"));
     if (properties.containsKey("listeners") && properties.containsKey("port")) {
       warnings.add("port has no effect beside listeners=" + properties.get("listeners"));
     }
@@ -43,10 +54,30 @@ final class ConfigWarnings {
     return List.copyOf(warnings);
   }
 
-  private static boolean isUnused(String name, ConfigKey key, String value) {
-    boolean isOfListener = !key.name().equals(name);
-    return (!key.used() && !value.trim().equals(key.defaultValue()))
-        || (isOfListener && LISTENER_PREFIXES.stream().noneMatch(key.name()::startsWith));
+  /** Lines for what is set but not needed here. */
+  static List<String> notes(Map<String, String> properties) {
+    return byReason(properties, Support.State.NOT_NEEDED, "Not needed here");
+  }
+
+  /** Whether a name has a listener's prefix, though the setting is the same for all listeners. */
+  static boolean hasIgnoredPrefix(String name) {
+    String tableName = ConfigSynonyms.tableName(name);
+    return !tableName.equals(name) && LISTENER_PREFIXES.stream().noneMatch(tableName::startsWith);
+  }
+
+  private static List<String> byReason(
+      Map<String, String> properties, Support.State state, String heading) {
+    Map<String, Set<String>> names = new TreeMap<>();
+    properties.forEach(
+        (name, value) -> {
+          ConfigKey key = ConfigTable.BROKER.findPrefixed(name);
+          if (key != null && key.stateOf(value) == state) {
+            names.computeIfAbsent(key.support().reason(), _ -> new TreeSet<>()).add(name);
+          }
+        });
+    return names.entrySet().stream()
+        .map(it -> "%s: %s (%s)".formatted(heading, String.join(", ", it.getValue()), it.getKey()))
+        .toList();
   }
 
   private static String unknown(String name) {

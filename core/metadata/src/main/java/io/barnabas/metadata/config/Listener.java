@@ -93,10 +93,13 @@ public record Listener(String name, SecurityProtocol protocol, String host, int 
   static Map<String, SecurityProtocol> parseProtocols(String text) {
     Map<String, SecurityProtocol> protocols = new HashMap<>();
     for (String pair : ConfigType.parseList(text)) {
+      if (pair.isEmpty()) {
+        continue;
+      }
       int colon = pair.lastIndexOf(':');
       try {
-        String protocol = pair.substring(colon + 1).toUpperCase(Locale.ROOT);
-        String name = pair.substring(0, colon).toUpperCase(Locale.ROOT);
+        String protocol = pair.substring(colon + 1).strip().toUpperCase(Locale.ROOT);
+        String name = pair.substring(0, colon).strip().toUpperCase(Locale.ROOT);
         protocols.put(name, SecurityProtocol.valueOf(protocol));
       } catch (IllegalArgumentException | IndexOutOfBoundsException e) {
         throw invalid(

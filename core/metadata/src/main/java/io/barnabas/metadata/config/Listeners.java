@@ -6,6 +6,9 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -13,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * controller.listener.names} are not among them.
  *
  * @param bound what to listen at
- * @param advertised what clients are told, for each bound listener's name; the port may be 0 where
+ * @param advertised what clients are told, of some or all bound listeners; the port may be 0 where
  *     the bound one is, and the host empty
  * @param controllers what the controller listens at for other nodes
  * @param advertisedControllers what those are told; the host may be empty
@@ -26,7 +29,12 @@ public record Listeners(
     List<Listener> advertisedControllers,
     Map<String, SecurityProtocol> protocols) {
   private static final String LISTENERS = "listeners";
+  private static final String PROTOCOL_MAP = "listener.security.protocol.map";
   private static final String ADVERTISED = "advertised.listeners";
+
+  /** A listener's name or a voter's id, brackets, a port, a chroot. */
+  private static final Pattern AROUND_HOST =
+      Pattern.compile("^.*(://|@)|[\\[\\]]|(?<!:)(:\\d+)?(/.*)?$");
 
   /**
    * Works them out of {@code listeners} and {@code advertised.listeners}, or of what came before
@@ -40,7 +48,10 @@ public record Listeners(
             .map(name -> name.toUpperCase(Locale.ROOT))
             .toList();
     Map<String, SecurityProtocol> protocols =
-        new HashMap<>(Listener.parseProtocols(values.stringOf("listener.security.protocol.map")));
+        new HashMap<>(Listener.parseProtocols(values.stringOf(PROTOCOL_MAP)));
+    if (layers.text(PROTOCOL_MAP) != null && anySecure(protocols.values().stream())) {
+      requireControllersInMap(values);
+    }
     controllers.forEach(name -> protocols.putIfAbsent(name, SecurityProtocol.PLAINTEXT));
     List<Listener> all = Listener.parseAll(LISTENERS, boundTexts(layers, values), protocols);
     List<Listener> bound =
@@ -53,7 +64,7 @@ public record Listeners(
     List<Listener> told = Listener.parseAll(ADVERTISED, advertisedTexts(values, bound), protocols);
     List<Listener> advertised =
         told.stream().filter(listener -> !controllers.contains(listener.name())).toList();
-    checkAdvertised(bound, advertised);
+    checkAdvertised(bound, advertised, values);
     List<Listener> toldOfController = ofController(told, controllers);
     return new Listeners(
         bound,
@@ -77,6 +88,28 @@ public record Listeners(
     return protocol;
   }
 
+  /** As in Kafka, a controller listener defaults to plaintext only where nothing is secured. */
+  void checkControllerProtocols(ConfigValues values) {
+    if (anySecure(Stream.concat(bound.stream(), controllers.stream()).map(Listener::protocol))) {
+      requireControllersInMap(values);
+    }
+  }
+
+  private static boolean anySecure(Stream<SecurityProtocol> protocols) {
+    return protocols.anyMatch(protocol -> protocol != SecurityProtocol.PLAINTEXT);
+  }
+
+  private static void requireControllersInMap(ConfigValues values) {
+    Set<String> mapped = Listener.parseProtocols(values.stringOf(PROTOCOL_MAP)).keySet();
+    for (String name : values.listOf("controller.listener.names")) {
+      if (!mapped.contains(name.toUpperCase(Locale.ROOT))) {
+        throw new InvalidConfigException(
+            "%s has no protocol for the controller listener %s: add one, such as %s:SSL"
+                .formatted(PROTOCOL_MAP, name, name));
+      }
+    }
+  }
+
   private static void checkControllerOnly(List<Listener> bound, List<Listener> controllers) {
     if (!bound.isEmpty()) {
       throw invalid(
@@ -97,14 +130,49 @@ public record Listeners(
         layers.text(LISTENERS) == null
             && (layers.text("port") != null || layers.text("host.name") != null);
     return isLegacy
-        ? List.of("PLAINTEXT://" + values.stringOf("host.name") + ":" + values.intOf("port"))
+        ? List.of("PLAINTEXT://" + legacyHost(values) + ":" + values.intOf("port"))
         : values.listOf(LISTENERS);
+  }
+
+  private static String legacyHost(ConfigValues values) {
+    String host = values.stringOf("host.name");
+    return host.equals("localhost")
+            && values.booleanOf("host.name.auto.expose")
+            && namesOtherHosts(values)
+        ? ""
+        : host;
+  }
+
+  private static boolean namesOtherHosts(ConfigValues values) {
+    return !remoteHosts(
+            values,
+            "zookeeper.connect",
+            "controller.quorum.voters",
+            "controller.quorum.bootstrap.servers",
+            ADVERTISED,
+            "advertised.host.name")
+        .isEmpty();
+  }
+
+  /** The hosts in the addresses of these settings that are not loopback. */
+  static List<String> remoteHosts(ConfigValues values, String... names) {
+    return Stream.of(names)
+        .map(values::find)
+        .filter(Objects::nonNull)
+        .flatMap(
+            value ->
+                value instanceof List<?> list
+                    ? list.stream().map(Object::toString)
+                    : Stream.of(value.toString().split(",")))
+        .map(address -> AROUND_HOST.matcher(address.strip()).replaceAll(""))
+        .filter(host -> !host.isEmpty() && !OpenListeners.isLoopback(host))
+        .toList();
   }
 
   @SuppressWarnings("unchecked")
   private static List<String> advertisedTexts(ConfigValues values, List<Listener> bound) {
     Object listeners = values.find(ADVERTISED);
-    if (listeners != null) {
+    if (listeners != null && !listeners.equals(List.of())) {
       return (List<String>) listeners;
     }
     @Nullable Object host = values.find("advertised.host.name");
@@ -137,16 +205,31 @@ public record Listeners(
     }
   }
 
-  private static void checkAdvertised(List<Listener> bound, List<Listener> advertised) {
+  private static void checkAdvertised(
+      List<Listener> bound, List<Listener> advertised, ConfigValues values) {
     List<String> names = bound.stream().map(Listener::name).toList();
     for (Listener listener : advertised) {
       if (!names.contains(listener.name())) {
         throw invalid(ADVERTISED, advertised, "There is no listener named " + listener.name());
       }
     }
-    if (advertised.size() < bound.size()) {
-      throw invalid(ADVERTISED, advertised, "Every listener for clients must be advertised");
+    if (advertised.isEmpty() && !bound.isEmpty()) {
+      throw invalid(ADVERTISED, advertised, "At least one listener for clients must be advertised");
     }
+    String interBroker = interBrokerName(values);
+    if (names.contains(interBroker)
+        && advertised.stream().noneMatch(it -> it.name().equals(interBroker))) {
+      throw invalid(
+          ADVERTISED,
+          advertised,
+          "The inter-broker listener " + interBroker + " must be advertised");
+    }
+  }
+
+  static String interBrokerName(ConfigValues values) {
+    return values.find("inter.broker.listener.name") instanceof String name
+        ? name.toUpperCase(Locale.ROOT)
+        : values.stringOf("security.inter.broker.protocol");
   }
 
   private static InvalidConfigException invalid(

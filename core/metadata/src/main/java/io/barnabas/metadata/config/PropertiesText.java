@@ -1,12 +1,11 @@
 package io.barnabas.metadata.config;
 
-import java.io.IOException;
-import java.io.StringReader;
-import java.io.UncheckedIOException;
+import io.barnabas.environment.text.UserProperties;
+import io.barnabas.environment.text.UserTextException;
+import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Properties;
 
 /** The text of a properties file, and what the command line sets above it. */
 public final class PropertiesText {
@@ -18,18 +17,25 @@ public final class PropertiesText {
    * @throws InvalidConfigException where the text or an override is not of that form
    */
   public static Map<String, String> parse(String text, List<String> overrides) {
-    Properties properties = new Properties();
     try {
-      properties.load(new StringReader(text));
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    } catch (IllegalArgumentException e) {
-      throw new InvalidConfigException("The properties file can't be read: " + e.getMessage(), e);
+      return overridden(UserProperties.parse(text, "The properties file"), overrides);
+    } catch (UserTextException e) {
+      throw new InvalidConfigException(String.valueOf(e.getMessage()), e);
     }
-    Map<String, String> values = new HashMap<>();
-    for (String name : properties.stringPropertyNames()) {
-      values.put(name, properties.getProperty(name));
+  }
+
+  /** As {@link #parse}, from a file. */
+  public static Map<String, String> read(Path file, List<String> overrides) {
+    try {
+      return overridden(UserProperties.read(file), overrides);
+    } catch (UserTextException e) {
+      throw new InvalidConfigException(String.valueOf(e.getMessage()), e);
     }
+  }
+
+  private static Map<String, String> overridden(
+      Map<String, String> inFile, List<String> overrides) {
+    Map<String, String> values = new HashMap<>(inFile);
     for (String override : overrides) {
       int equals = override.indexOf('=');
       if (equals <= 0) {

@@ -10,6 +10,9 @@ import org.jspecify.annotations.Nullable;
  * has it so.
  */
 public final class TopicConfig {
+  private static final List<String> TIMESTAMP_LIMITS =
+      List.of("message.timestamp.before.max.ms", "message.timestamp.after.max.ms");
+
   private final ConfigValues values;
   private final int maxMessageBytes;
   private final int minInsyncReplicas;
@@ -40,10 +43,15 @@ public final class TopicConfig {
         ConfigValues.parse(ConfigTable.TOPIC, name -> text(broker, overrides, name)));
   }
 
-  private static @Nullable String text(
-      ConfigLayers broker, Map<String, String> overrides, String name) {
+  /** The text that counts for a topic; null for the table's default. */
+  static @Nullable String text(ConfigLayers broker, Map<String, String> overrides, String name) {
     String own = overrides.get(name);
-    return own != null ? own : inherited(broker, name);
+    String text = own != null ? own : inherited(broker, name);
+    if (text != null || !TIMESTAMP_LIMITS.contains(name)) {
+      return text;
+    }
+    String eitherWay = text(broker, overrides, "message.timestamp.difference.max.ms");
+    return eitherWay == null && broker.predatesKafka4() ? Long.toString(Long.MAX_VALUE) : eitherWay;
   }
 
   /** What a topic has from its broker, in the topic's unit; null where nothing is set. */
@@ -72,9 +80,6 @@ public final class TopicConfig {
               + ") must not be above max.compaction.lag.ms ("
               + most
               + ")");
-    }
-    if (values.booleanOf("remote.storage.enable")) {
-      throw new InvalidConfigException("remote.storage.enable: this broker has no tiered storage");
     }
   }
 

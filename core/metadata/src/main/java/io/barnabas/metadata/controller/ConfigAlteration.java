@@ -151,14 +151,15 @@ final class ConfigAlteration {
    */
   private List<Message> change(
       ClusterImage image, ConfigResource resource, Map<String, String> wanted) {
+    Map<String, String> before = image.configs(resource);
     try {
       if (resource.type() == ConfigResource.Type.TOPIC) {
-        ConfigRules.checkTopic(wanted, EffectiveConfig.of(broker, image).layers());
+        ConfigRules.checkTopic(before, wanted, EffectiveConfig.of(broker, image).layers());
       } else if (resource.type() == ConfigResource.Type.GROUP) {
-        ConfigRules.checkGroup(wanted, EffectiveConfig.of(broker, image));
+        ConfigRules.checkGroup(before, wanted, EffectiveConfig.of(broker, image));
       } else {
         ConfigRules.checkBroker(
-            wanted, resource.name().isEmpty(), EffectiveConfig.of(broker, image));
+            before, wanted, resource.name().isEmpty(), EffectiveConfig.of(broker, image));
       }
     } catch (InvalidConfigException e) {
       // Kafka has another error for brokers.
@@ -168,7 +169,7 @@ final class ConfigAlteration {
               : ErrorCode.INVALID_CONFIG,
           String.valueOf(e.getMessage()));
     }
-    return differences(resource, new TreeMap<>(image.configs(resource)), wanted);
+    return differences(resource, new TreeMap<>(before), wanted);
   }
 
   private static List<Message> differences(

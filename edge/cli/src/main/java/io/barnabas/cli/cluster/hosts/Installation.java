@@ -70,7 +70,7 @@ record Installation(Host host, Map<String, String> facts, String settings) {
               + ": nothing is installed; run 'barnabas cluster distribute', or name the --folder");
     }
     try {
-      return BrokerConfig.parse(
+      return BrokerConfig.parseUnresolved(
           PropertiesText.parse(settings, List.of()), new HostDefaults(1, "data"));
     } catch (InvalidConfigException e) {
       throw new ClientException(host.name() + ": " + e.getMessage(), e);
