@@ -1,14 +1,22 @@
 package io.barnabas.protocol.login;
 
+import java.util.Map;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 /** Shows a token to a server: the client's side of OAUTHBEARER (RFC 7628). */
 public final class BearerClient implements ClientExchange {
   private final String token;
+  private final Map<String, String> extensions;
   private boolean complete;
 
   public BearerClient(String token) {
+    this(token, Map.of());
+  }
+
+  /** With SASL extensions (KIP-342). */
+  public BearerClient(String token, Map<String, String> extensions) {
     this.token = token;
+    this.extensions = extensions;
   }
 
   @Override
@@ -18,7 +26,9 @@ public final class BearerClient implements ClientExchange {
 
   @Override
   public byte[] first() {
-    return ("n,,\u0001auth=Bearer " + token + "\u0001\u0001").getBytes(UTF_8);
+    StringBuilder message = new StringBuilder("n,,\u0001auth=Bearer " + token + "\u0001");
+    extensions.forEach((name, value) -> message.append(name + "=" + value + "\u0001"));
+    return (message + "\u0001").getBytes(UTF_8);
   }
 
   /** Any word of the server is a refusal, which has to be confirmed. */

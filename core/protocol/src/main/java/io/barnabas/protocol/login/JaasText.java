@@ -3,45 +3,43 @@ package io.barnabas.protocol.login;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
 
 /**
  * Reads credentials in the form of Java's login configurations, as people type them for Kafka:
  * {@code org.apache.kafka...PlainLoginModule required username="ann" password="...";}. In a file
  * each context has a name and braces around it.
+ *
+ * <p>What Kafka accepts means what it means there. Only what it refuses is read leniently.
  */
 public final class JaasText {
-  private static final Pattern TOKEN =
-      Pattern.compile(
-          "\\s+|//[^\n]*|#[^\n]*|/\\*.*?\\*/|(\"(?:\\\\.|[^\"\\\\])*\"|[{};=]|[^\\s{};=\"]+)",
-          Pattern.DOTALL);
+  private static final Set<String> FLAGS = Set.of("required", "requisite", "sufficient", "optional");
 
-  private final List<String> tokens = new ArrayList<>();
-  private int next;
+  /** The JDK leaves what is in double braces alone. */
+  private static final Pattern PROPERTY = Pattern.compile("\\$\\{\\{.*?(?:}}|\\z)|\\$\\{([^}]*+)}", Pattern.DOTALL);
 
-  private JaasText(String text) {
-    Matcher matcher = TOKEN.matcher(text);
-    int end = 0;
-    while (end < text.length()) {
-      if (!matcher.find(end) || matcher.start() != end) {
-        throw new IllegalArgumentException("A quotation mark is missing");
-      }
-      if (matcher.group(1) != null) {
-        tokens.add(matcher.group(1));
-      }
-      end = matcher.end();
-    }
-  }
+  private JaasText() {}
 
   /**
    * One login module with its options.
    *
    * @param module the simple name of its class
+   * @param className as it was written
    */
-  public record Entry(String module, Map<String, String> options) {
+  public record Entry(String module, Map<String, String> options, String className) {
+    public Entry(String module, Map<String, String> options) {
+      this(module, options, module);
+    }
+
     /** Not the options, for they have passwords. */
     @Override
     public String toString() {
@@ -55,33 +53,33 @@ public final class JaasText {
    * @throws IllegalArgumentException if it has another form; the message has nothing of the text
    */
   public static Entry parseEntry(String text) {
-    JaasText reading = new JaasText(text);
-    Entry entry = reading.entry();
-    if (reading.next < reading.tokens.size()) {
-      throw new IllegalArgumentException("There must be one login module");
+    try {
+      return onlyEntry(JaasTokens.strict(text, "-_$"));
+    } catch (IllegalArgumentException refusedByKafka) {
+      return onlyEntry(JaasTokens.lenient(text));
     }
-    return entry;
   }
 
   /**
-   * Reads a file's contexts by their names.
+   * Reads a file's contexts by their names, and leaves {@code ${property}} as it is.
    *
    * @throws IllegalArgumentException if it has another form; the message has nothing of the text
    */
   public static Map<String, List<Entry>> parseFile(String text) {
-    JaasText reading = new JaasText(text);
-    Map<String, List<Entry>> contexts = new LinkedHashMap<>();
-    while (reading.next < reading.tokens.size()) {
-      String name = unquoted(reading.take());
-      reading.expect("{");
-      List<Entry> entries = new ArrayList<>();
-      while (!reading.skip("}")) {
-        entries.add(reading.entry());
-      }
-      reading.expect(";");
-      contexts.put(name, entries);
+    return parseFile(text, name -> "${" + name + "}");
+  }
+
+  /**
+   * The same with {@code ${property}} replaced in values.
+   *
+   * @param properties null for one that is not set, which is an error
+   */
+  public static Map<String, List<Entry>> parseFile(String text, Function<String, @Nullable String> properties) {
+    try {
+      return contexts(JaasTokens.strict(text, "-_$*"), properties);
+    } catch (IllegalArgumentException refusedByKafka) {
+      return contexts(JaasTokens.lenient(text), properties);
     }
-    return contexts;
   }
 
   /** The options of a module in a context, empty where it is not there. */
@@ -89,41 +87,52 @@ public final class JaasText {
     return entries.stream().filter(entry -> entry.module().equals(module)).findFirst();
   }
 
-  private Entry entry() {
-    String module = take();
-    // The flag, such as "required", means nothing where there is one module.
-    take();
+  private static Entry onlyEntry(JaasTokens tokens) {
+    Entry entry = entry(tokens, value -> value);
+    if (tokens.hasMore()) {
+      throw tokens.error("there must be one login module");
+    }
+    return entry;
+  }
+
+  private static Map<String, List<Entry>> contexts(JaasTokens tokens, Function<String, @Nullable String> properties) {
+    Map<String, List<Entry>> contexts = new LinkedHashMap<>();
+    while (tokens.hasMore()) {
+      List<Entry> entries = new ArrayList<>();
+      if (contexts.put(tokens.text("the name of a context"), entries) != null) {
+        throw tokens.error("a second context of this name");
+      }
+      tokens.expect('{');
+      while (!tokens.skip('}')) {
+        entries.add(entry(tokens, value -> expand(value, properties, tokens)));
+      }
+      tokens.expect(';');
+    }
+    return contexts;
+  }
+
+  private static Entry entry(JaasTokens tokens, UnaryOperator<String> expansion) {
+    String type = tokens.text("a login module");
+    if (!FLAGS.contains(tokens.text("'required'").toLowerCase(Locale.ROOT))) {
+      throw tokens.error("expected 'required' after the login module");
+    }
     Map<String, String> options = new LinkedHashMap<>();
-    while (!skip(";")) {
-      String name = unquoted(take());
-      expect("=");
-      options.put(name, unquoted(take()));
+    while (!tokens.skip(';')) {
+      String name = tokens.text("an option, or the semicolon at the end");
+      tokens.expect('=');
+      options.put(name, expansion.apply(tokens.text("a value")));
     }
-    return new Entry(module.substring(module.lastIndexOf('.') + 1), options);
+    return new Entry(type.substring(type.lastIndexOf('.') + 1), options, type);
   }
 
-  private String take() {
-    if (next == tokens.size()) {
-      throw new IllegalArgumentException("It ends too early; is there a semicolon at the end?");
-    }
-    return tokens.get(next++);
-  }
-
-  private boolean skip(String token) {
-    boolean isNext = next < tokens.size() && tokens.get(next).equals(token);
-    next += isNext ? 1 : 0;
-    return isNext;
-  }
-
-  private void expect(String token) {
-    if (!take().equals(token)) {
-      throw new IllegalArgumentException("There is no " + token + " where one must be");
-    }
-  }
-
-  private static String unquoted(String token) {
-    return token.startsWith("\"")
-        ? token.substring(1, token.length() - 1).replaceAll("\\\\(.)", "$1")
-        : token;
+  private static String expand(String value, Function<String, @Nullable String> properties, JaasTokens tokens) {
+    return PROPERTY.matcher(value).replaceAll(found -> {
+      String name = found.group(1);
+      String text = name == null ? found.group() : properties.apply(name);
+      if (text == null || (text.isEmpty() && found.group().equals(value))) {
+        throw tokens.error("the system property " + name + " is not set");
+      }
+      return Matcher.quoteReplacement(text);
+    });
   }
 }

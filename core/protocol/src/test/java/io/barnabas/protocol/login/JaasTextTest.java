@@ -27,7 +27,7 @@ class JaasTextTest {
                 "username", "ann",
                 "password", "a\"b;c//d",
                 "user_ann", "simple",
-                "user_bob", "'x'"));
+                "user_bob", "x"));
     assertThat(entry).hasToString("PlainLoginModule");
   }
 

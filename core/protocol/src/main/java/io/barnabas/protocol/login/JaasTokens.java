@@ -1,0 +1,104 @@
+package io.barnabas.protocol.login;
+
+import java.io.IOException;
+import java.io.StringReader;
+import java.io.UncheckedIOException;
+import java.util.ArrayDeque;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+import java.io.StreamTokenizer;
+
+
+/** Splits a JAAS configuration into tokens. No message has any of the text: it holds passwords. */
+final class JaasTokens {
+  /** Possessive throughout: backtracking would take stack for each character of a long value. */
+  private static final Pattern LENIENT =
+      Pattern.compile(
+          "[\\s\\h]++|(?://|#)[^\r\n]*+|/\\*.*?\\*/"
+              + "|(?<quoted>\"(?:[^\"\\\\\r\n]++|\\\\.)*+\"|'(?:[^'\\\\\r\n]++|\\\\.)*+')"
+              + "|(?<sign>[{};=])|(?<word>[^\\s\\h{};=\"'][^\\s\\h{};=\"]*+)",
+          Pattern.DOTALL);
+
+  /**
+   * @param text of a word or quoted string, null for anything else
+   */
+  private record Token(@Nullable String text, int sign, int line) {}
+
+  private final ArrayDeque<Token> tokens = new ArrayDeque<>();
+  private int line = 1;
+
+  private JaasTokens() {}
+
+  /** As Kafka and the JDK do it, which differ in the signs that are part of a word. */
+  static JaasTokens strict(String text, String wordSigns) {
+    StreamTokenizer source = new StreamTokenizer(new StringReader(text));
+    source.slashSlashComments(true);
+    source.slashStarComments(true);
+    wordSigns.chars().forEach(sign -> source.wordChars(sign, sign));
+    JaasTokens read = new JaasTokens();
+    try {
+      while (source.nextToken() != StreamTokenizer.TT_EOF) {
+        read.tokens.add(new Token(source.sval, source.ttype, source.lineno()));
+      }
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+    return read;
+  }
+
+  /** Also takes {@code #} comments, and numbers, paths and addresses without quotes. */
+  static JaasTokens lenient(String text) {
+    JaasTokens read = new JaasTokens();
+    Matcher next = LENIENT.matcher(text);
+    for (int at = 0; at < text.length(); at = next.end()) {
+      if (!next.region(at, text.length()).lookingAt()) {
+        throw read.error("the closing quote is missing");
+      }
+      if (next.group("quoted") != null) {
+        read.tokens.add(new Token(strict(next.group(), "").text("a value"), 0, read.line));
+      } else if (next.group("word") != null) {
+        read.tokens.add(new Token(next.group(), 0, read.line));
+      } else if (next.group("sign") != null) {
+        read.tokens.add(new Token(null, text.charAt(at), read.line));
+      }
+      read.line += (int) next.group().chars().filter(sign -> sign == '\n').count();
+    }
+    return read;
+  }
+
+  boolean hasMore() {
+    return !tokens.isEmpty();
+  }
+
+  String text(String expected) {
+    String text = hasMore() ? take().text() : null;
+    if (text == null) {
+      throw error("expected " + expected);
+    }
+    return text;
+  }
+
+  boolean skip(char sign) {
+    boolean isNext = hasMore() && tokens.element().sign() == sign;
+    if (isNext) {
+      take();
+    }
+    return isNext;
+  }
+
+  void expect(char sign) {
+    if (!skip(sign)) {
+      throw error("expected '" + sign + "'");
+    }
+  }
+
+  private Token take() {
+    line = tokens.element().line();
+    return tokens.remove();
+  }
+
+  IllegalArgumentException error(String problem) {
+    return new IllegalArgumentException("line " + line + ": " + problem);
+  }
+}
