@@ -37,7 +37,7 @@ final class TlsHandshake extends ChannelInboundHandlerAdapter {
 
   private void fail(ChannelHandlerContext context, Throwable cause) {
     String why = reason(cause);
-    LOG.warn("No TLS with {}: {}", context.channel().remoteAddress(), why);
+    LOG.warn("TLS handshake failed with {}: {}", context.channel().remoteAddress(), why);
     context.fireExceptionCaught(new IOException("No TLS: " + why, cause));
     failed = true;
   }

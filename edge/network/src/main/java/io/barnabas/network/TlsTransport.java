@@ -10,7 +10,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 /** A transport that encrypts. Shares shards, memory and limits with the one below it. */
-record TlsTransport(NettyTransport transport, TlsContext context) implements Transport {
+public record TlsTransport(NettyTransport transport, TlsContext context) implements Transport {
   @Override
   public CompletionStage<Listening> listen(InetSocketAddress address, ConnectionAcceptor acceptor) {
     return context.canListen()

@@ -1,7 +1,8 @@
 package io.barnabas.protocol.login;
 
-import java.util.Map;
 import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.util.Map;
 
 /** Shows a token to a server: the client's side of OAUTHBEARER (RFC 7628). */
 public final class BearerClient implements ClientExchange {

@@ -13,7 +13,6 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-
 /**
  * Reads credentials in the form of Java's login configurations, as people type them for Kafka:
  * {@code org.apache.kafka...PlainLoginModule required username="ann" password="...";}. In a file
@@ -22,10 +21,12 @@ import org.jspecify.annotations.Nullable;
  * <p>What Kafka accepts means what it means there. Only what it refuses is read leniently.
  */
 public final class JaasText {
-  private static final Set<String> FLAGS = Set.of("required", "requisite", "sufficient", "optional");
+  private static final Set<String> FLAGS =
+      Set.of("required", "requisite", "sufficient", "optional");
 
   /** The JDK leaves what is in double braces alone. */
-  private static final Pattern PROPERTY = Pattern.compile("\\$\\{\\{.*?(?:}}|\\z)|\\$\\{([^}]*+)}", Pattern.DOTALL);
+  private static final Pattern PROPERTY =
+      Pattern.compile("\\$\\{\\{.*?(?:}}|\\z)|\\$\\{([^}]*+)}", Pattern.DOTALL);
 
   private JaasText() {}
 
@@ -74,7 +75,8 @@ public final class JaasText {
    *
    * @param properties null for one that is not set, which is an error
    */
-  public static Map<String, List<Entry>> parseFile(String text, Function<String, @Nullable String> properties) {
+  public static Map<String, List<Entry>> parseFile(
+      String text, Function<String, @Nullable String> properties) {
     try {
       return contexts(JaasTokens.strict(text, "-_$*"), properties);
     } catch (IllegalArgumentException refusedByKafka) {
@@ -95,7 +97,8 @@ public final class JaasText {
     return entry;
   }
 
-  private static Map<String, List<Entry>> contexts(JaasTokens tokens, Function<String, @Nullable String> properties) {
+  private static Map<String, List<Entry>> contexts(
+      JaasTokens tokens, Function<String, @Nullable String> properties) {
     Map<String, List<Entry>> contexts = new LinkedHashMap<>();
     while (tokens.hasMore()) {
       List<Entry> entries = new ArrayList<>();
@@ -125,14 +128,18 @@ public final class JaasText {
     return new Entry(type.substring(type.lastIndexOf('.') + 1), options, type);
   }
 
-  private static String expand(String value, Function<String, @Nullable String> properties, JaasTokens tokens) {
-    return PROPERTY.matcher(value).replaceAll(found -> {
-      String name = found.group(1);
-      String text = name == null ? found.group() : properties.apply(name);
-      if (text == null || (text.isEmpty() && found.group().equals(value))) {
-        throw tokens.error("the system property " + name + " is not set");
-      }
-      return Matcher.quoteReplacement(text);
-    });
+  private static String expand(
+      String value, Function<String, @Nullable String> properties, JaasTokens tokens) {
+    return PROPERTY
+        .matcher(value)
+        .replaceAll(
+            found -> {
+              String name = found.group(1);
+              String text = name == null ? found.group() : properties.apply(name);
+              if (text == null || (text.isEmpty() && found.group().equals(value))) {
+                throw tokens.error("the system property " + name + " is not set");
+              }
+              return Matcher.quoteReplacement(text);
+            });
   }
 }

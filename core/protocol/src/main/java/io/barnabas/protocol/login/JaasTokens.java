@@ -1,14 +1,13 @@
 package io.barnabas.protocol.login;
 
 import java.io.IOException;
+import java.io.StreamTokenizer;
 import java.io.StringReader;
 import java.io.UncheckedIOException;
 import java.util.ArrayDeque;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
-import java.io.StreamTokenizer;
-
 
 /** Splits a JAAS configuration into tokens. No message has any of the text: it holds passwords. */
 final class JaasTokens {

@@ -7,7 +7,6 @@ import java.util.Optional;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-
 /**
  * Refuses security settings that need code which is not here. No class that a setting names is ever
  * loaded, and going on without it would let in whom it keeps out. Kafka's built-in classes stand
@@ -18,14 +17,47 @@ public final class SecurityPlugins {
 
   private static final Map<String, List<String>> BUILT_IN =
       Map.ofEntries(
-          row("principal.builder.class", "authenticator.DefaultKafkaPrincipalBuilder", "auth.DefaultPrincipalBuilder"),
-          row("sasl.server.callback.handler.class", "plain.internals.PlainServerCallbackHandler", "scram.internals.ScramServerCallbackHandler", "authenticator.SaslServerCallbackHandler", "oauthbearer.OAuthBearerValidatorCallbackHandler", "oauthbearer.secured.OAuthBearerValidatorCallbackHandler"),
-          row("sasl.client.callback.handler.class", "authenticator.SaslClientCallbackHandler", "kerberos.KerberosClientCallbackHandler", "oauthbearer.internals.OAuthBearerSaslClientCallbackHandler"),
-          row("sasl.login.callback.handler.class", "authenticator.AbstractLogin$DefaultLoginCallbackHandler", "oauthbearer.OAuthBearerLoginCallbackHandler", "oauthbearer.secured.OAuthBearerLoginCallbackHandler", "oauthbearer.internals.unsecured.OAuthBearerUnsecuredLoginCallbackHandler"),
-          row("sasl.login.class", "authenticator.DefaultLogin", "kerberos.KerberosLogin", "oauthbearer.internals.OAuthBearerRefreshingLogin"),
-          row("sasl.oauthbearer.jwt.validator.class", "oauthbearer.DefaultJwtValidator", "oauthbearer.BrokerJwtValidator", "oauthbearer.ClientJwtValidator"),
-          row("sasl.oauthbearer.jwt.retriever.class", "oauthbearer.DefaultJwtRetriever", "oauthbearer.ClientCredentialsJwtRetriever", "oauthbearer.FileJwtRetriever"),
-          row("ssl.engine.factory.class", "ssl.DefaultSslEngineFactory", "ssl.CommonNameLoggingSslEngineFactory"),
+          row(
+              "principal.builder.class",
+              "authenticator.DefaultKafkaPrincipalBuilder",
+              "auth.DefaultPrincipalBuilder"),
+          row(
+              "sasl.server.callback.handler.class",
+              "plain.internals.PlainServerCallbackHandler",
+              "scram.internals.ScramServerCallbackHandler",
+              "authenticator.SaslServerCallbackHandler",
+              "oauthbearer.OAuthBearerValidatorCallbackHandler",
+              "oauthbearer.secured.OAuthBearerValidatorCallbackHandler"),
+          row(
+              "sasl.client.callback.handler.class",
+              "authenticator.SaslClientCallbackHandler",
+              "kerberos.KerberosClientCallbackHandler",
+              "oauthbearer.internals.OAuthBearerSaslClientCallbackHandler"),
+          row(
+              "sasl.login.callback.handler.class",
+              "authenticator.AbstractLogin$DefaultLoginCallbackHandler",
+              "oauthbearer.OAuthBearerLoginCallbackHandler",
+              "oauthbearer.secured.OAuthBearerLoginCallbackHandler",
+              "oauthbearer.internals.unsecured.OAuthBearerUnsecuredLoginCallbackHandler"),
+          row(
+              "sasl.login.class",
+              "authenticator.DefaultLogin",
+              "kerberos.KerberosLogin",
+              "oauthbearer.internals.OAuthBearerRefreshingLogin"),
+          row(
+              "sasl.oauthbearer.jwt.validator.class",
+              "oauthbearer.DefaultJwtValidator",
+              "oauthbearer.BrokerJwtValidator",
+              "oauthbearer.ClientJwtValidator"),
+          row(
+              "sasl.oauthbearer.jwt.retriever.class",
+              "oauthbearer.DefaultJwtRetriever",
+              "oauthbearer.ClientCredentialsJwtRetriever",
+              "oauthbearer.FileJwtRetriever"),
+          row(
+              "ssl.engine.factory.class",
+              "ssl.DefaultSslEngineFactory",
+              "ssl.CommonNameLoggingSslEngineFactory"),
           row("create.topic.policy.class.name"),
           row("alter.config.policy.class.name"),
           row("client.quota.callback.class"),
@@ -38,7 +70,11 @@ public final class SecurityPlugins {
           row("sasl.oauthbearer.assertion.claim.sub"));
 
   private static final List<String> LOGIN_MODULES =
-      List.of(KAFKA + "plain.PlainLoginModule", KAFKA + "scram.ScramLoginModule", KAFKA + "oauthbearer.OAuthBearerLoginModule", "com.sun.security.auth.module.Krb5LoginModule");
+      List.of(
+          KAFKA + "plain.PlainLoginModule",
+          KAFKA + "scram.ScramLoginModule",
+          KAFKA + "oauthbearer.OAuthBearerLoginModule",
+          "com.sun.security.auth.module.Krb5LoginModule");
 
   private SecurityPlugins() {}
 
@@ -54,16 +90,23 @@ public final class SecurityPlugins {
     return BUILT_IN.entrySet().stream()
         .filter(row -> isNameOf(row.getKey(), name) && !row.getValue().contains(value.strip()))
         .findAny()
-        .map(row -> "Unsupported value %s for configuration %s: Barnabas does not implement it and loads no plug-ins. Remove the setting%s"
-            .formatted(value.strip(), name, row.getValue().isEmpty() ? "" : ", or use one of " + row.getValue()));
+        .map(
+            row ->
+                "Unsupported value %s for configuration %s: Barnabas does not implement it and loads no plug-ins. Remove the setting%s"
+                    .formatted(
+                        value.strip(),
+                        name,
+                        row.getValue().isEmpty() ? "" : ", or use one of " + row.getValue()));
   }
 
   private static boolean isNameOf(String setting, String name) {
-    return name.equals(setting) || (name.startsWith("listener.name.") && name.endsWith("." + setting));
+    return name.equals(setting)
+        || (name.startsWith("listener.name.") && name.endsWith("." + setting));
   }
 
   /** Why a client can't have its settings whose names begin with a prefix. */
-  public static Optional<String> refusalAmong(String prefix, Function<String, @Nullable String> settings) {
+  public static Optional<String> refusalAmong(
+      String prefix, Function<String, @Nullable String> settings) {
     return BUILT_IN.keySet().stream()
         .filter(name -> name.startsWith(prefix) || name.equals("security.providers"))
         .sorted()
@@ -73,6 +116,7 @@ public final class SecurityPlugins {
 
   /** Whether a login module is Kafka's or the JDK's, with its package or without. */
   public static boolean isBuiltIn(JaasText.Entry entry) {
-    return LOGIN_MODULES.stream().anyMatch(known -> ("." + known).endsWith("." + entry.className()));
+    return LOGIN_MODULES.stream()
+        .anyMatch(known -> ("." + known).endsWith("." + entry.className()));
   }
 }

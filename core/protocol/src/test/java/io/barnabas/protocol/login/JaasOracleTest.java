@@ -1,26 +1,57 @@
 package io.barnabas.protocol.login;
 
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
+import java.security.URIParameter;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import javax.security.auth.login.Configuration;
+import org.apache.kafka.common.config.types.Password;
+import org.apache.kafka.common.security.JaasContext;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import org.apache.kafka.common.security.JaasContext;
-import org.apache.kafka.common.config.types.Password;
-import java.security.URIParameter;
-import javax.security.auth.login.Configuration;
-
 
 /** Compares with Kafka's parser of settings, and with the JDK's, which Kafka uses for files. */
 class JaasOracleTest {
   private static final String[] PIECES = {
-    "a", "Zz", "7", "-", "_", "$", ".", "*", "é", "北京", " ", ";", "=", "{", "}", "#", "@", "/", "//", "/*", "'", "\\\"", "\\'", "\\\\", "\\n", "\\t", "\\101", "\\q", "${java.version}", "${{kept}}", "${not.set}", "${"
+    "a",
+    "Zz",
+    "7",
+    "-",
+    "_",
+    "$",
+    ".",
+    "*",
+    "é",
+    "北京",
+    " ",
+    ";",
+    "=",
+    "{",
+    "}",
+    "#",
+    "@",
+    "/",
+    "//",
+    "/*",
+    "'",
+    "\\\"",
+    "\\'",
+    "\\\\",
+    "\\n",
+    "\\t",
+    "\\101",
+    "\\q",
+    "${java.version}",
+    "${{kept}}",
+    "${not.set}",
+    "${"
   };
 
   private final Random random = new Random(30);
@@ -37,7 +68,8 @@ class JaasOracleTest {
     StringBuilder text = new StringBuilder("a.Module" + gap() + any("required", "OPTIONAL"));
     for (int i = random.nextInt(4); i > 0; i--) {
       String quote = any("\"", "\"", "\"", "'", "");
-      text.append(gap() + any("username", "user_a-1", "ssl.x", "\"user_a@b\"") + any("=", " = ") + quote);
+      text.append(
+          gap() + any("username", "user_a-1", "ssl.x", "\"user_a@b\"") + any("=", " = ") + quote);
       random.ints(random.nextInt(5)).forEach(_ -> text.append(any(PIECES)));
       text.append(quote);
     }
@@ -51,7 +83,11 @@ class JaasOracleTest {
       String text = module();
       Map<String, ?> expected;
       try {
-        expected = JaasContext.loadClientContext(Map.of("sasl.jaas.config", new Password(text))).configurationEntries().getFirst().getOptions();
+        expected =
+            JaasContext.loadClientContext(Map.of("sasl.jaas.config", new Password(text)))
+                .configurationEntries()
+                .getFirst()
+                .getOptions();
       } catch (IllegalArgumentException refused) {
         continue;
       }
@@ -69,14 +105,24 @@ class JaasOracleTest {
     int compared = 0;
     for (int i = 0; i < 1_000; i++) {
       String text = gap() + "ssl.KafkaServer {" + gap() + module() + gap() + "};";
-      URIParameter file = new URIParameter(Files.writeString(folder.resolve("jaas" + i), text).toUri());
+      URIParameter file =
+          new URIParameter(Files.writeString(folder.resolve("jaas" + i), text).toUri());
       Map<String, ?> expected;
       try {
-        expected = Configuration.getInstance("JavaLoginConfig", file).getAppConfigurationEntry("ssl.KafkaServer")[0].getOptions();
+        expected =
+            Configuration.getInstance("JavaLoginConfig", file)
+                .getAppConfigurationEntry("ssl.KafkaServer")[0]
+                .getOptions();
       } catch (GeneralSecurityException | IllegalArgumentException refused) {
         continue;
       }
-      assertThat(JaasText.parseFile(text, System::getProperty).get("ssl.KafkaServer").getFirst().options()).as(text).isEqualTo(expected);
+      assertThat(
+              JaasText.parseFile(text, System::getProperty)
+                  .get("ssl.KafkaServer")
+                  .getFirst()
+                  .options())
+          .as(text)
+          .isEqualTo(expected);
       compared++;
     }
     assertThat(compared).isGreaterThan(400);
@@ -86,7 +132,8 @@ class JaasOracleTest {
   void aPlaceholderIsNeverAPassword() {
     for (String name : List.of("missing", "empty", "env:ADMIN_PW")) {
       String text = "KafkaServer {\n M required\n user_a=\"${" + name + "}\"; };";
-      assertThatThrownBy(() -> JaasText.parseFile(text, Map.of("empty", "")::get)).hasMessage("line 3: the system property " + name + " is not set");
+      assertThatThrownBy(() -> JaasText.parseFile(text, Map.of("empty", "")::get))
+          .hasMessage("line 3: the system property " + name + " is not set");
     }
   }
 
@@ -100,6 +147,7 @@ class JaasOracleTest {
 
   @Test
   void twoContextsOfOneNameAreAmbiguous() {
-    assertThatThrownBy(() -> JaasText.parseFile("A { M required; };\nA { M required; };")).hasMessageStartingWith("line 2");
+    assertThatThrownBy(() -> JaasText.parseFile("A { M required; };\nA { M required; };"))
+        .hasMessageStartingWith("line 2");
   }
 }

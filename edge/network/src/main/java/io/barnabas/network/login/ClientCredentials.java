@@ -5,6 +5,7 @@ import io.barnabas.protocol.login.JaasText;
 import io.barnabas.protocol.login.PlainClient;
 import io.barnabas.protocol.login.ScramClient;
 import io.barnabas.protocol.login.ScramMechanism;
+import io.barnabas.protocol.login.SecurityPlugins;
 import java.util.Arrays;
 import java.util.Map;
 import java.util.Objects;
@@ -28,6 +29,10 @@ public final class ClientCredentials {
    */
   public static ClientLogins of(
       String mechanism, JaasText.Entry entry, Function<String, @Nullable String> settings) {
+    Optional<String> refusal = SecurityPlugins.refusalAmong("sasl.", settings);
+    if (refusal.isPresent()) {
+      throw new InvalidLoginException(refusal.get());
+    }
     return switch (mechanism) {
       case "PLAIN", "SCRAM-SHA-256", "SCRAM-SHA-512" -> byPassword(mechanism, entry);
       case "GSSAPI" -> new KerberosAccount(entry.options(), service(entry, settings));

@@ -1,9 +1,10 @@
 package io.barnabas.network.login;
 
+import io.barnabas.environment.text.UserText;
 import io.barnabas.protocol.login.JaasText;
+import java.io.File;
 import java.io.IOException;
 import java.net.URI;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -31,7 +32,7 @@ public final class JaasFile {
     Map<String, List<JaasText.Entry>> contexts = read(file);
     for (String name : names) {
       List<JaasText.Entry> found = contexts.get(name);
-      if (found != null) {
+      if (found != null && !found.isEmpty()) {
         return found;
       }
     }
@@ -40,10 +41,22 @@ public final class JaasFile {
 
   private static Map<String, List<JaasText.Entry>> read(String file) {
     try {
-      Path path = file.startsWith("file:") ? Path.of(URI.create(file)) : Path.of(file);
-      return JaasText.parseFile(Files.readString(path));
-    } catch (IOException | IllegalArgumentException e) {
-      throw new InvalidLoginException("Can't read " + file + " (" + PROPERTY + "): " + e);
+      // The JDK takes a leading equals sign to mean "this file alone".
+      String name = file.replaceFirst("^=", "");
+      Path path =
+          name.startsWith("file:/")
+              ? Path.of(URI.create(name.replace(" ", "%20")))
+              : Path.of(name.replaceFirst("^file:", ""));
+      return JaasText.parseFile(UserText.readLenient(path), JaasFile::property);
+    } catch (IOException e) {
+      throw new InvalidLoginException("Can't read " + e.getMessage() + " (" + PROPERTY + ")");
+    } catch (IllegalArgumentException e) {
+      throw new InvalidLoginException(
+          "Can't read " + file + ", " + e.getMessage() + " (" + PROPERTY + ")");
     }
+  }
+
+  private static @Nullable String property(String name) {
+    return name.equals("/") ? File.separator : System.getProperties().getProperty(name);
   }
 }

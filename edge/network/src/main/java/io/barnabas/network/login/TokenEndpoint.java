@@ -6,21 +6,18 @@ import io.barnabas.protocol.login.BearerClient;
 import io.barnabas.protocol.login.ClientExchange;
 import io.barnabas.protocol.login.LoginRefusedException;
 import java.io.IOException;
-import java.io.InputStream;
-import java.io.OutputStream;
-import java.net.HttpURLConnection;
-import java.net.URI;
 import java.net.URLEncoder;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.Base64;
 import java.util.Map;
 import java.util.Objects;
+import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BinaryOperator;
 import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,8 +26,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class TokenEndpoint implements FetchedLogins {
   private static final String PREFIX = "sasl.oauthbearer.";
-  private static final int TIMEOUT_MS = 10_000;
-  private static final int MAX_BYTES = 256 << 10;
+  private static final String EXTENSION = "extension_";
 
   /** Nothing else is ever sent to a broker, whichever file the settings name. */
   private static final String JWT = "(ey[\\w-]+\\.[\\w-]+\\.[\\w-]*)";
@@ -40,7 +36,8 @@ final class TokenEndpoint implements FetchedLogins {
       Pattern.compile("\"access_token\"\\s*:\\s*\"" + JWT + "\"");
   private static final Pattern LIFETIME = Pattern.compile("\"expires_in\"\\s*:\\s*\"?(\\d{1,9})");
 
-  private final String address;
+  private final OAuthEndpoint endpoint;
+  private final Map<String, String> extensions = new TreeMap<>();
   private final String account;
   private final String scope;
   private String token = "";
@@ -54,29 +51,39 @@ final class TokenEndpoint implements FetchedLogins {
         (setting, option) ->
             Objects.requireNonNullElse(
                 settings.apply(PREFIX + setting), options.getOrDefault(option, ""));
-    address = Objects.requireNonNullElse(settings.apply(PREFIX + "token.endpoint.url"), "");
+    endpoint = new OAuthEndpoint(PREFIX + "token.endpoint.url", "sasl.login.", options, settings);
+    boolean encodes = Boolean.parseBoolean(settings.apply(PREFIX + "header.urlencode"));
     account =
-        either.apply("client.credentials.client.id", "clientId")
-            + ":"
-            + either.apply("client.credentials.client.secret", "clientSecret");
+        Stream.of(
+                either.apply("client.credentials.client.id", "clientId"),
+                either.apply("client.credentials.client.secret", "clientSecret"))
+            .map(part -> encodes ? URLEncoder.encode(part, UTF_8) : part)
+            .collect(Collectors.joining(":"));
     scope = either.apply("scope", "scope");
-    if (!address.matches("(https?|file):/\\S+")) {
-      throw new InvalidLoginException(
-          "OAUTHBEARER needs " + PREFIX + "token.endpoint.url, with https:, http: or file:");
+    options.forEach(this::addIfExtension);
+  }
+
+  private void addIfExtension(String option, String value) {
+    if (option.startsWith(EXTENSION)) {
+      String name = option.substring(EXTENSION.length());
+      if (!name.matches("[A-Za-z]+") || name.equals("auth") || !value.matches("[!-~ \t\r\n]+")) {
+        throw new InvalidLoginException("The option " + option + " is no valid SASL extension");
+      }
+      extensions.put(name, value);
     }
   }
 
   @Override
   public synchronized ClientExchange fetch(String host) throws LoginRefusedException {
     try {
-      if (address.startsWith("file:")) {
-        token = find(IN_FILE, read(Files.newInputStream(Path.of(URI.create(address)))));
+      if (endpoint.isFile()) {
+        token = find(IN_FILE, endpoint.get());
       } else if (System.nanoTime() - staleNs >= 0) {
         keep(ask());
       }
-      return new BearerClient(token);
+      return new BearerClient(token, extensions);
     } catch (IOException e) {
-      throw new LoginRefusedException(address + " gives no token: " + e);
+      throw new LoginRefusedException(endpoint + " gives no token: " + e);
     }
   }
 
@@ -89,25 +96,10 @@ final class TokenEndpoint implements FetchedLogins {
   }
 
   private String ask() throws IOException {
-    HttpURLConnection http = (HttpURLConnection) URI.create(address).toURL().openConnection();
-    http.setConnectTimeout(TIMEOUT_MS);
-    http.setReadTimeout(TIMEOUT_MS);
-    http.setInstanceFollowRedirects(false);
-    http.setRequestProperty("Accept", "application/json");
-    http.setRequestProperty(
-        "Authorization", "Basic " + Base64.getEncoder().encodeToString(account.getBytes(UTF_8)));
-    http.setDoOutput(true);
-    try (OutputStream form = http.getOutputStream()) {
-      String wish = scope.isEmpty() ? "" : "&scope=" + URLEncoder.encode(scope, UTF_8);
-      form.write(("grant_type=client_credentials" + wish).getBytes(UTF_8));
-    }
-    return read(http.getInputStream());
-  }
-
-  private static String read(InputStream in) throws IOException {
-    try (in) {
-      return new String(in.readNBytes(MAX_BYTES), UTF_8);
-    }
+    return endpoint.post(
+        "Basic " + Base64.getEncoder().encodeToString(account.getBytes(UTF_8)),
+        "grant_type=client_credentials"
+            + (scope.isEmpty() ? "" : "&scope=" + URLEncoder.encode(scope, UTF_8)));
   }
 
   private static String find(Pattern pattern, String text) throws IOException {

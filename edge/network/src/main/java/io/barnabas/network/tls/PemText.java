@@ -24,19 +24,25 @@ import org.jspecify.annotations.Nullable;
 /** Reads certificates and keys in PEM form (RFC 7468). */
 public final class PemText {
   private static final Pattern BLOCK =
-      Pattern.compile("-----BEGIN ([A-Z0-9 ]+)-----([^-]*)-----END \\1-----");
-  private static final List<String> KEY_ALGORITHMS = List.of("RSA", "EC", "EdDSA", "DSA");
+      Pattern.compile("-++BEGIN\\s++([A-Z0-9 ]+?) *+-++((?:[^-]++|-(?!-|END))*+)(-++END)?");
+  private static final List<String> KEY_ALGORITHMS =
+      List.of("RSA", "EC", "EdDSA", "RSASSA-PSS", "DSA");
 
   private final String text;
 
   public PemText(String text) {
-    this.text = text;
+    // Environment variables and JSON bring line ends as escapes; Base64 has no backslash.
+    this.text = text.replace("\\n", "\n").replace("\\r", "\n");
   }
 
   /** What is between two lines that name it. */
   private record Block(String label, String text) {
     byte[] content() {
-      return Base64.getMimeDecoder().decode(text);
+      if (text.contains("DEK-Info:")) {
+        throw new IllegalArgumentException(
+            "the key has OpenSSL's legacy encryption; convert it: openssl pkcs8 -topk8 -in KEY");
+      }
+      return Base64.getMimeDecoder().decode(text.replaceAll("(?m)^[^:\n]*+:.*", ""));
     }
   }
 
@@ -44,6 +50,11 @@ public final class PemText {
     List<Block> blocks = new ArrayList<>();
     Matcher matcher = BLOCK.matcher(text);
     while (matcher.find()) {
+      if (matcher.group(3) == null) {
+        throw new IllegalArgumentException(
+            "the %s that begins in line %d has no END line"
+                .formatted(matcher.group(1), text.substring(0, matcher.start(1)).lines().count()));
+      }
       blocks.add(new Block(matcher.group(1), matcher.group(2)));
     }
     return blocks;
@@ -54,7 +65,7 @@ public final class PemText {
     CertificateFactory factory = CertificateFactory.getInstance("X.509");
     List<X509Certificate> found = new ArrayList<>();
     for (Block block : blocks()) {
-      if (block.label().equals("CERTIFICATE")) {
+      if (block.label().endsWith("CERTIFICATE")) {
         ByteArrayInputStream content = new ByteArrayInputStream(block.content());
         found.add((X509Certificate) factory.generateCertificate(content));
       }
@@ -79,7 +90,13 @@ public final class PemText {
         case "ENCRYPTED PRIVATE KEY" -> {
           return decode(decrypt(block.content(), password));
         }
-        case "RSA PRIVATE KEY", "EC PRIVATE KEY" ->
+        case "RSA PRIVATE KEY" -> {
+          return decode(Pkcs8.ofRsa(block.content()));
+        }
+        case "EC PRIVATE KEY" -> {
+          return decode(Pkcs8.ofEc(block.content()));
+        }
+        case "DSA PRIVATE KEY", "OPENSSH PRIVATE KEY" ->
             throw new InvalidKeySpecException(
                 "the key has the form "
                     + block.label()
@@ -98,7 +115,7 @@ public final class PemText {
     EncryptedPrivateKeyInfo encrypted = new EncryptedPrivateKeyInfo(content);
     // For PBES2 the parameters name the scheme, and the algorithm only its family.
     String scheme =
-        encrypted.getAlgParameters() == null
+        !encrypted.getAlgName().equals("PBES2")
             ? encrypted.getAlgName()
             : encrypted.getAlgParameters().toString();
     Cipher cipher = Cipher.getInstance(scheme);
@@ -106,7 +123,11 @@ public final class PemText {
         Cipher.DECRYPT_MODE,
         SecretKeyFactory.getInstance(scheme).generateSecret(new PBEKeySpec(password)),
         encrypted.getAlgParameters());
-    return encrypted.getKeySpec(cipher);
+    try {
+      return encrypted.getKeySpec(cipher);
+    } catch (InvalidKeySpecException e) {
+      throw new InvalidKeySpecException("ssl.key.password does not decrypt the key", e);
+    }
   }
 
   /** The encoding names its algorithm, but only the factory of that algorithm reads it. */
@@ -114,7 +135,7 @@ public final class PemText {
     for (String algorithm : KEY_ALGORITHMS) {
       try {
         return KeyFactory.getInstance(algorithm).generatePrivate(encoded);
-      } catch (InvalidKeySpecException _) {
+      } catch (InvalidKeySpecException ignored) {
         // It is of another algorithm.
       }
     }

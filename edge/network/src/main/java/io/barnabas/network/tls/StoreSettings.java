@@ -1,7 +1,10 @@
 package io.barnabas.network.tls;
 
+import io.barnabas.environment.text.UserText;
 import java.io.IOException;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
@@ -31,7 +34,7 @@ public record StoreSettings(
 
   /** Whether there is anything to read. */
   boolean isSet() {
-    return location != null || certificates != null;
+    return location != null || certificates != null || key != null;
   }
 
   /** Not the passwords and the key, for a record may get into a log. */
@@ -46,6 +49,10 @@ public record StoreSettings(
    * @throws InvalidTlsException if they can't be read
    */
   KeyStore readKeys() {
+    if (location != null && !type.equals("PEM") && (key != null || certificates != null)) {
+      throw new InvalidTlsException(
+          "Set ssl.keystore.location, or ssl.keystore.key and ssl.keystore.certificate.chain, not both");
+    }
     return read(
         () -> {
           String text = pem();
@@ -72,6 +79,10 @@ public record StoreSettings(
    * @throws InvalidTlsException if they can't be read
    */
   KeyStore readTrusted() {
+    if (location != null && certificates != null) {
+      throw new InvalidTlsException(
+          "Set ssl.truststore.location or ssl.truststore.certificates, not both");
+    }
     return read(
         () -> {
           String text = pem();
@@ -114,13 +125,16 @@ public record StoreSettings(
     if (location == null) {
       return Objects.requireNonNullElse(certificates, "");
     }
-    return type.equals("PEM") ? Files.readString(Path.of(location)) : null;
+    return type.equals("PEM") ? UserText.readLenient(Path.of(location)) : null;
   }
 
   private KeyStore fromFile() throws GeneralSecurityException, IOException {
     KeyStore store = KeyStore.getInstance(type);
     try (var in = Files.newInputStream(Path.of(Objects.requireNonNull(location)))) {
       store.load(in, chars(password));
+    } catch (NoSuchFileException | AccessDeniedException e) {
+      throw new IOException(
+          e instanceof NoSuchFileException ? "no such file" : "permission denied", e);
     }
     return store;
   }

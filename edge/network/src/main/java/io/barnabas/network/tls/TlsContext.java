@@ -1,27 +1,21 @@
 package io.barnabas.network.tls;
 
 import io.netty.buffer.ByteBufAllocator;
-import io.netty.handler.ssl.ClientAuth;
-import io.netty.handler.ssl.OpenSsl;
 import io.netty.handler.ssl.SslContext;
-import io.netty.handler.ssl.SslContextBuilder;
 import io.netty.handler.ssl.SslHandler;
-import io.netty.handler.ssl.SslProvider;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
-import java.security.KeyStore;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
-import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
-import javax.net.ssl.SSLException;
-import javax.net.ssl.TrustManagerFactory;
+import javax.net.ssl.SSLParameters;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -39,16 +33,16 @@ public final class TlsContext {
   private final Supplier<TlsSettings> settings;
   private volatile Loaded loaded;
   private volatile @Nullable SSLContext jdk;
+  private volatile boolean connects;
+  private String lastRefusal = "";
 
   /**
    * What the files gave.
    *
-   * @param settings by which they were read
-   * @param server null where there is no certificate to show to clients
+   * @param faster empty where the JDK serves
    * @param stamps the files as they were before they were read
    */
-  private record Loaded(
-      TlsSettings settings, SslContext client, @Nullable SslContext server, List<Object> stamps) {}
+  private record Loaded(JdkTls tls, Optional<SslContext> faster, List<Object> stamps) {}
 
   /**
    * Reads what the settings name.
@@ -62,18 +56,23 @@ public final class TlsContext {
 
   /** Whether there is a certificate, without which there can be no listener. */
   public boolean canListen() {
-    return loaded.server() != null;
+    return !loaded.tls().certificates().isEmpty();
   }
 
   /** The server's end of a new connection. */
   public SslHandler accept(ByteBufAllocator allocator) {
-    return limited(Objects.requireNonNull(loaded.server()).newHandler(allocator));
+    Loaded now = loaded;
+    return limited(
+        now.faster()
+            .map(server -> server.newHandler(allocator))
+            .orElseGet(() -> new SslHandler(now.tls().newServerEngine())));
   }
 
   /** The client's end of a new connection to an address, whose name the certificate must have. */
   public SslHandler connect(ByteBufAllocator allocator, InetSocketAddress address) {
+    connects = true;
     return limited(
-        loaded.client().newHandler(allocator, address.getHostString(), address.getPort()));
+        new SslHandler(loaded.tls().newEngine(address.getHostString(), address.getPort())));
   }
 
   /** The same certificate for a server of the JDK. It follows {@link #refresh} too. Blocks. */
@@ -88,11 +87,16 @@ public final class TlsContext {
     }
   }
 
+  /** The protocols and cipher suites for a connection of {@link #forJdkServer}. */
+  public SSLParameters parametersForJdkServer() {
+    return loaded.tls().restrict(new SSLParameters());
+  }
+
   private void renewJdk() {
     SSLContext context = jdk;
     try {
       if (context != null) {
-        context.init(keys(loaded.settings()).getKeyManagers(), null, null);
+        context.init(loaded.tls().keys().getKeyManagers(), null, null);
       }
     } catch (GeneralSecurityException e) {
       throw new InvalidTlsException("TLS can't be set up", e);
@@ -108,18 +112,35 @@ public final class TlsContext {
    * Reads the files again if they or the settings are others than before. Connections that are open
    * keep what they have. Blocks.
    */
-  public void refresh() {
-    TlsSettings current = settings.get();
-    if (!current.equals(loaded.settings()) || !stamps(current).equals(loaded.stamps())) {
-      try {
-        loaded = load(current);
-        renewJdk();
+  public synchronized void refresh() {
+    try {
+      TlsSettings current = settings.get();
+      if (!current.equals(loaded.tls().settings()) || !stamps(current).equals(loaded.stamps())) {
+        replaceWith(load(current));
         LOG.info("TLS uses the new content of {} from now on", files(current).toList());
-      } catch (InvalidTlsException e) {
-        // A file may be half written: it is looked at again, and what was read before stays.
-        LOG.warn("TLS stays with the certificates it has: {}", e.getMessage());
       }
+    } catch (InvalidTlsException e) {
+      // A file may be half written: it is looked at again, and what was read before stays.
+      if (!lastRefusal.equals(e.getMessage())) {
+        LOG.warn("TLS reload failed, keeping the previous settings and stores: {}", e.getMessage());
+      }
+      lastRefusal = String.valueOf(e.getMessage());
     }
+  }
+
+  private void replaceWith(Loaded next) {
+    new TlsChange(loaded.tls(), next.tls()).checkUsable();
+    boolean isNewCertificate = !next.tls().certificates().equals(loaded.tls().certificates());
+    if (connects
+        && isNewCertificate
+        && loaded.tls().trusts(loaded.tls())
+        && !next.tls().trusts(next.tls())) {
+      throw new InvalidTlsException(
+          "The trust store does not accept the new certificate, so other nodes would not");
+    }
+    loaded = next;
+    lastRefusal = "";
+    renewJdk();
   }
 
   private static Stream<Path> files(TlsSettings settings) {
@@ -134,6 +155,7 @@ public final class TlsContext {
       try {
         stamps.add(Files.getLastModifiedTime(file));
         stamps.add(Files.size(file));
+        stamps.add(String.valueOf(Files.getAttribute(file, "fileKey")));
       } catch (IOException e) {
         stamps.add("missing");
       }
@@ -143,55 +165,12 @@ public final class TlsContext {
 
   private static Loaded load(TlsSettings settings) {
     List<Object> stamps = stamps(settings);
-    try {
-      KeyManagerFactory keys = settings.keys().isSet() ? keys(settings) : null;
-      SslContext server = keys == null ? null : build(settings, server(settings, keys));
-      return new Loaded(settings, build(settings, client(settings, keys)), server, stamps);
-    } catch (GeneralSecurityException | SSLException | IllegalArgumentException e) {
-      throw new InvalidTlsException("TLS can't be set up", e);
+    JdkTls tls = JdkTls.load(settings);
+    if (!tls.leftOut().isEmpty()) {
+      LOG.warn(
+          "Ignoring {} in ssl.enabled.protocols or ssl.cipher.suites: unknown, or disabled as insecure",
+          tls.leftOut());
     }
-  }
-
-  private static SslContext build(TlsSettings settings, SslContextBuilder builder)
-      throws GeneralSecurityException, SSLException {
-    builder
-        .sslProvider(OpenSsl.isAvailable() ? SslProvider.OPENSSL : SslProvider.JDK)
-        .trustManager(trusted(settings))
-        .protocols(settings.protocols());
-    if (!settings.cipherSuites().isEmpty()) {
-      builder.ciphers(settings.cipherSuites());
-    }
-    return builder.build();
-  }
-
-  private static SslContextBuilder server(TlsSettings settings, KeyManagerFactory keys) {
-    return SslContextBuilder.forServer(keys)
-        .clientAuth(
-            switch (settings.clientAuth()) {
-              case NONE -> ClientAuth.NONE;
-              case REQUESTED -> ClientAuth.OPTIONAL;
-              case REQUIRED -> ClientAuth.REQUIRE;
-            });
-  }
-
-  private static SslContextBuilder client(TlsSettings settings, @Nullable KeyManagerFactory keys) {
-    return SslContextBuilder.forClient()
-        .keyManager(keys)
-        .endpointIdentificationAlgorithm(settings.checksHost() ? "HTTPS" : "");
-  }
-
-  static KeyManagerFactory keys(TlsSettings settings) throws GeneralSecurityException {
-    KeyManagerFactory factory =
-        KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
-    factory.init(settings.keys().readKeys(), settings.keys().keyProtection());
-    return factory;
-  }
-
-  /** Where nothing is set, those that the JDK trusts. */
-  static TrustManagerFactory trusted(TlsSettings settings) throws GeneralSecurityException {
-    TrustManagerFactory factory =
-        TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
-    factory.init(settings.trusted().isSet() ? settings.trusted().readTrusted() : (KeyStore) null);
-    return factory;
+    return new Loaded(tls, BoringSsl.serverLike(tls), stamps);
   }
 }

@@ -1,0 +1,183 @@
+package io.barnabas.network.login;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.barnabas.environment.text.UserText;
+import io.barnabas.network.tls.JdkTls;
+import io.barnabas.network.tls.TlsSettings;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.net.HttpURLConnection;
+import java.net.URI;
+import java.net.URL;
+import java.security.cert.CertificateException;
+import java.util.Arrays;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import javax.net.ssl.HttpsURLConnection;
+import javax.net.ssl.SSLSocketFactory;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reads from an OAuth provider, or from a file. As in Kafka, HTTPS uses the {@code ssl.*} options
+ * of the login module, or else the JVM's trust store. Redirects are followed for reads of keys
+ * only. Blocks.
+ */
+public final class OAuthEndpoint {
+  private static final String ALLOWED_URLS = "org.apache.kafka.sasl.oauthbearer.allowed.urls";
+  private static final int MAX_BYTES = 1 << 20;
+  private static final int TIMEOUT_MS = 10_000;
+  private static final int TOO_MANY_REQUESTS = 429;
+
+  private final URL url;
+  private final @Nullable SSLSocketFactory tls;
+  private final int connectTimeoutMs;
+  private final int readTimeoutMs;
+  private final int backoffMs;
+  private final int maxBackoffMs;
+
+  /**
+   * @param urlSetting the name of the setting that has the address
+   * @param retryPrefix what comes before {@code retry.backoff.ms} in the names of its settings
+   * @param options of the login module
+   * @throws InvalidLoginException if a setting can't be used
+   */
+  public OAuthEndpoint(
+      String urlSetting,
+      String retryPrefix,
+      Map<String, String> options,
+      Function<String, @Nullable String> settings) {
+    url = url(urlSetting, Objects.requireNonNullElse(settings.apply(urlSetting), "").strip());
+    boolean hasOwnTls = options.keySet().stream().anyMatch(name -> name.startsWith("ssl."));
+    tls = hasOwnTls ? JdkTls.load(TlsSettings.from(options::get)).socketFactory() : null;
+    connectTimeoutMs = millis(settings, "sasl.login.connect.timeout.ms", TIMEOUT_MS);
+    readTimeoutMs = millis(settings, "sasl.login.read.timeout.ms", TIMEOUT_MS);
+    backoffMs = Math.max(1, millis(settings, retryPrefix + "retry.backoff.ms", 100));
+    maxBackoffMs = millis(settings, retryPrefix + "retry.backoff.max.ms", 10_000);
+  }
+
+  private static URL url(String setting, String text) {
+    if (!text.matches("(?i)(https?|file):/\\S+")) {
+      throw new InvalidLoginException(
+          "OAUTHBEARER needs " + setting + ", with https:, http: or file:");
+    }
+    String allowed = System.getProperty(ALLOWED_URLS);
+    if (allowed != null
+        && Arrays.stream(allowed.split(",")).map(String::strip).noneMatch(text::equals)) {
+      throw new InvalidLoginException(setting + " is not in the system property " + ALLOWED_URLS);
+    }
+    try {
+      return URI.create(text).toURL();
+    } catch (IOException | IllegalArgumentException e) {
+      throw new InvalidLoginException("Invalid value " + text + " for configuration " + setting);
+    }
+  }
+
+  private static int millis(
+      Function<String, @Nullable String> settings, String name, int otherwise) {
+    String text = settings.apply(name);
+    if (text != null && !text.strip().matches("\\d{1,18}")) {
+      throw new InvalidLoginException(
+          "Invalid value "
+              + text
+              + " for configuration "
+              + name
+              + ": not a number of milliseconds");
+    }
+    return text == null
+        ? otherwise
+        : (int) Math.min(Integer.MAX_VALUE, Long.parseLong(text.strip()));
+  }
+
+  boolean isFile() {
+    return url.getProtocol().equals("file");
+  }
+
+  /** The content. */
+  public String get() throws IOException {
+    return isFile() ? read(url.openStream()) : withRetries(http -> {});
+  }
+
+  String post(String authorization, String form) throws IOException {
+    return withRetries(
+        http -> {
+          http.setInstanceFollowRedirects(false);
+          http.setRequestProperty("Authorization", authorization);
+          http.setDoOutput(true);
+          try (OutputStream out = http.getOutputStream()) {
+            out.write(form.getBytes(UTF_8));
+          }
+        });
+  }
+
+  @FunctionalInterface
+  private interface Request {
+    void send(HttpURLConnection http) throws IOException;
+  }
+
+  /** The pause doubles, and the maximum bounds all attempts together, as in Kafka. */
+  private String withRetries(Request request) throws IOException {
+    long startNs = System.nanoTime();
+    for (long pauseMs = backoffMs; ; pauseMs *= 2) {
+      HttpURLConnection http = open();
+      int status = 0;
+      try {
+        request.send(http);
+        status = http.getResponseCode();
+        return read(http.getInputStream());
+      } catch (IOException e) {
+        long leftMs = maxBackoffMs - TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNs);
+        if (leftMs <= 0 || !isTransient(status) || e.getCause() instanceof CertificateException) {
+          throw e;
+        }
+        pause(Math.min(pauseMs, leftMs));
+      } finally {
+        http.disconnect();
+      }
+    }
+  }
+
+  private static boolean isTransient(int status) {
+    return status == 0
+        || status == TOO_MANY_REQUESTS
+        || status >= HttpURLConnection.HTTP_INTERNAL_ERROR;
+  }
+
+  private static void pause(long ms) throws IOException {
+    try {
+      Thread.sleep(ms);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new IOException("interrupted", e);
+    }
+  }
+
+  private HttpURLConnection open() throws IOException {
+    HttpURLConnection http = (HttpURLConnection) url.openConnection();
+    if (tls != null && http instanceof HttpsURLConnection https) {
+      https.setSSLSocketFactory(tls);
+    }
+    http.setConnectTimeout(connectTimeoutMs);
+    http.setReadTimeout(readTimeoutMs);
+    http.setRequestProperty("Accept", "application/json");
+    return http;
+  }
+
+  private String read(InputStream in) throws IOException {
+    try (in) {
+      byte[] content = in.readNBytes(MAX_BYTES + 1);
+      if (content.length > MAX_BYTES) {
+        throw new IOException("more than " + MAX_BYTES + " bytes");
+      }
+      return UserText.decode(content, toString());
+    }
+  }
+
+  @Override
+  public String toString() {
+    return url.toString();
+  }
+}
