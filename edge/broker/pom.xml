@@ -19,6 +19,7 @@
     <dependency><groupId>io.barnabas</groupId><artifactId>barnabas-quorum</artifactId></dependency>
     <dependency><groupId>io.barnabas</groupId><artifactId>barnabas-zookeeper</artifactId></dependency>
     <dependency><groupId>io.barnabas</groupId><artifactId>barnabas-console</artifactId></dependency>
+    <dependency><groupId>org.bitbucket.b_c</groupId><artifactId>jose4j</artifactId></dependency>
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId></dependency>
     <dependency><groupId>org.tinylog</groupId><artifactId>slf4j-tinylog</artifactId><scope>runtime</scope></dependency>
     <dependency><groupId>org.tinylog</groupId><artifactId>tinylog-impl</artifactId><scope>runtime</scope></dependency>
