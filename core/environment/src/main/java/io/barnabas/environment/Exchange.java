@@ -20,6 +20,9 @@ public interface Exchange {
   /** When the frame was complete, by {@link Clock#monotonicNs}. */
   long receivedNs();
 
+  /** Counts what the decoded request takes as part of the request's memory. */
+  default void charge(int bytes) {}
+
   /** Gives the request's memory back, once, before the exchange has ended. */
   void release();
 

@@ -4,6 +4,7 @@ package io.barnabas.network;
 final class ConnectionMemory {
   private final RequestMemory process;
   private long heldBytes;
+  private boolean overdrawing;
 
   ConnectionMemory(RequestMemory process) {
     this.process = process;
@@ -25,5 +26,14 @@ final class ConnectionMemory {
   void giveBack(int bytes) {
     heldBytes -= bytes;
     process.giveBack(bytes);
+  }
+
+  /** Whether this is the one connection that may exceed the limit of the process. */
+  boolean isOverdrawing() {
+    return overdrawing;
+  }
+
+  void setOverdrawing(boolean overdrawing) {
+    this.overdrawing = overdrawing;
   }
 }

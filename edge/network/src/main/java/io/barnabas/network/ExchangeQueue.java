@@ -20,6 +20,15 @@ final class ExchangeQueue {
     return waitingBytes;
   }
 
+  /** The part of {@link #waitingBytes} that is not in files. */
+  long waitingMemoryBytes() {
+    long bytes = 0;
+    for (NettyExchange each = head; waitingBytes > 0 && each != null; each = each.next) {
+      bytes += each.answerMemoryBytes();
+    }
+    return bytes;
+  }
+
   void add(NettyExchange exchange) {
     if (tail == null) {
       head = exchange;

@@ -25,6 +25,7 @@ final class FrameReader {
   private int maxFrameBytes;
   private @Nullable FrameMemory memory;
   private int parsed;
+  private int deniedBytes;
 
   FrameReader(ConnectionMemory account, int maxFrameBytes) {
     this.account = account;
@@ -39,6 +40,25 @@ final class FrameReader {
   /** Whether bytes have arrived that are not handed out yet. */
   boolean isMidFrame() {
     return memory != null && memory.filled() > parsed;
+  }
+
+  /** Bytes that have arrived and are not handed out yet. */
+  int pendingBytes() {
+    return memory == null ? 0 : memory.filled() - parsed;
+  }
+
+  /** Whether the next read needs no more memory. */
+  boolean hasRoom() {
+    return memory != null && fits(memory);
+  }
+
+  /** The memory that the unfinished frame asked for in vain; 0 if it got what it asked for. */
+  int deniedBytes() {
+    return deniedBytes;
+  }
+
+  boolean isMemoryExhausted() {
+    return account.process().isExhausted() && !account.isOverdrawing();
   }
 
   ReadSize readSize() {
@@ -60,10 +80,10 @@ final class FrameReader {
 
   /** While memory is short a connection reads only a little before it learns that it is to stop. */
   private int nextReadBytes() {
-    return account.process().isExhausted() ? ReadSize.MIN_BYTES : readSize.bytes();
+    return isMemoryExhausted() ? ReadSize.MIN_BYTES : readSize.bytes();
   }
 
-  /** Whether the unfinished frame can be finished in the memory it is in. */
+  /** Whether to read on in this memory. A large frame fills it first, to be copied seldom. */
   private boolean fits(FrameMemory current) {
     int writable = current.capacity() - current.filled();
     int arrived = current.filled() - parsed;
@@ -71,12 +91,28 @@ final class FrameReader {
       return writable >= current.capacity() / 2;
     }
     long frameEnd = (long) parsed + LENGTH_BYTES + current.getInt(parsed);
-    return writable > 0 && frameEnd <= current.capacity();
+    return writable > 0
+        && (frameEnd <= current.capacity() || (parsed == 0 && arrived > ReadSize.MAX_BYTES));
   }
 
   private FrameMemory move(FrameMemory from, ByteBufAllocator allocator) {
     int arrived = from.filled() - parsed;
-    ByteBuf target = allocator.directBuffer(capacityFor(from, arrived));
+    int wanted = capacityFor(from, arrived);
+    // Reserved before it is allocated, or all shards could take the same room at once.
+    boolean isReserved = account.process().tryTake(wanted);
+    // A read that has begun needs somewhere to go.
+    int least = Math.min(wanted, arrived + Math.max(arrived / 8, nextReadBytes()));
+    deniedBytes = isReserved || account.isOverdrawing() || least == wanted ? 0 : wanted;
+    try {
+      return move(from, allocator.directBuffer(deniedBytes == 0 ? wanted : least), arrived);
+    } finally {
+      if (isReserved) {
+        account.process().giveBack(wanted);
+      }
+    }
+  }
+
+  private FrameMemory move(FrameMemory from, ByteBuf target, int arrived) {
     target.writeBytes(from.buffer(), parsed, arrived);
     from.release();
     parsed = 0;
@@ -90,7 +126,9 @@ final class FrameReader {
     }
     long grown = Math.max((long) arrived * GROWTH, arrived + next);
     long wanted = Math.max((long) LENGTH_BYTES + from.getInt(parsed), arrived + next);
-    return (int) Math.min(grown, wanted);
+    // The last step starts from a quarter, so old and new memory come to 1.25 frames.
+    long quarter = Math.max(Math.ceilDiv(wanted, GROWTH), arrived + next);
+    return (int) (grown >= wanted ? wanted : Math.min(grown, quarter));
   }
 
   /**
@@ -105,6 +143,7 @@ final class FrameReader {
     }
     int start = parsed + LENGTH_BYTES;
     parsed = start + length;
+    deniedBytes = 0;
     return current.lend(start, length);
   }
 

@@ -25,6 +25,7 @@ final class FrameWriter {
   private final Channel channel;
   private @Nullable ByteBuf gathered;
   private long unflushedBytes;
+  private long copiedBytes;
 
   FrameWriter(Channel channel) {
     this.channel = channel;
@@ -33,6 +34,18 @@ final class FrameWriter {
   /** Bytes written here since the last flush. */
   long unflushedBytes() {
     return unflushedBytes;
+  }
+
+  /** The memory of the copies that went to the channel since the last call. */
+  long takeCopiedBytes() {
+    long bytes = copiedBytes;
+    copiedBytes = 0;
+    return bytes;
+  }
+
+  /** Whether so much was copied that it should not wait for the end of the turn. */
+  boolean hasCopiedMuch() {
+    return copiedBytes + (gathered == null ? 0 : gathered.readableBytes()) > MAX_GATHERED_BYTES;
   }
 
   /** Takes one answer, which leaves at the next flush. */
@@ -97,6 +110,7 @@ final class FrameWriter {
     ByteBuf full = gathered;
     if (full != null) {
       gathered = null;
+      copiedBytes += full.capacity();
       send(full);
     }
   }

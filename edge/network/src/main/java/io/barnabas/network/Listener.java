@@ -30,17 +30,29 @@ final class Listener extends ChannelInboundHandlerAdapter implements Listening {
   private final NettyTransport transport;
   private final ConnectionAcceptor acceptor;
   private final SocketLayer layer;
+  private final InetSocketAddress configuredAddress;
+  private final ConnectionCount count = new ConnectionCount();
   private volatile boolean closed;
 
   Listener(
       ServerChannel channel,
       NettyTransport transport,
       ConnectionAcceptor acceptor,
-      SocketLayer layer) {
+      SocketLayer layer,
+      InetSocketAddress configuredAddress) {
+    this.configuredAddress = configuredAddress;
     this.channel = channel;
     this.transport = transport;
     this.acceptor = acceptor;
     this.layer = layer;
+  }
+
+  InetSocketAddress configuredAddress() {
+    return configuredAddress;
+  }
+
+  ConnectionCount count() {
+    return count;
   }
 
   ServerChannel channel() {
@@ -64,26 +76,21 @@ final class Listener extends ChannelInboundHandlerAdapter implements Listening {
   public void channelRead(ChannelHandlerContext context, Object message) {
     Channel accepted = (Channel) message;
     InetSocketAddress remote = (InetSocketAddress) accepted.remoteAddress();
-    if (!transport.admission().admits(remote.getAddress())) {
-      LOG.warn(
-          "Refusing a connection of {}: it has {} already (max.connections.per.ip)",
-          remote,
-          transport.admission().maxConnectionsPerIp());
+    ConnectionSlot slot =
+        remote == null ? null : transport.admission().enter(this, accepted, remote.getAddress());
+    if (slot == null) {
       accepted.unsafe().closeForcibly();
-      return;
-    }
-    seat(accepted, transport.admission().enter(remote.getAddress()));
-    if (!transport.admission().hasRoom()) {
-      transport.pauseAccepting();
+    } else {
+      register(accepted, slot);
     }
   }
 
-  private void seat(Channel accepted, Admission.Seat seat) {
-    NettyConnection connection = new NettyConnection(seat.id(), accepted, seat.connections(), this);
+  private void register(Channel accepted, ConnectionSlot slot) {
+    NettyConnection connection = new NettyConnection(slot);
     configure(accepted);
-    layer.accept(accepted, connection.reader(), connection);
-    accepted.closeFuture().addListener(_ -> transport.onConnectionClosed(seat));
-    seat.connections()
+    layer.accept(accepted, connection);
+    accepted.closeFuture().addListener(_ -> transport.onConnectionClosed(slot));
+    slot.connections
         .shard()
         .loop()
         .register(accepted)
@@ -125,7 +132,7 @@ final class Listener extends ChannelInboundHandlerAdapter implements Listening {
     transport
         .acceptingShard()
         .timers()
-        .schedule(RETRY_ACCEPT_MS, () -> setAccepting(transport.admission().hasRoom()));
+        .schedule(RETRY_ACCEPT_MS, transport.admission()::reconsider);
   }
 
   boolean isClosed() {
@@ -141,7 +148,7 @@ final class Listener extends ChannelInboundHandlerAdapter implements Listening {
   }
 
   private CompletableFuture<Void> drainAll() {
-    transport.forget(this);
+    transport.admission().remove(this);
     return CompletableFuture.allOf(
         transport.connections().stream().map(this::drain).toArray(CompletableFuture<?>[]::new));
   }

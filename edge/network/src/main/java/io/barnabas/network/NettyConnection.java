@@ -27,6 +27,10 @@ final class NettyConnection extends ChannelInboundHandlerAdapter
     implements Connection, TurnEnd.Member {
   private static final Logger LOG = LoggerFactory.getLogger(NettyConnection.class);
 
+  /** How long a client may hold memory without progress while others need it. */
+  private static final long MAX_STALL_MS = 5_000;
+
+  private final ConnectionSlot slot;
   private final long id;
   private final Channel channel;
   private final ShardConnections siblings;
@@ -38,7 +42,10 @@ final class NettyConnection extends ChannelInboundHandlerAdapter
   private final ExchangeQueue exchanges = new ExchangeQueue();
   private final ColdReads coldReads;
   private final WriteProgress progress = new WriteProgress();
+  private final ReadProgress readProgress = new ReadProgress();
+  private final ResponseBacklog backlog;
   private @Nullable FrameHandler handler;
+  private long responseBytes;
   private long readNs;
   private long lastActivityNs;
   private boolean isStranger;
@@ -47,11 +54,13 @@ final class NettyConnection extends ChannelInboundHandlerAdapter
   private boolean dispatching;
   private boolean awaitsTurnEnd;
 
-  NettyConnection(long id, Channel channel, ShardConnections siblings, Listener listener) {
-    this.id = id;
-    this.channel = channel;
-    this.siblings = siblings;
-    this.listener = listener;
+  NettyConnection(ConnectionSlot slot) {
+    this.slot = slot;
+    id = slot.id;
+    channel = slot.channel;
+    siblings = slot.connections;
+    listener = slot.listener;
+    backlog = new ResponseBacklog(channel, this::atTurnEnd);
     account = new ConnectionMemory(siblings.memory());
     reader = new FrameReader(account, listener.limits().maxFrameBytes());
     writer = new FrameWriter(channel);
@@ -61,6 +70,14 @@ final class NettyConnection extends ChannelInboundHandlerAdapter
 
   FrameReader reader() {
     return reader;
+  }
+
+  ConnectionMemory account() {
+    return account;
+  }
+
+  boolean isResponseMemoryShort() {
+    return siblings.slowReaders().isMemoryShort();
   }
 
   Listener listener() {
@@ -129,6 +146,13 @@ final class NettyConnection extends ChannelInboundHandlerAdapter
     }
   }
 
+  /** Closes it and frees its responses at once. */
+  void evict(String reason) {
+    LOG.warn("Closing connection {} of {}: {}", id, channel.remoteAddress(), reason);
+    draining = true;
+    slot.abort();
+  }
+
   /** The channel tells of its end in a later task; no request is taken up until then. */
   private void closeChannel() {
     draining = true;
@@ -143,6 +167,7 @@ final class NettyConnection extends ChannelInboundHandlerAdapter
       return;
     }
     lastActivityNs = shard().clock().monotonicNs();
+    readProgress.reset(lastActivityNs);
     siblings.add(this);
     handler = listener.acceptor().accept(this);
   }
@@ -153,6 +178,7 @@ final class NettyConnection extends ChannelInboundHandlerAdapter
     ReferenceCountUtil.release(buffer);
     readNs = shard().clock().monotonicNs();
     lastActivityNs = readNs;
+    slot.markUsed(readNs);
     dispatch();
   }
 
@@ -190,6 +216,8 @@ final class NettyConnection extends ChannelInboundHandlerAdapter
       }
       NettyExchange exchange = new NettyExchange(this, frame, reader.memory(), readNs);
       exchanges.add(exchange);
+      gate.onFrame();
+      readProgress.reset(readNs);
       hand(exchange, target);
     }
   }
@@ -206,11 +234,12 @@ final class NettyConnection extends ChannelInboundHandlerAdapter
 
   private boolean mayDispatch() {
     long unsentBytes = writer.unflushedBytes() + exchanges.waitingBytes();
-    return channel.isWritable() && gate.mayDispatch(exchanges.size(), unsentBytes);
+    boolean isBehind = responseBytes > 0 && isResponseMemoryShort();
+    return !isBehind && channel.isWritable() && gate.mayDispatch(exchanges.size(), unsentBytes);
   }
 
   private void reconsiderReading() {
-    boolean mayRead = mayDispatch() && gate.mayRead(exchanges.size(), reader.isMidFrame());
+    boolean mayRead = mayDispatch() && gate.mayRead(exchanges.size(), reader);
     if (mayRead != channel.config().isAutoRead()) {
       channel.config().setAutoRead(mayRead);
     }
@@ -229,6 +258,9 @@ final class NettyConnection extends ChannelInboundHandlerAdapter
     exchanges.onSendable(exchange, writer::write);
     if (exchanges.size() == 0) {
       gate.allAnswered();
+    }
+    if (writer.hasCopiedMuch()) {
+      flush();
     }
     atTurnEnd();
   }
@@ -263,6 +295,12 @@ final class NettyConnection extends ChannelInboundHandlerAdapter
     if (writer.unflushedBytes() > 0) {
       lastActivityNs = shard().clock().monotonicNs();
       writer.flush();
+      backlog.onFlushed(writer.takeCopiedBytes());
+    }
+    long bytes = channel.isOpen() ? backlog.bytes() + exchanges.waitingMemoryBytes() : 0;
+    if (bytes != responseBytes) {
+      responseBytes = bytes;
+      siblings.slowReaders().holds(this, bytes);
     }
   }
 
@@ -283,14 +321,25 @@ final class NettyConnection extends ChannelInboundHandlerAdapter
     dispatch();
   }
 
-  /** Closes the connection if no byte went either way for too long. */
-  void closeIfIdle(long nowNs) {
-    if (progress.hasMoved(channel)) {
+  /** Closes the connection if it is idle for too long, or stalls on memory that others need. */
+  void sweep(long nowNs, boolean areRequestsWaiting) {
+    boolean hasMoved = progress.hasMoved(channel);
+    if (hasMoved) {
       lastActivityNs = nowNs;
     }
+    if (hasMoved || exchanges.size() > 0) {
+      slot.markUsed(nowNs);
+    }
+    if (!channel.config().isAutoRead()) {
+      readProgress.reset(nowNs);
+    }
     long idleMs = (nowNs - lastActivityNs) / 1_000_000;
-    if (idleMs >= listener.limits().maxIdleMs()) {
+    long maxIdleMs = listener.limits().maxIdleMs();
+    if (maxIdleMs >= 0 && idleMs >= maxIdleMs) {
       close("idle for " + idleMs + " ms (connections.max.idle.ms)");
+    } else if (readProgress.stalledMs(reader.pendingBytes(), nowNs) >= MAX_STALL_MS
+        && areRequestsWaiting) {
+      evict("it does not finish its request, and others need the memory");
     }
   }
 

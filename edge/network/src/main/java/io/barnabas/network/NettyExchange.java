@@ -12,6 +12,7 @@ final class NettyExchange implements Exchange {
   private final ByteBuffer frame;
   private final FrameMemory memory;
   private final long receivedNs;
+  private int chargedBytes;
   private boolean released;
   private boolean ended;
   private boolean sendable;
@@ -37,6 +38,24 @@ final class NettyExchange implements Exchange {
 
   long answerBytes() {
     return answer == null ? 0 : answer.sizeBytes();
+  }
+
+  /** The part of the answer that is not in files. */
+  long answerMemoryBytes() {
+    return answer == null
+        ? 0
+        : answer.pieces().stream()
+            .filter(Outbound.Bytes.class::isInstance)
+            .mapToLong(Outbound.Piece::sizeBytes)
+            .sum();
+  }
+
+  @Override
+  public void charge(int bytes) {
+    if (!released) {
+      chargedBytes += bytes;
+      connection.account().take(bytes);
+    }
   }
 
   @Override
@@ -79,8 +98,15 @@ final class NettyExchange implements Exchange {
     }
     ended = true;
     if (!released) {
-      released = true;
-      memory.release();
+      giveBack();
+    }
+  }
+
+  private void giveBack() {
+    memory.release();
+    released = true;
+    if (chargedBytes > 0) {
+      connection.account().giveBack(chargedBytes);
     }
   }
 
@@ -89,8 +115,7 @@ final class NettyExchange implements Exchange {
     if (ended || released) {
       throw new IllegalStateException("The memory was given back before");
     }
-    released = true;
-    memory.release();
+    giveBack();
     connection.atTurnEnd();
   }
 

@@ -195,7 +195,9 @@ final class NettyOutboundConnection extends ChannelInboundHandlerAdapter
     if (!(cause instanceof IOException)) {
       LOG.error("Closing a connection to {}: an answer failed", channel.remoteAddress(), cause);
     }
-    reason = asIo(cause);
+    if (reason == null) {
+      reason = asIo(cause);
+    }
     ChannelFuture _ = channel.close();
   }
 }

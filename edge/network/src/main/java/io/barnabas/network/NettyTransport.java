@@ -1,6 +1,8 @@
 package io.barnabas.network;
 
 import io.barnabas.environment.OutboundConnection;
+import io.barnabas.environment.ResourceBudget;
+import io.barnabas.environment.ResourceBudget.Share;
 import io.barnabas.environment.Shard;
 import io.barnabas.environment.Transport;
 import io.barnabas.network.tls.TlsContext;
@@ -12,9 +14,7 @@ import io.netty.channel.ServerChannel;
 import io.netty.util.concurrent.Future;
 import java.net.BindException;
 import java.net.InetSocketAddress;
-import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
@@ -39,7 +39,7 @@ public final class NettyTransport implements Transport {
   private final RequestMemory answerMemory = new RequestMemory(Long.MAX_VALUE);
   private final List<ShardConnections> connections;
   private final Admission admission;
-  private final Set<Listener> listeners = new LinkedHashSet<>();
+  private final ResponseMemory responses;
 
   /** A transport whose connections live on these shards. */
   public NettyTransport(
@@ -50,14 +50,23 @@ public final class NettyTransport implements Transport {
     this.limits = limits;
     this.options = options;
     memory = new RequestMemory(processLimits.maxRequestBytes());
-    allocator = NetworkMemory.allocator(shards.all().size());
+    ResourceBudget budget = shards.all().getFirst().budget();
+    allocator = NetworkMemory.allocator(budget);
+    responses = new ResponseMemory(budget.of(Share.RESPONSES));
     long strangersBytes =
         Math.min(MAX_STRANGERS_BYTES, processLimits.maxRequestBytes() / 4 / shards.all().size());
     connections =
         shards.all().stream()
-            .map(shard -> new ShardConnections(shard, memory, new Strangers(strangersBytes)))
+            .map(
+                shard ->
+                    new ShardConnections(shard, memory, responses, new Strangers(strangersBytes)))
             .toList();
-    admission = new Admission(processLimits, connections);
+    admission = new Admission(ConnectionQuotas.of(processLimits), connections);
+  }
+
+  /** Applies other quotas from now on. The role of a listener that is open must not change. */
+  public void limitConnections(ConnectionQuotas quotas) {
+    acceptingShard().execute(() -> admission.update(quotas));
   }
 
   /**
@@ -93,7 +102,8 @@ public final class NettyTransport implements Transport {
     if (address.isUnresolved()) {
       opened.completeExceptionally(new BindException(address + ": the host is unknown"));
     } else {
-      Listener listener = new Listener(SocketIo.best().newServerChannel(), this, acceptor, layer);
+      Listener listener =
+          new Listener(SocketIo.best().newServerChannel(), this, acceptor, layer, address);
       acceptingShard().execute(() -> open(listener, address, opened));
     }
     return opened;
@@ -134,8 +144,7 @@ public final class NettyTransport implements Transport {
       Listener listener,
       CompletableFuture<Listening> opened) {
     if (bound.isSuccess()) {
-      listeners.add(listener);
-      listener.setAccepting(admission.hasRoom());
+      admission.add(listener);
       opened.complete(listener);
     } else {
       CompletionStage<Void> _ = listener.close();
@@ -179,6 +188,11 @@ public final class NettyTransport implements Transport {
     return memory.usedBytes();
   }
 
+  /** Memory of the responses that wait for their clients to read them. */
+  public long responseMemoryBytes() {
+    return responses.usedBytes();
+  }
+
   NettyShard acceptingShard() {
     return connections.getFirst().shard();
   }
@@ -203,26 +217,10 @@ public final class NettyTransport implements Transport {
     return admission;
   }
 
-  void pauseAccepting() {
-    listeners.forEach(listener -> listener.setAccepting(false));
-  }
-
   /** Any thread. */
-  void onConnectionClosed(Admission.Seat seat) {
+  void onConnectionClosed(ConnectionSlot slot) {
     if (!acceptingShard().loop().isShuttingDown()) {
-      acceptingShard().execute(() -> leave(seat));
+      acceptingShard().execute(() -> admission.leave(slot));
     }
-  }
-
-  private void leave(Admission.Seat seat) {
-    boolean wasFull = !admission.hasRoom();
-    admission.leave(seat);
-    if (wasFull && admission.hasRoom()) {
-      listeners.forEach(listener -> listener.setAccepting(true));
-    }
-  }
-
-  void forget(Listener listener) {
-    listeners.remove(listener);
   }
 }

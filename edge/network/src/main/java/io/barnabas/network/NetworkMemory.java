@@ -1,5 +1,6 @@
 package io.barnabas.network;
 
+import io.barnabas.environment.ResourceBudget;
 import io.netty.buffer.ByteBufAllocator;
 import io.netty.buffer.PooledByteBufAllocator;
 
@@ -13,18 +14,25 @@ final class NetworkMemory {
   private static final int CACHED_SMALL_BUFFERS = 128;
   private static final int CACHED_PAGED_BUFFERS = 32;
 
+  /** Below this for each shard, half-used chunks and cached buffers would crowd out the rest. */
+  private static final long AMPLE_BYTES = 128 << 20;
+
+  private static final int SMALL_CHUNK_ORDER = 6;
+
   private NetworkMemory() {}
 
   /** A pool of direct memory, with an arena for each shard so that none waits for another. */
-  static ByteBufAllocator allocator(int shards) {
+  static ByteBufAllocator allocator(ResourceBudget budget) {
+    boolean isAmple = budget.directBytes() / budget.shards() >= AMPLE_BYTES;
+    int cacheDivisor = isAmple ? 1 : 16;
     return new PooledByteBufAllocator(
         true,
         0,
-        shards,
+        budget.shards(),
         PAGE_BYTES,
-        CHUNK_ORDER,
-        CACHED_SMALL_BUFFERS,
-        CACHED_PAGED_BUFFERS,
+        isAmple ? CHUNK_ORDER : SMALL_CHUNK_ORDER,
+        CACHED_SMALL_BUFFERS / cacheDivisor,
+        CACHED_PAGED_BUFFERS / cacheDivisor,
         false);
   }
 }

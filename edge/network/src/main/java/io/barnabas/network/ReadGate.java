@@ -5,6 +5,9 @@ package io.barnabas.network;
  * socket, and with it the client; nothing is dropped. One shard.
  */
 final class ReadGate {
+  /** Heartbeats and the like get through however short memory is. */
+  private static final int SMALL_REQUEST_BYTES = 2 * 1024;
+
   private final ConnectionLimits limits;
   private final ConnectionMemory account;
   private final RequestMemory.Waiter waiter;
@@ -25,26 +28,44 @@ final class ReadGate {
    * Whether more may be read. Where the process's memory is the reason that it may not, the waiter
    * is told when it comes free.
    */
-  boolean mayRead(int openExchanges, boolean midFrame) {
+  boolean mayRead(int openExchanges, FrameReader reader) {
     if (openExchanges > 0 && account.heldBytes() >= limits.maxRequestBytes()) {
       return false;
     }
     RequestMemory process = account.process();
-    if (!process.isExhausted()) {
+    boolean isSmall = openExchanges == 0 && account.heldBytes() < SMALL_REQUEST_BYTES;
+    if (process.hasRoom(Math.max(1, reader.deniedBytes())) || reader.hasRoom() || isSmall) {
       return true;
     }
-    if (midFrame && openExchanges == 0 && process.tryOverdraft(waiter)) {
+    boolean mayOverdraw = reader.isMidFrame() && openExchanges == 0;
+    if (mayOverdraw && tryOverdraft()) {
       return true;
     }
-    await(process);
-    return false;
+    await(process, reader);
+    // The overdraft may have ended before this one was among the waiters.
+    return mayOverdraw && tryOverdraft();
   }
 
-  private void await(RequestMemory process) {
-    if (!waiting) {
-      waiting = true;
+  private boolean tryOverdraft() {
+    account.setOverdrawing(account.process().tryOverdraft(waiter));
+    return account.isOverdrawing();
+  }
+
+  private void await(RequestMemory process, FrameReader reader) {
+    if (waiting) {
+      return;
+    }
+    waiting = true;
+    if (reader.deniedBytes() > 0) {
+      process.awaitMore(waiter);
+    } else {
       process.await(waiter);
     }
+  }
+
+  /** An overdraft is good for one frame; nobody else gets one before that is answered. */
+  void onFrame() {
+    account.setOverdrawing(false);
   }
 
   /** The waiter was told. */
@@ -54,6 +75,7 @@ final class ReadGate {
 
   /** All frames of the connection are answered. */
   void allAnswered() {
+    account.setOverdrawing(false);
     account.process().endOverdraft(waiter);
   }
 

@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
 final class RequestMemory {
   private final long maxBytes;
   private final long resumeBelowBytes;
+  private final AtomicLong wakeUps = new AtomicLong();
   private final AtomicLong usedBytes = new AtomicLong();
   private final ConcurrentLinkedQueue<Waiter> waiters = new ConcurrentLinkedQueue<>();
   private final AtomicReference<@Nullable Waiter> overdrawing = new AtomicReference<>();
@@ -46,6 +47,25 @@ final class RequestMemory {
     usedBytes.addAndGet(bytes);
   }
 
+  boolean hasRoom(int bytes) {
+    return usedBytes.get() + bytes <= maxBytes;
+  }
+
+  /** Takes memory only if it is within the limit. */
+  boolean tryTake(int bytes) {
+    return usedBytes.getAndUpdate(used -> used + bytes <= maxBytes ? used + bytes : used) + bytes
+        <= maxBytes;
+  }
+
+  /** Changes whenever the waiters are told, which empties their queue for a moment. */
+  long wakeUps() {
+    return wakeUps.get();
+  }
+
+  boolean hasWaiters() {
+    return !waiters.isEmpty();
+  }
+
   void giveBack(int bytes) {
     if (usedBytes.addAndGet(-bytes) < resumeBelowBytes && !waiters.isEmpty()) {
       wakeAll();
@@ -57,6 +77,11 @@ final class RequestMemory {
     waiters.add(waiter);
     // It may have come free before the waiter was in the queue.
     wakeIfFree();
+  }
+
+  /** As {@link #await}, for one to whom the room that there is now is too little. */
+  void awaitMore(Waiter waiter) {
+    waiters.add(waiter);
   }
 
   /** Takes a waiter out that is gone. */
@@ -88,6 +113,7 @@ final class RequestMemory {
   private void wakeAll() {
     Waiter waiter = waiters.poll();
     while (waiter != null) {
+      wakeUps.incrementAndGet();
       waiter.memoryFreed();
       waiter = waiters.poll();
     }

@@ -12,11 +12,15 @@ final class ShardConnections {
   private final NettyShard shard;
   private final RequestMemory memory;
   private final Strangers strangers;
+  private final SlowReaders slowReaders;
   private final TurnEnd turnEnd;
   private final Set<NettyConnection> connections = new HashSet<>();
   private boolean sweeping;
+  private long seenWakeUps;
 
-  ShardConnections(NettyShard shard, RequestMemory memory, Strangers strangers) {
+  ShardConnections(
+      NettyShard shard, RequestMemory memory, ResponseMemory responses, Strangers strangers) {
+    slowReaders = new SlowReaders(responses);
     this.shard = shard;
     this.memory = memory;
     this.strangers = strangers;
@@ -35,6 +39,10 @@ final class ShardConnections {
     return strangers;
   }
 
+  SlowReaders slowReaders() {
+    return slowReaders;
+  }
+
   TurnEnd turnEnd() {
     return turnEnd;
   }
@@ -50,6 +58,7 @@ final class ShardConnections {
   void remove(NettyConnection connection) {
     connections.remove(connection);
     strangers.holds(connection, 0);
+    slowReaders.holds(connection, 0);
   }
 
   /** Those that one listener accepted. */
@@ -72,7 +81,9 @@ final class ShardConnections {
     sweeping = !connections.isEmpty();
     if (sweeping) {
       long nowNs = shard.clock().monotonicNs();
-      connections.forEach(connection -> connection.closeIfIdle(nowNs));
+      boolean areRequestsWaiting = memory.hasWaiters() || memory.wakeUps() != seenWakeUps;
+      seenWakeUps = memory.wakeUps();
+      connections.forEach(connection -> connection.sweep(nowNs, areRequestsWaiting));
       memory.wakeIfFree();
       sweepLater();
     }

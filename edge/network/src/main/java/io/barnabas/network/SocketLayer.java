@@ -10,7 +10,11 @@ interface SocketLayer {
   SocketLayer PLAIN =
       new SocketLayer() {
         @Override
-        public void accept(Channel channel, FrameReader reader, ChannelHandler connection) {
+        public void accept(Channel channel, NettyConnection connection) {
+          install(channel, connection.reader(), connection);
+        }
+
+        private void install(Channel channel, FrameReader reader, ChannelHandler connection) {
           channel.config().setRecvByteBufAllocator(new ReadLoop(reader));
           channel.pipeline().addLast(connection);
         }
@@ -21,12 +25,12 @@ interface SocketLayer {
             InetSocketAddress address,
             FrameReader reader,
             ChannelHandler connection) {
-          accept(channel, reader, connection);
+          install(channel, reader, connection);
         }
       };
 
   /** Sets up a channel that a client opened. */
-  void accept(Channel channel, FrameReader reader, ChannelHandler connection);
+  void accept(Channel channel, NettyConnection connection);
 
   /** Sets up a channel that is to be connected to an address. */
   void connect(

@@ -1,37 +1,45 @@
 package io.barnabas.network;
 
 import io.barnabas.network.tls.TlsContext;
-import io.netty.channel.AdaptiveRecvByteBufAllocator;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandler;
+import io.netty.channel.WriteBufferWaterMark;
 import io.netty.handler.ssl.SslHandler;
 import java.net.InetSocketAddress;
 
 /** Encrypts what is between a socket and the frames of its connection. */
 record TlsLayer(TlsContext context) implements SocketLayer {
-  private static final int FIRST_READ_BYTES = 2 * 1024;
-  private static final int MAX_READ_BYTES = 128 * 1024;
+  /**
+   * What is encrypted takes memory, so no more is encrypted while a record waits for the socket.
+   */
+  private static final WriteBufferWaterMark ONE_RECORD =
+      new WriteBufferWaterMark(8 << 10, 16 << 10);
 
   @Override
-  public void accept(Channel channel, FrameReader reader, ChannelHandler connection) {
-    install(channel, context.accept(channel.alloc()), reader, connection);
+  public void accept(Channel channel, NettyConnection connection) {
+    channel.config().setWriteBufferWaterMark(ONE_RECORD);
+    TlsOutput output = new TlsOutput(connection::isResponseMemoryShort);
+    install(channel, context.accept(channel.alloc()), output, connection.reader(), connection);
   }
 
   @Override
   public void connect(
       Channel channel, InetSocketAddress address, FrameReader reader, ChannelHandler connection) {
-    install(channel, context.connect(channel.alloc(), address), reader, connection);
+    install(
+        channel,
+        context.connect(channel.alloc(), address),
+        new TlsOutput(() -> false),
+        reader,
+        connection);
   }
 
   private static void install(
-      Channel channel, SslHandler tls, FrameReader reader, ChannelHandler connection) {
-    channel
-        .config()
-        .setRecvByteBufAllocator(
-            new AdaptiveRecvByteBufAllocator(FIRST_READ_BYTES, FIRST_READ_BYTES, MAX_READ_BYTES)
-                .maxMessagesPerRead(ReadLoop.MAX_READS));
-    channel
-        .pipeline()
-        .addLast(tls, new TlsHandshake(), new TlsOutput(), new TlsInput(reader), connection);
+      Channel channel,
+      SslHandler tls,
+      TlsOutput output,
+      FrameReader reader,
+      ChannelHandler connection) {
+    channel.config().setRecvByteBufAllocator(new TlsReadLoop(reader));
+    channel.pipeline().addLast(tls, new TlsHandshake(), output, new TlsInput(reader), connection);
   }
 }

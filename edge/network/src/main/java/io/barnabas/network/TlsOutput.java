@@ -9,6 +9,7 @@ import io.netty.util.ReferenceCountUtil;
 import java.io.IOException;
 import java.nio.channels.ClosedChannelException;
 import java.util.ArrayDeque;
+import java.util.function.BooleanSupplier;
 
 /**
  * Holds back what is to be encrypted until the socket takes more, and brings files into memory
@@ -18,8 +19,19 @@ final class TlsOutput extends ChannelDuplexHandler {
   /** Encrypted and sent at once. */
   private static final int PIECE_BYTES = 128 * 1024;
 
+  private static final int RECORD_BYTES = 16 * 1024;
+
   private final ArrayDeque<Waiting> waiting = new ArrayDeque<>();
+  private final BooleanSupplier isMemoryShort;
   private boolean isSending;
+
+  TlsOutput(BooleanSupplier isMemoryShort) {
+    this.isMemoryShort = isMemoryShort;
+  }
+
+  private int pieceBytes() {
+    return isMemoryShort.getAsBoolean() ? RECORD_BYTES : PIECE_BYTES;
+  }
 
   private static final class Waiting {
     private final Object message;
@@ -35,6 +47,9 @@ final class TlsOutput extends ChannelDuplexHandler {
   @Override
   public void write(ChannelHandlerContext context, Object message, ChannelPromise promise) {
     waiting.add(new Waiting(message, promise));
+    if (!context.channel().isOpen()) {
+      failAll();
+    }
   }
 
   @Override
@@ -54,15 +69,14 @@ final class TlsOutput extends ChannelDuplexHandler {
       return;
     }
     isSending = true;
-    int unflushedBytes = 0;
-    while (!waiting.isEmpty() && context.channel().isWritable()) {
-      unflushedBytes += sendNext(context, waiting.element());
-      if (unflushedBytes >= PIECE_BYTES) {
-        context.flush();
-        unflushedBytes = 0;
+    do {
+      int unflushedBytes = 0;
+      int maxBytes = context.channel().isWritable() ? pieceBytes() : 0;
+      while (!waiting.isEmpty() && unflushedBytes < maxBytes) {
+        unflushedBytes += sendNext(context, waiting.element());
       }
-    }
-    context.flush();
+      context.flush();
+    } while (!waiting.isEmpty() && context.channel().isWritable());
     isSending = false;
   }
 
@@ -70,15 +84,20 @@ final class TlsOutput extends ChannelDuplexHandler {
     if (next.message instanceof FileSliceRegion region) {
       return sendPiece(context, next, region);
     }
+    ByteBuf message = (ByteBuf) next.message;
+    int bytes = Math.min(pieceBytes(), message.readableBytes());
+    if (bytes < message.readableBytes()) {
+      ChannelFuture _ = context.write(message.readRetainedSlice(bytes), context.voidPromise());
+      return bytes;
+    }
     waiting.remove();
-    int bytes = ((ByteBuf) next.message).readableBytes();
     ChannelFuture _ = context.write(next.message, next.promise);
     return bytes;
   }
 
   /** The system has the file in memory, by {@link ColdReads}. */
   private int sendPiece(ChannelHandlerContext context, Waiting next, FileSliceRegion region) {
-    int bytes = Math.min(PIECE_BYTES, (int) region.count() - next.sentBytes);
+    int bytes = Math.min(pieceBytes(), (int) region.count() - next.sentBytes);
     ByteBuf piece = context.alloc().directBuffer(bytes);
     try {
       region.read(piece, next.sentBytes, bytes);
@@ -104,11 +123,15 @@ final class TlsOutput extends ChannelDuplexHandler {
     given.promise.tryFailure(cause);
   }
 
+  /** The close future is told at once; channelInactive only in a later task. */
   @Override
-  public void channelInactive(ChannelHandlerContext context) {
+  public void handlerAdded(ChannelHandlerContext context) {
+    context.channel().closeFuture().addListener(_ -> failAll());
+  }
+
+  private void failAll() {
     for (Waiting next = waiting.poll(); next != null; next = waiting.poll()) {
       fail(next, new ClosedChannelException());
     }
-    context.fireChannelInactive();
   }
 }
