@@ -55,13 +55,35 @@ public record LogConfig(
    * @param timestampBeforeMaxMs {@code message.timestamp.before.max.ms}
    * @param timestampAfterMaxMs {@code message.timestamp.after.max.ms}
    * @param compressionType {@code compression.type}; null keeps the producer's
+   * @param compressionLevel of that codec, such as {@code compression.gzip.level}
+   * @param maxDecompressedBytes largest compressed record, {@code max.decompressed.message.bytes}
    */
   public record Messages(
       int maxBytes,
       TimestampType timestampType,
       long timestampBeforeMaxMs,
       long timestampAfterMaxMs,
-      @Nullable CompressionType compressionType) {}
+      @Nullable CompressionType compressionType,
+      int compressionLevel,
+      int maxDecompressedBytes) {
+
+    /** With the codec's default level, and records of any size. */
+    public Messages(
+        int maxBytes,
+        TimestampType timestampType,
+        long timestampBeforeMaxMs,
+        long timestampAfterMaxMs,
+        @Nullable CompressionType compressionType) {
+      this(
+          maxBytes,
+          timestampType,
+          timestampBeforeMaxMs,
+          timestampAfterMaxMs,
+          compressionType,
+          compressionType == null ? 0 : compressionType.defaultLevel(),
+          Integer.MAX_VALUE);
+    }
+  }
 
   /**
    * What is kept.

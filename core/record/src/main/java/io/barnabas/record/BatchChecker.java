@@ -48,18 +48,7 @@ public final class BatchChecker {
    * @throws InvalidBatchException also if the records come to more bytes than the limits allow
    */
   public static void deep(RecordBatch batch, RecordLimits limits) {
-    boolean producerSetTimestamps = batch.timestampType() == TimestampType.CREATE_TIME;
-    long expectedOffset = batch.baseOffset();
-    for (Record record : batch.records(limits.maxExpandedBytes())) {
-      require(record.offset() == expectedOffset, "the offsets of the records are not consecutive");
-      require(!limits.keyRequired() || record.key() != null, "a compacted topic takes no null key");
-      if (producerSetTimestamps && !limits.allowsTimestamp(record.timestampMs())) {
-        throw new InvalidBatchException(
-            Reason.INVALID_TIMESTAMP,
-            "the timestamp %d is out of bounds".formatted(record.timestampMs()));
-      }
-      expectedOffset++;
-    }
+    RecordValidator.validate(batch, limits).requireConsecutiveOffsets();
   }
 
   private static RecordBatch onlyBatch(ByteBuffer sent) {

@@ -1,6 +1,9 @@
 package io.barnabas.record;
 
+import static io.barnabas.record.InvalidBatchException.require;
+
 import java.nio.ByteBuffer;
+import java.util.BitSet;
 import java.util.List;
 import java.util.OptionalLong;
 
@@ -26,6 +29,38 @@ public final class CompactedBatch {
     deleteHorizonMs.ifPresent(builder::deleteHorizon);
     kept.forEach(builder::add);
     return builder.build();
+  }
+
+  /**
+   * As {@link #keeping(RecordBatch, List, OptionalLong)}, without holding a record in memory.
+   *
+   * @param records of the batch, before the first
+   * @param kept indexes in the batch, at least one
+   * @throws InvalidBatchException if the result is much larger than the batch: its producer may
+   *     have compressed with a far larger window
+   */
+  public static ByteBuffer keeping(
+      RecordBatch batch, RecordScanner records, BitSet kept, OptionalLong deleteHorizonMs) {
+    int first = kept.nextSetBit(0);
+    for (int i = 0; i <= first; i++) {
+      require(records.next(), "fewer records than are to be kept");
+    }
+    long baseOffset = batch.isLegacy() ? records.offset() : batch.baseOffset();
+    RecordBatchBuilder header =
+        copyHeader(batch, CompressionType.NONE, baseOffset, RecordBatch.NO_TIMESTAMP);
+    deleteHorizonMs.ifPresent(header::deleteHorizon);
+    CompressionType codec = batch.compression();
+    GrowingBuffer target = GrowingBuffer.forRewriting(batch.sizeBytes());
+    try (BatchRewriter rewriter =
+        new BatchRewriter(RecordBatch.at(header.build(), 0), codec, codec.defaultLevel(), target)) {
+      rewriter.add(records);
+      for (int i = first + 1; i < kept.length() && records.next(); i++) {
+        if (kept.get(i)) {
+          rewriter.add(records);
+        }
+      }
+      return rewriter.finish();
+    }
   }
 
   /** The batch without records: what is left of the last batch of a producer. */

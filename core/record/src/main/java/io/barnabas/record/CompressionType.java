@@ -131,7 +131,7 @@ public enum CompressionType {
     return plain.written();
   }
 
-  private Codec codec() {
+  Codec codec() {
     return switch (this) {
       case NONE -> throw new IllegalStateException("nothing to compress with");
       case GZIP -> new GzipCodec();

@@ -15,6 +15,7 @@ public final class GrowingBuffer extends OutputStream {
   public static final int UNBOUNDED = Integer.MAX_VALUE - 8;
 
   private static final int READ_STEP_BYTES = 4096;
+  private static final long MAX_REWRITE_GROWTH_BYTES = 16 << 20;
 
   private final int maxBytes;
   private ByteBuffer buffer;
@@ -26,6 +27,14 @@ public final class GrowingBuffer extends OutputStream {
   public GrowingBuffer(int initialBytes, int maxBytes) {
     this.maxBytes = maxBytes;
     this.buffer = ByteBuffer.allocate(Math.min(initialBytes, maxBytes));
+  }
+
+  /**
+   * For records of so many bytes in another format, or compressed anew: they may grow by 16 MiB.
+   */
+  public static GrowingBuffer forRewriting(int sizeBytes) {
+    int maxBytes = (int) Math.min(UNBOUNDED, sizeBytes + MAX_REWRITE_GROWTH_BYTES);
+    return new GrowingBuffer((int) Math.min(maxBytes, sizeBytes + sizeBytes / 64L), maxBytes);
   }
 
   /** The buffer to write to at its position, with room for the given number of bytes. */

@@ -2,6 +2,7 @@ package io.barnabas.record;
 
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.RefusedException;
+import java.util.List;
 
 /**
  * Refuses bytes that are not the record batch they claim to be, or one that a log must not take.
@@ -25,7 +26,16 @@ public final class InvalidBatchException extends RefusedException {
     UNSUPPORTED_FOR_MESSAGE_FORMAT
   }
 
+  /** One invalid record, by its index in the batch (KIP-467). */
+  public record RecordError(int batchIndex, String message) {}
+
   private final Reason reason;
+  private transient List<RecordError> recordErrors = List.of();
+
+  InvalidBatchException(Reason reason, List<RecordError> recordErrors) {
+    this(reason, recordErrors.getFirst().message());
+    this.recordErrors = List.copyOf(recordErrors);
+  }
 
   public InvalidBatchException(Reason reason, String message) {
     super(ErrorCode.valueOf(reason.name()), message);
@@ -47,5 +57,10 @@ public final class InvalidBatchException extends RefusedException {
   /** What kind of refusal this is. */
   public Reason reason() {
     return reason;
+  }
+
+  /** The records to blame; empty if it is the batch as a whole. */
+  public List<RecordError> recordErrors() {
+    return recordErrors;
   }
 }

@@ -279,6 +279,11 @@ public final class RecordBatch {
     while (records.next()) {
       maxTimestampMs = Math.max(maxTimestampMs, records.timestampMs());
     }
+    setMaxTimestamp(maxTimestampMs);
+  }
+
+  /** Changes the header of a v2 batch and renews the checksum. */
+  void setMaxTimestamp(long maxTimestampMs) {
     buffer.putLong(position + MAX_TIMESTAMP_OFFSET, maxTimestampMs);
     renewCrc();
   }
@@ -305,7 +310,17 @@ public final class RecordBatch {
     return new RecordCursor(this, compression().decompress(packedRecords(), maxExpandedBytes));
   }
 
-  private void requireV2() {
+  /**
+   * The same records in bounded memory. To be closed.
+   *
+   * @throws InvalidBatchException as {@link #records} does
+   */
+  public RecordScanner scan(long maxExpandedBytes) {
+    requireV2();
+    return new V2Scanner(this, maxExpandedBytes, Integer.MAX_VALUE);
+  }
+
+  void requireV2() {
     if (isLegacy()) {
       throw new InvalidBatchException(
           Reason.UNSUPPORTED_FOR_MESSAGE_FORMAT, "only the records of v2 batches are read here");

@@ -7,9 +7,20 @@ package io.barnabas.record;
  * @param minTimestampMs from {@code message.timestamp.before.max.ms}
  * @param maxTimestampMs from {@code message.timestamp.after.max.ms}
  * @param maxExpandedBytes what the records of a batch may come to when decompressed
+ * @param maxRecordBytes of one record in a compressed batch, {@code max.decompressed.message.bytes}
  */
 public record RecordLimits(
-    boolean keyRequired, long minTimestampMs, long maxTimestampMs, int maxExpandedBytes) {
+    boolean keyRequired,
+    long minTimestampMs,
+    long maxTimestampMs,
+    int maxExpandedBytes,
+    int maxRecordBytes) {
+
+  /** Limits without one for a single record. */
+  public RecordLimits(
+      boolean keyRequired, long minTimestampMs, long maxTimestampMs, int maxExpandedBytes) {
+    this(keyRequired, minTimestampMs, maxTimestampMs, maxExpandedBytes, Integer.MAX_VALUE);
+  }
 
   /** True for a timestamp within bounds, and for none at all, as in Kafka. */
   public boolean allowsTimestamp(long timestampMs) {

@@ -2,12 +2,15 @@ package io.barnabas.log.compaction;
 
 import io.barnabas.record.CompactedBatch;
 import io.barnabas.record.GrowingBuffer;
+import io.barnabas.record.InvalidBatchException;
 import io.barnabas.record.Record;
 import io.barnabas.record.RecordBatch;
-import io.barnabas.record.legacy.LegacyMessages;
+import io.barnabas.record.RecordScanner;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
@@ -16,15 +19,38 @@ import org.jspecify.annotations.Nullable;
  * whose time has not come (KIP-534). A tombstone's time begins when it is cleaned for the first
  * time; until then every older record of its key is gone.
  *
- * @param offsets the latest offsets of the keys; records above its end are not judged yet
- * @param last the batches that stay, if need be empty
+ * <p>A batch that cannot be decoded or rewritten stays as it is. So do all tombstones after it: it
+ * may hold an older value of their key, which some client can read.
  */
-record BatchRetention(
-    OffsetMap offsets,
-    FinishedTransactions transactions,
-    LastBatches last,
-    long nowMs,
-    long deleteRetentionMs) {
+final class BatchRetention {
+  private final OffsetMap offsets;
+  private final FinishedTransactions transactions;
+  private final LastBatches last;
+  private final long nowMs;
+  private final long deleteRetentionMs;
+  private @Nullable String firstSkipped;
+
+  /**
+   * @param offsets the latest offsets of the keys; records above its end are not judged yet
+   * @param last the batches that stay, if need be empty
+   */
+  BatchRetention(
+      OffsetMap offsets,
+      FinishedTransactions transactions,
+      LastBatches last,
+      long nowMs,
+      long deleteRetentionMs) {
+    this.offsets = offsets;
+    this.transactions = transactions;
+    this.last = last;
+    this.nowMs = nowMs;
+    this.deleteRetentionMs = deleteRetentionMs;
+  }
+
+  /** The first batch that could not be compacted, and why. */
+  Optional<String> firstSkipped() {
+    return Optional.ofNullable(firstSkipped);
+  }
 
   /**
    * The bytes that are to stand in place of a batch, null for none. To be asked for all batches
@@ -38,26 +64,43 @@ record BatchRetention(
     if (transactions.isAborted(batch)) {
       return withoutRecords(batch, batch.recordCount());
     }
-    if (batch.baseOffset() > offsets.latestOffset()) {
+    if (!batch.isLegacy() && batch.baseOffset() > offsets.latestOffset()) {
       return batch.bytes();
     }
-    List<Record> kept = new ArrayList<>();
-    int count = 0;
-    boolean hasTombstone = false;
-    for (Record record : records(batch)) {
-      count++;
-      if (retains(batch, record)) {
-        kept.add(record);
-        hasTombstone |= record.value() == null && record.offset() <= offsets.latestOffset();
+    try {
+      return retainRecords(batch);
+    } catch (InvalidBatchException e) {
+      if (firstSkipped == null) {
+        firstSkipped = "offset %d (%s)".formatted(batch.baseOffset(), e.getMessage());
       }
+      return batch.bytes();
     }
+  }
+
+  private @Nullable ByteBuffer retainRecords(RecordBatch batch) {
+    BitSet kept = new BitSet();
+    BitSet tombstones = new BitSet();
+    int count =
+        StoredRecords.forEach(
+            batch,
+            (record, index) -> {
+              if (retains(batch, record)) {
+                kept.set(index);
+                tombstones.set(
+                    index, record.valueBytes() < 0 && record.offset() <= offsets.latestOffset());
+              }
+            });
     if (kept.isEmpty()) {
       return withoutRecords(batch, count);
     }
-    boolean getsHorizon = hasTombstone && !batch.hasDeleteHorizon();
-    return kept.size() == count && !getsHorizon
-        ? batch.bytes()
-        : CompactedBatch.keeping(batch, kept, deleteHorizonMs(batch, hasTombstone));
+    boolean getsHorizon = !tombstones.isEmpty() && !batch.hasDeleteHorizon();
+    if (kept.cardinality() == count && !getsHorizon) {
+      return batch.bytes();
+    }
+    try (RecordScanner records = StoredRecords.scan(batch)) {
+      return CompactedBatch.keeping(
+          batch, records, kept, deleteHorizonMs(batch, !tombstones.isEmpty()));
+    }
   }
 
   /**
@@ -76,24 +119,17 @@ record BatchRetention(
       return batch.bytes();
     }
     List<Record> records = new ArrayList<>();
-    records(batch).forEach(records::add);
+    batch.records(GrowingBuffer.UNBOUNDED).forEach(records::add);
     return CompactedBatch.keeping(batch, records, deleteHorizonMs(batch, true));
   }
 
-  private static Iterable<Record> records(RecordBatch batch) {
-    return batch.magic() == RecordBatch.MAGIC_V2
-        ? batch.records(GrowingBuffer.UNBOUNDED)
-        : LegacyMessages.read(batch, GrowingBuffer.UNBOUNDED);
-  }
-
-  private boolean retains(RecordBatch batch, Record record) {
-    ByteBuffer key = record.key();
+  private boolean retains(RecordBatch batch, RecordScanner record) {
     if (record.offset() > offsets.latestOffset()) {
       return true;
     }
     // Without a key, a record is from a time before the topic was compacted: Kafka drops it too.
-    boolean isLatest = key != null && record.offset() >= offsets.find(key);
-    return isLatest && (record.value() != null || !isDue(batch));
+    boolean isLatest = record.keyBytes() >= 0 && record.offset() >= offsets.find(record);
+    return isLatest && (record.valueBytes() >= 0 || !isDue(batch) || firstSkipped != null);
   }
 
   private boolean isDue(RecordBatch batch) {

@@ -129,7 +129,14 @@ public final class LogCleaner {
     for (List<Segment> group : plan.groups(endOffset, state.config().segments().bytes())) {
       done = done.thenCompose(_ -> rewrite(group, retention, slices));
     }
-    return done;
+    return done.thenRun(() -> retention.firstSkipped().ifPresent(this::warnOfSkipped));
+  }
+
+  private void warnOfSkipped(String batch) {
+    LOG.warn(
+        "{}: the batch at {} cannot be compacted. It is kept, and so are all later tombstones",
+        state.identity().topicPartition(),
+        batch);
   }
 
   private CompletionStage<Void> rewrite(

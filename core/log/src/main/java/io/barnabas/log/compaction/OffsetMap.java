@@ -1,5 +1,6 @@
 package io.barnabas.log.compaction;
 
+import io.barnabas.record.RecordScanner;
 import java.nio.ByteBuffer;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
@@ -58,7 +59,15 @@ final class OffsetMap {
 
   /** Notes that a key is at an offset above all before; false if it is new and there is no room. */
   boolean put(ByteBuffer key, long offset) {
-    int slot = slotOf(key);
+    return putAt(slotOf(key), offset);
+  }
+
+  /** Likewise for a scanner's current record. */
+  boolean put(RecordScanner record) {
+    return putAt(slotOf(record), record.offset());
+  }
+
+  private boolean putAt(int slot, long offset) {
     if (table[slot + 2] == NONE) {
       if (entries == maxEntries) {
         return false;
@@ -75,6 +84,10 @@ final class OffsetMap {
   /** The latest offset of a key, or {@link #NONE}. */
   long find(ByteBuffer key) {
     return table[slotOf(key) + 2];
+  }
+
+  long find(RecordScanner record) {
+    return table[slotOf(record) + 2];
   }
 
   /** What is not above it has been looked at; {@link #NONE} if nothing has. */
@@ -98,6 +111,16 @@ final class OffsetMap {
   private int slotOf(ByteBuffer key) {
     digest.update(salt);
     digest.update(key.duplicate());
+    return slotOfDigest();
+  }
+
+  private int slotOf(RecordScanner record) {
+    digest.update(salt);
+    record.copyKey(digest::update);
+    return slotOfDigest();
+  }
+
+  private int slotOfDigest() {
     ByteBuffer hash = ByteBuffer.wrap(digest.digest());
     high = hash.getLong();
     low = hash.getLong();

@@ -1,12 +1,9 @@
 package io.barnabas.log.compaction;
 
 import io.barnabas.environment.Volume;
-import io.barnabas.record.GrowingBuffer;
-import io.barnabas.record.Record;
 import io.barnabas.record.RecordBatch;
-import io.barnabas.record.legacy.LegacyMessages;
+import io.barnabas.record.RecordScanner;
 import java.io.IOException;
-import java.nio.ByteBuffer;
 
 /** Reads the dirty part of a log for the latest offset of each key, until the map is full. */
 final class OffsetMapping implements CleaningStep {
@@ -39,7 +36,8 @@ final class OffsetMapping implements CleaningStep {
       return true;
     }
     boolean counts = !batch.isControl() && !transactions.isAborted(batch);
-    if (counts && !noteRecords(batch)) {
+    // A record that consumers cannot read must not replace one that they can.
+    if (counts && StoredRecords.areValid(batch) && !noteRecords(batch)) {
       full = true;
       return false;
     }
@@ -48,14 +46,11 @@ final class OffsetMapping implements CleaningStep {
   }
 
   private boolean noteRecords(RecordBatch batch) {
-    Iterable<Record> records =
-        batch.magic() == RecordBatch.MAGIC_V2
-            ? batch.records(GrowingBuffer.UNBOUNDED)
-            : LegacyMessages.read(batch, GrowingBuffer.UNBOUNDED);
-    for (Record record : records) {
-      ByteBuffer key = record.key();
-      if (key != null && record.offset() >= fromOffset && !map.put(key, record.offset())) {
-        return false;
+    try (RecordScanner record = StoredRecords.scan(batch)) {
+      while (record.next()) {
+        if (record.keyBytes() >= 0 && record.offset() >= fromOffset && !map.put(record)) {
+          return false;
+        }
       }
     }
     return true;

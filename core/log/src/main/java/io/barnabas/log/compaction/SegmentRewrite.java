@@ -12,8 +12,6 @@ import io.barnabas.record.RecordBatch;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,6 +21,8 @@ import org.jspecify.annotations.Nullable;
  * ends.
  */
 final class SegmentRewrite implements CleaningStep {
+  private static final int WRITE_BYTES = 64 << 10;
+
   private final CleaningSource source;
   private final BatchRetention retention;
   private final SwapFiles files;
@@ -69,16 +69,13 @@ final class SegmentRewrite implements CleaningStep {
   }
 
   private long copy(Volume volume, int aboutBytes) throws IOException {
-    List<ByteBuffer> retained = new ArrayList<>();
-    long read = source.read(volume, aboutBytes, batch -> retain(batch, retained));
+    long startBytes = sizeBytes;
+    ByteBuffer pending = ByteBuffer.allocate(Math.min(aboutBytes, WRITE_BYTES));
     try (VolumeFile log = openLog(volume)) {
-      long position = sizeBytes;
-      for (ByteBuffer bytes : retained) {
-        note(RecordBatch.at(bytes, 0));
-      }
-      log.write(position, retained.toArray(ByteBuffer[]::new));
+      long read = source.read(volume, aboutBytes, batch -> retain(batch, log, pending));
+      log.write(sizeBytes - pending.position(), pending.flip());
+      return read + sizeBytes - startBytes;
     }
-    return read + retained.stream().mapToLong(ByteBuffer::limit).sum();
   }
 
   private VolumeFile openLog(Volume volume) throws IOException {
@@ -87,13 +84,21 @@ final class SegmentRewrite implements CleaningStep {
     return log;
   }
 
-  private boolean retain(RecordBatch batch, List<ByteBuffer> retained) {
+  /** Small batches are gathered; a large one is written from where it is. */
+  private boolean retain(RecordBatch batch, VolumeFile log, ByteBuffer pending) throws IOException {
     ByteBuffer bytes = retention.retain(batch);
     if (bytes == null) {
       lastDropped = CompactedBatch.emptied(batch);
+      return true;
+    }
+    lastDropped = null;
+    long position = sizeBytes - pending.position();
+    note(RecordBatch.at(bytes, 0));
+    if (bytes.remaining() <= pending.remaining()) {
+      pending.put(bytes);
     } else {
-      lastDropped = null;
-      retained.add(ByteBuffer.allocate(bytes.remaining()).put(bytes).flip());
+      log.write(position, pending.flip(), bytes);
+      pending.clear();
     }
     return true;
   }

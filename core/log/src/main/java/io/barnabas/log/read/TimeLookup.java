@@ -3,6 +3,7 @@ package io.barnabas.log.read;
 import io.barnabas.environment.Volume;
 import io.barnabas.environment.Volume.OpenMode;
 import io.barnabas.environment.VolumeFile;
+import io.barnabas.log.MalformedFileException;
 import io.barnabas.log.TimestampedOffset;
 import io.barnabas.log.segment.BatchLocator;
 import io.barnabas.log.segment.BatchScanner;
@@ -11,9 +12,12 @@ import io.barnabas.log.segment.Segment;
 import io.barnabas.log.segment.SegmentIndex;
 import io.barnabas.log.segment.SegmentInspection;
 import io.barnabas.log.segment.SegmentPaths;
-import io.barnabas.record.Record;
+import io.barnabas.record.InvalidBatchException;
 import io.barnabas.record.RecordBatch;
+import io.barnabas.record.RecordScanner;
+import io.barnabas.record.legacy.LegacyMessages;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 
@@ -24,7 +28,6 @@ import java.util.Optional;
  * @param firstOffset no record before it counts
  */
 public record TimeLookup(List<Candidate> candidates, long firstOffset) {
-  private static final int MAX_EXPANDED_BYTES = 256 << 20;
 
   /**
    * One segment.
@@ -92,7 +95,7 @@ public record TimeLookup(List<Candidate> candidates, long firstOffset) {
       BatchScanner scanner = new BatchScanner(log, start, candidate.fileBytes());
       for (RecordBatch batch = scanner.next(); batch != null; batch = scanner.next()) {
         if (batch.maxTimestamp() >= timestampMs && batch.lastOffset() >= firstOffset) {
-          Optional<TimestampedOffset> found = search(scanner.whole(), timestampMs);
+          Optional<TimestampedOffset> found = search(log.path(), scanner.whole(), timestampMs);
           if (found.isPresent()) {
             return found;
           }
@@ -113,16 +116,23 @@ public record TimeLookup(List<Candidate> candidates, long firstOffset) {
         .startFor(offset, candidate.maxOffsetEntries());
   }
 
-  private Optional<TimestampedOffset> search(RecordBatch batch, long timestampMs) {
+  private Optional<TimestampedOffset> search(Path file, RecordBatch batch, long timestampMs)
+      throws IOException {
     int epoch = batch.partitionLeaderEpoch();
-    if (batch.magic() < RecordBatch.MAGIC_V2) {
-      return Optional.of(new TimestampedOffset(batch.maxTimestamp(), batch.baseOffset(), epoch));
+    if (!batch.isCrcValid()) {
+      throw new MalformedFileException(file, "the checksum of " + batch + " does not match");
     }
-    for (Record record : batch.records(MAX_EXPANDED_BYTES)) {
-      if (record.timestampMs() >= timestampMs && record.offset() >= firstOffset) {
-        return Optional.of(new TimestampedOffset(record.timestampMs(), record.offset(), epoch));
+    try (RecordScanner record = LegacyMessages.scanAnyFormat(batch, Long.MAX_VALUE)) {
+      while (record.next()) {
+        if (record.timestampMs() >= timestampMs && record.offset() >= firstOffset) {
+          return Optional.of(new TimestampedOffset(record.timestampMs(), record.offset(), epoch));
+        }
       }
+      return Optional.empty();
+    } catch (InvalidBatchException e) {
+      // Stored without validation. Its start is the answer that skips no record.
+      long offset = Math.max(firstOffset, batch.baseOffset());
+      return Optional.of(new TimestampedOffset(batch.maxTimestamp(), offset, epoch));
     }
-    return Optional.empty();
   }
 }

@@ -5,22 +5,20 @@ import io.barnabas.record.BatchChecker;
 import io.barnabas.record.CompressionType;
 import io.barnabas.record.InvalidBatchException;
 import io.barnabas.record.InvalidBatchException.Reason;
-import io.barnabas.record.Recompression;
 import io.barnabas.record.RecordBatch;
 import io.barnabas.record.RecordBatches;
 import io.barnabas.record.RecordLimits;
+import io.barnabas.record.RecordValidator;
 import io.barnabas.record.TimestampType;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 
-/**
- * Checks by header and checksum whether a topic takes what a client sends. Records are decoded only
- * where the topic asks for it: compacted topics, and those that have a codec of their own.
- */
+/** Checks whether a topic takes what a client sends: header, checksum and every record. */
 final class AppendCheck {
-  /** Records may come to this many times the largest batch when they are decompressed. */
-  private static final int MAX_EXPANSION = 64;
+  /** Bounds the time that one batch takes to decompress; memory does not depend on it. */
+  private static final int MAX_EXPANDED_BYTES = 1 << 30;
 
   private final LogConfig config;
   private final RecordLimits limits;
@@ -29,12 +27,14 @@ final class AppendCheck {
   AppendCheck(LogConfig config, long nowMs) {
     this.config = config;
     LogConfig.Messages messages = config.messages();
+    boolean keepsTime = messages.timestampType() == TimestampType.CREATE_TIME;
     limits =
         new RecordLimits(
             config.retention().compact(),
-            saturatedSubtract(nowMs, messages.timestampBeforeMaxMs()),
-            saturatedAdd(nowMs, messages.timestampAfterMaxMs()),
-            (int) Math.min(Integer.MAX_VALUE, (long) messages.maxBytes() * MAX_EXPANSION));
+            keepsTime ? nowMs - messages.timestampBeforeMaxMs() : Long.MIN_VALUE,
+            keepsTime ? saturatedAdd(nowMs, messages.timestampAfterMaxMs()) : Long.MAX_VALUE,
+            MAX_EXPANDED_BYTES,
+            messages.maxDecompressedBytes());
   }
 
   /**
@@ -56,33 +56,12 @@ final class AppendCheck {
   }
 
   private ByteBuffer checkOne(ByteBuffer bytes) {
-    RecordBatch batch = BatchChecker.checkProduced(bytes, config.messages().maxBytes());
-    boolean keepsTime = config.messages().timestampType() == TimestampType.CREATE_TIME;
-    if (keepsTime && batch.maxTimestamp() == RecordBatch.NO_TIMESTAMP) {
-      // sarama 1.22 leaves it unset; a look-up by time would pass over the batch.
-      batch.assignMaxTimestamp(limits.maxExpandedBytes());
-    }
-    if (keepsTime && !allowsTimestamps(batch)) {
-      throw new InvalidBatchException(Reason.INVALID_TIMESTAMP, "timestamps are out of bounds");
-    }
-    CompressionType codec = config.messages().compressionType();
-    boolean keepsCodec = codec == null || codec == batch.compression();
-    if (limits.keyRequired() || !keepsCodec) {
-      BatchChecker.deep(batch, keepsTime ? limits : limitsOfKeysOnly());
-    }
-    return codec == null || keepsCodec
-        ? bytes
-        : Recompression.recompress(batch, codec, codec.defaultLevel(), limits.maxExpandedBytes());
-  }
-
-  private boolean allowsTimestamps(RecordBatch batch) {
-    return limits.allowsTimestamp(batch.baseTimestamp())
-        && limits.allowsTimestamp(batch.maxTimestamp());
-  }
-
-  private RecordLimits limitsOfKeysOnly() {
-    return new RecordLimits(
-        limits.keyRequired(), Long.MIN_VALUE, Long.MAX_VALUE, limits.maxExpandedBytes());
+    LogConfig.Messages messages = config.messages();
+    RecordBatch batch = BatchChecker.checkProduced(bytes, messages.maxBytes());
+    CompressionType codec =
+        Objects.requireNonNullElse(messages.compressionType(), batch.compression());
+    return RecordValidator.validate(batch, limits)
+        .corrected(codec, messages.compressionLevel(), messages.maxBytes());
   }
 
   private static ByteBuffer join(List<ByteBuffer> parts) {
@@ -99,10 +78,5 @@ final class AppendCheck {
 
   private static long saturatedAdd(long nowMs, long ms) {
     return ms > Long.MAX_VALUE - nowMs ? Long.MAX_VALUE : nowMs + ms;
-  }
-
-  /** The times before 1970 are all the same here. */
-  private static long saturatedSubtract(long nowMs, long ms) {
-    return ms >= nowMs ? 0 : nowMs - ms;
   }
 }

@@ -15,4 +15,9 @@ public interface Codec {
    * Malformed input makes this or the stream throw an {@link IOException}.
    */
   InputStream decompressing(ByteBuffer packed) throws IOException;
+
+  /** As {@link #decompressing}, in memory that does not grow with the content. */
+  default InputStream streaming(ByteBuffer packed) throws IOException {
+    return decompressing(packed);
+  }
 }

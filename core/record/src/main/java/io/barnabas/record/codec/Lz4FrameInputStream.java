@@ -25,6 +25,7 @@ final class Lz4FrameInputStream extends BlockInputStream {
   private static final int VERSION_1_INDEPENDENT_BLOCKS = 0x60;
   private static final int BLOCK_CHECKSUM_FLAG = 0x10;
   private static final int CONTENT_SIZE_FLAG = 0x08;
+  private static final int CONTENT_CHECKSUM_FLAG = 0x04;
   private static final int MIN_BLOCK_SIZE_ID = 4;
 
   /** A byte of LZ4 lengthens a match by 255 at most. */
@@ -34,15 +35,21 @@ final class Lz4FrameInputStream extends BlockInputStream {
   private final XXHash32 hash = XXHashFactory.fastestInstance().hash32();
   private final int flags;
   private final int maxBlockBytes;
+  private ByteBuffer plain = ByteBuffer.allocate(0);
   private boolean ended;
 
   Lz4FrameInputStream(ByteBuffer frame) throws IOException {
     packed = frame.slice().order(ByteOrder.LITTLE_ENDIAN);
     require(packed.remaining() >= MIN_HEADER_BYTES && packed.getInt() == MAGIC, "no header");
     flags = packed.get();
-    require((flags & FIXED_FLAGS_MASK) == VERSION_1_INDEPENDENT_BLOCKS, "an unsupported kind");
-    int blockSizeId = packed.get() >> 4;
-    require(blockSizeId >= MIN_BLOCK_SIZE_ID, "an unknown block size");
+    require(
+        (flags & FIXED_FLAGS_MASK) == VERSION_1_INDEPENDENT_BLOCKS,
+        "linked blocks, a dictionary or an unknown version");
+    int descriptor = packed.get();
+    int blockSizeId = descriptor >> 4;
+    require(
+        blockSizeId >= MIN_BLOCK_SIZE_ID && descriptor == blockSizeId << 4,
+        "an unknown block size");
     maxBlockBytes = 1 << (8 + 2 * blockSizeId);
     if ((flags & CONTENT_SIZE_FLAG) != 0) {
       take(Long.BYTES);
@@ -53,12 +60,16 @@ final class Lz4FrameInputStream extends BlockInputStream {
 
   @Override
   @Nullable ByteBuffer nextBlock() throws IOException {
-    int sizeField = ended ? 0 : takeInt();
-    if (sizeField == 0) {
-      ended = true;
+    if (ended) {
       return null;
     }
+    int sizeField = takeInt();
     int sizeBytes = sizeField & Integer.MAX_VALUE;
+    if (sizeBytes == 0) {
+      ended = true;
+      take((flags & CONTENT_CHECKSUM_FLAG) == 0 ? 0 : Integer.BYTES);
+      return null;
+    }
     require(sizeBytes <= maxBlockBytes, "a block larger than it says");
     ByteBuffer block = take(sizeBytes);
     if ((flags & BLOCK_CHECKSUM_FLAG) != 0) {
@@ -70,7 +81,7 @@ final class Lz4FrameInputStream extends BlockInputStream {
 
   private ByteBuffer decompress(ByteBuffer block) throws IOException {
     int largest = (int) Math.min(maxBlockBytes, block.limit() * MAX_EXPANSION);
-    ByteBuffer plain = ByteBuffer.allocate(largest);
+    plain = plain.capacity() < largest ? ByteBuffer.allocate(largest) : plain.clear();
     try {
       int plainBytes =
           LZ4Factory.fastestInstance()

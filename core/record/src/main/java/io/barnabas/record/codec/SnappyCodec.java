@@ -15,6 +15,11 @@ public final class SnappyCodec implements Codec {
 
   @Override
   public InputStream decompressing(ByteBuffer packed) throws IOException {
-    return new SnappyFramesInputStream(packed);
+    return new SnappyFramesInputStream(packed, Integer.MAX_VALUE);
+  }
+
+  @Override
+  public InputStream streaming(ByteBuffer packed) throws IOException {
+    return new SnappyFramesInputStream(packed, LargeSnappyBlock.HISTORY_BYTES);
   }
 }

@@ -1,6 +1,8 @@
 package io.barnabas.record.codec;
 
+import io.barnabas.protocol.primitive.Varint;
 import java.io.IOException;
+import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 import org.xerial.snappy.Snappy;
@@ -19,21 +21,42 @@ final class SnappyFramesInputStream extends BlockInputStream {
 
   private final ByteBuffer packed;
   private final boolean bare;
+  private final int maxWholeBytes;
+  private @Nullable LargeSnappyBlock large;
+  private byte[] input = new byte[0];
+  private byte[] plain = new byte[0];
 
-  SnappyFramesInputStream(ByteBuffer packed) {
+  /**
+   * @param maxWholeBytes larger blocks are decompressed piece by piece
+   */
+  SnappyFramesInputStream(ByteBuffer packed, int maxWholeBytes) throws IOException {
     this.packed = packed.slice();
-    this.bare = this.packed.remaining() < HEADER_BYTES || this.packed.getLong(0) != MAGIC;
-    if (!bare) {
-      this.packed.position(HEADER_BYTES);
+    this.maxWholeBytes = maxWholeBytes;
+    this.bare = !skipHeaders(this.packed);
+  }
+
+  /** Streams may be concatenated, each with its header. snappy-java ignores the first version. */
+  private static boolean skipHeaders(ByteBuffer in) throws IOException {
+    int start = in.position();
+    while (in.remaining() >= HEADER_BYTES && in.getLong(in.position()) == MAGIC) {
+      if (in.position() > 0 && in.getInt(in.position() + Long.BYTES) < 1) {
+        throw new IOException("a snappy stream of an unknown version");
+      }
+      in.position(in.position() + HEADER_BYTES);
     }
+    return in.position() > start;
   }
 
   @Override
   @Nullable ByteBuffer nextBlock() throws IOException {
+    if (large != null && large.hasMore()) {
+      return large.nextPiece();
+    }
+    skipHeaders(packed);
     return packed.hasRemaining() ? decompress(nextPackedBlock()) : null;
   }
 
-  private byte[] nextPackedBlock() throws IOException {
+  private ByteBuffer nextPackedBlock() throws IOException {
     int sizeBytes = packed.remaining();
     if (!bare) {
       sizeBytes = sizeBytes < Integer.BYTES ? -1 : packed.getInt();
@@ -41,18 +64,32 @@ final class SnappyFramesInputStream extends BlockInputStream {
     if (sizeBytes <= 0 || sizeBytes > packed.remaining()) {
       throw new IOException("a snappy block of a size that cannot be");
     }
-    byte[] bytes = new byte[sizeBytes];
-    packed.get(bytes);
-    return bytes;
+    ByteBuffer block = packed.slice(packed.position(), sizeBytes);
+    packed.position(packed.position() + sizeBytes);
+    return block;
   }
 
-  private static ByteBuffer decompress(byte[] bytes) throws IOException {
-    int plainBytes = Snappy.uncompressedLength(bytes);
-    if (plainBytes < 0 || plainBytes > (long) bytes.length * MAX_EXPANSION) {
+  private ByteBuffer decompress(ByteBuffer block) throws IOException {
+    int plainBytes = readLength(block);
+    int sizeBytes = block.limit();
+    if (plainBytes < 0 || plainBytes > (long) sizeBytes * MAX_EXPANSION) {
       throw new IOException("a snappy block claims to be larger than it can be");
     }
-    byte[] plain = new byte[plainBytes];
-    Snappy.uncompress(bytes, 0, bytes.length, plain, 0);
-    return ByteBuffer.wrap(plain);
+    if (Math.max(plainBytes, sizeBytes) > maxWholeBytes) {
+      large = new LargeSnappyBlock(block, plainBytes);
+      return large.nextPiece();
+    }
+    input = input.length < sizeBytes ? new byte[sizeBytes] : input;
+    plain = plain.length < plainBytes ? new byte[plainBytes] : plain;
+    block.get(0, input, 0, sizeBytes);
+    return ByteBuffer.wrap(plain, 0, Snappy.uncompress(input, 0, sizeBytes, plain, 0));
+  }
+
+  private static int readLength(ByteBuffer block) throws IOException {
+    try {
+      return Varint.readUnsigned(block);
+    } catch (BufferUnderflowException | IllegalArgumentException e) {
+      throw new IOException("a snappy block without a length", e);
+    }
   }
 }

@@ -4,19 +4,22 @@ import io.barnabas.record.CompressionType;
 import io.barnabas.record.GrowingBuffer;
 import io.barnabas.record.InvalidBatchException;
 import io.barnabas.record.InvalidBatchException.Reason;
-import io.barnabas.record.Record;
 import io.barnabas.record.RecordBatch;
 import io.barnabas.record.RecordBatches;
+import io.barnabas.record.RecordScanner;
 import io.barnabas.record.TimestampType;
 import java.nio.ByteBuffer;
-import java.util.ArrayList;
-import java.util.List;
 
 /**
  * Turns what the log holds into what a consumer of an old format understands. Offsets stay as they
  * are, so there may be gaps; headers, producers and control batches are dropped.
  */
 public final class DownConversion {
+  /**
+   * Tiny compressed records grow many times over: beyond this the rest is left to the next fetch.
+   */
+  private static final long MAX_GROWTH_BYTES = 8 << 20;
+
   private final byte magic;
   private final int maxBytes;
   private final int maxExpandedBytes;
@@ -27,7 +30,7 @@ public final class DownConversion {
    * @param messages in the old format, from position 0 to the limit; may be empty
    * @param isEmpty true if none of the batches had anything for the consumer, who is stuck unless
    *     the read goes on at {@code nextOffset}
-   * @param nextOffset the offset after the last batch that was looked at
+   * @param nextOffset the offset after the last batch or record that was looked at
    */
   public record Converted(ByteBuffer messages, boolean isEmpty, long nextOffset) {}
 
@@ -57,56 +60,49 @@ public final class DownConversion {
    *     zstd, which no old format has
    */
   public Converted convert(ByteBuffer batches, long fromOffset) {
-    GrowingBuffer out = new GrowingBuffer(batches.remaining(), GrowingBuffer.UNBOUNDED);
+    GrowingBuffer out = GrowingBuffer.forRewriting(batches.remaining());
+    long fullBytes = batches.remaining() + MAX_GROWTH_BYTES;
     long nextOffset = fromOffset;
     for (RecordBatch batch : RecordBatches.withPartialTail(batches)) {
       boolean hasMessages = out.sizeBytes() > 0;
-      if (hasMessages && (out.sizeBytes() >= maxBytes || isZstd(batch))) {
+      if (hasMessages && (out.sizeBytes() >= Math.min(maxBytes, fullBytes) || isZstd(batch))) {
         break;
       }
-      convert(batch, fromOffset, out);
-      nextOffset = Math.max(nextOffset, batch.nextOffset());
+      nextOffset = Math.max(nextOffset, convert(batch, fromOffset, out, fullBytes));
     }
     return new Converted(out.written(), out.sizeBytes() == 0, nextOffset);
   }
 
-  private void convert(RecordBatch batch, long fromOffset, GrowingBuffer out) {
+  /** Returns the offset at which to go on. */
+  private long convert(RecordBatch batch, long fromOffset, GrowingBuffer out, long fullBytes) {
     if (batch.isControl() || batch.lastOffset() < fromOffset) {
-      return;
+      return batch.nextOffset();
     }
     if (batch.magic() <= magic) {
       out.write(batch.bytes());
-      return;
+      return batch.nextOffset();
     }
-    List<Record> records = recordsFrom(batch, fromOffset);
-    if (records.isEmpty()) {
-      return;
-    }
-    LegacyMessageWriter writer = new LegacyMessageWriter(magic, out);
-    boolean appendTime = batch.timestampType() == TimestampType.LOG_APPEND_TIME;
-    if (batch.isCompressed()) {
-      writer.writeCompressed(records, appendTime, batch.compression());
-    } else {
-      writer.writePlain(records, appendTime);
-    }
-  }
-
-  private List<Record> recordsFrom(RecordBatch batch, long fromOffset) {
     if (isZstd(batch)) {
       throw new InvalidBatchException(
           Reason.UNSUPPORTED_COMPRESSION_TYPE, "the old message formats have no zstd");
     }
-    Iterable<Record> all =
-        batch.magic() == RecordBatch.MAGIC_V2
-            ? batch.records(maxExpandedBytes)
-            : LegacyMessages.read(batch, maxExpandedBytes);
-    List<Record> records = new ArrayList<>();
-    for (Record record : all) {
-      if (record.offset() >= fromOffset) {
-        records.add(record);
+    boolean appendTime = batch.timestampType() == TimestampType.LOG_APPEND_TIME;
+    LegacyMessageWriter writer = new LegacyMessageWriter(magic, appendTime, out, fullBytes);
+    try (RecordScanner records = LegacyMessages.scanAnyFormat(batch, maxExpandedBytes)) {
+      if (seek(records, fromOffset)) {
+        writer.write(records, batch.compression());
       }
     }
-    return records;
+    return out.sizeBytes() < fullBytes ? batch.nextOffset() : writer.lastOffset() + 1;
+  }
+
+  private static boolean seek(RecordScanner records, long offset) {
+    while (records.next()) {
+      if (records.offset() >= offset) {
+        return true;
+      }
+    }
+    return false;
   }
 
   private static boolean isZstd(RecordBatch batch) {

@@ -2,94 +2,96 @@ package io.barnabas.record.legacy;
 
 import io.barnabas.record.CompressionType;
 import io.barnabas.record.GrowingBuffer;
-import io.barnabas.record.Record;
 import io.barnabas.record.RecordBatch;
+import io.barnabas.record.RecordOutput;
+import io.barnabas.record.RecordScanner;
 import java.nio.ByteBuffer;
-import java.util.List;
+import java.util.function.Consumer;
 import java.util.zip.CRC32;
-import org.jspecify.annotations.Nullable;
 
-/** Writes records as messages of one of the old formats; headers are dropped. */
+/** Streams the records of one batch into messages of an old format; headers are dropped. */
 final class LegacyMessageWriter {
   private final byte magic;
+  private final int timestampFlag;
   private final GrowingBuffer out;
+  private final long fullBytes;
+  private final CRC32 crc = new CRC32();
+  private final Consumer<ByteBuffer> checksum = crc::update;
+  private final ByteBuffer fields = ByteBuffer.allocate(2 + Long.BYTES + Integer.BYTES);
+  private long lastOffset;
+  private long maxTimestampMs = RecordBatch.NO_TIMESTAMP;
 
-  LegacyMessageWriter(byte magic, GrowingBuffer out) {
+  /**
+   * @param appendTime whether the leader set the timestamps; only v1 can say so
+   * @param fullBytes no further record is written once the output has this size
+   */
+  LegacyMessageWriter(byte magic, boolean appendTime, GrowingBuffer out, long fullBytes) {
+    this.fullBytes = fullBytes;
     this.magic = magic;
+    this.timestampFlag =
+        appendTime && magic == LegacyLayout.MAGIC_V1 ? LegacyLayout.LOG_APPEND_TIME_FLAG : 0;
     this.out = out;
   }
 
-  /**
-   * Writes each record as a message of its own.
-   *
-   * @param appendTime whether the leader set the timestamps; only v1 can say so
-   */
-  void writePlain(List<Record> records, boolean appendTime) {
-    for (Record r : records) {
-      write(timestampFlag(appendTime), r.offset(), r.timestampMs(), r.key(), r.value());
+  /** Writes the scanner's current record and those that follow; in one wrapper if compressed. */
+  void write(RecordScanner records, CompressionType compression) {
+    if (compression == CompressionType.NONE) {
+      writeMessages(records, 0, out::write);
+      return;
     }
-  }
-
-  /** Writes the records, of which there must be one, into one compressed wrapper. */
-  void writeCompressed(List<Record> records, boolean appendTime, CompressionType compression) {
-    long base = magic == LegacyLayout.MAGIC_V0 ? 0 : records.getFirst().offset();
-    GrowingBuffer inner = new GrowingBuffer(0, GrowingBuffer.UNBOUNDED);
-    LegacyMessageWriter innerWriter = new LegacyMessageWriter(magic, inner);
-    long maxTimestampMs = RecordBatch.NO_TIMESTAMP;
-    for (Record r : records) {
-      innerWriter.write(
-          timestampFlag(appendTime), r.offset() - base, r.timestampMs(), r.key(), r.value());
-      maxTimestampMs = Math.max(maxTimestampMs, r.timestampMs());
+    int start = out.sizeBytes();
+    out.write(ByteBuffer.allocate(RecordBatch.minSizeBytes(magic)));
+    try (RecordOutput packed = new RecordOutput(compression, compression.defaultLevel(), out)) {
+      writeMessages(records, magic == LegacyLayout.MAGIC_V0 ? 0 : records.offset(), packed);
     }
-    int attributes = compression.id() | timestampFlag(appendTime);
-    ByteBuffer packed = compress(inner.written(), compression);
-    write(attributes, records.getLast().offset(), maxTimestampMs, null, packed);
+    completeWrapper(out.written().position(start).slice(), compression);
   }
 
-  private ByteBuffer compress(ByteBuffer messages, CompressionType compression) {
-    GrowingBuffer packed = new GrowingBuffer(0, GrowingBuffer.UNBOUNDED);
-    compression.compress(messages, compression.defaultLevel(), packed);
-    ByteBuffer frame = packed.written();
-    if (compression == CompressionType.LZ4 && magic == LegacyLayout.MAGIC_V0) {
-      Lz4V0Frame.breakChecksum(frame);
-    }
-    return frame;
+  /** The offset of the last record written. */
+  long lastOffset() {
+    return lastOffset;
   }
 
-  private int timestampFlag(boolean appendTime) {
-    return appendTime && magic == LegacyLayout.MAGIC_V1 ? LegacyLayout.LOG_APPEND_TIME_FLAG : 0;
+  private void writeMessages(RecordScanner record, long baseOffset, Consumer<ByteBuffer> sink) {
+    int overheadBytes = RecordBatch.minSizeBytes(magic) - RecordBatch.LOG_OVERHEAD_BYTES;
+    do {
+      lastOffset = record.offset();
+      maxTimestampMs = Math.max(maxTimestampMs, record.timestampMs());
+      crc.reset();
+      writeBody(record, checksum);
+      int sizeBytes =
+          overheadBytes + Math.max(0, record.keyBytes()) + Math.max(0, record.valueBytes());
+      sink.accept(fields.clear().putLong(lastOffset - baseOffset).putInt(sizeBytes).flip());
+      sink.accept(fields.clear().putInt((int) crc.getValue()).flip());
+      writeBody(record, sink);
+    } while (out.sizeBytes() < fullBytes && record.next());
   }
 
-  private void write(
-      int attributes,
-      long offset,
-      long timestampMs,
-      @Nullable ByteBuffer key,
-      @Nullable ByteBuffer value) {
-    int sizeBytes = LegacyLayout.keyOffset(magic) + 2 * Integer.BYTES + sizeOf(key) + sizeOf(value);
-    ByteBuffer to = out.room(sizeBytes);
-    final int start = to.position();
-    to.putLong(offset).putInt(sizeBytes - RecordBatch.LOG_OVERHEAD_BYTES).putInt(0);
-    to.put(magic).put((byte) attributes);
+  /** What the checksum covers. */
+  private void writeBody(RecordScanner record, Consumer<ByteBuffer> sink) {
+    sink.accept(beforeKey(CompressionType.NONE, record.timestampMs(), record.keyBytes()));
+    record.copyKey(sink);
+    sink.accept(fields.clear().putInt(record.valueBytes()).flip());
+    record.copyValue(sink);
+  }
+
+  private ByteBuffer beforeKey(CompressionType compression, long timestampMs, int keyBytes) {
+    fields.clear().put(magic).put((byte) (compression.id() | timestampFlag));
     if (magic == LegacyLayout.MAGIC_V1) {
-      to.putLong(timestampMs);
+      fields.putLong(timestampMs);
     }
-    putNullable(to, key);
-    putNullable(to, value);
-    CRC32 crc = new CRC32();
-    crc.update(to.slice(start + LegacyLayout.MAGIC_OFFSET, sizeBytes - LegacyLayout.MAGIC_OFFSET));
-    to.putInt(start + LegacyLayout.CRC_OFFSET, (int) crc.getValue());
+    return fields.putInt(keyBytes).flip();
   }
 
-  private static int sizeOf(@Nullable ByteBuffer bytes) {
-    return bytes == null ? 0 : bytes.remaining();
-  }
-
-  private static void putNullable(ByteBuffer to, @Nullable ByteBuffer bytes) {
-    if (bytes == null) {
-      to.putInt(-1);
-    } else {
-      to.putInt(bytes.remaining()).put(bytes.duplicate());
+  private void completeWrapper(ByteBuffer wrapper, CompressionType compression) {
+    wrapper.putLong(lastOffset).putInt(wrapper.limit() - RecordBatch.LOG_OVERHEAD_BYTES).putInt(0);
+    wrapper.put(beforeKey(compression, maxTimestampMs, -1));
+    wrapper.putInt(wrapper.remaining() - Integer.BYTES);
+    if (compression == CompressionType.LZ4 && magic == LegacyLayout.MAGIC_V0) {
+      Lz4V0Frame.breakChecksum(wrapper.slice());
     }
+    crc.reset();
+    crc.update(wrapper.position(LegacyLayout.MAGIC_OFFSET));
+    wrapper.putInt(LegacyLayout.CRC_OFFSET, (int) crc.getValue());
   }
 }

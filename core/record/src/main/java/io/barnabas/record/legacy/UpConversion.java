@@ -2,13 +2,15 @@ package io.barnabas.record.legacy;
 
 import static io.barnabas.record.InvalidBatchException.require;
 
+import io.barnabas.record.BatchRewriter;
 import io.barnabas.record.CompressionType;
+import io.barnabas.record.GrowingBuffer;
 import io.barnabas.record.InvalidBatchException;
 import io.barnabas.record.InvalidBatchException.Reason;
-import io.barnabas.record.Record;
 import io.barnabas.record.RecordBatch;
 import io.barnabas.record.RecordBatchBuilder;
 import io.barnabas.record.RecordBatches;
+import io.barnabas.record.RecordScanner;
 import io.barnabas.record.TimestampType;
 import java.nio.ByteBuffer;
 
@@ -30,25 +32,33 @@ public final class UpConversion {
     require(messages.hasNext(), "no message where there must be one");
     RecordBatch first = messages.next();
     CompressionType compression = first.compression();
-    RecordBatchBuilder batch =
-        new RecordBatchBuilder(compression, compression.defaultLevel(), maxExpandedBytes);
-    addRecords(first, batch, maxExpandedBytes);
-    while (messages.hasNext()) {
-      RecordBatch message = messages.next();
-      require(message.magic() == first.magic(), "messages of several formats in one set");
-      addRecords(message, batch, maxExpandedBytes);
+    RecordBatch header =
+        RecordBatch.at(new RecordBatchBuilder().endingAt(0, RecordBatch.NO_TIMESTAMP).build(), 0);
+    GrowingBuffer target = GrowingBuffer.forRewriting(messageSet.remaining());
+    try (BatchRewriter batch =
+        new BatchRewriter(header, compression, compression.defaultLevel(), target)) {
+      long leftBytes = maxExpandedBytes;
+      for (RecordBatch message : RecordBatches.whole(messageSet)) {
+        require(message.magic() == first.magic(), "messages of several formats in one set");
+        leftBytes -= addRecords(message, batch, leftBytes);
+      }
+      return batch.finish();
     }
-    return batch.build();
   }
 
-  private static void addRecords(
-      RecordBatch message, RecordBatchBuilder batch, int maxExpandedBytes) {
+  /** Returns their decompressed size. */
+  private static long addRecords(RecordBatch message, BatchRewriter batch, long maxExpandedBytes) {
     if (message.timestampType() == TimestampType.LOG_APPEND_TIME) {
       throw new InvalidBatchException(
           Reason.INVALID_TIMESTAMP, "producers may not set the log append time");
     }
-    for (Record record : LegacyMessages.read(message, maxExpandedBytes)) {
-      batch.add(record.timestampMs(), record.key(), record.value());
+    try (RecordScanner records = new LegacyScanner(message, maxExpandedBytes)) {
+      batch.addRenumbered(records);
+      if (records.expandedBytes() > maxExpandedBytes) {
+        throw new InvalidBatchException(
+            Reason.MESSAGE_TOO_LARGE, "the message set is too large to convert");
+      }
+      return records.expandedBytes();
     }
   }
 }

@@ -26,6 +26,7 @@ import io.barnabas.protocol.message.ProduceResponse;
 import io.barnabas.protocol.message.ProduceResponse.PartitionProduceResponse;
 import io.barnabas.protocol.message.ProduceResponse.TopicProduceResponse;
 import io.barnabas.protocol.primitive.Uuid;
+import io.barnabas.record.InvalidBatchException;
 import io.barnabas.record.RecordBatch;
 import io.barnabas.replication.Acknowledgement;
 import io.barnabas.replication.RequiredAcks;
@@ -236,8 +237,18 @@ public final class Produce {
       Failure told = Failure.of(failure);
       anyFailed = true;
       answer.errorCode(told.error().code()).errorMessage(told.message()).baseOffset(-1);
+      if (Failure.causeOf(failure) instanceof InvalidBatchException invalid) {
+        answer.recordErrors(invalid.recordErrors().stream().map(Produce::recordError).toList());
+      }
     }
     finishOne();
+  }
+
+  private static ProduceResponse.BatchIndexAndErrorMessage recordError(
+      InvalidBatchException.RecordError error) {
+    return new ProduceResponse.BatchIndexAndErrorMessage()
+        .batchIndex(error.batchIndex())
+        .batchIndexErrorMessage(error.message());
   }
 
   private void finishOne() {

@@ -1,0 +1,47 @@
+package io.barnabas.log.compaction;
+
+import static io.barnabas.record.InvalidBatchException.require;
+
+import io.barnabas.record.InvalidBatchException;
+import io.barnabas.record.RecordBatch;
+import io.barnabas.record.RecordScanner;
+import io.barnabas.record.legacy.LegacyMessages;
+import java.util.function.ObjIntConsumer;
+
+/** Walks the records of a stored batch, which earlier versions accepted without validation. */
+final class StoredRecords {
+  private StoredRecords() {}
+
+  static RecordScanner scan(RecordBatch batch) {
+    return LegacyMessages.scanAnyFormat(batch, Long.MAX_VALUE);
+  }
+
+  /**
+   * Visits each record with its index in the batch, and returns their number.
+   *
+   * @throws InvalidBatchException if one is malformed, or its offset is out of order
+   */
+  static int forEach(RecordBatch batch, ObjIntConsumer<RecordScanner> visitor) {
+    long previous = batch.isLegacy() ? -1 : batch.baseOffset() - 1;
+    int count = 0;
+    try (RecordScanner record = scan(batch)) {
+      while (record.next()) {
+        require(
+            record.offset() > previous && record.offset() <= batch.lastOffset(),
+            "the offsets of the records are out of order");
+        previous = record.offset();
+        visitor.accept(record, count++);
+      }
+    }
+    return count;
+  }
+
+  static boolean areValid(RecordBatch batch) {
+    try {
+      forEach(batch, (_, _) -> {});
+      return true;
+    } catch (InvalidBatchException e) {
+      return false;
+    }
+  }
+}

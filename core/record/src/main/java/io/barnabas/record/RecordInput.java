@@ -1,0 +1,209 @@
+package io.barnabas.record;
+
+import static io.barnabas.record.InvalidBatchException.require;
+
+import io.barnabas.record.InvalidBatchException.Reason;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The records of a batch as a stream of decompressed bytes, of which only a window is in memory.
+ * Uncompressed records are read in place. Malformed input throws {@link InvalidBatchException}.
+ */
+public final class RecordInput implements AutoCloseable {
+  private static final int FIRST_WINDOW_BYTES = 8 << 10;
+  private static final int MAX_WINDOW_BYTES = 256 << 10;
+
+  private final CompressionType compression;
+  private final ByteBuffer packed;
+  private final long maxBytes;
+  private final @Nullable InputStream stream;
+
+  /** Readers of the same bytes, for copying what has left the window. */
+  private final List<RecordInput> followers = new ArrayList<>(0);
+
+  private ByteBuffer window;
+  private ByteBuffer view;
+  private long windowStart;
+  private int index;
+  private int limit;
+  private long mark = -1;
+
+  /**
+   * @param maxBytes what the stream may decompress to
+   */
+  public RecordInput(CompressionType compression, ByteBuffer packed, long maxBytes) {
+    this.compression = compression;
+    this.packed = packed;
+    this.maxBytes = maxBytes;
+    try {
+      stream = compression == CompressionType.NONE ? null : compression.codec().streaming(packed);
+    } catch (IOException e) {
+      throw malformed(compression, e);
+    }
+    window = stream == null ? packed.slice() : ByteBuffer.allocate(FIRST_WINDOW_BYTES);
+    view = window.duplicate();
+    limit = stream == null ? window.limit() : 0;
+  }
+
+  /** Decompressed bytes consumed so far. */
+  public long position() {
+    return windowStart + index;
+  }
+
+  /** Keeps what follows in the window for as long as it fits, so that {@link #copy} is cheap. */
+  public void mark() {
+    mark = position();
+  }
+
+  public boolean isAtEnd() {
+    return index == limit && !fill();
+  }
+
+  public byte readByte() {
+    requireMore();
+    return window.get(index++);
+  }
+
+  /** A big-endian integer of so many bytes. */
+  public long readFixed(int bytes) {
+    long value = readByte();
+    for (int i = 1; i < bytes; i++) {
+      value = (value << 8) | (readByte() & 0xff);
+    }
+    return value;
+  }
+
+  int readVarint() {
+    return (int) readZigzag(Integer.SIZE);
+  }
+
+  long readVarlong() {
+    return readZigzag(Long.SIZE);
+  }
+
+  private long readZigzag(int bits) {
+    int group = readByte();
+    long raw = group & 0x7f;
+    for (int shift = 7; group < 0; shift += 7) {
+      group = readByte();
+      require(bits - shift > 7 || (group >>> (bits - shift)) == 0, "a varint is too long");
+      raw |= (long) (group & 0x7f) << shift;
+    }
+    return (raw >>> 1) ^ -(raw & 1);
+  }
+
+  public void skip(long bytes) {
+    long left = bytes;
+    while (left > limit - index) {
+      left -= limit - index;
+      index = limit;
+      requireMore();
+    }
+    index += (int) left;
+  }
+
+  /**
+   * Hands over bytes that were consumed already, in pieces that are valid during the call. What has
+   * left the window is decompressed again, so callers go through the records in order.
+   */
+  public void copy(long from, int bytes, Consumer<ByteBuffer> sink) {
+    if (bytes <= 0) {
+      return;
+    }
+    if (from >= windowStart) {
+      lend((int) (from - windowStart), bytes, sink);
+    } else {
+      followerBefore(from).transfer(from, bytes, sink);
+    }
+  }
+
+  private RecordInput followerBefore(long position) {
+    for (RecordInput follower : followers) {
+      if (follower.position() <= position) {
+        return follower;
+      }
+    }
+    followers.add(new RecordInput(compression, packed, maxBytes));
+    return followers.getLast();
+  }
+
+  private void transfer(long from, int bytes, Consumer<ByteBuffer> sink) {
+    skip(from - position());
+    int left = bytes;
+    while (left > 0) {
+      requireMore();
+      int piece = Math.min(left, limit - index);
+      lend(index, piece, sink);
+      index += piece;
+      left -= piece;
+    }
+  }
+
+  private void lend(int start, int bytes, Consumer<ByteBuffer> sink) {
+    sink.accept(view.limit(start + bytes).position(start));
+  }
+
+  private void requireMore() {
+    require(!isAtEnd(), "the batch ends within a record");
+  }
+
+  private boolean fill() {
+    if (stream == null) {
+      return false;
+    }
+    if (limit == window.capacity()) {
+      slide();
+    }
+    try {
+      limit += stream.readNBytes(window.array(), limit, window.capacity() - limit);
+    } catch (IOException e) {
+      throw malformed(compression, e);
+    }
+    if (windowStart + limit > maxBytes) {
+      throw new InvalidBatchException(
+          Reason.MESSAGE_TOO_LARGE, "the batch decompresses to more than " + maxBytes + " bytes");
+    }
+    return index < limit;
+  }
+
+  private void slide() {
+    long marked = position() - mark;
+    int kept = mark >= windowStart && marked < MAX_WINDOW_BYTES ? (int) marked : 0;
+    ByteBuffer old = window;
+    if (kept == limit) {
+      window = ByteBuffer.allocate(2 * limit);
+      view = window.duplicate();
+    }
+    window.put(0, old, limit - kept, kept);
+    windowStart += limit - kept;
+    index = kept;
+    limit = kept;
+  }
+
+  /** Not CORRUPT_MESSAGE, which producers retry: the checksum shows that this is what they sent. */
+  private static InvalidBatchException malformed(CompressionType compression, IOException cause) {
+    return new InvalidBatchException(
+        Reason.INVALID_RECORD,
+        "the %s data is malformed: %s".formatted(compression.configName(), cause.getMessage()));
+  }
+
+  /** Frees the codec's native memory. */
+  @Override
+  public void close() {
+    followers.forEach(RecordInput::close);
+    try {
+      if (stream != null) {
+        stream.close();
+      }
+    } catch (IOException e) {
+      throw new UncheckedIOException("closing a stream over memory failed", e);
+    }
+  }
+}

@@ -1,0 +1,69 @@
+package io.barnabas.record;
+
+import java.io.IOException;
+import java.io.OutputStream;
+import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
+import java.util.function.Consumer;
+
+/** Compresses bytes as they come, so that only their compressed form is ever whole in memory. */
+public final class RecordOutput implements Consumer<ByteBuffer>, AutoCloseable {
+  private final ByteBuffer staged = ByteBuffer.allocate(8 << 10);
+  private final OutputStream stream;
+  private boolean closed;
+
+  public RecordOutput(CompressionType compression, int level, GrowingBuffer out) {
+    try {
+      stream =
+          compression == CompressionType.NONE ? out : compression.codec().compressing(out, level);
+    } catch (IOException e) {
+      throw failed(e);
+    }
+  }
+
+  /** The buffer to put a few fields into, with room for so many bytes. */
+  public ByteBuffer room(int bytes) {
+    if (staged.remaining() < bytes) {
+      drain();
+    }
+    return staged;
+  }
+
+  /** Writes what is between the position and the limit, and moves neither. */
+  @Override
+  public void accept(ByteBuffer bytes) {
+    int from = bytes.position();
+    while (from < bytes.limit()) {
+      int piece = Math.min(room(1).remaining(), bytes.limit() - from);
+      staged.put(staged.position(), bytes, from, piece).position(staged.position() + piece);
+      from += piece;
+    }
+  }
+
+  private void drain() {
+    int bytes = staged.position();
+    try {
+      stream.write(staged.clear().array(), 0, bytes);
+    } catch (IOException e) {
+      throw failed(e);
+    }
+  }
+
+  /** Completes the compressed form and frees the codec's native memory. */
+  @Override
+  public void close() {
+    if (closed) {
+      return;
+    }
+    closed = true;
+    try (stream) {
+      drain();
+    } catch (IOException e) {
+      throw failed(e);
+    }
+  }
+
+  private static UncheckedIOException failed(IOException cause) {
+    return new UncheckedIOException("writing to memory failed", cause);
+  }
+}

@@ -1,0 +1,85 @@
+package io.barnabas.record;
+
+import static io.barnabas.record.InvalidBatchException.require;
+
+import java.nio.ByteBuffer;
+import java.util.function.Consumer;
+
+/**
+ * Walks the records of a batch in bounded memory, however large they are, and without an object for
+ * each. Keys and values are handed over in pieces that are valid during the call.
+ */
+public abstract class RecordScanner implements AutoCloseable {
+  protected final RecordInput in;
+  private long keyStart;
+  private int keyBytes;
+  private long valueStart;
+  private int valueBytes;
+
+  protected RecordScanner(RecordInput in) {
+    this.in = in;
+  }
+
+  /**
+   * Goes on to the next record and checks its structure; false when there is none.
+   *
+   * @throws InvalidBatchException if what follows is neither a record nor the batch's end
+   */
+  public abstract boolean next();
+
+  public abstract long offset();
+
+  /** Milliseconds since the epoch, -1 if the record has none. */
+  public abstract long timestampMs();
+
+  /** The size of the headers in format v2, with their count. */
+  protected abstract int headersBytes();
+
+  protected abstract void copyHeaders(Consumer<ByteBuffer> sink);
+
+  /** The size of the key, -1 for null. */
+  public final int keyBytes() {
+    return keyBytes;
+  }
+
+  /** The size of the value, -1 in a tombstone. */
+  public final int valueBytes() {
+    return valueBytes;
+  }
+
+  public final void copyKey(Consumer<ByteBuffer> sink) {
+    in.copy(keyStart, keyBytes, sink);
+  }
+
+  public final void copyValue(Consumer<ByteBuffer> sink) {
+    in.copy(valueStart, valueBytes, sink);
+  }
+
+  /** Decompressed bytes up to the end of this record. */
+  public final long expandedBytes() {
+    return in.position();
+  }
+
+  protected final void skipKey(int length, long recordEnd) {
+    keyStart = in.position();
+    keyBytes = skipField(length, recordEnd);
+  }
+
+  protected final void skipValue(int length, long recordEnd) {
+    valueStart = in.position();
+    valueBytes = skipField(length, recordEnd);
+  }
+
+  /** Any negative length means null, as in Kafka. */
+  final int skipField(int length, long recordEnd) {
+    int bytes = Math.max(0, length);
+    require(bytes <= recordEnd - in.position(), "a field is longer than its record");
+    in.skip(bytes);
+    return Math.max(-1, length);
+  }
+
+  @Override
+  public final void close() {
+    in.close();
+  }
+}

@@ -1,0 +1,102 @@
+package io.barnabas.record;
+
+import static io.barnabas.record.InvalidBatchException.require;
+
+import io.barnabas.record.InvalidBatchException.Reason;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Supplier;
+
+/** Validates every record of a produced batch, as Kafka's {@code LogValidator} does. */
+public final class RecordValidator {
+  /** A response names at most so many of a batch's invalid records. */
+  private static final int MAX_RECORD_ERRORS = 1000;
+
+  private final RecordBatch batch;
+  private final RecordLimits limits;
+  private final List<InvalidBatchException.RecordError> errors = new ArrayList<>(0);
+  private Reason reason = Reason.INVALID_RECORD;
+  private long maxTimestampMs = RecordBatch.NO_TIMESTAMP;
+  private boolean consecutive = true;
+
+  private RecordValidator(RecordBatch batch, RecordLimits limits) {
+    this.batch = batch;
+    this.limits = limits;
+  }
+
+  /**
+   * Walks the records of a v2 batch whose header is checked already.
+   *
+   * @throws InvalidBatchException if one is malformed or beyond the limits
+   */
+  public static RecordValidator validate(RecordBatch batch, RecordLimits limits) {
+    batch.requireV2();
+    RecordValidator validator = new RecordValidator(batch, limits);
+    validator.scan();
+    return validator;
+  }
+
+  private void scan() {
+    boolean hasCreateTime = batch.timestampType() == TimestampType.CREATE_TIME;
+    int maxRecordBytes = batch.isCompressed() ? limits.maxRecordBytes() : Integer.MAX_VALUE;
+    long baseOffset = batch.baseOffset();
+    try (V2Scanner record = new V2Scanner(batch, limits.maxExpandedBytes(), maxRecordBytes)) {
+      for (int index = 0; record.next(); index++) {
+        consecutive &= record.offset() == baseOffset + index;
+        maxTimestampMs = Math.max(maxTimestampMs, record.timestampMs());
+        if (limits.keyRequired() && record.keyBytes() < 0) {
+          reject(index, () -> "a compacted topic takes no null key");
+        } else if (hasCreateTime && !limits.allowsTimestamp(record.timestampMs())) {
+          reason = Reason.INVALID_TIMESTAMP;
+          reject(index, () -> outOfBounds(record.timestampMs()));
+        }
+      }
+    }
+    if (!errors.isEmpty()) {
+      throw new InvalidBatchException(reason, errors);
+    }
+  }
+
+  private void reject(int index, Supplier<String> message) {
+    if (errors.size() < MAX_RECORD_ERRORS) {
+      errors.add(new InvalidBatchException.RecordError(index, message.get()));
+    }
+  }
+
+  private String outOfBounds(long timestampMs) {
+    return "the timestamp %d is out of bounds [%d, %d]"
+        .formatted(timestampMs, limits.minTimestampMs(), limits.maxTimestampMs());
+  }
+
+  void requireConsecutiveOffsets() {
+    require(consecutive, "the offsets of the records are not consecutive");
+  }
+
+  /**
+   * The batch as a log is to store it: in the given codec, with consecutive offsets and its true
+   * maximum timestamp. Corrected in place where that will do.
+   *
+   * @throws InvalidBatchException if it grows beyond {@code maxBatchBytes}; and, as in Kafka, for
+   *     wrong offsets in a batch that is compressed with that codec already
+   */
+  public ByteBuffer corrected(CompressionType codec, int level, int maxBatchBytes) {
+    if (codec != batch.compression() || (!consecutive && !batch.isCompressed())) {
+      return rewritten(codec, level, maxBatchBytes);
+    }
+    requireConsecutiveOffsets();
+    if (batch.maxTimestamp() != maxTimestampMs) {
+      batch.setMaxTimestamp(maxTimestampMs);
+    }
+    return batch.bytes();
+  }
+
+  private ByteBuffer rewritten(CompressionType codec, int level, int maxBatchBytes) {
+    GrowingBuffer target = new GrowingBuffer(batch.sizeBytes(), maxBatchBytes);
+    try (RecordScanner records = batch.scan(limits.maxExpandedBytes());
+        BatchRewriter rewriter = new BatchRewriter(batch, codec, level, target)) {
+      rewriter.addRenumbered(records);
+      return rewriter.finish();
+    }
+  }
+}

@@ -1,0 +1,92 @@
+package io.barnabas.record;
+
+import static io.barnabas.record.InvalidBatchException.require;
+
+import io.barnabas.record.InvalidBatchException.Reason;
+import java.nio.ByteBuffer;
+import java.util.function.Consumer;
+
+/** Scans the records of message format v2. */
+final class V2Scanner extends RecordScanner {
+  private final long baseOffset;
+  private final long baseTimestampMs;
+  private final boolean hasAppendTime;
+  private final int maxRecordBytes;
+  private int left;
+  private int offsetDelta;
+  private long timestampDelta;
+  private long headersStart;
+
+  /**
+   * @param maxRecordBytes of one record without its size field
+   */
+  V2Scanner(RecordBatch batch, long maxExpandedBytes, int maxRecordBytes) {
+    super(new RecordInput(batch.compression(), batch.packedRecords(), maxExpandedBytes));
+    this.maxRecordBytes = maxRecordBytes;
+    baseOffset = batch.baseOffset();
+    hasAppendTime = batch.timestampType() == TimestampType.LOG_APPEND_TIME;
+    baseTimestampMs = hasAppendTime ? batch.maxTimestamp() : batch.baseTimestamp();
+    left = batch.recordCount();
+  }
+
+  @Override
+  public boolean next() {
+    if (left <= 0) {
+      require(left == 0, "a negative record count");
+      require(in.isAtEnd(), "bytes are left after the last record");
+      return false;
+    }
+    left--;
+    in.mark();
+    long end = readSize() + in.position();
+    in.skip(1); // the record's attributes, of which none is in use
+    timestampDelta = in.readVarlong();
+    offsetDelta = in.readVarint();
+    skipKey(in.readVarint(), end);
+    skipValue(in.readVarint(), end);
+    skipHeaders(end);
+    require(in.position() == end, "a record's size disagrees with its fields");
+    return true;
+  }
+
+  private int readSize() {
+    int sizeBytes = in.readVarint();
+    if (sizeBytes > maxRecordBytes) {
+      throw new InvalidBatchException(
+          Reason.INVALID_RECORD,
+          "a record decompresses to %d bytes, max.decompressed.message.bytes is %d"
+              .formatted(sizeBytes, maxRecordBytes));
+    }
+    return sizeBytes;
+  }
+
+  private void skipHeaders(long end) {
+    headersStart = in.position();
+    int count = in.readVarint();
+    require(count >= 0, "a negative number of headers");
+    for (int i = 0; i < count; i++) {
+      require(skipField(in.readVarint(), end) >= 0, "a header without a key");
+      skipField(in.readVarint(), end);
+    }
+  }
+
+  @Override
+  public long offset() {
+    return baseOffset + offsetDelta;
+  }
+
+  @Override
+  public long timestampMs() {
+    return hasAppendTime ? baseTimestampMs : baseTimestampMs + timestampDelta;
+  }
+
+  @Override
+  protected int headersBytes() {
+    return (int) (in.position() - headersStart);
+  }
+
+  @Override
+  protected void copyHeaders(Consumer<ByteBuffer> sink) {
+    in.copy(headersStart, headersBytes(), sink);
+  }
+}
