@@ -71,6 +71,16 @@
             </configuration>
           </execution>
           <execution>
+            <!-- For the archive's bill of materials. -->
+            <id>coordinates</id>
+            <phase>package</phase>
+            <goals><goal>list</goal></goals>
+            <configuration>
+              <includeScope>runtime</includeScope>
+              <outputFile>${project.build.directory}/jars/coordinates</outputFile>
+            </configuration>
+          </execution>
+          <execution>
             <!-- ZooKeeper comes along with what it needs beside our own jars; only who needs it has it on the class path. -->
             <id>zookeeper</id>
             <phase>package</phase>

@@ -1,0 +1,112 @@
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.HexFormat;
+import java.util.Optional;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import java.util.zip.ZipFile;
+
+/**
+ * Prints the CycloneDX bill of materials of an unpacked archive: {@code java Sbom.java CHECKOUT
+ * ARCHIVE VERSION}, run with the archive's jars on the JDK that its runtime is made of.
+ *
+ * <p>Maven's dependency graph would not do: it lacks ZooKeeper, the runtime and the console's
+ * scripts, and the build repacks the jars, which changes their hashes.
+ */
+record Sbom(Path checkout, Path archive, ArrayNode components) {
+  private static final String COORDINATES = "edge/cli/target/jars/coordinates";
+  private static final String SCRIPTS =
+      "edge/console/src/main/resources/io/barnabas/console/pages/lib/README.md";
+
+  public static void main(String[] arguments) throws IOException, NoSuchAlgorithmException {
+    ObjectNode bom = new ObjectMapper().createObjectNode();
+    bom.put("bomFormat", "CycloneDX").put("specVersion", "1.6").put("version", 1);
+    ObjectNode product = bom.putObject("metadata").putObject("component");
+    describe(product, "application", "barnabas", arguments[2]);
+    Sbom sbom = new Sbom(Path.of(arguments[0]), Path.of(arguments[1]), bom.putArray("components"));
+    sbom.addRuntime();
+    sbom.addJars();
+    sbom.addScripts();
+    System.out.println(bom.toPrettyString());
+  }
+
+  private void addRuntime() {
+    describe(components.addObject(), "platform", "openjdk", Runtime.version().toString())
+        .put("publisher", System.getProperty("java.vendor"));
+  }
+
+  private void addJars() throws IOException, NoSuchAlgorithmException {
+    try (Stream<Path> files = Files.walk(archive.resolve("libs"))) {
+      for (Path jar : files.filter(Sbom::isThirdPartyJar).sorted().toList()) {
+        Artifact artifact = identify(jar);
+        byte[] hash = MessageDigest.getInstance("SHA-256").digest(Files.readAllBytes(jar));
+        describe(components.addObject(), "library", artifact.name(), artifact.version())
+            .put("group", artifact.group())
+            .put("purl", artifact.purl())
+            .putArray("hashes")
+            .addObject()
+            .put("alg", "SHA-256")
+            .put("content", HexFormat.of().formatHex(hash));
+      }
+    }
+  }
+
+  private static boolean isThirdPartyJar(Path file) {
+    return file.getFileName().toString().matches("(?!barnabas-).*\\.jar");
+  }
+
+  private Artifact identify(Path jar) throws IOException {
+    String file = jar.getFileName().toString();
+    Optional<Artifact> dependency =
+        find(COORDINATES, "([\\w.-]+):([\\w.-]+):jar:(?:([\\w-]+):)?(\\d[\\w.-]*):")
+            .map(it -> new Artifact(it.group(1), it.group(2), it.group(4), it.group(3)))
+            .filter(it -> it.file().equals(file))
+            .findFirst();
+    return dependency.isPresent() ? dependency.get() : identifyByEmbeddedPom(jar);
+  }
+
+  private static Artifact identifyByEmbeddedPom(Path jar) throws IOException {
+    String[] parts = jar.getFileName().toString().replace(".jar", "").split("-(?=\\d)", 2);
+    try (ZipFile zip = new ZipFile(jar.toFile())) {
+      return zip.stream()
+          .filter(entry -> entry.getName().endsWith("/" + parts[0] + "/pom.properties"))
+          .map(entry -> new Artifact(entry.getName().split("/")[2], parts[0], parts[1], null))
+          .findFirst()
+          .orElseThrow(() -> new IOException("No Maven coordinates for " + jar));
+    }
+  }
+
+  private void addScripts() throws IOException {
+    for (MatchResult row : find(SCRIPTS, "\\| (\\S+) \\(.*\\) \\| (\\d\\S*) \\|").toList()) {
+      describe(components.addObject(), "library", row.group(1), row.group(2))
+          .put("purl", "pkg:npm/" + row.group(1).replace("@", "%40") + "@" + row.group(2));
+    }
+  }
+
+  private Stream<MatchResult> find(String file, String pattern) throws IOException {
+    return Pattern.compile(pattern).matcher(Files.readString(checkout.resolve(file))).results();
+  }
+
+  private static ObjectNode describe(ObjectNode node, String type, String name, String version) {
+    return node.put("type", type).put("name", name).put("version", version);
+  }
+
+  /** The classifier is null where there is none. */
+  private record Artifact(String group, String name, String version, String classifier) {
+    String file() {
+      return name + "-" + version + (classifier == null ? "" : "-" + classifier) + ".jar";
+    }
+
+    String purl() {
+      String qualifier = classifier == null ? "" : "?classifier=" + classifier;
+      return "pkg:maven/" + group + "/" + name + "@" + version + qualifier;
+    }
+  }
+}
