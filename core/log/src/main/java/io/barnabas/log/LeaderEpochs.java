@@ -39,6 +39,11 @@ public final class LeaderEpochs {
     public static final EpochEnd UNKNOWN = new EpochEnd(-1, -1);
   }
 
+  /** The epochs as they are now, for another thread. */
+  public LeaderEpochs copy() {
+    return new LeaderEpochs(entries);
+  }
+
   /** All epochs, the oldest first. */
   public List<Entry> entries() {
     return List.copyOf(entries);

@@ -2,6 +2,7 @@ package io.barnabas.log;
 
 import io.barnabas.environment.DiskWork;
 import io.barnabas.log.compaction.CleanerProgress;
+import io.barnabas.log.integrity.LogIntegrity;
 import io.barnabas.log.journal.RecoveredLog;
 import io.barnabas.log.recovery.LoadedLog;
 import io.barnabas.log.recovery.LogLoader;
@@ -10,6 +11,7 @@ import io.barnabas.log.write.JournaledLog;
 import io.barnabas.log.write.ShardJournal;
 import io.barnabas.log.write.WriteQueue;
 import io.barnabas.log.write.WriteStep;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
@@ -30,6 +32,9 @@ final class LogLife {
   private @Nullable LogException unavailable;
   private @Nullable CompletionStage<Void> reopening;
   private boolean deleted;
+
+  /** Where a truncation that has not come to its end was to leave the log. */
+  private long truncationOffset = Long.MAX_VALUE;
 
   /**
    * @param journal of the log's directory; null where there is none
@@ -56,6 +61,12 @@ final class LogLife {
 
     /** The log has failed; the appends fail after it. */
     void onStorageFailure(LogException.StorageFailure failure);
+
+    /** Takes the reports about a state of the log. */
+    LogIntegrity integrityOf(LogState state);
+
+    /** Reading the files anew has shown corruption. */
+    void onCorruption(String finding);
   }
 
   private LogParts partsOf(LogState state, long recoveryPoint) {
@@ -133,6 +144,7 @@ final class LogLife {
             _ -> {
               before.flusher().lowerTo(before.state().segments().floor(offset).baseOffset());
               progress.limitTo(offset);
+              truncationOffset = offset;
               return reload(loader -> volume -> loader.cutTo(volume, offset));
             });
   }
@@ -196,14 +208,30 @@ final class LogLife {
       return CompletableFuture.failedFuture(unavailable);
     }
     LogState known = before.state();
-    LogState state = new LogState(known.shard(), identity, known.config(), loaded);
+    LogState state =
+        new LogState(known.shard(), identity, known.config(), loaded, owner::integrityOf);
     state.raiseHighWatermark(known.highWatermark());
     parts = partsOf(state, before.flusher().recoveryPoint());
     if (journaled != null) {
       journaled.limitTo(state.logEndOffset());
     }
     unavailable = null;
+    loaded.corruption().or(() -> lostEnd(known, state)).ifPresent(owner::onCorruption);
+    truncationOffset = Long.MAX_VALUE;
     return done();
+  }
+
+  /** A truncation ends at the start of a batch, and so does the high watermark. */
+  private Optional<String> lostEnd(LogState known, LogState found) {
+    long expected =
+        truncationOffset == Long.MAX_VALUE ? known.writtenOffset() : known.highWatermark();
+    return found.logEndOffset() < expected
+            && expected <= truncationOffset
+            && (truncationOffset == Long.MAX_VALUE || !found.config().retention().compact())
+        ? Optional.of(
+            "%s ends at offset %d, and was written up to %d"
+                .formatted(identity.folder(), found.logEndOffset(), expected))
+        : Optional.empty();
   }
 
   /** Writes and syncs all that is needed to believe the files, see {@link PartitionLog#close}. */
@@ -225,6 +253,14 @@ final class LogLife {
 
   /** Ends the log and its folder's name, see {@link PartitionLog#delete}. */
   CompletionStage<Void> delete() {
+    return discard().thenCompose(_ -> LogDeletion.run(parts.state().shard(), lanes, identity));
+  }
+
+  /** Ends the log and has the journal forget it; its folder stays. */
+  CompletionStage<Void> discard() {
+    if (reopening != null && !reopening.toCompletableFuture().isDone()) {
+      return reopening.handle((_, _) -> null).thenCompose(_ -> discard());
+    }
     unavailable = new LogException.Unavailable(identity.topicPartition() + " is deleted");
     deleted = true;
     return parts
@@ -233,9 +269,7 @@ final class LogLife {
         .thenCompose(
             left -> {
               left.release();
-              CompletionStage<Void> forgotten = journaled == null ? done() : journaled.delete();
-              return forgotten.thenCompose(
-                  _ -> LogDeletion.run(left.state().shard(), lanes, identity));
+              return journaled == null ? done() : journaled.delete();
             });
   }
 

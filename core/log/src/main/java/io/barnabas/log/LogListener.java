@@ -13,4 +13,15 @@ public interface LogListener {
 
   /** A write failed: the log refuses all work until {@link PartitionLog#reopen} succeeds. */
   default void onStorageFailure(PartitionLog log, LogException.StorageFailure failure) {}
+
+  /** The files are not what was written. The log goes on serving what is intact. */
+  default void onCorruption(PartitionLog log, String finding) {}
+
+  /** The disk failed a read. */
+  default void onReadFailure(PartitionLog log, Throwable failure) {}
+
+  /** Whether another replica can serve in place of this log. */
+  default boolean isReplaceable() {
+    return false;
+  }
 }

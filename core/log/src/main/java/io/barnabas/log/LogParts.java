@@ -66,7 +66,7 @@ record LogParts(
         state,
         queue,
         appender,
-        new LogReader(state, lanes.read(), queue::drained),
+        new LogReader(state, lanes.read(), queue::drained, progress::cleanedOffset),
         flusher,
         trimmer,
         new LogCleaner(state, swap, progress, flusher::recoveryPoint));

@@ -1,6 +1,7 @@
 package io.barnabas.log;
 
 import io.barnabas.environment.Shard;
+import io.barnabas.log.integrity.LogIntegrity;
 import io.barnabas.log.producer.ProducerStates;
 import io.barnabas.log.recovery.LoadedLog;
 import io.barnabas.log.segment.Segment;
@@ -8,6 +9,7 @@ import io.barnabas.log.segment.SegmentIndex;
 import io.barnabas.log.segment.SegmentPaths;
 import io.barnabas.log.segment.Segments;
 import io.barnabas.log.write.ActiveTail;
+import java.util.function.Function;
 
 /**
  * Holds what the shard knows of a log. At all times: log start offset ≤ last stable offset ≤ high
@@ -19,6 +21,7 @@ public final class LogState {
   private final Segments segments;
   private final LeaderEpochs epochs;
   private final ProducerStates producers;
+  private final LogIntegrity integrity;
   private LogConfig config;
   private ActiveTail tail;
   private long logStartOffset;
@@ -26,7 +29,12 @@ public final class LogState {
   private long writtenOffset;
   private long logEndOffset;
 
-  LogState(Shard shard, LogIdentity identity, LogConfig config, LoadedLog loaded) {
+  LogState(
+      Shard shard,
+      LogIdentity identity,
+      LogConfig config,
+      LoadedLog loaded,
+      Function<LogState, LogIntegrity> integrityOf) {
     this.shard = shard;
     this.identity = identity;
     this.config = config;
@@ -38,6 +46,11 @@ public final class LogState {
     writtenOffset = loaded.logEndOffset();
     logEndOffset = loaded.logEndOffset();
     tail = tailOf(loaded.activeIndex(), loaded.firstTimestampMs());
+    integrity = integrityOf.apply(this);
+  }
+
+  public LogIntegrity integrity() {
+    return integrity;
   }
 
   public Shard shard() {

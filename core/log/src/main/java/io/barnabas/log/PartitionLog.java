@@ -4,11 +4,14 @@ import io.barnabas.environment.Lane;
 import io.barnabas.environment.Shard;
 import io.barnabas.log.compaction.CleanerLimits;
 import io.barnabas.log.compaction.CleaningPlan;
+import io.barnabas.log.integrity.LogIntegrity;
+import io.barnabas.log.integrity.LogScrub;
 import io.barnabas.log.journal.RecoveredLog;
 import io.barnabas.log.producer.ActiveProducer;
 import io.barnabas.log.producer.Verification;
 import io.barnabas.log.read.ReadRequest;
 import io.barnabas.log.read.ReadResult;
+import io.barnabas.log.recovery.LoadedLog;
 import io.barnabas.log.recovery.LogLoader;
 import io.barnabas.log.retention.LogDeletion;
 import io.barnabas.log.retention.LogRetention;
@@ -42,14 +45,19 @@ public final class PartitionLog {
   private final LogLife life;
 
   private PartitionLog(
-      LogLanes lanes,
-      LogState state,
+      Shard shard,
+      LogIdentity identity,
+      LogConfig config,
+      LoadedLog loaded,
       StartPoint start,
       LogListener listener,
       @Nullable ShardJournal journal) {
-    this.identity = state.identity();
+    this.identity = identity;
     this.listener = listener;
-    this.life = new LogLife(lanes, state, start, journal, new LifeOwner());
+    LifeOwner owner = new LifeOwner();
+    LogState state = new LogState(shard, identity, config, loaded, owner::integrityOf);
+    this.life =
+        new LogLife(LogLanes.of(shard, identity.topicPartition()), state, start, journal, owner);
   }
 
   /** As {@link #open(Shard, LogIdentity, LogConfig, StartPoint, LogListener, ShardJournal)}. */
@@ -82,8 +90,9 @@ public final class PartitionLog {
     return LogOpening.load(lanes.read(), new LogLoader(identity, start, config, content)::open)
         .thenApply(
             loaded -> {
-              LogState state = new LogState(shard, identity, config, loaded);
-              PartitionLog opened = new PartitionLog(lanes, state, start, listener, journal);
+              PartitionLog opened =
+                  new PartitionLog(shard, identity, config, loaded, start, listener, journal);
+              loaded.corruption().ifPresent(finding -> listener.onCorruption(opened, finding));
               opened.life.noteRecovered(content);
               if (journal != null) {
                 journal.settle(identity);
@@ -115,9 +124,19 @@ public final class PartitionLog {
     public void onStorageFailure(LogException.StorageFailure failure) {
       listener.onStorageFailure(PartitionLog.this, failure);
     }
+
+    @Override
+    public LogIntegrity integrityOf(LogState state) {
+      return new IntegrityReports(PartitionLog.this, state, listener);
+    }
+
+    @Override
+    public void onCorruption(String finding) {
+      listener.onCorruption(PartitionLog.this, finding);
+    }
   }
 
-  private LogState state() {
+  LogState state() {
     return life.parts().state();
   }
 
@@ -284,7 +303,7 @@ public final class PartitionLog {
     return read(new ReadRequest(offset, maxBytes, lastStableOffset(), true, true));
   }
 
-  /** As {@link #read}, but gives the bytes themselves. */
+  /** As {@link #read}, but gives the bytes themselves. The caller verifies their checksums. */
   public CompletionStage<ByteBuffer> readBytes(
       long offset, int maxBytes, long upperBoundOffset, boolean atLeastOneBatch) {
     return read(offset, maxBytes, upperBoundOffset, atLeastOneBatch)
@@ -429,5 +448,15 @@ public final class PartitionLog {
    */
   public CompletionStage<Void> delete() {
     return life.delete();
+  }
+
+  /** Ends the log as {@link #delete} does, but leaves its folder to the caller. */
+  public CompletionStage<Void> discard() {
+    return life.discard();
+  }
+
+  /** A pass over the files that tells the listener of corruption. */
+  public LogScrub scrub() {
+    return new LogScrub(state(), this::cleanedOffset);
   }
 }

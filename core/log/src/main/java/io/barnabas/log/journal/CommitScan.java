@@ -66,6 +66,15 @@ final class CommitScan {
     return position;
   }
 
+  /**
+   * Whether a commit may have been where {@link #run} has ended: torn by a crash, or corrupt since.
+   */
+  boolean isTornAt(long end) throws IOException {
+    return end != knownEnd
+        && JournalFormat.resemblesCommit(
+            bytesAt(end, JournalFormat.COMMIT_HEADER_BYTES), sequence, end);
+  }
+
   private Content contentAt(long position) throws IOException {
     JournalFormat.CommitHeader header = header(position);
     if (header != null) {

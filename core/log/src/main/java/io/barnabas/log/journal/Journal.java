@@ -1,7 +1,10 @@
 package io.barnabas.log.journal;
 
 import io.barnabas.environment.CommitLane;
+import io.barnabas.environment.DiskWork;
 import io.barnabas.environment.Shard;
+import io.barnabas.log.DataLoss;
+import io.barnabas.log.directory.LogDirectory;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.List;
@@ -20,6 +23,7 @@ public final class Journal {
   private final JournalTerms terms;
   private final RecoveredEntries recovered;
   private final long foundSequence;
+  private final DataLoss loss;
 
   /** The logs that something was found of and that are still there; null while all may be. */
   private volatile @Nullable Set<JournalKey> kept;
@@ -27,15 +31,12 @@ public final class Journal {
   /** The logs that were found and deleted since. Their partitions may come back with new logs. */
   private final Set<JournalKey> forgotten = ConcurrentHashMap.newKeySet();
 
-  private Journal(
-      CommitLane<JournalRequest, Long> lane,
-      JournalTerms terms,
-      RecoveredEntries recovered,
-      long foundSequence) {
-    this.lane = lane;
+  private Journal(Shard shard, JournalTerms terms, JournalRecovery found) {
     this.terms = terms;
-    this.recovered = recovered;
-    this.foundSequence = foundSequence;
+    this.recovered = found.entries();
+    this.foundSequence = found.files().lastSequence();
+    this.loss = found.loss();
+    this.lane = shard.disk().commitLane(new JournalCommits(terms, found.files()));
   }
 
   /**
@@ -43,22 +44,33 @@ public final class Journal {
    * Fails with {@link java.io.IOException}.
    */
   public static CompletionStage<Journal> open(Shard shard, Path folder, JournalTerms terms) {
-    RecoveredEntries entries = new RecoveredEntries();
+    return open(shard, folder, terms, volume -> JournalRecovery.unchecked(volume, folder, terms));
+  }
+
+  /**
+   * The same for a broker's log directory, where a checkpoint shows whether journal files are
+   * missing or shortened.
+   */
+  public static CompletionStage<Journal> open(
+      Shard shard, LogDirectory directory, JournalTerms terms) {
+    Path folder = directory.path();
+    boolean isNeeded = !directory.wasCleanShutdown() && !directory.partitionFolders().isEmpty();
+    return open(
+        shard, folder, terms, volume -> JournalRecovery.checked(volume, folder, terms, isNeeded));
+  }
+
+  private static CompletionStage<Journal> open(
+      Shard shard, Path folder, JournalTerms terms, DiskWork<JournalRecovery> recovery) {
     return shard
         .disk()
         .lane(folder.hashCode())
-        .submit(volume -> new JournalScan(volume, folder, entries).run())
-        .thenApply(found -> start(shard, folder, terms, entries, found));
+        .submit(recovery)
+        .thenApply(found -> new Journal(shard, terms, found));
   }
 
-  private static Journal start(
-      Shard shard,
-      Path folder,
-      JournalTerms terms,
-      RecoveredEntries entries,
-      JournalScan.Found found) {
-    JournalCommits commits = new JournalCommits(terms, new JournalFiles(folder, terms, found));
-    return new Journal(shard.disk().commitLane(commits), terms, entries, found.lastSequence());
+  /** Whether records that earlier runs have acknowledged may be missing. */
+  public DataLoss loss() {
+    return loss;
   }
 
   public JournalTerms terms() {

@@ -95,7 +95,8 @@ final class JournalFile {
    * @param zeros whole blocks
    */
   void reserve(long commitBytes, ByteBuffer zeros) throws IOException {
-    long endPosition = endBytes + commitBytes;
+    // A block always follows the last commit, so a file that ends with one was shortened.
+    long endPosition = endBytes + commitBytes + BLOCK_BYTES;
     if (zeroedBytes >= endPosition) {
       return;
     }

@@ -25,11 +25,18 @@ final class JournalFiles {
   private int lastNumber;
   private @Nullable JournalFile current;
   private boolean hasUnsyncedName;
+  private final @Nullable JournalCheckpoint checkpoint;
+  private JournalExtent checkpointed = JournalExtent.EMPTY;
 
   /** A file with the logs that have something in it which is not durable elsewhere. */
   private record Needed(Path path, long sequence, Set<JournalKey> keys) {}
 
-  JournalFiles(Path folder, JournalTerms terms, JournalScan.Found found) {
+  JournalFiles(
+      Path folder,
+      JournalTerms terms,
+      JournalScan.Found found,
+      @Nullable JournalCheckpoint checkpoint) {
+    this.checkpoint = checkpoint;
     this.folder = folder;
     this.terms = terms;
     for (JournalScan.FoundFile file : found.files()) {
@@ -56,6 +63,7 @@ final class JournalFiles {
   }
 
   private JournalFile begin(Volume volume, ByteBuffer buffer) throws IOException {
+    checkpointFreeFiles(volume);
     Path known = free.pollFirst();
     Path path = known != null ? known : folder.resolve(++lastNumber + JournalFormat.SUFFIX);
     lastSequence++; // even if this fails: no two files may have the same
@@ -72,7 +80,44 @@ final class JournalFiles {
     current = begun;
     inUse.add(new Needed(path, lastSequence, new HashSet<>()));
     syncNames(volume);
+    checkpoint(volume);
     return begun;
+  }
+
+  /** Durably notes which files are needed. */
+  void checkpoint(Volume volume) throws IOException {
+    if (checkpoint != null) {
+      try {
+        checkpoint.writeDurably(volume, extent());
+      } finally {
+        checkpoint.close();
+      }
+      checkpointed = extent();
+    }
+  }
+
+  /** A file that the checkpoint still counts would be missed after a crash. */
+  private void checkpointFreeFiles(Volume volume) throws IOException {
+    if (checkpointed.firstSequence() != extent().firstSequence()) {
+      checkpoint(volume);
+    }
+  }
+
+  /** To be called before a commit is acknowledged. */
+  void noteCommitted(Volume volume) throws IOException {
+    if (checkpoint != null) {
+      checkpoint.write(volume, extent());
+    }
+  }
+
+  private JournalExtent extent() {
+    return inUse.isEmpty()
+        ? JournalExtent.EMPTY
+        : new JournalExtent(
+            inUse.getFirst().sequence(),
+            inUse.getLast().sequence(),
+            inUse.size(),
+            current == null ? previousEnd : current.endBytes());
   }
 
   /** Notes whose entries are in the current file. */
@@ -131,6 +176,7 @@ final class JournalFiles {
    */
   private void delete(Volume volume, int count) throws IOException {
     for (int i = 0; i < count && !free.isEmpty(); i++) {
+      checkpointFreeFiles(volume);
       hasUnsyncedName = true;
       volume.delete(free.getFirst());
       syncNames(volume);
@@ -151,8 +197,14 @@ final class JournalFiles {
 
   /** At the end of a run in which all logs were closed in order nothing is left. */
   void close(Volume volume) throws IOException {
+    if (checkpoint != null) {
+      checkpoint.close();
+    }
     closeCurrent();
     reuse(volume);
     delete(volume, free.size());
+    if (checkpoint != null && inUse.isEmpty()) {
+      checkpoint.delete(volume);
+    }
   }
 }

@@ -96,6 +96,30 @@ final class JournalFormat {
     return new CommitHeader(source.getInt(start + 24), source.getInt(start + 28));
   }
 
+  /** The sequence number that the first commit of a file names; 0 where there is none. */
+  static long sequenceOfFirstCommit(ByteBuffer source) {
+    long sequence =
+        source.remaining() < COMMIT_HEADER_BYTES ? 0 : source.getLong(source.position() + 8);
+    return commitHeader(source, sequence, BLOCK_BYTES) == null ? 0 : sequence;
+  }
+
+  /**
+   * Whether a commit of that file may have been here: neither zeros are, nor what an earlier use of
+   * the file has left.
+   */
+  static boolean resemblesCommit(ByteBuffer source, long sequence, long position) {
+    if (source.remaining() < COMMIT_HEADER_BYTES) {
+      return true;
+    }
+    int start = source.position();
+    long named = source.getLong(start + 8);
+    boolean hasMagic = source.getInt(start) == COMMIT_MAGIC;
+    boolean isInPlace = source.getLong(start + 16) == position;
+    return named == sequence
+        ? hasMagic || isInPlace
+        : hasMagic && isInPlace && commitHeader(source, named, position) == null;
+  }
+
   static int sizeBytes(JournalRequest.Write write) {
     int size = ENTRY_HEADER_BYTES + name(write.key()).length;
     return switch (write) {
@@ -187,7 +211,7 @@ final class JournalFormat {
     target.putInt(start + 4, crc(target, start + CRC_END, end));
   }
 
-  private static int crc(ByteBuffer bytes, int start, int end) {
+  static int crc(ByteBuffer bytes, int start, int end) {
     CRC32C crc = new CRC32C();
     crc.update(bytes.slice(start, end - start));
     return (int) crc.getValue();

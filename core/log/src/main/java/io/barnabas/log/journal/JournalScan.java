@@ -4,6 +4,7 @@ import io.barnabas.environment.Volume;
 import io.barnabas.environment.Volume.Entry;
 import io.barnabas.environment.Volume.OpenMode;
 import io.barnabas.environment.VolumeFile;
+import io.barnabas.log.DataLoss;
 import io.barnabas.log.MalformedFileException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -13,6 +14,7 @@ import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -26,6 +28,8 @@ final class JournalScan {
   private final RecoveredEntries recovered;
   private final List<Path> unused = new ArrayList<>();
   private int lastNumber;
+  private final Set<Path> corrupt = new TreeSet<>();
+  private DataLoss loss = DataLoss.NONE;
 
   /**
    * @param recovered takes the entries, in the order in which they were written
@@ -37,7 +41,7 @@ final class JournalScan {
   }
 
   /** A file with a header, and whose entries it has. */
-  record FoundFile(Path path, long sequence, Set<JournalKey> keys) {}
+  record FoundFile(Path path, long sequence, Set<JournalKey> keys, long end) {}
 
   /**
    * What there is.
@@ -67,12 +71,38 @@ final class JournalScan {
                   keys.add(entry.key());
                   recovered.add(file.path(), entry);
                 },
-                recovered::damaged);
+                this::onDamage);
+        if (commits.isTornAt(end)) {
+          loss =
+              loss.or(
+                  DataLoss.possible(
+                      "%s ends with an incomplete commit at position %d"
+                          .formatted(file.path(), end)));
+        }
       }
-      files.add(new FoundFile(file.path(), file.header().sequence(), keys));
+      files.add(new FoundFile(file.path(), file.header().sequence(), keys, end));
     }
     long lastSequence = headed.isEmpty() ? 0 : headed.getLast().header().sequence();
     return new Found(files, unused, lastSequence, end, lastNumber);
+  }
+
+  private void onDamage(CommitScan.Damage damage) {
+    recovered.damaged(damage);
+    corrupt.add(damage.path());
+    loss =
+        loss.or(
+            DataLoss.likely(
+                "%s is corrupt at position %d".formatted(damage.path(), damage.position())));
+  }
+
+  /** What the files themselves tell of a loss, after {@link #run}. */
+  DataLoss loss() {
+    return loss;
+  }
+
+  /** The files in which something that was durable can't be read. */
+  Set<Path> corruptFiles() {
+    return corrupt;
   }
 
   /** The next file tells where one ends; -1 where there is none. */
@@ -92,7 +122,7 @@ final class JournalScan {
       if (!entry.isFolder() && name.matches()) {
         lastNumber = Math.max(lastNumber, Integer.parseInt(name.group(1)));
         Path path = folder.resolve(entry.name());
-        JournalFormat.FileHeader header = header(volume, path);
+        JournalFormat.FileHeader header = headerOrFirstCommit(path);
         if (header == null) {
           unused.add(path);
         } else {
@@ -102,6 +132,21 @@ final class JournalScan {
     }
     headed.sort(Comparator.comparingLong(file -> file.header().sequence()));
     return headed;
+  }
+
+  /** Each commit names its file, so a corrupt header hides none of them. */
+  private JournalFormat.@Nullable FileHeader headerOrFirstCommit(Path path) throws IOException {
+    JournalFormat.FileHeader header = header(volume, path);
+    if (header != null) {
+      return header;
+    }
+    loss = loss.or(DataLoss.possible(path + " has no valid header"));
+    ByteBuffer commit = ByteBuffer.allocate(JournalFormat.COMMIT_HEADER_BYTES);
+    try (VolumeFile file = volume.open(path, OpenMode.READ)) {
+      file.read(commit, JournalFormat.BLOCK_BYTES);
+    }
+    long sequence = JournalFormat.sequenceOfFirstCommit(commit.flip());
+    return sequence == 0 ? null : new JournalFormat.FileHeader(sequence, -1);
   }
 
   /**

@@ -4,7 +4,8 @@ package io.barnabas.log.journal;
  * Locates an append within its log.
  *
  * @param segmentBaseOffset of the segment that the batches belong into
- * @param baseOffset of the first batch
+ * @param baseOffset the log end offset before the append; in a compacted log the first batch may
+ *     begin later
  * @param nextOffset after the last record
  * @param durableOffset what lies below was durable when the append was asked for; what lies between
  *     it and the base offset was asked for too, and may have failed

@@ -1,10 +1,8 @@
 package io.barnabas.log.journal;
 
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.slf4j.Logger;
@@ -17,22 +15,29 @@ import org.slf4j.LoggerFactory;
 final class RecoveredEntries {
   private static final Logger LOG = LoggerFactory.getLogger(RecoveredEntries.class);
 
-  private final Map<JournalKey, List<RecoveredAppend>> appends = new HashMap<>();
+  private final Map<JournalKey, PackedAppends> appends = new HashMap<>();
   private final Set<JournalKey> cuts = new HashSet<>();
   private final Map<JournalKey, Long> recoveryPoints = new HashMap<>();
   private final Map<JournalKey, String> damages = new HashMap<>();
   private int unknownDamages;
+  private boolean coversGaps;
+
+  /** See {@link RecoveredLog#coversGaps}. */
+  void noteGapsAreCovered() {
+    coversGaps = true;
+  }
+
+  /** Entries of any log may be missing. */
+  void noteLoss() {
+    if (damages.isEmpty()) {
+      unknownDamages++;
+    }
+  }
 
   void add(Path file, JournalEntry entry) {
-    List<RecoveredAppend> known = appends.computeIfAbsent(entry.key(), _ -> new ArrayList<>());
-    long baseOffset = entry.span().baseOffset();
+    PackedAppends known = appends.computeIfAbsent(entry.key(), _ -> new PackedAppends());
     recoveryPoints.put(entry.key(), entry.span().recoveryPoint());
-    while (!known.isEmpty() && known.getLast().span().baseOffset() >= baseOffset) {
-      known.removeLast();
-    }
-    if (!known.isEmpty()) {
-      known.add(known.removeLast().upTo(baseOffset));
-    }
+    known.truncateTo(entry.span().baseOffset());
     if (entry.isCut()) {
       cuts.add(entry.key());
     } else {
@@ -48,11 +53,12 @@ final class RecoveredEntries {
 
   RecoveredLog of(JournalKey key) {
     return new RecoveredLog(
-        appends.getOrDefault(key, List.of()),
+        appends.getOrDefault(key, new PackedAppends()),
         cuts.contains(key),
         recoveryPoints.getOrDefault(key, 0L),
         unknownDamages > 0 || damages.containsKey(key),
-        explanation(key));
+        explanation(key),
+        coversGaps);
   }
 
   /** A commit that was durable can't be read any more. */

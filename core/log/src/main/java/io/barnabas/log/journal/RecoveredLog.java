@@ -12,12 +12,20 @@ import java.util.List;
  *     the log was cut since
  * @param isDamaged whether some may be missing that were durable
  * @param explanation why appends are missing, should some be; for the operator
+ * @param coversGaps whether each append surely begins where the log ended. In format 2 it begins at
+ *     its first batch, so what compaction has removed looks like a missing append
  */
 public record RecoveredLog(
     List<RecoveredAppend> appends,
     boolean isCut,
     long recoveryPoint,
     boolean isDamaged,
-    String explanation) {
-  public static final RecoveredLog NOTHING = new RecoveredLog(List.of(), false, 0, false, "");
+    String explanation,
+    boolean coversGaps) {
+  public static final RecoveredLog NOTHING = new RecoveredLog(List.of(), false, 0, false, "", true);
+
+  /** Where the log ended by the last of the appends; 0 without any. */
+  public long endOffset() {
+    return appends.isEmpty() ? 0 : appends.getLast().span().nextOffset();
+  }
 }

@@ -5,18 +5,24 @@ import io.barnabas.environment.FileSlice;
 import io.barnabas.environment.Lane;
 import io.barnabas.environment.Outbound;
 import io.barnabas.environment.VolumeFile;
+import io.barnabas.log.FileChange;
+import io.barnabas.log.LeaderEpochs;
 import io.barnabas.log.LogException;
 import io.barnabas.log.LogState;
-import io.barnabas.log.segment.DamagedSegmentException;
+import io.barnabas.log.integrity.LogIntegrity;
+import io.barnabas.log.integrity.ReadCheck;
+import io.barnabas.log.integrity.SegmentCheck;
 import io.barnabas.log.segment.RecentBatches;
 import io.barnabas.log.segment.Segment;
 import io.barnabas.log.segment.SegmentTail;
+import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.NoSuchFileException;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -27,12 +33,18 @@ import org.jspecify.annotations.Nullable;
 public final class LogReader {
   private final LogState state;
   private final Lane lane;
+  private final LongSupplier cleanedOffset;
   private final Supplier<CompletionStage<Void>> settle;
 
   /**
    * @param settle brings all that is written into the segments' files
    */
-  public LogReader(LogState state, Lane lane, Supplier<CompletionStage<Void>> settle) {
+  public LogReader(
+      LogState state,
+      Lane lane,
+      Supplier<CompletionStage<Void>> settle,
+      LongSupplier cleanedOffset) {
+    this.cleanedOffset = cleanedOffset;
     this.state = state;
     this.lane = lane;
     this.settle = settle;
@@ -80,7 +92,7 @@ public final class LogReader {
     VolumeFile file = segment.file();
     boolean isInFile = span.start() + span.firstBatchBytes() <= segment.fileBytes();
     return file != null && isInFile
-        ? slice(file.retain(), span.endingBy(segment.fileBytes()), request)
+        ? slice(segment, file.retain(), span.endingBy(segment.fileBytes()), request)
         : null;
   }
 
@@ -123,7 +135,7 @@ public final class LogReader {
     }
     SegmentSpan span = answer.span();
     if (span != null) {
-      return done(segment, slice(answer.file(), span, request), request);
+      return done(segment, slice(segment, answer.file(), span, request), request);
     }
     Segment.close(answer.file());
     if (!state.segments().holds(segment)) {
@@ -135,20 +147,38 @@ public final class LogReader {
     Segment next = state.segments().after(segment);
     return next == null
         ? CompletableFuture.completedFuture(ReadResult.EMPTY)
-        : read(request.from(next.baseOffset()));
+        : readBehindGap(segment, request, next.baseOffset());
+  }
+
+  /** Going on in the next segment must leave out nothing but what compaction has removed. */
+  private CompletionStage<ReadResult> readBehindGap(
+      Segment segment, ReadRequest request, long nextBase) {
+    SegmentCheck check = SegmentCheck.of(state, segment, new LeaderEpochs());
+    // Kafka's followers copy gaps without a checkpoint that says so.
+    boolean isLenient = state.config().retention().compact() && !state.integrity().isReplaceable();
+    long cleaned = isLenient ? Long.MAX_VALUE : cleanedOffset.getAsLong();
+    return lane.submit(
+            FileChange.work(volume -> check.requireNoGap(volume, request.offset(), cleaned)))
+        .handle(
+            (_, error) ->
+                error == null
+                    ? readAgain(request.from(nextBase))
+                    : onError(segment, request, error))
+        .thenCompose(stage -> stage);
   }
 
   private CompletionStage<ReadResult> onError(
       Segment segment, ReadRequest request, @Nullable Throwable error) {
-    boolean deletedMeanwhile =
-        error instanceof NoSuchFileException && !state.segments().holds(segment);
-    return deletedMeanwhile ? readAgain(request) : CompletableFuture.failedFuture(failure(error));
+    boolean isOutdated = !state.segments().holds(segment) || state.segments().replacement() != null;
+    return isOutdated ? readAgain(request) : CompletableFuture.failedFuture(failure(error));
   }
 
-  private static LogException failure(@Nullable Throwable error) {
-    return error instanceof DamagedSegmentException
-        ? new LogException.Damaged(error)
-        : new LogException.StorageFailure("The log can't be read: " + error, error);
+  private LogException failure(@Nullable Throwable error) {
+    LogException refusal = LogIntegrity.refusal(error, state.integrity().isReplaceable());
+    if (error instanceof IOException) {
+      state.integrity().report(error);
+    }
+    return refusal;
   }
 
   /** Looks where the offset is now, if it is still in the log. */
@@ -164,8 +194,17 @@ public final class LogReader {
   public CompletionStage<ByteBuffer> bytes(ReadResult result) {
     return switch (result.data()) {
       case Outbound.Bytes(ByteBuffer bytes) -> CompletableFuture.completedStage(bytes);
-      case Outbound.FileBytes(FileSlice slice) -> lane.submit(_ -> slice.load());
+      case Outbound.FileBytes(FileSlice slice) -> load(slice, result.check());
     };
+  }
+
+  /** The last copy is given as it is: coordinators and followers verify each batch themselves. */
+  private CompletionStage<ByteBuffer> load(FileSlice slice, @Nullable ReadCheck check) {
+    CompletionStage<FileSlice> verified =
+        check == null || !state.integrity().isReplaceable()
+            ? CompletableFuture.completedStage(slice)
+            : check.verify(lane, slice);
+    return verified.thenCompose(intact -> lane.submit(_ -> intact.load()));
   }
 
   /** Asks the files of all segments; again when one of them was deleted meanwhile. */
@@ -199,12 +238,18 @@ public final class LogReader {
   }
 
   /** Takes over a reference to the file. */
-  private static ReadResult slice(VolumeFile file, SegmentSpan span, ReadRequest request) {
+  private ReadResult slice(
+      Segment segment, VolumeFile file, SegmentSpan span, ReadRequest request) {
     int sizeBytes = span.sizeBytes(request);
     if (sizeBytes == 0) {
       Segment.close(file);
       return ReadResult.EMPTY;
     }
-    return ReadResult.of(new FileSlice(file, span.start(), sizeBytes), span.firstBatchBytes());
+    FileSlice slice = new FileSlice(file, span.start(), sizeBytes);
+    return new ReadResult(
+        new Outbound.FileBytes(slice),
+        span.firstBatchBytes(),
+        List.of(),
+        new ReadCheck(state, segment));
   }
 }

@@ -3,11 +3,13 @@ package io.barnabas.log.read;
 import io.barnabas.environment.FileSlice;
 import io.barnabas.environment.Outbound;
 import io.barnabas.log.AbortedTransaction;
+import io.barnabas.log.integrity.ReadCheck;
 import io.barnabas.record.RecordBatch;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Batches read from a log: they begin with the batch that holds the offset asked for; the last one
@@ -19,10 +21,19 @@ import java.util.List;
  *     is none
  * @param aborted the aborted transactions that the data may have records of, where the reader wants
  *     to know
+ * @param check to be passed before the data is used; null for data that was never on the disk
  */
-public record ReadResult(Outbound.Piece data, int firstBatchBytes, List<AbortedTransaction> aborted)
+public record ReadResult(
+    Outbound.Piece data,
+    int firstBatchBytes,
+    List<AbortedTransaction> aborted,
+    @Nullable ReadCheck check)
     implements Closeable {
   static final ReadResult EMPTY = of(ByteBuffer.allocate(0));
+
+  public ReadResult(Outbound.Piece data, int firstBatchBytes, List<AbortedTransaction> aborted) {
+    this(data, firstBatchBytes, aborted, null);
+  }
 
   static ReadResult of(FileSlice slice, int firstBatchBytes) {
     return new ReadResult(new Outbound.FileBytes(slice), firstBatchBytes, List.of());
@@ -38,7 +49,7 @@ public record ReadResult(Outbound.Piece data, int firstBatchBytes, List<AbortedT
 
   /** The same data, of which the reader passes over some records. */
   public ReadResult passingOver(List<AbortedTransaction> transactions) {
-    return new ReadResult(data, firstBatchBytes, transactions);
+    return new ReadResult(data, firstBatchBytes, transactions, check);
   }
 
   public int sizeBytes() {

@@ -3,6 +3,8 @@ package io.barnabas.log.read;
 import io.barnabas.environment.Volume;
 import io.barnabas.environment.Volume.OpenMode;
 import io.barnabas.environment.VolumeFile;
+import io.barnabas.log.integrity.MissingSegments;
+import io.barnabas.log.segment.BatchLocator;
 import io.barnabas.log.segment.BatchScanner;
 import io.barnabas.log.segment.DamagedSegmentException;
 import io.barnabas.log.segment.IndexFile;
@@ -12,6 +14,7 @@ import io.barnabas.log.segment.SegmentIndex;
 import io.barnabas.log.segment.SegmentPaths;
 import io.barnabas.record.RecordBatch;
 import java.io.IOException;
+import java.nio.file.NoSuchFileException;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -60,6 +63,14 @@ record SegmentLookup(
 
   /** Blocking. */
   Answer run(Volume volume) throws IOException {
+    try {
+      return openAndFind(volume);
+    } catch (NoSuchFileException e) {
+      throw MissingSegments.explain(volume, paths, e);
+    }
+  }
+
+  private Answer openAndFind(Volume volume) throws IOException {
     VolumeFile opened = file != null ? file : volume.open(paths.log(), OpenMode.READ);
     try {
       return new Answer(opened, find(volume, opened));
@@ -87,10 +98,36 @@ record SegmentLookup(
       requireAllSeen(scanner);
       return null;
     }
+    if (first.baseOffset() > request.offset() && !first.isLegacy()) {
+      requireTrueGap(volume, log, from, scanner.end());
+    }
     if (first.lastOffset() >= request.upperBoundOffset()) {
       return new SegmentSpan(scanner.position(), 0, scanner.position());
     }
     return new SegmentSpan(scanner.position(), first.sizeBytes(), end(scanner.position(), scanner));
+  }
+
+  /** A batch with a corrupt offset looks like a gap too: the reader would skip its records. */
+  private void requireTrueGap(Volume volume, VolumeFile log, long from, long end)
+      throws IOException {
+    RecordBatch passed =
+        from > 0 && from < end ? new BatchScanner(log, from, fileBytes).next() : null;
+    long start =
+        passed == null
+            ? 0
+            : new BatchLocator(volume, paths, log, fileBytes)
+                .startFor(Math.min(request.offset(), passed.baseOffset()) - 1, maxIndexEntries);
+    BatchScanner scanner = new BatchScanner(log, start, fileBytes);
+    long nextOffset = paths.baseOffset();
+    for (RecordBatch batch = scanner.next();
+        batch != null && scanner.position() <= end;
+        batch = scanner.next()) {
+      boolean isPassed = scanner.position() >= from && scanner.end() < end;
+      if (batch.baseOffset() < nextOffset || (isPassed && !scanner.hasValidChecksum())) {
+        throw new DamagedSegmentException(paths.log(), scanner.position(), request.offset());
+      }
+      nextOffset = batch.nextOffset();
+    }
   }
 
   /**
@@ -115,7 +152,7 @@ record SegmentLookup(
   /** Going on in the next segment would leave out what lies behind the damage. */
   private void requireAllSeen(BatchScanner scanner) throws IOException {
     if (!isAllSeen(scanner)) {
-      LOG.error("{} is damaged at position {}", paths.log(), scanner.end());
+
       throw new DamagedSegmentException(paths.log(), scanner.end(), request.offset());
     }
   }

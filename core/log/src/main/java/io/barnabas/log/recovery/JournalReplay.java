@@ -3,23 +3,24 @@ package io.barnabas.log.recovery;
 import io.barnabas.environment.Volume;
 import io.barnabas.environment.Volume.OpenMode;
 import io.barnabas.environment.VolumeFile;
-import io.barnabas.log.LogException;
+import io.barnabas.log.LeaderEpochs;
+import io.barnabas.log.MalformedFileException;
 import io.barnabas.log.journal.JournalSpan;
 import io.barnabas.log.journal.RecoveredAppend;
 import io.barnabas.log.journal.RecoveredLog;
+import io.barnabas.log.segment.BatchScanner;
+import io.barnabas.log.segment.FileCopy;
 import io.barnabas.log.segment.LogFolder;
 import io.barnabas.log.segment.SegmentContent;
 import io.barnabas.log.segment.SegmentPaths;
 import io.barnabas.record.RecordBatch;
-import io.barnabas.record.RecordBatches;
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Puts into a log's segments what only the journal has of it. Blocking. Done twice it changes
- * nothing: what is in the segments already is left out.
+ * Puts into a log's segments what only the journal has of it, a piece at a time. Blocking. Done
+ * twice it changes nothing: what is in the segments already is left out.
  */
 final class JournalReplay {
   private static final Logger LOG = LoggerFactory.getLogger(JournalReplay.class);
@@ -27,115 +28,124 @@ final class JournalReplay {
   private final Volume volume;
   private final LogFolder folder;
   private final RecoveredLog content;
-  private long replayedBytes;
+  private final LeaderEpochs epochs;
+  private SegmentPaths paths;
+  private long endPosition;
+  private long nextOffset;
 
-  JournalReplay(Volume volume, LogFolder folder, RecoveredLog content) {
+  /**
+   * @param last what the last segment holds; its file ends with its last batch
+   */
+  JournalReplay(
+      Volume volume,
+      LogFolder folder,
+      RecoveredLog content,
+      LeaderEpochs epochs,
+      SegmentPaths lastPaths,
+      SegmentContent last) {
     this.volume = volume;
     this.folder = folder;
     this.content = content;
+    this.epochs = epochs;
+    this.paths = lastPaths;
+    this.endPosition = last.validBytes();
+    this.nextOffset = last.nextOffset();
   }
 
-  /**
-   * Adds what belongs behind the end of a log.
-   *
-   * @param last what the last segment holds; its file ends with its last batch
-   * @return whether anything was added
-   */
-  boolean run(SegmentPaths lastPaths, SegmentContent last) throws IOException {
-    SegmentPaths paths = lastPaths;
-    long end = last.validBytes();
-    long nextOffset = last.nextOffset();
+  /** Adds what belongs behind the end of the log; returns whether there was anything. */
+  boolean run(boolean isCompacted) throws IOException {
+    long firstOffset = nextOffset;
+    long gapsUpTo = isCompacted ? endOfUncoveredGaps() : -1;
     for (RecoveredAppend append : content.appends()) {
       JournalSpan span = append.span();
-      if (span.durableOffset() > nextOffset
-          || (span.baseOffset() > nextOffset && content.isDamaged())) {
-        throw missing(nextOffset, span);
-      }
-      if (span.nextOffset() <= nextOffset || span.baseOffset() > nextOffset) {
-        continue; // is there already, or comes behind what failed
-      }
-      if (span.segmentBaseOffset() > paths.baseOffset() && span.segmentBaseOffset() == nextOffset) {
-        paths = folder.paths(nextOffset);
-        end = 0;
-      }
-      ByteBuffer batches = missingIn(append, nextOffset);
-      if (batches.hasRemaining()) {
-        nextOffset = endOffset(batches);
-        SegmentPaths before = paths;
-        paths = holding(before, batches);
-        add(paths, end, batches);
-        end += batches.remaining();
-        if (!paths.equals(before)) {
-          LogFolder.deleteSegment(volume, before);
-          folder.segmentBytes().remove(before.baseOffset());
-        }
+      if (span.baseOffset() > Math.max(nextOffset, gapsUpTo)) {
+        requireUnacknowledged(span);
+      } else if (span.nextOffset() > nextOffset) {
+        replay(append);
       }
     }
-    if (replayedBytes > 0) {
+    if (nextOffset > firstOffset) {
       LOG.info(
-          "{}: {} bytes from the journal, offsets {} to {}",
+          "{}: recovered offsets {} to {} from the journal",
           folder.path(),
-          replayedBytes,
-          last.nextOffset(),
+          firstOffset,
           nextOffset - 1);
     }
-    return replayedBytes > 0;
+    return nextOffset > firstOffset;
   }
 
-  private LogException missing(long nextOffset, JournalSpan append) {
-    return new LogException.StorageFailure(
-        "%s: acknowledged records from offset %d to %d are lost: %s"
-            .formatted(folder.path(), nextOffset, append.baseOffset() - 1, content.explanation()),
-        null);
+  /** Below what was durable no append has failed, so in an intact journal a gap is compaction's. */
+  private long endOfUncoveredGaps() {
+    return content.coversGaps() || content.isDamaged() || content.appends().isEmpty()
+        ? -1
+        : content.appends().getLast().span().durableOffset();
   }
 
-  /** An append's batches but those that the log has, and those that were cut off. */
-  private ByteBuffer missingIn(RecoveredAppend append, long nextOffset) throws IOException {
-    ByteBuffer bytes = read(append);
-    int from = bytes.position();
-    int to = from;
-    for (RecordBatch batch : RecordBatches.whole(bytes)) {
-      if (batch.nextOffset() <= nextOffset) {
-        from += batch.sizeBytes();
-        to = from;
-      } else if (batch.nextOffset() <= append.span().nextOffset()) {
-        to += batch.sizeBytes();
+  /** An append behind one that failed was not acknowledged either. */
+  private void requireUnacknowledged(JournalSpan span) throws MalformedFileException {
+    if (span.durableOffset() > nextOffset || content.isDamaged()) {
+      throw new MalformedFileException(
+          folder.path(),
+          "acknowledged records from offset %d to %d are lost: %s"
+              .formatted(nextOffset, span.baseOffset() - 1, content.explanation()));
+    }
+  }
+
+  /** Copies an append's batches but those that the log has, and those that were truncated. */
+  private void replay(RecoveredAppend append) throws IOException {
+    JournalSpan span = append.span();
+    if (span.segmentBaseOffset() > paths.baseOffset() && span.segmentBaseOffset() == nextOffset) {
+      paths = folder.paths(nextOffset);
+      endPosition = 0;
+    }
+    try (VolumeFile journal = volume.open(append.file(), OpenMode.READ)) {
+      BatchScanner scanner =
+          new BatchScanner(journal, append.position(), append.position() + append.sizeBytes());
+      long start = append.position();
+      long end = start;
+      long firstOffset = Long.MAX_VALUE;
+      for (RecordBatch batch = scanner.next();
+          batch != null && batch.nextOffset() <= span.nextOffset();
+          batch = scanner.next()) {
+        end = scanner.end();
+        if (batch.nextOffset() <= nextOffset) {
+          start = end;
+        } else {
+          requireCurrent(batch);
+          firstOffset = Math.min(firstOffset, batch.baseOffset());
+          nextOffset = batch.nextOffset();
+        }
+      }
+      if (end > start) {
+        copy(journal, start, end, firstOffset);
       }
     }
-    return bytes.position(from).limit(to);
+  }
+
+  /** A corrupt journal may have lost the entry that truncated the batch. */
+  private void requireCurrent(RecordBatch batch) throws MalformedFileException {
+    if (content.isDamaged()
+        && batch.partitionLeaderEpoch() < epochs.epochAt(batch.baseOffset()).orElse(-1)) {
+      throw new MalformedFileException(
+          folder.path(), "the journal has lost a truncation at offset " + batch.baseOffset());
+    }
   }
 
   /**
-   * The segment that batches go to. A log that begins anew at its log start offset has an empty
-   * segment there; if that offset is in the middle of a batch, the segment begins with the batch.
+   * A log that begins anew at its log start offset has an empty segment there; if that offset is in
+   * the middle of a batch, the segment begins with the batch.
    */
-  private SegmentPaths holding(SegmentPaths last, ByteBuffer batches) {
-    long firstOffset = RecordBatch.at(batches, batches.position()).baseOffset();
-    return firstOffset < last.baseOffset() ? folder.paths(firstOffset) : last;
-  }
-
-  private static long endOffset(ByteBuffer batches) {
-    long end = 0;
-    for (RecordBatch batch : RecordBatches.whole(batches)) {
-      end = batch.nextOffset();
-    }
-    return end;
-  }
-
-  private void add(SegmentPaths paths, long position, ByteBuffer batches) throws IOException {
-    int sizeBytes = batches.remaining();
+  private void copy(VolumeFile journal, long start, long end, long firstOffset) throws IOException {
+    SegmentPaths before = paths;
+    paths = firstOffset < before.baseOffset() ? folder.paths(firstOffset) : before;
     try (VolumeFile log = volume.open(paths.log(), OpenMode.WRITE)) {
-      log.write(position, batches.duplicate());
+      FileCopy.copy(journal, start, end, log, endPosition);
     }
-    folder.segmentBytes().put(paths.baseOffset(), position + sizeBytes);
-    replayedBytes += sizeBytes;
-  }
-
-  private ByteBuffer read(RecoveredAppend append) throws IOException {
-    ByteBuffer bytes = ByteBuffer.allocate(append.sizeBytes());
-    try (VolumeFile file = volume.open(append.file(), OpenMode.READ)) {
-      file.read(bytes, append.position());
+    endPosition += end - start;
+    folder.segmentBytes().put(paths.baseOffset(), endPosition);
+    if (!paths.equals(before)) {
+      LogFolder.deleteSegment(volume, before);
+      folder.segmentBytes().remove(before.baseOffset());
     }
-    return bytes.flip();
   }
 }

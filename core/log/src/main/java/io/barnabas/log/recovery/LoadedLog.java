@@ -5,6 +5,7 @@ import io.barnabas.log.producer.ProducerStates;
 import io.barnabas.log.segment.Segment;
 import io.barnabas.log.segment.SegmentIndex;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * A log as found on the disk.
@@ -13,6 +14,7 @@ import java.util.List;
  * @param activeIndex the indexes of the last of them
  * @param firstTimestampMs largest timestamp of the active segment's first batch, -1 if there is
  *     none
+ * @param corruption what is wrong with the files though the log could be loaded
  */
 public record LoadedLog(
     List<Segment> segments,
@@ -21,4 +23,5 @@ public record LoadedLog(
     long logStartOffset,
     long logEndOffset,
     LeaderEpochs epochs,
-    ProducerStates producers) {}
+    ProducerStates producers,
+    Optional<String> corruption) {}

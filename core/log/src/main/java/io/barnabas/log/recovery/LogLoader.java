@@ -9,6 +9,8 @@ import io.barnabas.log.LogIdentity;
 import io.barnabas.log.MalformedFileException;
 import io.barnabas.log.StartPoint;
 import io.barnabas.log.directory.PartitionMetadata;
+import io.barnabas.log.integrity.EpochCheckpoint;
+import io.barnabas.log.integrity.MissingSegments;
 import io.barnabas.log.journal.RecoveredLog;
 import io.barnabas.log.producer.ProducerStates;
 import io.barnabas.log.segment.LogFolder;
@@ -16,10 +18,9 @@ import io.barnabas.log.segment.Segment;
 import io.barnabas.log.segment.SegmentContent;
 import io.barnabas.log.write.Flusher;
 import java.io.IOException;
-import java.nio.ByteBuffer;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Opens a log: takes stock of its files and, where they can't be believed, recovers what they hold.
@@ -76,13 +77,16 @@ public final class LogLoader {
   private LoadedLog load(Volume volume, long endOffset, boolean rewrites) throws IOException {
     volume.createDirectories(identity.folder());
     claimFolder(volume);
+    EpochCheckpoint checkpoint = new EpochCheckpoint(volume, identity.folder());
+    LeaderEpochs epochs = checkpoint.read();
+    Optional<String> missing = MissingSegments.find(volume, identity.folder(), start, epochs);
     LogFolder folder = LogFolder.inspect(volume, identity.folder());
-    LeaderEpochs epochs = readEpochs(volume);
     List<LeaderEpochs.Entry> epochsBefore = epochs.entries();
     SegmentsLoader segments = new SegmentsLoader(volume, folder, config, epochs, rewrites);
     SegmentContent last = segments.load(start, endOffset);
-    if (new JournalReplay(volume, folder, journaled)
-        .run(segments.loaded().getLast().paths(), last)) {
+    if (new JournalReplay(
+            volume, folder, journaled, epochs, segments.loaded().getLast().paths(), last)
+        .run(config.retention().compact())) {
       folder = LogFolder.inspect(volume, identity.folder());
       segments = new SegmentsLoader(volume, folder, config, epochs, false);
       last = segments.load(start.afterCrash(), endOffset);
@@ -90,10 +94,13 @@ public final class LogLoader {
     long logEndOffset = last.nextOffset();
     long logStartOffset =
         Math.max(start.logStartOffset(), segments.loaded().getFirst().baseOffset());
+    if (epochsBefore.isEmpty() && logEndOffset > logStartOffset) {
+      epochs = checkpoint.rebuild(segments.loaded());
+    }
     epochs.truncateFromEnd(logEndOffset);
     epochs.truncateFromStart(logStartOffset);
     if (!epochs.entries().equals(epochsBefore)) {
-      volume.replace(epochFile(), epochs.encode());
+      checkpoint.write(epochs);
     }
     TransactionRecovery transactions =
         new TransactionRecovery(volume, folder, segments.indexedOffset());
@@ -108,7 +115,10 @@ public final class LogLoader {
         Math.min(logStartOffset, logEndOffset),
         logEndOffset,
         epochs,
-        producers);
+        producers,
+        missing.isPresent()
+            ? missing
+            : checkpoint.contradiction(epochs, segments.loaded(), logEndOffset));
   }
 
   /**
@@ -128,22 +138,6 @@ public final class LogLoader {
     if (!found.equals(expected)) {
       throw new MalformedFileException(
           file, "topic id " + found.topicId() + " where " + expected.topicId() + " is expected");
-    }
-  }
-
-  private Path epochFile() {
-    return identity.folder().resolve(LeaderEpochs.FILE_NAME);
-  }
-
-  private LeaderEpochs readEpochs(Volume volume) throws IOException {
-    try {
-      ByteBuffer content = volume.readFully(epochFile());
-      // Kafka's followers leave an empty file until they get a record.
-      return content.hasRemaining()
-          ? LeaderEpochs.decode(epochFile(), content)
-          : new LeaderEpochs();
-    } catch (NoSuchFileException e) {
-      return new LeaderEpochs();
     }
   }
 }

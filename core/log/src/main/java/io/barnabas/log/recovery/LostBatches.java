@@ -56,6 +56,6 @@ public final class LostBatches {
 
   private boolean isWhole(long position) throws IOException {
     BatchScanner scanner = new BatchScanner(log, position, limit);
-    return scanner.next() != null && scanner.whole().isCrcValid();
+    return scanner.next() != null && scanner.hasValidChecksum();
   }
 }

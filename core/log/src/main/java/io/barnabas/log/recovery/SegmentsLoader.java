@@ -6,7 +6,9 @@ import io.barnabas.environment.VolumeFile;
 import io.barnabas.log.LeaderEpochs;
 import io.barnabas.log.LogConfig;
 import io.barnabas.log.StartPoint;
+import io.barnabas.log.segment.BatchScanner;
 import io.barnabas.log.segment.DamagedSegmentException;
+import io.barnabas.log.segment.FileCopy;
 import io.barnabas.log.segment.LogFolder;
 import io.barnabas.log.segment.Segment;
 import io.barnabas.log.segment.SegmentContent;
@@ -15,7 +17,6 @@ import io.barnabas.log.segment.SegmentInspection;
 import io.barnabas.log.segment.SegmentPaths;
 import io.barnabas.record.RecordBatch;
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.nio.file.NoSuchFileException;
 import java.util.ArrayList;
 import java.util.List;
@@ -31,7 +32,6 @@ import org.slf4j.LoggerFactory;
  */
 final class SegmentsLoader {
   private static final Logger LOG = LoggerFactory.getLogger(SegmentsLoader.class);
-  private static final int REWRITE_BYTES = 1 << 20;
 
   private final Volume volume;
   private final LogFolder folder;
@@ -135,7 +135,7 @@ final class SegmentsLoader {
   private void loadChecked(long firstBase, long endOffset) throws IOException {
     SegmentContent previous = null;
     for (long base : List.copyOf(folder.segmentBytes().tailMap(firstBase, true).keySet())) {
-      if (previous != null && isCut(previous, base)) {
+      if (previous != null && isCut(previous, base, endOffset)) {
         deleteFrom(base);
         return;
       }
@@ -154,10 +154,15 @@ final class SegmentsLoader {
    * Whether the log breaks off before a segment: a gap is the lost end of the segment before. Only
    * Kafka's compaction leaves offsets out at the end of a segment, up to where it has come.
    */
-  private boolean isCut(SegmentContent previous, long nextBase) {
+  private boolean isCut(SegmentContent previous, long nextBase, long endOffset) throws IOException {
     boolean gap = previous.nextOffset() != nextBase;
     boolean explained = nextBase <= cleanedOffset && previous.nextOffset() <= nextBase;
     if (gap && !explained) {
+      if (previous.nextOffset() < Math.min(durableOffset, endOffset)
+          || previous.nextOffset() > nextBase) {
+        throw new DamagedSegmentException(
+            loaded.getLast().paths().log(), previous.validBytes(), previous.nextOffset());
+      }
       LOG.warn(
           "{} ends at offset {}: segments from {} on are deleted",
           folder.path(),
@@ -200,7 +205,8 @@ final class SegmentsLoader {
   private void reportCut(SegmentPaths paths, VolumeFile log, SegmentContent content, long endOffset)
       throws IOException {
     long at = content.validBytes();
-    if (content.nextOffset() < Math.min(durableOffset, endOffset)) {
+    long neededOffset = endOffset == Long.MAX_VALUE ? durableOffset : endOffset;
+    if (content.nextOffset() < neededOffset && !reachesBeyond(log, at, endOffset)) {
       throw new DamagedSegmentException(paths.log(), at, content.nextOffset());
     }
     LOG.warn(
@@ -225,16 +231,21 @@ final class SegmentsLoader {
   }
 
   /**
+   * Whether an intact batch is at a position, and goes because the log is to end before it does.
+   */
+  private static boolean reachesBeyond(VolumeFile log, long position, long endOffset)
+      throws IOException {
+    BatchScanner scanner = new BatchScanner(log, position, log.size());
+    RecordBatch batch = scanner.next();
+    return batch != null && batch.nextOffset() > endOffset && scanner.hasValidChecksum();
+  }
+
+  /**
    * Linux holds pages for clean whose write-back failed, and its next sync says that all is well;
    * written once more they are dirty again.
    */
   private static void rewrite(VolumeFile log, long from, long to) throws IOException {
-    ByteBuffer piece = ByteBuffer.allocate((int) Math.min(to - from, REWRITE_BYTES));
-    for (long position = from; position < to; position += piece.limit()) {
-      piece.clear().limit((int) Math.min(piece.capacity(), to - position));
-      log.read(piece, position);
-      log.write(position, piece.flip());
-    }
+    FileCopy.copy(log, from, to, log, from);
   }
 
   private Segment sealed(SegmentPaths paths) {

@@ -116,7 +116,10 @@ public final class LogRetention {
   private static boolean isSealedOld(Volume volume, SegmentPaths sealed, long oldestMs)
       throws IOException {
     SegmentInspection inspection = new SegmentInspection(volume, sealed);
-    long largestMs = inspection.largestTimestampMs();
+    if (inspection.largestTimestampMs() >= Math.max(0, oldestMs)) {
+      return false;
+    }
+    long largestMs = inspection.confirmedLargestTimestampMs();
     return largestMs < 0
         ? !inspection.hasRecords() || isOld(volume, sealed, oldestMs)
         : largestMs < oldestMs;

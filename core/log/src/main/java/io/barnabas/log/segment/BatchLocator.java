@@ -25,7 +25,7 @@ public record BatchLocator(Volume volume, SegmentPaths paths, VolumeFile log, lo
     }
     BatchScanner scanner = scannerAt(position);
     RecordBatch first = scanner.next();
-    boolean isRight = first != null && first.baseOffset() <= offset && scanner.whole().isCrcValid();
+    boolean isRight = first != null && first.baseOffset() <= offset && scanner.hasValidChecksum();
     return isRight ? position : astray(position, 0);
   }
 

@@ -5,6 +5,9 @@ import io.barnabas.log.MalformedFileException;
 import io.barnabas.record.RecordBatch;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.util.zip.CRC32;
+import java.util.zip.CRC32C;
+import java.util.zip.Checksum;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -16,16 +19,32 @@ public final class BatchScanner {
   private static final int WINDOW_BYTES = 4096;
 
   private static final int LEGACY_MIN_BYTES = 26;
+  private static final int STREAM_BYTES = 64 << 10;
+  private static final int CHECKED_FROM = 21;
+  private static final int LEGACY_CHECKED_FROM = 16;
 
   private final VolumeFile file;
   private final long limit;
   private long position;
   private int sizeBytes;
-  private ByteBuffer window = ByteBuffer.allocate(WINDOW_BYTES).limit(0);
+  private ByteBuffer window;
   private long windowStart;
+  private ByteBuffer rest = ByteBuffer.allocate(0);
 
   /** Scans from the start of a batch up to a limit not above the file's size. */
   public BatchScanner(VolumeFile file, long position, long limit) {
+    this(file, position, limit, WINDOW_BYTES);
+  }
+
+  /** The same for one who reads all bytes. */
+  public static BatchScanner streaming(VolumeFile file, long position, long limit) {
+    return new BatchScanner(file, position, limit, STREAM_BYTES);
+  }
+
+  private BatchScanner(VolumeFile file, long position, long limit, int windowBytes) {
+    this.window =
+        ByteBuffer.allocate(Math.clamp(limit - position, RecordBatch.HEADER_BYTES, windowBytes))
+            .limit(0);
     this.file = file;
     this.position = position;
     this.limit = limit;
@@ -80,6 +99,30 @@ public final class BatchScanner {
   /** The batch that {@link #next} gave last, with all its bytes; they are valid until the next. */
   public RecordBatch whole() throws IOException {
     return load(position, sizeBytes);
+  }
+
+  /**
+   * Checks the batch that {@link #next} gave last without holding all of it; its header stays
+   * readable.
+   */
+  public boolean hasValidChecksum() throws IOException {
+    RecordBatch header = load(position, Math.min(RecordBatch.HEADER_BYTES, sizeBytes));
+    Checksum checksum = header.isLegacy() ? new CRC32() : new CRC32C();
+    long from = position + (header.isLegacy() ? LEGACY_CHECKED_FROM : CHECKED_FROM);
+    long at = Math.min(end(), windowStart + window.limit());
+    checksum.update(window.array(), (int) (from - windowStart), (int) (at - from));
+    while (at < end()) {
+      int bytes = (int) Math.min(STREAM_BYTES, end() - at);
+      if (rest.capacity() < bytes) {
+        rest = ByteBuffer.allocate(bytes);
+      }
+      if (file.read(rest.clear().limit(bytes), at) < bytes) {
+        return false;
+      }
+      checksum.update(rest.flip());
+      at += bytes;
+    }
+    return (int) checksum.getValue() == header.crc();
   }
 
   /** Where in the file the batch that {@link #next} gave last begins. */

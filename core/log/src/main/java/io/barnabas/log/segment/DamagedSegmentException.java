@@ -8,6 +8,8 @@ public final class DamagedSegmentException extends IOException {
   private static final long serialVersionUID = 1L;
 
   public DamagedSegmentException(Path file, long position, long offset) {
-    super("%s is damaged at position %d, where offset %d was".formatted(file, position, offset));
+    super(
+        "%s is damaged at position %d: corrupt batch at or after offset %d"
+            .formatted(file, position, offset));
   }
 }

@@ -39,7 +39,7 @@ public final class SegmentInspection {
         nextOffset = batch.nextOffset();
         index.onKnownBatch(batch);
       }
-      if (scanner.end() > lastPosition && !scanner.whole().isCrcValid()) {
+      if (scanner.end() > lastPosition && !scanner.hasValidChecksum()) {
         return null;
       }
       return new SegmentContent(
@@ -73,6 +73,44 @@ public final class SegmentInspection {
   }
 
   /**
+   * As {@link #largestTimestampMs}, held against the batches from the last entry on: no checksum
+   * covers the index.
+   */
+  public long confirmedLargestTimestampMs() throws IOException {
+    try (IndexFile times = IndexFile.open(volume, paths.timeIndex(), TimeIndex.ENTRY_BYTES);
+        VolumeFile log = volume.open(paths.log(), OpenMode.READ)) {
+      TimestampedOffset indexed = largest(times);
+      long start =
+          new BatchLocator(volume, paths, log, log.size())
+              .startFor(indexed.offset(), Integer.MAX_VALUE);
+      BatchScanner scanner = new BatchScanner(log, start, log.size());
+      long largestMs = indexed.timestampMs();
+      for (RecordBatch batch = scanner.next(); batch != null; batch = scanner.next()) {
+        if (batch.maxTimestamp() > largestMs
+            && batch.recordCount() != 0
+            && scanner.hasValidChecksum()) {
+          largestMs = batch.maxTimestamp();
+        }
+      }
+      return largestMs;
+    } catch (NoSuchFileException e) {
+      return Long.MAX_VALUE;
+    }
+  }
+
+  /** The largest offset that the indexes name, -1 without entries. */
+  public long lastIndexedOffset() throws IOException {
+    try (IndexFile offsets = IndexFile.open(volume, paths.offsetIndex(), OffsetIndex.ENTRY_BYTES);
+        IndexFile times = IndexFile.open(volume, paths.timeIndex(), TimeIndex.ENTRY_BYTES)) {
+      long last =
+          offsets.entries() == 0
+              ? -1
+              : paths.baseOffset() + offsets.entry(offsets.entries() - 1).getInt();
+      return Math.max(last, largest(times).offset());
+    }
+  }
+
+  /**
    * Checks the batches that may not be as they were written, and builds their part of the indexes
    * anew.
    *
@@ -87,7 +125,7 @@ public final class SegmentInspection {
     try (VolumeFile log = volume.open(paths.log(), OpenMode.READ)) {
       SyncedPrefix sound = SyncedPrefix.find(volume, paths, log, Math.min(soundOffset, endOffset));
       SegmentIndex index = sound.index();
-      BatchScanner scanner = new BatchScanner(log, sound.endPosition(), log.size());
+      BatchScanner scanner = BatchScanner.streaming(log, sound.endPosition(), log.size());
       long nextOffset = sound.nextOffset();
       long validBytes = sound.endPosition();
       RecordBatch batch = nextValid(scanner, nextOffset, endOffset);
@@ -110,8 +148,7 @@ public final class SegmentInspection {
       return null;
     }
     boolean fits = header.lastOffset() - paths.baseOffset() <= Integer.MAX_VALUE;
-    RecordBatch batch = scanner.whole();
-    return fits && batch.isCrcValid() ? batch : null;
+    return fits && scanner.hasValidChecksum() ? header : null;
   }
 
   /** Whether compaction has left a record in the segment. */

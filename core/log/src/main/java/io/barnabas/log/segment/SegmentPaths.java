@@ -6,7 +6,7 @@ import java.util.OptionalLong;
 /** Names the files of one segment: each is named by the segment's base offset in 20 digits. */
 public record SegmentPaths(Path folder, long baseOffset) {
   public static final String LOG = ".log";
-  static final String OFFSET_INDEX = ".index";
+  public static final String OFFSET_INDEX = ".index";
   static final String TIME_INDEX = ".timeindex";
   static final String TRANSACTION_INDEX = ".txnindex";
   static final String PRODUCER_SNAPSHOT = ".snapshot";

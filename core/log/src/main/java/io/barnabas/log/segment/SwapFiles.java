@@ -19,7 +19,7 @@ import java.util.List;
  */
 public record SwapFiles(SegmentPaths target) {
   static final String CLEANED = ".cleaned";
-  static final String SWAP = ".swap";
+  public static final String SWAP = ".swap";
   public static final String DELETED = ".deleted";
 
   public Path cleanedLog() {

@@ -152,6 +152,7 @@ public final class LogAppender {
       createFiles(active.paths());
     }
     noteBatches(batches, active, limits.indexIntervalBytes());
+    long logEndOffset = state.logEndOffset();
     state.noteAppended(summary.lastOffset());
     PendingAppend append =
         PendingAppend.of(
@@ -161,7 +162,7 @@ public final class LogAppender {
                 appendTimeMs,
                 state.logStartOffset(),
                 false));
-    queue.append(active, batches, append);
+    queue.append(active, logEndOffset, batches, append);
     indexRelief.onAppended(active);
     return append.stage();
   }

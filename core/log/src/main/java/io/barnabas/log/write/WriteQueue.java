@@ -57,13 +57,13 @@ public final class WriteQueue {
   }
 
   /** Appends bytes at the end of a segment, which grows by them. */
-  void append(Segment segment, ByteBuffer bytes, PendingAppend append) {
+  void append(Segment segment, long logEndOffset, ByteBuffer bytes, PendingAppend append) {
     WriteStep last = waiting.peekLast();
     WriteStep.Group group;
     if (last instanceof WriteStep.Group open && open.segment() == segment && !open.isFull()) {
       group = open;
     } else {
-      group = new WriteStep.Group(segment, segment.sizeBytes());
+      group = new WriteStep.Group(segment, segment.sizeBytes(), logEndOffset);
       waiting.add(group);
     }
     group.add(bytes, append);

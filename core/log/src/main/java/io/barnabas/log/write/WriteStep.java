@@ -20,10 +20,14 @@ public sealed interface WriteStep {
     private final List<ByteBuffer> batches = new ArrayList<>();
     private final List<PendingAppend> appends = new ArrayList<>();
     private long endPosition;
-    private long baseOffset = -1;
+    private final long baseOffset;
     private long endOffset;
 
-    Group(Segment segment, long position) {
+    /**
+     * @param baseOffset the log end offset before it; compaction may have left a gap after that
+     */
+    Group(Segment segment, long position, long baseOffset) {
+      this.baseOffset = baseOffset;
       this.segment = segment;
       this.position = position;
       this.endPosition = position;
@@ -33,9 +37,7 @@ public sealed interface WriteStep {
       batches.add(bytes);
       appends.add(append);
       endPosition += bytes.remaining();
-      if (baseOffset < 0) {
-        baseOffset = append.result().baseOffset();
-      }
+
       endOffset = append.result().lastOffset() + 1;
     }
 

@@ -28,7 +28,18 @@ final class FetchData {
       remainingBytes = Math.max(0, remainingBytes - keptBytes);
       isFirst &= keptBytes == 0;
     }
-    return format.isAsStored() ? CompletableFuture.completedStage(null) : load(targets, shard);
+    CompletionStage<Void> verified = verify(targets, shard);
+    return format.isAsStored() ? verified : verified.thenCompose(_ -> load(targets, shard));
+  }
+
+  private static CompletionStage<Void> verify(List<FetchTarget> targets, Shard shard) {
+    CompletionStage<Void> all = CompletableFuture.completedStage(null);
+    for (FetchTarget target : targets) {
+      if (target.data() != null) {
+        all = all.thenCombine(target.verify(shard), (_, _) -> null);
+      }
+    }
+    return all;
   }
 
   private static CompletionStage<Void> load(List<FetchTarget> targets, Shard shard) {

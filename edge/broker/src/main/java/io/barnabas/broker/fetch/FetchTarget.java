@@ -4,7 +4,9 @@ import io.barnabas.broker.partition.Failure;
 import io.barnabas.environment.FileSlice;
 import io.barnabas.environment.Lane;
 import io.barnabas.environment.Outbound;
+import io.barnabas.environment.Shard;
 import io.barnabas.log.TopicPartition;
+import io.barnabas.log.integrity.ReadCheck;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.replication.ReplicaRead;
 import io.barnabas.replication.fetch.FetchPartition;
@@ -104,6 +106,28 @@ final class FetchTarget {
       case Outbound.FileBytes(FileSlice slice) ->
           new Outbound.FileBytes(new FileSlice(slice.file(), slice.position(), sizeBytes));
     };
+  }
+
+  /** Verifies what comes from a file; only the batches before a corrupt one are sent. */
+  CompletionStage<Void> verify(Shard shard) {
+    ReadCheck check = read == null ? null : read.data().check();
+    if (check == null || !(data instanceof Outbound.FileBytes(FileSlice slice))) {
+      return CompletableFuture.completedStage(null);
+    }
+    data = null;
+    int key = wanted.key().partition();
+    boolean isWarm = slice.file().isInMemory(slice.position(), slice.sizeBytes());
+    return check
+        .verify(isWarm ? shard.disk().lane(key) : shard.disk().coldLane(key), slice)
+        .handle(
+            (intact, failure) -> {
+              if (failure == null) {
+                data = new Outbound.FileBytes(intact);
+              } else {
+                fail(Failure.of(failure));
+              }
+              return null;
+            });
   }
 
   /** Brings the data into memory; what can't be read fails the partition. */

@@ -37,7 +37,7 @@ public final class Journals {
    */
   CompletionStage<Void> open(LogDirectory directory) {
     Path path = directory.path();
-    return Journal.open(shard, path, terms)
+    return Journal.open(shard, directory, terms)
         .thenAccept(journal -> byDirectory.put(path, journal))
         .exceptionallyCompose(failure -> CompletableFuture.failedStage(failure(path, failure)));
   }

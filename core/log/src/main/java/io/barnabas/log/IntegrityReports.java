@@ -1,0 +1,25 @@
+package io.barnabas.log;
+
+import io.barnabas.log.integrity.LogIntegrity;
+
+/**
+ * Tells a log's listener what is wrong with its files, as long as a state is the log's: a read that
+ * a truncation has overtaken fails too.
+ */
+record IntegrityReports(PartitionLog log, LogState state, LogListener listener)
+    implements LogIntegrity {
+  @Override
+  public void report(Throwable failure) {
+    if (log.unavailable().isEmpty() && log.state() == state) {
+      LogIntegrity.corruptionIn(failure)
+          .ifPresentOrElse(
+              found -> listener.onCorruption(log, String.valueOf(found.getMessage())),
+              () -> listener.onReadFailure(log, failure));
+    }
+  }
+
+  @Override
+  public boolean isReplaceable() {
+    return listener.isReplaceable();
+  }
+}

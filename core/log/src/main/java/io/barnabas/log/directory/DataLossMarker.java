@@ -1,0 +1,54 @@
+package io.barnabas.log.directory;
+
+import io.barnabas.environment.Volume;
+import io.barnabas.log.DataLoss;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+
+/**
+ * Remembers that the logs of a directory may lack records, until each has been compared with its
+ * replicas. Recovery removes the evidence, so a second crash would hide the loss. Blocking.
+ */
+public record DataLossMarker(Path directory) {
+  private Path file() {
+    return directory.resolve("possible-data-loss");
+  }
+
+  /** Durably adds a finding to what is remembered; returns the graver of both. */
+  public DataLoss add(Volume volume, DataLoss found) throws IOException {
+    DataLoss known = read(volume);
+    DataLoss loss = known.or(found);
+    if (!loss.equals(known)) {
+      write(volume, loss);
+    }
+    return loss;
+  }
+
+  private void write(Volume volume, DataLoss loss) throws IOException {
+    try {
+      volume.replace(file(), StandardCharsets.UTF_8.encode(loss.level() + " " + loss.reason()));
+    } catch (IOException e) {
+      // A crash on a full disk must not keep the broker from starting.
+      if (loss.isLikely()) {
+        throw e;
+      }
+    }
+  }
+
+  private DataLoss read(Volume volume) throws IOException {
+    if (!volume.exists(file())) {
+      return DataLoss.NONE;
+    }
+    String text = StandardCharsets.UTF_8.decode(volume.readFully(file())).toString();
+    String reason = text.substring(text.indexOf(' ') + 1);
+    return text.startsWith(DataLoss.Level.POSSIBLE.name())
+        ? DataLoss.possible(reason)
+        : DataLoss.likely(reason);
+  }
+
+  /** Returns whether there was one. */
+  public boolean clear(Volume volume) throws IOException {
+    return volume.delete(file());
+  }
+}

@@ -1,0 +1,128 @@
+package io.barnabas.log.integrity;
+
+import io.barnabas.environment.Volume;
+import io.barnabas.environment.Volume.OpenMode;
+import io.barnabas.environment.VolumeFile;
+import io.barnabas.log.LeaderEpochs;
+import io.barnabas.log.MalformedFileException;
+import io.barnabas.log.StartPoint;
+import io.barnabas.log.segment.BatchLocator;
+import io.barnabas.log.segment.BatchScanner;
+import io.barnabas.log.segment.Segment;
+import io.barnabas.log.segment.Segments;
+import io.barnabas.record.RecordBatch;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Holds a log's leader epoch checkpoint, which has no checksum, against its batches. Blocking. */
+public record EpochCheckpoint(Volume volume, Path folder) {
+  private static final Logger LOG = LoggerFactory.getLogger(EpochCheckpoint.class);
+
+  private Path file() {
+    return folder.resolve(LeaderEpochs.FILE_NAME);
+  }
+
+  /** What the file says; nothing where it is missing or can't be parsed. */
+  public LeaderEpochs read() throws IOException {
+    try {
+      ByteBuffer content = volume.readFully(file());
+      // Kafka's followers leave an empty file until they get a record.
+      return content.hasRemaining() ? LeaderEpochs.decode(file(), content) : new LeaderEpochs();
+    } catch (NoSuchFileException e) {
+      return new LeaderEpochs();
+    } catch (MalformedFileException e) {
+      LOG.error("Corrupt leader epoch checkpoint, to be rebuilt from the log: {}", e.getMessage());
+      return new LeaderEpochs();
+    }
+  }
+
+  public void write(LeaderEpochs epochs) throws IOException {
+    volume.replace(file(), epochs.encode());
+  }
+
+  /** The epochs as the batches tell them. */
+  public LeaderEpochs rebuild(List<Segment> segments) throws IOException {
+    LeaderEpochs epochs = new LeaderEpochs();
+    for (Segment segment : segments) {
+      if (segment.sizeBytes() > 0) {
+        learn(segment, epochs);
+      }
+    }
+    return epochs;
+  }
+
+  private void learn(Segment segment, LeaderEpochs epochs) throws IOException {
+    try (VolumeFile log = volume.open(segment.paths().log(), OpenMode.READ)) {
+      BatchScanner scanner = new BatchScanner(log, 0, segment.sizeBytes());
+      // Old formats have no epochs, and would be read through at every start.
+      for (RecordBatch batch = scanner.next();
+          batch != null && !batch.isLegacy();
+          batch = scanner.next()) {
+        epochs.assign(batch.partitionLeaderEpoch(), batch.baseOffset());
+      }
+    }
+  }
+
+  /**
+   * Compares the bounds of the latest epoch, by which replicas truncate. The scrub compares the
+   * rest.
+   */
+  public Optional<String> contradiction(
+      LeaderEpochs epochs, List<Segment> segments, long logEndOffset) throws IOException {
+    List<LeaderEpochs.Entry> entries = epochs.entries();
+    Set<Long> offsets = new TreeSet<>(List.of(logEndOffset - 1));
+    if (entries.size() > 1) {
+      offsets.addAll(List.of(entries.getLast().startOffset() - 1, entries.getLast().startOffset()));
+    }
+    for (long offset : offsets) {
+      Segment segment = new Segments(segments).floor(offset);
+      RecordBatch batch = segment.sizeBytes() == 0 ? null : batchAt(segment, offset);
+      if (batch != null && SegmentCheck.contradicts(epochs, batch)) {
+        return Optional.ofNullable(SegmentCheck.wrongEpoch(segment.paths(), batch).getMessage());
+      }
+    }
+    return Optional.empty();
+  }
+
+  private @Nullable RecordBatch batchAt(Segment segment, long offset) throws IOException {
+    try (VolumeFile log = volume.open(segment.paths().log(), OpenMode.READ)) {
+      long start =
+          new BatchLocator(volume, segment.paths(), log, segment.sizeBytes())
+              .startFor(offset, Integer.MAX_VALUE);
+      BatchScanner scanner = new BatchScanner(log, start, segment.sizeBytes());
+      RecordBatch batch = scanner.next();
+      while (batch != null && batch.lastOffset() < offset) {
+        batch = scanner.next();
+      }
+      return batch;
+    }
+  }
+
+  /**
+   * A start whose log start offset this file confirms. Records are deleted by that number, and no
+   * checksum covers it; a deletion is acknowledged only when it is in this file.
+   */
+  public StartPoint confirm(StartPoint start) throws IOException {
+    List<LeaderEpochs.Entry> entries = read().entries();
+    if (entries.isEmpty() || entries.getFirst().startOffset() >= start.logStartOffset()) {
+      return start;
+    }
+    long offset = entries.getFirst().startOffset();
+    LOG.warn(
+        "{}: the checkpointed log start offset {} is not confirmed; keeping records from offset {}",
+        folder,
+        start.logStartOffset(),
+        offset);
+    return new StartPoint(
+        offset, start.recoveryPoint(), start.cleanedOffset(), start.cleanShutdown());
+  }
+}

@@ -1,0 +1,39 @@
+package io.barnabas.log.integrity;
+
+import io.barnabas.log.LogException;
+import io.barnabas.log.MalformedFileException;
+import io.barnabas.log.segment.DamagedSegmentException;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** Takes reports of corruption from the parts of an open log. To be used on the log's shard. */
+public interface LogIntegrity {
+  /** Tells the log's owner that its files are corrupt or can't be read. */
+  void report(Throwable failure);
+
+  /**
+   * Whether another replica can serve in place of this one. If so, what is merely suspect is not
+   * served.
+   */
+  boolean isReplaceable();
+
+  /** What makes a failure one that trying again does not cure, if anything does. */
+  static Optional<Throwable> corruptionIn(@Nullable Throwable failure) {
+    return switch (failure) {
+      case null -> Optional.empty();
+      case DamagedSegmentException _, MalformedFileException _ -> Optional.of(failure);
+      default -> corruptionIn(failure.getCause());
+    };
+  }
+
+  /**
+   * What a reader is told. Consumers give up at CORRUPT_MESSAGE, so it is for the last copy only.
+   */
+  static LogException refusal(@Nullable Throwable failure, boolean isReplaceable) {
+    return corruptionIn(failure)
+        .filter(_ -> !isReplaceable)
+        .<LogException>map(LogException.Damaged::new)
+        .orElseGet(
+            () -> new LogException.StorageFailure("The log can't be read: " + failure, failure));
+  }
+}

@@ -1,0 +1,110 @@
+package io.barnabas.log.integrity;
+
+import io.barnabas.environment.Lane;
+import io.barnabas.environment.Volume;
+import io.barnabas.environment.Volume.OpenMode;
+import io.barnabas.environment.VolumeFile;
+import io.barnabas.log.LogState;
+import io.barnabas.log.segment.Segment;
+import java.io.IOException;
+import java.nio.file.NoSuchFileException;
+import java.util.concurrent.CompletionStage;
+import java.util.function.LongSupplier;
+
+/**
+ * One pass over the files of a log, up to where it ended at the beginning. To be used on its shard.
+ */
+public final class LogScrub {
+  private final LogState state;
+
+  private final LongSupplier cleanedOffset;
+  private final long endOffset;
+  private Segment segment;
+  private long position;
+  private long nextOffset;
+  private boolean isDone;
+
+  public LogScrub(LogState state, LongSupplier cleanedOffset) {
+    this.state = state;
+    this.cleanedOffset = cleanedOffset;
+    this.endOffset = state.writtenOffset();
+    this.segment = state.segments().first();
+    this.nextOffset = segment.baseOffset();
+  }
+
+  boolean isDone() {
+    return isDone;
+  }
+
+  /** Verifies about so many bytes; completes with how many it were. Never fails. */
+  CompletionStage<Long> step(Lane lane, int maxBytes) {
+    if (!state.segments().holds(segment)) {
+      begin(state.segments().floor(nextOffset));
+    }
+    SegmentCheck check = SegmentCheck.of(state, segment, state.epochs().copy());
+    boolean isSealed = segment != state.segments().active() && segment.index() == null;
+    long start = position;
+    long firstOffset = nextOffset;
+    long cleaned = cleanedOffset.getAsLong();
+    return lane.submit(
+            volume -> {
+              SegmentCheck.Result result =
+                  verify(volume, check, start, start + maxBytes, firstOffset);
+              if (isSealed && result.position() == check.fileBytes()) {
+                check.requireNoGap(volume, result.nextOffset(), cleaned);
+              }
+              return result;
+            })
+        .handle(
+            (result, failure) -> result == null ? onFailed(failure) : onVerified(check, result));
+  }
+
+  /** By its name: a file that is open would not show that it was deleted or replaced. */
+  private static SegmentCheck.Result verify(
+      Volume volume, SegmentCheck check, long start, long end, long firstOffset)
+      throws IOException {
+    if (check.fileBytes() == 0) {
+      return new SegmentCheck.Result(0, firstOffset, null);
+    }
+    try (VolumeFile log = volume.open(check.paths().log(), OpenMode.READ)) {
+      SegmentCheck.Result result = check.run(log, start, end, firstOffset);
+      if (result.corruption() != null) {
+        throw result.corruption();
+      }
+      return result;
+    } catch (NoSuchFileException e) {
+      throw MissingSegments.explain(volume, check.paths(), e);
+    }
+  }
+
+  private long onVerified(SegmentCheck check, SegmentCheck.Result result) {
+    long bytes = result.position() - position;
+    position = result.position();
+    nextOffset = result.nextOffset();
+    isDone = nextOffset >= endOffset;
+    if (state.segments().holds(segment) && (bytes == 0 || position == check.fileBytes())) {
+      Segment next = state.segments().after(segment);
+      if (next == null) {
+        isDone = true;
+      } else {
+        begin(next);
+      }
+    }
+    return bytes;
+  }
+
+  /** Retention and compaction may have taken the file away meanwhile. */
+  private long onFailed(Throwable failure) {
+    if (state.segments().holds(segment) && state.segments().replacement() == null) {
+      isDone = true;
+      state.integrity().report(failure);
+    }
+    return 0;
+  }
+
+  private void begin(Segment next) {
+    segment = next;
+    position = 0;
+    nextOffset = next.baseOffset();
+  }
+}

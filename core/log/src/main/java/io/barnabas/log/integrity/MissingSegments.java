@@ -1,0 +1,85 @@
+package io.barnabas.log.integrity;
+
+import io.barnabas.environment.Volume;
+import io.barnabas.log.LeaderEpochs;
+import io.barnabas.log.MalformedFileException;
+import io.barnabas.log.StartPoint;
+import io.barnabas.log.directory.MetaProperties;
+import io.barnabas.log.segment.SegmentPaths;
+import io.barnabas.log.segment.SwapFiles;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.NavigableSet;
+import java.util.Optional;
+import java.util.TreeSet;
+
+/**
+ * Notices segments whose log file was removed. Loading clears their traces away, so the finding is
+ * kept in the partition's folder until that is replaced or salvaged. Blocking.
+ */
+public final class MissingSegments {
+  /** The name of the file with the finding. */
+  public static final String FILE_NAME = "missing-segments";
+
+  private MissingSegments() {}
+
+  /**
+   * Looks at a folder before it is loaded.
+   *
+   * @param epochs as in their file. It is trimmed before retention removes a segment
+   */
+  public static Optional<String> find(
+      Volume volume, Path folder, StartPoint start, LeaderEpochs epochs) throws IOException {
+    List<String> names = volume.list(folder).stream().map(Volume.Entry::name).toList();
+    Path marker = folder.resolve(FILE_NAME);
+    if (names.contains(FILE_NAME)) {
+      return Optional.of(StandardCharsets.UTF_8.decode(volume.readFully(marker)).toString());
+    }
+    if (epochs.latest().isEmpty()
+        || names.stream().anyMatch(name -> name.endsWith(SwapFiles.SWAP))) {
+      return Optional.empty();
+    }
+    long startOffset = Math.max(start.logStartOffset(), epochs.entries().getFirst().startOffset());
+    Optional<String> finding =
+        firstMissing(names, startOffset)
+            .filter(offset -> start.cleanShutdown() || offset < start.recoveryPoint())
+            .map(offset -> "%s: the segment with offset %d is missing".formatted(folder, offset));
+    if (finding.isPresent()) {
+      volume.replace(marker, StandardCharsets.UTF_8.encode(finding.get()));
+    }
+    return finding;
+  }
+
+  /** The log's first, or one whose index is left. The last is missed by the recovery point. */
+  private static Optional<Long> firstMissing(List<String> names, long startOffset) {
+    NavigableSet<Long> logs = bases(names, SegmentPaths.LOG);
+    NavigableSet<Long> deleted = bases(names, SegmentPaths.LOG + SwapFiles.DELETED);
+    if (!logs.isEmpty() && logs.first() > startOffset && deleted.floor(startOffset) == null) {
+      return Optional.of(startOffset);
+    }
+    return bases(names, SegmentPaths.OFFSET_INDEX).tailSet(startOffset).stream()
+        .filter(
+            base -> !logs.contains(base) && !deleted.contains(base) && logs.higher(base) != null)
+        .findFirst();
+  }
+
+  private static NavigableSet<Long> bases(List<String> names, String suffix) {
+    NavigableSet<Long> bases = new TreeSet<>();
+    names.forEach(name -> SegmentPaths.baseOffsetOf(name, suffix).ifPresent(bases::add));
+    return bases;
+  }
+
+  /**
+   * A file that is gone from a log directory that is there is corruption, and no failure of the
+   * disk.
+   */
+  public static IOException explain(Volume volume, SegmentPaths paths, NoSuchFileException missing)
+      throws IOException {
+    return volume.exists(paths.folder().resolveSibling(MetaProperties.FILE_NAME))
+        ? new MalformedFileException(paths.folder(), missing.getFile() + " is missing")
+        : missing;
+  }
+}

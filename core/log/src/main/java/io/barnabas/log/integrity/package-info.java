@@ -1,0 +1,5 @@
+/** Finds corruption in logs: in what is read, in the background, and when a log is opened. */
+@NullMarked
+package io.barnabas.log.integrity;
+
+import org.jspecify.annotations.NullMarked;

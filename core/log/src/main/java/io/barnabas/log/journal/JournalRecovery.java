@@ -1,0 +1,81 @@
+package io.barnabas.log.journal;
+
+import io.barnabas.environment.Volume;
+import io.barnabas.environment.Volume.OpenMode;
+import io.barnabas.environment.VolumeFile;
+import io.barnabas.log.DataLoss;
+import io.barnabas.log.directory.DataLossMarker;
+import io.barnabas.log.segment.FileCopy;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Set;
+import java.util.TreeSet;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** What a start finds of a journal, and whether that is all that was committed. Blocking. */
+record JournalRecovery(JournalFiles files, RecoveredEntries entries, DataLoss loss) {
+  private static final Logger LOG = LoggerFactory.getLogger(JournalRecovery.class);
+
+  /** Goes by the journal's own files. */
+  static JournalRecovery unchecked(Volume volume, Path folder, JournalTerms terms)
+      throws IOException {
+    RecoveredEntries entries = new RecoveredEntries();
+    JournalScan scan = new JournalScan(volume, folder, entries);
+    JournalFiles files = new JournalFiles(folder, terms, scan.run(), null);
+    return new JournalRecovery(files, entries, scan.loss());
+  }
+
+  /**
+   * Compares the files with their checkpoint, and keeps one from now on.
+   *
+   * @param isNeeded whether logs may depend on the journal
+   */
+  static JournalRecovery checked(Volume volume, Path folder, JournalTerms terms, boolean isNeeded)
+      throws IOException {
+    RecoveredEntries entries = new RecoveredEntries();
+    JournalScan scan = new JournalScan(volume, folder, entries);
+    JournalScan.Found found = scan.run();
+    JournalCheckpoint checkpoint = new JournalCheckpoint(folder);
+    if (checkpoint.exists(volume)) {
+      entries.noteGapsAreCovered();
+    }
+    DataLoss fresh =
+        isNeeded ? scan.loss().or(checkpoint.check(volume, found.files())) : DataLoss.NONE;
+    DataLoss loss = new DataLossMarker(folder).add(volume, fresh);
+    if (loss.isLikely()) {
+      LOG.error("Log directory {} may have lost acknowledged records: {}", folder, loss.reason());
+      entries.noteLoss();
+    }
+    if (fresh.isLikely()) {
+      keepAside(volume, scan, found);
+    }
+    JournalFiles files = new JournalFiles(folder, terms, found, checkpoint);
+    try {
+      files.checkpoint(volume);
+    } catch (IOException e) {
+      LOG.warn("The journal checkpoint of {} can't be written yet: {}", folder, e.toString());
+    }
+    return new JournalRecovery(files, entries, loss);
+  }
+
+  /** Journal files are overwritten in their turn. One copy of each is kept. */
+  private static void keepAside(Volume volume, JournalScan scan, JournalScan.Found found) {
+    Set<Path> suspects = new TreeSet<>(scan.corruptFiles());
+    suspects.addAll(found.unused());
+    if (suspects.isEmpty() && !found.files().isEmpty()) {
+      suspects.add(found.files().getLast().path());
+    }
+    for (Path path : suspects) {
+      Path copy = path.resolveSibling(path.getFileName() + ".corrupt");
+      try (VolumeFile from = volume.open(path, OpenMode.READ);
+          VolumeFile to = volume.open(copy, OpenMode.TRUNCATE)) {
+        FileCopy.copy(from, 0, from.size(), to, 0);
+        to.sync();
+        LOG.warn("A copy of {} is kept as {}", path, copy);
+      } catch (IOException e) {
+        LOG.warn("No copy of {} can be kept: {}", path, e.toString());
+      }
+    }
+  }
+}
