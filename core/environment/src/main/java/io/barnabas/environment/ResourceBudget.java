@@ -48,6 +48,8 @@ public record ResourceBudget(long heapBytes, long directBytes, long descriptors,
     CONNECTIONS(Resource.HEAP, 5),
     /** Heap: incremental fetch sessions. */
     FETCH_SESSIONS(Resource.HEAP, 3),
+    /** Heap: the meters of client quotas. */
+    QUOTAS(Resource.HEAP, 2),
     /** Direct memory: requests until they are answered. */
     REQUESTS(Resource.DIRECT, 35),
     /** Direct memory: responses until the socket has taken them. */

@@ -12,6 +12,7 @@ import io.barnabas.broker.partition.Partitions;
 import io.barnabas.broker.quota.ClientQuotas;
 import io.barnabas.coordinator.group.GroupCoordinator;
 import io.barnabas.coordinator.transaction.TransactionCoordinator;
+import io.barnabas.environment.ResourceBudget.Share;
 import io.barnabas.metadata.config.BrokerConfig;
 import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.metadata.image.KnownFeature;
@@ -73,7 +74,13 @@ public record BrokerParts(
     int slotsEach =
         Math.ceilDiv(config.maxIncrementalFetchSessionCacheSlots(), partitions.shards().size());
     return partitions.shards().stream()
-        .map(shard -> new FetchSessions(shard.clock(), shard.randomness(), slotsEach))
+        .map(
+            shard ->
+                new FetchSessions(
+                    shard.clock(),
+                    shard.randomness(),
+                    slotsEach,
+                    shard.budget().perShard(Share.FETCH_SESSIONS)))
         .toList();
   }
 }

@@ -8,13 +8,8 @@ import io.barnabas.environment.real.NioVolume;
 import io.barnabas.environment.real.SystemClock;
 import io.barnabas.environment.real.SystemRandomness;
 import io.barnabas.metadata.config.BrokerConfig;
-import io.barnabas.metadata.config.SocketConfig;
-import io.barnabas.network.ConnectionLimits;
 import io.barnabas.network.NettyShards;
-import io.barnabas.network.NettyTransport;
-import io.barnabas.network.ProcessLimits;
 import io.barnabas.network.ProcessResources;
-import io.barnabas.network.SocketOptions;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
@@ -38,40 +33,29 @@ public final class BrokerProcess {
    * @throws java.util.concurrent.CompletionException with what {@link Broker#start} failed with
    */
   public static BrokerProcess start(BrokerConfig config) {
-    ResourceBudget budget = ProcessResources.budget(config.numNetworkThreads());
+    return start(BrokerBudget.of(config, ProcessResources.budget(1)));
+  }
+
+  static BrokerProcess start(BrokerBudget fitted) {
+    BrokerConfig config = fitted.config();
+    ResourceBudget budget = fitted.resources();
     DiskThreads diskThreads = new DiskThreads(new NioVolume(), config.numIoThreads());
     NettyShards shards =
         NettyShards.start(
             budget, new SystemClock(), _ -> new SystemRandomness(), diskThreads::diskOf);
     try {
-      SecuredNetwork network = new SecuredNetwork(config, transport(shards, config.sockets()));
+      NetworkLimits limits = new NetworkLimits(fitted, shards);
+      SecuredNetwork network = new SecuredNetwork(config, limits.transport());
       Broker broker =
           Broker.start(config, shards.all(), network, hostName()).toCompletableFuture().join();
       broker.follow(network::follow);
+      broker.follow(limits::follow);
       return new BrokerProcess(broker, shards, diskThreads);
     } catch (RuntimeException | Error e) {
       diskThreads.close();
       shards.close();
       throw e;
     }
-  }
-
-  private static NettyTransport transport(NettyShards shards, SocketConfig sockets) {
-    ConnectionLimits limits =
-        ConnectionLimits.defaults()
-            .withMaxFrameBytes(sockets.requestMaxBytes())
-            .withMaxIdleMs(sockets.connectionsMaxIdleMs());
-    ProcessLimits processLimits =
-        new ProcessLimits(
-            sockets.queuedMaxRequestBytes() > 0
-                ? sockets.queuedMaxRequestBytes()
-                : ProcessLimits.defaults().maxRequestBytes(),
-            sockets.maxConnections(),
-            sockets.maxConnectionsPerIp());
-    SocketOptions options =
-        new SocketOptions(
-            sockets.sendBufferBytes(), sockets.receiveBufferBytes(), sockets.listenBacklogSize());
-    return new NettyTransport(shards, processLimits, limits, options);
   }
 
   private static String hostName() {

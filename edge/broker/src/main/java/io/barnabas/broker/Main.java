@@ -12,6 +12,7 @@ import io.barnabas.metadata.config.HostDefaults;
 import io.barnabas.metadata.config.InvalidConfigException;
 import io.barnabas.metadata.config.Listener.SecurityProtocol;
 import io.barnabas.metadata.store.MetadataStoreException;
+import io.barnabas.network.ProcessResources;
 import io.barnabas.network.login.InvalidLoginException;
 import io.barnabas.network.tls.InvalidTlsException;
 import io.barnabas.protocol.RefusedException;
@@ -38,13 +39,15 @@ public final class Main {
     try {
       CommandLine commandLine = CommandLine.parse(List.of(arguments));
       BrokerConfig config = BrokerConfig.parse(commandLine.properties(), hostDefaults());
+      BrokerBudget budget = BrokerBudget.of(config, ProcessResources.budget(1));
       Stream.of(
               config.warnings().stream(),
+              budget.warnings(budget.config()).stream(),
               config.openListeners().stream(),
               JvmOptions.warning(System.getenv()).stream())
           .flatMap(lines -> lines)
           .forEach(warning -> System.err.println("Warning: " + warning));
-      BrokerProcess process = BrokerProcess.start(config);
+      BrokerProcess process = BrokerProcess.start(budget);
       Optional<Console> console = ConsoleStart.beside(process.observed(), config);
       Runtime.getRuntime()
           .addShutdownHook(
@@ -58,6 +61,7 @@ public final class Main {
         KafkaBeans.start(process.observed());
       }
       System.out.println(readyLine(config, process.addresses(), console));
+      System.out.println(budget.summary());
     } catch (RuntimeException | Error failure) {
       System.err.println("Barnabas can't start: " + reason(failure));
       // Shards and disk threads may be running already.

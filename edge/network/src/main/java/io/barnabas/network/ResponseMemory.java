@@ -11,6 +11,10 @@ final class ResponseMemory {
     this.maxBytes = maxBytes;
   }
 
+  long maxBytes() {
+    return maxBytes;
+  }
+
   long usedBytes() {
     return usedBytes.get();
   }

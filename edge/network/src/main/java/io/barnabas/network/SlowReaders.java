@@ -6,6 +6,8 @@ import org.jspecify.annotations.Nullable;
 
 /** Keeps the connections of one shard within the {@link ResponseMemory}. One shard. */
 final class SlowReaders {
+  private static final int LARGE_RESPONSE_BYTES = 64 * 1024;
+
   private final ResponseMemory memory;
 
   /** Who has been behind for longest comes first. */
@@ -23,15 +25,23 @@ final class SlowReaders {
 
   /** Notes a connection's backlog, and closes others while there is no room for it. */
   void holds(NettyConnection connection, long bytes) {
-    boolean hasGrown = record(connection, bytes) > 0;
-    while (hasGrown && memory.isExceeded()) {
+    long growth = record(connection, bytes);
+    // One response may exceed all the memory, but those of pipelined requests must not follow it.
+    if (growth > LARGE_RESPONSE_BYTES && bytes - growth > memory.maxBytes()) {
+      evict(connection);
+    }
+    while (growth > 0 && memory.isExceeded()) {
       NettyConnection slowest = slowestBeside(connection);
       if (slowest == null) {
         return;
       }
-      record(slowest, 0);
-      slowest.evict("it is slow to read its responses, and others need the memory");
+      evict(slowest);
     }
+  }
+
+  private void evict(NettyConnection connection) {
+    record(connection, 0);
+    connection.evict("it is slow to read its responses, and others need the memory");
   }
 
   private long record(NettyConnection connection, long bytes) {

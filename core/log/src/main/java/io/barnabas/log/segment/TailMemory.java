@@ -124,7 +124,10 @@ public final class TailMemory {
   private void reclaim(TailBlock block) {
     if (block.isFree()) {
       usedBlocks--;
-      spare.addLast(block);
+      // What a batch larger than this memory took beyond it goes back to the JVM.
+      if (usedBlocks + spare.size() < maxBlocks) {
+        spare.addLast(block);
+      }
     }
   }
 

@@ -2,6 +2,8 @@ package io.barnabas.metadata.config;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.regex.Pattern;
 
 /** Limits the values of a config beyond its type. */
@@ -16,12 +18,13 @@ sealed interface Allowed {
   /**
    * Reads the column of the tables: {@code -} for anything; {@code 1..9}, {@code 0..}, {@code
    * ..-1,1..9} for numbers; {@code {a,b}} for one of, or elements of, a set, with {@code ~} before
-   * it where case does not matter; {@code nonempty}; {@code replicas}.
+   * it where case does not matter; {@code nonempty}; {@code replicas}; {@code hostcounts}.
    */
   static Allowed parse(String text) {
     return switch (text) {
       case "-" -> new Anything();
       case "nonempty" -> new NotEmpty();
+      case "hostcounts" -> new HostCounts();
       case "replicas" -> new ThrottledReplicas();
       default -> text.endsWith("}") ? parseSet(text) : parseRanges(text);
     };
@@ -128,6 +131,29 @@ sealed interface Allowed {
         throw new IllegalArgumentException(
             "Value must be * or a list of partition:broker pairs, for example 0:1,1:2");
       }
+    }
+  }
+
+  /** Pairs of host and count. The last colon parts them, as an IPv6 address has others. */
+  record HostCounts() implements Allowed {
+    @Override
+    public void check(Object value) {
+      parse((String) value);
+    }
+
+    static Map<String, Integer> parse(String text) {
+      Map<String, Integer> counts = new TreeMap<>();
+      for (String pair : text.split(",", -1)) {
+        int colon = pair.lastIndexOf(':');
+        if (pair.strip().matches("[\\w.%:\\[\\]-]+\\s*:\\s*[+-]?\\d+")) {
+          counts.put(
+              pair.substring(0, colon).strip(), Integer.valueOf(pair.substring(colon + 1).strip()));
+        } else if (!pair.isBlank()) {
+          throw new IllegalArgumentException(
+              "Value must be a list of host:count pairs, for example app1:100,127.0.0.1:200");
+        }
+      }
+      return counts;
     }
   }
 }

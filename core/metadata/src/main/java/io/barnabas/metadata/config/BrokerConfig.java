@@ -21,23 +21,26 @@ public final class BrokerConfig {
   private static final int UNASSIGNED_BROKER_ID = -1;
 
   private final HostDefaults host;
+  private final Map<String, Long> ceilings;
   private final ConfigLayers layers;
   private final ConfigValues values;
   private final Listeners listeners;
   private final int nodeId;
   private final ClusterConfig cluster;
 
-  private BrokerConfig(HostDefaults host, ConfigLayers layers) {
+  private BrokerConfig(HostDefaults host, Map<String, Long> ceilings, ConfigLayers layers) {
+    this.ceilings = ceilings;
     this.host = host;
     this.layers = layers;
     Map<String, String> hostDefaults = host.byName();
     this.values =
         ConfigValues.parse(
-            ConfigTable.BROKER,
-            name -> {
-              String text = layers.text(name);
-              return text != null ? text : hostDefaults.get(name);
-            });
+                ConfigTable.BROKER,
+                name -> {
+                  String text = layers.text(name);
+                  return text != null ? text : hostDefaults.get(name);
+                })
+            .atMost(ceilings);
     this.listeners = Listeners.from(layers, values);
     this.nodeId = nodeId(layers, values);
     this.cluster = new ClusterConfig(layers, values, nodeId);
@@ -64,7 +67,7 @@ public final class BrokerConfig {
    * another machine or user, never for a broker that is to run.
    */
   public static BrokerConfig parseUnresolved(Map<String, String> properties, HostDefaults host) {
-    BrokerConfig config = new BrokerConfig(host, ConfigLayers.ofStatics(properties));
+    BrokerConfig config = new BrokerConfig(host, Map.of(), ConfigLayers.ofStatics(properties));
     config.checkAgreement();
     ConfigRules.checkFile(properties);
     return config;
@@ -87,6 +90,7 @@ public final class BrokerConfig {
       Map<String, String> dynamicBroker, Map<String, String> dynamicDefault) {
     return new BrokerConfig(
         host,
+        ceilings,
         new ConfigLayers(
             ConfigTable.BROKER.usable(dynamicBroker),
             ConfigTable.BROKER.usable(dynamicDefault),
@@ -102,6 +106,7 @@ public final class BrokerConfig {
     authorizer();
     topicDefaults().checkAgreement();
     coordinator().checkAgreement();
+    sockets().checkAgreement();
   }
 
   /** The same file with this node id, for one that does not say {@link #namesNode}. */
@@ -110,7 +115,7 @@ public final class BrokerConfig {
     statics.remove("broker.id");
     statics.put("node.id", Integer.toString(id));
     return new BrokerConfig(
-        host, new ConfigLayers(layers.dynamicBroker(), layers.dynamicDefault(), statics));
+        host, ceilings, new ConfigLayers(layers.dynamicBroker(), layers.dynamicDefault(), statics));
   }
 
   /** Whether the file says which node this is, rather than leaving it to the default. */
@@ -131,6 +136,21 @@ public final class BrokerConfig {
           "node.id is " + node + " but broker.id is " + broker + ": they must be the same");
     }
     return (Integer) broker;
+  }
+
+  /** The same with upper bounds on numeric settings, which hold for later changes too. */
+  public BrokerConfig clampedTo(Map<String, Long> maxima) {
+    return new BrokerConfig(host, Map.copyOf(maxima), layers);
+  }
+
+  /** One line for each value that somebody set above its bound. */
+  public List<String> clampWarnings() {
+    return ConfigWarnings.clamped(layers, ceilings);
+  }
+
+  /** Replicas that the controller gives one broker; -1 to follow the heap. */
+  public int maxBrokerPartitions() {
+    return values.intOf("max.broker.partitions");
   }
 
   /** What was set, layer by layer. */

@@ -33,6 +33,20 @@ final class ConfigValues {
     return new ConfigValues(values);
   }
 
+  /** The same with these whole numbers lowered to their ceilings. */
+  ConfigValues atMost(Map<String, Long> ceilings) {
+    Map<String, Object> lowered = new HashMap<>(values);
+    ceilings.forEach(
+        (name, ceiling) -> {
+          if (values.get(name) instanceof Integer value) {
+            lowered.put(name, (int) Math.min(value, ceiling));
+          } else {
+            lowered.put(name, Math.min(longOf(name), ceiling));
+          }
+        });
+    return new ConfigValues(lowered);
+  }
+
   @Nullable Object find(String name) {
     return values.get(name);
   }

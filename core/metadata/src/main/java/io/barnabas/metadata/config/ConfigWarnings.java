@@ -21,7 +21,27 @@ final class ConfigWarnings {
           "connections.max.reauth.",
           "connection.failed.authentication.");
 
+  private static final Set<String> LISTENER_LIMITS =
+      Set.of("max.connections", "max.connection.creation.rate");
+
   private ConfigWarnings() {}
+
+  static List<String> clamped(ConfigLayers layers, Map<String, Long> ceilings) {
+    List<String> warnings = new ArrayList<>();
+    new TreeMap<>(ceilings)
+        .forEach(
+            (name, ceiling) -> {
+              String text = layers.text(name);
+              if (text != null
+                  && ConfigTable.BROKER.require(name).parse(text) instanceof Number value
+                  && value.longValue() > ceiling) {
+                warnings.add(
+                    "%s=%s does not fit the memory budget and is clamped to %d"
+                        .formatted(name, value, ceiling));
+              }
+            });
+    return warnings;
+  }
 
   /** Lines for the names that are unknown, unsupported, or hidden by others. */
   static List<String> of(Map<String, String> properties) {
@@ -62,7 +82,9 @@ final class ConfigWarnings {
   /** Whether a name has a listener's prefix, though the setting is the same for all listeners. */
   static boolean hasIgnoredPrefix(String name) {
     String tableName = ConfigSynonyms.tableName(name);
-    return !tableName.equals(name) && LISTENER_PREFIXES.stream().noneMatch(tableName::startsWith);
+    return !tableName.equals(name)
+        && !LISTENER_LIMITS.contains(tableName)
+        && LISTENER_PREFIXES.stream().noneMatch(tableName::startsWith);
   }
 
   private static List<String> byReason(

@@ -1,5 +1,7 @@
 package io.barnabas.metadata.config;
 
+import java.util.Map;
+
 /** Holds the settings of connections; bytes, milliseconds and counts as the names say. */
 public final class SocketConfig {
   private final ConfigValues values;
@@ -46,5 +48,27 @@ public final class SocketConfig {
   /** Connections from one IP address. */
   public int maxConnectionsPerIp() {
     return values.intOf("max.connections.per.ip");
+  }
+
+  /** Exceptions from {@link #maxConnectionsPerIp}, by host name or address. */
+  public Map<String, Integer> maxConnectionsPerIpOverrides() {
+    return Allowed.HostCounts.parse(values.stringOf("max.connections.per.ip.overrides"));
+  }
+
+  /** New connections a second. */
+  public int maxConnectionCreationRate() {
+    return values.intOf("max.connection.creation.rate");
+  }
+
+  /** Requests of one connection that may be under way. */
+  public int queuedMaxRequests() {
+    return values.intOf("queued.max.requests");
+  }
+
+  void checkAgreement() {
+    if (maxConnectionsPerIp() == 0 && maxConnectionsPerIpOverrides().isEmpty()) {
+      throw new InvalidConfigException(
+          "max.connections.per.ip=0 lets nobody in: set max.connections.per.ip.overrides too");
+    }
   }
 }

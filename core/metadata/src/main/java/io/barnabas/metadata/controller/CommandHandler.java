@@ -2,6 +2,7 @@ package io.barnabas.metadata.controller;
 
 import io.barnabas.environment.Clock;
 import io.barnabas.environment.Randomness;
+import io.barnabas.environment.ResourceBudget;
 import io.barnabas.metadata.config.BrokerConfig;
 import io.barnabas.metadata.controller.Command.AllocateProducerIds;
 import io.barnabas.metadata.controller.Command.AlterClientQuotas;
@@ -39,6 +40,7 @@ final class CommandHandler {
   private final BrokerConfig broker;
   private final Randomness randomness;
   private final Clock clock;
+  private final ResourceBudget budget;
   private final TopicCreation topicCreation;
   private final TopicDeletion topicDeletion;
   private final PartitionGrowth partitionGrowth;
@@ -46,7 +48,8 @@ final class CommandHandler {
   private final ConfigReplacement configReplacement;
   private final ConfigIncrement configIncrement;
 
-  CommandHandler(BrokerConfig broker, Randomness randomness, Clock clock) {
+  CommandHandler(BrokerConfig broker, Randomness randomness, Clock clock, ResourceBudget budget) {
+    this.budget = budget;
     this.randomness = randomness;
     this.clock = clock;
     this.broker = broker;
@@ -66,9 +69,9 @@ final class CommandHandler {
 
   private ControllerResult<?> decideAny(ClusterImage image, Command<?> command) {
     return switch (command) {
-      case CreateTopics c -> topicCreation.decide(image, c.request());
+      case CreateTopics c -> topicCreation.decide(image, c.request(), limit(image));
       case DeleteTopics c -> topicDeletion.decide(image, c.request());
-      case CreatePartitions c -> partitionGrowth.decide(image, c.request());
+      case CreatePartitions c -> partitionGrowth.decide(image, c.request(), limit(image));
       case AlterConfigs c -> configReplacement.decide(image, c.request());
       case IncrementalAlterConfigs c -> configIncrement.decide(image, c.request());
       case CreateAcls c -> aclCreation.decide(image, c.request());
@@ -86,7 +89,8 @@ final class CommandHandler {
           new ReplicaDirectories(elections(image), image).assign(c.request());
       case AlterPartition c -> new InSyncAlteration(elections(image), image).decide(c.request());
       case ElectLeaders c -> new LeaderChoice(elections(image), image).decide(c.request());
-      case AlterReassignments c -> new Reassignment(elections(image), image).decide(c.request());
+      case AlterReassignments c ->
+          new Reassignment(elections(image), image, limit(image)).decide(c.request());
       case ListReassignments c -> ReassignmentList.decide(image, c.request());
       case AlterUserScramCredentials c -> ScramAlteration.decide(image, c.request());
       case CreateToken c ->
@@ -107,5 +111,9 @@ final class CommandHandler {
 
   private BrokerRegistry brokers(ClusterImage image) {
     return new BrokerRegistry(elections(image), image, broker.nodeId());
+  }
+
+  private PartitionLimit limit(ClusterImage image) {
+    return new PartitionLimit(image, PartitionLimit.of(EffectiveConfig.of(broker, image), budget));
   }
 }

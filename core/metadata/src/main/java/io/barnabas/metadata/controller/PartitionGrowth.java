@@ -25,7 +25,7 @@ final class PartitionGrowth {
   }
 
   ControllerResult<CreatePartitionsResponse> decide(
-      ClusterImage image, CreatePartitionsRequest request) {
+      ClusterImage image, CreatePartitionsRequest request, PartitionLimit limit) {
     List<Message> records = new ArrayList<>();
     List<CreatePartitionsTopicResult> results = new ArrayList<>();
     List<String> repeated =
@@ -40,7 +40,7 @@ final class PartitionGrowth {
         if (repeated.contains(topic.name())) {
           throw new RefusedException(ErrorCode.INVALID_REQUEST, "Duplicate topic name.");
         }
-        records.addAll(grow(image, topic));
+        records.addAll(grow(image, topic, limit));
       } catch (RefusedException e) {
         result.errorCode(e.error().code()).errorMessage(e.getMessage());
       }
@@ -52,7 +52,8 @@ final class PartitionGrowth {
     return new ControllerResult<>(records, new CreatePartitionsResponse().results(results));
   }
 
-  private List<Message> grow(ClusterImage image, CreatePartitionsTopic request) {
+  private List<Message> grow(
+      ClusterImage image, CreatePartitionsTopic request, PartitionLimit limit) {
     TopicImage topic = image.topics().find(request.name());
     if (topic == null) {
       throw new RefusedException(
@@ -68,6 +69,7 @@ final class PartitionGrowth {
         manual == null || manual.isEmpty()
             ? placer.place(image, additional, factor)
             : manualAssignment(image, manual, additional, factor);
+    limit.add(topic.name(), assignment);
     return NewPartitions.records(image, topic.id(), current, assignment);
   }
 

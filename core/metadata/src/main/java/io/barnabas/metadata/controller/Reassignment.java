@@ -24,9 +24,11 @@ import java.util.List;
 final class Reassignment {
   private final Elections elections;
   private final ClusterImage image;
+  private final PartitionLimit limit;
   private final List<Message> records = new ArrayList<>();
 
-  Reassignment(Elections elections, ClusterImage image) {
+  Reassignment(Elections elections, ClusterImage image, PartitionLimit limit) {
+    this.limit = limit;
     this.elections = elections;
     this.image = image;
   }
@@ -84,6 +86,8 @@ final class Reassignment {
     if (!mayChangeFactor) {
       checkFactor(plan.goal().size(), wanted.size());
     }
+    limit.add(
+        name, List.of(wanted.stream().filter(id -> !partition.replicas().contains(id)).toList()));
     elections
         .moved(topic, wish.partitionIndex(), plan.towards(wanted), partition.isr())
         .ifPresent(records::add);

@@ -46,7 +46,8 @@ final class TopicCreation {
     this.assignment = new TopicAssignment(broker, randomness);
   }
 
-  ControllerResult<CreateTopicsResponse> decide(ClusterImage image, CreateTopicsRequest request) {
+  ControllerResult<CreateTopicsResponse> decide(
+      ClusterImage image, CreateTopicsRequest request, PartitionLimit limit) {
     ClusterImage seen = image;
     List<Message> records = new ArrayList<>();
     List<CreatableTopicResult> results = new ArrayList<>();
@@ -60,7 +61,7 @@ final class TopicCreation {
       }
       try {
         refuse(isTooMuch, repeated.contains(topic.name()));
-        NewTopic created = create(seen, topic);
+        NewTopic created = create(seen, topic, limit);
         seen = created.after();
         records.addAll(created.records());
         results.add(created.result());
@@ -97,7 +98,7 @@ final class TopicCreation {
 
   private record NewTopic(ClusterImage after, List<Message> records, CreatableTopicResult result) {}
 
-  private NewTopic create(ClusterImage image, CreatableTopic topic) {
+  private NewTopic create(ClusterImage image, CreatableTopic topic, PartitionLimit limit) {
     TopicNameRules.check(topic.name(), image.topics());
     BrokerConfig effective = EffectiveConfig.of(broker, image);
     Map<String, String> configs = configs(topic, effective);
@@ -108,6 +109,7 @@ final class TopicCreation {
     records.add(new TopicRecord().name(topic.name()).topicId(id));
     configs.forEach((name, value) -> records.add(configRecord(topic.name(), name, value)));
     records.addAll(NewPartitions.records(image, id, 0, replicas));
+    limit.add(topic.name(), replicas);
     ImageDelta delta = new ImageDelta(image);
     records.forEach(delta::replay);
     CreatableTopicResult result =

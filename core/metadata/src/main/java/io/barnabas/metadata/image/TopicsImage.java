@@ -9,7 +9,7 @@ import org.pcollections.PMap;
 /** All topics, by id and by name. */
 public final class TopicsImage {
   static final TopicsImage EMPTY =
-      new TopicsImage(HashTreePMap.empty(), HashTreePMap.empty(), HashTreePMap.empty());
+      new TopicsImage(HashTreePMap.empty(), HashTreePMap.empty(), HashTreePMap.empty(), 0);
 
   private final PMap<Uuid, TopicImage> byId;
   private final PMap<String, Uuid> idByName;
@@ -17,10 +17,14 @@ public final class TopicsImage {
   /** Names by what they are as part of a metric's name, where that is not the same. */
   private final PMap<String, String> nameByMetricName;
 
+  private final long partitionCount;
+
   private TopicsImage(
       PMap<Uuid, TopicImage> byId,
       PMap<String, Uuid> idByName,
-      PMap<String, String> nameByMetricName) {
+      PMap<String, String> nameByMetricName,
+      long partitionCount) {
+    this.partitionCount = partitionCount;
     this.byId = byId;
     this.idByName = idByName;
     this.nameByMetricName = nameByMetricName;
@@ -42,6 +46,11 @@ public final class TopicsImage {
     return byId.values();
   }
 
+  /** The partitions of all topics. */
+  public long partitionCount() {
+    return partitionCount;
+  }
+
   public int size() {
     return byId.size();
   }
@@ -56,21 +65,29 @@ public final class TopicsImage {
 
   TopicsImage with(TopicImage topic) {
     PMap<Uuid, TopicImage> topics = byId.plus(topic.id(), topic);
+    long count = partitionCountWithout(topic) + topic.partitions().size();
     if (byId.containsKey(topic.id())) {
-      return new TopicsImage(topics, idByName, nameByMetricName);
+      return new TopicsImage(topics, idByName, nameByMetricName, count);
     }
     String name = topic.name();
     return new TopicsImage(
         topics,
         idByName.plus(name, topic.id()),
-        hasCollisionChars(name) ? nameByMetricName.plus(metricName(name), name) : nameByMetricName);
+        hasCollisionChars(name) ? nameByMetricName.plus(metricName(name), name) : nameByMetricName,
+        count);
   }
 
   TopicsImage without(TopicImage topic) {
     return new TopicsImage(
         byId.minus(topic.id()),
         idByName.minus(topic.name()),
-        nameByMetricName.minus(metricName(topic.name())));
+        nameByMetricName.minus(metricName(topic.name())),
+        partitionCountWithout(topic));
+  }
+
+  private long partitionCountWithout(TopicImage topic) {
+    TopicImage known = byId.get(topic.id());
+    return partitionCount - (known == null ? 0 : known.partitions().size());
   }
 
   private static boolean hasCollisionChars(String name) {

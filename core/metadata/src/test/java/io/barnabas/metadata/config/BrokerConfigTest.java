@@ -176,9 +176,7 @@ class BrokerConfigTest {
                     "listener.name.external.max.connections=5",
                     "rsm.config.x=1")
                 .warnings())
-        .containsExactly(
-            "Known to Kafka, but without effect in this release:"
-                + " listener.name.external.max.connections, rsm.config.x");
+        .containsExactly("Known to Kafka, but without effect in this release:" + " rsm.config.x");
   }
 
   @Test

@@ -21,15 +21,26 @@ public final class FetchSessions {
    */
   private static final long MIN_EVICTION_NS = TimeUnit.MINUTES.toNanos(2);
 
+  private static final int MAX_TOPIC_LENGTH = 249;
+  private static final int BYTES_PER_PARTITION = 256;
+
   private final Clock clock;
   private final Randomness randomness;
   private final int maxSessions;
   private final Map<Integer, FetchSession> sessions = new LinkedHashMap<>();
+  private final long maxPartitions;
+  private long partitions;
 
   /**
    * @param maxSessions how many sessions are kept; a client that finds no place gets full answers
    */
   public FetchSessions(Clock clock, Randomness randomness, int maxSessions) {
+    this(clock, randomness, maxSessions, Long.MAX_VALUE);
+  }
+
+  /** The same within so much heap. A session that outgrows it ends, and its client starts anew. */
+  public FetchSessions(Clock clock, Randomness randomness, int maxSessions, long maxBytes) {
+    this.maxPartitions = maxBytes / BYTES_PER_PARTITION;
     this.clock = clock;
     this.randomness = randomness;
     this.maxSessions = maxSessions;
@@ -49,19 +60,19 @@ public final class FetchSessions {
   }
 
   private FetchContext sessionless(FetchSessionRequest request) {
-    sessions.remove(request.sessionId());
+    remove(request.sessionId());
     return new FetchContext(ErrorCode.NONE, 0, request.partitions(), null, false);
   }
 
   private FetchContext full(FetchSessionRequest request) {
-    sessions.remove(request.sessionId());
-    if (request.partitions().isEmpty() || !makeRoom()) {
+    remove(request.sessionId());
+    if (request.partitions().isEmpty() || !makeRoom(request, request.partitions().size())) {
       return new FetchContext(ErrorCode.NONE, 0, request.partitions(), null, false);
     }
     FetchSession session =
         new FetchSession(unusedId(), request.usesTopicIds(), clock.monotonicNs());
     session.update(request.partitions(), request.forgotten());
-    sessions.put(session.id(), session);
+    keep(session);
     return new FetchContext(ErrorCode.NONE, session.id(), request.partitions(), session, false);
   }
 
@@ -71,13 +82,16 @@ public final class FetchSessions {
     if (session == null || error != ErrorCode.NONE) {
       return FetchContext.refused(error);
     }
+    remove(session.id());
     session.update(request.partitions(), request.forgotten());
     session.advance(clock.monotonicNs());
-    sessions.remove(session.id());
     if (session.partitionCount() == 0) {
       return new FetchContext(ErrorCode.NONE, 0, session.wanted(), null, false);
     }
-    sessions.put(session.id(), session);
+    if (!makeRoom(request, session.partitionCount())) {
+      return FetchContext.refused(ErrorCode.FETCH_SESSION_ID_NOT_FOUND);
+    }
+    keep(session);
     return new FetchContext(ErrorCode.NONE, session.id(), session.wanted(), session, true);
   }
 
@@ -93,10 +107,31 @@ public final class FetchSessions {
         : ErrorCode.FETCH_SESSION_TOPIC_ID_ERROR;
   }
 
-  private boolean makeRoom() {
-    if (sessions.size() < maxSessions) {
-      return true;
+  private void keep(FetchSession session) {
+    sessions.put(session.id(), session);
+    partitions += session.partitionCount();
+  }
+
+  private void remove(int id) {
+    FetchSession session = sessions.remove(id);
+    partitions -= session == null ? 0 : session.partitionCount();
+  }
+
+  private boolean makeRoom(FetchSessionRequest request, int partitionCount) {
+    for (FetchPartition partition : request.partitions()) {
+      if (partition.key().topic().length() > MAX_TOPIC_LENGTH) {
+        return false;
+      }
     }
+    while (sessions.size() >= maxSessions || partitions + partitionCount > maxPartitions) {
+      if (!evictIdle()) {
+        return false;
+      }
+    }
+    return true;
+  }
+
+  private boolean evictIdle() {
     Collection<FetchSession> byUse = sessions.values();
     if (byUse.isEmpty()) {
       return false;
@@ -105,7 +140,7 @@ public final class FetchSessions {
     if (clock.monotonicNs() - oldest.lastUsedNs() < MIN_EVICTION_NS) {
       return false;
     }
-    sessions.remove(oldest.id());
+    remove(oldest.id());
     return true;
   }
 

@@ -152,4 +152,20 @@ class FetchSessionsTest {
     assertThat(begin(0, 0, at(2, 5)).sessionId()).isPositive();
     assertThat(begin(oldest, 1).error()).isEqualTo(ErrorCode.FETCH_SESSION_ID_NOT_FOUND);
   }
+
+  @Test
+  void sessions_hold_no_more_partitions_than_their_memory() {
+    FetchSessions small = new FetchSessions(clock, new Counting(), 100, 3 * 256);
+    FetchSessionRequest two =
+        new FetchSessionRequest(0, 0, false, List.of(at(0, 0), at(1, 0)), List.of());
+    int id = small.begin(two).sessionId();
+
+    FetchContext sessionless = small.begin(two);
+    assertThat(sessionless.sessionId()).isZero();
+    assertThat(sessionless.partitions()).hasSize(2);
+    FetchSessionRequest more =
+        new FetchSessionRequest(id, 1, false, List.of(at(2, 0), at(3, 0)), List.of());
+    assertThat(small.begin(more).error()).isEqualTo(ErrorCode.FETCH_SESSION_ID_NOT_FOUND);
+    assertThat(small.begin(two).sessionId()).isPositive();
+  }
 }

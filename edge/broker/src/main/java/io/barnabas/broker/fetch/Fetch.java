@@ -25,6 +25,7 @@ import io.barnabas.replication.fetch.FetchKey;
 import io.barnabas.replication.fetch.FetchPartition;
 import io.barnabas.replication.fetch.FetchSessions;
 import java.util.List;
+import java.util.concurrent.CompletionStage;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 
@@ -49,9 +50,12 @@ public final class Fetch {
       Partitions partitions,
       List<FetchSessions> sessionsByShard,
       int maxBytes) {
+    List<ConversionQueue> conversions =
+        partitions.shards().stream().map(ConversionQueue::new).toList();
     return call -> {
       FetchSessions sessions = sessionsByShard.get(call.shard().index());
-      new Fetch(call, sessions, image.get(), partitions, maxBytes).start();
+      new Fetch(call, sessions, image.get(), partitions, maxBytes)
+          .start(conversions.get(call.shard().index()));
     };
   }
 
@@ -69,13 +73,13 @@ public final class Fetch {
   }
 
   /** Answers the call, now or when there is enough. */
-  private void start() {
+  private void start(ConversionQueue conversions) {
     FetchContext context = sessions.begin(SessionRequests.of(call.request(), call.version()));
     if (context.error() != ErrorCode.NONE) {
       call.answer(new FetchResponse().errorCode(context.error().code()));
       return;
     }
-    FetchFormat format = new FetchFormat(call.version());
+    FetchFormat format = new FetchFormat(call.version(), call.shard().budget());
     boolean readCommitted = call.request().isolationLevel() == READ_COMMITTED;
     Reading reading = readCommitted ? Reading.COMMITTED : Reading.AS_STORED;
     Reader reader = reader(call.request(), format);
@@ -86,6 +90,10 @@ public final class Fetch {
             .map(partition -> target(partition.upTo(limits.maxBytes()), isAllowed))
             .toList();
     FetchAnswer answer = new FetchAnswer(context, format, readCommitted, call.metrics());
+    Supplier<CompletionStage<FetchResponse>> response =
+        () ->
+            FetchData.prepare(targets, limits.maxBytes(), format, call.shard())
+                .thenApply(_ -> answer.of(targets));
     FetchExecution execution =
         new FetchExecution(
             partitions,
@@ -93,10 +101,7 @@ public final class Fetch {
             limits,
             targets,
             call.receivedNs(),
-            () ->
-                call.answer(
-                    FetchData.prepare(targets, limits.maxBytes(), format, call.shard())
-                        .thenApply(_ -> answer.of(targets))));
+            () -> call.answer(format.isAsStored() ? response.get() : conversions.submit(response)));
     call.onConnectionClosed(execution::stop);
     if (reader.isFollower()) {
       // It has more partitions to fetch by now, which must not wait.

@@ -1,6 +1,8 @@
 package io.barnabas.broker.fetch;
 
 import io.barnabas.environment.Outbound;
+import io.barnabas.environment.ResourceBudget;
+import io.barnabas.environment.ResourceBudget.Share;
 import io.barnabas.record.RecordBatch;
 import io.barnabas.record.legacy.DownConversion;
 import java.nio.ByteBuffer;
@@ -23,9 +25,11 @@ final class FetchFormat {
   private static final Outbound NOTHING = Outbound.of(ByteBuffer.allocate(0));
 
   private final byte magic;
+  private final ResourceBudget budget;
   private final boolean namesRack;
 
-  FetchFormat(short version) {
+  FetchFormat(short version, ResourceBudget budget) {
+    this.budget = budget;
     namesRack = version >= FIRST_VERSION_OF_RACKS;
     magic =
         version >= FIRST_VERSION_OF_V2
@@ -43,12 +47,10 @@ final class FetchFormat {
     return namesRack;
   }
 
-  /**
-   * How much may be answered at once. What is to be converted is on the heap, and any number of old
-   * clients may ask for it at a time.
-   */
+  /** How much may be answered at once. What is to be converted is on the heap. */
   int limit(int maxBytes) {
-    return isAsStored() ? maxBytes : Math.min(maxBytes, MAX_CONVERTED_BYTES);
+    int converted = Math.clamp(budget.perShard(Share.DECOMPRESSION) / 4, 1, MAX_CONVERTED_BYTES);
+    return isAsStored() ? maxBytes : Math.min(maxBytes, converted);
   }
 
   static Outbound nothing() {
@@ -66,7 +68,11 @@ final class FetchFormat {
       return new Outbound(List.of(batches));
     }
     ByteBuffer stored = new Outbound(List.of(batches)).bytes();
-    DownConversion conversion = new DownConversion(magic, stored.remaining(), MAX_EXPANDED_BYTES);
+    DownConversion conversion =
+        new DownConversion(
+            magic,
+            stored.remaining(),
+            Math.clamp(budget.perShard(Share.DECOMPRESSION), 1, MAX_EXPANDED_BYTES));
     return Outbound.of(conversion.convert(stored, fromOffset).messages());
   }
 }

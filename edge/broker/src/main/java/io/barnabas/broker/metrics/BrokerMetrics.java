@@ -52,7 +52,13 @@ public final class BrokerMetrics {
     this.member = member;
     this.groups = groups;
     this.groupCounters = groupCounters;
-    this.shards = shards.stream().map(ShardMetrics::new).toList();
+    this.shards =
+        shards.stream()
+            .map(
+                shard ->
+                    new ShardMetrics(
+                        shard, topic -> member.image().get().topics().find(topic) != null))
+            .toList();
   }
 
   /** The counters of a shard, to be used on it. */

@@ -8,15 +8,27 @@ import java.util.Collection;
 import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.function.Predicate;
 
 /** Counts what the connections of one shard do. To be used on the shard; nothing is shared. */
 public final class ShardMetrics {
+  private static final int MIN_PRUNE_AT = 256;
+
   private final Shard shard;
+  private final Predicate<String> exists;
+  private int pruneAt = MIN_PRUNE_AT;
   private final Map<ApiKey, RequestTimes> requests = new EnumMap<>(ApiKey.class);
   private final Map<String, TopicCounters> topics = new HashMap<>();
   private final TopicCounters allTopics = new TopicCounters();
 
+  /** Counters whose topics nobody asks for: they are dropped when there are many. */
   public ShardMetrics(Shard shard) {
+    this(shard, _ -> false);
+  }
+
+  /** Counters that are kept for as long as their topic exists. */
+  ShardMetrics(Shard shard, Predicate<String> exists) {
+    this.exists = exists;
     this.shard = shard;
   }
 
@@ -58,6 +70,10 @@ public final class ShardMetrics {
   private TopicCounters of(String topic) {
     TopicCounters counters = topics.get(topic);
     if (counters == null) {
+      if (topics.size() >= pruneAt) {
+        topics.keySet().removeIf(exists.negate());
+        pruneAt = MIN_PRUNE_AT + topics.size() * 5 / 4;
+      }
       counters = new TopicCounters();
       topics.put(topic, counters);
     }

@@ -1,0 +1,89 @@
+package io.barnabas.metadata.controller;
+
+import io.barnabas.environment.ResourceBudget;
+import io.barnabas.environment.ResourceBudget.Share;
+import io.barnabas.metadata.config.BrokerConfig;
+import io.barnabas.metadata.image.ClusterImage;
+import io.barnabas.metadata.image.TopicImage;
+import io.barnabas.protocol.ErrorCode;
+import io.barnabas.protocol.RefusedException;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Keeps one request from giving a broker more replicas than it has memory for. Brokers do not tell
+ * their heap, so unless {@code max.broker.partitions} is set it is taken to be the controller's.
+ */
+public final class PartitionLimit {
+  /** An idle replica and its metadata. */
+  private static final int REPLICA_BYTES = 2_560;
+
+  /** Groups and transactions have to work on a full broker too. */
+  private static final Set<String> EXEMPT = Set.of("__consumer_offsets", "__transaction_state");
+
+  private final ClusterImage image;
+  private final long maxReplicas;
+  private final Map<Integer, Integer> added = new HashMap<>();
+  private @Nullable Map<Integer, Integer> existing;
+
+  PartitionLimit(ClusterImage image, long maxReplicas) {
+    this.image = image;
+    this.maxReplicas = maxReplicas;
+  }
+
+  /** The replicas that one broker may have. */
+  public static long of(BrokerConfig config, ResourceBudget budget) {
+    return config.maxBrokerPartitions() > 0 ? config.maxBrokerPartitions() : heldBy(budget);
+  }
+
+  /** The replicas that a budget has room for. */
+  public static long heldBy(ResourceBudget budget) {
+    return budget.of(Share.PARTITIONS) / REPLICA_BYTES;
+  }
+
+  /**
+   * Counts new replicas in.
+   *
+   * @throws RefusedException if a broker has no room for them
+   */
+  void add(String topic, List<List<Integer>> assignment) {
+    Map<Integer, Integer> wanted = new TreeMap<>();
+    assignment.forEach(replicas -> count(replicas, wanted));
+    if (!EXEMPT.contains(topic)) {
+      wanted.forEach((broker, count) -> check(broker, count + added.getOrDefault(broker, 0)));
+    }
+    wanted.forEach((broker, count) -> added.merge(broker, count, Integer::sum));
+  }
+
+  private void check(int broker, int more) {
+    if (image.topics().partitionCount() + more <= maxReplicas) {
+      return;
+    }
+    int total = existing().getOrDefault(broker, 0) + more;
+    if (total > maxReplicas) {
+      throw new RefusedException(
+          ErrorCode.POLICY_VIOLATION,
+          "Broker %d would have %d partitions, and the limit is %d. Delete topics, add brokers or memory, or set max.broker.partitions."
+              .formatted(broker, total, maxReplicas));
+    }
+  }
+
+  private Map<Integer, Integer> existing() {
+    if (existing == null) {
+      Map<Integer, Integer> counts = new HashMap<>();
+      for (TopicImage topic : image.topics().all()) {
+        topic.partitions().forEach(partition -> count(partition.replicas(), counts));
+      }
+      existing = counts;
+    }
+    return existing;
+  }
+
+  private static void count(List<Integer> replicas, Map<Integer, Integer> counts) {
+    replicas.forEach(broker -> counts.merge(broker, 1, Integer::sum));
+  }
+}

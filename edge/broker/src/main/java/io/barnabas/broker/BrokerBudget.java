@@ -1,0 +1,99 @@
+package io.barnabas.broker;
+
+import io.barnabas.environment.ResourceBudget;
+import io.barnabas.environment.ResourceBudget.Share;
+import io.barnabas.metadata.config.BrokerConfig;
+import io.barnabas.metadata.controller.PartitionLimit;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * A node's resources, and its settings clamped to what fits them.
+ *
+ * @param config with ceilings that also hold for changes at run time
+ */
+record BrokerBudget(ResourceBudget resources, BrokerConfig config) {
+  private static final long MEGABYTE = 1 << 20;
+  private static final long DIRECT_BYTES_PER_SHARD = 16 * MEGABYTE;
+  private static final long DIRECT_BYTES_PER_DISK_THREAD = 4 * MEGABYTE;
+  private static final int DESCRIPTORS_PER_SHARD = 64;
+  private static final int HEAP_BYTES_PER_CONNECTION = 2 << 10;
+
+  /** BoringSSL's buffers, which lie outside the JVM's limits. */
+  private static final int BYTES_PER_TLS_CONNECTION = 64 << 10;
+
+  /** A small heap lends its headroom to this many connections. */
+  private static final int USUAL_CONNECTIONS = 12_000;
+
+  static BrokerBudget of(BrokerConfig given, ResourceBudget process) {
+    long direct = process.directBytes();
+    long maxShards =
+        Math.max(
+            2,
+            Math.min(
+                direct / DIRECT_BYTES_PER_SHARD, process.descriptors() / DESCRIPTORS_PER_SHARD));
+    ResourceBudget budget =
+        process.withShards((int) Math.min(maxShards, given.numNetworkThreads()));
+    Map<String, Long> ceilings =
+        Map.of(
+            "num.network.threads", maxShards,
+            "num.io.threads", Math.max(2, direct / DIRECT_BYTES_PER_DISK_THREAD),
+            // One request may exceed the share of requests, into what no share has.
+            "socket.request.max.bytes", direct / 5,
+            "queued.max.request.bytes", budget.of(Share.REQUESTS),
+            "replica.fetch.response.max.bytes",
+                Math.max(MEGABYTE, budget.perShard(Share.RESPONSES) / 4),
+            "log.tail.cache.bytes", budget.of(Share.TAIL_CACHE),
+            "log.cleaner.dedupe.buffer.size", budget.of(Share.CLEANER));
+    return new BrokerBudget(budget, given.clampedTo(ceilings));
+  }
+
+  long requestBytes() {
+    long set = config.sockets().queuedMaxRequestBytes();
+    return set > 0 ? set : resources.of(Share.REQUESTS);
+  }
+
+  /** How many connections there are descriptors and memory for. */
+  int connections() {
+    long byHeap =
+        Math.max(
+            resources.of(Share.CONNECTIONS) / HEAP_BYTES_PER_CONNECTION,
+            Math.min(USUAL_CONNECTIONS, resources.heapBytes() / 3 / HEAP_BYTES_PER_CONNECTION));
+    boolean hasTls =
+        config.listeners().bound().stream().anyMatch(it -> it.protocol().isEncrypted());
+    long byMemory =
+        hasTls ? Math.min(byHeap, resources.directBytes() / BYTES_PER_TLS_CONNECTION) : byHeap;
+    return (int) Math.min(byMemory, resources.of(Share.SOCKETS));
+  }
+
+  /** One line for each setting that asks for more than there is. */
+  List<String> warnings(BrokerConfig current) {
+    List<String> warnings = new ArrayList<>(current.clampWarnings());
+    int wanted = current.sockets().maxConnections();
+    if (wanted != Integer.MAX_VALUE && wanted > connections()) {
+      warnings.add(
+          "max.connections=%d does not fit the memory or ulimit -n and is clamped to %d"
+              .formatted(wanted, connections()));
+    }
+    if (current.cluster().isBroker()
+        && current.maxBrokerPartitions() > PartitionLimit.heldBy(resources)) {
+      warnings.add(
+          "max.broker.partitions=%d is more than the %d that this heap is budgeted for"
+              .formatted(current.maxBrokerPartitions(), PartitionLimit.heldBy(resources)));
+    }
+    return warnings;
+  }
+
+  String summary() {
+    return "Memory budget: heap %d MB, direct memory %d MB, %d file descriptors, %d network threads; up to %d partitions, %d connections, requests of %d bytes"
+        .formatted(
+            resources.heapBytes() / MEGABYTE,
+            resources.directBytes() / MEGABYTE,
+            resources.descriptors(),
+            resources.shards(),
+            PartitionLimit.of(config, resources),
+            connections(),
+            config.sockets().requestMaxBytes());
+  }
+}

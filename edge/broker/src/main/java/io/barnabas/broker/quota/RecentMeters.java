@@ -1,0 +1,44 @@
+package io.barnabas.broker.quota;
+
+import io.barnabas.metadata.quota.QuotaEntity;
+import io.barnabas.metadata.quota.QuotaKey;
+import io.barnabas.metadata.quota.QuotaLimit;
+import java.util.LinkedHashMap;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+
+/** Keeps meters within so much heap, and forgets the least recently used first. One shard. */
+final class RecentMeters<M> {
+  private static final int METER_BYTES = 768;
+
+  private final LinkedHashMap<Key, M> meters = new LinkedHashMap<>(16, 0.75f, true);
+  private final long maxBytes;
+  private long usedBytes;
+
+  private record Key(QuotaKey key, QuotaEntity sharers) {
+    /** Clients choose their ids, up to 32 KB each. */
+    long bytes() {
+      return METER_BYTES + 2L * sharers.toString().length();
+    }
+  }
+
+  RecentMeters(long maxBytes) {
+    this.maxBytes = maxBytes;
+  }
+
+  /** The meter of a quota. A new one takes the place of those that measure nothing any more. */
+  M of(QuotaLimit limit, Supplier<M> create, Predicate<M> isIdle) {
+    Key key = new Key(limit.key(), limit.sharers());
+    M meter = meters.get(key);
+    if (meter == null) {
+      usedBytes += key.bytes();
+      while (!meters.isEmpty()
+          && (usedBytes > maxBytes || isIdle.test(meters.firstEntry().getValue()))) {
+        usedBytes -= meters.pollFirstEntry().getKey().bytes();
+      }
+      meter = create.get();
+      meters.put(key, meter);
+    }
+    return meter;
+  }
+}

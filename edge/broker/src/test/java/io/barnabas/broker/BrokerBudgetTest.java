@@ -1,0 +1,57 @@
+package io.barnabas.broker;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.barnabas.environment.ResourceBudget;
+import io.barnabas.metadata.config.BrokerConfig;
+import io.barnabas.metadata.config.HostDefaults;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+class BrokerBudgetTest {
+  private static final ResourceBudget SMALL = new ResourceBudget(100_000_000, 64 << 20, 1024, 1);
+
+  private static BrokerBudget budget(Map<String, String> settings) {
+    return BrokerBudget.of(BrokerConfig.parse(settings, HostDefaults.of(64, "data")), SMALL);
+  }
+
+  @Test
+  void defaultsShrinkWithoutAWarning() {
+    BrokerBudget budget = budget(Map.of());
+    assertThat(budget.warnings(budget.config())).isEmpty();
+    assertThat(budget.config().storage().tailCacheBytes()).isLessThan(16 << 20);
+    assertThat(budget.summary()).contains("4 network threads", "484 connections");
+  }
+
+  @Test
+  void whatWasSetIsClampedWithAWarningAlsoAtRunTime() {
+    Map<String, String> large = Map.of("log.cleaner.dedupe.buffer.size", "268435456");
+    BrokerBudget budget = budget(large);
+    for (BrokerConfig config :
+        List.of(
+            budget.config(),
+            budget(Map.of()).config().withNodeId(3).withDynamic(large, Map.of()))) {
+      assertThat(config.storage().cleanerDedupeBufferSize()).isEqualTo(8_000_000);
+      assertThat(budget.warnings(config))
+          .singleElement()
+          .asString()
+          .contains("size=268435456", "clamped to 8000000");
+    }
+  }
+
+  @Test
+  void overridesTakeNamesAndBothKindsOfAddress() {
+    String name = "max.connections.per.ip.overrides";
+    assertThat(
+            budget(Map.of(name, "app-1:5 , 127.0.0.1: 0,::1:7,"))
+                .config()
+                .sockets()
+                .maxConnectionsPerIpOverrides())
+        .isEqualTo(Map.of("app-1", 5, "127.0.0.1", 0, "::1", 7));
+    assertThatThrownBy(() -> budget(Map.of(name, "app"))).hasMessageContaining("host:count");
+    assertThatThrownBy(() -> budget(Map.of("max.connections.per.ip", "0")))
+        .hasMessageContaining(name);
+  }
+}
