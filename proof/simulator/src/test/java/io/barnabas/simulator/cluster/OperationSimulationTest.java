@@ -4,8 +4,9 @@ import io.barnabas.simulator.SeedRange;
 import org.junit.jupiter.api.Test;
 
 class OperationSimulationTest {
+  /** An operator's tasks end, and lose nothing. */
   @Test
-  void anOperatorsTasksEndAndLoseNothing() {
+  void everySeedHolds() {
     SeedRange.fromProperties(2).run("OperationSimulationTest", ClusterSimulation::runWithOperator);
   }
 }
