@@ -2,10 +2,14 @@ package io.barnabas.simulator;
 
 import io.barnabas.environment.simulated.SimulatedProcess;
 import io.barnabas.environment.simulated.SimulatedWorld;
+import java.util.Optional;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 
 /** Lets time pass in a world; what is watched and goes wrong meanwhile ends that at once. */
 public final class Patience {
+  private static final long POLL_NS = 10_000_000;
+
   private final SimulatedWorld world;
   private final Watch watch;
   private final long limitNs;
@@ -24,6 +28,23 @@ public final class Patience {
     if (!waitFor(condition, limitNs)) {
       throw new Violation(otherwise);
     }
+  }
+
+  /** The same for a condition that costs too much to check after each event. */
+  public void poll(BooleanSupplier condition, Supplier<String> otherwise) {
+    long endNs = world.nowNs() + limitNs;
+    while (!condition.getAsBoolean()) {
+      if (world.nowNs() > endNs) {
+        throw new Violation(otherwise.get());
+      }
+      world.runFor(POLL_NS);
+      watch.check();
+    }
+  }
+
+  /** Polls until a check has nothing to complain of. */
+  public void resolve(Supplier<Optional<String>> complaint) {
+    poll(() -> complaint.get().isEmpty(), () -> complaint.get().orElseThrow());
   }
 
   /** Waits until something is so; false if it is not after so long. */

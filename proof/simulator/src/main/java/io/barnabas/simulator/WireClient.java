@@ -12,20 +12,26 @@ import io.barnabas.protocol.ResponseFrame;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.function.Consumer;
+import java.util.function.IntSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** A client of the broker; has one connection, which it makes anew when it broke. */
 public final class WireClient {
   private final SimulatedWorld world;
   private final Watch watch;
-  private final int port;
+  private final IntSupplier route;
   private @Nullable Link link;
   private int lastCorrelationId;
 
   public WireClient(SimulatedWorld world, Watch watch, int port) {
+    this(world, watch, () -> port);
+  }
+
+  /** A client that follows a leader: it looks up the port whenever it has no request in flight. */
+  public WireClient(SimulatedWorld world, Watch watch, IntSupplier route) {
     this.world = world;
     this.watch = watch;
-    this.port = port;
+    this.route = route;
   }
 
   /**
@@ -62,6 +68,9 @@ public final class WireClient {
   }
 
   private Link open() {
+    if (link != null && link.waiting.isEmpty() && link.port != route.getAsInt()) {
+      drop();
+    }
     if (link == null) {
       link = new Link();
     }
@@ -106,6 +115,7 @@ public final class WireClient {
   /** One connection, from its making to its end. */
   private final class Link implements ClientHandler {
     private final ArrayDeque<Waiting> waiting = new ArrayDeque<>();
+    private final int port = route.getAsInt();
     private final SimulatedClient client = world.network().connect(port, this);
     private boolean ended;
 

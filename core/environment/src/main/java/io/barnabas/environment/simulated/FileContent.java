@@ -179,4 +179,11 @@ final class FileContent {
       }
     }
   }
+
+  /** The medium loses the end of the file. */
+  void shorten(long size) {
+    sync();
+    cut(size);
+    sync();
+  }
 }

@@ -1,6 +1,7 @@
 package io.barnabas.environment.simulated;
 
 import io.barnabas.environment.Randomness;
+import java.util.List;
 
 /** Chance from a seed: SplitMix64 (Steele, Lea and Flood, 2014). */
 public final class SeededRandomness implements Randomness {
@@ -36,6 +37,11 @@ public final class SeededRandomness implements Randomness {
   /** True in {@code perMille} of a thousand cases. */
   public boolean chance(int perMille) {
     return nextInt(1000) < perMille;
+  }
+
+  /** Any element of a list that is not empty. */
+  public <T> T oneOf(List<T> some) {
+    return some.get(nextInt(some.size()));
   }
 
   /** Another source, whose use does not change what this one gives next. */

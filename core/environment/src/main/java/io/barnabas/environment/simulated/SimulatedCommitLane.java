@@ -38,7 +38,13 @@ final class SimulatedCommitLane<E, R> implements CommitLane<E, R> {
     waiting.add(added);
     if (waiting.size() == 1) {
       turns.closeUntil(process.syncsStalledUntilNs());
-      process.world().add(arrivalNs(turns), process, "commit", this::commit);
+      process
+          .world()
+          .add(
+              arrivalNs(turns),
+              process,
+              "commit",
+              () -> process.volume().whenResponsive(process, this::commit));
     }
     return added.stage();
   }

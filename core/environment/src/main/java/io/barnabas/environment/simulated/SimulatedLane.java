@@ -30,7 +30,13 @@ final class SimulatedLane implements Lane {
   public <T> CompletionStage<T> submit(DiskWork<T> work) {
     CompletableFuture<T> stage = new CompletableFuture<>();
     Runnable turn = () -> perform(work, process, stage, this::deliver);
-    process.world().add(arrivalNs(turns), process, "disk", turn);
+    process
+        .world()
+        .add(
+            arrivalNs(turns),
+            process,
+            "disk",
+            () -> process.volume().whenResponsive(process, turn));
     return stage;
   }
 

@@ -2,6 +2,7 @@ package io.barnabas.environment.simulated;
 
 import io.barnabas.environment.FileLockedException;
 import io.barnabas.environment.Volume;
+import io.barnabas.environment.Volume.OpenMode;
 import io.barnabas.environment.VolumeFile;
 import io.barnabas.environment.simulated.FaultPlan.Fault;
 import io.barnabas.environment.simulated.FaultPlan.Kind;
@@ -10,8 +11,10 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -36,6 +39,8 @@ public final class SimulatedVolume implements Volume {
   private long generation;
   private int openFiles;
   private boolean crashed;
+  private boolean hung;
+  private final List<Runnable> blocked = new ArrayList<>();
 
   /** A volume for tests without a world. The root, an absolute path, is there and durable. */
   public SimulatedVolume(long seed, Path root) {
@@ -61,6 +66,28 @@ public final class SimulatedVolume implements Volume {
   /** How operations go from now on. */
   public void setFaults(FaultPlan plan) {
     faults = plan;
+  }
+
+  /** While it hangs no lane begins any work; afterwards they go on in order. */
+  public void setHung(boolean isHung) {
+    hung = isHung;
+    while (!hung && !blocked.isEmpty()) {
+      blocked.removeFirst().run();
+    }
+  }
+
+  /** Does a lane's work now, or when the volume no longer hangs. */
+  void whenResponsive(SimulatedProcess process, Runnable work) {
+    if (hung) {
+      blocked.add(
+          () -> {
+            if (process.isAlive()) {
+              process.run(work);
+            }
+          });
+    } else {
+      work.run();
+    }
   }
 
   /** How much fits; less than is used means that nothing more does. */
@@ -154,6 +181,31 @@ public final class SimulatedVolume implements Volume {
       chosen -= size;
     }
     return Optional.empty();
+  }
+
+  /** The sizes of all files. Unlike {@link #list}, no operation that counts or can fail. */
+  public SortedMap<Path, Long> fileSizes() {
+    SortedMap<Path, Long> sizes = new TreeMap<>();
+    tree.files().forEach((path, file) -> sizes.put(path, file.content.size()));
+    return sizes;
+  }
+
+  /** A file as programs see it, synced or not. No operation that counts or can fail. */
+  public byte[] content(Path file) throws IOException {
+    return existing(file).content.toArray();
+  }
+
+  /** A file loses its end for good, whether the machine runs or not. */
+  public void shorten(Path file, long sizeBytes) throws IOException {
+    existing(file).content.shorten(sizeBytes);
+    trace.note(nowNs.getAsLong(), "shortened " + file, sizeBytes);
+  }
+
+  /** A file loses its name for good. A process that has it open can go on using it. */
+  public void lose(Path file) throws IOException {
+    tree.delete(file);
+    tree.syncFolder(Objects.requireNonNull(file.getParent()));
+    trace.note(nowNs.getAsLong(), "lost " + file, 0);
   }
 
   /** A byte of which one bit was changed. */

@@ -4,6 +4,7 @@ import io.barnabas.environment.ResourceBudget;
 import java.nio.file.Path;
 import java.util.PriorityQueue;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,6 +21,7 @@ public final class SimulatedWorld {
   private ResourceBudget budget = ResourceBudget.DEFAULT;
   private long scheduled;
   private int processes;
+  private Consumer<@Nullable SimulatedProcess> observer = ignored -> {};
 
   public SimulatedWorld(long seed) {
     this(seed, Delays.USUAL);
@@ -48,6 +50,11 @@ public final class SimulatedWorld {
     return nowNs;
   }
 
+  /** What a wall clock shows that never jumped. */
+  public long wallMs() {
+    return SimulatedClock.START_MS + nowNs / 1_000_000;
+  }
+
   /** An empty volume. */
   public SimulatedVolume newVolume(Path root) {
     return new SimulatedVolume(randomness.fork(), root, trace, this::nowNs);
@@ -64,6 +71,11 @@ public final class SimulatedWorld {
     add(nowNs + delayNs, null, what, task);
   }
 
+  /** Tells before each event whose it is; null for one outside of all processes. */
+  public void observe(Consumer<@Nullable SimulatedProcess> newObserver) {
+    observer = newObserver;
+  }
+
   /** Lets the next event happen; false when there is none. What an event throws comes through. */
   public boolean step() {
     Event event = events.poll();
@@ -71,6 +83,7 @@ public final class SimulatedWorld {
       return false;
     }
     nowNs = event.dueNs;
+    observer.accept(event.owner);
     if (event.owner == null) {
       trace.note(nowNs, event.what, -1);
       event.task.run();

@@ -9,7 +9,6 @@ import java.util.Map;
 
 /** Holds what the clients of a cluster share: the world, and whether they are to work. */
 final class ClusterClients {
-  private static final long START_MS = 1_767_225_600_000L;
 
   private final SimulatedWorld world;
   private final Watch watch;
@@ -52,7 +51,7 @@ final class ClusterClients {
   }
 
   long nowMs() {
-    return START_MS + world.nowNs() / 1_000_000;
+    return world.wallMs();
   }
 
   void stop() {

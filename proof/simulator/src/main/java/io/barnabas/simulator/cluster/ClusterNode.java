@@ -18,9 +18,13 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Runs a controller, a broker or both on a machine of its own, from time to time. */
 final class ClusterNode {
+  private static final Logger LOG = LoggerFactory.getLogger(ClusterNode.class);
+
   static final Path ROOT = Path.of("/data");
   static final Path SECOND_DIRECTORY = Path.of("/data/.second");
 
@@ -96,6 +100,7 @@ final class ClusterNode {
             config, begun.process.shards(), Network.plain(begun.process.transport()), "127.0.0.1"),
         (broker, failure) -> {
           lastFailure = failure;
+          LOG.info(failure == null ? "Started {}" : "Failed to start {}", this);
           onStart(begun, broker);
         });
   }
@@ -138,6 +143,11 @@ final class ClusterNode {
 
   /** Stops it in order and starts it again; does nothing unless it is ready. */
   void restartInOrder() {
+    restartInOrder(() -> {});
+  }
+
+  /** The same, with something that happens while it is stopped. */
+  void restartInOrder(Runnable meanwhile) {
     Life stopping = life;
     if (isReady()) {
       watch.when(
@@ -149,6 +159,7 @@ final class ClusterNode {
                   () -> {
                     if (life == stopping) {
                       end(false);
+                      meanwhile.run();
                       start();
                     }
                   }));

@@ -15,7 +15,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -74,14 +73,7 @@ final class ClusterRun {
 
   /** Looks from time to time: after each event it would cost more than the event. */
   void require(BooleanSupplier condition, Supplier<String> otherwise) {
-    long endNs = world.nowNs() + LIMIT;
-    while (!condition.getAsBoolean()) {
-      if (world.nowNs() > endNs) {
-        throw new Violation(otherwise.get());
-      }
-      world.runFor(LOOK);
-      watch.check();
-    }
+    patience.poll(condition, otherwise);
   }
 
   private void requireOfAll(Predicate<ClusterNode> condition, String otherwise) {
@@ -233,7 +225,7 @@ final class ClusterRun {
     return partitions.stream().map(SimulatedPartition::image).toList();
   }
 
-  private static boolean isWhole(PartitionImage partition) {
+  static boolean isWhole(PartitionImage partition) {
     return partition.isr().size() == partition.replicas().size()
         && partition.replicaSet().adding().isEmpty()
         && partition.replicaSet().removing().isEmpty();
@@ -241,11 +233,7 @@ final class ClusterRun {
 
   /** All replicas of a partition must be the same, and have what was promised. */
   void audit() {
-    List<CompletableFuture<Void>> stops =
-        cluster.brokers().stream().map(node -> node.stop().toCompletableFuture()).toList();
-    require(
-        () -> stops.stream().allMatch(CompletableFuture::isDone), () -> "A broker does not stop");
-    stops.forEach(CompletableFuture::join);
+    cluster.stopBrokers(patience);
     partitions.forEach(partition -> new ReplicaAudit(partition, cluster).run());
   }
 

@@ -85,7 +85,8 @@ final class Consumer {
       SimulatedPartition partition, long offset, boolean fromLeader, FetchResponse answer) {
     PartitionData data = answer.responses().getFirst().partitions().getFirst();
     ErrorCode error = WireClient.errorOf(data.errorCode());
-    if (error == ErrorCode.OFFSET_OUT_OF_RANGE && !fromLeader) {
+    if (error == ErrorCode.OFFSET_OUT_OF_RANGE
+        && (!fromLeader || offset < partition.history().deletedBelow())) {
       return;
     }
     switch (error) {

@@ -1,10 +1,13 @@
 package io.barnabas.simulator.cluster;
 
+import io.barnabas.environment.simulated.SimulatedProcess;
 import io.barnabas.environment.simulated.SimulatedWorld;
 import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.metadata.image.PartitionImage;
 import io.barnabas.metadata.image.TopicImage;
 import io.barnabas.protocol.primitive.Uuid;
+import io.barnabas.simulator.Patience;
+import io.barnabas.simulator.Routes;
 import io.barnabas.simulator.Watch;
 import io.barnabas.simulator.quorum.MetadataHistory;
 import java.util.HashSet;
@@ -13,13 +16,18 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Holds controllers and brokers, each on a machine of its own, and what they know of the cluster.
  */
-final class SimulatedCluster {
+final class SimulatedCluster implements Routes {
+  private static final Logger LOG = LoggerFactory.getLogger(SimulatedCluster.class);
+
   private final SimulatedWorld world;
   private final Watch watch;
   private final ClusterShape shape;
@@ -46,6 +54,20 @@ final class SimulatedCluster {
     IntStream.rangeClosed(1, shape.brokers())
         .filter(id -> !shape.isController(id))
         .forEach(this::add);
+    if (LOG.isInfoEnabled()) {
+      world.observe(this::nameThread);
+    }
+  }
+
+  /** So that each line of the log tells the virtual time and the node. */
+  private void nameThread(@Nullable SimulatedProcess process) {
+    String name = world.nowNs() / 1_000_000 + " ms";
+    for (ClusterNode node : nodes.values()) {
+      if (process != null && process.volume() == node.volume()) {
+        name += " node " + node.id();
+      }
+    }
+    Thread.currentThread().setName(name);
   }
 
   private ClusterNode add(int id) {
@@ -63,8 +85,28 @@ final class SimulatedCluster {
   private void onImage(int node, ClusterImage known) {
     history.onImage(node, known);
     if (known.offset() > image.offset()) {
+      if (LOG.isInfoEnabled()) {
+        known.topics().all().forEach(this::logChanges);
+      }
       image = known;
     }
+  }
+
+  private void logChanges(TopicImage topic) {
+    for (int index = 0; index < topic.partitions().size(); index++) {
+      if (!Objects.equals(topic.partition(index), partition(topic.name(), index))) {
+        LOG.info("{}-{} is {}", topic.name(), index, topic.partition(index));
+      }
+    }
+  }
+
+  /** Shuts all brokers down cleanly, and waits for that. */
+  void stopBrokers(Patience patience) {
+    List<CompletableFuture<Void>> stops =
+        brokers().stream().map(node -> node.stop().toCompletableFuture()).toList();
+    patience.poll(
+        () -> stops.stream().allMatch(CompletableFuture::isDone), () -> "A broker does not stop");
+    stops.forEach(CompletableFuture::join);
   }
 
   /** A machine is gone for good. Returns its successor, which is off and has an empty disk. */
@@ -112,5 +154,26 @@ final class SimulatedCluster {
   @Nullable PartitionImage partition(String topic, int index) {
     TopicImage found = image.topics().find(topic);
     return found == null ? null : found.partition(index);
+  }
+
+  TopicImage topic(String name) {
+    return Objects.requireNonNull(image.topics().find(name), name);
+  }
+
+  @Override
+  public int leader(String topic, int partition) {
+    return ClusterShape.brokerPort(topic(topic).partitions().get(partition).leader());
+  }
+
+  @Override
+  public List<Integer> replicas(String topic, int partition) {
+    return topic(topic).partitions().get(partition).replicas().stream()
+        .map(ClusterShape::brokerPort)
+        .toList();
+  }
+
+  @Override
+  public int partitionOf(String topic, String key) {
+    return Math.abs(key.hashCode() % topic(topic).partitions().size());
   }
 }

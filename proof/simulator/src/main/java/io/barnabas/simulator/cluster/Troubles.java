@@ -23,9 +23,15 @@ final class Troubles {
   private final SimulatedCluster cluster;
   private final QuorumWitness quorum;
   private final SeededRandomness chance;
+  private final List<Kind> kinds;
   private boolean over;
 
   Troubles(SimulatedWorld world, SimulatedCluster cluster, QuorumWitness quorum) {
+    this(world, cluster, quorum, List.of(Kind.values()));
+  }
+
+  Troubles(SimulatedWorld world, SimulatedCluster cluster, QuorumWitness quorum, List<Kind> kinds) {
+    this.kinds = kinds;
     this.world = world;
     this.cluster = cluster;
     this.quorum = quorum;
@@ -37,17 +43,17 @@ final class Troubles {
   }
 
   private void act() {
-    if (over) {
+    if (over || kinds.isEmpty()) {
       return;
     }
     ClusterNode node = chance.chance(200) ? activeController() : any();
-    Kind kind = Kind.values()[chance.nextInt(Kind.values().length)];
-    LOG.info("At {} ms: {} for {}", world.nowNs() / 1_000_000, kind, node);
+    Kind kind = kinds.get(chance.nextInt(kinds.size()));
+    LOG.info("{} for {}", kind, node);
     cause(kind, node);
     start();
   }
 
-  private enum Kind {
+  enum Kind {
     POWER_CUT,
     SILENT_POWER_CUT,
     POWER_CUT_OF_SITE,

@@ -28,12 +28,17 @@ final class Writer {
   private static final int MAX_IN_FLIGHT = 3;
   private static final int MAX_RECORDS = 4;
 
+  /** Above all that the controller gives to transactional producers. */
+  private static final long FIRST_PRODUCER_ID = 1L << 32;
+
   private final ClusterClients clients;
   private final SimulatedPartition partition;
   private final int number;
   private final SeededRandomness chance;
   private final ClusterClients.Connections connections;
   private final List<Batch> unacknowledged = new ArrayList<>();
+  private final int maxPauseNs;
+  private final java.util.function.Consumer<List<Value>> onNewBatch;
   private int leader;
   private int nextSequence;
 
@@ -44,6 +49,17 @@ final class Writer {
    * @param number tells this writer's values and producer id from those of others
    */
   Writer(ClusterClients clients, SimulatedPartition partition, int number) {
+    this(clients, partition, number, MAX_PAUSE_NS, _ -> {});
+  }
+
+  Writer(
+      ClusterClients clients,
+      SimulatedPartition partition,
+      int number,
+      int maxPauseNs,
+      java.util.function.Consumer<List<Value>> onNewBatch) {
+    this.maxPauseNs = maxPauseNs;
+    this.onNewBatch = onNewBatch;
     this.clients = clients;
     this.partition = partition;
     this.number = number;
@@ -70,7 +86,7 @@ final class Writer {
   }
 
   void start() {
-    clients.later(chance.nextInt(MAX_PAUSE_NS), this::act);
+    clients.later(chance.nextInt(maxPauseNs), this::act);
   }
 
   private void act() {
@@ -92,11 +108,12 @@ final class Writer {
   private Batch newBatch() {
     List<Value> values = new ArrayList<>();
     int count = 1 + chance.nextInt(MAX_RECORDS);
-    Sender sender = new Sender(1_000 + number, (short) 0, nextSequence);
+    Sender sender = new Sender(FIRST_PRODUCER_ID + number, (short) 0, nextSequence);
     for (int i = 0; i < count; i++) {
       values.add(new Value(number, nextSequence++));
     }
     partition.history().sent(values);
+    onNewBatch.accept(values);
     Batch batch = new Batch(sender, values);
     unacknowledged.add(batch);
     return batch;

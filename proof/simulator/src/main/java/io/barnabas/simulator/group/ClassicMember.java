@@ -40,7 +40,7 @@ final class ClassicMember implements Member {
     this.world = world;
     this.kind = kind;
     chance = world.newChance();
-    client = world.newClient();
+    client = world.newClient(group);
     Release release = instanceId == null ? anyRelease() : Release.NEW;
     requests = new ClassicRequests(group, kind, instanceId, release);
     commits = new Commits(world, group, client, release.commit());

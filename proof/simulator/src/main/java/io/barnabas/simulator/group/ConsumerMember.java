@@ -50,7 +50,7 @@ final class ConsumerMember implements Member {
     this.world = world;
     this.group = group;
     chance = world.newChance();
-    client = world.newClient();
+    client = world.newClient(group);
     commits = new Commits(world, group, client, COMMIT_VERSION);
     this.instanceId = instanceId;
     byExpression = chance.chance(300);

@@ -1,11 +1,13 @@
 package io.barnabas.simulator.group;
 
+import io.barnabas.broker.cluster.InternalTopics;
 import io.barnabas.environment.simulated.SeededRandomness;
 import io.barnabas.environment.simulated.SimulatedWorld;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.primitive.Uuid;
 import io.barnabas.simulator.BrokerLives;
 import io.barnabas.simulator.Population;
+import io.barnabas.simulator.Routes;
 import io.barnabas.simulator.Violation;
 import io.barnabas.simulator.Watch;
 import io.barnabas.simulator.WireClient;
@@ -19,6 +21,7 @@ import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
 
 /** Holds what members and checkers share: the world, the topics, and how wild things are. */
 final class GroupWorld implements Population {
@@ -36,11 +39,20 @@ final class GroupWorld implements Population {
   private final GenerationOwners generations = new GenerationOwners();
   private final ExclusiveOwners owners = new ExclusiveOwners(SESSION_MS * 1_000_000L);
   private final CommittedOffsets offsets = new CommittedOffsets();
+  private final @Nullable Routes routes;
   private boolean running;
   private boolean wild = true;
   private int done;
 
   GroupWorld(SimulatedWorld world, Watch watch) {
+    this(world, watch, null);
+  }
+
+  /**
+   * @param routes of a cluster; null for a single broker
+   */
+  GroupWorld(SimulatedWorld world, Watch watch, @Nullable Routes routes) {
+    this.routes = routes;
     this.world = world;
     this.watch = watch;
   }
@@ -51,6 +63,13 @@ final class GroupWorld implements Population {
 
   SeededRandomness newChance() {
     return world.randomness().fork();
+  }
+
+  WireClient newClient(String group) {
+    Routes cluster = routes;
+    return cluster == null
+        ? newClient()
+        : new WireClient(world, watch, () -> cluster.coordinator(InternalTopics.OFFSETS, group));
   }
 
   WireClient newClient() {
@@ -171,7 +190,7 @@ final class GroupWorld implements Population {
    * knows less of where coordinators are.
    */
   Replies reply(short code, Object answer) {
-    if (running && WireClient.errorOf(code) == ErrorCode.NOT_COORDINATOR) {
+    if (routes == null && running && WireClient.errorOf(code) == ErrorCode.NOT_COORDINATOR) {
       throw new Violation("The only broker is not the coordinator: " + answer);
     }
     return Replies.of(code, answer);

@@ -25,7 +25,7 @@ final class OffsetWitness {
     this.world = world;
     this.group = group;
     chance = world.newChance();
-    client = world.newClient();
+    client = world.newClient(group);
   }
 
   void start() {

@@ -13,6 +13,7 @@ import io.barnabas.record.ControlRecordType;
 import io.barnabas.record.Record;
 import io.barnabas.record.RecordBatch;
 import io.barnabas.record.RecordBatches;
+import io.barnabas.simulator.Routes;
 import io.barnabas.simulator.Violation;
 import io.barnabas.simulator.WireClient;
 import java.nio.ByteBuffer;
@@ -21,6 +22,8 @@ import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.ToIntFunction;
 
 /**
  * Reads a partition once from its beginning, as a consumer with {@code read_committed} does: what
@@ -30,29 +33,52 @@ final class CommittedReader {
   private static final int VERSION = 12;
   private static final int MAX_BYTES = 2_000;
   private static final int MAX_PAUSE_MS = 40;
+  private static final int CLUSTER_PAUSE_MS = 300;
   private static final byte READ_COMMITTED = 1;
 
   private final TransactionWorld world;
   private final int partition;
   private final SeededRandomness chance;
   private final WireClient client;
+  private final Consumer<Entry> onEntry;
+  private final List<Entry> entries = new ArrayList<>();
   private long offset;
   private boolean isAtEnd;
 
+  /** Reads from the leader, and tells the history. */
   CommittedReader(TransactionWorld world, int partition) {
+    this(
+        world,
+        partition,
+        routes -> routes.leader(TransactionWorld.TOPIC, partition),
+        entry -> world.history().seen(TransactionWorld.TOPIC + "-" + partition, entry));
+  }
+
+  CommittedReader(
+      TransactionWorld world, int partition, ToIntFunction<Routes> route, Consumer<Entry> onEntry) {
+    this.onEntry = onEntry;
     this.world = world;
     this.partition = partition;
     this.chance = world.newChance();
-    this.client = world.newClient();
+    this.client = world.newClient(route);
   }
 
   void start() {
-    world.later(chance, MAX_PAUSE_MS, this::fetch);
+    world.later(
+        chance, world.isCluster() && world.isWild() ? CLUSTER_PAUSE_MS : MAX_PAUSE_MS, this::fetch);
   }
 
   /** Whether the last answer said that there is nothing more, and that nothing is open. */
   boolean isAtEnd() {
     return isAtEnd;
+  }
+
+  List<Entry> entries() {
+    return entries;
+  }
+
+  long offset() {
+    return offset;
   }
 
   private void fetch() {
@@ -132,7 +158,8 @@ final class CommittedReader {
   private void readRecords(RecordBatch batch) {
     for (Record record : batch.records(MAX_BYTES)) {
       if (record.offset() >= offset) {
-        world.history().seen(TransactionWorld.TOPIC + "-" + partition, Entry.of(record.value()));
+        entries.add(Entry.of(record.value()));
+        onEntry.accept(entries.getLast());
       }
     }
   }

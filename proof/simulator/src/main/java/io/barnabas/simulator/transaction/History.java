@@ -6,6 +6,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -82,17 +83,32 @@ final class History {
    * All that is committed has been read: each transaction must be there as a whole or not at all.
    */
   void readToTheEnd() {
+    incomplete()
+        .ifPresent(
+            what -> {
+              throw new Violation(what);
+            });
+  }
+
+  boolean mayBeCommitted(long number) {
+    Fate fate = transaction(number).fate;
+    return fate == Fate.MAY_COMMIT || fate == Fate.COMMITTED;
+  }
+
+  /** The first transaction of which records have yet to be seen. */
+  Optional<String> incomplete() {
     for (int number = 0; number < transactions.size(); number++) {
       Transaction transaction = transactions.get(number);
       int missing = transaction.records - transaction.seen.size();
       boolean isWhole = missing == 0;
       boolean isNothing = transaction.seen.isEmpty() && transaction.fate != Fate.COMMITTED;
       if (!isWhole && !isNothing) {
-        throw new Violation(
+        return Optional.of(
             "%d of %d records of transaction %d of %s are missing; it is %s"
                 .formatted(missing, transaction.records, number, transaction.id, transaction.fate));
       }
     }
+    return Optional.empty();
   }
 
   /** The newest transaction of an id that was seen; -1 if none was. */

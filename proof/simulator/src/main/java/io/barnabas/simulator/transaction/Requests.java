@@ -1,6 +1,8 @@
 package io.barnabas.simulator.transaction;
 
+import io.barnabas.broker.cluster.InternalTopics;
 import io.barnabas.environment.Outbound;
+import io.barnabas.protocol.Message;
 import io.barnabas.protocol.message.AddOffsetsToTxnRequest;
 import io.barnabas.protocol.message.AddPartitionsToTxnRequest;
 import io.barnabas.protocol.message.AddPartitionsToTxnRequest.AddPartitionsToTxnTopic;
@@ -12,7 +14,11 @@ import io.barnabas.protocol.message.ProduceRequest.TopicProduceData;
 import io.barnabas.protocol.message.TxnOffsetCommitRequest;
 import io.barnabas.protocol.message.TxnOffsetCommitRequest.TxnOffsetCommitRequestPartition;
 import io.barnabas.protocol.message.TxnOffsetCommitRequest.TxnOffsetCommitRequestTopic;
+import io.barnabas.protocol.message.WriteTxnMarkersRequest;
+import io.barnabas.protocol.message.WriteTxnMarkersRequest.WritableTxnMarker;
+import io.barnabas.protocol.message.WriteTxnMarkersRequest.WritableTxnMarkerTopic;
 import io.barnabas.record.RecordBatchBuilder;
+import io.barnabas.simulator.Routes;
 import java.util.List;
 
 /** The requests of one transactional producer in one epoch. */
@@ -57,11 +63,12 @@ record Requests(String transactionalId, long producerId, short producerEpoch) {
                     new RecordBatchBuilder()
                         .producer(producerId, producerEpoch, sequence)
                         .transactional()
-                        .add(nowMs, null, entry.toBytes())
+                        .add(nowMs, entry.toBytes(), entry.toBytes())
                         .build()));
     return new ProduceRequest()
         .transactionalId(transactionalId)
         .acks((short) -1)
+        .timeoutMs(TIMEOUT_MS / 10)
         .topicData(
             List.of(
                 new TopicProduceData().name(TransactionWorld.TOPIC).partitionData(List.of(data))));
@@ -91,5 +98,34 @@ record Requests(String transactionalId, long producerId, short producerEpoch) {
         .producerId(producerId)
         .producerEpoch(producerEpoch)
         .committed(commit);
+  }
+
+  /** The port of the broker that serves one of these requests. */
+  int route(Message request, Routes routes) {
+    return switch (request) {
+      case ProduceRequest produce ->
+          routes.leader(
+              TransactionWorld.TOPIC,
+              produce.topicData().getFirst().partitionData().getFirst().index());
+      case TxnOffsetCommitRequest commit ->
+          routes.coordinator(InternalTopics.OFFSETS, commit.groupId());
+      default -> routes.coordinator(InternalTopics.TRANSACTIONS, transactionalId);
+    };
+  }
+
+  /** An abort marker from a coordinator that is older than any other. */
+  WriteTxnMarkersRequest staleAbort(int offsetsPartition) {
+    WritableTxnMarkerTopic topic =
+        new WritableTxnMarkerTopic()
+            .name(InternalTopics.OFFSETS)
+            .partitionIndexes(List.of(offsetsPartition));
+    return new WriteTxnMarkersRequest()
+        .markers(
+            List.of(
+                new WritableTxnMarker()
+                    .producerId(producerId)
+                    .producerEpoch(producerEpoch)
+                    .coordinatorEpoch(-1)
+                    .topics(List.of(topic))));
   }
 }

@@ -4,10 +4,13 @@ import io.barnabas.environment.simulated.SeededRandomness;
 import io.barnabas.environment.simulated.SimulatedWorld;
 import io.barnabas.simulator.BrokerLives;
 import io.barnabas.simulator.Population;
+import io.barnabas.simulator.Routes;
 import io.barnabas.simulator.Watch;
 import io.barnabas.simulator.WireClient;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.ToIntFunction;
+import org.jspecify.annotations.Nullable;
 
 /** What producers and readers share. */
 final class TransactionWorld implements Population {
@@ -18,17 +21,42 @@ final class TransactionWorld implements Population {
   private final Watch watch;
   private final List<WireClient> clients = new ArrayList<>();
   private final History history = new History();
+  private final @Nullable Routes routes;
   private boolean running;
   private boolean wild = true;
   private boolean ending;
 
   TransactionWorld(SimulatedWorld world, Watch watch) {
+    this(world, watch, null);
+  }
+
+  /**
+   * @param routes of a cluster; null for a single broker
+   */
+  TransactionWorld(SimulatedWorld world, Watch watch, @Nullable Routes routes) {
+    this.routes = routes;
     this.world = world;
     this.watch = watch;
   }
 
   SeededRandomness newChance() {
     return world.randomness().fork();
+  }
+
+  boolean isCluster() {
+    return routes != null;
+  }
+
+  long nowMs() {
+    return world.wallMs();
+  }
+
+  /** A client of the broker that a route leads to, or of the only one. */
+  WireClient newClient(ToIntFunction<Routes> route) {
+    Routes cluster = routes;
+    return cluster == null
+        ? newClient()
+        : new WireClient(world, watch, () -> route.applyAsInt(cluster));
   }
 
   WireClient newClient() {

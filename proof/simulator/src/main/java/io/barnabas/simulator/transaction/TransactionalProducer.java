@@ -21,6 +21,7 @@ import java.util.function.Function;
  */
 final class TransactionalProducer {
   private static final int MAX_PAUSE_MS = 30;
+  private static final int CLUSTER_PAUSE_MS = 100;
   private static final int MAX_RECORDS = 4;
   private static final int INIT_VERSION = 4;
   private static final int ADD_PARTITIONS_VERSION = 3;
@@ -32,7 +33,11 @@ final class TransactionalProducer {
   private final SeededRandomness chance;
   private final WireClient client;
   private final Map<Integer, Integer> nextSequences = new HashMap<>();
+  private final OffsetCheck offsets;
   private Requests requests;
+  private Message inFlight;
+  private long lastCommitted = -1;
+  private boolean stopped;
   private long transaction = -1;
   private int commits;
   private boolean shutOut;
@@ -42,8 +47,11 @@ final class TransactionalProducer {
     this.transactionalId = transactionalId;
     this.generation = generation;
     this.chance = world.newChance();
-    this.client = world.newClient();
+
     this.requests = new Requests(transactionalId, -1, (short) -1);
+    this.inFlight = Requests.init(transactionalId);
+    this.offsets = new OffsetCheck(world, transactionalId);
+    this.client = world.newClient(routes -> requests.route(inFlight, routes));
   }
 
   void start() {
@@ -62,6 +70,23 @@ final class TransactionalProducer {
   /** Whether it has nothing more to do. */
   boolean isFinished() {
     return shutOut || (world.isEnding() && transaction < 0);
+  }
+
+  /** Whether it has no request in flight, and will send none. */
+  boolean isStopped() {
+    return stopped;
+  }
+
+  Requests requests() {
+    return requests;
+  }
+
+  @Override
+  public String toString() {
+    return transactionalId
+        + (offsets.isWaiting()
+            ? " waits for stable offsets"
+            : " sent " + inFlight.getClass().getSimpleName());
   }
 
   /** Another with its transactional id begins; this one is told when it asks next. */
@@ -90,6 +115,7 @@ final class TransactionalProducer {
 
   private void begin() {
     if (world.isEnding()) {
+      stopped = true;
       return;
     }
     if (!world.isRunning()) {
@@ -130,7 +156,7 @@ final class TransactionalProducer {
     Entry entry = world.history().next(transaction);
     ask(
         generation.produce,
-        requests.produce(partition, sequence, entry, 1_000),
+        requests.produce(partition, sequence, entry, world.nowMs()),
         ProduceResponse.class,
         answer -> answer.responses().getFirst().partitionResponses().getFirst().errorCode(),
         _ -> produce(partitions, left - 1));
@@ -176,12 +202,18 @@ final class TransactionalProducer {
     if (commit) {
       world.history().committed(transaction);
       commits++;
+      lastCommitted = transaction;
     }
     transaction = -1;
     if (generation == Generation.LEAVES_THEM_TO_BROKER) {
       identify(answer.producerId(), answer.producerEpoch());
     }
-    world.later(chance, MAX_PAUSE_MS, this::begin);
+    if (world.isCluster()) {
+      offsets.requireAtLeast(
+          lastCommitted, () -> world.later(chance, CLUSTER_PAUSE_MS, this::begin));
+    } else {
+      world.later(chance, MAX_PAUSE_MS, this::begin);
+    }
   }
 
   private <R extends Message> void ask(
@@ -198,6 +230,7 @@ final class TransactionalProducer {
         () ->
             world.later(
                 chance, MAX_PAUSE_MS, () -> ask(version, request, answers, errorOf, onDone));
+    inFlight = request;
     client.ask(
         version,
         request,
@@ -217,6 +250,7 @@ final class TransactionalProducer {
       world.history().abandoned(transaction);
       transaction = -1;
     }
+    stopped = shutOut;
     if (!shutOut) {
       start();
     }

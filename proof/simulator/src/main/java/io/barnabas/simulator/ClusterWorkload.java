@@ -1,0 +1,12 @@
+package io.barnabas.simulator;
+
+/** Clients that use one feature of a cluster, and check what they see. */
+public interface ClusterWorkload {
+  void start();
+
+  /** The faults are over: the clients stop misbehaving too, and begin to wind up. */
+  void calm();
+
+  /** Waits until the clients have made progress since {@link #calm}, and checks the result. */
+  void finish(Patience patience);
+}

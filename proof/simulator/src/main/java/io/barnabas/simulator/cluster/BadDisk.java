@@ -1,0 +1,191 @@
+package io.barnabas.simulator.cluster;
+
+import io.barnabas.environment.Volume;
+import io.barnabas.environment.simulated.FaultPlan;
+import io.barnabas.environment.simulated.SeededRandomness;
+import io.barnabas.environment.simulated.SimulatedVolume;
+import io.barnabas.environment.simulated.SimulatedWorld;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * One fault of one broker's disk. Damage to a file is never undone: the cluster has to repair it.
+ */
+final class BadDisk {
+  private static final Logger LOG = LoggerFactory.getLogger(BadDisk.class);
+  private static final int MAX_DOWN_NS = 500_000_000;
+  private static final int HEADER_BYTES = 64;
+  private static final int MAX_ROOM_BYTES = 20_000;
+
+  enum Kind {
+    NONE,
+    BIT_FLIP,
+    SHORTENED_FILE,
+    LOST_FILE,
+    FULL,
+    FAILED,
+    HUNG;
+
+    boolean damagesFile() {
+      return this == BIT_FLIP || this == SHORTENED_FILE || this == LOST_FILE;
+    }
+
+    /** Damage comes in far more forms than the rest, and so more often. */
+    static Kind any(SeededRandomness chance) {
+      return chance.chance(350)
+          ? List.of(BIT_FLIP, BIT_FLIP, SHORTENED_FILE, LOST_FILE).get(chance.nextInt(4))
+          : chance.oneOf(List.of(values()));
+    }
+  }
+
+  private final SimulatedWorld world;
+  private final SimulatedCluster cluster;
+  private final Kind kind;
+  private final SeededRandomness chance;
+  private final ClusterNode node;
+  private String details = "";
+  private boolean wasRunning;
+
+  BadDisk(SimulatedWorld world, SimulatedCluster cluster, Kind kind) {
+    this.world = world;
+    this.cluster = cluster;
+    this.kind = kind;
+    chance = world.randomness().fork();
+    node = chance.oneOf(cluster.brokers());
+  }
+
+  /** A process may never miss a file that it has open, or has read already. Its next start does. */
+  void restartIfUnnoticed() {
+    if (wasRunning) {
+      LOG.info("Restarting {}", node);
+      if (chance.chance(500)) {
+        node.restartInOrder();
+      } else {
+        crash(node);
+      }
+    }
+  }
+
+  void start(Path dataDirectory) {
+    LOG.info("{}", this);
+    switch (kind) {
+      case NONE -> {}
+      case BIT_FLIP, SHORTENED_FILE, LOST_FILE -> damageAtSomeMoment();
+      case FULL -> node.fillDisk(chance.chance(500) ? 0 : chance.nextInt(MAX_ROOM_BYTES));
+      case FAILED ->
+          node.volume()
+              .setFaults(
+                  operation ->
+                      operation.path().startsWith(dataDirectory)
+                          ? FaultPlan.Fault.FAIL
+                          : FaultPlan.Fault.NONE);
+      case HUNG -> node.volume().setHung(true);
+    }
+  }
+
+  /** The disk works again, and has room. */
+  void end() {
+    LOG.info("End of {}", this);
+    if (kind.damagesFile() && details.isEmpty()) {
+      damageWhileRunning(); // it never came to its clean shutdown
+    }
+    node.makeRoom();
+    node.volume().setFaults(FaultPlan.NONE);
+    node.volume().setHung(false);
+  }
+
+  private void damageAtSomeMoment() {
+    switch (chance.nextInt(4)) {
+      case 0 -> damageWhileRunning();
+      case 1 -> node.restartInOrder(() -> damage("after a clean shutdown"));
+      case 2 -> {
+        crash(node);
+        damage("after a crash");
+      }
+      default -> {
+        cluster.nodes().forEach(this::crash);
+        damage("after a crash of all nodes");
+      }
+    }
+  }
+
+  private void damageWhileRunning() {
+    wasRunning = true;
+    damage("while running");
+  }
+
+  private void crash(ClusterNode crashed) {
+    crashed.end(chance.chance(500));
+    world.schedule(chance.nextInt(MAX_DOWN_NS), "restart", crashed::start);
+  }
+
+  private void damage(String moment) {
+    if (!details.isEmpty()) {
+      return;
+    }
+    SimulatedVolume volume = node.volume();
+    Path file = anyFile();
+    try {
+      int position = anyPosition(volume.content(file));
+      details = " %s at %d %s".formatted(file, position, moment);
+      LOG.info("{}", this);
+      switch (kind) {
+        case BIT_FLIP -> volume.flipBit(file, 8L * position + chance.nextInt(8));
+        case SHORTENED_FILE -> volume.shorten(file, position);
+        default -> volume.lose(file);
+      }
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  /** Draws the type of file first, or the many indexes would hide the one journal. */
+  private Path anyFile() {
+    Map<String, List<Path>> byType = new TreeMap<>();
+    node.volume()
+        .fileSizes()
+        .forEach(
+            (file, size) -> {
+              if (size > 0 || kind == Kind.LOST_FILE) {
+                byType.computeIfAbsent(typeOf(file), _ -> new ArrayList<>()).add(file);
+              }
+            });
+    List<Path> records = byType.get(chance.chance(500) ? ".log" : ".journal");
+    return chance.oneOf(
+        records != null && chance.chance(400)
+            ? records
+            : chance.oneOf(List.copyOf(byType.values())));
+  }
+
+  private static String typeOf(Path file) {
+    return (file.toString().contains("__cluster_metadata") ? "metadata" : "")
+        + file.getFileName().toString().replaceAll("\\d", "");
+  }
+
+  /** Favours the start, the end and block boundaries, and avoids padding. */
+  private int anyPosition(byte[] content) {
+    int[] used = IntStream.range(0, content.length).filter(at -> content[at] != 0).toArray();
+    if (used.length == 0) {
+      return 0;
+    }
+    return switch (chance.nextInt(5)) {
+      case 0 -> chance.nextInt(Math.min(HEADER_BYTES, content.length));
+      case 1 -> used[used.length - 1 - chance.nextInt(Math.min(HEADER_BYTES, used.length))];
+      case 2 -> used[chance.nextInt(used.length)] & -Volume.BLOCK_BYTES;
+      default -> Math.max(0, used[chance.nextInt(used.length)] - chance.nextInt(Long.BYTES));
+    };
+  }
+
+  @Override
+  public String toString() {
+    return kind + details + " on node " + node.id();
+  }
+}

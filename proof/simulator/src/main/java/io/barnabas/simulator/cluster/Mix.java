@@ -1,0 +1,135 @@
+package io.barnabas.simulator.cluster;
+
+import io.barnabas.broker.cluster.InternalTopics;
+import io.barnabas.environment.simulated.SeededRandomness;
+import io.barnabas.metadata.config.PropertiesText;
+import io.barnabas.protocol.message.CreateTopicsRequest.CreatableTopic;
+import io.barnabas.protocol.message.CreateTopicsRequest.CreatableTopicConfig;
+import io.barnabas.simulator.compaction.KeyedWorkload;
+import io.barnabas.simulator.group.GroupWorkload;
+import io.barnabas.simulator.transaction.TransactionWorkload;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * What one seed of the mixed simulation consists of. Each seed leaves much out, because features
+ * and faults can mask each other (swarm testing).
+ *
+ * @param troubles what may happen to any node at any time
+ * @param diskFaults what happens to one node's disk; the cluster heals before the next
+ */
+record Mix(
+    ClusterShape shape,
+    Set<Feature> features,
+    List<Troubles.Kind> troubles,
+    List<BadDisk.Kind> diskFaults) {
+  enum Feature {
+    TRANSACTIONS,
+    STALE_MARKERS,
+    GROUPS,
+    COMPACTION,
+    RETENTION,
+    REASSIGNMENT,
+    /** The metadata log has a directory of its own, which does not fail with the data. */
+    SEPARATE_METADATA
+  }
+
+  /** Segments roll, and are compacted and deleted, within a few seconds. */
+  private static final Map<String, String> SETTINGS =
+      PropertiesText.parse(
+          """
+          log.roll.ms=600
+          log.index.interval.bytes=500
+          log.segment.delete.delay.ms=100
+          log.retention.check.interval.ms=400
+          log.cleaner.backoff.ms=400
+          log.cleaner.min.cleanable.ratio=0.1
+          log.cleaner.dedupe.buffer.size=16384
+          log.cleaner.io.buffer.size=8192
+          log.flush.offset.checkpoint.interval.ms=700
+          metadata.log.max.record.bytes.between.snapshots=6000
+          transaction.abort.timed.out.transaction.cleanup.interval.ms=500
+          group.consumer.migration.policy=bidirectional
+          """,
+          List.of());
+
+  static Mix of(long seed) {
+    SeededRandomness chance = new SeededRandomness(seed).fork();
+    boolean isCombined = chance.chance(600);
+    ClusterShape shape =
+        new ClusterShape(
+            isCombined ? 3 : 1, chance.chance(200) ? 4 : 3, isCombined, chance.chance(400), 2);
+    Set<Feature> features = EnumSet.allOf(Feature.class);
+    features.removeIf(_ -> chance.chance(500));
+    List<Troubles.Kind> troubles = new ArrayList<>(List.of(Troubles.Kind.values()));
+    troubles.removeAll(List.of(Troubles.Kind.FULL_DISK, Troubles.Kind.LOST_DISK));
+    int leftOutPerMille = chance.chance(200) ? 1_000 : 600;
+    troubles.removeIf(_ -> chance.chance(leftOutPerMille));
+    List<BadDisk.Kind> diskFaults =
+        Stream.generate(() -> BadDisk.Kind.any(chance)).limit(chance.chance(150) ? 2 : 1).toList();
+    return new Mix(shape, features, troubles, diskFaults);
+  }
+
+  boolean has(Feature feature) {
+    return features.contains(feature);
+  }
+
+  Path dataDirectory() {
+    return has(Feature.SEPARATE_METADATA) ? ClusterNode.SECOND_DIRECTORY : ClusterNode.ROOT;
+  }
+
+  Map<String, String> settings() {
+    Map<String, String> settings = new HashMap<>(SETTINGS);
+    settings.put("log.dirs", dataDirectory().toString());
+    settings.put("metadata.log.dir", ClusterNode.ROOT.toString());
+    settings.put("log.cleaner.enable", Boolean.toString(has(Feature.COMPACTION)));
+    settings.put("group.consumer.session.timeout.ms", Integer.toString(GroupWorkload.SESSION_MS));
+    return settings;
+  }
+
+  /** The topics that clients create. */
+  List<CreatableTopic> topics() {
+    List<CreatableTopic> topics = new ArrayList<>();
+    int retentionBytes = has(Feature.RETENTION) ? PlainWorkload.RETENTION_BYTES : -1;
+    topics.add(
+        topic(
+            PlainWorkload.TOPIC,
+            PlainWorkload.PARTITIONS,
+            "retention.bytes",
+            Integer.toString(retentionBytes)));
+    if (has(Feature.COMPACTION)) {
+      topics.add(topic(KeyedWorkload.TOPIC, 1, "cleanup.policy", "compact"));
+    }
+    if (has(Feature.TRANSACTIONS)) {
+      topics.add(
+          topic(
+              TransactionWorkload.TOPIC,
+              TransactionWorkload.PARTITIONS,
+              "cleanup.policy",
+              has(Feature.COMPACTION) ? "compact" : "delete"));
+    }
+    return topics;
+  }
+
+  /** The coordinators' topics, each at the index of its key type in FindCoordinator. */
+  List<String> internalTopics() {
+    if (has(Feature.TRANSACTIONS)) {
+      return List.of(InternalTopics.OFFSETS, InternalTopics.TRANSACTIONS);
+    }
+    return has(Feature.GROUPS) ? List.of(InternalTopics.OFFSETS) : List.of();
+  }
+
+  private static CreatableTopic topic(String name, int partitions, String setting, String value) {
+    return new CreatableTopic()
+        .name(name)
+        .numPartitions(partitions)
+        .replicationFactor((short) 3)
+        .configs(List.of(new CreatableTopicConfig().name(setting).value(value)));
+  }
+}

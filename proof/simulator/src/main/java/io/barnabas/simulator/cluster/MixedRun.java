@@ -1,0 +1,212 @@
+package io.barnabas.simulator.cluster;
+
+import io.barnabas.broker.cluster.InternalTopics;
+import io.barnabas.environment.simulated.SeededRandomness;
+import io.barnabas.environment.simulated.SimulatedWorld;
+import io.barnabas.metadata.image.ClusterImage;
+import io.barnabas.metadata.image.TopicImage;
+import io.barnabas.protocol.Message;
+import io.barnabas.protocol.message.CreateTopicsRequest;
+import io.barnabas.protocol.message.CreateTopicsRequest.CreatableTopic;
+import io.barnabas.protocol.message.FindCoordinatorRequest;
+import io.barnabas.simulator.ClusterWorkload;
+import io.barnabas.simulator.Patience;
+import io.barnabas.simulator.Simulation.Outcome;
+import io.barnabas.simulator.Violation;
+import io.barnabas.simulator.Watch;
+import io.barnabas.simulator.WireClient;
+import io.barnabas.simulator.cluster.Mix.Feature;
+import io.barnabas.simulator.compaction.KeyedWorkload;
+import io.barnabas.simulator.group.GroupWorkload;
+import io.barnabas.simulator.transaction.TransactionWorkload;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Runs one seed of the mixed simulation. */
+final class MixedRun {
+  private static final Logger LOG = LoggerFactory.getLogger(MixedRun.class);
+  private static final long MS = 1_000_000;
+  private static final long LIMIT_NS = 30_000 * MS;
+
+  private final Mix mix;
+  private final SimulatedWorld world;
+  private final Watch watch = new Watch();
+  private final Patience patience;
+  private final SimulatedCluster cluster;
+  private final SeededRandomness chance;
+  private final ClusterClients clients;
+  private final QuorumWitness quorum;
+  private final KeyedWorkload keyed;
+  private final List<SimulatedPartition> partitions = new ArrayList<>();
+  private final List<BadDisk> badDisks = new ArrayList<>();
+
+  MixedRun(long seed, Mix mix) {
+    this.mix = mix;
+    world = new SimulatedWorld(seed);
+    patience = new Patience(world, watch, LIMIT_NS);
+    cluster = new SimulatedCluster(world, watch, mix.shape(), Flaws.NONE, mix.settings());
+    chance = world.randomness().fork();
+    clients = new ClusterClients(world, watch);
+    quorum = new QuorumWitness(clients, cluster);
+    keyed = new KeyedWorkload(world, watch, cluster);
+  }
+
+  Outcome run() {
+    LOG.info("{}", mix);
+    try {
+      startCluster();
+      List<ClusterWorkload> workloads = workloads();
+      workloads.forEach(ClusterWorkload::start);
+      mix.diskFaults().forEach(this::sufferAndHeal);
+      workloads.forEach(ClusterWorkload::calm);
+      workloads.forEach(workload -> workload.finish(patience));
+      audit();
+    } catch (RuntimeException | AssertionError e) {
+      Violation violation =
+          new Violation(
+              "%s at %d ms: %s"
+                  .formatted(
+                      badDisks, world.nowNs() / MS, e instanceof Violation ? e.getMessage() : e));
+      violation.initCause(e);
+      throw violation;
+    }
+    return new Outcome(
+        world.trace().hash(),
+        "%s, %s, %d ms, %d events"
+            .formatted(mix.features(), badDisks, world.nowNs() / MS, world.trace().count()));
+  }
+
+  private void startCluster() {
+    cluster.nodes().forEach(ClusterNode::start);
+    patience.resolve(this::unhealthy);
+    quorum.start();
+    List<String> names =
+        Stream.concat(
+                mix.topics().stream().map(CreatableTopic::name), mix.internalTopics().stream())
+            .toList();
+    Predicate<ClusterImage> hasTopics =
+        image -> names.stream().allMatch(name -> image.topics().find(name) != null);
+    createTopics(hasTopics);
+    patience.poll(
+        () -> cluster.nodes().stream().allMatch(node -> node.knows(hasTopics)),
+        () -> "The topics are not created");
+    for (String name : names) {
+      TopicImage topic = cluster.topic(name);
+      for (int index = 0; index < topic.partitions().size(); index++) {
+        partitions.add(SimulatedPartition.of(cluster, topic, index));
+      }
+    }
+  }
+
+  /** Asks until they are there: a broker may be fenced for a moment. */
+  private void createTopics(Predicate<ClusterImage> hasTopics) {
+    if (hasTopics.test(cluster.image())) {
+      return;
+    }
+    WireClient client = clients.newConnections().to(1);
+    for (int type = 0; type < mix.internalTopics().size(); type++) {
+      client.ask(
+          4,
+          new FindCoordinatorRequest().keyType((byte) type).coordinatorKeys(List.of("any")),
+          Message.class,
+          _ -> {},
+          () -> {});
+    }
+    client.ask(
+        7,
+        new CreateTopicsRequest().topics(mix.topics()),
+        Message.class,
+        _ -> clients.later(50 * MS, () -> createTopics(hasTopics)),
+        () -> {});
+  }
+
+  private List<ClusterWorkload> workloads() {
+    List<ClusterWorkload> workloads = new ArrayList<>();
+    workloads.add(
+        new PlainWorkload(
+            clients, partitions.subList(0, PlainWorkload.PARTITIONS), mix.has(Feature.RETENTION)));
+    if (mix.has(Feature.COMPACTION)) {
+      workloads.add(keyed);
+    }
+    if (mix.has(Feature.TRANSACTIONS)) {
+      workloads.add(new TransactionWorkload(world, watch, cluster, mix.has(Feature.STALE_MARKERS)));
+    }
+    if (mix.has(Feature.GROUPS)) {
+      workloads.add(new GroupWorkload(world, watch, cluster, cluster.topic(PlainWorkload.TOPIC)));
+    }
+    return workloads;
+  }
+
+  private void sufferAndHeal(BadDisk.Kind kind) {
+    Troubles troubles = new Troubles(world, cluster, quorum, mix.troubles());
+    Administrator administrator = new Administrator(clients, partitions, cluster);
+    BadDisk disk = new BadDisk(world, cluster, kind);
+    pass(200, 1_000);
+    troubles.start();
+    if (mix.has(Feature.REASSIGNMENT)) {
+      administrator.start();
+    }
+    pass(200, 1_500);
+    badDisks.add(disk);
+    disk.start(mix.dataDirectory());
+    pass(500, 1_500);
+    administrator.end();
+    disk.end();
+    troubles.end();
+    patience.resolve(this::unhealthy);
+    disk.restartIfUnnoticed();
+    patience.resolve(this::unhealthy);
+  }
+
+  private void pass(int minMs, int maxMs) {
+    patience.waitFor(() -> false, (minMs + chance.nextInt(maxMs - minMs)) * MS);
+  }
+
+  private Optional<String> unhealthy() {
+    for (ClusterNode node : cluster.nodes()) {
+      if (!node.isReady()) {
+        return Optional.of(node + " does not start");
+      }
+      if (!node.knows(
+          image -> image.offset() == cluster.image().offset() && cluster.history().isIn(image))) {
+        return Optional.of(node + " lacks committed metadata");
+      }
+    }
+    return partitions.stream()
+        .filter(partition -> !ClusterRun.isWhole(partition.image()))
+        .findFirst()
+        .map(partition -> partition + " does not heal: " + partition.image());
+  }
+
+  private void audit() {
+    patience.resolve(this::unhealthy);
+    patience.poll(quorum::seesAllVote, () -> "A controller has lost its vote");
+    cluster.stopBrokers(patience);
+    partitions.forEach(this::audit);
+  }
+
+  private void audit(SimulatedPartition partition) {
+    List<StoredLog> logs =
+        partition.image().replicas().stream()
+            .map(id -> StoredLog.of(partition, cluster.broker(id)))
+            .toList();
+    // Coordinators write on timers, also while their brokers shut down one after the other.
+    long endOffset =
+        InternalTopics.contains(partition.topic())
+            ? logs.stream().mapToLong(StoredLog::endOffset).min().orElseThrow()
+            : Long.MAX_VALUE;
+    for (StoredLog log : logs) {
+      log.requireSameAs(logs.getFirst(), endOffset);
+      switch (partition.topic()) {
+        case PlainWorkload.TOPIC -> PlainWorkload.audit(partition, log);
+        case KeyedWorkload.TOPIC -> keyed.audit(log.batches());
+        default -> {}
+      }
+    }
+  }
+}

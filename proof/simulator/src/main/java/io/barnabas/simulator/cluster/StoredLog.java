@@ -1,0 +1,119 @@
+package io.barnabas.simulator.cluster;
+
+import io.barnabas.record.ControlRecordType;
+import io.barnabas.record.Record;
+import io.barnabas.record.RecordBatch;
+import io.barnabas.record.RecordBatches;
+import io.barnabas.simulator.Violation;
+import java.nio.ByteBuffer;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+
+/** The batches in the segment files of one replica, whose broker has shut down cleanly. */
+record StoredLog(String name, List<RecordBatch> batches) {
+  static StoredLog of(SimulatedPartition partition, ClusterNode node) {
+    StoredLog log = new StoredLog(partition + " on " + node, new ArrayList<>());
+    for (Path directory : List.of(ClusterNode.ROOT, ClusterNode.SECOND_DIRECTORY)) {
+      node.volume()
+          .sureFiles(directory.resolve(partition.toString()))
+          .forEach(
+              (file, content) -> {
+                if (file.endsWith(".log")) {
+                  log.read(file, ByteBuffer.wrap(content));
+                }
+              });
+    }
+    return log;
+  }
+
+  private void read(String file, ByteBuffer content) {
+    try {
+      for (RecordBatch batch : RecordBatches.whole(content)) {
+        if (!batch.isCrcValid() || batch.baseOffset() < endOffset()) {
+          throw new Violation("%s is corrupt in %s: %s".formatted(name, file, batch));
+        }
+        batches.add(RecordBatch.at(content, batch.position()));
+      }
+    } catch (RuntimeException e) {
+      throw new Violation("%s is corrupt in %s: %s".formatted(name, file, e));
+    }
+  }
+
+  long endOffset() {
+    return batches.isEmpty() ? 0 : batches.getLast().nextOffset();
+  }
+
+  /**
+   * Replicas compact and delete at their own pace, so their files may differ. Below an offset they
+   * must agree on each record that both have, and on the committed value of each key.
+   */
+  void requireSameAs(StoredLog other, long belowOffset) {
+    Map<Long, Stored> theirs = new HashMap<>();
+    other.records(belowOffset).forEach(record -> theirs.put(record.offset(), record));
+    for (Stored record : records(belowOffset)) {
+      if (!theirs.getOrDefault(record.offset(), record).equals(record)) {
+        throw new Violation(
+            "%s has diverged from %s: %s, not %s"
+                .formatted(name, other.name, record, theirs.get(record.offset())));
+      }
+    }
+    Set<Long> latest = latestOfKeys(belowOffset);
+    Set<Long> theirLatest = other.latestOfKeys(belowOffset);
+    if (!latest.equals(theirLatest)) {
+      throw new Violation(
+          "%s has its keys at the offsets %s, but %s at %s"
+              .formatted(name, latest, other.name, theirLatest));
+    }
+  }
+
+  /**
+   * @param transaction the id of the producer in whose transaction it is, else -1
+   */
+  private record Stored(
+      long offset,
+      int leaderEpoch,
+      long transaction,
+      boolean isMarker,
+      @Nullable ByteBuffer key,
+      @Nullable ByteBuffer value) {}
+
+  private List<Stored> records(long belowOffset) {
+    List<Stored> records = new ArrayList<>();
+    for (RecordBatch batch : batches) {
+      for (Record record : batch.records(batch.sizeBytes())) {
+        if (record.offset() < belowOffset) {
+          records.add(
+              new Stored(
+                  record.offset(),
+                  batch.partitionLeaderEpoch(),
+                  batch.isTransactional() ? batch.producerId() : -1,
+                  batch.isControl(),
+                  record.key(),
+                  record.value()));
+        }
+      }
+    }
+    return records;
+  }
+
+  private Set<Long> latestOfKeys(long belowOffset) {
+    Map<Long, Boolean> commits = new HashMap<>(Map.of(-1L, true));
+    Map<ByteBuffer, Long> latest = new HashMap<>();
+    for (Stored record : records(belowOffset).reversed()) {
+      if (record.isMarker()) {
+        commits.put(
+            record.transaction(),
+            ControlRecordType.ofKey(record.key()) == ControlRecordType.COMMIT);
+      } else if (record.key() != null && commits.getOrDefault(record.transaction(), false)) {
+        latest.putIfAbsent(record.key(), record.offset());
+      }
+    }
+    return new TreeSet<>(latest.values());
+  }
+}

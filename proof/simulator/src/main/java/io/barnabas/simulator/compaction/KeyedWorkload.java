@@ -1,0 +1,146 @@
+package io.barnabas.simulator.compaction;
+
+import io.barnabas.environment.Outbound;
+import io.barnabas.environment.simulated.SeededRandomness;
+import io.barnabas.environment.simulated.SimulatedWorld;
+import io.barnabas.protocol.message.ProduceRequest;
+import io.barnabas.protocol.message.ProduceRequest.PartitionProduceData;
+import io.barnabas.protocol.message.ProduceRequest.TopicProduceData;
+import io.barnabas.protocol.message.ProduceResponse;
+import io.barnabas.protocol.message.ProduceResponse.PartitionProduceResponse;
+import io.barnabas.record.Record;
+import io.barnabas.record.RecordBatch;
+import io.barnabas.record.RecordBatchBuilder;
+import io.barnabas.simulator.ClusterWorkload;
+import io.barnabas.simulator.Patience;
+import io.barnabas.simulator.Routes;
+import io.barnabas.simulator.Violation;
+import io.barnabas.simulator.Watch;
+import io.barnabas.simulator.WireClient;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** Overwrites and deletes a few keys in a compacted partition of a cluster. */
+public final class KeyedWorkload implements ClusterWorkload {
+  public static final String TOPIC = "keyed";
+
+  private static final int VERSION = 9;
+  private static final long PRODUCER_ID = 1L << 40;
+  private static final int TIMEOUT_MS = 300;
+  private static final int MAX_PAUSE_NS = 100_000_000;
+
+  private final SimulatedWorld world;
+  private final SeededRandomness chance;
+  private final WireClient client;
+  private final KeyHistory history = new KeyHistory(Long.MAX_VALUE, true);
+  private boolean calm;
+  private boolean finished;
+
+  public KeyedWorkload(SimulatedWorld world, Watch watch, Routes routes) {
+    this.world = world;
+    chance = world.randomness().fork();
+    client = new WireClient(world, watch, () -> routes.leader(TOPIC, 0));
+  }
+
+  @Override
+  public void start() {
+    write(0);
+  }
+
+  /** The only producer is idempotent, so its sequence numbers are the offsets. */
+  private void write(long offset) {
+    String key = "key" + (chance.chance(100) ? offset : chance.nextInt(3));
+    Entry entry =
+        new Entry(offset, key, chance.chance(100) ? null : "value" + offset, world.wallMs());
+    history.sent(List.of(entry));
+    sendLater(entry);
+  }
+
+  private void sendLater(Entry entry) {
+    world.schedule(
+        chance.nextInt(MAX_PAUSE_NS),
+        "keyed record",
+        () ->
+            client.ask(
+                VERSION,
+                request(entry),
+                ProduceResponse.class,
+                answer ->
+                    onAnswer(entry, answer.responses().getFirst().partitionResponses().getFirst()),
+                () -> sendLater(entry)));
+  }
+
+  private static ProduceRequest request(Entry entry) {
+    ByteBuffer batch =
+        new RecordBatchBuilder()
+            .producer(PRODUCER_ID, (short) 0, (int) entry.offset())
+            .add(entry.timestampMs(), bytes(entry.key()), bytes(entry.value()))
+            .build();
+    PartitionProduceData data = new PartitionProduceData().records(Outbound.of(batch));
+    return new ProduceRequest()
+        .acks((short) -1)
+        .timeoutMs(TIMEOUT_MS)
+        .topicData(List.of(new TopicProduceData().name(TOPIC).partitionData(List.of(data))));
+  }
+
+  private void onAnswer(Entry entry, PartitionProduceResponse answer) {
+    switch (WireClient.errorOf(answer.errorCode())) {
+      case NONE -> onAcknowledged(entry, answer.baseOffset());
+      case NOT_LEADER_OR_FOLLOWER, REQUEST_TIMED_OUT, NOT_ENOUGH_REPLICAS, KAFKA_STORAGE_ERROR ->
+          sendLater(entry);
+      default ->
+          throw new Violation(
+              "A keyed record is refused: %s: %s".formatted(answer.errorMessage(), answer));
+    }
+  }
+
+  private void onAcknowledged(Entry entry, long offset) {
+    if (offset != entry.offset()) {
+      throw new Violation(entry + " is acknowledged at " + offset);
+    }
+    history.acknowledged(offset + 1);
+    finished = calm;
+    if (!finished) {
+      write(offset + 1);
+    }
+  }
+
+  @Override
+  public void calm() {
+    calm = true;
+  }
+
+  @Override
+  public void finish(Patience patience) {
+    patience.require(() -> finished, "A keyed record is never acknowledged");
+  }
+
+  /** Checks all that one replica holds: the latest record of each key must be there. */
+  public void audit(List<RecordBatch> batches) {
+    List<Entry> present = new ArrayList<>();
+    long endOffset = 0;
+    for (RecordBatch batch : batches) {
+      for (Record record : batch.records(batch.sizeBytes())) {
+        present.add(
+            new Entry(
+                record.offset(),
+                String.valueOf(text(record.key())),
+                text(record.value()),
+                record.timestampMs()));
+      }
+      endOffset = batch.nextOffset();
+    }
+    history.readWhole(new WholeLog(0, present, endOffset, 0, world.wallMs()));
+  }
+
+  private static @Nullable ByteBuffer bytes(@Nullable String text) {
+    return text == null ? null : StandardCharsets.UTF_8.encode(text);
+  }
+
+  private static @Nullable String text(@Nullable ByteBuffer bytes) {
+    return bytes == null ? null : StandardCharsets.UTF_8.decode(bytes.duplicate()).toString();
+  }
+}
