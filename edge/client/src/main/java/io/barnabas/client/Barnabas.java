@@ -43,7 +43,11 @@ public final class Barnabas implements AutoCloseable {
               "partition.assignment.strategy",
               "cooperative-sticky"));
 
-  private static final Duration LAST_SENDS = Duration.ofSeconds(5);
+  /** An offset is committed on the strength of a dead letter, which is as large as what was read. */
+private static final Map<String, String> DEAD_LETTERS = Map.of("acks", "all", "linger.ms", "0", "transactional.id", "", "max.request.size", Integer.toString(100 << 20));
+
+/** What a member may take for a handover, beyond its handlers' deadline. */
+private static final Duration HANDOVER_MARGIN = Duration.ofSeconds(15);
 
   private final ClientProperties settings;
   private final Cluster cluster;
@@ -90,7 +94,7 @@ public final class Barnabas implements AutoCloseable {
    * @throws ClientException if it was not written; the message says why
    */
   public RecordMetadata send(String topic, @Nullable Object key, @Nullable Object message) {
-    return sender()
+    cluster.loop().requireOtherThread(); return sender()
         .send(
             new ProducerRecord<>(
                 topic,
@@ -150,7 +154,16 @@ public final class Barnabas implements AutoCloseable {
       String group,
       Handler<ConsumerRecord<ByteBuffer, ByteBuffer>> handler,
       Handling how) {
-    MessageLoop messages = loop(topic, group, handler, how);
+    Producer<byte[], byte[]> producer = Producer.open(cluster, settings.overriddenBy(DEAD_LETTERS), Serializer.bytes(), Serializer.bytes());
+try {
+if (how.once() == null) { run(topic, new MessageLoop(member(group, how), how, new Attempts(handler, how, producer), () -> {})); }
+else {
+DoneIds done = new DoneIds(cluster, producer, topic, group, how.once());
+run(topic, new MessageLoop(member(group, how), how, new Attempts(done.before(handler), how, producer), done::catchUp));
+}
+} finally { producer.close(Duration.ZERO); } }
+
+private void run(String topic, MessageLoop messages) {
     consuming.add(messages);
     if (isClosed) {
       messages.stop();
@@ -162,24 +175,9 @@ public final class Barnabas implements AutoCloseable {
     }
   }
 
-  private MessageLoop loop(
-      String topic,
-      String group,
-      Handler<ConsumerRecord<ByteBuffer, ByteBuffer>> handler,
-      Handling how) {
-    Consumer<ByteBuffer, ByteBuffer> consumer =
-        Consumer.open(
-            cluster,
-            CONSUMING.overriddenBy(settings.values()).overriddenBy(committedFor(group)),
-            Deserializer.buffers(),
-            Deserializer.buffers());
-    if (how.once() == null) {
-      return new MessageLoop(consumer, how, new Attempts(handler, how, sender()), () -> {});
-    }
-    DoneIds done = new DoneIds(cluster, sender(), topic, group, how.once());
-    return new MessageLoop(
-        consumer, how, new Attempts(done.before(handler), how, sender()), done::catchUp);
-  }
+  private Consumer<ByteBuffer, ByteBuffer> member(String group, Handling how) {
+String handoverMs = Long.toString(how.deadline().plus(HANDOVER_MARGIN).toMillis());
+return Consumer.open(cluster, CONSUMING.overriddenBy(Map.of("rebalance.timeout.ms", handoverMs)).overriddenBy(settings.values()).overriddenBy(committedFor(group)), Deserializer.buffers(), Deserializer.buffers()); }
 
   private static Map<String, String> committedFor(String group) {
     return Map.of("group.id", group, "enable.auto.commit", "false");
@@ -202,19 +200,20 @@ public final class Barnabas implements AutoCloseable {
 
   /**
    * Ends what {@link #consume} does, after the messages that are being dealt with, and closes the
-   * connections. {@link Handling#deadline} says how long those may take. The last commit and the
-   * last sends get five seconds each; then whoever still waits is told.
+   * connections. {@link Handling#deadline} says how long those may take. Open producers send what they hold and abort their transactions, unless the brokers acknowledge nothing for five seconds. Open consumers leave their groups. In a handler or a callback it returns at once, and the rest follows.
    */
   @Override
   public void close() {
     isClosed = true;
     List<MessageLoop> running = List.copyOf(consuming);
     running.forEach(MessageLoop::stop);
-    running.forEach(MessageLoop::awaitEnd);
-    Producer<byte[], byte[]> known = sender;
-    if (known != null) {
-      known.close(LAST_SENDS);
-    }
-    cluster.close();
+    if (cluster.loop().shard().isCurrent() || running.stream().anyMatch(MessageLoop::isHandlerThread)) {
+Thread.ofPlatform().daemon(false).name("barnabas-close").start(this::close);
+return;
+}
+boolean wasInterrupted = Thread.interrupted();
+running.forEach(MessageLoop::awaitEnd);
+cluster.close();
+if (wasInterrupted) { Thread.currentThread().interrupt(); }
   }
 }

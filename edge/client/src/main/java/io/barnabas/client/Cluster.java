@@ -1,5 +1,8 @@
 package io.barnabas.client;
 
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.Set;
+import java.util.concurrent.locks.ReentrantLock;
 import io.barnabas.client.cluster.Brokers;
 import io.barnabas.client.cluster.Coordinator;
 import io.barnabas.client.cluster.Leaders;
@@ -37,7 +40,8 @@ public final class Cluster implements AutoCloseable {
   private final ClientLoop loop;
   private final Brokers brokers;
   private final Retries retries;
-  private volatile @Nullable ClusterView view;
+  private final Set<Runnable> openClients = ConcurrentHashMap.newKeySet();
+private final ReentrantLock closing = new ReentrantLock(); private volatile @Nullable ClusterView view;
 
   public Cluster(ClientConfig config) {
     this(config, ClientLoop.start(config));
@@ -176,20 +180,36 @@ public final class Cluster implements AutoCloseable {
     return new BrokerConnection(loop, connections, address, config.requestTimeoutMs());
   }
 
-  @Override
-  public void close() {
-    if (loop.shard().isCurrent()) {
-      // A callback closes, and the loop can't wait for its own end.
-      Thread.ofVirtual().start(this::close);
-      return;
-    }
+  /**
+ * Has a producer or consumer closed before the connections are.
+ *
+ * @return takes that back
+ */
+public Runnable beforeClose(Runnable closeClient) { openClients.add(closeClient); return () -> openClients.remove(closeClient); }
+
+/** Closes the producers and consumers that are still open, and then the connections. */
+@Override public void close() {
+if (loop.shard().isCurrent()) {
+// A callback closes, and the loop can't wait for its own end.
+Thread.ofPlatform().daemon(false).name("barnabas-close").start(this::close);
+return;
+}
+boolean wasInterrupted = Thread.interrupted();
+closing.lock();
+try { openClients.forEach(Runnable::run); disconnect(); } finally {
+closing.unlock();
+if (wasInterrupted) { Thread.currentThread().interrupt(); }
+}
+}
+
+private void disconnect() {
     CompletableFuture<Void> closed =
         loop.begin(
             () -> {
               brokers.connections().close();
               return CompletableFuture.completedStage(null);
             });
-    boolean _ = ClientLoop.awaitEnd(closed, config.requestTimeoutMs());
+    ClientLoop.awaitEnd(closed, config.requestTimeoutMs());
     loop.close();
   }
 }

@@ -27,7 +27,7 @@ final class KnownSettings {
           metrics.num.samples metrics.recording.level metrics.sample.window.ms
           partition.assignment.strategy partitioner.adaptive.partitioning.enable
           partitioner.availability.timeout.ms partitioner.class partitioner.ignore.keys
-          partitioner.rack.aware receive.buffer.bytes reconnect.backoff.max.ms
+          partitioner.rack.aware rebalance.timeout.ms receive.buffer.bytes reconnect.backoff.max.ms
           reconnect.backoff.ms request.timeout.ms retries retry.backoff.max.ms retry.backoff.ms
           sasl.client.callback.handler.class sasl.jaas.config sasl.kerberos.kinit.cmd
           sasl.kerberos.min.time.before.relogin sasl.kerberos.service.name

@@ -1,5 +1,7 @@
 package io.barnabas.client;
 
+import java.util.List;
+import java.util.Optional;
 import io.barnabas.protocol.ErrorCode;
 import org.jspecify.annotations.Nullable;
 
@@ -17,10 +19,20 @@ import org.jspecify.annotations.Nullable;
 public final class ServerErrorException extends ClientException {
   private final ErrorCode code;
 
-  private ServerErrorException(ErrorCode code, String message) {
-    super(message);
-    this.code = code;
-  }
+  private final @Nullable String topic;
+
+private ServerErrorException(ErrorCode code, String message, @Nullable String topic) { super(message); this.code = code; this.topic = topic; }
+
+/** An error about one topic. */
+public static ServerErrorException ofTopic(ErrorCode code, String topic, String message) { return new ServerErrorException(code, message, topic); }
+
+/** Whether a failure is one of these errors, or was caused by one. */
+public static boolean isAmong(@Nullable Throwable failure, ErrorCode... codes) {
+return failure instanceof ServerErrorException refused ? List.of(codes).contains(refused.code) : failure != null && isAmong(failure.getCause(), codes);
+}
+
+/** The topic that the error is about, where that is known. */
+public Optional<String> topic() { return Optional.ofNullable(topic); }
 
   /** Throws if the code says anything but success. */
   public static void check(short errorCode, @Nullable String message) {
@@ -31,7 +43,7 @@ public final class ServerErrorException extends ClientException {
 
   public static ServerErrorException of(short errorCode, @Nullable String message) {
     ErrorCode code = codeOf(errorCode);
-    return new ServerErrorException(code, message == null ? code.message() : message);
+    return new ServerErrorException(code, message == null ? code.message() : message, null);
   }
 
   /** The error of a number; a number that this release does not know is an unknown error. */

@@ -1,5 +1,7 @@
 package io.barnabas.client.cluster;
 
+import java.util.Optional;
+import java.util.HashSet;
 import io.barnabas.client.ClientException;
 import io.barnabas.client.ServerErrorException;
 import io.barnabas.client.TopicPartition;
@@ -36,7 +38,12 @@ public final class Topics {
   private final int maxAgeMs;
   private final Set<String> inUse = new TreeSet<>();
   private volatile Map<String, TopicView> known = Map.of();
-  private boolean asking;
+  
+/** Those in use that stay so when they are refused or deleted: somebody waits for their return. */
+private final Set<String> watched = new HashSet<>();
+
+private Map<String, ClientException> refusals = Map.of();
+private volatile @Nullable ClientException lastFailure; private boolean asking;
   private @Nullable CompletableFuture<Void> next;
   private @Nullable Timer timer;
   private boolean renewing;
@@ -70,16 +77,43 @@ public final class Topics {
    * ClientException} that says what is wrong with it.
    */
   public CompletionStage<TopicView> topic(String name, long patienceMs) {
-    TopicView view = known.get(name);
-    if (view != null) {
-      return CompletableFuture.completedStage(view);
-    }
-    inUse.add(name);
-    return retries.repeat(patienceMs, () -> refresh().thenApply(_ -> found(name)));
-  }
+    return topicWith(new TopicPartition(name, -1), patienceMs); }
+
+/** As {@link #topic}, and waits until the topic has this partition. */
+public CompletionStage<TopicView> topicWith(TopicPartition partition, long patienceMs) {
+String name = partition.topic();
+TopicView view = known.get(name);
+if (view != null && partition.partition() < view.partitions().size()) { return CompletableFuture.completedStage(view); }
+return retries.repeat(patienceMs, () -> { inUse.add(name); return refresh().thenApply(ignored -> foundWith(partition)); })
+.whenComplete((ignored, unused) -> { if (!watched.contains(name)) { inUse.remove(name); } });
+}
+
+private TopicView foundWith(TopicPartition partition) {
+TopicView view = found(partition.topic());
+if (partition.partition() >= view.partitions().size()) {
+throw ServerErrorException.of(ErrorCode.UNKNOWN_TOPIC_OR_PARTITION.code(), "there is no partition " + partition);
+}
+return view;
+}
+
+/** Keeps these topics up to date; completes after one attempt, whatever came of it. */
+public CompletionStage<Void> watch(Collection<String> names) {
+watched.addAll(names);
+inUse.addAll(names);
+return known.keySet().containsAll(names) ? CompletableFuture.completedStage(null) : refresh().exceptionally(ignored -> { renew(); return null; });
+}
+
+/** Why waiting for the topic is of no use, null if nothing says so. */
+public @Nullable ClientException refusal(String name) {
+ClientException failure = lastFailure;
+return failure != null && !failure.isRetriable() ? failure : refusals.get(name);
+}
+
+/** Why the last metadata request failed, if it did. Any thread. */
+public Optional<ClientException> lastFailure() { return Optional.ofNullable(lastFailure); }
 
   /** A topic that is known; throws a failure that may pass if it is not. */
-  TopicView found(String name) {
+  TopicView found(String name) { ClientException refusal = refusals.get(name); if (refusal != null) { throw refusal; }
     TopicView view = known.get(name);
     if (view == null) {
       throw ServerErrorException.of(
@@ -98,7 +132,7 @@ public final class Topics {
   /** What is known of a partition, null if nothing is. */
   public @Nullable PartitionView partition(TopicPartition partition) {
     TopicView topic = known.get(partition.topic());
-    return topic == null || partition.partition() >= topic.partitions().size()
+    return topic == null || partition.partition() < 0 || partition.partition() >= topic.partitions().size()
         ? null
         : topic.partitions().get(partition.partition());
   }
@@ -115,7 +149,7 @@ public final class Topics {
     renewing = false;
     refresh()
         .whenComplete(
-            (_, failure) -> {
+            (ignored, failure) -> {
               if (failure != null && ClientException.of(failure).isRetriable()) {
                 renew();
               }
@@ -123,7 +157,7 @@ public final class Topics {
   }
 
   /** Asks now; whoever asks meanwhile shares the next answer. */
-  public CompletionStage<Void> refresh() {
+  public CompletionStage<Void> refresh() { if (closed) { return CompletableFuture.failedStage(new ClientException("the client has been closed")); }
     if (asking) {
       next = next == null ? new CompletableFuture<>() : next;
       return next;
@@ -138,12 +172,12 @@ public final class Topics {
         .describe(request)
         .thenAccept(this::learn)
         .whenComplete(
-            (_, failure) -> {
-              asking = false;
+            (ignored, failure) -> {
+              lastFailure = failure == null ? null : ClientException.of(failure); onNews.run(); asking = false;
               CompletableFuture<Void> waiting = next;
               next = null;
               if (waiting != null) {
-                CompletableFuture<Void> _ = ask(waiting);
+                CompletableFuture<Void> unused = ask(waiting);
               }
               if (failure == null) {
                 done.complete(null);
@@ -156,26 +190,19 @@ public final class Topics {
 
   private void learn(ClusterView view) {
     Map<String, TopicView> topics = new HashMap<>();
-    ServerErrorException refusal = null;
+    Map<String, ClientException> refused = new HashMap<>();
     for (TopicView topic : view.allTopics()) {
       if (topic.error() == ErrorCode.NONE) {
         topics.put(topic.name(), newest(topic, known.get(topic.name())));
       } else if (!topic.error().isRetriable()) {
-        refusal = refusal(topic);
-        inUse.remove(topic.name());
+        refused.put(topic.name(), refusalOf(topic));
       }
     }
     known = Map.copyOf(topics);
-    renewWhenOld();
-    onNews.run();
-    if (refusal != null) {
-      throw refusal;
-    }
+    refusals = refused; watched.addAll(topics.keySet()); inUse.addAll(topics.keySet()); if (!closed) { renewWhenOld(); }
   }
 
-  private static ServerErrorException refusal(TopicView topic) {
-    return ServerErrorException.of(
-        topic.error().code(), "topic '%s': %s".formatted(topic.name(), topic.error().message()));
+  private static ServerErrorException refusalOf(TopicView topic) { return ServerErrorException.ofTopic(topic.error(), topic.name(), "topic '%s': %s".formatted(topic.name(), topic.error().message()));
   }
 
   /** A broker that is behind must not bring back a leader that has been replaced (KIP-320). */

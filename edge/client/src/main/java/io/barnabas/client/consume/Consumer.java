@@ -1,5 +1,12 @@
 package io.barnabas.client.consume;
 
+import io.barnabas.client.group.assignor.Assignor;
+import java.util.OptionalLong;
+import java.util.function.Function;
+import org.slf4j.LoggerFactory;
+import java.util.Objects;
+import io.barnabas.client.group.GroupMember;
+import io.barnabas.client.consume.Place.Origin;
 import io.barnabas.client.ClientException;
 import io.barnabas.client.ClientProperties;
 import io.barnabas.client.Cluster;
@@ -44,38 +51,27 @@ import org.jspecify.annotations.Nullable;
  * seconds. With {@code enable.auto.commit=false} you say when, with {@link #commit()}.
  */
 public final class Consumer<K, V> implements AutoCloseable {
-  /** A slow message throws no member out of its group, unless somebody wants that. */
-  private static final ClientProperties PATIENT =
-      ClientProperties.of("max.poll.interval.ms", Integer.toString(Integer.MAX_VALUE));
+  private static final long LEAVE_WITH_CLIENT_MS = 5_000;
 
   private final ClientLoop loop;
 
   private final @Nullable GroupConfig group;
-  private final Reader reader;
+  private final Reader reader; private final BlockingCalls calls; private final Runnable deregister;
   private final FetchedRecords<K, V> fetched;
   private final Progress progress = new Progress();
   private final Set<TopicPartition> assignment = new TreeSet<>();
   private final Set<TopicPartition> paused = new TreeSet<>();
   private final List<ConsumerInterceptor<K, V>> interceptors = new CopyOnWriteArrayList<>();
   private RebalanceListener listener = new RebalanceListener() {};
-  private @Nullable CompletableFuture<Step> question;
+  
   private long lastCommitNs = System.nanoTime();
   private boolean isClosed;
-  private long closedByNs;
-
-  private Consumer(
-      ClientLoop loop,
-      ConsumerConfig config,
-      @Nullable GroupConfig group,
-      Reader reader,
-      Deserializer<? extends K> keys,
-      Deserializer<? extends V> values) {
-    this.loop = loop;
-
-    this.group = group;
-    this.reader = reader;
-    this.fetched = new FetchedRecords<>(config, keys, values, progress);
-  }
+  
+private Consumer(ConsumerParts parts, Deserializer<? extends K> keys, Deserializer<? extends V> values) {
+this.loop = parts.cluster().loop(); this.group = parts.group(); this.reader = parts.reader();
+this.calls = new BlockingCalls(loop);
+this.fetched = new FetchedRecords<>(parts.config(), keys, values, progress);
+this.deregister = parts.cluster().beforeClose(() -> leave(GroupMember::leave, LEAVE_WITH_CLIENT_MS)); }
 
   /**
    * Opens a consumer.
@@ -87,22 +83,18 @@ public final class Consumer<K, V> implements AutoCloseable {
       ClientProperties settings,
       Deserializer<? extends K> keys,
       Deserializer<? extends V> values) {
-    ConsumerConfig config = ConsumerConfig.from(settings);
-    GroupConfig group =
-        settings.text("group.id", "").isEmpty()
-            ? null
-            : GroupConfig.from(PATIENT.overriddenBy(settings.values()));
-    ClientLoop loop = cluster.loop();
-    Topics topics =
-        new Topics(
-            loop.shard(),
-            cluster.brokers(),
-            cluster.retries(),
-            config.autoCreateTopics(),
-            config.metadataMaxAgeMs());
-    Reader reader = new Reader(loop.shard(), cluster.brokers(), topics, cluster.retries(), config);
-    return new Consumer<>(loop, config, group, reader, keys, values);
-  }
+    return new Consumer<>(ConsumerParts.of(cluster, settings), keys, values); }
+
+/**
+ * Opens a consumer that has Kafka's poll interval, and looks positions up only when it needs them.
+ *
+ * @param assignors empty for those that the settings name
+ */
+public static Consumer<byte[], byte[]> openLikeKafka(Cluster cluster, ClientProperties settings, List<Assignor> assignors) {
+return new Consumer<>(ConsumerParts.of(cluster, settings, Reader.Mode.KAFKA, assignors), Deserializer.bytes(), Deserializer.bytes()); }
+
+/** Limits how long this consumer's calls wait. */
+public BlockingCalls calls() { return calls; }
 
   /** Has somebody see what this consumer reads and commits, after those who do already. */
   public Consumer<K, V> intercepted(ConsumerInterceptor<K, V> interceptor) {
@@ -125,7 +117,7 @@ public final class Consumer<K, V> implements AutoCloseable {
    * group.protocol=consumer} the brokers match, by the rules of RE2.
    */
   public void subscribe(Pattern topics, RebalanceListener rebalanceListener) {
-    join(new Subscription.Matching(topics.pattern()), rebalanceListener);
+    join(Subscription.Matching.of(topics), rebalanceListener);
   }
 
   /** Reads what a subscription means. */
@@ -152,7 +144,7 @@ public final class Consumer<K, V> implements AutoCloseable {
   public void assign(Map<TopicPartition, StartPosition> places) {
     take(Set.of());
     take(places.keySet());
-    loop.call(() -> reader.assign(places)).forEach(progress::reached);
+    Set<TopicPartition> wanted = assignment(); loop.tell(() -> reader.assignUnread(wanted)); lookUp(forget(places));
   }
 
   /**
@@ -161,15 +153,7 @@ public final class Consumer<K, V> implements AutoCloseable {
    */
   public void assign(Collection<TopicPartition> partitions) {
     Set<TopicPartition> wanted = take(partitions);
-    GroupConfig mine = group;
-    run(
-        () -> {
-          if (mine != null) {
-            reader.enter(mine, null);
-          }
-          reader.assign(wanted);
-          return CompletableFuture.completedStage(null);
-        });
+    loop.tell(() -> reader.assign(wanted));
   }
 
   private Set<TopicPartition> take(Collection<TopicPartition> partitions) {
@@ -184,16 +168,10 @@ public final class Consumer<K, V> implements AutoCloseable {
 
   /** Reads nothing more, and leaves the group. What was read is committed before, as in close. */
   public void unsubscribe() {
-    if (!assignment.isEmpty()) {
-      giveUp(assignment(), false);
-    }
-    fetched.drop(_ -> true);
-    run(reader::leave);
-  }
+    try { giveUp(assignment(), false); } finally { calls.call(() -> reader.leave(GroupMember::leave)); } }
 
-  private void run(Supplier<? extends CompletionStage<Void>> work) {
-    Void _ = loop.call(work);
-  }
+/** Has the group share out its partitions again. */
+public void rebalance() { loop.tell(reader::rebalance); }
 
   /** The partitions that this consumer reads at the moment. */
   public Set<TopicPartition> assignment() {
@@ -210,10 +188,10 @@ public final class Consumer<K, V> implements AutoCloseable {
     if (isClosed) {
       throw new ClientException("the consumer is closed");
     }
-    long endNs = after(timeout);
+    long endNs = BlockingCalls.after(timeout);
     reader.polled();
     commitIfDue();
-    while (true) {
+    while (true) { calls.throwIfWoken();
       List<ConsumerRecord<K, V>> records = new ArrayList<>();
       if (!reader.hasNews() && fetched.take(records, paused)) {
         for (ConsumerInterceptor<K, V> interceptor : interceptors) {
@@ -222,39 +200,20 @@ public final class Consumer<K, V> implements AutoCloseable {
         return records;
       }
 
-      if (!goOn(nextStep(msUntil(endNs)))) {
+      if (!goOn(calls.nextStep(reader, endNs))) {
         return List.of();
       }
     }
   }
 
-  /** People write "for ever" as more than nanoseconds can count. */
-  private static long after(Duration time) {
-    return System.nanoTime() + Math.min(TimeUnit.NANOSECONDS.convert(time), Long.MAX_VALUE / 4);
-  }
-
-  private static long msUntil(long timeNs) {
-    return Math.max(0, TimeUnit.NANOSECONDS.toMillis(timeNs - System.nanoTime()));
-  }
-
-  /** An interrupt does not take back the question: what is answered then is for the next call. */
-  private Step nextStep(long timeoutMs) {
-    CompletableFuture<Step> asked =
-        question == null ? loop.begin(() -> reader.poll(timeoutMs)) : question;
-    question = asked;
-    try {
-      return ClientLoop.await(asked);
-    } finally {
-      question = asked.isDone() ? null : asked;
-    }
-  }
+  
 
   /** Does what a step says; false if the time is over. */
   private boolean goOn(Step step) {
     switch (step) {
       case Step.Records(List<Chunk> chunks) -> chunks.forEach(fetched::add);
       case Step.Started(Map<TopicPartition, CommittedOffset> places) ->
-          places.forEach(progress::reached);
+          places.forEach(this::started);
       case Step.Take(Set<TopicPartition> partitions) -> {
         assignment.addAll(partitions);
         listener.onPartitionsAssigned(partitions);
@@ -266,7 +225,7 @@ public final class Consumer<K, V> implements AutoCloseable {
           loop.tell(() -> change.done().complete(null));
         }
       }
-      case Step.Woken() -> throw new WakeupException();
+      case Step.Woken() -> calls.throwIfWoken();
       case Step.Nothing() -> {
         return false;
       }
@@ -274,7 +233,11 @@ public final class Consumer<K, V> implements AutoCloseable {
     return true;
   }
 
-  private void giveUp(Set<TopicPartition> partitions, boolean isLost) {
+  /** Records from before a reset that are still to be polled come first. */
+private void started(TopicPartition partition, CommittedOffset position) {
+if (assignment.contains(partition) && !fetched.has(partition)) { progress.reached(partition, position); } }
+
+private void giveUp(Set<TopicPartition> partitions, boolean isLost) { if (partitions.isEmpty()) { return; }
     fetched.drop(partitions::contains);
     try {
       if (isLost) {
@@ -303,7 +266,7 @@ public final class Consumer<K, V> implements AutoCloseable {
   private void commitIfDue() {
     long sinceMs = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - lastCommitNs);
     if (sinceMs >= commitIntervalMs() && !progress.isCommitting()) {
-      CompletableFuture<Void> _ = commitLater();
+      CompletableFuture<Void> unused = commitLater(progress.uncommitted());
       lastCommitNs = System.nanoTime();
     }
   }
@@ -311,9 +274,7 @@ public final class Consumer<K, V> implements AutoCloseable {
   /** What is not committed is read again: by this member later, or by the next one. */
   private void commitIfPossible() {
     if (isCommittedAutomatically()) {
-      try {
-        commit();
-      } catch (ClientException e) {
+      try { commit(progress.uncommitted()); } catch (ClientException e) { LoggerFactory.getLogger(Consumer.class).warn("Auto-commit failed: {}", e.getMessage());
         lastCommitNs = System.nanoTime();
       }
     }
@@ -325,57 +286,58 @@ public final class Consumer<K, V> implements AutoCloseable {
    * @throws ClientException if the group does not take it, as from a member that it has given up
    */
   public void commit() {
-    commit(progress.uncommitted());
+    commit(positions());
   }
 
   /** Commits these offsets, each that of the next record to read. */
   public void commit(Map<TopicPartition, CommittedOffset> offsets) {
-    CompletableFuture<Void> result = beginCommit(offsets);
-    if (isClosed && !ClientLoop.awaitEnd(result, msUntil(closedByNs))) {
-      throw new ClientException(
-          "the group did not take the offsets before the consumer was closed");
-    }
-    ClientLoop.await(result);
-    progress.committed(offsets);
-  }
+    calls.call(committing(Map.copyOf(offsets))); progress.committed(offsets); }
 
-  private CompletableFuture<Void> beginCommit(Map<TopicPartition, CommittedOffset> offsets) {
-    return loop.begin(
-        () ->
-            reader
-                .commit(offsets)
-                .thenRun(
-                    () -> {
-                      if (!offsets.isEmpty()) {
-                        interceptors.forEach(one -> one.onCommit(offsets));
-                      }
-                    }));
-  }
+private Supplier<CompletionStage<Void>> committing(Map<TopicPartition, CommittedOffset> offsets) {
+return () -> reader.commit(offsets).thenRun(() -> { if (!offsets.isEmpty()) { interceptors.forEach(one -> one.onCommit(offsets)); } }); }
 
   /** As {@link #commit()}, and does not wait: the result tells when it is durable. */
   public CompletableFuture<Void> commitLater() {
-    return commitLater(progress.uncommitted());
+    return commitLater(positions());
   }
 
   /** As {@link #commit(Map)}, and does not wait. */
   public CompletableFuture<Void> commitLater(Map<TopicPartition, CommittedOffset> offsets) {
-    CompletableFuture<Void> result = beginCommit(offsets);
-    progress.committing(offsets, result);
+    CompletableFuture<Void> result = loop.begin(committing(Map.copyOf(offsets))); progress.committing(Map.copyOf(offsets), result);
     return result;
   }
 
   /** What the group has committed, of those partitions that it has read. */
   public Map<TopicPartition, CommittedOffset> committed(Set<TopicPartition> partitions) {
-    return loop.call(() -> reader.committed(partitions));
+    return calls.call(() -> reader.committed(partitions));
   }
 
   /** Goes on at another place: an offset, a time, the start or the end. */
   public void seek(Collection<TopicPartition> partitions, StartPosition place) {
-    fetched.drop(partitions::contains);
-    progress.forget(partitions);
-    Map<TopicPartition, StartPosition> places = each(partitions, place);
-    loop.call(() -> reader.seek(places)).forEach(progress::reached);
-  }
+    lookUp(forget(each(partitions, place))); }
+
+/** The same without waiting: the place is looked up by the next poll or {@link #position}. */
+public void seekLater(Collection<TopicPartition> partitions, StartPosition place) {
+forget(each(partitions, place));
+if (place instanceof StartPosition.AtOffset(long offset)) { partitions.forEach(partition -> progress.reached(partition, CommittedOffset.at(offset))); }
+}
+
+private Map<TopicPartition, Origin> forget(Map<TopicPartition, StartPosition> places) {
+requireAssigned(places.keySet());
+fetched.drop(places::containsKey);
+progress.forget(places.keySet());
+Map<TopicPartition, Origin> origins = new HashMap<>();
+places.forEach((partition, place) -> origins.put(partition, new Origin.Sought(place)));
+loop.tell(() -> origins.forEach(reader.positions()::forget));
+return origins;
+}
+
+private void lookUp(Map<TopicPartition, Origin> origins) { calls.call(() -> reader.positions().of(origins)).forEach(progress::reached); }
+
+private void requireAssigned(Collection<TopicPartition> partitions) {
+for (TopicPartition partition : partitions) { if (!assignment.contains(partition)) {
+throw new ClientException(ClientException.Kind.ILLEGAL_STATE, partition + " is not assigned to this consumer"); } }
+}
 
   /** Goes on at an offset. */
   public void seek(TopicPartition partition, long offset) {
@@ -391,15 +353,25 @@ public final class Consumer<K, V> implements AutoCloseable {
 
   /** The offset of the next record that {@link #poll} gives of the partition. */
   public long position(TopicPartition partition) {
-    CommittedOffset known = progress.position(partition);
-    return known == null ? loop.call(() -> reader.start(partition)) : known.offset();
-  }
+    requireAssigned(Set.of(partition));
+if (progress.position(partition) == null) { lookUp(Map.of(partition, new Origin.Committed())); }
+return Objects.requireNonNull(progress.position(partition)).offset(); }
+
+/** The positions that are known without asking: what {@link #commit()} commits. */
+public Map<TopicPartition, CommittedOffset> positions() { return progress.positions(); }
+
+/** How many offsets were left to read at the last fetch; empty before the first. */
+public OptionalLong lag(TopicPartition partition) {
+requireAssigned(Set.of(partition));
+CommittedOffset position = progress.position(partition);
+Long end = reader.endOffset(partition);
+return position == null || end == null ? OptionalLong.empty() : OptionalLong.of(Math.max(0, end - position.offset())); }
 
   /** The offsets at a place, as the end of each partition; changes nothing. */
   public Map<TopicPartition, Long> offsets(
       Collection<TopicPartition> partitions, StartPosition place) {
     Map<TopicPartition, StartPosition> places = each(partitions, place);
-    return new TreeMap<>(loop.call(() -> reader.find(places)));
+    return new TreeMap<>(calls.call(() -> reader.positions().find(places)));
   }
 
   /** Those that are not read until {@link #resume}. */
@@ -414,22 +386,16 @@ public final class Consumer<K, V> implements AutoCloseable {
 
   /** Reads nothing of these until {@link #resume}, and stays in the group. */
   public void pause(Collection<TopicPartition> partitions) {
-    paused.addAll(partitions);
-    pause(partitions, true);
+    pause(Set.copyOf(partitions), true); paused.addAll(partitions);
   }
 
   /** Reads these again. */
   public void resume(Collection<TopicPartition> partitions) {
-    paused.removeAll(partitions);
-    pause(partitions, false);
+    pause(Set.copyOf(partitions), false); paused.removeAll(partitions);
   }
 
   private void pause(Collection<TopicPartition> partitions, boolean isPaused) {
-    run(
-        () -> {
-          reader.pause(partitions, isPaused);
-          return CompletableFuture.completedStage(null);
-        });
+    requireAssigned(partitions); loop.tell(() -> reader.pause(partitions, isPaused));
   }
 
   /**
@@ -437,7 +403,7 @@ public final class Consumer<K, V> implements AutoCloseable {
    * next one. Any thread.
    */
   public void wakeUp() {
-    loop.tell(reader::wakeUp);
+    calls.wakeUp(); loop.tell(reader::wakeUp);
   }
 
   /** Commits, if that is to be done automatically, and leaves the group. */
@@ -448,16 +414,18 @@ public final class Consumer<K, V> implements AutoCloseable {
 
   /** The same, and waits at most so long for the group to hear of it. */
   public void close(Duration deadline) {
-    if (!isClosed) {
-      isClosed = true;
-      closedByNs = after(deadline);
-      try {
-        if (!assignment.isEmpty()) {
-          giveUp(assignment(), false);
-        }
-      } finally {
-        ClientLoop.awaitEnd(loop.begin(reader::close), msUntil(closedByNs));
-      }
-    }
-  }
+    close(deadline, GroupMember::leave); }
+
+/** The same, and says whether the group keeps this member's partitions until its session ends. */
+public void close(Duration deadline, boolean keepsPartitions) { close(deadline, member -> member.leave(keepsPartitions)); }
+
+private void close(Duration deadline, Function<GroupMember, CompletionStage<Void>> how) {
+if (!isClosed) {
+isClosed = true;
+long endNs = BlockingCalls.after(deadline);
+calls.closeBy(endNs);
+try { giveUp(assignment(), false); } finally { deregister.run(); leave(how, BlockingCalls.msUntil(endNs)); }
+} }
+
+private void leave(Function<GroupMember, CompletionStage<Void>> how, long timeoutMs) { ClientLoop.awaitEnd(loop.begin(() -> reader.close(how)), timeoutMs); }
 }

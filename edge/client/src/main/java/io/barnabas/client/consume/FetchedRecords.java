@@ -36,7 +36,9 @@ final class FetchedRecords<K, V> {
     fetched.add(new ChunkReader<>(chunk, keys, values, config.readCommitted()));
   }
 
-  void drop(Predicate<TopicPartition> isUnwanted) {
+  boolean has(TopicPartition partition) { return fetched.stream().anyMatch(one -> one.chunk().partition().equals(partition)); }
+
+void drop(Predicate<TopicPartition> isUnwanted) {
     fetched.removeIf(one -> isUnwanted.test(one.chunk().partition()));
   }
 

@@ -1,5 +1,8 @@
 package io.barnabas.client.consume;
 
+import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
+import io.barnabas.record.InvalidBatchException;
 import io.barnabas.client.ClientException;
 import io.barnabas.client.ServerErrorException;
 import io.barnabas.client.TopicPartition;
@@ -45,7 +48,7 @@ final class Fetcher {
   private final Set<Integer> busy = new HashSet<>();
   private final Queue<Fetched> ready = new ArrayDeque<>();
   private final Map<Integer, Integer> questions = new HashMap<>();
-  private boolean isClosed;
+  private final Map<TopicPartition, Long> endOffsets = new ConcurrentHashMap<>(); private boolean isClosed;
 
   /** What has come from one leader. */
   private record Fetched(int leader, List<Arrival> arrivals) {}
@@ -96,8 +99,10 @@ final class Fetcher {
 
   /** Reads these no more; what was fetched of them is dropped. */
   void remove(Collection<TopicPartition> partitions) {
-    partitions.forEach(places::remove);
-  }
+    partitions.forEach(places::remove); partitions.forEach(endOffsets::remove); }
+
+/** How far the partition could be read at the last fetch, null before the first. Any thread. */
+@Nullable Long endOffset(TopicPartition partition) { return endOffsets.get(partition); }
 
   /** Takes what one leader has sent, without what is no longer wanted; the next is asked for. */
   List<Chunk> take() {
@@ -123,12 +128,12 @@ final class Fetcher {
       return;
     }
     Map<Integer, List<Place>> byLeader = new HashMap<>();
-    for (Place place : places.values()) {
-      int leader = topics.leaderOf(place.partition());
-      if (place.isFetchable() && leader < 0) {
-        topics.renew();
+    long nowNs = shard.clock().monotonicNs();
+for (Place place : places.values()) {
+int leader = place.source(topics.leaderOf(place.partition()), nowNs);
+if (place.isFetchable() && leader < 0) { topics.renew();
       } else if (place.isFetchable() && !busy.contains(leader)) {
-        byLeader.computeIfAbsent(leader, _ -> new ArrayList<>()).add(place);
+        byLeader.computeIfAbsent(leader, ignored -> new ArrayList<>()).add(place);
       }
     }
     byLeader.forEach(this::ask);
@@ -148,11 +153,10 @@ final class Fetcher {
               (response, failure) -> {
                 if (failure == null) {
                   onAnswer(leader, question, response, askedNs);
-                } else {
-                  onFailure(leader, ClientException.of(failure));
+                } else { wanted.forEach(Place::preferLeader); onFailure(leader, ClientException.of(failure));
                 }
               });
-    } catch (ServerErrorException e) {
+    } catch (ServerErrorException e) { wanted.forEach(Place::preferLeader);
       onFailure(leader, e);
     }
   }
@@ -191,8 +195,9 @@ final class Fetcher {
         try {
           read(part.place(), part.data(), arrivals);
         } catch (ClientException e) {
-          failure = e;
-        }
+          failure = failure == null || failure.isRetriable() ? e : failure;
+} catch (InvalidBatchException e) {
+failure = new ClientException("%s is corrupt at offset %d: %s".formatted(part.place().partition(), part.place().offset(), e.getMessage()), e); }
       }
     }
     if (!arrivals.isEmpty()) {
@@ -213,8 +218,7 @@ final class Fetcher {
    */
   private void askAgain(int leader, long askedNs) {
     long tookMs = TimeUnit.NANOSECONDS.toMillis(shard.clock().monotonicNs() - askedNs);
-    Timer _ =
-        shard
+    shard
             .timers()
             .schedule(
                 tookMs < LEAST_WAIT_MS ? LEAST_WAIT_MS : 0,
@@ -226,18 +230,18 @@ final class Fetcher {
 
   private void read(Place place, PartitionData data, List<Arrival> arrivals) {
     ErrorCode error = ServerErrorException.codeOf(data.errorCode());
-    if (error == ErrorCode.OFFSET_OUT_OF_RANGE) {
-      long offset = place.offset();
-      place.forget();
-      listener.onOutOfRange(place.partition(), offset);
+    if (error != ErrorCode.NONE && place.preferLeader()) {
+topics.renew(); // a follower may just be behind: only the leader's word counts
+} else if (error == ErrorCode.OFFSET_OUT_OF_RANGE) { listener.onOutOfRange(place.partition(), place.offset());
     } else if (error != ErrorCode.NONE) {
-      throw ServerErrorException.of(
-          error.code(), "%s can't be read: %s".formatted(place.partition(), error.message()));
+      throw ServerErrorException.ofTopic(error, place.partition().topic(), "%s can't be read: %s".formatted(place.partition(), error.message()));
     } else if (data.divergingEpoch().endOffset() >= 0) {
       // The log was cut where it had parted from its leader's (KIP-320).
       place.jump(data.divergingEpoch().endOffset(), data.divergingEpoch().epoch());
     } else {
-      add(place, data, arrivals);
+if (data.preferredReadReplica() >= 0) { place.prefer(data.preferredReadReplica(), shard.clock().monotonicNs() + TimeUnit.MILLISECONDS.toNanos(config.metadataMaxAgeMs())); }
+endOffsets.put(place.partition(), config.readCommitted() ? data.lastStableOffset() : data.highWatermark());
+add(place, data, arrivals);
     }
   }
 

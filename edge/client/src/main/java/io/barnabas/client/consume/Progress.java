@@ -36,7 +36,9 @@ final class Progress {
     committed.keySet().retainAll(partitions);
   }
 
-  /** What has to be committed. */
+  Map<TopicPartition, CommittedOffset> positions() { return new TreeMap<>(positions); }
+
+/** What has to be committed. */
   Map<TopicPartition, CommittedOffset> uncommitted() {
     Map<TopicPartition, CommittedOffset> news = new TreeMap<>(positions);
     news.entrySet().removeIf(entry -> entry.getValue().equals(committed.get(entry.getKey())));
@@ -44,12 +46,12 @@ final class Progress {
   }
 
   void committed(Map<TopicPartition, CommittedOffset> offsets) {
-    committed.putAll(offsets);
+    underWay = Map.of(); committed.putAll(offsets);
   }
 
   /** Takes note of a commit that nobody waits for; what fails is committed with the next one. */
   void committing(Map<TopicPartition, CommittedOffset> offsets, CompletableFuture<Void> result) {
-    underWay = offsets;
+    committed.keySet().removeAll(offsets.keySet()); underWay = offsets;
     attempt = result;
   }
 

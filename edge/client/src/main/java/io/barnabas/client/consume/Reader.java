@@ -1,5 +1,10 @@
 package io.barnabas.client.consume;
 
+import java.util.Optional;
+import java.util.stream.Stream;
+import java.util.function.Function;
+import java.util.ArrayList;
+import java.util.List;
 import io.barnabas.client.ClientException;
 import io.barnabas.client.ServerErrorException;
 import io.barnabas.client.TopicPartition;
@@ -47,54 +52,77 @@ public final class Reader implements GroupReader, Fetcher.Listener {
   private final Retries retries;
   private final ConsumerConfig config;
   private final Fetcher fetcher;
-  private final StartSearch starts;
-  private final Queue<Step> rebalancing = new ArrayDeque<>();
-  private final Map<TopicPartition, CommittedOffset> newestCommits = new HashMap<>();
-  private @Nullable GroupMember member;
-  private @Nullable GroupCommits commits;
+  private final Mode mode;
+private final Commits commits;
+private final Positions positions;
+private final List<Step> rebalancing = new ArrayList<>();
+private Set<String> subscribed = Set.of();
+private @Nullable GroupMember member;
+private Runnable join = () -> {};
+private @Nullable ClientException refusal;
+private @Nullable CompletableFuture<Void> handover;
+private long awaitedSinceNs;
   private @Nullable ClientException failure;
   private @Nullable CompletableFuture<Step> asked;
   private @Nullable Timer timeout;
-  private int searches;
+  
   private volatile boolean hasNews;
   private volatile long lastPollNs;
 
-  /** A reader whose work is done on the shard. */
+  /** When positions are looked up, and when the time between two polls counts. */
+enum Mode {
+/** At once; always. */
+STRICT,
+/** At once; only while the group waits for this member. */
+PATIENT,
+/** At the next poll; always. Empty assignments are reported too, as by Kafka's consumer. */
+KAFKA }
+
+/** A reader whose work is done on the shard. */
   public Reader(
-      Shard shard, Brokers brokers, Topics topics, Retries retries, ConsumerConfig config) {
+      Shard shard, Brokers brokers, Topics topics, Retries retries, ConsumerConfig config) { this(shard, brokers, topics, retries, config, Mode.STRICT); }
+
+Reader(Shard shard, Brokers brokers, Topics topics, Retries retries, ConsumerConfig config, Mode mode) { this.mode = mode;
     this.shard = shard;
     this.brokers = brokers;
     this.topics = topics;
     this.retries = retries;
     this.config = config;
     this.fetcher = new Fetcher(shard, brokers, topics, retries, config, this);
-    this.starts =
+    this.commits = new Commits(brokers, retries); StartSearch starts =
         new StartSearch(
             new Leaders(brokers, retries, topics),
             shard.clock(),
             config.readCommitted(),
             brokers.config().requestTimeoutMs());
     lastPollNs = shard.clock().monotonicNs();
-    topics.onNews(fetcher::fetch);
-  }
+    this.positions = new Positions(fetcher, topics, starts, commits, config.resetPolicy(), this::awaitMetadata, this::answer);
+topics.onNews(this::onMetadata); }
+
+private CompletionStage<?> awaitMetadata(TopicPartition partition) {
+int patienceMs = brokers.config().patienceMs();
+return mode == Mode.KAFKA ? topics.topicWith(partition, patienceMs) : topics.topic(partition.topic(), patienceMs);
+}
+
+/** A topic that is refused has no partitions and no leaders, so nothing else would report it. */
+private void onMetadata() {
+fetcher.fetch();
+Stream.concat(subscribed.stream(), fetcher.places().values().stream().filter(Place::isFetchable).map(place -> place.partition().topic()))
+.map(topics::refusal).filter(Objects::nonNull).findFirst().ifPresent(this::onFailure);
+}
 
   /** Becomes a member of a group, or of none. Offsets are kept with the group either way. */
   public void enter(GroupConfig group, @Nullable Subscription subscription) {
-    if (commits == null) {
-      commits =
-          new GroupCommits(
-              group.groupId(),
-              new Coordinator(
-                  brokers, brokers.connections(), Coordinator.Kind.GROUP, group.groupId()),
-              brokers.config().requestTimeoutMs());
-    }
-    if (subscription != null) {
-      member =
-          GroupMembers.create(
-              shard, brokers, retries, group, subscription, config.autoCreateTopics(), this);
-      member.join();
-    }
-  }
+    commits.use(group.groupId());
+if (subscription != null) {
+subscribed = subscription instanceof Subscription.Topics(Set<String> names) ? names : Set.of();
+topics.watch(subscribed);
+join = () -> { member = GroupMembers.create(shard, brokers, retries, group, subscription, config.autoCreateTopics(), this); member.join(); };
+join.run();
+} }
+
+/** Has the group share out its partitions again. */
+void rebalance() { if (member != null) { member.join(); } }
 
   /** Whether there is something that is more urgent than records. Any thread. */
   boolean hasNews() {
@@ -108,14 +136,20 @@ public final class Reader implements GroupReader, Fetcher.Listener {
 
   @Override
   public long lastPollNs() {
-    return asked == null ? lastPollNs : shard.clock().monotonicNs();
-  }
+    if (asked != null || (mode == Mode.PATIENT && !isAwaited())) { return shard.clock().monotonicNs(); }
+return mode == Mode.PATIENT ? Math.max(lastPollNs, awaitedSinceNs) : lastPollNs; }
+
+private boolean isAwaited() { return !rebalancing.isEmpty() || (handover != null && !handover.isDone()); }
+
+private void announce(Step change) {
+if (!isAwaited()) { awaitedSinceNs = shard.clock().monotonicNs(); }
+rebalancing.add(change);
+}
 
   /** The next step; waits for one at most so long. */
   public CompletionStage<Step> poll(long timeoutMs) {
     CompletableFuture<Step> question = new CompletableFuture<>();
-    asked = question;
-    startRest();
+    retryRefused(); if (rebalancing.isEmpty()) { positions.lookUpUnknown(); } asked = question;
     answer();
     if (!question.isDone()) {
       timeout = shard.timers().schedule(timeoutMs, () -> answer(new Step.Nothing()));
@@ -123,27 +157,33 @@ public final class Reader implements GroupReader, Fetcher.Listener {
     return question;
   }
 
-  /** Answers the user who waits, if there is something to tell. */
-  private void answer() {
-    hasNews = failure != null || !rebalancing.isEmpty();
-    if (asked == null) {
-      return;
-    }
-    if (!rebalancing.isEmpty()) {
-      answer(rebalancing.remove());
-    } else if (failure != null) {
-      CompletableFuture<Step> question = asked;
-      ClientException told = failure;
-      failure = null;
-      forgetQuestion();
-      question.completeExceptionally(told);
-    } else {
-      var chunks = fetcher.take();
-      if (!chunks.isEmpty()) {
-        answer(new Step.Records(chunks));
-      }
-    }
-  }
+  /** Who polls again after a refusal gets records or the refusal again, and never silence. */
+private void retryRefused() {
+if (failure != null) { return; }
+if (ServerErrorException.isAmong(refusal, ErrorCode.FENCED_INSTANCE_ID)) {
+failure = refusal; // joining again would fence the successor
+} else if (refusal != null && member != null) { refusal = null; member.leave(); join.run(); }
+if (subscribed.stream().anyMatch(name -> topics.refusal(name) != null)) { topics.renew(); }
+}
+
+/** Answers the user who waits, if there is something to tell. */
+private void answer() {
+noteNews();
+CompletableFuture<Step> question = asked;
+if (question != null) {
+try { nextStep().ifPresent(this::answer); } catch (ClientException e) { forgetQuestion(); question.completeExceptionally(e); }
+} }
+
+private Optional<Step> nextStep() {
+if (!rebalancing.isEmpty()) { return Optional.of(rebalancing.removeFirst()); }
+Map<TopicPartition, CommittedOffset> found = positions.takeFound();
+if (!found.isEmpty()) { return Optional.of(new Step.Started(found)); }
+ClientException untold = failure == null ? positions.takeFailure() : failure;
+if (untold != null) { failure = null; throw untold; }
+return Optional.of(fetcher.take()).filter(chunks -> !chunks.isEmpty()).map(Step.Records::new);
+}
+
+private void noteNews() { hasNews = failure != null || !rebalancing.isEmpty() || positions.hasNews(); }
 
   private void answer(Step step) {
     CompletableFuture<Step> question = asked;
@@ -155,8 +195,7 @@ public final class Reader implements GroupReader, Fetcher.Listener {
 
   /** The user goes on as soon as the question is answered, and must find all as it is then. */
   private void forgetQuestion() {
-    hasNews = failure != null || !rebalancing.isEmpty();
-    polled();
+    noteNews(); polled();
     asked = null;
     if (timeout != null) {
       timeout.cancel();
@@ -171,183 +210,34 @@ public final class Reader implements GroupReader, Fetcher.Listener {
 
   @Override
   public void take(Set<TopicPartition> partitions) {
-    if (!partitions.isEmpty()) {
-      rebalancing.add(new Step.Take(partitions));
-      read(partitions);
-      answer();
-    }
-  }
+    if (!partitions.isEmpty() || mode == Mode.KAFKA) { commits.hold(partitions); announce(new Step.Take(partitions)); read(partitions); answer(); } }
 
-  /** Tries again what has failed, as the user now knows. */
-  private void startRest() {
-    Set<TopicPartition> unknown = unknown(fetcher.places().keySet());
-    if (searches == 0 && failure == null && !unknown.isEmpty()) {
-      read(unknown);
-    }
-  }
+private void read(Set<TopicPartition> partitions) { fetcher.add(partitions); if (mode != Mode.KAFKA) { positions.lookUpUnknown(); } }
 
-  /** Reads these too: from where the group has stopped, else from where a new reader begins. */
-  void read(Set<TopicPartition> partitions) {
-    fetcher.add(partitions);
-    Set<TopicPartition> unknown = unknown(partitions);
-    Map<TopicPartition, Integer> jumps = jumps(unknown);
-    search(
-            knowTopics(partitions)
-                .thenCompose(_ -> committed(unknown))
-                .thenCompose(
-                    offsets -> {
-                      start(offsets, jumps);
-                      unknown.removeAll(offsets.keySet());
-                      return reset(unknown, "no committed offset", jumps);
-                    }))
-        .whenComplete((_, why) -> tell(why));
-  }
+Positions positions() { return positions; }
 
-  private void tell(@Nullable Throwable why) {
-    if (why != null) {
-      onFailure(ClientException.of(why));
-    }
-  }
+/** How far the partition could be read at the last fetch, null before the first. Any thread. */
+@Nullable Long endOffset(TopicPartition partition) { return fetcher.endOffset(partition); }
 
-  /** Goes on with the reading when it is known where; until then nothing else is tried. */
-  private CompletionStage<Void> search(CompletionStage<Void> places) {
-    searches++;
-    return places.whenComplete(
-        (_, _) -> {
-          searches--;
-          fetcher.fetch();
-        });
-  }
+/** Fetches no more of these, or again. The group may have taken some away meanwhile. */
+void pause(Collection<TopicPartition> partitions, boolean paused) {
+partitions.stream().map(fetcher.places()::get).filter(Objects::nonNull).forEach(place -> place.pause(paused));
+fetcher.fetch();
+}
 
-  /** By them an answer is known that comes when somebody has sought another place already. */
-  private Map<TopicPartition, Integer> jumps(Collection<TopicPartition> partitions) {
-    Map<TopicPartition, Integer> jumps = new HashMap<>();
-    partitions.forEach(partition -> jumps.put(partition, place(partition).jumps()));
-    return jumps;
-  }
+/** Reads these partitions, and no others, without a group that shares them out. */
+public void assign(Set<TopicPartition> partitions) {
+Set<TopicPartition> others = owned();
+others.removeAll(partitions);
+positions.remove(others);
+failure = null;
+read(partitions);
+}
 
-  private Set<TopicPartition> unknown(Collection<TopicPartition> partitions) {
-    return partitions.stream()
-        .filter(
-            partition -> {
-              Place place = fetcher.places().get(partition);
-              return place != null && !place.isKnown();
-            })
-        .collect(Collectors.toSet());
-  }
+/** The same, for partitions that are sought next. */
+void assignUnread(Set<TopicPartition> partitions) { assign(Set.of()); fetcher.add(partitions); }
 
-  private CompletionStage<Void> knowTopics(Collection<TopicPartition> partitions) {
-    Set<String> names = new TreeSet<>();
-    partitions.forEach(partition -> names.add(partition.topic()));
-    return CompletableFuture.allOf(
-        names.stream()
-            .map(name -> topics.topic(name, brokers.config().patienceMs()).toCompletableFuture())
-            .toArray(CompletableFuture[]::new));
-  }
-
-  private CompletionStage<Void> reset(
-      Set<TopicPartition> partitions, String what, Map<TopicPartition, Integer> jumps) {
-    return starts
-        .reset(partitions, config.resetPolicy(), what)
-        .thenAccept(found -> start(placesOf(found), jumps));
-  }
-
-  private void start(
-      Map<TopicPartition, CommittedOffset> offsets, Map<TopicPartition, Integer> jumps) {
-    Map<TopicPartition, CommittedOffset> started = new HashMap<>();
-    offsets.forEach(
-        (partition, offset) -> {
-          Place place = fetcher.places().get(partition);
-          if (place != null && Objects.equals(jumps.get(partition), place.jumps())) {
-            place.jump(offset.offset(), offset.leaderEpoch());
-            started.put(partition, offset);
-          }
-        });
-    if (!started.isEmpty()) {
-      rebalancing.add(new Step.Started(started));
-      answer();
-    }
-  }
-
-  private static Map<TopicPartition, CommittedOffset> placesOf(Map<TopicPartition, Long> found) {
-    Map<TopicPartition, CommittedOffset> places = new HashMap<>();
-    found.forEach((partition, place) -> places.put(partition, CommittedOffset.at(place)));
-    return places;
-  }
-
-  /** Goes on elsewhere; completes when that is known. */
-  CompletionStage<Map<TopicPartition, CommittedOffset>> seek(
-      Map<TopicPartition, StartPosition> places) {
-    places.keySet().forEach(partition -> place(partition).forget());
-    Map<TopicPartition, Integer> jumps = jumps(places.keySet());
-    Map<TopicPartition, CommittedOffset> sought = new HashMap<>();
-    return search(
-            knowTopics(places.keySet())
-                .thenCompose(_ -> starts.find(places))
-                .thenAccept(
-                    found -> {
-                      sought.putAll(placesOf(found));
-                      start(sought, jumps);
-                    }))
-        .thenApply(_ -> sought);
-  }
-
-  /** Where the reading of a partition begins. */
-  CompletionStage<Long> start(TopicPartition partition) {
-    Place place = place(partition);
-    return place.isKnown()
-        ? CompletableFuture.completedStage(place.start())
-        : retries.repeat(
-            brokers.config().patienceMs(),
-            () ->
-                place.isKnown()
-                    ? CompletableFuture.completedStage(place.start())
-                    : CompletableFuture.failedStage(
-                        ServerErrorException.of(
-                            ErrorCode.LEADER_NOT_AVAILABLE.code(),
-                            "it is not known where to begin " + partition)));
-  }
-
-  /** Where those partitions have a record of that kind; changes nothing. */
-  CompletionStage<Map<TopicPartition, Long>> find(Map<TopicPartition, StartPosition> places) {
-    return knowTopics(places.keySet()).thenCompose(_ -> starts.find(places));
-  }
-
-  private Place place(TopicPartition partition) {
-    Place place = fetcher.places().get(partition);
-    if (place == null) {
-      throw new ClientException(partition + " is not assigned to this consumer");
-    }
-    return place;
-  }
-
-  /** Fetches no more of these, or again. */
-  void pause(Collection<TopicPartition> partitions, boolean paused) {
-    partitions.forEach(partition -> place(partition).pause(paused));
-    fetcher.fetch();
-  }
-
-  /** Reads these partitions, and no others, without a group that shares them out. */
-  public void assign(Set<TopicPartition> partitions) {
-    Set<TopicPartition> others = owned();
-    others.removeAll(partitions);
-    fetcher.remove(others);
-    Set<TopicPartition> added = new TreeSet<>(partitions);
-    added.removeAll(owned());
-    if (!added.isEmpty()) {
-      read(added);
-    }
-  }
-
-  /** The same, from these places on. */
-  CompletionStage<Map<TopicPartition, CommittedOffset>> assign(
-      Map<TopicPartition, StartPosition> places) {
-    fetcher.remove(owned());
-    fetcher.add(places.keySet());
-    return seek(places);
-  }
-
-  /** All partitions of a topic. */
+/** All partitions of a topic. */
   CompletionStage<Set<TopicPartition>> partitionsOf(String topic) {
     return topics
         .topic(topic, brokers.config().bootstrapPatienceMs())
@@ -361,44 +251,40 @@ public final class Reader implements GroupReader, Fetcher.Listener {
   }
 
   /** Leaves the group, and reads nothing. */
-  CompletionStage<Void> leave() {
-    GroupMember leaving = member;
-    member = null;
-    fetcher.remove(owned());
-    rebalancing.clear();
-    return leaving == null ? CompletableFuture.completedStage(null) : leaving.leave();
-  }
+  CompletionStage<Void> leave(Function<GroupMember, CompletionStage<Void>> how) {
+GroupMember leaving = member;
+member = null; refusal = null; handover = null; subscribed = Set.of();
+assign(Set.of());
+commits.releaseAll();
+rebalancing.clear();
+return leaving == null ? CompletableFuture.completedStage(null) : how.apply(leaving);
+}
 
-  /** Has the user come back at once, now or at the next wait. */
-  void wakeUp() {
-    rebalancing.add(new Step.Woken());
-    answer();
-  }
+/** Ends the user's wait, if there is one. */
+void wakeUp() { if (asked != null) { answer(new Step.Woken()); } }
 
   @Override
   public CompletionStage<Void> giveUp(Set<TopicPartition> partitions) {
-    return stop(partitions, false);
-  }
+    return partitions.isEmpty() ? CompletableFuture.completedStage(null) : stop(partitions, false); }
+
+/** Waits for the user even without partitions: a member that does not poll must not rejoin. */
+@Override public CompletionStage<Void> lose(Set<TopicPartition> partitions) {
+commits.releaseAll();
+rebalancing.replaceAll(step -> step instanceof Step.GiveUp late ? new Step.GiveUp(late.partitions(), true, late.done()) : step);
+return stop(partitions, true);
+}
+
+private CompletionStage<Void> stop(Set<TopicPartition> partitions, boolean isLost) {
+CompletableFuture<Void> done = new CompletableFuture<>();
+positions.remove(partitions);
+announce(new Step.GiveUp(partitions, isLost, done));
+handover = done;
+answer();
+return done.thenRun(() -> commits.release(partitions));
+}
 
   @Override
-  public CompletionStage<Void> lose(Set<TopicPartition> partitions) {
-    return stop(partitions, true);
-  }
-
-  private CompletionStage<Void> stop(Set<TopicPartition> partitions, boolean isLost) {
-    CompletableFuture<Void> done = new CompletableFuture<>();
-    if (partitions.isEmpty()) {
-      done.complete(null);
-    } else {
-      fetcher.remove(partitions);
-      rebalancing.add(new Step.GiveUp(partitions, isLost, done));
-      answer();
-    }
-    return done;
-  }
-
-  @Override
-  public void refused(ClientException reason) {
+  public void refused(ClientException reason) { refusal = reason;
     onFailure(reason);
   }
 
@@ -409,8 +295,7 @@ public final class Reader implements GroupReader, Fetcher.Listener {
 
   @Override
   public void onOutOfRange(TopicPartition partition, long offset) {
-    Set<TopicPartition> one = Set.of(partition);
-    search(reset(one, "no offset " + offset, jumps(one))).whenComplete((_, why) -> tell(why));
+    positions.forget(partition, new Place.Origin.OutOfRange(offset)); shard.execute(positions::lookUpUnknown);
   }
 
   @Override
@@ -419,32 +304,13 @@ public final class Reader implements GroupReader, Fetcher.Listener {
     answer();
   }
 
-  /**
-   * Commits offsets as the member that this is; repeats what may yet succeed. A repeated commit
-   * carries the offsets of later ones, or it would take those back.
-   */
-  public CompletionStage<Void> commit(Map<TopicPartition, CommittedOffset> offsets) {
-    GroupCommits known = commits;
-    if (known == null) {
-      return CompletableFuture.failedStage(
-          new ClientException("a consumer without a group has nowhere to commit: set group.id"));
-    }
-    newestCommits.putAll(offsets);
-    return retries.repeat(
-        brokers.config().patienceMs(),
-        () -> {
-          Map<TopicPartition, CommittedOffset> newest = new TreeMap<>(offsets);
-          newest.replaceAll(newestCommits::getOrDefault);
-          return known.commit(committer(), newest);
-        });
+  /** Commits offsets as the member that this is; repeats what may yet succeed. */
+public CompletionStage<Void> commit(Map<TopicPartition, CommittedOffset> offsets) { return commits.commit(offsets, member);
   }
 
   /** What the group has committed for these. */
   CompletionStage<Map<TopicPartition, CommittedOffset>> committed(Set<TopicPartition> partitions) {
-    GroupCommits known = commits;
-    return known == null
-        ? CompletableFuture.completedStage(Map.of())
-        : retries.repeat(brokers.config().patienceMs(), () -> known.fetch(partitions));
+    return commits.fetch(partitions);
   }
 
   /** Who this is to those that keep offsets. */
@@ -453,9 +319,9 @@ public final class Reader implements GroupReader, Fetcher.Listener {
   }
 
   /** Reads nothing more, and leaves the group. */
-  CompletionStage<Void> close() {
+  CompletionStage<Void> close(Function<GroupMember, CompletionStage<Void>> how) {
     fetcher.close();
     topics.close();
-    return leave();
+    return leave(how);
   }
 }

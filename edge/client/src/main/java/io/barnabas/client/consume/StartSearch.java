@@ -1,5 +1,6 @@
 package io.barnabas.client.consume;
 
+import java.util.OptionalLong;
 import io.barnabas.client.ClientException;
 import io.barnabas.client.TopicPartition;
 import io.barnabas.client.admin.OffsetLookup;
@@ -34,10 +35,10 @@ final class StartSearch {
   /**
    * Where {@code auto.offset.reset} says that reading begins.
    *
-   * @param what the partitions lack, for the message
+   * @param outOfRange the offset that the partitions lack, if they had one
    */
   CompletionStage<Map<TopicPartition, Long>> reset(
-      Collection<TopicPartition> partitions, ResetPolicy policy, String what) {
+      Collection<TopicPartition> partitions, ResetPolicy policy, OptionalLong outOfRange) {
     if (partitions.isEmpty()) {
       return CompletableFuture.completedStage(Map.of());
     }
@@ -47,13 +48,7 @@ final class StartSearch {
           all(partitions, new StartPosition.AtTime(clock.wallMs() - duration.toMillis()));
       case ResetPolicy.Fail() ->
           CompletableFuture.failedStage(
-              new ClientException(
-                  "%s has %s, and auto.offset.reset is none"
-                      .formatted(
-                          partitions.stream()
-                              .map(TopicPartition::toString)
-                              .collect(Collectors.joining(", ")),
-                          what)));
+              new NoOffsetException(partitions, outOfRange));
     };
   }
 

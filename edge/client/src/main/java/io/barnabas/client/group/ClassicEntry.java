@@ -1,5 +1,6 @@
 package io.barnabas.client.group;
 
+import io.barnabas.client.group.assignor.WireAssignor;
 import io.barnabas.client.ClientException;
 import io.barnabas.client.ServerErrorException;
 import io.barnabas.client.TopicPartition;
@@ -128,7 +129,7 @@ final class ClassicEntry {
   private JoinGroupRequestProtocol protocol(
       Assignor assignor, Set<String> topics, Former former, Set<TopicPartition> owned) {
     boolean sticky = assignor == StandardAssignor.STICKY;
-    ByteBuffer userData = sticky ? StickyUserData.write(former) : null;
+    ByteBuffer userData = sticky ? StickyUserData.write(former) : null; if (assignor instanceof WireAssignor encoding) { userData = encoding.userData(topics); }
     Former told = new Former(assignor.isCooperative() ? owned : List.of(), former.generation());
     return new JoinGroupRequestProtocol()
         .name(assignor.wireName())
@@ -154,13 +155,11 @@ final class ClassicEntry {
     return assignments
         .thenCompose(shared -> sync(joined, shared))
         .thenApply(
-            synced ->
-                new Entered(
-                    joined.memberId(),
-                    joined.generationId(),
-                    assignor,
-                    leads,
-                    ClientAssignment.read(synced.assignment())));
+            synced -> {
+if (assignor instanceof WireAssignor encoding && synced.assignment().hasRemaining()) {
+encoding.onAssignment(synced.assignment().duplicate(), new Committer(joined.memberId(), joined.generationId(), config.instanceId()));
+}
+return new Entered(joined.memberId(), joined.generationId(), assignor, leads, ClientAssignment.read(synced.assignment())); });
   }
 
   private CompletionStage<SyncGroupResponse> sync(

@@ -52,7 +52,7 @@ final class ClassicMember implements GroupMember {
   private int turn;
   private String memberId = "";
   private int generation = NO_GENERATION;
-  private boolean leads;
+  private Committer committer; private boolean leads;
   private boolean mustRejoin;
   private int failures;
   private Set<String> joinedTopics = Set.of();
@@ -89,7 +89,7 @@ final class ClassicMember implements GroupMember {
     this.coordinator =
         new Coordinator(
             brokers, brokers.connections().fresh(), Coordinator.Kind.GROUP, config.groupId());
-    this.shares = new ClassicShares(topics);
+    this.committer = new Committer("", NO_GENERATION, config.instanceId()); this.shares = new ClassicShares(topics);
     this.entry =
         new ClassicEntry(config, coordinator, shares, requestTimeoutMs, name -> memberId = name);
     this.cooperative = config.assignors().stream().allMatch(each -> each.isCooperative());
@@ -111,7 +111,7 @@ final class ClassicMember implements GroupMember {
     CompletionStage<Void> ready =
         cooperative ? CompletableFuture.completedStage(null) : reader.giveUp(reader.owned());
     int mine = ++turn;
-    ready.whenComplete((_, _) -> ifStill(mine, this::enter));
+    ready.whenComplete((ignored, unused) -> ifStill(mine, this::enter));
   }
 
   /** What was waited for may have been overtaken: by a loss of the membership, or the end. */
@@ -147,7 +147,7 @@ final class ClassicMember implements GroupMember {
   private void change(Entered entered) {
     phase = Phase.CHANGING;
     failures = 0;
-    generation = entered.generation();
+    generation = entered.generation(); committer = new Committer(memberId, generation, config.instanceId());
     leads = entered.isLeader();
     Set<TopicPartition> assigned = new HashSet<>(entered.assignment());
     former = new Former(assigned, generation);
@@ -158,7 +158,7 @@ final class ClassicMember implements GroupMember {
     reader
         .giveUp(change.givenUp())
         .whenComplete(
-            (_, _) ->
+            (ignored, unused) ->
                 ifStill(
                     mine,
                     () -> {
@@ -195,14 +195,13 @@ final class ClassicMember implements GroupMember {
   private void refuse(ClientException failure) {
     phase = Phase.ENDED;
     cancelTimers();
-    CompletionStage<Void> _ = reader.lose(reader.owned());
+    reader.lose(reader.owned());
     reader.refused(failure);
   }
 
   private void rejoinAfter(long delayMs) {
     int mine = turn;
-    Timer _ =
-        shard
+    shard
             .timers()
             .schedule(
                 delayMs,
@@ -221,7 +220,7 @@ final class ClassicMember implements GroupMember {
     generation = NO_GENERATION;
     memberId = asNewMember ? "" : memberId;
     int mine = ++turn;
-    reader.lose(reader.owned()).whenComplete((_, _) -> ifStill(mine, () -> rejoinAfter(0)));
+    reader.lose(reader.owned()).whenComplete((ignored, unused) -> ifStill(mine, () -> rejoinAfter(0)));
   }
 
   private void beatLater(long delayMs) {
@@ -247,7 +246,7 @@ final class ClassicMember implements GroupMember {
 
   /** Who sets {@code max.poll.interval.ms} wants a reader that hangs to make room for others. */
   private void giveUpMembership() {
-    CompletionStage<Void> _ = sendLeave();
+    sendLeave();
     loseAll(true);
   }
 
@@ -266,7 +265,7 @@ final class ClassicMember implements GroupMember {
             requestTimeoutMs,
             HeartbeatResponse::errorCode)
         .whenComplete(
-            (_, failure) -> {
+            (ignored, failure) -> {
               if (phase != Phase.ENDED && generation != NO_GENERATION) {
                 onHeartbeat(failure == null ? null : ClientException.of(failure));
               }
@@ -338,21 +337,25 @@ final class ClassicMember implements GroupMember {
             });
   }
 
-  @Override
-  public Committer committer() {
-    return new Committer(memberId, generation, config.instanceId());
-  }
+  /** After an eviction it stays the old one: brokers fence that, but not generation -1. */
+@Override public Committer committer() { return committer; }
+
+@Override public boolean isJoining() { return phase == Phase.ENTERING; }
 
   /** A static member goes silently: it is expected back, and keeps its partitions until then. */
   @Override
-  public CompletionStage<Void> leave() {
-    phase = Phase.ENDED;
-    cancelTimers();
+  public CompletionStage<Void> leave() { return leave(config.instanceId() != null); }
+
+@Override public CompletionStage<Void> leave(boolean keepsPartitions) {
+boolean wasJoining = isJoining();
+phase = Phase.ENDED; cancelTimers();
+if (wasJoining) { coordinator.close(); // or LeaveGroup would wait behind JoinGroup
+}
     CompletionStage<Void> left =
-        memberId.isEmpty() || config.instanceId() != null
+        memberId.isEmpty() || keepsPartitions
             ? CompletableFuture.completedStage(null)
             : sendLeave();
-    return left.whenComplete((_, _) -> coordinator.close());
+    return left.whenComplete((ignored, unused) -> coordinator.close());
   }
 
   private void cancelTimers() {
@@ -373,6 +376,6 @@ final class ClassicMember implements GroupMember {
             LeaveGroupResponse.class,
             requestTimeoutMs,
             LeaveGroupResponse::errorCode)
-        .handle((_, _) -> null);
+        .handle((ignored, unused) -> null);
   }
 }

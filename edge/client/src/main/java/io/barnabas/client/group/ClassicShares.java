@@ -1,5 +1,9 @@
 package io.barnabas.client.group;
 
+import java.util.stream.Collectors;
+import io.barnabas.client.metadata.TopicView;
+import io.barnabas.client.group.assignor.WireAssignor;
+import io.barnabas.protocol.ErrorCode;
 import io.barnabas.client.TopicPartition;
 import io.barnabas.client.group.assignor.Assignor;
 import io.barnabas.client.group.assignor.MemberSubscription;
@@ -37,7 +41,7 @@ final class ClassicShares {
             .toList();
     Set<String> all = new TreeSet<>();
     subscriptions.forEach(member -> all.addAll(member.topics()));
-    topicsWanted = all;
+    topicsWanted = all; if (assignor instanceof WireAssignor encoding) { return assignEncoded(encoding, members); }
     return topics
         .of(all)
         .thenApply(
@@ -51,7 +55,14 @@ final class ClassicShares {
             });
   }
 
-  private static SyncGroupRequestAssignment assignment(
+  private CompletionStage<List<SyncGroupRequestAssignment>> assignEncoded(WireAssignor assignor, List<JoinGroupResponseMember> members) {
+return topics.describe(topicsWanted).thenApply(cluster -> {
+countsAssigned = cluster.allTopics().stream().filter(topic -> topic.error() == ErrorCode.NONE).collect(Collectors.toMap(TopicView::name, topic -> topic.partitions().size()));
+return assignor.assignEncoded(cluster, members).entrySet().stream().map(share -> new SyncGroupRequestAssignment().memberId(share.getKey()).assignment(share.getValue())).toList();
+});
+}
+
+private static SyncGroupRequestAssignment assignment(
       String memberId, List<TopicPartition> partitions) {
     return new SyncGroupRequestAssignment()
         .memberId(memberId)

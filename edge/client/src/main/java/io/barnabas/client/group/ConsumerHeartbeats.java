@@ -66,8 +66,7 @@ final class ConsumerHeartbeats {
   }
 
   /** A static member is expected back, and keeps its partitions until then. */
-  ConsumerGroupHeartbeatRequest last() {
-    return at(config.instanceId() == null ? LEAVE_EPOCH : LEAVE_FOR_A_WHILE_EPOCH)
+  ConsumerGroupHeartbeatRequest last(boolean keepsPartitions) { return at(keepsPartitions ? LEAVE_FOR_A_WHILE_EPOCH : LEAVE_EPOCH)
         .instanceId(config.instanceId());
   }
 

@@ -41,7 +41,7 @@ final class ConsumerMember implements GroupMember {
   private boolean isBeating;
   private boolean mustBeat;
   private boolean isChanging;
-  private boolean hasEnded;
+  private boolean isLosing; private boolean hasEnded;
 
   /** What the group may count on: partitions that are being given up are still among them. */
   private Set<TopicPartition> owned = Set.of();
@@ -84,12 +84,12 @@ final class ConsumerMember implements GroupMember {
 
   private void beat() {
     mustBeat = isBeating;
-    if (hasEnded || isBeating) {
+    if (hasEnded || isBeating || isLosing) {
       return;
     }
     long idleMs = TimeUnit.NANOSECONDS.toMillis(shard.clock().monotonicNs() - reader.lastPollNs());
     if (epoch != ConsumerHeartbeats.JOIN_EPOCH && idleMs >= config.timing().maxPollIntervalMs()) {
-      CompletionStage<Void> _ = sendLast();
+      sendLast(config.instanceId() != null);
       loseAll();
       return;
     }
@@ -154,14 +154,14 @@ final class ConsumerMember implements GroupMember {
       beatAfter(Math.min(retries.pauseMs(++failures), intervalMs));
     } else {
       hasEnded = true;
-      CompletionStage<Void> _ = reader.lose(reader.owned());
+      reader.lose(reader.owned());
       reader.refused(failure);
     }
   }
 
   /** The group goes on without this member, which begins anew when its reader has stopped. */
   private void loseAll() {
-    int life = ++lives;
+    int life = ++lives; isLosing = true;
     epoch = ConsumerHeartbeats.JOIN_EPOCH;
     target = null;
     owned = Set.of();
@@ -169,9 +169,8 @@ final class ConsumerMember implements GroupMember {
     reader
         .lose(reader.owned())
         .whenComplete(
-            (_, _) -> {
-              if (!hasEnded && life == lives) {
-                beatAfter(0);
+            (ignored, unused) -> {
+              if (!hasEnded && life == lives) { isLosing = false; beatAfter(0);
               }
             });
   }
@@ -207,7 +206,7 @@ final class ConsumerMember implements GroupMember {
     reader
         .giveUp(change.givenUp())
         .whenComplete(
-            (_, _) -> {
+            (ignored, unused) -> {
               if (!hasEnded && life == lives) {
                 reader.take(change.taken());
                 owned = new TreeSet<>(reader.owned());
@@ -226,20 +225,21 @@ final class ConsumerMember implements GroupMember {
   }
 
   @Override
-  public CompletionStage<Void> leave() {
+  public CompletionStage<Void> leave() { return leave(config.instanceId() != null); }
+
+@Override public CompletionStage<Void> leave(boolean keepsPartitions) {
     hasEnded = true;
     if (timer != null) {
       timer.cancel();
     }
-    CompletionStage<Void> left =
-        epoch == ConsumerHeartbeats.JOIN_EPOCH
+    CompletionStage<Void> left = (epoch == ConsumerHeartbeats.JOIN_EPOCH && !isBeating) || (keepsPartitions && config.instanceId() == null)
             ? CompletableFuture.completedStage(null)
-            : sendLast();
-    return left.whenComplete((_, _) -> coordinator.close());
+            : sendLast(keepsPartitions);
+    return left.whenComplete((ignored, unused) -> coordinator.close());
   }
 
   /** If it does not arrive, the group finds out by itself when the session is over. */
-  private CompletionStage<Void> sendLast() {
-    return send(heartbeats.last()).handle((_, _) -> null);
+  private CompletionStage<Void> sendLast(boolean keepsPartitions) {
+    return send(heartbeats.last(keepsPartitions)).handle((ignored, unused) -> null);
   }
 }

@@ -75,7 +75,10 @@ public record GroupConfig(
             properties.number("auto.commit.interval.ms", 5_000)));
   }
 
-  private static @Nullable String orNull(String text) {
+  /** The same with other assignors. */
+public GroupConfig with(List<Assignor> others) { return new GroupConfig(groupId, instanceId, rackId, protocol, others, remoteAssignor, timing, autoCommit); }
+
+private static @Nullable String orNull(String text) {
     return text.isEmpty() ? null : text;
   }
 

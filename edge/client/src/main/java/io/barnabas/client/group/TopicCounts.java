@@ -1,5 +1,6 @@
 package io.barnabas.client.group;
 
+import io.barnabas.client.metadata.ClusterView;
 import io.barnabas.client.ClientException;
 import io.barnabas.client.cluster.Brokers;
 import io.barnabas.client.metadata.MetadataReading;
@@ -32,7 +33,7 @@ final class TopicCounts {
   CompletionStage<Set<String>> names() {
     return switch (subscription) {
       case Subscription.Topics(Set<String> names) -> CompletableFuture.completedStage(names);
-      case Subscription.Matching(String regex) -> matching(pattern(regex));
+      case Subscription.Matching(String regex) -> CompletableFuture.completedStage(regex).thenApply(TopicCounts::pattern).thenCompose(this::matching);
     };
   }
 
@@ -77,4 +78,6 @@ final class TopicCounts {
               return counts;
             });
   }
+
+CompletionStage<ClusterView> describe(Collection<String> topics) { return brokers.describe(MetadataReading.of(topics, autoCreate)); }
 }

@@ -71,4 +71,6 @@ final class Held {
       @Nullable ByteBuffer bytes, UnaryOperator<ByteBuffer> change) {
     return bytes == null ? null : change.apply(bytes);
   }
+
+@Override public String toString() { return record.partition() + " at offset " + record.offset(); }
 }

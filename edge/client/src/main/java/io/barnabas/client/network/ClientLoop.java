@@ -99,10 +99,10 @@ public final class ClientLoop implements AutoCloseable {
 
   /** A result that fails when the loop has ended, unless somebody has completed it before. */
   public <R> CompletableFuture<R> promise() {
-    CompletableFuture<R> result = new CompletableFuture<>();
+    CompletableFuture<R> result = new LoopFuture<>(shard);
     Runnable fail = () -> result.completeExceptionally(closed());
     atEnd.add(fail);
-    CompletableFuture<R> _ = result.whenComplete((_, _) -> atEnd.remove(fail));
+    CompletableFuture<R> unused = result.whenComplete((ignored, unused2) -> atEnd.remove(fail));
     return result;
   }
 
@@ -111,7 +111,7 @@ public final class ClientLoop implements AutoCloseable {
     try {
       shard.execute(task);
       return true;
-    } catch (RejectedExecutionException _) {
+    } catch (RejectedExecutionException ignored) {
       return false;
     }
   }
@@ -127,8 +127,7 @@ public final class ClientLoop implements AutoCloseable {
    */
   public void requireOtherThread() {
     if (shard.isCurrent()) {
-      throw new ClientException(
-          "a callback runs on the client's own thread, and can't wait for the client: do this on another thread");
+      throw LoopFuture.deadlock();
     }
   }
 
@@ -158,7 +157,17 @@ public final class ClientLoop implements AutoCloseable {
     }
   }
 
-  /** Waits for a result, at most so long; false if it has not come. Its failure is no concern. */
+  /**
+ * Waits for a result, at most so long.
+ *
+ * @param missing says what did not happen in time
+ */
+public static <R> R await(CompletableFuture<R> result, long timeoutMs, Supplier<String> missing) {
+if (!awaitEnd(result, timeoutMs) && !Thread.currentThread().isInterrupted()) { throw new ClientException(ClientException.Kind.TIMEOUT, missing.get()); }
+return await(result);
+}
+
+/** Waits for a result, at most so long; false if it has not come. Its failure is no concern. */
   public static boolean awaitEnd(CompletableFuture<?> result, long timeoutMs) {
     try {
       result.get(timeoutMs, TimeUnit.MILLISECONDS);

@@ -1,5 +1,10 @@
 package io.barnabas.client.network;
 
+import javax.net.ssl.SSLHandshakeException;
+import io.barnabas.protocol.login.LoginRefusedException;
+import java.util.stream.Stream;
+import javax.net.ssl.SSLException;
+import java.util.Objects;
 import io.barnabas.client.ClientException;
 import io.barnabas.protocol.ApiKey;
 import io.barnabas.protocol.channel.RequestTimeoutException;
@@ -29,13 +34,13 @@ public final class ConnectionException extends ClientException {
   static ConnectionException whileConnecting(BrokerAddress address, Exception cause) {
     String message =
         switch (cause) {
-          case ConnectException _ ->
+          case ConnectException ignored ->
               "nothing listens at "
                   + address
                   + "; is the broker running? Start it with bin/kafka-server-start.sh";
-          case UnknownHostException _ ->
+          case UnknownHostException ignored ->
               "the host name '" + address.host() + "' can't be found; is it spelled right?";
-          case SocketTimeoutException _ ->
+          case SocketTimeoutException ignored ->
               address + " does not answer; is a firewall between here and there?";
           default -> "can't connect to " + address + ": " + cause.getMessage();
         };
@@ -46,9 +51,9 @@ public final class ConnectionException extends ClientException {
     String request = api.apiName() + " request";
     String message =
         switch (cause) {
-          case EOFException _ ->
+          case EOFException ignored ->
               "the broker at " + address + " closed the connection during a " + request;
-          case SocketTimeoutException _, RequestTimeoutException _ ->
+          case Exception late when late instanceof SocketTimeoutException || late instanceof RequestTimeoutException ->
               "the broker at " + address + " did not answer a " + request + " in time";
           default ->
               "the connection to " + address + " failed during a " + request + ": " + detail(cause);
@@ -67,17 +72,26 @@ public final class ConnectionException extends ClientException {
               String.valueOf(e.getMessage())
                   .replaceFirst("The other side", "the broker at " + address),
               e);
-      case IOException e -> whileAsking(api, address, e);
+      case IOException e when isRefusal(e) -> new ConnectionException(
+"%s with %s failed: %s".formatted(e instanceof SSLException ? "the TLS handshake" : "authentication", address, detail(e)), e);
+case IOException e -> whileAsking(api, address, e);
       case Throwable other ->
           new ClientException(
               "a %s request to %s failed: %s".formatted(api.apiName(), address, other), other);
     };
   }
 
-  @Override
-  public boolean isRetriable() {
-    return true;
-  }
+  /** Whether credentials or a certificate were refused. Another attempt would fail too. */
+public boolean isAuthenticationFailure() { return getCause() instanceof IOException cause && isRefusal(cause); }
+
+/** An identity provider that can't be reached has refused nothing. */
+private static boolean isRefusal(IOException failure) {
+return failure instanceof SSLHandshakeException
+|| (ClientException.causeOf(Objects.requireNonNullElse(failure.getCause(), failure)) instanceof LoginRefusedException refused
+&& Stream.<Throwable>iterate(refused, Objects::nonNull, Throwable::getCause).noneMatch(IOException.class::isInstance));
+}
+
+@Override public boolean isRetriable() { return !isAuthenticationFailure(); }
 
   private static String detail(Exception cause) {
     return cause.getMessage() == null ? cause.getClass().getSimpleName() : cause.getMessage();

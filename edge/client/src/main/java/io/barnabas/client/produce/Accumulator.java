@@ -1,5 +1,7 @@
 package io.barnabas.client.produce;
 
+import io.barnabas.client.network.LoopFuture;
+import io.barnabas.environment.Shard;
 import io.barnabas.client.TopicPartition;
 import io.barnabas.client.metadata.PartitionView;
 import io.barnabas.client.metadata.TopicView;
@@ -22,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 final class Accumulator {
   private final ProducerConfig config;
   private final BufferMemory memory;
-  private final LongSupplier nanos;
+  private final Shard shard;
   private final IntUnaryOperator randomBelow;
   private final Consumer<PartitionQueue> onReady;
   private final Map<TopicPartition, PartitionQueue> queues = new ConcurrentHashMap<>();
@@ -36,12 +38,12 @@ final class Accumulator {
   Accumulator(
       ProducerConfig config,
       BufferMemory memory,
-      LongSupplier nanos,
+      Shard shard,
       IntUnaryOperator randomBelow,
       Consumer<PartitionQueue> onReady) {
     this.config = config;
     this.memory = memory;
-    this.nanos = nanos;
+    this.shard = shard;
     this.randomBelow = randomBelow;
     this.onReady = onReady;
   }
@@ -124,17 +126,15 @@ final class Accumulator {
   private Batch newBatch(PartitionQueue queue, int bytes) {
     TopicPartition partition = queue.partition();
     RecordBatchBuilder records =
-        new RecordBatchBuilder(config.compression(), config.compressionLevel())
+        config.newBatch()
             .expecting(queue.lastBytes() > bytes / 4 ? bytes : 0);
-    if (config.transactional() != null) {
-      records.transactional();
-    }
+    
     boolean isPlain = config.compression() == CompressionType.NONE;
     double ratio = isPlain ? 1 : ratios.expected(partition.topic());
-    Batch batch = new Batch(partition, records, bytes, ratio, nanos.getAsLong());
+    Batch batch = new Batch(partition, records, bytes, ratio, shard.clock().monotonicNs(), new LoopFuture<>(shard));
     CompletionStage<Batch.Place> written = batch.written();
     written.whenComplete(
-        (_, failure) -> {
+        (ignored, failure) -> {
           memory.release(bytes);
           if (!isPlain && failure == null) {
             ratios.observed(partition.topic(), batch.ratio());
@@ -145,7 +145,7 @@ final class Accumulator {
 
   private StickyPartition stickyOf(TopicView topic) {
     StickyPartition known = sticky.get(topic.name());
-    return known == null ? sticky.computeIfAbsent(topic.name(), _ -> next(topic)) : known;
+    return known == null ? sticky.computeIfAbsent(topic.name(), ignored -> next(topic)) : known;
   }
 
   private void moveOnIfDone(

@@ -43,7 +43,7 @@ public final class BatchProducer {
         new Accumulator(
             config,
             memory,
-            shard.clock()::monotonicNs,
+            shard,
             randomBelow,
             queue -> shard.execute(() -> sender.onReady(queue)));
   }
@@ -80,7 +80,7 @@ public final class BatchProducer {
 
   /** Gives up all there is. On the shard. */
   public void abandon(ClientException reason) {
-    sender.abandon(reason);
+    sender.close(reason);
     topics.close();
   }
 
@@ -88,4 +88,6 @@ public final class BatchProducer {
   public CompletionStage<Void> flush() {
     return sender.flush();
   }
+
+ProducerMetrics metrics() { return sender.counters().snapshot(memory.usedBytes()); }
 }

@@ -1,5 +1,7 @@
 package io.barnabas.client.produce;
 
+import io.barnabas.record.RecordBatchBuilder;
+import java.util.function.Supplier;
 import io.barnabas.client.TopicPartition;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -25,7 +27,7 @@ final class PartitionLine {
   /** A batch that has been sent, at least once. */
   static final class Outstanding {
     private final Batch batch;
-    private final long number;
+    private long number;
     private boolean isUnderWay;
     private int failures;
 
@@ -78,7 +80,7 @@ final class PartitionLine {
   boolean maySend(long nowNs) {
     return nowNs >= notBeforeNs
         && (underWay == 0 || (isKnownToLeader && !isRepeating))
-        && (hasToRepeat() || !isFarAhead());
+        && !isFarAhead();
   }
 
   /**
@@ -90,10 +92,28 @@ final class PartitionLine {
     Outstanding oldest = unacknowledged.peek();
     return oldest != null
         && !ProducerIdentity.NONE.equals(identity)
-        && sentBatches - oldest.number >= ProducerConfig.MOST_IN_FLIGHT;
+        && nextNumber() - oldest.number >= ProducerConfig.MOST_IN_FLIGHT;
   }
 
-  long notBeforeNs() {
+  private long nextNumber() { return hasToRepeat() ? waitingToRepeat().getFirst().number : sentBatches; }
+
+/** Puts the halves of a batch in its place; they are sent like batches that failed. */
+void split(Outstanding whole, Supplier<RecordBatchBuilder> builders) {
+if (!unacknowledged.contains(whole)) { return; }
+repeat(whole);
+List<Outstanding> before = List.copyOf(unacknowledged);
+unacknowledged.clear();
+for (Outstanding one : before) {
+if (one == whole) {
+List<Batch> halves = whole.batch.split(builders);
+unacknowledged.add(new Outstanding(halves.getFirst(), whole.number));
+unacknowledged.add(new Outstanding(halves.getLast(), whole.number + 1));
+} else { one.number += one.number > whole.number ? 1 : 0; unacknowledged.add(one); }
+}
+sentBatches++;
+}
+
+long notBeforeNs() {
     return notBeforeNs;
   }
 
@@ -201,9 +221,7 @@ final class PartitionLine {
   List<Batch> dropUnsent() {
     synchronized (queue) {
       List<Batch> unsent = queue.all();
-      for (Batch _ : unsent) {
-        Batch _ = queue.take();
-      }
+      unsent.forEach(ignored -> queue.take());
       return unsent;
     }
   }

@@ -1,5 +1,6 @@
 package io.barnabas.client.produce;
 
+import java.util.concurrent.RejectedExecutionException;
 import io.barnabas.client.ClientException;
 import io.barnabas.client.ClientProperties;
 import io.barnabas.client.Cluster;
@@ -34,45 +35,21 @@ import org.slf4j.LoggerFactory;
  * }</pre>
  */
 public final class Producer<K, V> implements AutoCloseable {
-  private final Ground ground;
+  private final ProducerCore core;
   private final Serializer<? super K> keys;
   private final Serializer<? super V> values;
   private final Partitioner partitioner;
   private final List<ProducerInterceptor<K, V>> interceptors;
 
-  /** Shared by a producer and all that was made of it. */
-  private static final class Ground {
-    private final ClientLoop loop;
-    private final ProducerConfig config;
-    private final Topics topics;
-    private final BatchProducer batches;
-    private final CompletableFuture<Void> life;
-    private volatile boolean isClosed;
-    private volatile boolean hasTransaction;
-
-    Ground(ClientLoop loop, ProducerConfig config, Topics topics, BatchProducer batches) {
-      this.loop = loop;
-      this.config = config;
-      this.topics = topics;
-      this.batches = batches;
-      this.life = loop.promise();
-      CompletableFuture<Void> _ = life.whenComplete((_, _) -> end());
-    }
-
-    /** On the loop, or after its end. Nobody is left waiting for a record. */
-    private void end() {
-      isClosed = true;
-      batches.abandon(new ClientException("the producer has been closed"));
-    }
-  }
+  
 
   private Producer(
-      Ground ground,
+      ProducerCore core,
       Serializer<? super K> keys,
       Serializer<? super V> values,
       Partitioner partitioner,
       List<ProducerInterceptor<K, V>> interceptors) {
-    this.ground = ground;
+    this.core = core;
     this.keys = keys;
     this.values = values;
     this.partitioner = partitioner;
@@ -89,7 +66,7 @@ public final class Producer<K, V> implements AutoCloseable {
       ClientProperties settings,
       Serializer<? super K> keys,
       Serializer<? super V> values) {
-    ProducerConfig config = ProducerConfig.from(settings);
+    ProducerConfig config = ProducerConfig.from(settings); Partitioner partitioner = Partitioner.configured(settings);
     if (config.delivery().mayReorder()) {
       LoggerFactory.getLogger(Producer.class)
           .warn(
@@ -106,19 +83,19 @@ public final class Producer<K, V> implements AutoCloseable {
             cluster.retries(),
             config,
             bound -> ThreadLocalRandom.current().nextInt(bound));
-    Ground ground = new Ground(loop, config, topics, batches);
-    return new Producer<>(ground, keys, values, Partitioner.configured(settings), List.of());
+    ProducerCore core = new ProducerCore(cluster, config, topics, batches);
+    return new Producer<>(core, keys, values, partitioner, List.of());
   }
 
   /** The same producer, for records whose partition is chosen in another way. */
   public Producer<K, V> partitionedBy(Partitioner other) {
-    return new Producer<>(ground, keys, values, other, interceptors);
+    return new Producer<>(core, keys, values, other, interceptors);
   }
 
   /** The same producer, for records that somebody is to see, after those who see them already. */
   public Producer<K, V> intercepted(ProducerInterceptor<K, V> other) {
     return new Producer<>(
-        ground,
+        core,
         keys,
         values,
         partitioner,
@@ -132,31 +109,38 @@ public final class Producer<K, V> implements AutoCloseable {
    * @throws ClientException if the topic is not there, or the record can't be sent at all
    */
   public Sent send(ProducerRecord<K, V> record) {
-    return interceptors.isEmpty() ? take(record, null) : send(record, (_, _) -> {});
+    return admit(record, null);
   }
 
   /** As {@link #send(ProducerRecord)}, and calls back when it is known what became of it. */
   public Sent send(ProducerRecord<K, V> record, SendCallback callback) {
-    ProducerRecord<K, V> seen = record;
+    return admit(record, callback); }
+
+private Sent admit(ProducerRecord<K, V> record, @Nullable SendCallback callback) {
+requireOpen();
+try {
+return core.config.transactional() == null ? intercept(record, callback) : core.transaction.admit(() -> intercept(record, callback));
+} catch (RejectedExecutionException e) { throw new ClientException(ClientException.Kind.ILLEGAL_STATE, "the client has been closed", e); }
+}
+
+private Sent intercept(ProducerRecord<K, V> record, @Nullable SendCallback callback) {
+if (interceptors.isEmpty()) { return take(record, callback); } ProducerRecord<K, V> seen = record;
     for (ProducerInterceptor<K, V> interceptor : interceptors) {
       seen = interceptor.onSend(seen);
     }
     return take(
         seen,
-        interceptors.isEmpty()
-            ? callback
-            : (metadata, failure) -> {
+         (metadata, failure) -> {
               try {
                 interceptors.forEach(one -> one.onAcknowledgement(metadata, failure));
               } finally {
-                callback.onCompletion(metadata, failure);
+                if (callback != null) { callback.onCompletion(metadata, failure); }
               }
             });
   }
 
   private Sent take(ProducerRecord<K, V> record, @Nullable SendCallback callback) {
-    requireOpen();
-    TopicView topic = topic(record.topic());
+    TopicView topic = topicOf(record);
     byte[] key = record.key() == null ? null : keys.serialize(record.key());
     byte[] value = record.value() == null ? null : values.serialize(record.value());
     SerializedRecord serialized =
@@ -168,19 +152,36 @@ public final class Producer<K, V> implements AutoCloseable {
             callback);
     requireFits(serialized);
     int partition = partition(topic, record, key);
-    Sent sent = ground.batches.trySend(topic, partition, serialized);
+    Sent sent = core.batches.trySend(topic, partition, serialized);
     return sent == null ? sendWhenFree(topic, partition, serialized) : sent;
   }
 
-  private void requireOpen() {
-    if (ground.isClosed) {
-      throw new ClientException("the producer is closed");
-    }
-    if (ground.config.transactional() != null && !ground.hasTransaction) {
-      throw new ClientException(
-          "the producer has a transactional.id: call beginTransaction before send");
-    }
-  }
+  private void requireOpen() { if (core.isClosed()) { throw new ClientException(ClientException.Kind.ILLEGAL_STATE, "the producer is closed"); } }
+
+/** A partition that is not known may have been added since the last metadata request. */
+private TopicView topicOf(ProducerRecord<K, V> record) {
+TopicView known = topic(record.topic());
+if (record.partition() == null || record.partition() < known.partitions().size()) { return known; }
+call(core.topics::refresh);
+return topic(record.topic());
+}
+
+/**
+ * A topic once it has this partition; waits for that at most {@code max.block.ms}.
+ *
+ * @throws ClientException if it is refused, or the time is over
+ */
+public TopicView topicWith(String name, int partition) {
+TopicView known = core.topics.known(name);
+if (known != null && partition < known.partitions().size()) { return known; }
+int timeoutMs = core.config.batching().maxBlockMs();
+TopicPartition wanted = new TopicPartition(name, partition);
+return ClientLoop.await(core.loop.begin(() -> core.topics.topicWith(wanted, timeoutMs)), timeoutMs,
+() -> "%s is not in the metadata after max.block.ms=%d%s".formatted(wanted, timeoutMs, core.topics.lastFailure().map(why -> ": " + why.getMessage()).orElse("")));
+}
+
+/** What this producer has done so far. */
+public ProducerMetrics metrics() { return core.batches.metrics(); }
 
   /**
    * A topic as the producer knows it; waits for one that is used for the first time.
@@ -188,21 +189,21 @@ public final class Producer<K, V> implements AutoCloseable {
    * @throws ClientException if it is not there
    */
   public TopicView topic(String name) {
-    TopicView known = ground.topics.known(name);
+    TopicView known = core.topics.known(name);
     return known == null
-        ? call(() -> ground.topics.topic(name, ground.config.batching().maxBlockMs()))
+        ? call(() -> core.topics.topic(name, core.config.batching().maxBlockMs()))
         : known;
   }
 
   private <R> R call(Supplier<? extends CompletionStage<R>> work) {
-    return ground.loop.call(work);
+    return core.loop.call(work);
   }
 
   private void requireFits(SerializedRecord record) {
-    int maxBytes = ground.config.batching().maxRequestBytes();
+    int maxBytes = core.config.batching().maxRequestBytes();
     if (record.maxBytes() > maxBytes) {
       throw new ClientException(
-          "a record of %d bytes is larger than max.request.size=%d allows"
+          ClientException.Kind.RECORD_TOO_LARGE, "a record of %d bytes is larger than max.request.size=%d allows"
               .formatted(record.maxBytes(), maxBytes));
     }
   }
@@ -217,13 +218,13 @@ public final class Producer<K, V> implements AutoCloseable {
   }
 
   private Sent sendWhenFree(TopicView topic, int partition, SerializedRecord record) {
-    ProducerConfig.Batching batching = ground.config.batching();
-    ground.loop.requireOtherThread();
+    ProducerConfig.Batching batching = core.config.batching();
+    core.loop.requireOtherThread();
     long deadlineNs = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(batching.maxBlockMs());
     try {
-      while (ground.batches.awaitMemory(record, deadlineNs)) {
+      while (core.batches.awaitMemory(record, deadlineNs)) {
         requireOpen();
-        Sent sent = ground.batches.trySend(topic, partition, record);
+        Sent sent = core.batches.trySend(topic, partition, record);
         if (sent != null) {
           return sent;
         }
@@ -233,13 +234,13 @@ public final class Producer<K, V> implements AutoCloseable {
       throw new ClientException("interrupted", e);
     }
     throw new ClientException(
-        "buffer.memory=%d has been full for max.block.ms=%d: the brokers take less than is sent"
+        ClientException.Kind.BUFFER_FULL, "buffer.memory=%d has been full for max.block.ms=%d: the brokers take less than is sent"
             .formatted(batching.bufferBytes(), batching.maxBlockMs()));
   }
 
   /** Sends all that was taken until now, and returns when it is known what became of it. */
   public void flush() {
-    Void _ = call(ground.batches::flush);
+    call(core.batches::flush);
   }
 
   /**
@@ -256,8 +257,7 @@ public final class Producer<K, V> implements AutoCloseable {
     beginTransaction();
     try {
       work.run();
-      commitTransaction();
-    } catch (RuntimeException e) {
+      commitTransaction(); } catch (RuntimeException | Error e) {
       try {
         abortTransaction();
       } catch (ClientException alsoFailed) {
@@ -269,11 +269,10 @@ public final class Producer<K, V> implements AutoCloseable {
 
   /** Begins a transaction. What another producer of the same id has left open is aborted. */
   public void beginTransaction() {
-    if (ground.hasTransaction) {
-      throw new ClientException("a transaction is open: commit or abort it first");
+    requireOpen(); if (core.transaction.hasTransaction()) { throw new ClientException(ClientException.Kind.ILLEGAL_STATE, "a transaction is open: commit or abort it first");
     }
-    Void _ = call(ground.batches::begin);
-    ground.hasTransaction = true;
+    call(core.batches::begin);
+    core.transaction.open();
   }
 
   /**
@@ -283,40 +282,34 @@ public final class Producer<K, V> implements AutoCloseable {
    */
   public void addOffsets(
       String groupId, Committer committer, Map<TopicPartition, CommittedOffset> offsets) {
-    Void _ = call(() -> ground.batches.sender().addOffsets(groupId, committer, offsets));
-  }
+    core.transaction.admit(() -> call(() -> core.batches.sender().addOffsets(groupId, committer, offsets))); }
+
+/** Keeps the open transaction from committing, as a failed send does. Without one it does nothing. */
+public void failTransaction(Throwable reason) { core.transaction.fail(ClientException.of(reason)); }
 
   /**
    * Returns when all that was sent is there for consumers of committed records.
    *
-   * @throws ClientException if a record is lost; then the transaction is to be aborted
+   * @throws ClientException if any send has failed; then the transaction is to be aborted
    */
   public void commitTransaction() {
-    Void _ = call(() -> ground.batches.end(true));
-    ground.hasTransaction = false;
+    requireOpen(); core.loop.requireOtherThread(); core.transaction.drain(); call(() -> core.batches.end(true)); core.transaction.ended();
   }
 
   /** Takes back all that was sent since the transaction began. */
   public void abortTransaction() {
-    ground.hasTransaction = false;
-    Void _ = call(() -> ground.batches.end(false));
+    core.loop.requireOtherThread(); core.transaction.drain(); core.transaction.ended();
+    call(() -> core.batches.end(false));
   }
 
   /** Sends what is left, and waits for it for as long as {@code delivery.timeout.ms} allows. */
   @Override
   public void close() {
-    close(Duration.ofMillis(ground.config.delivery().timeoutMs()));
+    close(Duration.ofMillis(core.config.delivery().timeoutMs()));
   }
 
-  /** Sends what is left, and waits for it at most so long; then the rest is given up. */
+  /** Sends what is left, and waits for it at most so long; then the rest is given up. An open transaction is aborted. */
   public void close(Duration deadline) {
-    if (!ground.isClosed) {
-      ground.isClosed = true;
-      if (!ground.loop.shard().isCurrent()) {
-        ClientLoop.awaitEnd(
-            ground.loop.begin(ground.batches::flush), TimeUnit.MILLISECONDS.convert(deadline));
-      }
-      ground.loop.tell(() -> ground.life.complete(null));
-    }
+    core.close(TimeUnit.MILLISECONDS.convert(deadline));
   }
 }

@@ -1,5 +1,6 @@
 package io.barnabas.client.produce;
 
+import io.barnabas.record.RecordBatchBuilder;
 import io.barnabas.client.ClientException;
 import io.barnabas.client.ClientProperties;
 import io.barnabas.record.CompressionType;
@@ -108,7 +109,7 @@ public record ProducerConfig(
           "max.in.flight.requests.per.connection=%d: an idempotent producer may have 5 at most, as brokers remember no more; use 5, or enable.idempotence=false"
               .formatted(maxInFlight));
     }
-    int patienceMs = lingerMs + properties.number("request.timeout.ms", 30_000);
+    int patienceMs = (int) Math.min(Integer.MAX_VALUE, (long) lingerMs + properties.number("request.timeout.ms", 30_000));
     int timeoutMs = properties.number("delivery.timeout.ms", Math.max(120_000, patienceMs));
     if (timeoutMs < patienceMs) {
       throw new ClientException(
@@ -149,4 +150,9 @@ public record ProducerConfig(
     }
     throw ClientProperties.invalid(name, value, "a level that the codec has", null);
   }
+
+RecordBatchBuilder newBatch() {
+RecordBatchBuilder records = new RecordBatchBuilder(compression, compressionLevel);
+return transactional == null ? records : records.transactional();
+}
 }

@@ -1,5 +1,6 @@
 package io.barnabas.client.produce;
 
+import java.util.Objects;
 import io.barnabas.client.ClientException;
 import io.barnabas.client.ServerErrorException;
 import io.barnabas.client.TopicPartition;
@@ -52,7 +53,7 @@ final class Sender {
   private final Map<Integer, Integer> inFlight = new HashMap<>();
   private final Map<Integer, Integer> unconfirmedBytes = new HashMap<>();
   private final List<CompletableFuture<Void>> awaitingQuiet = new ArrayList<>();
-  private int requests;
+  private final ProducerMetrics.Counters counters = new ProducerMetrics.Counters(); private @Nullable ClientException closed; private int requests;
   private int flushes;
   private boolean isPumpDue;
 
@@ -67,13 +68,13 @@ final class Sender {
     ProducerConfig.Transactional transactional = config.transactional();
     this.transactions =
         transactional == null ? null : new Transactions(transactional, brokers, retries);
-    this.timer = new DeadlineTimer(shard, _ -> pump());
+    this.timer = new DeadlineTimer(shard, ignored -> pump());
     topics.onNews(this::pumpSoon);
   }
 
   /** The queue has something to send, now or after a while. */
   void onReady(PartitionQueue queue) {
-    active.add(lines.computeIfAbsent(queue.partition(), _ -> new PartitionLine(queue)));
+    active.add(lines.computeIfAbsent(queue.partition(), ignored -> new PartitionLine(queue)));
     pumpSoon();
   }
 
@@ -95,10 +96,10 @@ final class Sender {
   /** Sends what is due, and says when to look again if nothing else happens. */
   private long pump() {
     long nowNs = shard.clock().monotonicNs();
-    if (transactions != null && transactions.failure() != null) {
+    if (closed != null) { abandon(closed); } else if (transactions != null && transactions.failure() != null) {
       abandon(transactions.failure());
     }
-    active.forEach(line -> giveUpWhatIsLate(line, nowNs));
+    active.forEach(line -> giveUpWhatIsLate(line, nowNs)); active.forEach(this::giveUpIfRefused);
     active.removeIf(PartitionLine::isIdle);
     byLeader(nowNs)
         .forEach(
@@ -122,7 +123,7 @@ final class Sender {
         if (leader < 0) {
           topics.renew();
         } else {
-          byLeader.computeIfAbsent(leader, _ -> new ArrayList<>()).add(line);
+          byLeader.computeIfAbsent(leader, ignored -> new ArrayList<>()).add(line);
         }
       }
     }
@@ -188,10 +189,10 @@ final class Sender {
 
   private void ask(int leader, ProduceParts parts) {
     inFlight.merge(leader, 1, Integer::sum);
-    requests++;
+    requests++; counters.requests.increment(); counters.bytes.add(parts.sizeBytes());
     answer(leader, parts)
         .whenComplete(
-            (_, failure) -> {
+            (ignored, failure) -> {
               inFlight.merge(leader, -1, Integer::sum);
               requests--;
               if (failure != null) {
@@ -211,7 +212,7 @@ final class Sender {
       return brokers
           .tell(leader, request)
           .thenRun(() -> parts.all().forEach(part -> written(part, -1, -1)))
-          .thenCompose(_ -> awaitReading(leader, parts.sizeBytes()));
+          .thenCompose(ignored -> awaitReading(leader, parts.sizeBytes()));
     }
     short ceiling = request.highestVersion();
     if (transactions != null) {
@@ -234,7 +235,7 @@ final class Sender {
     unconfirmedBytes.remove(leader);
     return brokers
         .ask(leader, new ApiVersionsRequest(), (short) 0, ApiVersionsResponse.class)
-        .handle((_, _) -> null);
+        .handle((ignored, unused) -> null);
   }
 
   private void tellQuiet() {
@@ -263,12 +264,25 @@ final class Sender {
       case NONE -> written(part, answer.baseOffset(), answer.logAppendTimeMs());
       case DUPLICATE_SEQUENCE_NUMBER -> written(part, -1, -1);
       case OUT_OF_ORDER_SEQUENCE_NUMBER, UNKNOWN_PRODUCER_ID -> onGap(part);
-      default ->
-          onFailure(part, ServerErrorException.of(answer.errorCode(), answer.errorMessage()));
-    }
-  }
+      default -> onRefusal(part, error, Objects.requireNonNullElse(answer.errorMessage(), error.message())); } }
 
-  private static void written(Part part, long baseOffset, long appendTimeMs) {
+private void onRefusal(Part part, ErrorCode error, String message) {
+boolean isTooLarge = error == ErrorCode.MESSAGE_TOO_LARGE || error == ErrorCode.RECORD_LIST_TOO_LARGE;
+if (isTooLarge && part.batch().recordCount() > 1) { counters.splits.increment(); part.line().split(part.outstanding(), config::newBatch); }
+else { onFailure(part, ServerErrorException.ofTopic(error, part.line().partition().topic(), message)); }
+}
+
+/** Without the right to a topic there will be no leader to say so. */
+private void giveUpIfRefused(PartitionLine line) {
+ClientException refusal = topics.refusal(line.partition().topic());
+if (refusal != null && topics.leaderOf(line.partition()) < 0 && !line.isIdle()) {
+line.waitingToRepeat().forEach(one -> giveUp(line, one, refusal));
+line.dropUnsent().forEach(batch -> fail(batch, refusal));
+topics.renew();
+}
+}
+
+  private void written(Part part, long baseOffset, long appendTimeMs) { counters.sent.add(part.batch().recordCount());
     part.line().acknowledge(part.outstanding());
     part.batch().complete(new Batch.Place(baseOffset, appendTimeMs));
   }
@@ -300,7 +314,7 @@ final class Sender {
       giveUp(part.line(), part.outstanding(), failure);
       return;
     }
-    topics.renew();
+    counters.retried.add(part.batch().recordCount()); topics.renew();
     part.line().repeat(part.outstanding());
     part.line().pauseUntil(nowNs + TimeUnit.MILLISECONDS.toNanos(retries.pauseMs(failures)));
   }
@@ -316,7 +330,7 @@ final class Sender {
     if (transactions != null) {
       transactions.fail(failure);
     }
-    batch.fail(new DeliveryException(batch, failure));
+    counters.failed.add(batch.recordCount()); batch.fail(new DeliveryException(batch, failure));
   }
 
   private void giveUpWhatIsLate(PartitionLine line, long nowNs) {
@@ -331,7 +345,7 @@ final class Sender {
       Batch first = queue.first();
       while (first != null && nowNs - lateNs(first) >= 0) {
         late.add(first);
-        Batch _ = queue.take();
+        queue.take();
         first = queue.first();
       }
     }
@@ -344,7 +358,7 @@ final class Sender {
             ? "the partition has no leader"
             : "its leader did not take it";
     return new ClientException(
-        "%s within delivery.timeout.ms=%d".formatted(reason, config.delivery().timeoutMs()));
+        ClientException.Kind.TIMEOUT, "%s within delivery.timeout.ms=%d".formatted(reason, config.delivery().timeoutMs()));
   }
 
   /** Sends all there is at once; completes when it is known what became of it. */
@@ -358,7 +372,7 @@ final class Sender {
     pumpSoon();
     return CompletableFuture.allOf(batches)
         .handle(
-            (_, _) -> {
+            (ignored, unused) -> {
               flushes--;
               return null;
             });
@@ -367,7 +381,7 @@ final class Sender {
   /** Memory is short, so nothing lingers. */
   void hurry() {
     if (flushes == 0) {
-      CompletionStage<Void> _ = flush();
+      flush();
     }
   }
 
@@ -380,7 +394,7 @@ final class Sender {
 
   private Transactions transactions() {
     if (transactions == null) {
-      throw new ClientException("the producer has no transactions: set transactional.id");
+      throw new ClientException(ClientException.Kind.ILLEGAL_STATE, "the producer has no transactions: set transactional.id");
     }
     return transactions;
   }
@@ -395,21 +409,21 @@ final class Sender {
   CompletionStage<Void> commit() {
     return flush()
         .thenCompose(
-            _ -> {
+            ignored -> {
               ClientException failure = transactions().failure();
               return failure == null
                   ? transactions().end(true)
                   : CompletableFuture.failedStage(
                       new ClientException(
-                          "the transaction can only be aborted: " + failure.getMessage(), failure));
+                          ClientException.Kind.ABORT_REQUIRED, "the transaction can only be aborted: " + failure.getMessage(), failure));
             });
   }
 
   /** Takes back what was not sent, lets the rest arrive, and aborts. */
   CompletionStage<Void> abort() {
-    ClientException reason = new ClientException("the transaction has been aborted");
+    ClientException reason = new ClientException(ClientException.Kind.TRANSACTION_ABORTED, "the transaction has been aborted");
     active.forEach(line -> line.dropUnsent().forEach(batch -> batch.fail(reason)));
-    return flush().thenCompose(_ -> quiet()).thenCompose(_ -> transactions().end(false));
+    return flush().thenCompose(ignored -> quiet()).thenCompose(ignored -> transactions().end(false));
   }
 
   /** Gives up all there is. */
@@ -419,4 +433,12 @@ final class Sender {
     }
     active.clear();
   }
+
+/** Gives up all there is, and all that still comes. */
+void close(ClientException reason) { closed = reason; abandon(reason); }
+
+/** A send has failed before its record reached a batch. */
+void failTransaction(ClientException reason) { transactions().fail(reason); }
+
+ProducerMetrics.Counters counters() { return counters; }
 }

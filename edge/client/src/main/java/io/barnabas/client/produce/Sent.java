@@ -42,9 +42,7 @@ public final class Sent {
   }
 
   RecordMetadata metadata(Batch.Place place) {
-    return new RecordMetadata(
-        batch.partition(),
-        place.baseOffset() < 0 ? -1 : place.baseOffset() + index,
-        place.appendTimeMs() < 0 ? timestampMs : place.appendTimeMs());
-  }
+    return batch.metadata(place, index, timestampMs); }
+
+int index() { return index; }
 }

@@ -172,7 +172,7 @@ final class Transactions {
                         brokers.config().requestTimeoutMs(),
                         Transactions::errorOf))
             .whenComplete(
-                (_, why) -> {
+                (ignored, why) -> {
                   isAdding = false;
                   if (why == null) {
                     enlisted.addAll(added);
@@ -193,7 +193,7 @@ final class Transactions {
   private static List<AddPartitionsToTxnTopic> topics(Collection<TopicPartition> partitions) {
     Map<String, List<Integer>> byTopic = new TreeMap<>();
     partitions.forEach(
-        one -> byTopic.computeIfAbsent(one.topic(), _ -> new ArrayList<>()).add(one.partition()));
+        one -> byTopic.computeIfAbsent(one.topic(), ignored -> new ArrayList<>()).add(one.partition()));
     return byTopic.entrySet().stream()
         .map(
             topic ->
@@ -220,7 +220,7 @@ final class Transactions {
   /** Commits the offsets of a group with the transaction. */
   CompletionStage<Void> addOffsets(
       String groupId, Committer committer, Map<TopicPartition, CommittedOffset> offsets) {
-    hasOffsets = true;
+    
     AddOffsetsToTxnRequest adding =
         new AddOffsetsToTxnRequest()
             .transactionalId(id)
@@ -237,9 +237,9 @@ final class Transactions {
                     ADD_CEILING,
                     AddOffsetsToTxnResponse.class,
                     brokers.config().requestTimeoutMs(),
-                    AddOffsetsToTxnResponse::errorCode))
+                    AddOffsetsToTxnResponse::errorCode)).thenRun(() -> hasOffsets = true)
         .thenCompose(
-            _ ->
+            ignored ->
                 repeat(
                     () ->
                         group.ask(
@@ -249,7 +249,7 @@ final class Transactions {
                             brokers.config().requestTimeoutMs(),
                             Transactions::errorOf)))
         .handle(
-            (_, why) -> {
+            (ignored, why) -> {
               if (why != null) {
                 fail(ClientException.of(why));
                 throw ClientException.of(why);
@@ -298,7 +298,7 @@ final class Transactions {
   /** Commits or aborts; one that nothing takes part in needs no words. */
   CompletionStage<Void> end(boolean isCommitted) {
     // A partition that is added behind the end would open a transaction that nobody ends.
-    return lastAddition.handle((_, _) -> null).thenCompose(_ -> endNow(isCommitted));
+    return lastAddition.handle((ignored, unused) -> null).thenCompose(ignored -> endNow(isCommitted));
   }
 
   private boolean isOpen() {
@@ -306,7 +306,7 @@ final class Transactions {
   }
 
   private CompletionStage<Void> endNow(boolean isCommitted) {
-    if (!isOpen()) {
+    if (!isOpen()) { wanted.clear();
       return CompletableFuture.completedStage(null);
     }
     EndTxnRequest request =
@@ -323,7 +323,7 @@ final class Transactions {
                     EndTxnResponse.class,
                     brokers.config().requestTimeoutMs(),
                     EndTxnResponse::errorCode))
-        .thenAccept(_ -> forget());
+        .thenAccept(ignored -> forget());
   }
 
   private void forget() {

@@ -1,0 +1,34 @@
+package io.barnabas.client.consume;
+
+import java.util.stream.Collectors;
+import java.util.Collection;
+import java.util.OptionalLong;
+import io.barnabas.client.ClientException;
+import java.util.Set;
+import io.barnabas.client.TopicPartition;
+/**
+ * Partitions have no offset to go on at, and {@code auto.offset.reset} is {@code none}.
+ *
+ * <pre>{@code
+ * try {
+ *   consumer.poll(Duration.ofSeconds(1));
+ * } catch (NoOffsetException e) {
+ *   consumer.seek(e.partitions(), new StartPosition.Earliest());
+ * }
+ * }</pre>
+ */
+public final class NoOffsetException extends ClientException {
+private final Set<TopicPartition> partitions;
+private final OptionalLong outOfRange;
+
+NoOffsetException(Collection<TopicPartition> partitions, OptionalLong outOfRange) {
+super("%s has %s, and auto.offset.reset is none".formatted(partitions.stream().map(TopicPartition::toString).collect(Collectors.joining(", ")),
+outOfRange.isPresent() ? "no offset " + outOfRange.getAsLong() : "no committed offset"));
+this.partitions = Set.copyOf(partitions); this.outOfRange = outOfRange;
+}
+
+public Set<TopicPartition> partitions() { return partitions; }
+
+/** The offset that the log lacks; empty if the group has committed none. */
+public OptionalLong outOfRange() { return outOfRange; }
+}
