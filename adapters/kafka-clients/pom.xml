@@ -11,6 +11,11 @@
   </parent>
   <artifactId>barnabas-kafka-clients</artifactId>
 
+  <properties>
+    <main.release>21</main.release>
+    <maven.javadoc.skip>false</maven.javadoc.skip>
+  </properties>
+
   <dependencies>
     <dependency><groupId>io.barnabas</groupId><artifactId>barnabas-client</artifactId></dependency>
     <!-- For its interfaces, which the application has already. -->

@@ -11,6 +11,13 @@
   </parent>
   <artifactId>barnabas-environment</artifactId>
 
+  <properties>
+    <!-- Java 21 class files, but against the build's JDK: the broker's files use java.lang.foreign. -->
+    <main.release/>
+    <maven.compiler.source>21</maven.compiler.source>
+    <maven.compiler.target>21</maven.compiler.target>
+  </properties>
+
   <dependencies>
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId></dependency>
     <dependency><groupId>io.barnabas</groupId><artifactId>barnabas-property</artifactId><scope>test</scope></dependency>

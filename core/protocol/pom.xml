@@ -12,6 +12,7 @@
   <artifactId>barnabas-protocol</artifactId>
 
   <properties>
+    <main.release>21</main.release>
     <schemas.folder>${project.build.directory}/schemas</schemas.folder>
     <messages.folder>${project.build.directory}/generated-sources/messages</messages.folder>
   </properties>

@@ -11,6 +11,10 @@
   </parent>
   <artifactId>barnabas-record</artifactId>
 
+  <properties>
+    <main.release>21</main.release>
+  </properties>
+
   <dependencies>
     <dependency><groupId>io.barnabas</groupId><artifactId>barnabas-protocol</artifactId></dependency>
     <dependency><groupId>com.github.luben</groupId><artifactId>zstd-jni</artifactId></dependency>

@@ -11,11 +11,18 @@
   </parent>
   <artifactId>barnabas-client</artifactId>
 
+  <properties>
+    <main.release>21</main.release>
+    <maven.javadoc.skip>false</maven.javadoc.skip>
+  </properties>
+
   <dependencies>
     <dependency><groupId>io.barnabas</groupId><artifactId>barnabas-protocol</artifactId></dependency>
     <dependency><groupId>io.barnabas</groupId><artifactId>barnabas-record</artifactId></dependency>
-    <dependency><groupId>io.barnabas</groupId><artifactId>barnabas-network</artifactId></dependency>
+    <dependency><groupId>io.barnabas</groupId><artifactId>barnabas-security</artifactId></dependency>
     <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>
+    <dependency><groupId>com.fasterxml.jackson.datatype</groupId><artifactId>jackson-datatype-jdk8</artifactId></dependency>
+    <dependency><groupId>com.fasterxml.jackson.datatype</groupId><artifactId>jackson-datatype-jsr310</artifactId></dependency>
     <!-- The peer: what its clients compute, ours must. -->
     <dependency><groupId>org.apache.kafka</groupId><artifactId>kafka-clients</artifactId><scope>test</scope></dependency>
     <dependency><groupId>io.barnabas</groupId><artifactId>barnabas-property</artifactId><scope>test</scope></dependency>

@@ -18,6 +18,7 @@
   <dependencies>
     <dependency><groupId>io.barnabas</groupId><artifactId>barnabas-environment</artifactId></dependency>
     <dependency><groupId>io.barnabas</groupId><artifactId>barnabas-protocol</artifactId></dependency>
+    <dependency><groupId>io.barnabas</groupId><artifactId>barnabas-security</artifactId></dependency>
     <dependency><groupId>io.netty</groupId><artifactId>netty-transport</artifactId></dependency>
     <dependency><groupId>io.netty</groupId><artifactId>netty-buffer</artifactId></dependency>
     <dependency><groupId>io.netty</groupId><artifactId>netty-transport-classes-epoll</artifactId></dependency>

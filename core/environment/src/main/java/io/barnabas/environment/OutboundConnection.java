@@ -32,5 +32,18 @@ public interface OutboundConnection {
    * @param bytes from position to limit; valid until it is given back
    * @param release gives the memory back, once, on the connection's shard
    */
-  record LentFrame(ByteBuffer bytes, Runnable release) {}
+  record LentFrame(ByteBuffer bytes, Runnable release) {
+    @SuppressWarnings("UnnecessaryLambda") // its identity is the mark
+    private static final Runnable KEEP = () -> {};
+
+    /** A frame on the heap that the transport never touches again. */
+    public static LentFrame owned(ByteBuffer bytes) {
+      return new LentFrame(bytes, KEEP);
+    }
+
+    /** Whether the receiver may keep the bytes without a copy. */
+    public boolean isOwned() {
+      return release == KEEP;
+    }
+  }
 }

@@ -43,19 +43,32 @@ public final class Barnabas implements AutoCloseable {
               "partition.assignment.strategy",
               "cooperative-sticky"));
 
-  /** An offset is committed on the strength of a dead letter, which is as large as what was read. */
-private static final Map<String, String> DEAD_LETTERS = Map.of("acks", "all", "linger.ms", "0", "transactional.id", "", "max.request.size", Integer.toString(100 << 20));
+  /**
+   * An offset is committed on the strength of a dead letter, which is as large as what was read.
+   */
+  private static final Map<String, String> DEAD_LETTERS =
+      Map.of(
+          "acks",
+          "all",
+          "linger.ms",
+          "0",
+          "transactional.id",
+          "",
+          "max.request.size",
+          Integer.toString(100 << 20));
 
-/** What a member may take for a handover, beyond its handlers' deadline. */
-private static final Duration HANDOVER_MARGIN = Duration.ofSeconds(15);
+  /** What a member may take for a handover, beyond its handlers' deadline. */
+  private static final Duration HANDOVER_MARGIN = Duration.ofSeconds(15);
 
   private final ClientProperties settings;
   private final Cluster cluster;
+  private final Formats formats;
   private final Set<MessageLoop> consuming = ConcurrentHashMap.newKeySet();
   private volatile @Nullable Producer<byte[], byte[]> sender;
   private volatile boolean isClosed;
 
-  private Barnabas(ClientProperties settings) {
+  private Barnabas(ClientProperties settings, Formats formats) {
+    this.formats = formats;
     this.settings = settings;
     this.cluster = new Cluster(ClientConfig.from(settings, "barnabas"));
   }
@@ -77,7 +90,13 @@ private static final Duration HANDOVER_MARGIN = Duration.ofSeconds(15);
    */
   public static Barnabas connect(ClientProperties settings) {
     KnownSettings.check(settings);
-    return new Barnabas(settings);
+    return new Barnabas(settings, Formats.DEFAULT);
+  }
+
+  /** The same, with your own way to write and read JSON. */
+  public static Barnabas connect(ClientProperties settings, JsonCodec json) {
+    KnownSettings.check(settings);
+    return new Barnabas(settings, new Formats(json));
   }
 
   /** What the classes of {@code io.barnabas.client.admin} need: topics, groups, configs. */
@@ -94,12 +113,13 @@ private static final Duration HANDOVER_MARGIN = Duration.ofSeconds(15);
    * @throws ClientException if it was not written; the message says why
    */
   public RecordMetadata send(String topic, @Nullable Object key, @Nullable Object message) {
-    cluster.loop().requireOtherThread(); return sender()
+    cluster.loop().requireOtherThread();
+    return sender()
         .send(
             new ProducerRecord<>(
                 topic,
-                key == null ? null : Formats.writeKey(key),
-                message == null ? null : Formats.write(message)))
+                key == null ? null : formats.writeKey(key),
+                message == null ? null : formats.write(message)))
         .await();
   }
 
@@ -135,7 +155,7 @@ private static final Duration HANDOVER_MARGIN = Duration.ofSeconds(15);
    */
   public <T> void consume(
       String topic, String group, Class<T> type, Handler<? super T> handler, Handling how) {
-    Deserializer<T> reader = Formats.reader(type);
+    Deserializer<T> reader = formats.reader(type);
     consumeRecords(
         topic,
         group,
@@ -154,16 +174,32 @@ private static final Duration HANDOVER_MARGIN = Duration.ofSeconds(15);
       String group,
       Handler<ConsumerRecord<ByteBuffer, ByteBuffer>> handler,
       Handling how) {
-    Producer<byte[], byte[]> producer = Producer.open(cluster, settings.overriddenBy(DEAD_LETTERS), Serializer.bytes(), Serializer.bytes());
-try {
-if (how.once() == null) { run(topic, new MessageLoop(member(group, how), how, new Attempts(handler, how, producer), () -> {})); }
-else {
-DoneIds done = new DoneIds(cluster, producer, topic, group, how.once());
-run(topic, new MessageLoop(member(group, how), how, new Attempts(done.before(handler), how, producer), done::catchUp));
-}
-} finally { producer.close(Duration.ZERO); } }
+    Producer<byte[], byte[]> producer =
+        Producer.open(
+            cluster, settings.overriddenBy(DEAD_LETTERS), Serializer.bytes(), Serializer.bytes());
+    try {
+      if (how.once() == null) {
+        run(
+            topic,
+            new MessageLoop(
+                member(group, how), how, new Attempts(handler, how, producer), () -> {}));
+      } else {
+        DoneIds done =
+            new DoneIds(cluster, producer, topic, group, MessageId.in(formats, how.once()));
+        run(
+            topic,
+            new MessageLoop(
+                member(group, how),
+                how,
+                new Attempts(done.before(handler), how, producer),
+                done::catchUp));
+      }
+    } finally {
+      producer.close(Duration.ZERO);
+    }
+  }
 
-private void run(String topic, MessageLoop messages) {
+  private void run(String topic, MessageLoop messages) {
     consuming.add(messages);
     if (isClosed) {
       messages.stop();
@@ -176,8 +212,16 @@ private void run(String topic, MessageLoop messages) {
   }
 
   private Consumer<ByteBuffer, ByteBuffer> member(String group, Handling how) {
-String handoverMs = Long.toString(how.deadline().plus(HANDOVER_MARGIN).toMillis());
-return Consumer.open(cluster, CONSUMING.overriddenBy(Map.of("rebalance.timeout.ms", handoverMs)).overriddenBy(settings.values()).overriddenBy(committedFor(group)), Deserializer.buffers(), Deserializer.buffers()); }
+    String handoverMs = Long.toString(how.deadline().plus(HANDOVER_MARGIN).toMillis());
+    return Consumer.open(
+        cluster,
+        CONSUMING
+            .overriddenBy(Map.of("rebalance.timeout.ms", handoverMs))
+            .overriddenBy(settings.values())
+            .overriddenBy(committedFor(group)),
+        Deserializer.buffers(),
+        Deserializer.buffers());
+  }
 
   private static Map<String, String> committedFor(String group) {
     return Map.of("group.id", group, "enable.auto.commit", "false");
@@ -200,20 +244,26 @@ return Consumer.open(cluster, CONSUMING.overriddenBy(Map.of("rebalance.timeout.m
 
   /**
    * Ends what {@link #consume} does, after the messages that are being dealt with, and closes the
-   * connections. {@link Handling#deadline} says how long those may take. Open producers send what they hold and abort their transactions, unless the brokers acknowledge nothing for five seconds. Open consumers leave their groups. In a handler or a callback it returns at once, and the rest follows.
+   * connections. {@link Handling#deadline} says how long those may take. Open producers send what
+   * they hold and abort their transactions, unless the brokers acknowledge nothing for five
+   * seconds. Open consumers leave their groups. In a handler or a callback it returns at once, and
+   * the rest follows.
    */
   @Override
   public void close() {
     isClosed = true;
     List<MessageLoop> running = List.copyOf(consuming);
     running.forEach(MessageLoop::stop);
-    if (cluster.loop().shard().isCurrent() || running.stream().anyMatch(MessageLoop::isHandlerThread)) {
-Thread.ofPlatform().daemon(false).name("barnabas-close").start(this::close);
-return;
-}
-boolean wasInterrupted = Thread.interrupted();
-running.forEach(MessageLoop::awaitEnd);
-cluster.close();
-if (wasInterrupted) { Thread.currentThread().interrupt(); }
+    if (cluster.loop().shard().isCurrent()
+        || running.stream().anyMatch(MessageLoop::isHandlerThread)) {
+      Thread.ofPlatform().daemon(false).name("barnabas-close").start(this::close);
+      return;
+    }
+    boolean wasInterrupted = Thread.interrupted();
+    running.forEach(MessageLoop::awaitEnd);
+    cluster.close();
+    if (wasInterrupted) {
+      Thread.currentThread().interrupt();
+    }
   }
 }

@@ -17,33 +17,46 @@ import java.util.concurrent.ExecutionException;
  */
 public class ClientException extends RuntimeException {
   /** What went wrong, where no broker's error code says it. */
-public enum Kind {
-/** The time that the call or the record had is over. */
-TIMEOUT,
-/** The call is not allowed now, as after {@code close}. */
-ILLEGAL_STATE,
-/** The record exceeds {@code max.request.size}. */
-RECORD_TOO_LARGE,
-/** {@code buffer.memory} stayed full for {@code max.block.ms}. */
-BUFFER_FULL,
-/** The record's transaction was aborted before the record was sent. */
-TRANSACTION_ABORTED,
-/** The transaction has failed, and can only be aborted. */
-ABORT_REQUIRED,
-/** See the exception's class and its cause. */
-OTHER }
+  public enum Kind {
+    /** The time that the call or the record had is over. */
+    TIMEOUT,
+    /** The call is not allowed now, as after {@code close}. */
+    ILLEGAL_STATE,
+    /** The record exceeds {@code max.request.size}. */
+    RECORD_TOO_LARGE,
+    /** {@code buffer.memory} stayed full for {@code max.block.ms}. */
+    BUFFER_FULL,
+    /** The record's transaction was aborted before the record was sent. */
+    TRANSACTION_ABORTED,
+    /** The transaction has failed, and can only be aborted. */
+    ABORT_REQUIRED,
+    /** See the exception's class and its cause. */
+    OTHER
+  }
 
-private final Kind kind;
+  private final Kind kind;
 
-public ClientException(String message) { this(Kind.OTHER, message); }
+  public ClientException(String message) {
+    this(Kind.OTHER, message);
+  }
 
-public ClientException(String message, Throwable cause) { this(Kind.OTHER, message, cause); }
+  public ClientException(String message, Throwable cause) {
+    this(Kind.OTHER, message, cause);
+  }
 
-public ClientException(Kind kind, String message) { super(message); this.kind = kind; }
+  public ClientException(Kind kind, String message) {
+    super(message);
+    this.kind = kind;
+  }
 
-public ClientException(Kind kind, String message, Throwable cause) { super(message, cause); this.kind = kind; }
+  public ClientException(Kind kind, String message, Throwable cause) {
+    super(message, cause);
+    this.kind = kind;
+  }
 
-public Kind kind() { return kind; }
+  public Kind kind() {
+    return kind;
+  }
 
   /** What went wrong in a stage, without the wrappings that stages put around it. */
   public static Throwable causeOf(Throwable failure) {

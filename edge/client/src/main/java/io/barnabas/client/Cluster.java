@@ -1,8 +1,5 @@
 package io.barnabas.client;
 
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.Set;
-import java.util.concurrent.locks.ReentrantLock;
 import io.barnabas.client.cluster.Brokers;
 import io.barnabas.client.cluster.Coordinator;
 import io.barnabas.client.cluster.Leaders;
@@ -21,9 +18,12 @@ import io.barnabas.protocol.channel.ChannelSettings;
 import io.barnabas.protocol.message.MetadataRequest;
 import java.util.Collection;
 import java.util.List;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -41,7 +41,8 @@ public final class Cluster implements AutoCloseable {
   private final Brokers brokers;
   private final Retries retries;
   private final Set<Runnable> openClients = ConcurrentHashMap.newKeySet();
-private final ReentrantLock closing = new ReentrantLock(); private volatile @Nullable ClusterView view;
+  private final ReentrantLock closing = new ReentrantLock();
+  private volatile @Nullable ClusterView view;
 
   public Cluster(ClientConfig config) {
     this(config, ClientLoop.start(config));
@@ -181,28 +182,37 @@ private final ReentrantLock closing = new ReentrantLock(); private volatile @Nul
   }
 
   /**
- * Has a producer or consumer closed before the connections are.
- *
- * @return takes that back
- */
-public Runnable beforeClose(Runnable closeClient) { openClients.add(closeClient); return () -> openClients.remove(closeClient); }
+   * Has a producer or consumer closed before the connections are.
+   *
+   * @return takes that back
+   */
+  public Runnable beforeClose(Runnable closeClient) {
+    openClients.add(closeClient);
+    return () -> openClients.remove(closeClient);
+  }
 
-/** Closes the producers and consumers that are still open, and then the connections. */
-@Override public void close() {
-if (loop.shard().isCurrent()) {
-// A callback closes, and the loop can't wait for its own end.
-Thread.ofPlatform().daemon(false).name("barnabas-close").start(this::close);
-return;
-}
-boolean wasInterrupted = Thread.interrupted();
-closing.lock();
-try { openClients.forEach(Runnable::run); disconnect(); } finally {
-closing.unlock();
-if (wasInterrupted) { Thread.currentThread().interrupt(); }
-}
-}
+  /** Closes the producers and consumers that are still open, and then the connections. */
+  @Override
+  public void close() {
+    if (loop.shard().isCurrent()) {
+      // A callback closes, and the loop can't wait for its own end.
+      Thread.ofPlatform().daemon(false).name("barnabas-close").start(this::close);
+      return;
+    }
+    boolean wasInterrupted = Thread.interrupted();
+    closing.lock();
+    try {
+      openClients.forEach(Runnable::run);
+      disconnect();
+    } finally {
+      closing.unlock();
+      if (wasInterrupted) {
+        Thread.currentThread().interrupt();
+      }
+    }
+  }
 
-private void disconnect() {
+  private void disconnect() {
     CompletableFuture<Void> closed =
         loop.begin(
             () -> {

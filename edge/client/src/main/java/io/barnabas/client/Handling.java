@@ -127,15 +127,7 @@ public record Handling(
       throw new ClientException(
           "once(..., " + remembered + "): at least one id has to be remembered");
     }
-    Deserializer<T> reader = Formats.reader(type);
-    Once byId =
-        new Once(
-            message ->
-                Optional.ofNullable(message.value())
-                    .map(value -> reader.deserialize(value.duplicate()))
-                    .map(id)
-                    .map(Formats::writeKey),
-            remembered);
+    Once byId = new Once(new MessageId<>(type, id, Formats.DEFAULT), remembered);
     return new Handling(order, atOnce, retries, pause, deadLetter, deadline, byId);
   }
 }

@@ -1,28 +1,30 @@
 package io.barnabas.client;
 
-import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.DeserializationContext;
 import com.fasterxml.jackson.databind.DeserializationFeature;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.ObjectReader;
-import com.fasterxml.jackson.databind.deser.std.StdDeserializer;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.module.SimpleModule;
 import com.fasterxml.jackson.databind.ser.std.ToStringSerializer;
+import com.fasterxml.jackson.datatype.jdk8.Jdk8Module;
+import com.fasterxml.jackson.datatype.jsr310.JavaTimeModule;
 import java.io.IOException;
-import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.time.LocalTime;
 import java.time.OffsetDateTime;
+import java.time.OffsetTime;
+import java.time.YearMonth;
 import java.time.ZonedDateTime;
-import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
- * JSON for keys and values. Times are written as text, as {@code "2026-12-17T10:15:30Z"}; fields
- * that a class does not have are passed over, so that messages may grow.
+ * JSON for keys and values. Times are written as text, as {@code "2026-12-17T10:15:30Z"}, and read
+ * from that or from the numbers and arrays that Spring's serializer writes; fields that a class
+ * does not have are passed over, so that messages may grow.
  *
  * <pre>{@code
  * Producer<String, Order> producer = barnabas.producer(Serializer.string(), Json.writer());
@@ -31,49 +33,42 @@ import java.util.function.Function;
  * }</pre>
  */
 public final class Json {
-  private static final SimpleModule TIMES = new SimpleModule("java.time");
-
-  static {
-    text(Instant.class, Instant::parse);
-    text(LocalDate.class, LocalDate::parse);
-    text(LocalTime.class, LocalTime::parse);
-    text(LocalDateTime.class, LocalDateTime::parse);
-    text(OffsetDateTime.class, OffsetDateTime::parse);
-    text(ZonedDateTime.class, ZonedDateTime::parse);
-    text(Duration.class, Duration::parse);
-  }
 
   private static final JsonMapper MAPPER =
       JsonMapper.builder()
-          .addModule(TIMES)
+          .addModules(new Jdk8Module(), new JavaTimeModule(), timesAsText())
+          .disable(DeserializationFeature.ADJUST_DATES_TO_CONTEXT_TIME_ZONE)
           .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
           .build();
 
   private Json() {}
 
-  /** Has values of a class written as their text, by ISO 8601, and read from it. */
-  private static <T> void text(Class<T> type, Function<String, T> parse) {
-    TIMES.addSerializer(type, ToStringSerializer.instance);
-    TIMES.addDeserializer(
-        type,
-        new StdDeserializer<T>(type) {
-          @Override
-          public T deserialize(JsonParser parser, DeserializationContext context)
-              throws IOException {
-            try {
-              return parse.apply(parser.getText());
-            } catch (DateTimeException e) {
-              throw context.weirdStringException(parser.getText(), type, e.getMessage());
-            }
-          }
-        });
+  private static SimpleModule timesAsText() {
+    SimpleModule times = new SimpleModule("times-as-text");
+    Stream.of(
+            Instant.class,
+            LocalDate.class,
+            LocalTime.class,
+            LocalDateTime.class,
+            OffsetDateTime.class,
+            OffsetTime.class,
+            ZonedDateTime.class,
+            YearMonth.class,
+            Duration.class)
+        .forEach(type -> times.addSerializer(type, ToStringSerializer.instance));
+    return times;
   }
 
   /** Writes any object. */
   public static <T> Serializer<T> writer() {
+    return writer(MAPPER);
+  }
+
+  /** Writes any object with your own mapper. */
+  public static <T> Serializer<T> writer(ObjectMapper mapper) {
     return value -> {
       try {
-        return MAPPER.writeValueAsBytes(value);
+        return mapper.writeValueAsBytes(value);
       } catch (JsonProcessingException e) {
         throw new ClientException(
             "%s can't be written as JSON: %s"
@@ -85,12 +80,18 @@ public final class Json {
 
   /** Reads objects of a class. */
   public static <T> Deserializer<T> reader(Class<T> type) {
-    ObjectReader reader = MAPPER.readerFor(type);
+    return reader(MAPPER, type);
+  }
+
+  /** Reads objects of a class with your own mapper. */
+  public static <T> Deserializer<T> reader(ObjectMapper mapper, Class<T> type) {
+    ObjectReader reader = mapper.readerFor(type);
     return bytes -> {
       try {
-        return type.cast(
-            reader.readValue(
-                bytes.array(), bytes.arrayOffset() + bytes.position(), bytes.remaining()));
+        return bytes.hasArray()
+            ? reader.readValue(
+                bytes.array(), bytes.arrayOffset() + bytes.position(), bytes.remaining())
+            : reader.readValue(Serializer.buffers().serialize(bytes));
       } catch (IOException e) {
         throw new ClientException(
             "this is no JSON of a %s: %s".formatted(type.getSimpleName(), reasonOf(e)), e);

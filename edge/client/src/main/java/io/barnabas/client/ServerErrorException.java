@@ -1,8 +1,8 @@
 package io.barnabas.client;
 
+import io.barnabas.protocol.ErrorCode;
 import java.util.List;
 import java.util.Optional;
-import io.barnabas.protocol.ErrorCode;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,18 +21,28 @@ public final class ServerErrorException extends ClientException {
 
   private final @Nullable String topic;
 
-private ServerErrorException(ErrorCode code, String message, @Nullable String topic) { super(message); this.code = code; this.topic = topic; }
+  private ServerErrorException(ErrorCode code, String message, @Nullable String topic) {
+    super(message);
+    this.code = code;
+    this.topic = topic;
+  }
 
-/** An error about one topic. */
-public static ServerErrorException ofTopic(ErrorCode code, String topic, String message) { return new ServerErrorException(code, message, topic); }
+  /** An error about one topic. */
+  public static ServerErrorException ofTopic(ErrorCode code, String topic, String message) {
+    return new ServerErrorException(code, message, topic);
+  }
 
-/** Whether a failure is one of these errors, or was caused by one. */
-public static boolean isAmong(@Nullable Throwable failure, ErrorCode... codes) {
-return failure instanceof ServerErrorException refused ? List.of(codes).contains(refused.code) : failure != null && isAmong(failure.getCause(), codes);
-}
+  /** Whether a failure is one of these errors, or was caused by one. */
+  public static boolean isAmong(@Nullable Throwable failure, ErrorCode... codes) {
+    return failure instanceof ServerErrorException refused
+        ? List.of(codes).contains(refused.code)
+        : failure != null && isAmong(failure.getCause(), codes);
+  }
 
-/** The topic that the error is about, where that is known. */
-public Optional<String> topic() { return Optional.ofNullable(topic); }
+  /** The topic that the error is about, where that is known. */
+  public Optional<String> topic() {
+    return Optional.ofNullable(topic);
+  }
 
   /** Throws if the code says anything but success. */
   public static void check(short errorCode, @Nullable String message) {

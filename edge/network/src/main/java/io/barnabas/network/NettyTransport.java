@@ -5,6 +5,7 @@ import io.barnabas.environment.ResourceBudget;
 import io.barnabas.environment.ResourceBudget.Share;
 import io.barnabas.environment.Shard;
 import io.barnabas.environment.Transport;
+import io.barnabas.network.tls.TlsCapableTransport;
 import io.barnabas.network.tls.TlsContext;
 import io.barnabas.network.tls.TlsSettings;
 import io.netty.buffer.ByteBufAllocator;
@@ -26,7 +27,7 @@ import java.util.function.Supplier;
  * <p>Every exchange has to be ended, after its connection has closed too: a frame may be in the
  * hands of a disk thread, so only its handler knows when its memory may be used again.
  */
-public final class NettyTransport implements Transport {
+public final class NettyTransport implements TlsCapableTransport {
   private static final long REFRESH_CERTIFICATES_EVERY_MS = 5_000;
 
   /** On each shard. */
@@ -74,6 +75,7 @@ public final class NettyTransport implements Transport {
    *
    * @throws io.barnabas.network.tls.InvalidTlsException if a key or certificate can't be read
    */
+  @Override
   public Transport withTls(Supplier<TlsSettings> settings) {
     TlsContext context = new TlsContext(settings);
     refreshLater(context);

@@ -255,7 +255,7 @@ public final class AdaptedConsumer<K, V> implements Consumer<K, V> {
         consumer
             .commitLater(Conversions.ours(offsets))
             .whenComplete(
-                (_, failure) -> {
+                (ignored, failure) -> {
                   if (callback != null) {
                     callbacks.add(
                         () ->

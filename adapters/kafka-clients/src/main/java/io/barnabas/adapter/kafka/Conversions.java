@@ -81,7 +81,7 @@ final class Conversions {
   static KafkaException exception(Throwable failure) {
     return switch (ClientException.causeOf(failure)) {
       case KafkaException known -> known;
-      case WakeupException _ -> new org.apache.kafka.common.errors.WakeupException();
+      case WakeupException ignored -> new org.apache.kafka.common.errors.WakeupException();
       case ClientException other when other.getCause() instanceof InterruptedException ->
           new InterruptException(other.getMessage());
       case Throwable other -> byCause(other);

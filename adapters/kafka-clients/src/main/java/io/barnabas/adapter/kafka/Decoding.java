@@ -37,7 +37,8 @@ record Decoding<K, V>(Deserializer<K> keys, Deserializer<V> values) {
         var record = kafkas(polled.get(done));
         records
             .computeIfAbsent(
-                new TopicPartition(record.topic(), record.partition()), _ -> new ArrayList<>())
+                new TopicPartition(record.topic(), record.partition()),
+                ignored -> new ArrayList<>())
             .add(record);
       }
     } catch (RecordDeserializationException e) {

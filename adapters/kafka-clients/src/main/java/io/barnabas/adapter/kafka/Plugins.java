@@ -99,7 +99,7 @@ final class Plugins implements AutoCloseable {
     through(
         interceptors,
         call,
-        (one, _) -> {
+        (one, ignored) -> {
           call.accept(one);
           return call;
         });

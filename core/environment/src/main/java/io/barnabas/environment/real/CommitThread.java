@@ -92,7 +92,7 @@ final class CommitThread<E, R> implements CommitLane<E, R>, Runnable {
 
   private static void add(
       Map<Shard, List<Runnable>> completions, Shard caller, Runnable completion) {
-    completions.computeIfAbsent(caller, _ -> new ArrayList<>()).add(completion);
+    completions.computeIfAbsent(caller, ignored -> new ArrayList<>()).add(completion);
   }
 
   private static void handOver(Shard shard, List<Runnable> completions) {

@@ -40,7 +40,7 @@ final class ReadAdvice {
       return;
     }
     try {
-      int _ = (int) madvise.invokeExact(mapped, mapped.byteSize(), WILL_NEED);
+      int ignored = (int) madvise.invokeExact(mapped, mapped.byteSize(), WILL_NEED);
     } catch (Throwable e) {
       throw new IllegalStateException("madvise can't be called", e);
     }

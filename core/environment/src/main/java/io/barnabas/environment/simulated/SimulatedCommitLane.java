@@ -72,7 +72,7 @@ final class SimulatedCommitLane<E, R> implements CommitLane<E, R> {
   }
 
   private void deliver(Waiting<E, R> entry, Runnable completion) {
-    OrderedWay way = results.computeIfAbsent(entry.caller(), _ -> new OrderedWay());
+    OrderedWay way = results.computeIfAbsent(entry.caller(), ignored -> new OrderedWay());
     entry.caller().executeAt(arrivalNs(way), "commit result", completion);
   }
 

@@ -35,7 +35,7 @@ final class SimulatedDisk implements Disk {
 
   @Override
   public Lane coldLane(int key) {
-    return coldLanes.computeIfAbsent(key, _ -> newLane());
+    return coldLanes.computeIfAbsent(key, ignored -> newLane());
   }
 
   @Override
@@ -45,6 +45,6 @@ final class SimulatedDisk implements Disk {
 
   @Override
   public Lane lane(int key) {
-    return lanes.computeIfAbsent(key, _ -> newLane());
+    return lanes.computeIfAbsent(key, ignored -> newLane());
   }
 }

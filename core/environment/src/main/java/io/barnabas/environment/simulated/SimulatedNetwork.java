@@ -49,7 +49,7 @@ public final class SimulatedNetwork {
 
   /** The way from one machine to another, for all connections that processes open between them. */
   public SimulatedLink link(SimulatedVolume from, SimulatedVolume to) {
-    return links.computeIfAbsent(new Way(from, to), _ -> new SimulatedLink());
+    return links.computeIfAbsent(new Way(from, to), ignored -> new SimulatedLink());
   }
 
   private record Way(SimulatedVolume from, SimulatedVolume to) {}

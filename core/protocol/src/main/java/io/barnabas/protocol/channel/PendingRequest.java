@@ -96,7 +96,7 @@ final class PendingRequest<R extends Message> {
    * @throws MalformedMessageException if it is not what was asked for; the memory is still lent
    */
   void complete(short version, LentFrame frame) {
-    ByteBuffer bytes = isCopied ? copy(frame.bytes()) : frame.bytes();
+    ByteBuffer bytes = isCopied && !frame.isOwned() ? copy(frame.bytes()) : frame.bytes();
     R message = answerType.cast(ResponseFrame.read(api, version, bytes));
     if (isCopied) {
       frame.release().run();

@@ -88,7 +88,7 @@ public final class RequestChannel {
     return send(PendingRequest.copied(request, Message.class, deadlines.after(timeoutMs))
             .atMost(highestVersion)
             .unanswered())
-        .thenApply(_ -> null);
+        .thenApply(ignored -> null);
   }
 
   /** As {@link #ask}, for answers with much in them: it is not copied, and is to be given back. */

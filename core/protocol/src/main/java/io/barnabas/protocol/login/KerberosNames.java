@@ -40,7 +40,8 @@ public final class KerberosNames {
    * @throws IllegalArgumentException if one is wrong
    */
   public KerberosNames(String text, String ownRealm) {
-    Rule own = parts -> Optional.of(parts.get(1)).filter(_ -> parts.getFirst().equals(ownRealm));
+    Rule own =
+        parts -> Optional.of(parts.get(1)).filter(ignored -> parts.getFirst().equals(ownRealm));
     rules =
         Arrays.stream(text.split(",", -1))
             .map(String::strip)

@@ -59,7 +59,7 @@ public final class GroupAdmin {
             coordinator.ask(
                 request,
                 DeleteGroupsResponse.class,
-                (_, answer) -> {
+                (ignored, answer) -> {
                   answer
                       .results()
                       .forEach(

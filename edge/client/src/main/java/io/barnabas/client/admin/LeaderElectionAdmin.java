@@ -78,7 +78,9 @@ public final class LeaderElectionAdmin {
   private static List<TopicPartitions> byTopic(Collection<TopicPartition> partitions) {
     Map<String, List<Integer>> topics = new TreeMap<>();
     for (TopicPartition partition : new TreeSet<>(partitions)) {
-      topics.computeIfAbsent(partition.topic(), _ -> new ArrayList<>()).add(partition.partition());
+      topics
+          .computeIfAbsent(partition.topic(), ignored -> new ArrayList<>())
+          .add(partition.partition());
     }
     return topics.entrySet().stream()
         .map(topic -> new TopicPartitions().topic(topic.getKey()).partitions(topic.getValue()))

@@ -117,7 +117,7 @@ public final class ProducerAdmin {
         .askLeaders(
             List.of(partition),
             new Leaders.Question<>(
-                _ -> request,
+                ignored -> request,
                 WriteTxnMarkersResponse.class,
                 answer -> {
                   short error =

@@ -81,7 +81,7 @@ public final class ReassignmentAdmin {
         .forEach(
             (partition, replicas) ->
                 topics
-                    .computeIfAbsent(partition.topic(), _ -> new ArrayList<>())
+                    .computeIfAbsent(partition.topic(), ignored -> new ArrayList<>())
                     .add(
                         new ReassignablePartition()
                             .partitionIndex(partition.partition())

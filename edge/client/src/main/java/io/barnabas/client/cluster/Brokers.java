@@ -82,7 +82,7 @@ public final class Brokers {
   /** Where a broker listens that answers; fails as the first one did if none does. */
   public CompletionStage<BrokerAddress> anyAddress() {
     return askAny(new ApiVersionsRequest(), (short) 0, ApiVersionsResponse.class)
-        .thenApply(_ -> Objects.requireNonNull(lastAnswered));
+        .thenApply(ignored -> Objects.requireNonNull(lastAnswered));
   }
 
   /** Asks one broker; the stage fails with a {@link ClientException}. */

@@ -135,7 +135,7 @@ public final class Coordinator {
                         null);
                   });
       node = known;
-      known.whenComplete((_, failure) -> node = failure == null ? node : null);
+      known.whenComplete((ignored, failure) -> node = failure == null ? node : null);
     }
     return known;
   }

@@ -49,10 +49,10 @@ public final class Leaders {
     this.brokers = brokers;
     this.retries = retries;
     this.directory =
-        _ ->
+        ignored ->
             topics
                 .refresh()
-                .thenApply(_ -> one -> topics.found(one.topic()).leaderOf(one.partition()));
+                .thenApply(ignored2 -> one -> topics.found(one.topic()).leaderOf(one.partition()));
   }
 
   /**
@@ -77,7 +77,7 @@ public final class Leaders {
         ? CompletableFuture.completedStage(survey.outcomes)
         : retries
             .repeat(brokers.config().patienceMs(), survey::attempt)
-            .handle((_, failure) -> survey.result(failure));
+            .handle((ignored, failure) -> survey.result(failure));
   }
 
   private <R extends Message, V> CompletionStage<Map<TopicPartition, Outcome<V>>> ask(
@@ -127,7 +127,8 @@ public final class Leaders {
       Map<Integer, List<TopicPartition>> led = new TreeMap<>();
       for (TopicPartition partition : List.copyOf(open)) {
         try {
-          led.computeIfAbsent(leaders.applyAsInt(partition), _ -> new ArrayList<>()).add(partition);
+          led.computeIfAbsent(leaders.applyAsInt(partition), ignored -> new ArrayList<>())
+              .add(partition);
         } catch (ClientException e) {
           note(partition, new Outcome.Failed<>(e));
         }

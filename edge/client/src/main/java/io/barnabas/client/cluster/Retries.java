@@ -34,7 +34,9 @@ public record Retries(Shard shard, long backoffMs, long maxBackoffMs) {
    */
   public <R> CompletionStage<R> repeat(
       long patienceMs, Supplier<? extends CompletionStage<R>> work) {
-    long deadlineNs = shard.clock().monotonicNs() + Math.min(TimeUnit.MILLISECONDS.toNanos(patienceMs), Long.MAX_VALUE / 4);
+    long deadlineNs =
+        shard.clock().monotonicNs()
+            + Math.min(TimeUnit.MILLISECONDS.toNanos(patienceMs), Long.MAX_VALUE / 4);
     CompletableFuture<R> result = new CompletableFuture<>();
     attempt(work, deadlineNs, 1, result);
     return result;

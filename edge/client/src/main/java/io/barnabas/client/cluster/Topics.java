@@ -1,7 +1,5 @@
 package io.barnabas.client.cluster;
 
-import java.util.Optional;
-import java.util.HashSet;
 import io.barnabas.client.ClientException;
 import io.barnabas.client.ServerErrorException;
 import io.barnabas.client.TopicPartition;
@@ -16,8 +14,10 @@ import io.barnabas.protocol.message.MetadataRequest;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
@@ -38,12 +38,15 @@ public final class Topics {
   private final int maxAgeMs;
   private final Set<String> inUse = new TreeSet<>();
   private volatile Map<String, TopicView> known = Map.of();
-  
-/** Those in use that stay so when they are refused or deleted: somebody waits for their return. */
-private final Set<String> watched = new HashSet<>();
 
-private Map<String, ClientException> refusals = Map.of();
-private volatile @Nullable ClientException lastFailure; private boolean asking;
+  /**
+   * Those in use that stay so when they are refused or deleted: somebody waits for their return.
+   */
+  private final Set<String> watched = new HashSet<>();
+
+  private Map<String, ClientException> refusals = Map.of();
+  private volatile @Nullable ClientException lastFailure;
+  private boolean asking;
   private @Nullable CompletableFuture<Void> next;
   private @Nullable Timer timer;
   private boolean renewing;
@@ -77,43 +80,71 @@ private volatile @Nullable ClientException lastFailure; private boolean asking;
    * ClientException} that says what is wrong with it.
    */
   public CompletionStage<TopicView> topic(String name, long patienceMs) {
-    return topicWith(new TopicPartition(name, -1), patienceMs); }
+    return topicWith(new TopicPartition(name, -1), patienceMs);
+  }
 
-/** As {@link #topic}, and waits until the topic has this partition. */
-public CompletionStage<TopicView> topicWith(TopicPartition partition, long patienceMs) {
-String name = partition.topic();
-TopicView view = known.get(name);
-if (view != null && partition.partition() < view.partitions().size()) { return CompletableFuture.completedStage(view); }
-return retries.repeat(patienceMs, () -> { inUse.add(name); return refresh().thenApply(ignored -> foundWith(partition)); })
-.whenComplete((ignored, unused) -> { if (!watched.contains(name)) { inUse.remove(name); } });
-}
+  /** As {@link #topic}, and waits until the topic has this partition. */
+  public CompletionStage<TopicView> topicWith(TopicPartition partition, long patienceMs) {
+    String name = partition.topic();
+    TopicView view = known.get(name);
+    if (view != null && partition.partition() < view.partitions().size()) {
+      return CompletableFuture.completedStage(view);
+    }
+    return retries
+        .repeat(
+            patienceMs,
+            () -> {
+              inUse.add(name);
+              return refresh().thenApply(ignored -> foundWith(partition));
+            })
+        .whenComplete(
+            (ignored, ignored2) -> {
+              if (!watched.contains(name)) {
+                inUse.remove(name);
+              }
+            });
+  }
 
-private TopicView foundWith(TopicPartition partition) {
-TopicView view = found(partition.topic());
-if (partition.partition() >= view.partitions().size()) {
-throw ServerErrorException.of(ErrorCode.UNKNOWN_TOPIC_OR_PARTITION.code(), "there is no partition " + partition);
-}
-return view;
-}
+  private TopicView foundWith(TopicPartition partition) {
+    TopicView view = found(partition.topic());
+    if (partition.partition() >= view.partitions().size()) {
+      throw ServerErrorException.of(
+          ErrorCode.UNKNOWN_TOPIC_OR_PARTITION.code(), "there is no partition " + partition);
+    }
+    return view;
+  }
 
-/** Keeps these topics up to date; completes after one attempt, whatever came of it. */
-public CompletionStage<Void> watch(Collection<String> names) {
-watched.addAll(names);
-inUse.addAll(names);
-return known.keySet().containsAll(names) ? CompletableFuture.completedStage(null) : refresh().exceptionally(ignored -> { renew(); return null; });
-}
+  /** Keeps these topics up to date; completes after one attempt, whatever came of it. */
+  public CompletionStage<Void> watch(Collection<String> names) {
+    watched.addAll(names);
+    inUse.addAll(names);
+    return known.keySet().containsAll(names)
+        ? CompletableFuture.completedStage(null)
+        : refresh()
+            .exceptionally(
+                ignored -> {
+                  renew();
+                  return null;
+                });
+  }
 
-/** Why waiting for the topic is of no use, null if nothing says so. */
-public @Nullable ClientException refusal(String name) {
-ClientException failure = lastFailure;
-return failure != null && !failure.isRetriable() ? failure : refusals.get(name);
-}
+  /** Why waiting for the topic is of no use, null if nothing says so. */
+  public @Nullable ClientException refusal(String name) {
+    ClientException failure = lastFailure;
+    return failure != null && !failure.isRetriable() ? failure : refusals.get(name);
+  }
 
-/** Why the last metadata request failed, if it did. Any thread. */
-public Optional<ClientException> lastFailure() { return Optional.ofNullable(lastFailure); }
+  /** Why the last metadata request failed, if it did. Any thread. */
+  public Optional<ClientException> lastFailure() {
+    return Optional.ofNullable(lastFailure);
+  }
 
   /** A topic that is known; throws a failure that may pass if it is not. */
-  TopicView found(String name) { ClientException refusal = refusals.get(name); if (refusal != null) { throw refusal; }
+  TopicView found(String name) {
+    ClientException refusal = refusals.get(name);
+    if (refusal != null) {
+      throw refusal;
+    }
     TopicView view = known.get(name);
     if (view == null) {
       throw ServerErrorException.of(
@@ -132,7 +163,9 @@ public Optional<ClientException> lastFailure() { return Optional.ofNullable(last
   /** What is known of a partition, null if nothing is. */
   public @Nullable PartitionView partition(TopicPartition partition) {
     TopicView topic = known.get(partition.topic());
-    return topic == null || partition.partition() < 0 || partition.partition() >= topic.partitions().size()
+    return topic == null
+            || partition.partition() < 0
+            || partition.partition() >= topic.partitions().size()
         ? null
         : topic.partitions().get(partition.partition());
   }
@@ -157,7 +190,10 @@ public Optional<ClientException> lastFailure() { return Optional.ofNullable(last
   }
 
   /** Asks now; whoever asks meanwhile shares the next answer. */
-  public CompletionStage<Void> refresh() { if (closed) { return CompletableFuture.failedStage(new ClientException("the client has been closed")); }
+  public CompletionStage<Void> refresh() {
+    if (closed) {
+      return CompletableFuture.failedStage(new ClientException("the client has been closed"));
+    }
     if (asking) {
       next = next == null ? new CompletableFuture<>() : next;
       return next;
@@ -172,12 +208,14 @@ public Optional<ClientException> lastFailure() { return Optional.ofNullable(last
         .describe(request)
         .thenAccept(this::learn)
         .whenComplete(
-            (ignored, failure) -> {
-              lastFailure = failure == null ? null : ClientException.of(failure); onNews.run(); asking = false;
+            (ignored2, failure) -> {
+              lastFailure = failure == null ? null : ClientException.of(failure);
+              onNews.run();
+              asking = false;
               CompletableFuture<Void> waiting = next;
               next = null;
               if (waiting != null) {
-                CompletableFuture<Void> unused = ask(waiting);
+                CompletableFuture<Void> ignored = ask(waiting);
               }
               if (failure == null) {
                 done.complete(null);
@@ -199,10 +237,19 @@ public Optional<ClientException> lastFailure() { return Optional.ofNullable(last
       }
     }
     known = Map.copyOf(topics);
-    refusals = refused; watched.addAll(topics.keySet()); inUse.addAll(topics.keySet()); if (!closed) { renewWhenOld(); }
+    refusals = refused;
+    watched.addAll(topics.keySet());
+    inUse.addAll(topics.keySet());
+    if (!closed) {
+      renewWhenOld();
+    }
   }
 
-  private static ServerErrorException refusalOf(TopicView topic) { return ServerErrorException.ofTopic(topic.error(), topic.name(), "topic '%s': %s".formatted(topic.name(), topic.error().message()));
+  private static ServerErrorException refusalOf(TopicView topic) {
+    return ServerErrorException.ofTopic(
+        topic.error(),
+        topic.name(),
+        "topic '%s': %s".formatted(topic.name(), topic.error().message()));
   }
 
   /** A broker that is behind must not bring back a leader that has been replaced (KIP-320). */

@@ -1,79 +1,124 @@
 package io.barnabas.client.consume;
 
-import java.util.concurrent.CompletionException;
-import io.barnabas.client.network.ClientLoop;
-import java.util.concurrent.CompletionStage;
-import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.OptionalLong;
 import io.barnabas.client.ClientException;
-import java.util.function.Supplier;
-import java.util.concurrent.TimeUnit;
+import io.barnabas.client.network.ClientLoop;
 import java.time.Duration;
-import org.jspecify.annotations.Nullable;
+import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
 /**
- * Has a consumer's thread wait for the client's. Within a limit, a wait ends at a deadline or a wake-up. For that thread, but for the wake-up.
+ * Has a consumer's thread wait for the client's. Within a limit, a wait ends at a deadline or a
+ * wake-up. For that thread, but for the wake-up.
  *
  * <p>Internal: applications have no use for it.
  */
 public final class BlockingCalls {
-private final ClientLoop loop;
-private final AtomicBoolean isWoken = new AtomicBoolean();
-private volatile @Nullable CompletableFuture<?> wakeable;
-private OptionalLong deadlineNs = OptionalLong.empty();
-private OptionalLong closedByNs = OptionalLong.empty();
+  private final ClientLoop loop;
+  private final AtomicBoolean isWoken = new AtomicBoolean();
+  private volatile @Nullable CompletableFuture<?> wakeable;
+  private OptionalLong deadlineNs = OptionalLong.empty();
+  private OptionalLong closedByNs = OptionalLong.empty();
 
-BlockingCalls(ClientLoop loop) { this.loop = loop; }
+  BlockingCalls(ClientLoop loop) {
+    this.loop = loop;
+  }
 
-/** Makes calls to the consumer that together wait at most so long, and heed a wake-up. */
-public <R> R within(Duration timeout, Supplier<R> calls) {
-OptionalLong outer = deadlineNs;
-deadlineNs = OptionalLong.of(after(timeout));
-try { return calls.get(); } finally { deadlineNs = outer; }
-}
+  /** Makes calls to the consumer that together wait at most so long, and heed a wake-up. */
+  public <R> R within(Duration timeout, Supplier<R> calls) {
+    OptionalLong outer = deadlineNs;
+    deadlineNs = OptionalLong.of(after(timeout));
+    try {
+      return calls.get();
+    } finally {
+      deadlineNs = outer;
+    }
+  }
 
-/** Has the client's thread do some work, and waits for the result. */
-public <R> R call(Supplier<? extends CompletionStage<R>> work) {
-loop.requireOtherThread();
-CompletableFuture<R> result = loop.begin(work);
-if (closedByNs.isPresent()) {
-return ClientLoop.await(result, msUntil(closedByNs.getAsLong()), () -> "the group did not respond before the consumer was closed");
-}
-return deadlineNs.isPresent() ? awaitWakeably(result, msUntil(deadlineNs.getAsLong())) : ClientLoop.await(result);
-}
+  /** Has the client's thread do some work, and waits for the result. */
+  public <R> R call(Supplier<? extends CompletionStage<R>> work) {
+    loop.requireOtherThread();
+    CompletableFuture<R> result = loop.begin(work);
+    if (closedByNs.isPresent()) {
+      return ClientLoop.await(
+          result,
+          msUntil(closedByNs.getAsLong()),
+          () -> "the group did not respond before the consumer was closed");
+    }
+    return deadlineNs.isPresent()
+        ? awaitWakeably(result, msUntil(deadlineNs.getAsLong()))
+        : ClientLoop.await(result);
+  }
 
-private <R> R awaitWakeably(CompletableFuture<R> result, long timeoutMs) {
-wakeable = result;
-try {
-throwIfWoken();
-return ClientLoop.await(result, timeoutMs, () -> "the cluster did not complete the call within " + timeoutMs + " ms");
-} catch (WakeupException e) { isWoken.set(false); throw e; } finally { wakeable = null; }
-}
+  private <R> R awaitWakeably(CompletableFuture<R> result, long timeoutMs) {
+    wakeable = result;
+    try {
+      throwIfWoken();
+      return ClientLoop.await(
+          result,
+          timeoutMs,
+          () -> "the cluster did not complete the call within " + timeoutMs + " ms");
+    } catch (WakeupException e) {
+      isWoken.set(false);
+      throw e;
+    } finally {
+      wakeable = null;
+    }
+  }
 
-/** The reader's next step. An interrupt ends the wait, but a step that is on its way is kept. */
-Step nextStep(Reader reader, long endNs) {
-loop.requireOtherThread();
-CompletableFuture<Step> step = loop.begin(() -> isWoken.get() ? CompletableFuture.completedStage(new Step.Woken()) : reader.poll(msUntil(endNs)));
-if (!ClientLoop.awaitEnd(step, Long.MAX_VALUE)) { loop.tell(reader::wakeUp); }
-try { return step.join(); } catch (CompletionException e) { throw ClientException.of(e); }
-}
+  /** The reader's next step. An interrupt ends the wait, but a step that is on its way is kept. */
+  Step nextStep(Reader reader, long endNs) {
+    loop.requireOtherThread();
+    CompletableFuture<Step> step =
+        loop.begin(
+            () ->
+                isWoken.get()
+                    ? CompletableFuture.completedStage(new Step.Woken())
+                    : reader.poll(msUntil(endNs)));
+    if (!ClientLoop.awaitEnd(step, Long.MAX_VALUE)) {
+      loop.tell(reader::wakeUp);
+    }
+    try {
+      return step.join();
+    } catch (CompletionException e) {
+      throw ClientException.of(e);
+    }
+  }
 
-void wakeUp() {
-isWoken.set(true);
-CompletableFuture<?> waiting = wakeable;
-if (waiting != null) { waiting.completeExceptionally(new WakeupException()); }
-}
+  void wakeUp() {
+    isWoken.set(true);
+    CompletableFuture<?> waiting = wakeable;
+    if (waiting != null) {
+      waiting.completeExceptionally(new WakeupException());
+    }
+  }
 
-void throwIfWoken() {
-if (isWoken.getAndSet(false)) { throw new WakeupException(); }
-if (Thread.currentThread().isInterrupted()) { throw new ClientException("interrupted", new InterruptedException()); }
-}
+  void throwIfWoken() {
+    if (isWoken.getAndSet(false)) {
+      throw new WakeupException();
+    }
+    if (Thread.currentThread().isInterrupted()) {
+      throw new ClientException("interrupted", new InterruptedException());
+    }
+  }
 
-/** From now on all waits end by this time, and none earlier. */
-void closeBy(long timeNs) { closedByNs = OptionalLong.of(timeNs); }
+  /** From now on all waits end by this time, and none earlier. */
+  void closeBy(long timeNs) {
+    closedByNs = OptionalLong.of(timeNs);
+  }
 
-/** People write "for ever" as more than nanoseconds can count. */
-static long after(Duration time) { return System.nanoTime() + Math.clamp(TimeUnit.NANOSECONDS.convert(time), 0, Long.MAX_VALUE / 4); }
+  /** People write "for ever" as more than nanoseconds can count. */
+  static long after(Duration time) {
+    return System.nanoTime()
+        + Math.clamp(TimeUnit.NANOSECONDS.convert(time), 0, Long.MAX_VALUE / 4);
+  }
 
-static long msUntil(long timeNs) { return Math.max(0, Math.ceilDiv(timeNs - System.nanoTime(), 1_000_000)); }
+  static long msUntil(long timeNs) {
+    return Math.max(0, Math.ceilDiv(timeNs - System.nanoTime(), 1_000_000));
+  }
 }

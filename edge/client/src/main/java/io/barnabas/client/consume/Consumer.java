@@ -1,22 +1,17 @@
 package io.barnabas.client.consume;
 
-import io.barnabas.client.group.assignor.Assignor;
-import java.util.OptionalLong;
-import java.util.function.Function;
-import org.slf4j.LoggerFactory;
-import java.util.Objects;
-import io.barnabas.client.group.GroupMember;
-import io.barnabas.client.consume.Place.Origin;
 import io.barnabas.client.ClientException;
 import io.barnabas.client.ClientProperties;
 import io.barnabas.client.Cluster;
 import io.barnabas.client.Deserializer;
 import io.barnabas.client.TopicPartition;
-import io.barnabas.client.cluster.Topics;
+import io.barnabas.client.consume.Place.Origin;
 import io.barnabas.client.group.CommittedOffset;
 import io.barnabas.client.group.Committer;
 import io.barnabas.client.group.GroupConfig;
+import io.barnabas.client.group.GroupMember;
 import io.barnabas.client.group.Subscription;
+import io.barnabas.client.group.assignor.Assignor;
 import io.barnabas.client.network.ClientLoop;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -24,16 +19,19 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.LoggerFactory;
 
 /**
  * Reads records. For one thread; what has to go on while that thread is busy goes on.
@@ -56,22 +54,30 @@ public final class Consumer<K, V> implements AutoCloseable {
   private final ClientLoop loop;
 
   private final @Nullable GroupConfig group;
-  private final Reader reader; private final BlockingCalls calls; private final Runnable deregister;
+  private final Reader reader;
+  private final BlockingCalls calls;
+  private final Runnable deregister;
+  private final AutoCommitSchedule autoCommit;
   private final FetchedRecords<K, V> fetched;
   private final Progress progress = new Progress();
   private final Set<TopicPartition> assignment = new TreeSet<>();
   private final Set<TopicPartition> paused = new TreeSet<>();
   private final List<ConsumerInterceptor<K, V>> interceptors = new CopyOnWriteArrayList<>();
   private RebalanceListener listener = new RebalanceListener() {};
-  
-  private long lastCommitNs = System.nanoTime();
+
   private boolean isClosed;
-  
-private Consumer(ConsumerParts parts, Deserializer<? extends K> keys, Deserializer<? extends V> values) {
-this.loop = parts.cluster().loop(); this.group = parts.group(); this.reader = parts.reader();
-this.calls = new BlockingCalls(loop);
-this.fetched = new FetchedRecords<>(parts.config(), keys, values, progress);
-this.deregister = parts.cluster().beforeClose(() -> leave(GroupMember::leave, LEAVE_WITH_CLIENT_MS)); }
+
+  private Consumer(
+      ConsumerParts parts, Deserializer<? extends K> keys, Deserializer<? extends V> values) {
+    this.loop = parts.cluster().loop();
+    this.group = parts.group();
+    this.reader = parts.reader();
+    this.autoCommit = new AutoCommitSchedule(group);
+    this.calls = new BlockingCalls(loop);
+    this.fetched = new FetchedRecords<>(parts.config(), keys, values, progress);
+    this.deregister =
+        parts.cluster().beforeClose(() -> leave(GroupMember::leave, LEAVE_WITH_CLIENT_MS));
+  }
 
   /**
    * Opens a consumer.
@@ -83,18 +89,27 @@ this.deregister = parts.cluster().beforeClose(() -> leave(GroupMember::leave, LE
       ClientProperties settings,
       Deserializer<? extends K> keys,
       Deserializer<? extends V> values) {
-    return new Consumer<>(ConsumerParts.of(cluster, settings), keys, values); }
+    return new Consumer<>(ConsumerParts.of(cluster, settings), keys, values);
+  }
 
-/**
- * Opens a consumer that has Kafka's poll interval, and looks positions up only when it needs them.
- *
- * @param assignors empty for those that the settings name
- */
-public static Consumer<byte[], byte[]> openLikeKafka(Cluster cluster, ClientProperties settings, List<Assignor> assignors) {
-return new Consumer<>(ConsumerParts.of(cluster, settings, Reader.Mode.KAFKA, assignors), Deserializer.bytes(), Deserializer.bytes()); }
+  /**
+   * Opens a consumer that has Kafka's poll interval, and looks positions up only when it needs
+   * them.
+   *
+   * @param assignors empty for those that the settings name
+   */
+  public static Consumer<byte[], byte[]> openLikeKafka(
+      Cluster cluster, ClientProperties settings, List<Assignor> assignors) {
+    return new Consumer<>(
+        ConsumerParts.of(cluster, settings, Reader.Mode.KAFKA, assignors),
+        Deserializer.bytes(),
+        Deserializer.bytes());
+  }
 
-/** Limits how long this consumer's calls wait. */
-public BlockingCalls calls() { return calls; }
+  /** Limits how long this consumer's calls wait. */
+  public BlockingCalls calls() {
+    return calls;
+  }
 
   /** Has somebody see what this consumer reads and commits, after those who do already. */
   public Consumer<K, V> intercepted(ConsumerInterceptor<K, V> interceptor) {
@@ -144,7 +159,9 @@ public BlockingCalls calls() { return calls; }
   public void assign(Map<TopicPartition, StartPosition> places) {
     take(Set.of());
     take(places.keySet());
-    Set<TopicPartition> wanted = assignment(); loop.tell(() -> reader.assignUnread(wanted)); lookUp(forget(places));
+    Set<TopicPartition> wanted = assignment();
+    loop.tell(() -> reader.assignUnread(wanted));
+    lookUp(forget(places));
   }
 
   /**
@@ -168,10 +185,17 @@ public BlockingCalls calls() { return calls; }
 
   /** Reads nothing more, and leaves the group. What was read is committed before, as in close. */
   public void unsubscribe() {
-    try { giveUp(assignment(), false); } finally { calls.call(() -> reader.leave(GroupMember::leave)); } }
+    try {
+      giveUp(assignment(), false);
+    } finally {
+      calls.call(() -> reader.leave(GroupMember::leave));
+    }
+  }
 
-/** Has the group share out its partitions again. */
-public void rebalance() { loop.tell(reader::rebalance); }
+  /** Has the group share out its partitions again. */
+  public void rebalance() {
+    loop.tell(reader::rebalance);
+  }
 
   /** The partitions that this consumer reads at the moment. */
   public Set<TopicPartition> assignment() {
@@ -191,7 +215,8 @@ public void rebalance() { loop.tell(reader::rebalance); }
     long endNs = BlockingCalls.after(timeout);
     reader.polled();
     commitIfDue();
-    while (true) { calls.throwIfWoken();
+    while (true) {
+      calls.throwIfWoken();
       List<ConsumerRecord<K, V>> records = new ArrayList<>();
       if (!reader.hasNews() && fetched.take(records, paused)) {
         for (ConsumerInterceptor<K, V> interceptor : interceptors) {
@@ -205,8 +230,6 @@ public void rebalance() { loop.tell(reader::rebalance); }
       }
     }
   }
-
-  
 
   /** Does what a step says; false if the time is over. */
   private boolean goOn(Step step) {
@@ -234,10 +257,16 @@ public void rebalance() { loop.tell(reader::rebalance); }
   }
 
   /** Records from before a reset that are still to be polled come first. */
-private void started(TopicPartition partition, CommittedOffset position) {
-if (assignment.contains(partition) && !fetched.has(partition)) { progress.reached(partition, position); } }
+  private void started(TopicPartition partition, CommittedOffset position) {
+    if (assignment.contains(partition) && !fetched.has(partition)) {
+      progress.reached(partition, position);
+    }
+  }
 
-private void giveUp(Set<TopicPartition> partitions, boolean isLost) { if (partitions.isEmpty()) { return; }
+  private void giveUp(Set<TopicPartition> partitions, boolean isLost) {
+    if (partitions.isEmpty()) {
+      return;
+    }
     fetched.drop(partitions::contains);
     try {
       if (isLost) {
@@ -253,29 +282,19 @@ private void giveUp(Set<TopicPartition> partitions, boolean isLost) { if (partit
     }
   }
 
-  private boolean isCommittedAutomatically() {
-    return commitIntervalMs() != Integer.MAX_VALUE;
-  }
-
-  private int commitIntervalMs() {
-    return group != null && group.autoCommit().enabled()
-        ? group.autoCommit().intervalMs()
-        : Integer.MAX_VALUE;
-  }
-
   private void commitIfDue() {
-    long sinceMs = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - lastCommitNs);
-    if (sinceMs >= commitIntervalMs() && !progress.isCommitting()) {
-      CompletableFuture<Void> unused = commitLater(progress.uncommitted());
-      lastCommitNs = System.nanoTime();
+    if (!progress.isCommitting() && autoCommit.tick()) {
+      var ignored = commitLater(progress.uncommitted());
     }
   }
 
   /** What is not committed is read again: by this member later, or by the next one. */
   private void commitIfPossible() {
-    if (isCommittedAutomatically()) {
-      try { commit(progress.uncommitted()); } catch (ClientException e) { LoggerFactory.getLogger(Consumer.class).warn("Auto-commit failed: {}", e.getMessage());
-        lastCommitNs = System.nanoTime();
+    if (autoCommit.isEnabled()) {
+      try {
+        commit(progress.uncommitted());
+      } catch (ClientException e) {
+        LoggerFactory.getLogger(Consumer.class).warn("Auto-commit failed: {}", e.getMessage());
       }
     }
   }
@@ -291,10 +310,21 @@ private void giveUp(Set<TopicPartition> partitions, boolean isLost) { if (partit
 
   /** Commits these offsets, each that of the next record to read. */
   public void commit(Map<TopicPartition, CommittedOffset> offsets) {
-    calls.call(committing(Map.copyOf(offsets))); progress.committed(offsets); }
+    calls.call(committing(Map.copyOf(offsets)));
+    progress.committed(offsets);
+  }
 
-private Supplier<CompletionStage<Void>> committing(Map<TopicPartition, CommittedOffset> offsets) {
-return () -> reader.commit(offsets).thenRun(() -> { if (!offsets.isEmpty()) { interceptors.forEach(one -> one.onCommit(offsets)); } }); }
+  private Supplier<CompletionStage<Void>> committing(Map<TopicPartition, CommittedOffset> offsets) {
+    return () ->
+        reader
+            .commit(offsets)
+            .thenRun(
+                () -> {
+                  if (!offsets.isEmpty()) {
+                    interceptors.forEach(one -> one.onCommit(offsets));
+                  }
+                });
+  }
 
   /** As {@link #commit()}, and does not wait: the result tells when it is durable. */
   public CompletableFuture<Void> commitLater() {
@@ -303,7 +333,8 @@ return () -> reader.commit(offsets).thenRun(() -> { if (!offsets.isEmpty()) { in
 
   /** As {@link #commit(Map)}, and does not wait. */
   public CompletableFuture<Void> commitLater(Map<TopicPartition, CommittedOffset> offsets) {
-    CompletableFuture<Void> result = loop.begin(committing(Map.copyOf(offsets))); progress.committing(Map.copyOf(offsets), result);
+    CompletableFuture<Void> result = loop.begin(committing(Map.copyOf(offsets)));
+    progress.committing(Map.copyOf(offsets), result);
     return result;
   }
 
@@ -314,30 +345,39 @@ return () -> reader.commit(offsets).thenRun(() -> { if (!offsets.isEmpty()) { in
 
   /** Goes on at another place: an offset, a time, the start or the end. */
   public void seek(Collection<TopicPartition> partitions, StartPosition place) {
-    lookUp(forget(each(partitions, place))); }
+    lookUp(forget(each(partitions, place)));
+  }
 
-/** The same without waiting: the place is looked up by the next poll or {@link #position}. */
-public void seekLater(Collection<TopicPartition> partitions, StartPosition place) {
-forget(each(partitions, place));
-if (place instanceof StartPosition.AtOffset(long offset)) { partitions.forEach(partition -> progress.reached(partition, CommittedOffset.at(offset))); }
-}
+  /** The same without waiting: the place is looked up by the next poll or {@link #position}. */
+  public void seekLater(Collection<TopicPartition> partitions, StartPosition place) {
+    forget(each(partitions, place));
+    if (place instanceof StartPosition.AtOffset(long offset)) {
+      partitions.forEach(partition -> progress.reached(partition, CommittedOffset.at(offset)));
+    }
+  }
 
-private Map<TopicPartition, Origin> forget(Map<TopicPartition, StartPosition> places) {
-requireAssigned(places.keySet());
-fetched.drop(places::containsKey);
-progress.forget(places.keySet());
-Map<TopicPartition, Origin> origins = new HashMap<>();
-places.forEach((partition, place) -> origins.put(partition, new Origin.Sought(place)));
-loop.tell(() -> origins.forEach(reader.positions()::forget));
-return origins;
-}
+  private Map<TopicPartition, Origin> forget(Map<TopicPartition, StartPosition> places) {
+    requireAssigned(places.keySet());
+    fetched.drop(places::containsKey);
+    progress.forget(places.keySet());
+    Map<TopicPartition, Origin> origins = new HashMap<>();
+    places.forEach((partition, place) -> origins.put(partition, new Origin.Sought(place)));
+    loop.tell(() -> origins.forEach(reader.positions()::forget));
+    return origins;
+  }
 
-private void lookUp(Map<TopicPartition, Origin> origins) { calls.call(() -> reader.positions().of(origins)).forEach(progress::reached); }
+  private void lookUp(Map<TopicPartition, Origin> origins) {
+    calls.call(() -> reader.positions().of(origins)).forEach(progress::reached);
+  }
 
-private void requireAssigned(Collection<TopicPartition> partitions) {
-for (TopicPartition partition : partitions) { if (!assignment.contains(partition)) {
-throw new ClientException(ClientException.Kind.ILLEGAL_STATE, partition + " is not assigned to this consumer"); } }
-}
+  private void requireAssigned(Collection<TopicPartition> partitions) {
+    for (TopicPartition partition : partitions) {
+      if (!assignment.contains(partition)) {
+        throw new ClientException(
+            ClientException.Kind.ILLEGAL_STATE, partition + " is not assigned to this consumer");
+      }
+    }
+  }
 
   /** Goes on at an offset. */
   public void seek(TopicPartition partition, long offset) {
@@ -354,18 +394,26 @@ throw new ClientException(ClientException.Kind.ILLEGAL_STATE, partition + " is n
   /** The offset of the next record that {@link #poll} gives of the partition. */
   public long position(TopicPartition partition) {
     requireAssigned(Set.of(partition));
-if (progress.position(partition) == null) { lookUp(Map.of(partition, new Origin.Committed())); }
-return Objects.requireNonNull(progress.position(partition)).offset(); }
+    if (progress.position(partition) == null) {
+      lookUp(Map.of(partition, new Origin.Committed()));
+    }
+    return Objects.requireNonNull(progress.position(partition)).offset();
+  }
 
-/** The positions that are known without asking: what {@link #commit()} commits. */
-public Map<TopicPartition, CommittedOffset> positions() { return progress.positions(); }
+  /** The positions that are known without asking: what {@link #commit()} commits. */
+  public Map<TopicPartition, CommittedOffset> positions() {
+    return progress.positions();
+  }
 
-/** How many offsets were left to read at the last fetch; empty before the first. */
-public OptionalLong lag(TopicPartition partition) {
-requireAssigned(Set.of(partition));
-CommittedOffset position = progress.position(partition);
-Long end = reader.endOffset(partition);
-return position == null || end == null ? OptionalLong.empty() : OptionalLong.of(Math.max(0, end - position.offset())); }
+  /** How many offsets were left to read at the last fetch; empty before the first. */
+  public OptionalLong lag(TopicPartition partition) {
+    requireAssigned(Set.of(partition));
+    CommittedOffset position = progress.position(partition);
+    Long end = reader.endOffset(partition);
+    return position == null || end == null
+        ? OptionalLong.empty()
+        : OptionalLong.of(Math.max(0, end - position.offset()));
+  }
 
   /** The offsets at a place, as the end of each partition; changes nothing. */
   public Map<TopicPartition, Long> offsets(
@@ -386,16 +434,19 @@ return position == null || end == null ? OptionalLong.empty() : OptionalLong.of(
 
   /** Reads nothing of these until {@link #resume}, and stays in the group. */
   public void pause(Collection<TopicPartition> partitions) {
-    pause(Set.copyOf(partitions), true); paused.addAll(partitions);
+    pause(Set.copyOf(partitions), true);
+    paused.addAll(partitions);
   }
 
   /** Reads these again. */
   public void resume(Collection<TopicPartition> partitions) {
-    pause(Set.copyOf(partitions), false); paused.removeAll(partitions);
+    pause(Set.copyOf(partitions), false);
+    paused.removeAll(partitions);
   }
 
   private void pause(Collection<TopicPartition> partitions, boolean isPaused) {
-    requireAssigned(partitions); loop.tell(() -> reader.pause(partitions, isPaused));
+    requireAssigned(partitions);
+    loop.tell(() -> reader.pause(partitions, isPaused));
   }
 
   /**
@@ -403,7 +454,8 @@ return position == null || end == null ? OptionalLong.empty() : OptionalLong.of(
    * next one. Any thread.
    */
   public void wakeUp() {
-    calls.wakeUp(); loop.tell(reader::wakeUp);
+    calls.wakeUp();
+    loop.tell(reader::wakeUp);
   }
 
   /** Commits, if that is to be done automatically, and leaves the group. */
@@ -414,18 +466,29 @@ return position == null || end == null ? OptionalLong.empty() : OptionalLong.of(
 
   /** The same, and waits at most so long for the group to hear of it. */
   public void close(Duration deadline) {
-    close(deadline, GroupMember::leave); }
+    close(deadline, GroupMember::leave);
+  }
 
-/** The same, and says whether the group keeps this member's partitions until its session ends. */
-public void close(Duration deadline, boolean keepsPartitions) { close(deadline, member -> member.leave(keepsPartitions)); }
+  /** The same, and says whether the group keeps this member's partitions until its session ends. */
+  public void close(Duration deadline, boolean keepsPartitions) {
+    close(deadline, member -> member.leave(keepsPartitions));
+  }
 
-private void close(Duration deadline, Function<GroupMember, CompletionStage<Void>> how) {
-if (!isClosed) {
-isClosed = true;
-long endNs = BlockingCalls.after(deadline);
-calls.closeBy(endNs);
-try { giveUp(assignment(), false); } finally { deregister.run(); leave(how, BlockingCalls.msUntil(endNs)); }
-} }
+  private void close(Duration deadline, Function<GroupMember, CompletionStage<Void>> how) {
+    if (!isClosed) {
+      isClosed = true;
+      long endNs = BlockingCalls.after(deadline);
+      calls.closeBy(endNs);
+      try {
+        giveUp(assignment(), false);
+      } finally {
+        deregister.run();
+        leave(how, BlockingCalls.msUntil(endNs));
+      }
+    }
+  }
 
-private void leave(Function<GroupMember, CompletionStage<Void>> how, long timeoutMs) { ClientLoop.awaitEnd(loop.begin(() -> reader.close(how)), timeoutMs); }
+  private void leave(Function<GroupMember, CompletionStage<Void>> how, long timeoutMs) {
+    ClientLoop.awaitEnd(loop.begin(() -> reader.close(how)), timeoutMs);
+  }
 }

@@ -30,10 +30,14 @@ public record ConsumerConfig(
    * @param minBytes how much a broker waits for
    * @param maxBytes what one answer should not exceed
    * @param maxPartitionBytes what one partition's part of an answer should not exceed
- * @param rack where the consumer is, so that a replica nearby may serve it; empty for nowhere
- */
-public record Fetching(int maxWaitMs, int minBytes, int maxBytes, int maxPartitionBytes, String rack) {
-public Fetching(int maxWaitMs, int minBytes, int maxBytes, int maxPartitionBytes) { this(maxWaitMs, minBytes, maxBytes, maxPartitionBytes, ""); } }
+   * @param rack where the consumer is, so that a replica nearby may serve it; empty for nowhere
+   */
+  public record Fetching(
+      int maxWaitMs, int minBytes, int maxBytes, int maxPartitionBytes, String rack) {
+    public Fetching(int maxWaitMs, int minBytes, int maxBytes, int maxPartitionBytes) {
+      this(maxWaitMs, minBytes, maxBytes, maxPartitionBytes, "");
+    }
+  }
 
   /**
    * From properties with Kafka's names.
@@ -46,7 +50,8 @@ public Fetching(int maxWaitMs, int minBytes, int maxBytes, int maxPartitionBytes
             properties.number("fetch.max.wait.ms", 500),
             properties.number("fetch.min.bytes", 1),
             properties.number("fetch.max.bytes", 50 << 20),
-            properties.number("max.partition.fetch.bytes", 1 << 20), properties.text("client.rack", "")),
+            properties.number("max.partition.fetch.bytes", 1 << 20),
+            properties.text("client.rack", "")),
         isReadCommitted(properties.text("isolation.level", "read_uncommitted")),
         ResetPolicy.parse(properties.text("auto.offset.reset", "latest")),
         Math.max(1, properties.number("max.poll.records", 500)),

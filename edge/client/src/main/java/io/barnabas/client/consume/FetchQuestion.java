@@ -52,7 +52,8 @@ final class FetchQuestion {
       asked.put(place.partition(), new Asked(place, place.jumps()));
       byTopic
           .computeIfAbsent(
-              name, ignored -> new FetchTopic().topic(name).topicId(id).partitions(new ArrayList<>()))
+              name,
+              ignored -> new FetchTopic().topic(name).topicId(id).partitions(new ArrayList<>()))
           .partitions()
           .add(partition(place, topics, config));
     }
@@ -60,7 +61,8 @@ final class FetchQuestion {
     FetchRequest request =
         new FetchRequest()
             .maxWaitMs(fetching.maxWaitMs())
-            .minBytes(fetching.minBytes()).rackId(fetching.rack())
+            .minBytes(fetching.minBytes())
+            .rackId(fetching.rack())
             .maxBytes(fetching.maxBytes())
             .isolationLevel((byte) (config.readCommitted() ? 1 : 0))
             .topics(List.copyOf(byTopic.values()));

@@ -36,9 +36,11 @@ final class FetchedRecords<K, V> {
     fetched.add(new ChunkReader<>(chunk, keys, values, config.readCommitted()));
   }
 
-  boolean has(TopicPartition partition) { return fetched.stream().anyMatch(one -> one.chunk().partition().equals(partition)); }
+  boolean has(TopicPartition partition) {
+    return fetched.stream().anyMatch(one -> one.chunk().partition().equals(partition));
+  }
 
-void drop(Predicate<TopicPartition> isUnwanted) {
+  void drop(Predicate<TopicPartition> isUnwanted) {
     fetched.removeIf(one -> isUnwanted.test(one.chunk().partition()));
   }
 

@@ -1,8 +1,5 @@
 package io.barnabas.client.consume;
 
-import java.util.concurrent.ConcurrentHashMap;
-import org.jspecify.annotations.Nullable;
-import io.barnabas.record.InvalidBatchException;
 import io.barnabas.client.ClientException;
 import io.barnabas.client.ServerErrorException;
 import io.barnabas.client.TopicPartition;
@@ -12,10 +9,10 @@ import io.barnabas.client.cluster.Topics;
 import io.barnabas.client.network.Connections;
 import io.barnabas.environment.Outbound;
 import io.barnabas.environment.Shard;
-import io.barnabas.environment.Timers.Timer;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.message.FetchResponse;
 import io.barnabas.protocol.message.FetchResponse.PartitionData;
+import io.barnabas.record.InvalidBatchException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -28,7 +25,9 @@ import java.util.Objects;
 import java.util.Queue;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Fetches ahead: from each leader all its partitions with one request, and the next one when the
@@ -48,7 +47,8 @@ final class Fetcher {
   private final Set<Integer> busy = new HashSet<>();
   private final Queue<Fetched> ready = new ArrayDeque<>();
   private final Map<Integer, Integer> questions = new HashMap<>();
-  private final Map<TopicPartition, Long> endOffsets = new ConcurrentHashMap<>(); private boolean isClosed;
+  private final Map<TopicPartition, Long> endOffsets = new ConcurrentHashMap<>();
+  private boolean isClosed;
 
   /** What has come from one leader. */
   private record Fetched(int leader, List<Arrival> arrivals) {}
@@ -99,10 +99,14 @@ final class Fetcher {
 
   /** Reads these no more; what was fetched of them is dropped. */
   void remove(Collection<TopicPartition> partitions) {
-    partitions.forEach(places::remove); partitions.forEach(endOffsets::remove); }
+    partitions.forEach(places::remove);
+    partitions.forEach(endOffsets::remove);
+  }
 
-/** How far the partition could be read at the last fetch, null before the first. Any thread. */
-@Nullable Long endOffset(TopicPartition partition) { return endOffsets.get(partition); }
+  /** How far the partition could be read at the last fetch, null before the first. Any thread. */
+  @Nullable Long endOffset(TopicPartition partition) {
+    return endOffsets.get(partition);
+  }
 
   /** Takes what one leader has sent, without what is no longer wanted; the next is asked for. */
   List<Chunk> take() {
@@ -129,9 +133,10 @@ final class Fetcher {
     }
     Map<Integer, List<Place>> byLeader = new HashMap<>();
     long nowNs = shard.clock().monotonicNs();
-for (Place place : places.values()) {
-int leader = place.source(topics.leaderOf(place.partition()), nowNs);
-if (place.isFetchable() && leader < 0) { topics.renew();
+    for (Place place : places.values()) {
+      int leader = place.source(topics.leaderOf(place.partition()), nowNs);
+      if (place.isFetchable() && leader < 0) {
+        topics.renew();
       } else if (place.isFetchable() && !busy.contains(leader)) {
         byLeader.computeIfAbsent(leader, ignored -> new ArrayList<>()).add(place);
       }
@@ -153,10 +158,13 @@ if (place.isFetchable() && leader < 0) { topics.renew();
               (response, failure) -> {
                 if (failure == null) {
                   onAnswer(leader, question, response, askedNs);
-                } else { wanted.forEach(Place::preferLeader); onFailure(leader, ClientException.of(failure));
+                } else {
+                  wanted.forEach(Place::preferLeader);
+                  onFailure(leader, ClientException.of(failure));
                 }
               });
-    } catch (ServerErrorException e) { wanted.forEach(Place::preferLeader);
+    } catch (ServerErrorException e) {
+      wanted.forEach(Place::preferLeader);
       onFailure(leader, e);
     }
   }
@@ -196,8 +204,13 @@ if (place.isFetchable() && leader < 0) { topics.renew();
           read(part.place(), part.data(), arrivals);
         } catch (ClientException e) {
           failure = failure == null || failure.isRetriable() ? e : failure;
-} catch (InvalidBatchException e) {
-failure = new ClientException("%s is corrupt at offset %d: %s".formatted(part.place().partition(), part.place().offset(), e.getMessage()), e); }
+        } catch (InvalidBatchException e) {
+          failure =
+              new ClientException(
+                  "%s is corrupt at offset %d: %s"
+                      .formatted(part.place().partition(), part.place().offset(), e.getMessage()),
+                  e);
+        }
       }
     }
     if (!arrivals.isEmpty()) {
@@ -219,29 +232,39 @@ failure = new ClientException("%s is corrupt at offset %d: %s".formatted(part.pl
   private void askAgain(int leader, long askedNs) {
     long tookMs = TimeUnit.NANOSECONDS.toMillis(shard.clock().monotonicNs() - askedNs);
     shard
-            .timers()
-            .schedule(
-                tookMs < LEAST_WAIT_MS ? LEAST_WAIT_MS : 0,
-                () -> {
-                  busy.remove(leader);
-                  fetch();
-                });
+        .timers()
+        .schedule(
+            tookMs < LEAST_WAIT_MS ? LEAST_WAIT_MS : 0,
+            () -> {
+              busy.remove(leader);
+              fetch();
+            });
   }
 
   private void read(Place place, PartitionData data, List<Arrival> arrivals) {
     ErrorCode error = ServerErrorException.codeOf(data.errorCode());
     if (error != ErrorCode.NONE && place.preferLeader()) {
-topics.renew(); // a follower may just be behind: only the leader's word counts
-} else if (error == ErrorCode.OFFSET_OUT_OF_RANGE) { listener.onOutOfRange(place.partition(), place.offset());
+      topics.renew(); // a follower may just be behind: only the leader's word counts
+    } else if (error == ErrorCode.OFFSET_OUT_OF_RANGE) {
+      listener.onOutOfRange(place.partition(), place.offset());
     } else if (error != ErrorCode.NONE) {
-      throw ServerErrorException.ofTopic(error, place.partition().topic(), "%s can't be read: %s".formatted(place.partition(), error.message()));
+      throw ServerErrorException.ofTopic(
+          error,
+          place.partition().topic(),
+          "%s can't be read: %s".formatted(place.partition(), error.message()));
     } else if (data.divergingEpoch().endOffset() >= 0) {
       // The log was cut where it had parted from its leader's (KIP-320).
       place.jump(data.divergingEpoch().endOffset(), data.divergingEpoch().epoch());
     } else {
-if (data.preferredReadReplica() >= 0) { place.prefer(data.preferredReadReplica(), shard.clock().monotonicNs() + TimeUnit.MILLISECONDS.toNanos(config.metadataMaxAgeMs())); }
-endOffsets.put(place.partition(), config.readCommitted() ? data.lastStableOffset() : data.highWatermark());
-add(place, data, arrivals);
+      if (data.preferredReadReplica() >= 0) {
+        place.prefer(
+            data.preferredReadReplica(),
+            shard.clock().monotonicNs() + TimeUnit.MILLISECONDS.toNanos(config.metadataMaxAgeMs()));
+      }
+      endOffsets.put(
+          place.partition(),
+          config.readCommitted() ? data.lastStableOffset() : data.highWatermark());
+      add(place, data, arrivals);
     }
   }
 

@@ -1,11 +1,12 @@
 package io.barnabas.client.consume;
 
-import java.util.stream.Collectors;
+import io.barnabas.client.ClientException;
+import io.barnabas.client.TopicPartition;
 import java.util.Collection;
 import java.util.OptionalLong;
-import io.barnabas.client.ClientException;
 import java.util.Set;
-import io.barnabas.client.TopicPartition;
+import java.util.stream.Collectors;
+
 /**
  * Partitions have no offset to go on at, and {@code auto.offset.reset} is {@code none}.
  *
@@ -18,17 +19,27 @@ import io.barnabas.client.TopicPartition;
  * }</pre>
  */
 public final class NoOffsetException extends ClientException {
-private final Set<TopicPartition> partitions;
-private final OptionalLong outOfRange;
+  private final Set<TopicPartition> partitions;
+  private final OptionalLong outOfRange;
 
-NoOffsetException(Collection<TopicPartition> partitions, OptionalLong outOfRange) {
-super("%s has %s, and auto.offset.reset is none".formatted(partitions.stream().map(TopicPartition::toString).collect(Collectors.joining(", ")),
-outOfRange.isPresent() ? "no offset " + outOfRange.getAsLong() : "no committed offset"));
-this.partitions = Set.copyOf(partitions); this.outOfRange = outOfRange;
-}
+  NoOffsetException(Collection<TopicPartition> partitions, OptionalLong outOfRange) {
+    super(
+        "%s has %s, and auto.offset.reset is none"
+            .formatted(
+                partitions.stream().map(TopicPartition::toString).collect(Collectors.joining(", ")),
+                outOfRange.isPresent()
+                    ? "no offset " + outOfRange.getAsLong()
+                    : "no committed offset"));
+    this.partitions = Set.copyOf(partitions);
+    this.outOfRange = outOfRange;
+  }
 
-public Set<TopicPartition> partitions() { return partitions; }
+  public Set<TopicPartition> partitions() {
+    return partitions;
+  }
 
-/** The offset that the log lacks; empty if the group has committed none. */
-public OptionalLong outOfRange() { return outOfRange; }
+  /** The offset that the log lacks; empty if the group has committed none. */
+  public OptionalLong outOfRange() {
+    return outOfRange;
+  }
 }

@@ -1,8 +1,8 @@
 package io.barnabas.client.consume;
 
+import io.barnabas.client.TopicPartition;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
-import io.barnabas.client.TopicPartition;
 
 /** Where the reading of one partition stands. One shard. */
 final class Place {
@@ -14,22 +14,22 @@ final class Place {
   private int lastEpoch = -1;
   private boolean isPaused;
   private int jumps;
-private Origin origin = new Origin.Committed();
-private @Nullable CompletableFuture<Void> lookup;
-private int preferredReplica = -1;
-private long preferredUntilNs;
+  private Origin origin = new Origin.Committed();
+  private @Nullable CompletableFuture<Void> lookup;
+  private int preferredReplica = -1;
+  private long preferredUntilNs;
 
-/** Where an offset that is not known is to come from. */
-sealed interface Origin {
-/** From the group, else by {@code auto.offset.reset}. */
-record Committed() implements Origin {}
+  /** Where an offset that is not known is to come from. */
+  sealed interface Origin {
+    /** From the group, else by {@code auto.offset.reset}. */
+    record Committed() implements Origin {}
 
-/** From a seek. */
-record Sought(StartPosition position) implements Origin {}
+    /** From a seek. */
+    record Sought(StartPosition position) implements Origin {}
 
-/** By {@code auto.offset.reset}, as the log lacks this offset. */
-record OutOfRange(long offset) implements Origin {}
-}
+    /** By {@code auto.offset.reset}, as the log lacks this offset. */
+    record OutOfRange(long offset) implements Origin {}
+  }
 
   Place(TopicPartition partition) {
     this.partition = partition;
@@ -73,27 +73,46 @@ record OutOfRange(long offset) implements Origin {}
     offset = toOffset;
     start = toOffset;
     lastEpoch = epochBefore;
-    jumps++; lookup = null;
+    jumps++;
+    lookup = null;
   }
 
   /** It has to be found out where to go on. */
-  void forget(Origin next) { jump(UNKNOWN, -1); origin = next; }
+  void forget(Origin next) {
+    jump(UNKNOWN, -1);
+    origin = next;
+  }
 
-Origin origin() { return origin; }
+  Origin origin() {
+    return origin;
+  }
 
-/** The search for the offset that is under way, if one is. */
-@Nullable CompletableFuture<Void> lookup() { return lookup; }
+  /** The search for the offset that is under way, if one is. */
+  @Nullable CompletableFuture<Void> lookup() {
+    return lookup;
+  }
 
-void lookup(@Nullable CompletableFuture<Void> search) { lookup = search; }
+  void lookup(@Nullable CompletableFuture<Void> search) {
+    lookup = search;
+  }
 
-/** The leader has named a replica to read from (KIP-392). */
-void prefer(int replica, long untilNs) { preferredReplica = replica; preferredUntilNs = untilNs; }
+  /** The leader has named a replica to read from (KIP-392). */
+  void prefer(int replica, long untilNs) {
+    preferredReplica = replica;
+    preferredUntilNs = untilNs;
+  }
 
-/** Goes back to the leader, and says whether another replica was in use. */
-boolean preferLeader() { boolean hadOther = preferredReplica >= 0; preferredReplica = -1; return hadOther; }
+  /** Goes back to the leader, and says whether another replica was in use. */
+  boolean preferLeader() {
+    boolean hadOther = preferredReplica >= 0;
+    preferredReplica = -1;
+    return hadOther;
+  }
 
-/** The broker to fetch from. */
-int source(int leader, long nowNs) { return preferredReplica >= 0 && nowNs - preferredUntilNs < 0 ? preferredReplica : leader; }
+  /** The broker to fetch from. */
+  int source(int leader, long nowNs) {
+    return preferredReplica >= 0 && nowNs - preferredUntilNs < 0 ? preferredReplica : leader;
+  }
 
   /** What lies before the offset has been fetched. */
   void advance(long nextOffset, int epoch) {

@@ -1,142 +1,235 @@
 package io.barnabas.client.consume;
 
-import java.util.concurrent.CompletionStage;
 import io.barnabas.client.ClientException;
-import java.util.TreeMap;
-import java.util.LinkedHashMap;
-import org.jspecify.annotations.Nullable;
-import java.util.Map;
-import java.util.concurrent.CompletableFuture;
-import java.util.OptionalLong;
-import java.util.stream.Stream;
-import io.barnabas.client.group.CommittedOffset;
-import java.util.Objects;
-import java.util.List;
-import io.barnabas.client.cluster.Topics;
-import java.util.Set;
-import java.util.stream.Collectors;
-import java.util.Collection;
-import java.util.Optional;
-import java.util.function.Function;
-import java.util.HashMap;
 import io.barnabas.client.TopicPartition;
+import io.barnabas.client.cluster.Topics;
 import io.barnabas.client.consume.Place.Origin;
+import io.barnabas.client.group.CommittedOffset;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
 /**
- * Looks up where the reading of partitions goes on. A result, good or bad, is dropped if the partition has been sought or unassigned since it was asked for. One shard.
+ * Looks up where the reading of partitions goes on. A result, good or bad, is dropped if the
+ * partition has been sought or unassigned since it was asked for. One shard.
  */
 final class Positions {
-private final Fetcher fetcher;
-private final Topics topics;
-private final StartSearch starts;
-private final Commits commits;
-private final ResetPolicy policy;
-private final Function<TopicPartition, CompletionStage<?>> metadata;
-private final Runnable onNews;
-private final Map<TopicPartition, CommittedOffset> found = new HashMap<>();
-private final Map<TopicPartition, ClientException> failures = new TreeMap<>();
+  private final Fetcher fetcher;
+  private final Topics topics;
+  private final StartSearch starts;
+  private final Commits commits;
+  private final ResetPolicy policy;
+  private final Function<TopicPartition, CompletionStage<?>> metadata;
+  private final Runnable onNews;
+  private final Map<TopicPartition, CommittedOffset> found = new HashMap<>();
+  private final Map<TopicPartition, ClientException> failures = new TreeMap<>();
 
-/** Partitions that are looked up together. One that is missing must not hold up the others. */
-private record Query(Origin origin, Optional<String> missingTopic) {}
+  /** Partitions that are looked up together. One that is missing must not hold up the others. */
+  private record Query(Origin origin, Optional<String> missingTopic) {}
 
-/** @param metadata completes when a partition's topic is known */
-Positions(Fetcher fetcher, Topics topics, StartSearch starts, Commits commits, ResetPolicy policy, Function<TopicPartition, CompletionStage<?>> metadata, Runnable onNews) {
-this.fetcher = fetcher; this.topics = topics; this.starts = starts; this.commits = commits; this.policy = policy; this.metadata = metadata; this.onNews = onNews;
-}
+  /**
+   * @param metadata completes when a partition's topic is known
+   */
+  Positions(
+      Fetcher fetcher,
+      Topics topics,
+      StartSearch starts,
+      Commits commits,
+      ResetPolicy policy,
+      Function<TopicPartition, CompletionStage<?>> metadata,
+      Runnable onNews) {
+    this.fetcher = fetcher;
+    this.topics = topics;
+    this.starts = starts;
+    this.commits = commits;
+    this.policy = policy;
+    this.metadata = metadata;
+    this.onNews = onNews;
+  }
 
-boolean hasNews() { return !found.isEmpty() || !failures.isEmpty(); }
+  boolean hasNews() {
+    return !found.isEmpty() || !failures.isEmpty();
+  }
 
-/** The positions that the user has not heard of. */
-Map<TopicPartition, CommittedOffset> takeFound() { var taken = Map.copyOf(found); found.clear(); return taken; }
+  /** The positions that the user has not heard of. */
+  Map<TopicPartition, CommittedOffset> takeFound() {
+    var taken = Map.copyOf(found);
+    found.clear();
+    return taken;
+  }
 
-/** A failure that the user has not heard of; its partitions are looked up again afterwards. */
-@Nullable ClientException takeFailure() {
-ClientException first = failures.values().stream().findFirst().orElse(null);
-failures.values().removeIf(one -> one.equals(first));
-return first;
-}
+  /** A failure that the user has not heard of; its partitions are looked up again afterwards. */
+  @Nullable ClientException takeFailure() {
+    ClientException first = failures.values().stream().findFirst().orElse(null);
+    failures.values().removeIf(one -> one.equals(first));
+    return first;
+  }
 
-void remove(Collection<TopicPartition> partitions) { fetcher.remove(partitions); partitions.forEach(this::dropNews); }
+  void remove(Collection<TopicPartition> partitions) {
+    fetcher.remove(partitions);
+    partitions.forEach(this::dropNews);
+  }
 
-/** Makes the position unknown, unless the group has taken the partition away meanwhile. */
-void forget(TopicPartition partition, Origin next) {
-Place place = fetcher.places().get(partition);
-if (place != null) { place.forget(next); dropNews(partition); }
-}
+  /** Makes the position unknown, unless the group has taken the partition away meanwhile. */
+  void forget(TopicPartition partition, Origin next) {
+    Place place = fetcher.places().get(partition);
+    if (place != null) {
+      place.forget(next);
+      dropNews(partition);
+    }
+  }
 
-private void dropNews(TopicPartition partition) { found.remove(partition); failures.remove(partition); }
+  private void dropNews(TopicPartition partition) {
+    found.remove(partition);
+    failures.remove(partition);
+  }
 
-/** Where reading begins; a failure goes to the caller, and not to the next poll as well. */
-CompletionStage<Map<TopicPartition, CommittedOffset>> of(Map<TopicPartition, Origin> partitions) {
-partitions.keySet().forEach(failures::remove);
-lookUpUnknown();
-Map<TopicPartition, CommittedOffset> all = new HashMap<>();
-return allOf(partitions.entrySet().stream().map(one -> of(one.getKey(), one.getValue()).thenAccept(all::putAll)))
-.whenComplete((ignored, unused) -> partitions.keySet().forEach(failures::remove)).thenApply(ignored -> all);
-}
+  /** Where reading begins; a failure goes to the caller, and not to the next poll as well. */
+  CompletionStage<Map<TopicPartition, CommittedOffset>> of(Map<TopicPartition, Origin> partitions) {
+    partitions.keySet().forEach(failures::remove);
+    lookUpUnknown();
+    Map<TopicPartition, CommittedOffset> all = new HashMap<>();
+    return allOf(
+            partitions.entrySet().stream()
+                .map(one -> of(one.getKey(), one.getValue()).thenAccept(all::putAll)))
+        .whenComplete((ignored, ignored2) -> partitions.keySet().forEach(failures::remove))
+        .thenApply(ignored -> all);
+  }
 
-/** A partition whose revocation the user has yet to hear of has no place, but needs an answer. */
-private CompletionStage<Map<TopicPartition, CommittedOffset>> of(TopicPartition partition, Origin origin) {
-Place place = fetcher.places().get(partition);
-if (place != null && place.isKnown()) { return CompletableFuture.completedStage(Map.of(partition, CommittedOffset.at(place.start()))); }
-CompletionStage<Void> lookup = place == null ? null : place.lookup();
-if (lookup != null) { return lookup.thenCompose(ignored -> of(partition, origin)); }
-Map<TopicPartition, CommittedOffset> offsets = new HashMap<>();
-return search(Set.of(partition), place == null ? origin : place.origin(), offsets).thenApply(ignored -> offsets);
-}
+  /** A partition whose revocation the user has yet to hear of has no place, but needs an answer. */
+  private CompletionStage<Map<TopicPartition, CommittedOffset>> of(
+      TopicPartition partition, Origin origin) {
+    Place place = fetcher.places().get(partition);
+    if (place != null && place.isKnown()) {
+      return CompletableFuture.completedStage(Map.of(partition, CommittedOffset.at(place.start())));
+    }
+    CompletionStage<Void> lookup = place == null ? null : place.lookup();
+    if (lookup != null) {
+      return lookup.thenCompose(ignored -> of(partition, origin));
+    }
+    Map<TopicPartition, CommittedOffset> offsets = new HashMap<>();
+    return search(Set.of(partition), place == null ? origin : place.origin(), offsets)
+        .thenApply(ignored -> offsets);
+  }
 
-void lookUpUnknown() {
-Map<Place, CompletableFuture<Void>> lookups = new LinkedHashMap<>();
-for (Place place : fetcher.places().values()) {
-if (!place.isKnown() && place.lookup() == null && !failures.containsKey(place.partition())) {
-place.lookup(lookups.computeIfAbsent(place, ignored -> new CompletableFuture<>()));
-}
-}
-if (!lookups.isEmpty()) {
-topics.watch(lookups.keySet().stream().map(place -> place.partition().topic()).toList())
-.thenRun(() -> lookups.keySet().stream().collect(Collectors.groupingBy(this::queryFor, LinkedHashMap::new, Collectors.toList()))
-.forEach((query, places) -> lookUp(query.origin(), places, lookups)));
-}
-}
+  void lookUpUnknown() {
+    Map<Place, CompletableFuture<Void>> lookups = new LinkedHashMap<>();
+    for (Place place : fetcher.places().values()) {
+      if (!place.isKnown() && place.lookup() == null && !failures.containsKey(place.partition())) {
+        place.lookup(lookups.computeIfAbsent(place, ignored -> new CompletableFuture<>()));
+      }
+    }
+    if (!lookups.isEmpty()) {
+      topics
+          .watch(lookups.keySet().stream().map(place -> place.partition().topic()).toList())
+          .thenRun(
+              () ->
+                  lookups.keySet().stream()
+                      .collect(
+                          Collectors.groupingBy(
+                              this::queryFor, LinkedHashMap::new, Collectors.toList()))
+                      .forEach((query, places) -> lookUp(query.origin(), places, lookups)));
+    }
+  }
 
-private Query queryFor(Place place) {
-return new Query(place.origin(), Optional.of(place.partition()).filter(one -> topics.partition(one) == null).map(TopicPartition::topic));
-}
+  private Query queryFor(Place place) {
+    return new Query(
+        place.origin(),
+        Optional.of(place.partition())
+            .filter(one -> topics.partition(one) == null)
+            .map(TopicPartition::topic));
+  }
 
-private void lookUp(Origin origin, List<Place> places, Map<Place, CompletableFuture<Void>> lookups) {
-Map<TopicPartition, CommittedOffset> offsets = new HashMap<>();
-search(places.stream().map(Place::partition).collect(Collectors.toSet()), origin, offsets).whenComplete((ignored, failure) -> {
-places.forEach(place -> settle(place, Objects.requireNonNull(lookups.get(place)), offsets.get(place.partition()), failure));
-fetcher.fetch();
-onNews.run();
-});
-}
+  private void lookUp(
+      Origin origin, List<Place> places, Map<Place, CompletableFuture<Void>> lookups) {
+    Map<TopicPartition, CommittedOffset> offsets = new HashMap<>();
+    search(places.stream().map(Place::partition).collect(Collectors.toSet()), origin, offsets)
+        .whenComplete(
+            (ignored, failure) -> {
+              places.forEach(
+                  place ->
+                      settle(
+                          place,
+                          Objects.requireNonNull(lookups.get(place)),
+                          offsets.get(place.partition()),
+                          failure));
+              fetcher.fetch();
+              onNews.run();
+            });
+  }
 
-private void settle(Place place, CompletableFuture<Void> lookup, @Nullable CommittedOffset offset, @Nullable Throwable failure) {
-if (fetcher.places().get(place.partition()) == place && place.lookup() == lookup) {
-place.lookup(null);
-if (offset != null) { place.jump(offset.offset(), offset.leaderEpoch()); found.put(place.partition(), offset); }
-else if (failure != null) { failures.put(place.partition(), ClientException.of(failure)); lookup.completeExceptionally(failure); }
-}
-lookup.complete(null);
-}
+  private void settle(
+      Place place,
+      CompletableFuture<Void> lookup,
+      @Nullable CommittedOffset offset,
+      @Nullable Throwable failure) {
+    if (fetcher.places().get(place.partition()) == place && place.lookup() == lookup) {
+      place.lookup(null);
+      if (offset != null) {
+        place.jump(offset.offset(), offset.leaderEpoch());
+        found.put(place.partition(), offset);
+      } else if (failure != null) {
+        failures.put(place.partition(), ClientException.of(failure));
+        lookup.completeExceptionally(failure);
+      }
+    }
+    lookup.complete(null);
+  }
 
-private CompletionStage<Void> search(Set<TopicPartition> partitions, Origin origin, Map<TopicPartition, CommittedOffset> into) {
-return awaitMetadata(partitions).thenCompose(ignored -> switch (origin) {
-case Origin.Sought(StartPosition position) -> starts.reset(partitions, new ResetPolicy.To(position), OptionalLong.empty());
-case Origin.OutOfRange(long offset) -> starts.reset(partitions, policy, OptionalLong.of(offset));
-case Origin.Committed() -> commits.fetch(partitions).thenCompose(committed -> {
-into.putAll(committed);
-return starts.reset(partitions.stream().filter(one -> !committed.containsKey(one)).toList(), policy, OptionalLong.empty());
-});
-}).thenAccept(offsets -> offsets.forEach((partition, offset) -> into.put(partition, CommittedOffset.at(offset))));
-}
+  private CompletionStage<Void> search(
+      Set<TopicPartition> partitions, Origin origin, Map<TopicPartition, CommittedOffset> into) {
+    return awaitMetadata(partitions)
+        .thenCompose(
+            ignored ->
+                switch (origin) {
+                  case Origin.Sought(StartPosition position) ->
+                      starts.reset(partitions, new ResetPolicy.To(position), OptionalLong.empty());
+                  case Origin.OutOfRange(long offset) ->
+                      starts.reset(partitions, policy, OptionalLong.of(offset));
+                  case Origin.Committed() ->
+                      commits
+                          .fetch(partitions)
+                          .thenCompose(
+                              committed -> {
+                                into.putAll(committed);
+                                return starts.reset(
+                                    partitions.stream()
+                                        .filter(one -> !committed.containsKey(one))
+                                        .toList(),
+                                    policy,
+                                    OptionalLong.empty());
+                              });
+                })
+        .thenAccept(
+            offsets ->
+                offsets.forEach(
+                    (partition, offset) -> into.put(partition, CommittedOffset.at(offset))));
+  }
 
-/** The offsets at these places; changes nothing. */
-CompletionStage<Map<TopicPartition, Long>> find(Map<TopicPartition, StartPosition> places) { return awaitMetadata(places.keySet()).thenCompose(ignored -> starts.find(places)); }
+  /** The offsets at these places; changes nothing. */
+  CompletionStage<Map<TopicPartition, Long>> find(Map<TopicPartition, StartPosition> places) {
+    return awaitMetadata(places.keySet()).thenCompose(ignored -> starts.find(places));
+  }
 
-private CompletionStage<Void> awaitMetadata(Set<TopicPartition> partitions) { return allOf(partitions.stream().map(metadata)); }
+  private CompletionStage<Void> awaitMetadata(Set<TopicPartition> partitions) {
+    return allOf(partitions.stream().map(metadata));
+  }
 
-private static CompletionStage<Void> allOf(Stream<? extends CompletionStage<?>> stages) {
-return CompletableFuture.allOf(stages.map(CompletionStage::toCompletableFuture).toArray(CompletableFuture[]::new));
-}
+  private static CompletionStage<Void> allOf(Stream<? extends CompletionStage<?>> stages) {
+    return CompletableFuture.allOf(
+        stages.map(CompletionStage::toCompletableFuture).toArray(CompletableFuture[]::new));
+  }
 }

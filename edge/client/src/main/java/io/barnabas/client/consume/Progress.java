@@ -36,9 +36,11 @@ final class Progress {
     committed.keySet().retainAll(partitions);
   }
 
-  Map<TopicPartition, CommittedOffset> positions() { return new TreeMap<>(positions); }
+  Map<TopicPartition, CommittedOffset> positions() {
+    return new TreeMap<>(positions);
+  }
 
-/** What has to be committed. */
+  /** What has to be committed. */
   Map<TopicPartition, CommittedOffset> uncommitted() {
     Map<TopicPartition, CommittedOffset> news = new TreeMap<>(positions);
     news.entrySet().removeIf(entry -> entry.getValue().equals(committed.get(entry.getKey())));
@@ -46,12 +48,14 @@ final class Progress {
   }
 
   void committed(Map<TopicPartition, CommittedOffset> offsets) {
-    underWay = Map.of(); committed.putAll(offsets);
+    underWay = Map.of();
+    committed.putAll(offsets);
   }
 
   /** Takes note of a commit that nobody waits for; what fails is committed with the next one. */
   void committing(Map<TopicPartition, CommittedOffset> offsets, CompletableFuture<Void> result) {
-    committed.keySet().removeAll(offsets.keySet()); underWay = offsets;
+    committed.keySet().removeAll(offsets.keySet());
+    underWay = offsets;
     attempt = result;
   }
 

@@ -1,21 +1,14 @@
 package io.barnabas.client.consume;
 
-import java.util.Optional;
-import java.util.stream.Stream;
-import java.util.function.Function;
-import java.util.ArrayList;
-import java.util.List;
 import io.barnabas.client.ClientException;
 import io.barnabas.client.ServerErrorException;
 import io.barnabas.client.TopicPartition;
 import io.barnabas.client.cluster.Brokers;
-import io.barnabas.client.cluster.Coordinator;
 import io.barnabas.client.cluster.Leaders;
 import io.barnabas.client.cluster.Retries;
 import io.barnabas.client.cluster.Topics;
 import io.barnabas.client.group.CommittedOffset;
 import io.barnabas.client.group.Committer;
-import io.barnabas.client.group.GroupCommits;
 import io.barnabas.client.group.GroupConfig;
 import io.barnabas.client.group.GroupMember;
 import io.barnabas.client.group.GroupMembers;
@@ -24,18 +17,18 @@ import io.barnabas.client.group.Subscription;
 import io.barnabas.environment.Shard;
 import io.barnabas.environment.Timers.Timer;
 import io.barnabas.protocol.ErrorCode;
-import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Collection;
-import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Queue;
+import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.stream.Collectors;
+import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -53,76 +46,117 @@ public final class Reader implements GroupReader, Fetcher.Listener {
   private final ConsumerConfig config;
   private final Fetcher fetcher;
   private final Mode mode;
-private final Commits commits;
-private final Positions positions;
-private final List<Step> rebalancing = new ArrayList<>();
-private Set<String> subscribed = Set.of();
-private @Nullable GroupMember member;
-private Runnable join = () -> {};
-private @Nullable ClientException refusal;
-private @Nullable CompletableFuture<Void> handover;
-private long awaitedSinceNs;
+  private final Commits commits;
+  private final Positions positions;
+  private final List<Step> rebalancing = new ArrayList<>();
+  private Set<String> subscribed = Set.of();
+  private @Nullable GroupMember member;
+  private Runnable join = () -> {};
+  private @Nullable ClientException refusal;
+  private @Nullable CompletableFuture<Void> handover;
+  private long awaitedSinceNs;
   private @Nullable ClientException failure;
   private @Nullable CompletableFuture<Step> asked;
   private @Nullable Timer timeout;
-  
+
   private volatile boolean hasNews;
   private volatile long lastPollNs;
 
   /** When positions are looked up, and when the time between two polls counts. */
-enum Mode {
-/** At once; always. */
-STRICT,
-/** At once; only while the group waits for this member. */
-PATIENT,
-/** At the next poll; always. Empty assignments are reported too, as by Kafka's consumer. */
-KAFKA }
+  enum Mode {
+    /** At once; always. */
+    STRICT,
+    /** At once; only while the group waits for this member. */
+    PATIENT,
+    /** At the next poll; always. Empty assignments are reported too, as by Kafka's consumer. */
+    KAFKA
+  }
 
-/** A reader whose work is done on the shard. */
+  /** A reader whose work is done on the shard. */
   public Reader(
-      Shard shard, Brokers brokers, Topics topics, Retries retries, ConsumerConfig config) { this(shard, brokers, topics, retries, config, Mode.STRICT); }
+      Shard shard, Brokers brokers, Topics topics, Retries retries, ConsumerConfig config) {
+    this(shard, brokers, topics, retries, config, Mode.STRICT);
+  }
 
-Reader(Shard shard, Brokers brokers, Topics topics, Retries retries, ConsumerConfig config, Mode mode) { this.mode = mode;
+  Reader(
+      Shard shard,
+      Brokers brokers,
+      Topics topics,
+      Retries retries,
+      ConsumerConfig config,
+      Mode mode) {
+    this.mode = mode;
     this.shard = shard;
     this.brokers = brokers;
     this.topics = topics;
     this.retries = retries;
     this.config = config;
     this.fetcher = new Fetcher(shard, brokers, topics, retries, config, this);
-    this.commits = new Commits(brokers, retries); StartSearch starts =
+    this.commits = new Commits(brokers, retries);
+    StartSearch starts =
         new StartSearch(
             new Leaders(brokers, retries, topics),
             shard.clock(),
             config.readCommitted(),
             brokers.config().requestTimeoutMs());
     lastPollNs = shard.clock().monotonicNs();
-    this.positions = new Positions(fetcher, topics, starts, commits, config.resetPolicy(), this::awaitMetadata, this::answer);
-topics.onNews(this::onMetadata); }
+    this.positions =
+        new Positions(
+            fetcher,
+            topics,
+            starts,
+            commits,
+            config.resetPolicy(),
+            this::awaitMetadata,
+            this::answer);
+    topics.onNews(this::onMetadata);
+  }
 
-private CompletionStage<?> awaitMetadata(TopicPartition partition) {
-int patienceMs = brokers.config().patienceMs();
-return mode == Mode.KAFKA ? topics.topicWith(partition, patienceMs) : topics.topic(partition.topic(), patienceMs);
-}
+  private CompletionStage<?> awaitMetadata(TopicPartition partition) {
+    int patienceMs = brokers.config().patienceMs();
+    return mode == Mode.KAFKA
+        ? topics.topicWith(partition, patienceMs)
+        : topics.topic(partition.topic(), patienceMs);
+  }
 
-/** A topic that is refused has no partitions and no leaders, so nothing else would report it. */
-private void onMetadata() {
-fetcher.fetch();
-Stream.concat(subscribed.stream(), fetcher.places().values().stream().filter(Place::isFetchable).map(place -> place.partition().topic()))
-.map(topics::refusal).filter(Objects::nonNull).findFirst().ifPresent(this::onFailure);
-}
+  /** A topic that is refused has no partitions and no leaders, so nothing else would report it. */
+  private void onMetadata() {
+    fetcher.fetch();
+    Stream.concat(
+            subscribed.stream(),
+            fetcher.places().values().stream()
+                .filter(Place::isFetchable)
+                .map(place -> place.partition().topic()))
+        .map(topics::refusal)
+        .filter(Objects::nonNull)
+        .findFirst()
+        .ifPresent(this::onFailure);
+  }
 
   /** Becomes a member of a group, or of none. Offsets are kept with the group either way. */
   public void enter(GroupConfig group, @Nullable Subscription subscription) {
     commits.use(group.groupId());
-if (subscription != null) {
-subscribed = subscription instanceof Subscription.Topics(Set<String> names) ? names : Set.of();
-topics.watch(subscribed);
-join = () -> { member = GroupMembers.create(shard, brokers, retries, group, subscription, config.autoCreateTopics(), this); member.join(); };
-join.run();
-} }
+    if (subscription != null) {
+      subscribed =
+          subscription instanceof Subscription.Topics(Set<String> names) ? names : Set.of();
+      topics.watch(subscribed);
+      join =
+          () -> {
+            member =
+                GroupMembers.create(
+                    shard, brokers, retries, group, subscription, config.autoCreateTopics(), this);
+            member.join();
+          };
+      join.run();
+    }
+  }
 
-/** Has the group share out its partitions again. */
-void rebalance() { if (member != null) { member.join(); } }
+  /** Has the group share out its partitions again. */
+  void rebalance() {
+    if (member != null) {
+      member.join();
+    }
+  }
 
   /** Whether there is something that is more urgent than records. Any thread. */
   boolean hasNews() {
@@ -136,20 +170,31 @@ void rebalance() { if (member != null) { member.join(); } }
 
   @Override
   public long lastPollNs() {
-    if (asked != null || (mode == Mode.PATIENT && !isAwaited())) { return shard.clock().monotonicNs(); }
-return mode == Mode.PATIENT ? Math.max(lastPollNs, awaitedSinceNs) : lastPollNs; }
+    if (asked != null || (mode == Mode.PATIENT && !isAwaited())) {
+      return shard.clock().monotonicNs();
+    }
+    return mode == Mode.PATIENT ? Math.max(lastPollNs, awaitedSinceNs) : lastPollNs;
+  }
 
-private boolean isAwaited() { return !rebalancing.isEmpty() || (handover != null && !handover.isDone()); }
+  private boolean isAwaited() {
+    return !rebalancing.isEmpty() || (handover != null && !handover.isDone());
+  }
 
-private void announce(Step change) {
-if (!isAwaited()) { awaitedSinceNs = shard.clock().monotonicNs(); }
-rebalancing.add(change);
-}
+  private void announce(Step change) {
+    if (!isAwaited()) {
+      awaitedSinceNs = shard.clock().monotonicNs();
+    }
+    rebalancing.add(change);
+  }
 
   /** The next step; waits for one at most so long. */
   public CompletionStage<Step> poll(long timeoutMs) {
     CompletableFuture<Step> question = new CompletableFuture<>();
-    retryRefused(); if (rebalancing.isEmpty()) { positions.lookUpUnknown(); } asked = question;
+    retryRefused();
+    if (rebalancing.isEmpty()) {
+      positions.lookUpUnknown();
+    }
+    asked = question;
     answer();
     if (!question.isDone()) {
       timeout = shard.timers().schedule(timeoutMs, () -> answer(new Step.Nothing()));
@@ -158,32 +203,55 @@ rebalancing.add(change);
   }
 
   /** Who polls again after a refusal gets records or the refusal again, and never silence. */
-private void retryRefused() {
-if (failure != null) { return; }
-if (ServerErrorException.isAmong(refusal, ErrorCode.FENCED_INSTANCE_ID)) {
-failure = refusal; // joining again would fence the successor
-} else if (refusal != null && member != null) { refusal = null; member.leave(); join.run(); }
-if (subscribed.stream().anyMatch(name -> topics.refusal(name) != null)) { topics.renew(); }
-}
+  private void retryRefused() {
+    if (failure != null) {
+      return;
+    }
+    if (ServerErrorException.isAmong(refusal, ErrorCode.FENCED_INSTANCE_ID)) {
+      failure = refusal; // joining again would fence the successor
+    } else if (refusal != null && member != null) {
+      refusal = null;
+      member.leave();
+      join.run();
+    }
+    if (subscribed.stream().anyMatch(name -> topics.refusal(name) != null)) {
+      topics.renew();
+    }
+  }
 
-/** Answers the user who waits, if there is something to tell. */
-private void answer() {
-noteNews();
-CompletableFuture<Step> question = asked;
-if (question != null) {
-try { nextStep().ifPresent(this::answer); } catch (ClientException e) { forgetQuestion(); question.completeExceptionally(e); }
-} }
+  /** Answers the user who waits, if there is something to tell. */
+  private void answer() {
+    noteNews();
+    CompletableFuture<Step> question = asked;
+    if (question != null) {
+      try {
+        nextStep().ifPresent(this::answer);
+      } catch (ClientException e) {
+        forgetQuestion();
+        question.completeExceptionally(e);
+      }
+    }
+  }
 
-private Optional<Step> nextStep() {
-if (!rebalancing.isEmpty()) { return Optional.of(rebalancing.removeFirst()); }
-Map<TopicPartition, CommittedOffset> found = positions.takeFound();
-if (!found.isEmpty()) { return Optional.of(new Step.Started(found)); }
-ClientException untold = failure == null ? positions.takeFailure() : failure;
-if (untold != null) { failure = null; throw untold; }
-return Optional.of(fetcher.take()).filter(chunks -> !chunks.isEmpty()).map(Step.Records::new);
-}
+  private Optional<Step> nextStep() {
+    if (!rebalancing.isEmpty()) {
+      return Optional.of(rebalancing.removeFirst());
+    }
+    Map<TopicPartition, CommittedOffset> found = positions.takeFound();
+    if (!found.isEmpty()) {
+      return Optional.of(new Step.Started(found));
+    }
+    ClientException untold = failure == null ? positions.takeFailure() : failure;
+    if (untold != null) {
+      failure = null;
+      throw untold;
+    }
+    return Optional.of(fetcher.take()).filter(chunks -> !chunks.isEmpty()).map(Step.Records::new);
+  }
 
-private void noteNews() { hasNews = failure != null || !rebalancing.isEmpty() || positions.hasNews(); }
+  private void noteNews() {
+    hasNews = failure != null || !rebalancing.isEmpty() || positions.hasNews();
+  }
 
   private void answer(Step step) {
     CompletableFuture<Step> question = asked;
@@ -195,7 +263,8 @@ private void noteNews() { hasNews = failure != null || !rebalancing.isEmpty() ||
 
   /** The user goes on as soon as the question is answered, and must find all as it is then. */
   private void forgetQuestion() {
-    noteNews(); polled();
+    noteNews();
+    polled();
     asked = null;
     if (timeout != null) {
       timeout.cancel();
@@ -210,34 +279,55 @@ private void noteNews() { hasNews = failure != null || !rebalancing.isEmpty() ||
 
   @Override
   public void take(Set<TopicPartition> partitions) {
-    if (!partitions.isEmpty() || mode == Mode.KAFKA) { commits.hold(partitions); announce(new Step.Take(partitions)); read(partitions); answer(); } }
+    if (!partitions.isEmpty() || mode == Mode.KAFKA) {
+      commits.hold(partitions);
+      announce(new Step.Take(partitions));
+      read(partitions);
+      answer();
+    }
+  }
 
-private void read(Set<TopicPartition> partitions) { fetcher.add(partitions); if (mode != Mode.KAFKA) { positions.lookUpUnknown(); } }
+  private void read(Set<TopicPartition> partitions) {
+    fetcher.add(partitions);
+    if (mode != Mode.KAFKA) {
+      positions.lookUpUnknown();
+    }
+  }
 
-Positions positions() { return positions; }
+  Positions positions() {
+    return positions;
+  }
 
-/** How far the partition could be read at the last fetch, null before the first. Any thread. */
-@Nullable Long endOffset(TopicPartition partition) { return fetcher.endOffset(partition); }
+  /** How far the partition could be read at the last fetch, null before the first. Any thread. */
+  @Nullable Long endOffset(TopicPartition partition) {
+    return fetcher.endOffset(partition);
+  }
 
-/** Fetches no more of these, or again. The group may have taken some away meanwhile. */
-void pause(Collection<TopicPartition> partitions, boolean paused) {
-partitions.stream().map(fetcher.places()::get).filter(Objects::nonNull).forEach(place -> place.pause(paused));
-fetcher.fetch();
-}
+  /** Fetches no more of these, or again. The group may have taken some away meanwhile. */
+  void pause(Collection<TopicPartition> partitions, boolean paused) {
+    partitions.stream()
+        .map(fetcher.places()::get)
+        .filter(Objects::nonNull)
+        .forEach(place -> place.pause(paused));
+    fetcher.fetch();
+  }
 
-/** Reads these partitions, and no others, without a group that shares them out. */
-public void assign(Set<TopicPartition> partitions) {
-Set<TopicPartition> others = owned();
-others.removeAll(partitions);
-positions.remove(others);
-failure = null;
-read(partitions);
-}
+  /** Reads these partitions, and no others, without a group that shares them out. */
+  public void assign(Set<TopicPartition> partitions) {
+    Set<TopicPartition> others = owned();
+    others.removeAll(partitions);
+    positions.remove(others);
+    failure = null;
+    read(partitions);
+  }
 
-/** The same, for partitions that are sought next. */
-void assignUnread(Set<TopicPartition> partitions) { assign(Set.of()); fetcher.add(partitions); }
+  /** The same, for partitions that are sought next. */
+  void assignUnread(Set<TopicPartition> partitions) {
+    assign(Set.of());
+    fetcher.add(partitions);
+  }
 
-/** All partitions of a topic. */
+  /** All partitions of a topic. */
   CompletionStage<Set<TopicPartition>> partitionsOf(String topic) {
     return topics
         .topic(topic, brokers.config().bootstrapPatienceMs())
@@ -252,39 +342,53 @@ void assignUnread(Set<TopicPartition> partitions) { assign(Set.of()); fetcher.ad
 
   /** Leaves the group, and reads nothing. */
   CompletionStage<Void> leave(Function<GroupMember, CompletionStage<Void>> how) {
-GroupMember leaving = member;
-member = null; refusal = null; handover = null; subscribed = Set.of();
-assign(Set.of());
-commits.releaseAll();
-rebalancing.clear();
-return leaving == null ? CompletableFuture.completedStage(null) : how.apply(leaving);
-}
+    GroupMember leaving = member;
+    member = null;
+    refusal = null;
+    handover = null;
+    subscribed = Set.of();
+    assign(Set.of());
+    commits.releaseAll();
+    rebalancing.clear();
+    return leaving == null ? CompletableFuture.completedStage(null) : how.apply(leaving);
+  }
 
-/** Ends the user's wait, if there is one. */
-void wakeUp() { if (asked != null) { answer(new Step.Woken()); } }
+  /** Ends the user's wait, if there is one. */
+  void wakeUp() {
+    if (asked != null) {
+      answer(new Step.Woken());
+    }
+  }
 
   @Override
   public CompletionStage<Void> giveUp(Set<TopicPartition> partitions) {
-    return partitions.isEmpty() ? CompletableFuture.completedStage(null) : stop(partitions, false); }
+    return partitions.isEmpty() ? CompletableFuture.completedStage(null) : stop(partitions, false);
+  }
 
-/** Waits for the user even without partitions: a member that does not poll must not rejoin. */
-@Override public CompletionStage<Void> lose(Set<TopicPartition> partitions) {
-commits.releaseAll();
-rebalancing.replaceAll(step -> step instanceof Step.GiveUp late ? new Step.GiveUp(late.partitions(), true, late.done()) : step);
-return stop(partitions, true);
-}
+  /** Waits for the user even without partitions: a member that does not poll must not rejoin. */
+  @Override
+  public CompletionStage<Void> lose(Set<TopicPartition> partitions) {
+    commits.releaseAll();
+    rebalancing.replaceAll(
+        step ->
+            step instanceof Step.GiveUp late
+                ? new Step.GiveUp(late.partitions(), true, late.done())
+                : step);
+    return stop(partitions, true);
+  }
 
-private CompletionStage<Void> stop(Set<TopicPartition> partitions, boolean isLost) {
-CompletableFuture<Void> done = new CompletableFuture<>();
-positions.remove(partitions);
-announce(new Step.GiveUp(partitions, isLost, done));
-handover = done;
-answer();
-return done.thenRun(() -> commits.release(partitions));
-}
+  private CompletionStage<Void> stop(Set<TopicPartition> partitions, boolean isLost) {
+    CompletableFuture<Void> done = new CompletableFuture<>();
+    positions.remove(partitions);
+    announce(new Step.GiveUp(partitions, isLost, done));
+    handover = done;
+    answer();
+    return done.thenRun(() -> commits.release(partitions));
+  }
 
   @Override
-  public void refused(ClientException reason) { refusal = reason;
+  public void refused(ClientException reason) {
+    refusal = reason;
     onFailure(reason);
   }
 
@@ -295,7 +399,8 @@ return done.thenRun(() -> commits.release(partitions));
 
   @Override
   public void onOutOfRange(TopicPartition partition, long offset) {
-    positions.forget(partition, new Place.Origin.OutOfRange(offset)); shard.execute(positions::lookUpUnknown);
+    positions.forget(partition, new Place.Origin.OutOfRange(offset));
+    shard.execute(positions::lookUpUnknown);
   }
 
   @Override
@@ -305,7 +410,8 @@ return done.thenRun(() -> commits.release(partitions));
   }
 
   /** Commits offsets as the member that this is; repeats what may yet succeed. */
-public CompletionStage<Void> commit(Map<TopicPartition, CommittedOffset> offsets) { return commits.commit(offsets, member);
+  public CompletionStage<Void> commit(Map<TopicPartition, CommittedOffset> offsets) {
+    return commits.commit(offsets, member);
   }
 
   /** What the group has committed for these. */

@@ -1,7 +1,5 @@
 package io.barnabas.client.consume;
 
-import java.util.OptionalLong;
-import io.barnabas.client.ClientException;
 import io.barnabas.client.TopicPartition;
 import io.barnabas.client.admin.OffsetLookup;
 import io.barnabas.client.admin.OffsetSpec;
@@ -11,9 +9,9 @@ import java.time.Duration;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.stream.Collectors;
 
 /** Finds out where reading begins. One shard. */
 final class StartSearch {
@@ -47,8 +45,7 @@ final class StartSearch {
       case ResetPolicy.Back(Duration duration) ->
           all(partitions, new StartPosition.AtTime(clock.wallMs() - duration.toMillis()));
       case ResetPolicy.Fail() ->
-          CompletableFuture.failedStage(
-              new NoOffsetException(partitions, outOfRange));
+          CompletableFuture.failedStage(new NoOffsetException(partitions, outOfRange));
     };
   }
 

@@ -42,7 +42,7 @@ final class AssignedTopics {
     CompletionStage<Void> learnt =
         unknown.isEmpty() ? CompletableFuture.completedStage(null) : learn(unknown);
     return learnt.thenApply(
-        _ -> {
+        ignored -> {
           Set<TopicPartition> partitions = new TreeSet<>();
           for (ConsumerGroupHeartbeatResponse.TopicPartitions topic : assignment) {
             String name = names.get(topic.topicId());
@@ -80,7 +80,10 @@ final class AssignedTopics {
       Collection<TopicPartition> partitions) {
     Map<String, List<Integer>> byTopic = new TreeMap<>();
     partitions.forEach(
-        one -> byTopic.computeIfAbsent(one.topic(), _ -> new ArrayList<>()).add(one.partition()));
+        one ->
+            byTopic
+                .computeIfAbsent(one.topic(), ignored -> new ArrayList<>())
+                .add(one.partition()));
     return byTopic.entrySet().stream()
         .map(
             topic ->

@@ -1,6 +1,5 @@
 package io.barnabas.client.group;
 
-import io.barnabas.client.group.assignor.WireAssignor;
 import io.barnabas.client.ClientException;
 import io.barnabas.client.ServerErrorException;
 import io.barnabas.client.TopicPartition;
@@ -8,6 +7,7 @@ import io.barnabas.client.cluster.Coordinator;
 import io.barnabas.client.group.ClientSubscription.Former;
 import io.barnabas.client.group.assignor.Assignor;
 import io.barnabas.client.group.assignor.StandardAssignor;
+import io.barnabas.client.group.assignor.WireAssignor;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.message.JoinGroupRequest;
 import io.barnabas.protocol.message.JoinGroupRequest.JoinGroupRequestProtocol;
@@ -129,7 +129,10 @@ final class ClassicEntry {
   private JoinGroupRequestProtocol protocol(
       Assignor assignor, Set<String> topics, Former former, Set<TopicPartition> owned) {
     boolean sticky = assignor == StandardAssignor.STICKY;
-    ByteBuffer userData = sticky ? StickyUserData.write(former) : null; if (assignor instanceof WireAssignor encoding) { userData = encoding.userData(topics); }
+    ByteBuffer userData = sticky ? StickyUserData.write(former) : null;
+    if (assignor instanceof WireAssignor encoding) {
+      userData = encoding.userData(topics);
+    }
     Former told = new Former(assignor.isCooperative() ? owned : List.of(), former.generation());
     return new JoinGroupRequestProtocol()
         .name(assignor.wireName())
@@ -156,10 +159,18 @@ final class ClassicEntry {
         .thenCompose(shared -> sync(joined, shared))
         .thenApply(
             synced -> {
-if (assignor instanceof WireAssignor encoding && synced.assignment().hasRemaining()) {
-encoding.onAssignment(synced.assignment().duplicate(), new Committer(joined.memberId(), joined.generationId(), config.instanceId()));
-}
-return new Entered(joined.memberId(), joined.generationId(), assignor, leads, ClientAssignment.read(synced.assignment())); });
+              if (assignor instanceof WireAssignor encoding && synced.assignment().hasRemaining()) {
+                encoding.onAssignment(
+                    synced.assignment().duplicate(),
+                    new Committer(joined.memberId(), joined.generationId(), config.instanceId()));
+              }
+              return new Entered(
+                  joined.memberId(),
+                  joined.generationId(),
+                  assignor,
+                  leads,
+                  ClientAssignment.read(synced.assignment()));
+            });
   }
 
   private CompletionStage<SyncGroupResponse> sync(

@@ -52,7 +52,8 @@ final class ClassicMember implements GroupMember {
   private int turn;
   private String memberId = "";
   private int generation = NO_GENERATION;
-  private Committer committer; private boolean leads;
+  private Committer committer;
+  private boolean leads;
   private boolean mustRejoin;
   private int failures;
   private Set<String> joinedTopics = Set.of();
@@ -89,7 +90,8 @@ final class ClassicMember implements GroupMember {
     this.coordinator =
         new Coordinator(
             brokers, brokers.connections().fresh(), Coordinator.Kind.GROUP, config.groupId());
-    this.committer = new Committer("", NO_GENERATION, config.instanceId()); this.shares = new ClassicShares(topics);
+    this.committer = new Committer("", NO_GENERATION, config.instanceId());
+    this.shares = new ClassicShares(topics);
     this.entry =
         new ClassicEntry(config, coordinator, shares, requestTimeoutMs, name -> memberId = name);
     this.cooperative = config.assignors().stream().allMatch(each -> each.isCooperative());
@@ -111,7 +113,7 @@ final class ClassicMember implements GroupMember {
     CompletionStage<Void> ready =
         cooperative ? CompletableFuture.completedStage(null) : reader.giveUp(reader.owned());
     int mine = ++turn;
-    ready.whenComplete((ignored, unused) -> ifStill(mine, this::enter));
+    ready.whenComplete((ignored, ignored2) -> ifStill(mine, this::enter));
   }
 
   /** What was waited for may have been overtaken: by a loss of the membership, or the end. */
@@ -147,7 +149,8 @@ final class ClassicMember implements GroupMember {
   private void change(Entered entered) {
     phase = Phase.CHANGING;
     failures = 0;
-    generation = entered.generation(); committer = new Committer(memberId, generation, config.instanceId());
+    generation = entered.generation();
+    committer = new Committer(memberId, generation, config.instanceId());
     leads = entered.isLeader();
     Set<TopicPartition> assigned = new HashSet<>(entered.assignment());
     former = new Former(assigned, generation);
@@ -158,7 +161,7 @@ final class ClassicMember implements GroupMember {
     reader
         .giveUp(change.givenUp())
         .whenComplete(
-            (ignored, unused) ->
+            (ignored, ignored2) ->
                 ifStill(
                     mine,
                     () -> {
@@ -202,16 +205,16 @@ final class ClassicMember implements GroupMember {
   private void rejoinAfter(long delayMs) {
     int mine = turn;
     shard
-            .timers()
-            .schedule(
-                delayMs,
-                () ->
-                    ifStill(
-                        mine,
-                        () -> {
-                          phase = Phase.OUTSIDE;
-                          join();
-                        }));
+        .timers()
+        .schedule(
+            delayMs,
+            () ->
+                ifStill(
+                    mine,
+                    () -> {
+                      phase = Phase.OUTSIDE;
+                      join();
+                    }));
   }
 
   /** The group goes on without this member, which begins anew. */
@@ -220,7 +223,9 @@ final class ClassicMember implements GroupMember {
     generation = NO_GENERATION;
     memberId = asNewMember ? "" : memberId;
     int mine = ++turn;
-    reader.lose(reader.owned()).whenComplete((ignored, unused) -> ifStill(mine, () -> rejoinAfter(0)));
+    reader
+        .lose(reader.owned())
+        .whenComplete((ignored, ignored2) -> ifStill(mine, () -> rejoinAfter(0)));
   }
 
   private void beatLater(long delayMs) {
@@ -338,24 +343,35 @@ final class ClassicMember implements GroupMember {
   }
 
   /** After an eviction it stays the old one: brokers fence that, but not generation -1. */
-@Override public Committer committer() { return committer; }
+  @Override
+  public Committer committer() {
+    return committer;
+  }
 
-@Override public boolean isJoining() { return phase == Phase.ENTERING; }
+  @Override
+  public boolean isJoining() {
+    return phase == Phase.ENTERING;
+  }
 
   /** A static member goes silently: it is expected back, and keeps its partitions until then. */
   @Override
-  public CompletionStage<Void> leave() { return leave(config.instanceId() != null); }
+  public CompletionStage<Void> leave() {
+    return leave(config.instanceId() != null);
+  }
 
-@Override public CompletionStage<Void> leave(boolean keepsPartitions) {
-boolean wasJoining = isJoining();
-phase = Phase.ENDED; cancelTimers();
-if (wasJoining) { coordinator.close(); // or LeaveGroup would wait behind JoinGroup
-}
+  @Override
+  public CompletionStage<Void> leave(boolean keepsPartitions) {
+    boolean wasJoining = isJoining();
+    phase = Phase.ENDED;
+    cancelTimers();
+    if (wasJoining) {
+      coordinator.close(); // or LeaveGroup would wait behind JoinGroup
+    }
     CompletionStage<Void> left =
         memberId.isEmpty() || keepsPartitions
             ? CompletableFuture.completedStage(null)
             : sendLeave();
-    return left.whenComplete((ignored, unused) -> coordinator.close());
+    return left.whenComplete((ignored, ignored2) -> coordinator.close());
   }
 
   private void cancelTimers() {
@@ -376,6 +392,6 @@ if (wasJoining) { coordinator.close(); // or LeaveGroup would wait behind JoinGr
             LeaveGroupResponse.class,
             requestTimeoutMs,
             LeaveGroupResponse::errorCode)
-        .handle((ignored, unused) -> null);
+        .handle((ignored, ignored2) -> null);
   }
 }

@@ -1,13 +1,12 @@
 package io.barnabas.client.group;
 
-import java.util.stream.Collectors;
-import io.barnabas.client.metadata.TopicView;
-import io.barnabas.client.group.assignor.WireAssignor;
-import io.barnabas.protocol.ErrorCode;
 import io.barnabas.client.TopicPartition;
 import io.barnabas.client.group.assignor.Assignor;
 import io.barnabas.client.group.assignor.MemberSubscription;
 import io.barnabas.client.group.assignor.StandardAssignor;
+import io.barnabas.client.group.assignor.WireAssignor;
+import io.barnabas.client.metadata.TopicView;
+import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.message.JoinGroupResponse.JoinGroupResponseMember;
 import io.barnabas.protocol.message.SyncGroupRequest.SyncGroupRequestAssignment;
 import java.util.List;
@@ -15,6 +14,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletionStage;
+import java.util.stream.Collectors;
 
 /** Does the work of a classic group's leader: shares out the partitions among all members. */
 final class ClassicShares {
@@ -41,7 +41,10 @@ final class ClassicShares {
             .toList();
     Set<String> all = new TreeSet<>();
     subscriptions.forEach(member -> all.addAll(member.topics()));
-    topicsWanted = all; if (assignor instanceof WireAssignor encoding) { return assignEncoded(encoding, members); }
+    topicsWanted = all;
+    if (assignor instanceof WireAssignor encoding) {
+      return assignEncoded(encoding, members);
+    }
     return topics
         .of(all)
         .thenApply(
@@ -55,14 +58,28 @@ final class ClassicShares {
             });
   }
 
-  private CompletionStage<List<SyncGroupRequestAssignment>> assignEncoded(WireAssignor assignor, List<JoinGroupResponseMember> members) {
-return topics.describe(topicsWanted).thenApply(cluster -> {
-countsAssigned = cluster.allTopics().stream().filter(topic -> topic.error() == ErrorCode.NONE).collect(Collectors.toMap(TopicView::name, topic -> topic.partitions().size()));
-return assignor.assignEncoded(cluster, members).entrySet().stream().map(share -> new SyncGroupRequestAssignment().memberId(share.getKey()).assignment(share.getValue())).toList();
-});
-}
+  private CompletionStage<List<SyncGroupRequestAssignment>> assignEncoded(
+      WireAssignor assignor, List<JoinGroupResponseMember> members) {
+    return topics
+        .describe(topicsWanted)
+        .thenApply(
+            cluster -> {
+              countsAssigned =
+                  cluster.allTopics().stream()
+                      .filter(topic -> topic.error() == ErrorCode.NONE)
+                      .collect(
+                          Collectors.toMap(TopicView::name, topic -> topic.partitions().size()));
+              return assignor.assignEncoded(cluster, members).entrySet().stream()
+                  .map(
+                      share ->
+                          new SyncGroupRequestAssignment()
+                              .memberId(share.getKey())
+                              .assignment(share.getValue()))
+                  .toList();
+            });
+  }
 
-private static SyncGroupRequestAssignment assignment(
+  private static SyncGroupRequestAssignment assignment(
       String memberId, List<TopicPartition> partitions) {
     return new SyncGroupRequestAssignment()
         .memberId(memberId)

@@ -62,7 +62,7 @@ public final class ClientAssignment {
     partitions.forEach(
         partition ->
             byTopic
-                .computeIfAbsent(partition.topic(), _ -> new ArrayList<>())
+                .computeIfAbsent(partition.topic(), ignored -> new ArrayList<>())
                 .add(partition.partition()));
     MessageWriter out = new MessageWriter();
     out.writeShort(WRITTEN_VERSION);

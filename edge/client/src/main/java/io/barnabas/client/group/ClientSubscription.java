@@ -53,7 +53,7 @@ final class ClientSubscription {
     partitions.forEach(
         partition ->
             byTopic
-                .computeIfAbsent(partition.topic(), _ -> new ArrayList<>())
+                .computeIfAbsent(partition.topic(), ignored -> new ArrayList<>())
                 .add(partition.partition()));
     return byTopic.entrySet().stream()
         .map(

@@ -66,7 +66,8 @@ final class ConsumerHeartbeats {
   }
 
   /** A static member is expected back, and keeps its partitions until then. */
-  ConsumerGroupHeartbeatRequest last(boolean keepsPartitions) { return at(keepsPartitions ? LEAVE_FOR_A_WHILE_EPOCH : LEAVE_EPOCH)
+  ConsumerGroupHeartbeatRequest last(boolean keepsPartitions) {
+    return at(keepsPartitions ? LEAVE_FOR_A_WHILE_EPOCH : LEAVE_EPOCH)
         .instanceId(config.instanceId());
   }
 

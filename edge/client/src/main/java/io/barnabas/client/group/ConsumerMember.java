@@ -41,7 +41,8 @@ final class ConsumerMember implements GroupMember {
   private boolean isBeating;
   private boolean mustBeat;
   private boolean isChanging;
-  private boolean isLosing; private boolean hasEnded;
+  private boolean isLosing;
+  private boolean hasEnded;
 
   /** What the group may count on: partitions that are being given up are still among them. */
   private Set<TopicPartition> owned = Set.of();
@@ -161,7 +162,8 @@ final class ConsumerMember implements GroupMember {
 
   /** The group goes on without this member, which begins anew when its reader has stopped. */
   private void loseAll() {
-    int life = ++lives; isLosing = true;
+    int life = ++lives;
+    isLosing = true;
     epoch = ConsumerHeartbeats.JOIN_EPOCH;
     target = null;
     owned = Set.of();
@@ -169,8 +171,10 @@ final class ConsumerMember implements GroupMember {
     reader
         .lose(reader.owned())
         .whenComplete(
-            (ignored, unused) -> {
-              if (!hasEnded && life == lives) { isLosing = false; beatAfter(0);
+            (ignored, ignored2) -> {
+              if (!hasEnded && life == lives) {
+                isLosing = false;
+                beatAfter(0);
               }
             });
   }
@@ -206,7 +210,7 @@ final class ConsumerMember implements GroupMember {
     reader
         .giveUp(change.givenUp())
         .whenComplete(
-            (ignored, unused) -> {
+            (ignored, ignored2) -> {
               if (!hasEnded && life == lives) {
                 reader.take(change.taken());
                 owned = new TreeSet<>(reader.owned());
@@ -225,21 +229,26 @@ final class ConsumerMember implements GroupMember {
   }
 
   @Override
-  public CompletionStage<Void> leave() { return leave(config.instanceId() != null); }
+  public CompletionStage<Void> leave() {
+    return leave(config.instanceId() != null);
+  }
 
-@Override public CompletionStage<Void> leave(boolean keepsPartitions) {
+  @Override
+  public CompletionStage<Void> leave(boolean keepsPartitions) {
     hasEnded = true;
     if (timer != null) {
       timer.cancel();
     }
-    CompletionStage<Void> left = (epoch == ConsumerHeartbeats.JOIN_EPOCH && !isBeating) || (keepsPartitions && config.instanceId() == null)
+    CompletionStage<Void> left =
+        (epoch == ConsumerHeartbeats.JOIN_EPOCH && !isBeating)
+                || (keepsPartitions && config.instanceId() == null)
             ? CompletableFuture.completedStage(null)
             : sendLast(keepsPartitions);
-    return left.whenComplete((ignored, unused) -> coordinator.close());
+    return left.whenComplete((ignored, ignored2) -> coordinator.close());
   }
 
   /** If it does not arrive, the group finds out by itself when the session is over. */
   private CompletionStage<Void> sendLast(boolean keepsPartitions) {
-    return send(heartbeats.last(keepsPartitions)).handle((ignored, unused) -> null);
+    return send(heartbeats.last(keepsPartitions)).handle((ignored, ignored2) -> null);
   }
 }

@@ -52,7 +52,10 @@ public final class GroupCommits {
     }
     Map<String, List<Integer>> byTopic = new TreeMap<>();
     partitions.forEach(
-        one -> byTopic.computeIfAbsent(one.topic(), _ -> new ArrayList<>()).add(one.partition()));
+        one ->
+            byTopic
+                .computeIfAbsent(one.topic(), ignored -> new ArrayList<>())
+                .add(one.partition()));
     OffsetFetchRequest request =
         new OffsetFetchRequest()
             .groupId(groupId)
@@ -119,7 +122,7 @@ public final class GroupCommits {
     offsets.forEach(
         (partition, offset) ->
             byTopic
-                .computeIfAbsent(partition.topic(), _ -> new ArrayList<>())
+                .computeIfAbsent(partition.topic(), ignored -> new ArrayList<>())
                 .add(
                     new OffsetCommitRequestPartition()
                         .partitionIndex(partition.partition())
@@ -151,6 +154,6 @@ public final class GroupCommits {
                     response.topics().stream()
                         .flatMap(topic -> topic.partitions().stream())
                         .mapToInt(partition -> partition.errorCode())))
-        .thenApply(_ -> null);
+        .thenApply(ignored -> null);
   }
 }

@@ -76,9 +76,12 @@ public record GroupConfig(
   }
 
   /** The same with other assignors. */
-public GroupConfig with(List<Assignor> others) { return new GroupConfig(groupId, instanceId, rackId, protocol, others, remoteAssignor, timing, autoCommit); }
+  public GroupConfig with(List<Assignor> others) {
+    return new GroupConfig(
+        groupId, instanceId, rackId, protocol, others, remoteAssignor, timing, autoCommit);
+  }
 
-private static @Nullable String orNull(String text) {
+  private static @Nullable String orNull(String text) {
     return text.isEmpty() ? null : text;
   }
 

@@ -17,9 +17,13 @@ public interface GroupMember {
   /** Tells the group that this member goes, where it would wait for it else. */
   CompletionStage<Void> leave();
 
-/** As {@link #leave()}, and says whether the group is to expect the member back. */
-default CompletionStage<Void> leave(boolean keepsPartitions) { return leave(); }
+  /** As {@link #leave()}, and says whether the group is to expect the member back. */
+  default CompletionStage<Void> leave(boolean keepsPartitions) {
+    return leave();
+  }
 
-/** Whether the member is between two generations, when the group takes no commits. */
-default boolean isJoining() { return false; }
+  /** Whether the member is between two generations, when the group takes no commits. */
+  default boolean isJoining() {
+    return false;
+  }
 }

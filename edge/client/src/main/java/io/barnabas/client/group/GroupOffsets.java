@@ -71,7 +71,9 @@ public final class GroupOffsets {
                     .toList());
     Coordinator coordinator = cluster.coordinator(Coordinator.Kind.GROUP, groupId);
     return cluster.repeat(
-        () -> coordinator.ask(request, OffsetDeleteResponse.class, (_, answer) -> deleted(answer)));
+        () ->
+            coordinator.ask(
+                request, OffsetDeleteResponse.class, (ignored, answer) -> deleted(answer)));
   }
 
   private static OffsetDeleteRequest.OffsetDeleteRequestTopic deleteTopic(

@@ -27,7 +27,9 @@ final class StickyUserData {
         .owned()
         .forEach(
             one ->
-                byTopic.computeIfAbsent(one.topic(), _ -> new ArrayList<>()).add(one.partition()));
+                byTopic
+                    .computeIfAbsent(one.topic(), ignored -> new ArrayList<>())
+                    .add(one.partition()));
     MessageWriter out = new MessageWriter();
     out.writeInt(byTopic.size());
     byTopic.forEach(

@@ -1,8 +1,8 @@
 package io.barnabas.client.group;
 
+import java.util.Set;
 import java.util.function.IntPredicate;
 import java.util.regex.Pattern;
-import java.util.Set;
 
 /**
  * Says what a member wants to read.
@@ -24,10 +24,13 @@ public sealed interface Subscription {
    * (RE2, KIP-848), in the classic one the client does; the brokers' own topics are left out.
    */
   record Matching(String regex) implements Subscription {
-/** Keeps those of the pattern's flags that matter for a topic's name. */
-public static Matching of(Pattern pattern) {
-IntPredicate has = flag -> (pattern.flags() & flag) != 0;
-return new Matching((has.test(Pattern.CASE_INSENSITIVE) ? "(?i)" : "") + (has.test(Pattern.COMMENTS) ? "(?x)" : "")
-+ (has.test(Pattern.LITERAL) ? Pattern.quote(pattern.pattern()) : pattern.pattern()));
-} }
+    /** Keeps those of the pattern's flags that matter for a topic's name. */
+    public static Matching of(Pattern pattern) {
+      IntPredicate has = flag -> (pattern.flags() & flag) != 0;
+      return new Matching(
+          (has.test(Pattern.CASE_INSENSITIVE) ? "(?i)" : "")
+              + (has.test(Pattern.COMMENTS) ? "(?x)" : "")
+              + (has.test(Pattern.LITERAL) ? Pattern.quote(pattern.pattern()) : pattern.pattern()));
+    }
+  }
 }

@@ -1,8 +1,8 @@
 package io.barnabas.client.group;
 
-import io.barnabas.client.metadata.ClusterView;
 import io.barnabas.client.ClientException;
 import io.barnabas.client.cluster.Brokers;
+import io.barnabas.client.metadata.ClusterView;
 import io.barnabas.client.metadata.MetadataReading;
 import io.barnabas.client.metadata.TopicView;
 import io.barnabas.protocol.ErrorCode;
@@ -33,7 +33,10 @@ final class TopicCounts {
   CompletionStage<Set<String>> names() {
     return switch (subscription) {
       case Subscription.Topics(Set<String> names) -> CompletableFuture.completedStage(names);
-      case Subscription.Matching(String regex) -> CompletableFuture.completedStage(regex).thenApply(TopicCounts::pattern).thenCompose(this::matching);
+      case Subscription.Matching(String regex) ->
+          CompletableFuture.completedStage(regex)
+              .thenApply(TopicCounts::pattern)
+              .thenCompose(this::matching);
     };
   }
 
@@ -79,5 +82,7 @@ final class TopicCounts {
             });
   }
 
-CompletionStage<ClusterView> describe(Collection<String> topics) { return brokers.describe(MetadataReading.of(topics, autoCreate)); }
+  CompletionStage<ClusterView> describe(Collection<String> topics) {
+    return brokers.describe(MetadataReading.of(topics, autoCreate));
+  }
 }

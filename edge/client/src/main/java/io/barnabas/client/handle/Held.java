@@ -72,5 +72,8 @@ final class Held {
     return bytes == null ? null : change.apply(bytes);
   }
 
-@Override public String toString() { return record.partition() + " at offset " + record.offset(); }
+  @Override
+  public String toString() {
+    return record.partition() + " at offset " + record.offset();
+  }
 }

@@ -1,19 +1,16 @@
 package io.barnabas.client.handle;
 
-import io.barnabas.client.ServerErrorException;
-import org.slf4j.Logger;
-import java.util.concurrent.locks.LockSupport;
-import io.barnabas.client.consume.StartPosition;
-import java.util.concurrent.ConcurrentHashMap;
-import io.barnabas.protocol.ErrorCode;
 import io.barnabas.client.ClientException;
 import io.barnabas.client.Handling;
+import io.barnabas.client.ServerErrorException;
 import io.barnabas.client.TopicPartition;
 import io.barnabas.client.consume.Consumer;
 import io.barnabas.client.consume.ConsumerRecord;
 import io.barnabas.client.consume.RebalanceListener;
+import io.barnabas.client.consume.StartPosition;
 import io.barnabas.client.consume.WakeupException;
 import io.barnabas.client.group.CommittedOffset;
+import io.barnabas.protocol.ErrorCode;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.HashMap;
@@ -23,10 +20,13 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
@@ -37,7 +37,8 @@ import org.slf4j.LoggerFactory;
  */
 public final class MessageLoop {
   private static final Logger LOG = LoggerFactory.getLogger(MessageLoop.class);
-private static final Duration WARN_AFTER = Duration.ofSeconds(30); private static final Duration POLL = Duration.ofSeconds(1);
+  private static final Duration WARN_AFTER = Duration.ofSeconds(30);
+  private static final Duration POLL = Duration.ofSeconds(1);
   private static final long COMMIT_MS = 1_000;
   private static final Duration LAST_COMMIT = Duration.ofSeconds(5);
 
@@ -51,14 +52,16 @@ private static final Duration WARN_AFTER = Duration.ofSeconds(30); private stati
   private final Runnable onAssigned;
   private final Map<TopicPartition, OffsetTracker> trackers = new HashMap<>();
 
-/** Partitions that are paused until their trackers have room for the message at this offset. */
-private final Map<TopicPartition, Long> crowded = new HashMap<>();
+  /** Partitions that are paused until their trackers have room for the message at this offset. */
+  private final Map<TopicPartition, Long> crowded = new HashMap<>();
 
-private final Set<Thread> handlerThreads = ConcurrentHashMap.newKeySet();
+  private final Set<Thread> handlerThreads = ConcurrentHashMap.newKeySet();
   private final AtomicLong heldBytes = new AtomicLong();
   private final CountDownLatch end = new CountDownLatch(1);
   private volatile boolean isStopped;
-  private boolean isPaused; private boolean wasInterrupted; private volatile boolean isMetadataRefused;
+  private boolean isPaused;
+  private boolean wasInterrupted;
+  private volatile boolean isMetadataRefused;
   private volatile @Nullable ClientException failure;
   private CompletableFuture<Void> lastCommit = CompletableFuture.completedFuture(null);
   private long lastCommitNs = System.nanoTime();
@@ -126,62 +129,112 @@ private final Set<Thread> handlerThreads = ConcurrentHashMap.newKeySet();
       if (!e.isRetriable()) {
         throw e;
       }
-      LOG.warn("Reading has to wait: {}", e.getMessage()); } applyBackpressure();
+      LOG.warn("Reading has to wait: {}", e.getMessage());
+    }
+    applyBackpressure();
     if (lastCommit.isDone()
         && System.nanoTime() - lastCommitNs >= TimeUnit.MILLISECONDS.toNanos(COMMIT_MS)) {
-      lastCommit = consumer.commitLater(committable()).exceptionally(why -> { onCommitFailure(why); return null; });
+      lastCommit =
+          consumer
+              .commitLater(committable())
+              .exceptionally(
+                  why -> {
+                    onCommitFailure(why);
+                    return null;
+                  });
       lastCommitNs = System.nanoTime();
     }
   }
 
   private void applyBackpressure() {
-boolean wasPaused = isPaused;
-isPaused = heldBytes.get() >= (wasPaused ? MAX_HELD_BYTES / 2 : MAX_HELD_BYTES);
-boolean hasRoom = crowded.entrySet().removeIf(one -> Objects.requireNonNull(trackers.get(one.getKey())).hasRoomAgain(one.getValue()));
-if (isPaused && !wasPaused) { consumer.pause(consumer.assignment()); }
-else if (!isPaused && (wasPaused || hasRoom)) { consumer.resume(consumer.assignment().stream().filter(one -> !crowded.containsKey(one)).toList()); }
-}
+    boolean wasPaused = isPaused;
+    isPaused = heldBytes.get() >= (wasPaused ? MAX_HELD_BYTES / 2 : MAX_HELD_BYTES);
+    boolean hasRoom =
+        crowded
+            .entrySet()
+            .removeIf(
+                one ->
+                    Objects.requireNonNull(trackers.get(one.getKey()))
+                        .hasRoomAgain(one.getValue()));
+    if (isPaused && !wasPaused) {
+      consumer.pause(consumer.assignment());
+    } else if (!isPaused && (wasPaused || hasRoom)) {
+      consumer.resume(
+          consumer.assignment().stream().filter(one -> !crowded.containsKey(one)).toList());
+    }
+  }
 
-private void onCommitFailure(Throwable why) {
-if (ServerErrorException.isAmong(why, ErrorCode.OFFSET_METADATA_TOO_LARGE)) {
-isMetadataRefused = true;
-LOG.warn("offset.metadata.max.bytes is below 4096: messages that finish out of order are repeated after a restart");
-} else { LOG.warn("Offset commit failed, so messages may be repeated: {}", ClientException.of(why).getMessage()); }
-}
+  private void onCommitFailure(Throwable why) {
+    if (ServerErrorException.isAmong(why, ErrorCode.OFFSET_METADATA_TOO_LARGE)) {
+      isMetadataRefused = true;
+      LOG.warn(
+          "offset.metadata.max.bytes is below 4096: messages that finish out of order are repeated after a restart");
+    } else {
+      LOG.warn(
+          "Offset commit failed, so messages may be repeated: {}",
+          ClientException.of(why).getMessage());
+    }
+  }
 
-private Map<TopicPartition, CommittedOffset> committable() {
-Map<TopicPartition, CommittedOffset> offsets = new TreeMap<>();
-trackers.forEach((partition, tracker) -> tracker.committable().ifPresent(offset -> offsets.put(partition, isMetadataRefused ? CommittedOffset.at(offset.offset()) : offset)));
-return offsets;
-}
+  private Map<TopicPartition, CommittedOffset> committable() {
+    Map<TopicPartition, CommittedOffset> offsets = new TreeMap<>();
+    trackers.forEach(
+        (partition, tracker) ->
+            tracker
+                .committable()
+                .ifPresent(
+                    offset ->
+                        offsets.put(
+                            partition,
+                            isMetadataRefused ? CommittedOffset.at(offset.offset()) : offset)));
+    return offsets;
+  }
 
-private void begin(ConsumerRecord<ByteBuffer, ByteBuffer> record) {
-OffsetTracker tracker = trackers.get(record.partition());
-if (tracker == null || crowded.containsKey(record.partition())) { return; }
-switch (tracker.admit(record.offset())) {
-case HANDLE -> {
-Held message = new Held(record);
-heldBytes.addAndGet(message.sizeBytes());
-work.add(message.lane(how.order()), () -> { if (tracker.start()) { deal(message, tracker); } release(message.sizeBytes()); });
-}
-case NO_ROOM -> {
-crowded.put(record.partition(), record.offset());
-consumer.pause(Set.of(record.partition()));
-consumer.seekLater(Set.of(record.partition()), new StartPosition.AtOffset(record.offset()));
-}
-case DONE_BEFORE -> {}
-} }
+  private void begin(ConsumerRecord<ByteBuffer, ByteBuffer> record) {
+    OffsetTracker tracker = trackers.get(record.partition());
+    if (tracker == null || crowded.containsKey(record.partition())) {
+      return;
+    }
+    switch (tracker.admit(record.offset())) {
+      case HANDLE -> {
+        Held message = new Held(record);
+        heldBytes.addAndGet(message.sizeBytes());
+        work.add(
+            message.lane(how.order()),
+            () -> {
+              if (tracker.start()) {
+                deal(message, tracker);
+              }
+              release(message.sizeBytes());
+            });
+      }
+      case NO_ROOM -> {
+        crowded.put(record.partition(), record.offset());
+        consumer.pause(Set.of(record.partition()));
+        consumer.seekLater(Set.of(record.partition()), new StartPosition.AtOffset(record.offset()));
+      }
+      case DONE_BEFORE -> {}
+    }
+  }
 
-private void deal(Held message, OffsetTracker tracker) {
-boolean isDone = false;
-handlerThreads.add(Thread.currentThread());
-try { isDone = attempts.deal(message, () -> !isStopped && !tracker.isRevoked()); }
-catch (RuntimeException | Error e) { failure = failure == null ? ClientException.of(e) : failure; stop(); }
-finally { handlerThreads.remove(Thread.currentThread()); tracker.finish(message.offset(), isDone); }
-}
+  private void deal(Held message, OffsetTracker tracker) {
+    boolean isDone = false;
+    handlerThreads.add(Thread.currentThread());
+    try {
+      isDone = attempts.deal(message, () -> !isStopped && !tracker.isRevoked());
+    } catch (RuntimeException | Error e) {
+      failure = failure == null ? ClientException.of(e) : failure;
+      stop();
+    } finally {
+      handlerThreads.remove(Thread.currentThread());
+      tracker.finish(message.offset(), isDone);
+    }
+  }
 
-/** Whether the caller is one of the handlers, which must not wait for the end. */
-public boolean isHandlerThread() { return handlerThreads.contains(Thread.currentThread()); }
+  /** Whether the caller is one of the handlers, which must not wait for the end. */
+  public boolean isHandlerThread() {
+    return handlerThreads.contains(Thread.currentThread());
+  }
 
   private void release(long bytes) {
     long left = heldBytes.addAndGet(-bytes);
@@ -213,45 +266,84 @@ public boolean isHandlerThread() { return handlerThreads.contains(Thread.current
       if (isPaused) {
         consumer.pause(partitions);
       }
-      while (!isStopped && !tryToTrack(partitions)) { LockSupport.parkNanos(POLL.toNanos() / 10); } }
+      while (!isStopped && !tryToTrack(partitions)) {
+        LockSupport.parkNanos(POLL.toNanos() / 10);
+      }
+    }
 
-private boolean tryToTrack(Set<TopicPartition> partitions) {
-try {
-var committed = consumer.calls().within(WARN_AFTER, () -> consumer.committed(partitions));
-if (!isStopped) { onAssigned.run(); }
-partitions.forEach(one -> trackers.put(one, new OffsetTracker(committed.getOrDefault(one, CommittedOffset.at(0)))));
-return true;
-} catch (WakeupException e) { return false;
-} catch (ClientException e) {
-if (!e.isRetriable()) { throw new ClientException("can't begin with " + partitions + ": " + e.getMessage(), e); }
-LOG.warn("Reading {} has to wait: {}", partitions, e.getMessage());
-return false;
-} }
+    private boolean tryToTrack(Set<TopicPartition> partitions) {
+      try {
+        var committed = consumer.calls().within(WARN_AFTER, () -> consumer.committed(partitions));
+        if (!isStopped) {
+          onAssigned.run();
+        }
+        partitions.forEach(
+            one ->
+                trackers.put(
+                    one, new OffsetTracker(committed.getOrDefault(one, CommittedOffset.at(0)))));
+        return true;
+      } catch (WakeupException e) {
+        return false;
+      } catch (ClientException e) {
+        if (!e.isRetriable()) {
+          throw new ClientException("can't begin with " + partitions + ": " + e.getMessage(), e);
+        }
+        LOG.warn("Reading {} has to wait: {}", partitions, e.getMessage());
+        return false;
+      }
+    }
 
-@Override public void onPartitionsRevoked(Set<TopicPartition> partitions) {
-long deadlineNs = System.nanoTime() + how.deadline().toNanos();
-for (OffsetTracker tracker : revoke(partitions)) {
-if (!awaitIdle(tracker, deadlineNs)) { LOG.warn("Handlers for {} still run after {}: their messages will be repeated", partitions, how.deadline()); }
-}
-commit();
-onPartitionsLost(partitions);
-}
+    @Override
+    public void onPartitionsRevoked(Set<TopicPartition> partitions) {
+      long deadlineNs = System.nanoTime() + how.deadline().toNanos();
+      for (OffsetTracker tracker : revoke(partitions)) {
+        if (!awaitIdle(tracker, deadlineNs)) {
+          LOG.warn(
+              "Handlers for {} still run after {}: their messages will be repeated",
+              partitions,
+              how.deadline());
+        }
+      }
+      commit();
+      onPartitionsLost(partitions);
+    }
 
-/** An interrupt asks for a clean stop, which needs this wait. */
-private boolean awaitIdle(OffsetTracker tracker, long deadlineNs) {
-while (true) { try { return tracker.awaitIdle(deadlineNs); } catch (InterruptedException e) { wasInterrupted = true; stop(); } }
-}
+    /** An interrupt asks for a clean stop, which needs this wait. */
+    private boolean awaitIdle(OffsetTracker tracker, long deadlineNs) {
+      while (true) {
+        try {
+          return tracker.awaitIdle(deadlineNs);
+        } catch (InterruptedException e) {
+          wasInterrupted = true;
+          stop();
+        }
+      }
+    }
 
-private void commit() {
-boolean hadMetadata = !isMetadataRefused;
-try { consumer.commit(committable()); } catch (ClientException e) { onCommitFailure(e); if (hadMetadata && isMetadataRefused) { commit(); } }
-}
+    private void commit() {
+      boolean hadMetadata = !isMetadataRefused;
+      try {
+        consumer.commit(committable());
+      } catch (ClientException e) {
+        onCommitFailure(e);
+        if (hadMetadata && isMetadataRefused) {
+          commit();
+        }
+      }
+    }
 
-@Override public void onPartitionsLost(Set<TopicPartition> partitions) { revoke(partitions); trackers.keySet().removeAll(partitions); crowded.keySet().removeAll(partitions); }
+    @Override
+    public void onPartitionsLost(Set<TopicPartition> partitions) {
+      revoke(partitions);
+      trackers.keySet().removeAll(partitions);
+      crowded.keySet().removeAll(partitions);
+    }
 
-private List<OffsetTracker> revoke(Set<TopicPartition> partitions) {
-List<OffsetTracker> ending = partitions.stream().map(trackers::get).filter(Objects::nonNull).toList();
-ending.forEach(OffsetTracker::revoke);
-return ending; }
+    private List<OffsetTracker> revoke(Set<TopicPartition> partitions) {
+      List<OffsetTracker> ending =
+          partitions.stream().map(trackers::get).filter(Objects::nonNull).toList();
+      ending.forEach(OffsetTracker::revoke);
+      return ending;
+    }
   }
 }

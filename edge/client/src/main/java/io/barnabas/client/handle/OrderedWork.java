@@ -30,7 +30,7 @@ final class OrderedWork {
       }
       waiting.put(key, new ArrayDeque<>(1));
     }
-    Thread _ = Thread.ofVirtual().name("barnabas-handler").start(() -> runAll(key, work));
+    Thread.ofVirtual().name("barnabas-handler").start(() -> runAll(key, work));
   }
 
   private void runAll(Object key, Runnable first) {

@@ -2,19 +2,9 @@ package io.barnabas.client.network;
 
 import io.barnabas.client.ClientConfig;
 import io.barnabas.client.ClientException;
-import io.barnabas.environment.CommitLane;
-import io.barnabas.environment.CommitWork;
-import io.barnabas.environment.Disk;
-import io.barnabas.environment.Lane;
 import io.barnabas.environment.Shard;
 import io.barnabas.environment.Transport;
-import io.barnabas.environment.real.SystemClock;
-import io.barnabas.environment.real.SystemRandomness;
-import io.barnabas.network.ConnectionLimits;
-import io.barnabas.network.NettyShards;
-import io.barnabas.network.NettyTransport;
-import io.barnabas.network.ProcessLimits;
-import io.barnabas.network.SocketOptions;
+import io.barnabas.environment.real.SelectorShard;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -32,6 +22,8 @@ import java.util.function.Supplier;
  * <p>Internal: applications have no use for it.
  */
 public final class ClientLoop implements AutoCloseable {
+  private static final String THREAD_PREFIX = "barnabas-client-";
+
   private final Shard shard;
   private final Transport transport;
   private final Runnable end;
@@ -48,19 +40,16 @@ public final class ClientLoop implements AutoCloseable {
 
   /** Starts the thread. It does not keep the process from ending. */
   public static ClientLoop start(ClientConfig config) {
-    NettyShards shards =
-        NettyShards.startForClient(
-            config.clientId(), new SystemClock(), new SystemRandomness(), NoDisk.INSTANCE);
-    NettyTransport transport =
-        new NettyTransport(
-            shards,
-            ProcessLimits.defaults(),
-            ConnectionLimits.defaults(),
-            SocketOptions.defaults());
-    return new ClientLoop(
-        shards.all().getFirst(),
-        config.security().over(transport, config.clientId()),
-        shards::close);
+    SelectorShard shard = new SelectorShard(THREAD_PREFIX + config.clientId());
+    try {
+      return new ClientLoop(
+          shard,
+          config.security().over(new SocketTransport(shard), config.clientId()),
+          shard::close);
+    } catch (RuntimeException e) {
+      shard.close();
+      throw e;
+    }
   }
 
   public Shard shard() {
@@ -102,7 +91,7 @@ public final class ClientLoop implements AutoCloseable {
     CompletableFuture<R> result = new LoopFuture<>(shard);
     Runnable fail = () -> result.completeExceptionally(closed());
     atEnd.add(fail);
-    CompletableFuture<R> unused = result.whenComplete((ignored, unused2) -> atEnd.remove(fail));
+    CompletableFuture<R> ignored = result.whenComplete((ignored2, ignored3) -> atEnd.remove(fail));
     return result;
   }
 
@@ -158,16 +147,18 @@ public final class ClientLoop implements AutoCloseable {
   }
 
   /**
- * Waits for a result, at most so long.
- *
- * @param missing says what did not happen in time
- */
-public static <R> R await(CompletableFuture<R> result, long timeoutMs, Supplier<String> missing) {
-if (!awaitEnd(result, timeoutMs) && !Thread.currentThread().isInterrupted()) { throw new ClientException(ClientException.Kind.TIMEOUT, missing.get()); }
-return await(result);
-}
+   * Waits for a result, at most so long.
+   *
+   * @param missing says what did not happen in time
+   */
+  public static <R> R await(CompletableFuture<R> result, long timeoutMs, Supplier<String> missing) {
+    if (!awaitEnd(result, timeoutMs) && !Thread.currentThread().isInterrupted()) {
+      throw new ClientException(ClientException.Kind.TIMEOUT, missing.get());
+    }
+    return await(result);
+  }
 
-/** Waits for a result, at most so long; false if it has not come. Its failure is no concern. */
+  /** Waits for a result, at most so long; false if it has not come. Its failure is no concern. */
   public static boolean awaitEnd(CompletableFuture<?> result, long timeoutMs) {
     try {
       result.get(timeoutMs, TimeUnit.MILLISECONDS);
@@ -187,25 +178,5 @@ return await(result);
   public void close() {
     end.run();
     atEnd.forEach(Runnable::run);
-  }
-
-  /** A client keeps nothing on a disk. */
-  private enum NoDisk implements Disk {
-    INSTANCE;
-
-    @Override
-    public Lane lane(int key) {
-      throw new UnsupportedOperationException("a client has no disk");
-    }
-
-    @Override
-    public Lane coldLane(int key) {
-      return lane(key);
-    }
-
-    @Override
-    public <E, R> CommitLane<E, R> commitLane(CommitWork<E, R> work) {
-      throw new UnsupportedOperationException("a client has no disk");
-    }
   }
 }

@@ -1,19 +1,19 @@
 package io.barnabas.client.network;
 
-import javax.net.ssl.SSLHandshakeException;
-import io.barnabas.protocol.login.LoginRefusedException;
-import java.util.stream.Stream;
-import javax.net.ssl.SSLException;
-import java.util.Objects;
 import io.barnabas.client.ClientException;
 import io.barnabas.protocol.ApiKey;
 import io.barnabas.protocol.channel.RequestTimeoutException;
+import io.barnabas.protocol.login.LoginRefusedException;
 import java.io.EOFException;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.ProtocolException;
 import java.net.SocketTimeoutException;
 import java.net.UnknownHostException;
+import java.util.Objects;
+import java.util.stream.Stream;
+import javax.net.ssl.SSLException;
+import javax.net.ssl.SSLHandshakeException;
 
 /**
  * A broker can't be reached, or the connection to it broke; another attempt may succeed.
@@ -53,7 +53,9 @@ public final class ConnectionException extends ClientException {
         switch (cause) {
           case EOFException ignored ->
               "the broker at " + address + " closed the connection during a " + request;
-          case Exception late when late instanceof SocketTimeoutException || late instanceof RequestTimeoutException ->
+          case Exception late
+              when late instanceof SocketTimeoutException
+                  || late instanceof RequestTimeoutException ->
               "the broker at " + address + " did not answer a " + request + " in time";
           default ->
               "the connection to " + address + " failed during a " + request + ": " + detail(cause);
@@ -72,9 +74,15 @@ public final class ConnectionException extends ClientException {
               String.valueOf(e.getMessage())
                   .replaceFirst("The other side", "the broker at " + address),
               e);
-      case IOException e when isRefusal(e) -> new ConnectionException(
-"%s with %s failed: %s".formatted(e instanceof SSLException ? "the TLS handshake" : "authentication", address, detail(e)), e);
-case IOException e -> whileAsking(api, address, e);
+      case IOException e when isRefusal(e) ->
+          new ConnectionException(
+              "%s with %s failed: %s"
+                  .formatted(
+                      e instanceof SSLException ? "the TLS handshake" : "authentication",
+                      address,
+                      detail(e)),
+              e);
+      case IOException e -> whileAsking(api, address, e);
       case Throwable other ->
           new ClientException(
               "a %s request to %s failed: %s".formatted(api.apiName(), address, other), other);
@@ -82,16 +90,23 @@ case IOException e -> whileAsking(api, address, e);
   }
 
   /** Whether credentials or a certificate were refused. Another attempt would fail too. */
-public boolean isAuthenticationFailure() { return getCause() instanceof IOException cause && isRefusal(cause); }
+  public boolean isAuthenticationFailure() {
+    return getCause() instanceof IOException cause && isRefusal(cause);
+  }
 
-/** An identity provider that can't be reached has refused nothing. */
-private static boolean isRefusal(IOException failure) {
-return failure instanceof SSLHandshakeException
-|| (ClientException.causeOf(Objects.requireNonNullElse(failure.getCause(), failure)) instanceof LoginRefusedException refused
-&& Stream.<Throwable>iterate(refused, Objects::nonNull, Throwable::getCause).noneMatch(IOException.class::isInstance));
-}
+  /** An identity provider that can't be reached has refused nothing. */
+  private static boolean isRefusal(IOException failure) {
+    return failure instanceof SSLHandshakeException
+        || (ClientException.causeOf(Objects.requireNonNullElse(failure.getCause(), failure))
+                instanceof LoginRefusedException refused
+            && Stream.<Throwable>iterate(refused, Objects::nonNull, Throwable::getCause)
+                .noneMatch(IOException.class::isInstance));
+  }
 
-@Override public boolean isRetriable() { return !isAuthenticationFailure(); }
+  @Override
+  public boolean isRetriable() {
+    return !isAuthenticationFailure();
+  }
 
   private static String detail(Exception cause) {
     return cause.getMessage() == null ? cause.getClass().getSimpleName() : cause.getMessage();

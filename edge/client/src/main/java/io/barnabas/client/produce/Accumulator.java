@@ -1,10 +1,10 @@
 package io.barnabas.client.produce;
 
-import io.barnabas.client.network.LoopFuture;
-import io.barnabas.environment.Shard;
 import io.barnabas.client.TopicPartition;
 import io.barnabas.client.metadata.PartitionView;
 import io.barnabas.client.metadata.TopicView;
+import io.barnabas.client.network.LoopFuture;
+import io.barnabas.environment.Shard;
 import io.barnabas.record.CompressionType;
 import io.barnabas.record.RecordBatchBuilder;
 import java.util.Arrays;
@@ -14,7 +14,6 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.function.IntUnaryOperator;
-import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -126,12 +125,13 @@ final class Accumulator {
   private Batch newBatch(PartitionQueue queue, int bytes) {
     TopicPartition partition = queue.partition();
     RecordBatchBuilder records =
-        config.newBatch()
-            .expecting(queue.lastBytes() > bytes / 4 ? bytes : 0);
-    
+        config.newBatch().expecting(queue.lastBytes() > bytes / 4 ? bytes : 0);
+
     boolean isPlain = config.compression() == CompressionType.NONE;
     double ratio = isPlain ? 1 : ratios.expected(partition.topic());
-    Batch batch = new Batch(partition, records, bytes, ratio, shard.clock().monotonicNs(), new LoopFuture<>(shard));
+    Batch batch =
+        new Batch(
+            partition, records, bytes, ratio, shard.clock().monotonicNs(), new LoopFuture<>(shard));
     CompletionStage<Batch.Place> written = batch.written();
     written.whenComplete(
         (ignored, failure) -> {

@@ -1,21 +1,21 @@
 package io.barnabas.client.produce;
 
-import io.barnabas.client.network.ClientLoop;
-import io.barnabas.record.RecordCursor;
-import java.util.function.Supplier;
-import java.util.Queue;
-import java.util.Objects;
-import java.util.ArrayDeque;
 import io.barnabas.client.ClientException;
 import io.barnabas.client.TopicPartition;
+import io.barnabas.client.network.ClientLoop;
 import io.barnabas.record.RecordBatch;
 import io.barnabas.record.RecordBatchBuilder;
+import io.barnabas.record.RecordCursor;
 import io.barnabas.record.RecordHeader;
 import java.nio.ByteBuffer;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
+import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 
@@ -31,7 +31,8 @@ final class Batch {
   private final long createdNs;
   private final CompletableFuture<Place> written;
   private final List<Listener> listeners = new ArrayList<>();
-  private @Nullable ByteBuffer bytes; private volatile List<Batch> halves = List.of();
+  private @Nullable ByteBuffer bytes;
+  private volatile List<Batch> halves = List.of();
 
   private record Listener(Sent record, SendCallback callback) {}
 
@@ -53,9 +54,18 @@ final class Batch {
       RecordBatchBuilder records,
       int limitBytes,
       double expectedRatio,
-      long createdNs) { this(partition, records, limitBytes, expectedRatio, createdNs, new CompletableFuture<>()); }
+      long createdNs) {
+    this(partition, records, limitBytes, expectedRatio, createdNs, new CompletableFuture<>());
+  }
 
-Batch(TopicPartition partition, RecordBatchBuilder records, int limitBytes, double expectedRatio, long createdNs, CompletableFuture<Place> written) { this.written = written;
+  Batch(
+      TopicPartition partition,
+      RecordBatchBuilder records,
+      int limitBytes,
+      double expectedRatio,
+      long createdNs,
+      CompletableFuture<Place> written) {
+    this.written = written;
     this.partition = partition;
     this.records = records;
     this.limitBytes = limitBytes;
@@ -158,41 +168,54 @@ Batch(TopicPartition partition, RecordBatchBuilder records, int limitBytes, doub
     RecordBatch.at(bytes(), 0).assignProducer(identity.id(), identity.epoch(), firstSequence);
   }
 
-/**
- * Hands the records, with their sequence numbers and callbacks, to two batches. This one is done when both are.
- */
-List<Batch> split(Supplier<RecordBatchBuilder> builders) {
-RecordBatch whole = RecordBatch.at(bytes(), 0);
-RecordCursor cursor = whole.cursor(records.uncompressedBytes());
-Batch first = new Batch(partition, builders.get(), Integer.MAX_VALUE, 1, createdNs);
-Batch second = new Batch(partition, builders.get(), Integer.MAX_VALUE, 1, createdNs);
-Queue<Listener> waiting = new ArrayDeque<>(listeners);
-listeners.clear();
-for (int i = 0; cursor.next(); i++) {
-Batch half = i < recordCount() / 2 ? first : second;
-Sent moved = Objects.requireNonNull(half.add(cursor.timestampMs(), cursor.key(), cursor.value(), cursor.headers()));
-if (!waiting.isEmpty() && waiting.element().record().index() == i) { half.tell(moved, waiting.remove().callback()); }
-}
-first.sealAsPartOf(whole, 0);
-second.sealAsPartOf(whole, first.recordCount());
-halves = List.of(first, second);
-var unused = CompletableFuture.allOf(first.written, second.written).whenComplete((ignored, unused2) -> written.complete(new Place(-1, -1)));
-return halves;
-}
+  /**
+   * Hands the records, with their sequence numbers and callbacks, to two batches. This one is done
+   * when both are.
+   */
+  List<Batch> split(Supplier<RecordBatchBuilder> builders) {
+    RecordBatch whole = RecordBatch.at(bytes(), 0);
+    RecordCursor cursor = whole.cursor(records.uncompressedBytes());
+    Batch first = new Batch(partition, builders.get(), Integer.MAX_VALUE, 1, createdNs);
+    Batch second = new Batch(partition, builders.get(), Integer.MAX_VALUE, 1, createdNs);
+    Queue<Listener> waiting = new ArrayDeque<>(listeners);
+    listeners.clear();
+    for (int i = 0; cursor.next(); i++) {
+      Batch half = i < recordCount() / 2 ? first : second;
+      Sent moved =
+          Objects.requireNonNull(
+              half.add(cursor.timestampMs(), cursor.key(), cursor.value(), cursor.headers()));
+      if (!waiting.isEmpty() && waiting.element().record().index() == i) {
+        half.tell(moved, waiting.remove().callback());
+      }
+    }
+    first.sealAsPartOf(whole, 0);
+    second.sealAsPartOf(whole, first.recordCount());
+    halves = List.of(first, second);
+    var ignored =
+        CompletableFuture.allOf(first.written, second.written)
+            .whenComplete((ignored2, ignored3) -> written.complete(new Place(-1, -1)));
+    return halves;
+  }
 
-private void sealAsPartOf(RecordBatch whole, int firstIndex) {
-seal();
-ProducerIdentity identity = new ProducerIdentity(whole.producerId(), whole.producerEpoch());
-if (!identity.isNone()) { assign(identity, (whole.baseSequence() + firstIndex) & Integer.MAX_VALUE); }
-}
+  private void sealAsPartOf(RecordBatch whole, int firstIndex) {
+    seal();
+    ProducerIdentity identity = new ProducerIdentity(whole.producerId(), whole.producerEpoch());
+    if (!identity.isNone()) {
+      assign(identity, (whole.baseSequence() + firstIndex) & Integer.MAX_VALUE);
+    }
+  }
 
-/** Where one record of a finished batch is; throws if it was in a half that failed. */
-RecordMetadata metadata(Place place, int index, long timestampMs) {
-if (!halves.isEmpty()) {
-int middle = halves.getFirst().recordCount();
-Batch half = halves.get(index < middle ? 0 : 1);
-return half.metadata(ClientLoop.await(half.written), index < middle ? index : index - middle, timestampMs);
-}
-return new RecordMetadata(partition, place.baseOffset() < 0 ? -1 : place.baseOffset() + index, place.appendTimeMs() < 0 ? timestampMs : place.appendTimeMs());
-}
+  /** Where one record of a finished batch is; throws if it was in a half that failed. */
+  RecordMetadata metadata(Place place, int index, long timestampMs) {
+    if (!halves.isEmpty()) {
+      int middle = halves.getFirst().recordCount();
+      Batch half = halves.get(index < middle ? 0 : 1);
+      return half.metadata(
+          ClientLoop.await(half.written), index < middle ? index : index - middle, timestampMs);
+    }
+    return new RecordMetadata(
+        partition,
+        place.baseOffset() < 0 ? -1 : place.baseOffset() + index,
+        place.appendTimeMs() < 0 ? timestampMs : place.appendTimeMs());
+  }
 }

@@ -89,5 +89,7 @@ public final class BatchProducer {
     return sender.flush();
   }
 
-ProducerMetrics metrics() { return sender.counters().snapshot(memory.usedBytes()); }
+  ProducerMetrics metrics() {
+    return sender.counters().snapshot(memory.usedBytes());
+  }
 }

@@ -27,7 +27,7 @@ final class CompressionRatios {
     ratios.merge(
         topic,
         Math.max(1.0 - IMPROVING_STEP, ratio),
-        (known, _) ->
+        (known, ignored) ->
             ratio > known
                 ? Math.max(known + DETERIORATING_STEP, ratio)
                 : Math.max(known - IMPROVING_STEP, ratio));

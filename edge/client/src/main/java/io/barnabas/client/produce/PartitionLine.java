@@ -1,11 +1,11 @@
 package io.barnabas.client.produce;
 
-import io.barnabas.record.RecordBatchBuilder;
-import java.util.function.Supplier;
 import io.barnabas.client.TopicPartition;
+import io.barnabas.record.RecordBatchBuilder;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -95,25 +95,32 @@ final class PartitionLine {
         && nextNumber() - oldest.number >= ProducerConfig.MOST_IN_FLIGHT;
   }
 
-  private long nextNumber() { return hasToRepeat() ? waitingToRepeat().getFirst().number : sentBatches; }
+  private long nextNumber() {
+    return hasToRepeat() ? waitingToRepeat().getFirst().number : sentBatches;
+  }
 
-/** Puts the halves of a batch in its place; they are sent like batches that failed. */
-void split(Outstanding whole, Supplier<RecordBatchBuilder> builders) {
-if (!unacknowledged.contains(whole)) { return; }
-repeat(whole);
-List<Outstanding> before = List.copyOf(unacknowledged);
-unacknowledged.clear();
-for (Outstanding one : before) {
-if (one == whole) {
-List<Batch> halves = whole.batch.split(builders);
-unacknowledged.add(new Outstanding(halves.getFirst(), whole.number));
-unacknowledged.add(new Outstanding(halves.getLast(), whole.number + 1));
-} else { one.number += one.number > whole.number ? 1 : 0; unacknowledged.add(one); }
-}
-sentBatches++;
-}
+  /** Puts the halves of a batch in its place; they are sent like batches that failed. */
+  void split(Outstanding whole, Supplier<RecordBatchBuilder> builders) {
+    if (!unacknowledged.contains(whole)) {
+      return;
+    }
+    repeat(whole);
+    List<Outstanding> before = List.copyOf(unacknowledged);
+    unacknowledged.clear();
+    for (Outstanding one : before) {
+      if (one == whole) {
+        List<Batch> halves = whole.batch.split(builders);
+        unacknowledged.add(new Outstanding(halves.getFirst(), whole.number));
+        unacknowledged.add(new Outstanding(halves.getLast(), whole.number + 1));
+      } else {
+        one.number += one.number > whole.number ? 1 : 0;
+        unacknowledged.add(one);
+      }
+    }
+    sentBatches++;
+  }
 
-long notBeforeNs() {
+  long notBeforeNs() {
     return notBeforeNs;
   }
 

@@ -39,12 +39,13 @@ public interface Partitioner {
    * records without a key often land together: they follow {@link #ANY}.
    */
   static Partitioner byKey() {
-    return (_, key, partitions) -> key == null ? ANY : Murmur2.partition(key, partitions);
+    return (ignored, key, partitions) -> key == null ? ANY : Murmur2.partition(key, partitions);
   }
 
   /** As {@link #byKey}, but records without a key follow the older rule, {@link #ANY_BY_BATCH}. */
   static Partitioner byKeyOrBatch() {
-    return (_, key, partitions) -> key == null ? ANY_BY_BATCH : Murmur2.partition(key, partitions);
+    return (ignored, key, partitions) ->
+        key == null ? ANY_BY_BATCH : Murmur2.partition(key, partitions);
   }
 
   /**
@@ -63,9 +64,12 @@ public interface Partitioner {
   static Partitioner configured(ClientProperties settings) {
     String name = settings.text("partitioner.class", "");
     return switch (name.substring(name.lastIndexOf('.') + 1)) {
-      case "" -> settings.flag("partitioner.ignore.keys", false) ? (_, _, _) -> ANY : byKey();
+      case "" ->
+          settings.flag("partitioner.ignore.keys", false)
+              ? (ignored, ignored2, ignored3) -> ANY
+              : byKey();
       case "DefaultPartitioner" -> byKeyOrBatch();
-      case "UniformStickyPartitioner" -> (_, _, _) -> ANY_BY_BATCH;
+      case "UniformStickyPartitioner" -> (ignored, ignored2, ignored3) -> ANY_BY_BATCH;
       case "RoundRobinPartitioner" -> roundRobin();
       default ->
           throw new ClientException(

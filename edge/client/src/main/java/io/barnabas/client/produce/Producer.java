@@ -1,6 +1,5 @@
 package io.barnabas.client.produce;
 
-import java.util.concurrent.RejectedExecutionException;
 import io.barnabas.client.ClientException;
 import io.barnabas.client.ClientProperties;
 import io.barnabas.client.Cluster;
@@ -15,8 +14,8 @@ import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
@@ -41,8 +40,6 @@ public final class Producer<K, V> implements AutoCloseable {
   private final Partitioner partitioner;
   private final List<ProducerInterceptor<K, V>> interceptors;
 
-  
-
   private Producer(
       ProducerCore core,
       Serializer<? super K> keys,
@@ -66,7 +63,8 @@ public final class Producer<K, V> implements AutoCloseable {
       ClientProperties settings,
       Serializer<? super K> keys,
       Serializer<? super V> values) {
-    ProducerConfig config = ProducerConfig.from(settings); Partitioner partitioner = Partitioner.configured(settings);
+    ProducerConfig config = ProducerConfig.from(settings);
+    Partitioner partitioner = Partitioner.configured(settings);
     if (config.delivery().mayReorder()) {
       LoggerFactory.getLogger(Producer.class)
           .warn(
@@ -114,29 +112,40 @@ public final class Producer<K, V> implements AutoCloseable {
 
   /** As {@link #send(ProducerRecord)}, and calls back when it is known what became of it. */
   public Sent send(ProducerRecord<K, V> record, SendCallback callback) {
-    return admit(record, callback); }
+    return admit(record, callback);
+  }
 
-private Sent admit(ProducerRecord<K, V> record, @Nullable SendCallback callback) {
-requireOpen();
-try {
-return core.config.transactional() == null ? intercept(record, callback) : core.transaction.admit(() -> intercept(record, callback));
-} catch (RejectedExecutionException e) { throw new ClientException(ClientException.Kind.ILLEGAL_STATE, "the client has been closed", e); }
-}
+  private Sent admit(ProducerRecord<K, V> record, @Nullable SendCallback callback) {
+    requireOpen();
+    try {
+      return core.config.transactional() == null
+          ? intercept(record, callback)
+          : core.transaction.admit(() -> intercept(record, callback));
+    } catch (RejectedExecutionException e) {
+      throw new ClientException(
+          ClientException.Kind.ILLEGAL_STATE, "the client has been closed", e);
+    }
+  }
 
-private Sent intercept(ProducerRecord<K, V> record, @Nullable SendCallback callback) {
-if (interceptors.isEmpty()) { return take(record, callback); } ProducerRecord<K, V> seen = record;
+  private Sent intercept(ProducerRecord<K, V> record, @Nullable SendCallback callback) {
+    if (interceptors.isEmpty()) {
+      return take(record, callback);
+    }
+    ProducerRecord<K, V> seen = record;
     for (ProducerInterceptor<K, V> interceptor : interceptors) {
       seen = interceptor.onSend(seen);
     }
     return take(
         seen,
-         (metadata, failure) -> {
-              try {
-                interceptors.forEach(one -> one.onAcknowledgement(metadata, failure));
-              } finally {
-                if (callback != null) { callback.onCompletion(metadata, failure); }
-              }
-            });
+        (metadata, failure) -> {
+          try {
+            interceptors.forEach(one -> one.onAcknowledgement(metadata, failure));
+          } finally {
+            if (callback != null) {
+              callback.onCompletion(metadata, failure);
+            }
+          }
+        });
   }
 
   private Sent take(ProducerRecord<K, V> record, @Nullable SendCallback callback) {
@@ -156,32 +165,49 @@ if (interceptors.isEmpty()) { return take(record, callback); } ProducerRecord<K,
     return sent == null ? sendWhenFree(topic, partition, serialized) : sent;
   }
 
-  private void requireOpen() { if (core.isClosed()) { throw new ClientException(ClientException.Kind.ILLEGAL_STATE, "the producer is closed"); } }
+  private void requireOpen() {
+    if (core.isClosed()) {
+      throw new ClientException(ClientException.Kind.ILLEGAL_STATE, "the producer is closed");
+    }
+  }
 
-/** A partition that is not known may have been added since the last metadata request. */
-private TopicView topicOf(ProducerRecord<K, V> record) {
-TopicView known = topic(record.topic());
-if (record.partition() == null || record.partition() < known.partitions().size()) { return known; }
-call(core.topics::refresh);
-return topic(record.topic());
-}
+  /** A partition that is not known may have been added since the last metadata request. */
+  private TopicView topicOf(ProducerRecord<K, V> record) {
+    TopicView known = topic(record.topic());
+    if (record.partition() == null || record.partition() < known.partitions().size()) {
+      return known;
+    }
+    call(core.topics::refresh);
+    return topic(record.topic());
+  }
 
-/**
- * A topic once it has this partition; waits for that at most {@code max.block.ms}.
- *
- * @throws ClientException if it is refused, or the time is over
- */
-public TopicView topicWith(String name, int partition) {
-TopicView known = core.topics.known(name);
-if (known != null && partition < known.partitions().size()) { return known; }
-int timeoutMs = core.config.batching().maxBlockMs();
-TopicPartition wanted = new TopicPartition(name, partition);
-return ClientLoop.await(core.loop.begin(() -> core.topics.topicWith(wanted, timeoutMs)), timeoutMs,
-() -> "%s is not in the metadata after max.block.ms=%d%s".formatted(wanted, timeoutMs, core.topics.lastFailure().map(why -> ": " + why.getMessage()).orElse("")));
-}
+  /**
+   * A topic once it has this partition; waits for that at most {@code max.block.ms}.
+   *
+   * @throws ClientException if it is refused, or the time is over
+   */
+  public TopicView topicWith(String name, int partition) {
+    TopicView known = core.topics.known(name);
+    if (known != null && partition < known.partitions().size()) {
+      return known;
+    }
+    int timeoutMs = core.config.batching().maxBlockMs();
+    TopicPartition wanted = new TopicPartition(name, partition);
+    return ClientLoop.await(
+        core.loop.begin(() -> core.topics.topicWith(wanted, timeoutMs)),
+        timeoutMs,
+        () ->
+            "%s is not in the metadata after max.block.ms=%d%s"
+                .formatted(
+                    wanted,
+                    timeoutMs,
+                    core.topics.lastFailure().map(why -> ": " + why.getMessage()).orElse("")));
+  }
 
-/** What this producer has done so far. */
-public ProducerMetrics metrics() { return core.batches.metrics(); }
+  /** What this producer has done so far. */
+  public ProducerMetrics metrics() {
+    return core.batches.metrics();
+  }
 
   /**
    * A topic as the producer knows it; waits for one that is used for the first time.
@@ -203,7 +229,8 @@ public ProducerMetrics metrics() { return core.batches.metrics(); }
     int maxBytes = core.config.batching().maxRequestBytes();
     if (record.maxBytes() > maxBytes) {
       throw new ClientException(
-          ClientException.Kind.RECORD_TOO_LARGE, "a record of %d bytes is larger than max.request.size=%d allows"
+          ClientException.Kind.RECORD_TOO_LARGE,
+          "a record of %d bytes is larger than max.request.size=%d allows"
               .formatted(record.maxBytes(), maxBytes));
     }
   }
@@ -234,7 +261,8 @@ public ProducerMetrics metrics() { return core.batches.metrics(); }
       throw new ClientException("interrupted", e);
     }
     throw new ClientException(
-        ClientException.Kind.BUFFER_FULL, "buffer.memory=%d has been full for max.block.ms=%d: the brokers take less than is sent"
+        ClientException.Kind.BUFFER_FULL,
+        "buffer.memory=%d has been full for max.block.ms=%d: the brokers take less than is sent"
             .formatted(batching.bufferBytes(), batching.maxBlockMs()));
   }
 
@@ -257,7 +285,8 @@ public ProducerMetrics metrics() { return core.batches.metrics(); }
     beginTransaction();
     try {
       work.run();
-      commitTransaction(); } catch (RuntimeException | Error e) {
+      commitTransaction();
+    } catch (RuntimeException | Error e) {
       try {
         abortTransaction();
       } catch (ClientException alsoFailed) {
@@ -269,7 +298,10 @@ public ProducerMetrics metrics() { return core.batches.metrics(); }
 
   /** Begins a transaction. What another producer of the same id has left open is aborted. */
   public void beginTransaction() {
-    requireOpen(); if (core.transaction.hasTransaction()) { throw new ClientException(ClientException.Kind.ILLEGAL_STATE, "a transaction is open: commit or abort it first");
+    requireOpen();
+    if (core.transaction.hasTransaction()) {
+      throw new ClientException(
+          ClientException.Kind.ILLEGAL_STATE, "a transaction is open: commit or abort it first");
     }
     call(core.batches::begin);
     core.transaction.open();
@@ -282,10 +314,16 @@ public ProducerMetrics metrics() { return core.batches.metrics(); }
    */
   public void addOffsets(
       String groupId, Committer committer, Map<TopicPartition, CommittedOffset> offsets) {
-    core.transaction.admit(() -> call(() -> core.batches.sender().addOffsets(groupId, committer, offsets))); }
+    core.transaction.admit(
+        () -> call(() -> core.batches.sender().addOffsets(groupId, committer, offsets)));
+  }
 
-/** Keeps the open transaction from committing, as a failed send does. Without one it does nothing. */
-public void failTransaction(Throwable reason) { core.transaction.fail(ClientException.of(reason)); }
+  /**
+   * Keeps the open transaction from committing, as a failed send does. Without one it does nothing.
+   */
+  public void failTransaction(Throwable reason) {
+    core.transaction.fail(ClientException.of(reason));
+  }
 
   /**
    * Returns when all that was sent is there for consumers of committed records.
@@ -293,12 +331,18 @@ public void failTransaction(Throwable reason) { core.transaction.fail(ClientExce
    * @throws ClientException if any send has failed; then the transaction is to be aborted
    */
   public void commitTransaction() {
-    requireOpen(); core.loop.requireOtherThread(); core.transaction.drain(); call(() -> core.batches.end(true)); core.transaction.ended();
+    requireOpen();
+    core.loop.requireOtherThread();
+    core.transaction.drain();
+    call(() -> core.batches.end(true));
+    core.transaction.ended();
   }
 
   /** Takes back all that was sent since the transaction began. */
   public void abortTransaction() {
-    core.loop.requireOtherThread(); core.transaction.drain(); core.transaction.ended();
+    core.loop.requireOtherThread();
+    core.transaction.drain();
+    core.transaction.ended();
     call(() -> core.batches.end(false));
   }
 
@@ -308,7 +352,10 @@ public void failTransaction(Throwable reason) { core.transaction.fail(ClientExce
     close(Duration.ofMillis(core.config.delivery().timeoutMs()));
   }
 
-  /** Sends what is left, and waits for it at most so long; then the rest is given up. An open transaction is aborted. */
+  /**
+   * Sends what is left, and waits for it at most so long; then the rest is given up. An open
+   * transaction is aborted.
+   */
   public void close(Duration deadline) {
     core.close(TimeUnit.MILLISECONDS.convert(deadline));
   }

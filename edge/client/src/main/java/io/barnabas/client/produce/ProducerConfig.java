@@ -1,9 +1,9 @@
 package io.barnabas.client.produce;
 
-import io.barnabas.record.RecordBatchBuilder;
 import io.barnabas.client.ClientException;
 import io.barnabas.client.ClientProperties;
 import io.barnabas.record.CompressionType;
+import io.barnabas.record.RecordBatchBuilder;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -109,7 +109,11 @@ public record ProducerConfig(
           "max.in.flight.requests.per.connection=%d: an idempotent producer may have 5 at most, as brokers remember no more; use 5, or enable.idempotence=false"
               .formatted(maxInFlight));
     }
-    int patienceMs = (int) Math.min(Integer.MAX_VALUE, (long) lingerMs + properties.number("request.timeout.ms", 30_000));
+    int patienceMs =
+        (int)
+            Math.min(
+                Integer.MAX_VALUE,
+                (long) lingerMs + properties.number("request.timeout.ms", 30_000));
     int timeoutMs = properties.number("delivery.timeout.ms", Math.max(120_000, patienceMs));
     if (timeoutMs < patienceMs) {
       throw new ClientException(
@@ -151,8 +155,8 @@ public record ProducerConfig(
     throw ClientProperties.invalid(name, value, "a level that the codec has", null);
   }
 
-RecordBatchBuilder newBatch() {
-RecordBatchBuilder records = new RecordBatchBuilder(compression, compressionLevel);
-return transactional == null ? records : records.transactional();
-}
+  RecordBatchBuilder newBatch() {
+    RecordBatchBuilder records = new RecordBatchBuilder(compression, compressionLevel);
+    return transactional == null ? records : records.transactional();
+  }
 }

@@ -1,76 +1,108 @@
 package io.barnabas.client.produce;
 
-import io.barnabas.client.network.ClientLoop;
 import io.barnabas.client.ClientException;
 import io.barnabas.client.Cluster;
 import io.barnabas.client.cluster.Topics;
-import org.slf4j.LoggerFactory;
+import io.barnabas.client.network.ClientLoop;
 import java.util.concurrent.CompletableFuture;
+import org.slf4j.LoggerFactory;
+
 /** What a producer and all that were derived from it share, and how that ends. Any thread. */
 final class ProducerCore {
-/** A closing client waits for a producer as long as brokers acknowledge something this often. */
-private static final long STALLED_AFTER_MS = 5_000;
+  /** A closing client waits for a producer as long as brokers acknowledge something this often. */
+  private static final long STALLED_AFTER_MS = 5_000;
 
-final ClientLoop loop;
-final ProducerConfig config;
-final Topics topics;
-final BatchProducer batches;
-final TransactionGate transaction = new TransactionGate(this::failTransaction);
-private final CompletableFuture<Void> life;
-private final Runnable deregister;
-private volatile boolean isClosed;
+  final ClientLoop loop;
+  final ProducerConfig config;
+  final Topics topics;
+  final BatchProducer batches;
+  final TransactionGate transaction = new TransactionGate(this::failTransaction);
+  private final CompletableFuture<Void> life;
+  private final Runnable deregister;
+  private volatile boolean isClosed;
 
-ProducerCore(Cluster cluster, ProducerConfig config, Topics topics, BatchProducer batches) {
-this.loop = cluster.loop(); this.config = config; this.topics = topics; this.batches = batches;
-this.life = loop.promise();
-this.deregister = cluster.beforeClose(this::closeWithClient);
-var unused = life.whenComplete((ignored, unused2) -> end());
-}
+  ProducerCore(Cluster cluster, ProducerConfig config, Topics topics, BatchProducer batches) {
+    this.loop = cluster.loop();
+    this.config = config;
+    this.topics = topics;
+    this.batches = batches;
+    this.life = loop.promise();
+    this.deregister = cluster.beforeClose(this::closeWithClient);
+    var ignored = life.whenComplete((ignored2, ignored3) -> end());
+  }
 
-boolean isClosed() { return isClosed; }
+  boolean isClosed() {
+    return isClosed;
+  }
 
-private void failTransaction(ClientException reason) {
-if (loop.shard().isCurrent()) { batches.sender().failTransaction(reason); }
-else { loop.tell(() -> batches.sender().failTransaction(reason)); }
-}
+  private void failTransaction(ClientException reason) {
+    if (loop.shard().isCurrent()) {
+      batches.sender().failTransaction(reason);
+    } else {
+      loop.tell(() -> batches.sender().failTransaction(reason));
+    }
+  }
 
-/** In a callback it can't wait, so the rest is sent after it returns. */
-void close(long timeoutMs) {
-if (isClosed) { return; }
-drain();
-if (!loop.shard().isCurrent()) {
-boolean wasInterrupted = Thread.interrupted();
-ClientLoop.awaitEnd(life, timeoutMs);
-abandon();
-if (wasInterrupted) { Thread.currentThread().interrupt(); }
-} else if (timeoutMs <= 0) { abandon(); }
-}
+  /** In a callback it can't wait, so the rest is sent after it returns. */
+  void close(long timeoutMs) {
+    if (isClosed) {
+      return;
+    }
+    drain();
+    if (!loop.shard().isCurrent()) {
+      boolean wasInterrupted = Thread.interrupted();
+      ClientLoop.awaitEnd(life, timeoutMs);
+      abandon();
+      if (wasInterrupted) {
+        Thread.currentThread().interrupt();
+      }
+    } else if (timeoutMs <= 0) {
+      abandon();
+    }
+  }
 
-private void closeWithClient() {
-drain();
-long sent;
-do { sent = batches.metrics().sentRecords(); } while (!ClientLoop.awaitEnd(life, STALLED_AFTER_MS) && batches.metrics().sentRecords() > sent);
-abandon();
-}
+  private void closeWithClient() {
+    drain();
+    long sent;
+    do {
+      sent = batches.metrics().sentRecords();
+    } while (!ClientLoop.awaitEnd(life, STALLED_AFTER_MS)
+        && batches.metrics().sentRecords() > sent);
+    abandon();
+  }
 
-/** An open transaction would hold up all readers of its partitions until it times out. */
-private synchronized void drain() {
-if (!isClosed) {
-isClosed = true;
-var unused = loop.begin(() -> batches.flush()
-.thenCompose(ignored -> transaction.hasTransaction() ? batches.end(false) : CompletableFuture.completedStage(null))
-.whenComplete((ignored, unused2) -> abandon()));
-}
-}
+  /** An open transaction would hold up all readers of its partitions until it times out. */
+  private synchronized void drain() {
+    if (!isClosed) {
+      isClosed = true;
+      var ignored =
+          loop.begin(
+              () ->
+                  batches
+                      .flush()
+                      .thenCompose(
+                          ignored2 ->
+                              transaction.hasTransaction()
+                                  ? batches.end(false)
+                                  : CompletableFuture.completedStage(null))
+                      .whenComplete((ignored2, ignored3) -> abandon()));
+    }
+  }
 
-private void abandon() { deregister.run(); loop.tell(() -> life.complete(null)); }
+  private void abandon() {
+    deregister.run();
+    loop.tell(() -> life.complete(null));
+  }
 
-/** On the loop, or after its end. Nobody is left waiting for a record. */
-private void end() {
-isClosed = true;
-long failedBefore = batches.metrics().failedRecords();
-batches.abandon(new ClientException("the producer has been closed"));
-long lost = batches.metrics().failedRecords() - failedBefore;
-if (lost > 0) { LoggerFactory.getLogger(Producer.class).warn("The producer was closed with {} unacknowledged record(s)", lost); }
-}
+  /** On the loop, or after its end. Nobody is left waiting for a record. */
+  private void end() {
+    isClosed = true;
+    long failedBefore = batches.metrics().failedRecords();
+    batches.abandon(new ClientException("the producer has been closed"));
+    long lost = batches.metrics().failedRecords() - failedBefore;
+    if (lost > 0) {
+      LoggerFactory.getLogger(Producer.class)
+          .warn("The producer was closed with {} unacknowledged record(s)", lost);
+    }
+  }
 }

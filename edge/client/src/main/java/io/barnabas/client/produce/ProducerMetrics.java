@@ -1,6 +1,7 @@
 package io.barnabas.client.produce;
 
 import java.util.concurrent.atomic.LongAdder;
+
 /**
  * What a producer has done since it was opened.
  *
@@ -16,11 +17,31 @@ import java.util.concurrent.atomic.LongAdder;
  * @param sentBytes of the batches in those requests
  * @param bufferedBytes how much of {@code buffer.memory} is in use now
  */
-public record ProducerMetrics(long sentRecords, long failedRecords, long retriedRecords, long splitBatches, long requests, long sentBytes, long bufferedBytes) {
-static final class Counters {
-final LongAdder sent = new LongAdder(); final LongAdder failed = new LongAdder(); final LongAdder retried = new LongAdder();
-final LongAdder splits = new LongAdder(); final LongAdder requests = new LongAdder(); final LongAdder bytes = new LongAdder();
+public record ProducerMetrics(
+    long sentRecords,
+    long failedRecords,
+    long retriedRecords,
+    long splitBatches,
+    long requests,
+    long sentBytes,
+    long bufferedBytes) {
+  static final class Counters {
+    final LongAdder sent = new LongAdder();
+    final LongAdder failed = new LongAdder();
+    final LongAdder retried = new LongAdder();
+    final LongAdder splits = new LongAdder();
+    final LongAdder requests = new LongAdder();
+    final LongAdder bytes = new LongAdder();
 
-ProducerMetrics snapshot(long bufferedBytes) { return new ProducerMetrics(sent.sum(), failed.sum(), retried.sum(), splits.sum(), requests.sum(), bytes.sum(), bufferedBytes); }
-}
+    ProducerMetrics snapshot(long bufferedBytes) {
+      return new ProducerMetrics(
+          sent.sum(),
+          failed.sum(),
+          retried.sum(),
+          splits.sum(),
+          requests.sum(),
+          bytes.sum(),
+          bufferedBytes);
+    }
+  }
 }

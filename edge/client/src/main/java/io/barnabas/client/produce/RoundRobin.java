@@ -11,7 +11,8 @@ final class RoundRobin implements Partitioner {
 
   @Override
   public int partition(ProducerRecord<?, ?> record, byte @Nullable [] key, int partitions) {
-    int turn = turns.computeIfAbsent(record.topic(), _ -> new AtomicInteger()).getAndIncrement();
+    int turn =
+        turns.computeIfAbsent(record.topic(), ignored -> new AtomicInteger()).getAndIncrement();
     return (turn & Integer.MAX_VALUE) % partitions;
   }
 }

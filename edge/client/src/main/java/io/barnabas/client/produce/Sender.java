@@ -1,6 +1,5 @@
 package io.barnabas.client.produce;
 
-import java.util.Objects;
 import io.barnabas.client.ClientException;
 import io.barnabas.client.ServerErrorException;
 import io.barnabas.client.TopicPartition;
@@ -24,6 +23,7 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.SequencedSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -53,7 +53,9 @@ final class Sender {
   private final Map<Integer, Integer> inFlight = new HashMap<>();
   private final Map<Integer, Integer> unconfirmedBytes = new HashMap<>();
   private final List<CompletableFuture<Void>> awaitingQuiet = new ArrayList<>();
-  private final ProducerMetrics.Counters counters = new ProducerMetrics.Counters(); private @Nullable ClientException closed; private int requests;
+  private final ProducerMetrics.Counters counters = new ProducerMetrics.Counters();
+  private @Nullable ClientException closed;
+  private int requests;
   private int flushes;
   private boolean isPumpDue;
 
@@ -96,10 +98,13 @@ final class Sender {
   /** Sends what is due, and says when to look again if nothing else happens. */
   private long pump() {
     long nowNs = shard.clock().monotonicNs();
-    if (closed != null) { abandon(closed); } else if (transactions != null && transactions.failure() != null) {
+    if (closed != null) {
+      abandon(closed);
+    } else if (transactions != null && transactions.failure() != null) {
       abandon(transactions.failure());
     }
-    active.forEach(line -> giveUpWhatIsLate(line, nowNs)); active.forEach(this::giveUpIfRefused);
+    active.forEach(line -> giveUpWhatIsLate(line, nowNs));
+    active.forEach(this::giveUpIfRefused);
     active.removeIf(PartitionLine::isIdle);
     byLeader(nowNs)
         .forEach(
@@ -189,7 +194,9 @@ final class Sender {
 
   private void ask(int leader, ProduceParts parts) {
     inFlight.merge(leader, 1, Integer::sum);
-    requests++; counters.requests.increment(); counters.bytes.add(parts.sizeBytes());
+    requests++;
+    counters.requests.increment();
+    counters.bytes.add(parts.sizeBytes());
     answer(leader, parts)
         .whenComplete(
             (ignored, failure) -> {
@@ -235,7 +242,7 @@ final class Sender {
     unconfirmedBytes.remove(leader);
     return brokers
         .ask(leader, new ApiVersionsRequest(), (short) 0, ApiVersionsResponse.class)
-        .handle((ignored, unused) -> null);
+        .handle((ignored, ignored2) -> null);
   }
 
   private void tellQuiet() {
@@ -264,25 +271,36 @@ final class Sender {
       case NONE -> written(part, answer.baseOffset(), answer.logAppendTimeMs());
       case DUPLICATE_SEQUENCE_NUMBER -> written(part, -1, -1);
       case OUT_OF_ORDER_SEQUENCE_NUMBER, UNKNOWN_PRODUCER_ID -> onGap(part);
-      default -> onRefusal(part, error, Objects.requireNonNullElse(answer.errorMessage(), error.message())); } }
+      default ->
+          onRefusal(
+              part, error, Objects.requireNonNullElse(answer.errorMessage(), error.message()));
+    }
+  }
 
-private void onRefusal(Part part, ErrorCode error, String message) {
-boolean isTooLarge = error == ErrorCode.MESSAGE_TOO_LARGE || error == ErrorCode.RECORD_LIST_TOO_LARGE;
-if (isTooLarge && part.batch().recordCount() > 1) { counters.splits.increment(); part.line().split(part.outstanding(), config::newBatch); }
-else { onFailure(part, ServerErrorException.ofTopic(error, part.line().partition().topic(), message)); }
-}
+  private void onRefusal(Part part, ErrorCode error, String message) {
+    boolean isTooLarge =
+        error == ErrorCode.MESSAGE_TOO_LARGE || error == ErrorCode.RECORD_LIST_TOO_LARGE;
+    if (isTooLarge && part.batch().recordCount() > 1) {
+      counters.splits.increment();
+      part.line().split(part.outstanding(), config::newBatch);
+    } else {
+      onFailure(
+          part, ServerErrorException.ofTopic(error, part.line().partition().topic(), message));
+    }
+  }
 
-/** Without the right to a topic there will be no leader to say so. */
-private void giveUpIfRefused(PartitionLine line) {
-ClientException refusal = topics.refusal(line.partition().topic());
-if (refusal != null && topics.leaderOf(line.partition()) < 0 && !line.isIdle()) {
-line.waitingToRepeat().forEach(one -> giveUp(line, one, refusal));
-line.dropUnsent().forEach(batch -> fail(batch, refusal));
-topics.renew();
-}
-}
+  /** Without the right to a topic there will be no leader to say so. */
+  private void giveUpIfRefused(PartitionLine line) {
+    ClientException refusal = topics.refusal(line.partition().topic());
+    if (refusal != null && topics.leaderOf(line.partition()) < 0 && !line.isIdle()) {
+      line.waitingToRepeat().forEach(one -> giveUp(line, one, refusal));
+      line.dropUnsent().forEach(batch -> fail(batch, refusal));
+      topics.renew();
+    }
+  }
 
-  private void written(Part part, long baseOffset, long appendTimeMs) { counters.sent.add(part.batch().recordCount());
+  private void written(Part part, long baseOffset, long appendTimeMs) {
+    counters.sent.add(part.batch().recordCount());
     part.line().acknowledge(part.outstanding());
     part.batch().complete(new Batch.Place(baseOffset, appendTimeMs));
   }
@@ -314,7 +332,8 @@ topics.renew();
       giveUp(part.line(), part.outstanding(), failure);
       return;
     }
-    counters.retried.add(part.batch().recordCount()); topics.renew();
+    counters.retried.add(part.batch().recordCount());
+    topics.renew();
     part.line().repeat(part.outstanding());
     part.line().pauseUntil(nowNs + TimeUnit.MILLISECONDS.toNanos(retries.pauseMs(failures)));
   }
@@ -330,7 +349,8 @@ topics.renew();
     if (transactions != null) {
       transactions.fail(failure);
     }
-    counters.failed.add(batch.recordCount()); batch.fail(new DeliveryException(batch, failure));
+    counters.failed.add(batch.recordCount());
+    batch.fail(new DeliveryException(batch, failure));
   }
 
   private void giveUpWhatIsLate(PartitionLine line, long nowNs) {
@@ -358,7 +378,8 @@ topics.renew();
             ? "the partition has no leader"
             : "its leader did not take it";
     return new ClientException(
-        ClientException.Kind.TIMEOUT, "%s within delivery.timeout.ms=%d".formatted(reason, config.delivery().timeoutMs()));
+        ClientException.Kind.TIMEOUT,
+        "%s within delivery.timeout.ms=%d".formatted(reason, config.delivery().timeoutMs()));
   }
 
   /** Sends all there is at once; completes when it is known what became of it. */
@@ -372,7 +393,7 @@ topics.renew();
     pumpSoon();
     return CompletableFuture.allOf(batches)
         .handle(
-            (ignored, unused) -> {
+            (ignored, ignored2) -> {
               flushes--;
               return null;
             });
@@ -394,7 +415,9 @@ topics.renew();
 
   private Transactions transactions() {
     if (transactions == null) {
-      throw new ClientException(ClientException.Kind.ILLEGAL_STATE, "the producer has no transactions: set transactional.id");
+      throw new ClientException(
+          ClientException.Kind.ILLEGAL_STATE,
+          "the producer has no transactions: set transactional.id");
     }
     return transactions;
   }
@@ -415,15 +438,21 @@ topics.renew();
                   ? transactions().end(true)
                   : CompletableFuture.failedStage(
                       new ClientException(
-                          ClientException.Kind.ABORT_REQUIRED, "the transaction can only be aborted: " + failure.getMessage(), failure));
+                          ClientException.Kind.ABORT_REQUIRED,
+                          "the transaction can only be aborted: " + failure.getMessage(),
+                          failure));
             });
   }
 
   /** Takes back what was not sent, lets the rest arrive, and aborts. */
   CompletionStage<Void> abort() {
-    ClientException reason = new ClientException(ClientException.Kind.TRANSACTION_ABORTED, "the transaction has been aborted");
+    ClientException reason =
+        new ClientException(
+            ClientException.Kind.TRANSACTION_ABORTED, "the transaction has been aborted");
     active.forEach(line -> line.dropUnsent().forEach(batch -> batch.fail(reason)));
-    return flush().thenCompose(ignored -> quiet()).thenCompose(ignored -> transactions().end(false));
+    return flush()
+        .thenCompose(ignored -> quiet())
+        .thenCompose(ignored -> transactions().end(false));
   }
 
   /** Gives up all there is. */
@@ -434,11 +463,18 @@ topics.renew();
     active.clear();
   }
 
-/** Gives up all there is, and all that still comes. */
-void close(ClientException reason) { closed = reason; abandon(reason); }
+  /** Gives up all there is, and all that still comes. */
+  void close(ClientException reason) {
+    closed = reason;
+    abandon(reason);
+  }
 
-/** A send has failed before its record reached a batch. */
-void failTransaction(ClientException reason) { transactions().fail(reason); }
+  /** A send has failed before its record reached a batch. */
+  void failTransaction(ClientException reason) {
+    transactions().fail(reason);
+  }
 
-ProducerMetrics.Counters counters() { return counters; }
+  ProducerMetrics.Counters counters() {
+    return counters;
+  }
 }

@@ -42,7 +42,10 @@ public final class Sent {
   }
 
   RecordMetadata metadata(Batch.Place place) {
-    return batch.metadata(place, index, timestampMs); }
+    return batch.metadata(place, index, timestampMs);
+  }
 
-int index() { return index; }
+  int index() {
+    return index;
+  }
 }

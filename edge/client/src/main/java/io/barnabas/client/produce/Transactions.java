@@ -193,7 +193,10 @@ final class Transactions {
   private static List<AddPartitionsToTxnTopic> topics(Collection<TopicPartition> partitions) {
     Map<String, List<Integer>> byTopic = new TreeMap<>();
     partitions.forEach(
-        one -> byTopic.computeIfAbsent(one.topic(), ignored -> new ArrayList<>()).add(one.partition()));
+        one ->
+            byTopic
+                .computeIfAbsent(one.topic(), ignored -> new ArrayList<>())
+                .add(one.partition()));
     return byTopic.entrySet().stream()
         .map(
             topic ->
@@ -220,7 +223,7 @@ final class Transactions {
   /** Commits the offsets of a group with the transaction. */
   CompletionStage<Void> addOffsets(
       String groupId, Committer committer, Map<TopicPartition, CommittedOffset> offsets) {
-    
+
     AddOffsetsToTxnRequest adding =
         new AddOffsetsToTxnRequest()
             .transactionalId(id)
@@ -237,7 +240,8 @@ final class Transactions {
                     ADD_CEILING,
                     AddOffsetsToTxnResponse.class,
                     brokers.config().requestTimeoutMs(),
-                    AddOffsetsToTxnResponse::errorCode)).thenRun(() -> hasOffsets = true)
+                    AddOffsetsToTxnResponse::errorCode))
+        .thenRun(() -> hasOffsets = true)
         .thenCompose(
             ignored ->
                 repeat(
@@ -298,7 +302,9 @@ final class Transactions {
   /** Commits or aborts; one that nothing takes part in needs no words. */
   CompletionStage<Void> end(boolean isCommitted) {
     // A partition that is added behind the end would open a transaction that nobody ends.
-    return lastAddition.handle((ignored, unused) -> null).thenCompose(ignored -> endNow(isCommitted));
+    return lastAddition
+        .handle((ignored, ignored2) -> null)
+        .thenCompose(ignored -> endNow(isCommitted));
   }
 
   private boolean isOpen() {
@@ -306,7 +312,8 @@ final class Transactions {
   }
 
   private CompletionStage<Void> endNow(boolean isCommitted) {
-    if (!isOpen()) { wanted.clear();
+    if (!isOpen()) {
+      wanted.clear();
       return CompletableFuture.completedStage(null);
     }
     EndTxnRequest request =

@@ -43,7 +43,7 @@ final class RangeAssignment {
       int share = count / subscribers.size() + (i < count % subscribers.size() ? 1 : 0);
       for (int taken = 0; taken < share; taken++) {
         assignment
-            .computeIfAbsent(subscribers.get(i), _ -> new ArrayList<>())
+            .computeIfAbsent(subscribers.get(i), ignored -> new ArrayList<>())
             .add(new TopicPartition(topic, next++));
       }
     }

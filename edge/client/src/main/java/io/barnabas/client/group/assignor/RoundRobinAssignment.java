@@ -25,7 +25,8 @@ final class RoundRobinAssignment {
           turn++;
         }
         assignment
-            .computeIfAbsent(circle.get(turn++ % circle.size()).memberId(), _ -> new ArrayList<>())
+            .computeIfAbsent(
+                circle.get(turn++ % circle.size()).memberId(), ignored -> new ArrayList<>())
             .add(new TopicPartition(topic.getKey(), partition));
       }
     }

@@ -34,7 +34,7 @@ final class ShareBalance {
           .forEach(
               topic ->
                   subscribers
-                      .computeIfAbsent(topic, _ -> new ArrayList<>())
+                      .computeIfAbsent(topic, ignored -> new ArrayList<>())
                       .add(member.memberId()));
     }
   }

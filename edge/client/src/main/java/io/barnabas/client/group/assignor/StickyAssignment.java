@@ -85,7 +85,7 @@ final class StickyAssignment {
   }
 
   private SortedSet<TopicPartition> share(MemberSubscription member) {
-    return shares.computeIfAbsent(member.memberId(), _ -> new TreeSet<>());
+    return shares.computeIfAbsent(member.memberId(), ignored -> new TreeSet<>());
   }
 
   /** Partitions that few can take come first. */
@@ -97,7 +97,9 @@ final class StickyAssignment {
       List<MemberSubscription> subscribers =
           members.stream().filter(member -> member.topics().contains(topic)).toList();
       if (!subscribers.isEmpty()) {
-        topics.computeIfAbsent(subscribers.size(), _ -> new TreeMap<>()).put(topic, subscribers);
+        topics
+            .computeIfAbsent(subscribers.size(), ignored -> new TreeMap<>())
+            .put(topic, subscribers);
       }
     }
     topics.values().forEach(group -> group.forEach((topic, takers) -> share(topic, takers, taken)));

@@ -1,7 +1,7 @@
 package io.barnabas.network.login;
 
 import io.barnabas.environment.Transport;
-import io.barnabas.network.NettyTransport;
+import io.barnabas.network.tls.TlsCapableTransport;
 import io.barnabas.network.tls.TlsSettings;
 import io.barnabas.protocol.login.ClientLogins;
 import io.barnabas.protocol.login.JaasText;
@@ -61,7 +61,7 @@ public record ClientSecurity(Optional<TlsSettings> tls, Optional<ClientLogins> c
   }
 
   /** A transport that does all this on the connections it opens. */
-  public Transport over(NettyTransport plain, String clientId) {
+  public Transport over(TlsCapableTransport plain, String clientId) {
     Transport encrypted =
         tls.<Transport>map(settings -> plain.withTls(() -> settings)).orElse(plain);
     return credentials

@@ -50,10 +50,10 @@ public final class ClientCredentials {
     boolean isToken = Boolean.parseBoolean(entry.options().get("tokenauth"));
     Optional<ScramMechanism> scram = ScramMechanism.forName(mechanism);
     if (scram.isEmpty()) {
-      return _ -> CompletableFuture.completedStage(new PlainClient(user, password));
+      return ignored -> CompletableFuture.completedStage(new PlainClient(user, password));
     }
     ScramClient.Salting salting = remembering(scram.get(), password);
-    return _ ->
+    return ignored ->
         CompletableFuture.completedStage(
             new ScramClient(scram.get(), user, salting, Nonces.next(), isToken));
   }
@@ -66,7 +66,8 @@ public final class ClientCredentials {
         salted.clear();
       }
       return salted.computeIfAbsent(
-          iterations + Arrays.toString(salt), _ -> mechanism.salt(password, salt, iterations));
+          iterations + Arrays.toString(salt),
+          ignored -> mechanism.salt(password, salt, iterations));
     };
   }
 

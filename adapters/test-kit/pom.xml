@@ -1,0 +1,58 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0"
+         xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
+         xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 https://maven.apache.org/xsd/maven-4.0.0.xsd">
+  <modelVersion>4.0.0</modelVersion>
+  <parent>
+    <groupId>io.barnabas</groupId>
+    <artifactId>barnabas</artifactId>
+    <version>0.1.0-SNAPSHOT</version>
+    <relativePath>../../pom.xml</relativePath>
+  </parent>
+  <artifactId>barnabas-test</artifactId>
+
+  <properties>
+    <main.release>17</main.release>
+    <maven.javadoc.skip>false</maven.javadoc.skip>
+    <server.folder>${project.build.outputDirectory}/io/barnabas/test/server</server.folder>
+  </properties>
+
+  <dependencies>
+    <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter-api</artifactId><optional>true</optional></dependency>
+    <!-- Packed into the jar, so that nothing of it reaches the user's class path. -->
+    <dependency><groupId>io.barnabas</groupId><artifactId>barnabas-broker</artifactId><scope>provided</scope></dependency>
+  </dependencies>
+
+  <build>
+    <plugins>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-dependency-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>server</id>
+            <phase>prepare-package</phase>
+            <goals><goal>copy-dependencies</goal><goal>build-classpath</goal></goals>
+            <configuration>
+              <includeScope>provided</includeScope>
+              <!-- The logger, and what only the web console needs. -->
+              <excludeGroupIds>org.tinylog,com.h2database,org.apache.avro,com.google.protobuf,commons-net,commons-io</excludeGroupIds>
+              <outputDirectory>${server.folder}</outputDirectory>
+              <outputFile>${server.folder}/class-path</outputFile>
+              <prefix>server</prefix>
+              <fileSeparator>/</fileSeparator>
+              <pathSeparator>:</pathSeparator>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-jar-plugin</artifactId>
+        <configuration>
+          <archive><compress>false</compress></archive>
+        </configuration>
+      </plugin>
+    </plugins>
+  </build>
+</project>

@@ -1,0 +1,23 @@
+package io.barnabas.broker.cluster;
+
+import io.barnabas.broker.BrokerProcess;
+import io.barnabas.metadata.config.BrokerConfig;
+import io.barnabas.metadata.config.HostDefaults;
+import java.util.Map;
+import org.slf4j.LoggerFactory;
+
+/** Starts a node for the test kit, which calls across class loaders and so in the JDK's types. */
+public final class EmbeddedNode {
+  private EmbeddedNode() {}
+
+  /**
+   * Returns when clients can use the node.
+   *
+   * @return shuts it down cleanly
+   */
+  public static Runnable start(Map<String, String> settings) {
+    BrokerConfig config = BrokerConfig.parse(settings, HostDefaults.of(1, "data"));
+    config.warnings().forEach(LoggerFactory.getLogger(EmbeddedNode.class)::warn);
+    return BrokerProcess.start(config)::stop;
+  }
+}

@@ -1,0 +1,33 @@
+package io.barnabas.client;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+
+/**
+ * Writes and reads the JSON of {@link Barnabas#send} and {@link Barnabas#consume}. Implement it for
+ * a library other than Jackson 2. Any thread.
+ *
+ * <pre>{@code
+ * JsonCodec codec = JsonCodec.of(new com.fasterxml.jackson.databind.ObjectMapper());
+ * Barnabas own = Barnabas.connect(ClientProperties.of("bootstrap.servers", "kafka1:9092"), codec);
+ * }</pre>
+ */
+public interface JsonCodec {
+  byte[] write(Object value);
+
+  <T> Deserializer<T> reader(Class<T> type);
+
+  /** By your own mapper, which is not changed. */
+  static JsonCodec of(ObjectMapper mapper) {
+    return new JsonCodec() {
+      @Override
+      public byte[] write(Object value) {
+        return Json.writer(mapper).serialize(value);
+      }
+
+      @Override
+      public <T> Deserializer<T> reader(Class<T> type) {
+        return Json.reader(mapper, type);
+      }
+    };
+  }
+}
