@@ -69,7 +69,7 @@ public record ClientConfig(
 
   private static ClientSecurity security(ClientProperties properties) {
     try {
-      return ClientSecurity.from(properties.values()::get);
+      return ClientSecurity.from(properties.resolvedValues()::get);
     } catch (InvalidLoginException | InvalidTlsException e) {
       throw new ClientException(String.valueOf(e.getMessage()), e);
     }

@@ -3,6 +3,7 @@ package io.barnabas.environment.text;
 import java.io.IOException;
 import java.io.StringReader;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -13,6 +14,19 @@ import java.util.Properties;
 public final class UserProperties {
   private UserProperties() {}
 
+  /**
+   * One setting as it is written.
+   *
+   * @param value untrimmed, for the few settings whose blanks count, such as separators
+   * @param line where it begins, from 1
+   */
+  public record Entry(String name, String value, int line) {
+    @Override
+    public String toString() {
+      return name + " in line " + line;
+    }
+  }
+
   /** The entries of a file, in its order. Placeholders are left to {@link ConfigProviders}. */
   public static Map<String, String> read(Path file) throws UserTextException {
     return parse(UserText.readLenient(file), file.toString());
@@ -21,6 +35,17 @@ public final class UserProperties {
   /** As {@link #read}; messages call the text by {@code source}. */
   public static Map<String, String> parse(String text, String source) throws UserTextException {
     Map<String, String> values = new LinkedHashMap<>();
+    entries(text, source).forEach(entry -> values.put(entry.name(), UserText.strip(entry.value())));
+    return Collections.unmodifiableMap(values);
+  }
+
+  /** All entries of a file, repeated names included. */
+  public static List<Entry> entries(Path file) throws UserTextException {
+    return entries(UserText.readLenient(file), file.toString());
+  }
+
+  private static List<Entry> entries(String text, String source) throws UserTextException {
+    List<Entry> entries = new ArrayList<>();
     List<String> lines = UserText.normalize(text).lines().toList();
     int next = 0;
     while (next < lines.size()) {
@@ -36,9 +61,9 @@ public final class UserProperties {
       load(entry.substring(entry.indexOf(start)), source, first + 1)
           .forEach(
               (name, value) ->
-                  values.put(UserText.strip((String) name), UserText.strip((String) value)));
+                  entries.add(new Entry(UserText.strip((String) name), (String) value, first + 1)));
     }
-    return Collections.unmodifiableMap(values);
+    return entries;
   }
 
   private static boolean isContinued(String line) {

@@ -54,10 +54,7 @@ public final class UserText {
     boolean malformed = charset.newDecoder().decode(in, out, true).isError();
     String text = out.flip().toString();
     if (malformed) {
-      throw new UserTextException(
-          source,
-          (int) (text + ".").lines().count(),
-          "the encoding is not " + charset + " (GBK or Latin-1, perhaps); save the file as UTF-8");
+      throw wrongEncoding(source, (int) (text + ".").lines().count(), charset);
     }
     return text;
   }
@@ -103,6 +100,13 @@ public final class UserText {
       end--;
     }
     return text.substring(start, end);
+  }
+
+  static UserTextException wrongEncoding(String source, int line, Charset expected) {
+    return new UserTextException(
+        source,
+        line,
+        "the encoding is not " + expected + " (GBK or Latin-1, perhaps); save the file as UTF-8");
   }
 
   private static boolean isBlank(char c) {
