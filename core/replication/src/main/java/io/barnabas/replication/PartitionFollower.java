@@ -55,7 +55,7 @@ public final class PartitionFollower implements Role {
     }
   }
 
-  private PartitionLog log() {
+  public PartitionLog log() {
     return replica.log();
   }
 

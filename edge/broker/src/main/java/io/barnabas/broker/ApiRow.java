@@ -81,6 +81,11 @@ public record ApiRow<P extends NodeParts>(
     return new ApiRow<>(server, key, version, handler, condition, permissions);
   }
 
+  /** The same, served only by some nodes. */
+  ApiRow<P> when(Predicate<P> serves) {
+    return new ApiRow<>(server, key, lowestVersion, handler, serves, permissions);
+  }
+
   boolean isServedBy(NodeParts node) {
     return server.isInstance(node) && condition.test(server.cast(node));
   }

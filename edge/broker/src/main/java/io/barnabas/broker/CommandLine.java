@@ -1,5 +1,8 @@
 package io.barnabas.broker;
 
+import io.barnabas.metadata.config.BrokerConfig;
+import io.barnabas.metadata.config.ConfigFile;
+import io.barnabas.metadata.config.HostDefaults;
 import io.barnabas.metadata.config.InvalidConfigException;
 import io.barnabas.metadata.config.PropertiesText;
 import java.nio.file.Files;
@@ -55,5 +58,12 @@ record CommandLine(@Nullable Path file, List<String> overrides) {
           "There is no file " + file + " to read the configuration from");
     }
     return PropertiesText.read(file, overrides);
+  }
+
+  /** The checked configuration; a bad value of the file is told with its line. */
+  BrokerConfig config(HostDefaults host) {
+    return file != null && Files.exists(file)
+        ? new ConfigFile(file, overrides).read(host)
+        : BrokerConfig.parse(properties(), host);
   }
 }

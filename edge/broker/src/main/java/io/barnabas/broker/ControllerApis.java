@@ -34,7 +34,7 @@ import java.util.List;
 final class ControllerApis {
   static final List<ApiRow<?>> ROWS =
       List.of(
-          // What brokers ask the controller; version 1 is the first that asks for controllers
+          // What brokers ask the controller
           voter(
                   ApiKey.DESCRIBE_CLUSTER,
                   it ->
@@ -43,7 +43,6 @@ final class ControllerApis {
                           it.quorum().orElseThrow().listenerName(),
                           it.quorum().orElseThrow()::leaderId,
                           it.image()))
-              .since(1)
               .needs(ALTER, CLUSTER),
           controller(
                   ApiKey.BROKER_REGISTRATION,

@@ -77,7 +77,8 @@ final class ControllerEndpoint implements ClusterMember.Door {
         .map(
             listener ->
                 InetSocketAddress.createUnresolved(
-                    listener.host().isEmpty() ? hostName : listener.host(), listener.port()))
+                    ListenerAddresses.isWildcard(listener) ? hostName : listener.host(),
+                    listener.port()))
         .orElseGet(() -> InetSocketAddress.createUnresolved(hostName, 0));
   }
 
@@ -94,7 +95,7 @@ final class ControllerEndpoint implements ClusterMember.Door {
     ApiTable table =
         ServedApis.of(
             new ControllerParts(
-                config.nodeId(),
+                config,
                 home,
                 image::get,
                 new ControllerClient(home, controller),

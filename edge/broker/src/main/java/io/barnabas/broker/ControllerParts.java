@@ -4,6 +4,7 @@ import io.barnabas.broker.access.AccessControl;
 import io.barnabas.broker.cluster.ControllerClient;
 import io.barnabas.broker.quota.ClientQuotas;
 import io.barnabas.environment.Shard;
+import io.barnabas.metadata.config.BrokerConfig;
 import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.metadata.session.BrokerSessions;
 import io.barnabas.metadata.store.SharedStore;
@@ -17,7 +18,7 @@ import java.util.function.Supplier;
  * @param home the controller's shard
  */
 record ControllerParts(
-    int nodeId,
+    BrokerConfig config,
     Shard home,
     Supplier<ClusterImage> image,
     ControllerClient controller,
@@ -25,6 +26,10 @@ record ControllerParts(
     BrokerSessions sessions,
     SharedStore store)
     implements NodeParts {
+  int nodeId() {
+    return config.nodeId();
+  }
+
   @Override
   public Optional<QuorumStore> quorum() {
     return store instanceof QuorumStore quorum ? Optional.of(quorum) : Optional.empty();

@@ -3,6 +3,7 @@ package io.barnabas.broker;
 import io.barnabas.broker.access.AccessControl;
 import io.barnabas.broker.cluster.ControllerClient;
 import io.barnabas.broker.quota.ClientQuotas;
+import io.barnabas.metadata.config.BrokerConfig;
 import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.quorum.QuorumStore;
 import java.util.Optional;
@@ -10,6 +11,9 @@ import java.util.function.Supplier;
 
 /** Gives handlers the parts that brokers and controllers both have. */
 public sealed interface NodeParts permits BrokerParts, ControllerParts {
+  /** What the node was started with. */
+  BrokerConfig config();
+
   /** The cluster as this node knows it, for any shard. */
   Supplier<ClusterImage> image();
 

@@ -23,6 +23,7 @@ import static io.barnabas.metadata.acl.ResourceType.TOPIC;
 import static io.barnabas.metadata.acl.ResourceType.TRANSACTIONAL_ID;
 import static io.barnabas.metadata.acl.ResourceType.USER;
 
+import io.barnabas.broker.controller.LoneQuorumHandler;
 import io.barnabas.broker.controller.QuorumClientHandler;
 import io.barnabas.broker.controller.UpdateFeaturesHandler;
 import io.barnabas.broker.fetch.Fetch;
@@ -75,6 +76,7 @@ import io.barnabas.broker.handler.transaction.InitProducerIdHandler;
 import io.barnabas.broker.handler.transaction.ListTransactionsHandler;
 import io.barnabas.broker.handler.transaction.TxnOffsetCommitHandler;
 import io.barnabas.broker.produce.Produce;
+import io.barnabas.broker.request.ApiHandler;
 import io.barnabas.broker.request.ApiTable;
 import io.barnabas.broker.security.LoggedInAlready;
 import io.barnabas.metadata.controller.Command;
@@ -153,7 +155,7 @@ public final class ServedApis {
                           it.config().maxRequestPartitionSizeLimit(),
                           it.partitions().offline()))
               .needs(DESCRIBE, TOPIC),
-          broker(ApiKey.DESCRIBE_CONFIGS, it -> new DescribeConfigsHandler(it.config(), it.image()))
+          both(ApiKey.DESCRIBE_CONFIGS, it -> new DescribeConfigsHandler(it.config(), it.image()))
               .needs(DESCRIBE_CONFIGS, TOPIC)
               .needs(DESCRIBE_CONFIGS, GROUP)
               .needs(DESCRIBE_CONFIGS, CLUSTER),
@@ -350,11 +352,8 @@ public final class ServedApis {
               .needs(DESCRIBE, TRANSACTIONAL_ID),
 
           // What clients ask about the quorum; brokers hand it on
-          quorum(
-                  ApiKey.DESCRIBE_QUORUM,
-                  it ->
-                      new QuorumClientHandler<>(
-                          it, DESCRIBE, e -> new DescribeQuorumResponse().errorCode(e)))
+          broker(ApiKey.DESCRIBE_QUORUM, ServedApis::describeQuorum)
+              .when(it -> it.config().cluster().zooKeeper().isEmpty())
               .needs(DESCRIBE, CLUSTER),
           quorum(
                   ApiKey.ADD_RAFT_VOTER,
@@ -370,6 +369,13 @@ public final class ServedApis {
               .needs(ALTER, CLUSTER));
 
   private ServedApis() {}
+
+  private static ApiHandler<?> describeQuorum(BrokerParts it) {
+    return it.leader().isPresent()
+        ? new QuorumClientHandler<>(
+            it.leader().get(), DESCRIBE, e -> new DescribeQuorumResponse().errorCode(e))
+        : new LoneQuorumHandler(it.config().nodeId(), it.image(), it.controller());
+  }
 
   /** All APIs that clients are served, each with the permissions that it needs. */
   public static List<ApiRow<?>> ofBrokers() {

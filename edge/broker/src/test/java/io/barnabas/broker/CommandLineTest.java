@@ -69,4 +69,10 @@ class CommandLineTest {
         .isInstanceOf(InvalidConfigException.class)
         .hasMessageContaining(folder.toString());
   }
+
+  @Test
+  void anOverrideMayBeOneArgument() {
+    assertThat(CommandLine.parse(List.of("--override=a=b=c")).properties())
+        .containsExactly(Map.entry("a", "b=c"));
+  }
 }

@@ -19,8 +19,19 @@ public final class ConfigDescription {
 
   private final BrokerConfig broker;
 
+  private final ConfigLayers shown;
+
   public ConfigDescription(BrokerConfig broker) {
+    this(broker, broker.layers().dynamicBroker(), broker.layers().dynamicDefault());
+  }
+
+  /**
+   * Shows all that is stored for this broker and for all brokers, even what was inherited and can't
+   * be applied here: tools delete only what they see.
+   */
+  public ConfigDescription(BrokerConfig broker, Map<String, String> own, Map<String, String> all) {
     this.broker = broker;
+    this.shown = new ConfigLayers(own, all, broker.layers().statics());
   }
 
   /** All configs of a topic, given what is set for it. */
@@ -45,7 +56,10 @@ public final class ConfigDescription {
 
   /** All configs of a group, given what is set for it. */
   public List<ConfigEntry> ofGroup(Map<String, String> overrides) {
-    return ConfigTable.GROUP.keys().stream().map(key -> groupEntry(key, overrides)).toList();
+    return ConfigTable.GROUP.keys().stream()
+        .filter(ConfigKey::used)
+        .map(key -> groupEntry(key, overrides))
+        .toList();
   }
 
   private ConfigEntry groupEntry(ConfigKey key, Map<String, String> overrides) {
@@ -65,7 +79,7 @@ public final class ConfigDescription {
   public List<ConfigEntry> ofBroker() {
     Stream<ConfigKey> ofListeners =
         BROKER_SOURCES.stream()
-            .flatMap(source -> broker.layers().layer(source).keySet().stream())
+            .flatMap(source -> shown.layer(source).keySet().stream())
             .filter(name -> ConfigTable.BROKER.find(name) == null)
             .distinct()
             .sorted()
@@ -78,7 +92,7 @@ public final class ConfigDescription {
 
   private ConfigEntry brokerEntry(ConfigKey key) {
     List<Synonym> synonyms = brokerSynonyms(key.name());
-    String text = broker.layers().text(key.name());
+    String text = shown.text(key.name());
     String value = text != null ? text : broker.defaultText(key);
     return entry(key, value, synonyms);
   }
@@ -86,8 +100,7 @@ public final class ConfigDescription {
   /** The configs set at run time for all brokers. */
   public List<ConfigEntry> ofAllBrokers() {
     List<ConfigEntry> entries = new ArrayList<>();
-    broker
-        .layers()
+    shown
         .dynamicDefault()
         .forEach(
             (name, value) -> {
@@ -139,6 +152,6 @@ public final class ConfigDescription {
     if (source == ConfigSource.DEFAULT_CONFIG) {
       return key == null ? null : broker.defaultText(key);
     }
-    return broker.layers().layer(source).get(name);
+    return shown.layer(source).get(name);
   }
 }

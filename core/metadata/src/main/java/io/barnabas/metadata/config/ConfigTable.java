@@ -24,7 +24,7 @@ public final class ConfigTable {
   /** What may be set for one topic. */
   public static final ConfigTable TOPIC = load("topic-configs.txt");
 
-  /** What may be set for one group, of what has an effect here. */
+  /** What may be set for one group. */
   public static final ConfigTable GROUP = load("group-configs.txt");
 
   private final Map<String, ConfigKey> keys;

@@ -82,7 +82,9 @@ public final class StorageConfig {
 
   /** How often recovery points are written down. */
   public int flushOffsetCheckpointIntervalMs() {
-    return values.intOf("log.flush.offset.checkpoint.interval.ms");
+    int intervalMs = values.intOf("log.flush.offset.checkpoint.interval.ms");
+    // As in Kafka, 0 turns the periodic checkpoint off.
+    return intervalMs == 0 ? Integer.MAX_VALUE : intervalMs;
   }
 
   /** How long a producer that is silent is remembered. */

@@ -139,7 +139,7 @@ final class ConfigAlteration {
     } catch (NumberFormatException e) {
       throw new RefusedException(ErrorCode.INVALID_REQUEST, "Invalid broker name " + name);
     }
-    if (!image.brokers().containsKey(id)) {
+    if (!image.brokers().containsKey(id) && !image.controllers().containsKey(id)) {
       throw new RefusedException(ErrorCode.INVALID_REQUEST, "No broker with id " + id + " found.");
     }
   }

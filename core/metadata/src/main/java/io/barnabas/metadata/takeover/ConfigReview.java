@@ -1,8 +1,10 @@
 package io.barnabas.metadata.takeover;
 
+import io.barnabas.environment.text.ConfigProviders;
 import io.barnabas.metadata.config.ConfigKey;
 import io.barnabas.metadata.config.ConfigTable;
 import io.barnabas.metadata.config.InvalidConfigException;
+import io.barnabas.metadata.config.UpdateMode;
 import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.metadata.image.ConfigResource;
 import java.util.ArrayList;
@@ -44,13 +46,18 @@ public final class ConfigReview {
   }
 
   private void lookInto(ConfigTable table, ConfigResource resource, String name, String value) {
-    ConfigKey key = table.find(name);
+    ConfigKey key = table.findPrefixed(name);
     if (resource.type() == ConfigResource.Type.TOPIC && isTiered(name, value)) {
       findings.add(
           Finding.refused(
               "topic %s is tiered (%s), and a part of its data is elsewhere"
                   .formatted(resource.name(), TIERED)));
-    } else if (key == null || !key.used()) {
+    } else if (resource.type() == ConfigResource.Type.BROKER
+        && ConfigProviders.hasPlaceholder(name, value)) {
+      findings.add(
+          Finding.refused(
+              name + " is set at run time with a config provider: move it to the broker's file"));
+    } else if (key == null || !key.used() || key.updateMode() == UpdateMode.READ_ONLY) {
       withoutEffect.add(name);
     } else {
       check(key, resource, value);

@@ -1,7 +1,9 @@
 package io.barnabas.broker.cluster;
 
+import io.barnabas.broker.partition.ShardQuestion;
 import io.barnabas.environment.Shard;
 import io.barnabas.metadata.controller.Command;
+import io.barnabas.metadata.controller.Controller;
 import io.barnabas.metadata.controller.ControllerLink;
 import io.barnabas.metadata.store.MetadataStoreException;
 import io.barnabas.metadata.store.NotLeaderException;
@@ -41,6 +43,16 @@ public final class ControllerClient {
                     (response, failure) ->
                         asker.execute(() -> complete(answer, response, failure))));
     return answer;
+  }
+
+  /** The leader epoch of a node that is a cluster by itself, else -1; on the asking shard. */
+  public CompletionStage<Integer> epoch(Shard asker) {
+    return ShardQuestion.ask(
+        asker,
+        shard,
+        () ->
+            CompletableFuture.completedStage(
+                controller instanceof Controller own ? own.epoch() : -1));
   }
 
   private static <R> void complete(

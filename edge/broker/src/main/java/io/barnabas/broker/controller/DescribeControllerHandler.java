@@ -21,6 +21,7 @@ import java.util.function.Supplier;
 
 /** Tells the cluster's id and its controllers to those who reach one directly (KIP-919). */
 public final class DescribeControllerHandler implements ApiHandler<DescribeClusterRequest> {
+  private static final byte BROKERS = 1;
   private static final byte CONTROLLERS = 2;
 
   private final int nodeId;
@@ -47,24 +48,39 @@ public final class DescribeControllerHandler implements ApiHandler<DescribeClust
       return;
     }
     if (call.request().endpointType() != CONTROLLERS) {
-      call.answer(
-          new DescribeClusterResponse()
-              .errorCode(ErrorCode.MISMATCHED_ENDPOINT_TYPE.code())
-              .errorMessage(
-                  "The request was sent to an endpoint of type CONTROLLER, but it wants an endpoint"
-                      + " of type BROKER"));
+      call.answer(wrongEndpoint(call));
       return;
     }
     Map<Integer, DescribeClusterBroker> nodes = registered();
     InetSocketAddress own = call.connection().localAddress();
     nodes.putIfAbsent(nodeId, node(nodeId, own.getAddress().getHostAddress(), own.getPort()));
     int active = activeController.getAsInt();
-    call.answer(
+    DescribeClusterResponse response =
         new DescribeClusterResponse()
             .endpointType(CONTROLLERS)
             .clusterId(image.get().clusterId())
             .controllerId(nodes.containsKey(active) ? active : -1)
-            .brokers(List.copyOf(nodes.values())));
+            .brokers(List.copyOf(nodes.values()));
+    if (call.request().includeClusterAuthorizedOperations()) {
+      response.clusterAuthorizedOperations(call.rights().operationsOnCluster());
+    }
+    call.answer(response);
+  }
+
+  /** Version 0 predates endpoint types and their errors. */
+  private static DescribeClusterResponse wrongEndpoint(Call<DescribeClusterRequest> call) {
+    byte type = call.request().endpointType();
+    if (type != BROKERS) {
+      return new DescribeClusterResponse()
+          .errorCode(ErrorCode.UNSUPPORTED_ENDPOINT_TYPE.code())
+          .errorMessage("Unsupported endpoint type " + type);
+    }
+    ErrorCode error =
+        call.version() == 0 ? ErrorCode.INVALID_REQUEST : ErrorCode.MISMATCHED_ENDPOINT_TYPE;
+    return new DescribeClusterResponse()
+        .errorCode(error.code())
+        .errorMessage(
+            "The request was sent to an endpoint of type CONTROLLER, but it wants an endpoint of type BROKER");
   }
 
   private Map<Integer, DescribeClusterBroker> registered() {

@@ -1,6 +1,7 @@
 package io.barnabas.broker.handler;
 
 import io.barnabas.metadata.config.ConfigEntry;
+import io.barnabas.metadata.config.ConfigKey;
 import io.barnabas.metadata.config.ConfigSource;
 import io.barnabas.protocol.message.DescribeConfigsRequest;
 import io.barnabas.protocol.message.DescribeConfigsResponse.DescribeConfigsResourceResult;
@@ -25,7 +26,13 @@ record ConfigEntryAnswer(boolean inVersion0, boolean withSynonyms, boolean withD
         .isSensitive(entry.key().isSensitive())
         .synonyms(withSynonyms ? synonyms(entry) : List.of())
         .configType(entry.key().type().id())
-        .documentation(withDocumentation ? entry.key().documentation() : null);
+        .documentation(withDocumentation ? documentation(entry.key()) : null);
+  }
+
+  private static String documentation(ConfigKey key) {
+    return key.used()
+        ? key.documentation()
+        : key.documentation() + " In Barnabas " + key.support() + ".";
   }
 
   private static List<DescribeConfigsSynonym> synonyms(ConfigEntry entry) {

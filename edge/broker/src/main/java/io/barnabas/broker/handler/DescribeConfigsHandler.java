@@ -38,7 +38,10 @@ public final class DescribeConfigsHandler implements ApiHandler<DescribeConfigsR
   public void handle(Call<DescribeConfigsRequest> call) {
     ClusterImage current = image.get();
     ConfigDescription description =
-        new ConfigDescription(new CurrentConfig(config, current).broker());
+        new ConfigDescription(
+            new CurrentConfig(config, current).broker(),
+            current.configs(ConfigResource.ofBroker(config.nodeId())),
+            current.configs(ConfigResource.ALL_BROKERS));
     ConfigEntryAnswer form = ConfigEntryAnswer.of(call.request(), call.version());
     List<DescribeConfigsResult> results =
         call.request().resources().stream()

@@ -4,6 +4,7 @@ import static io.barnabas.metadata.acl.Operation.READ;
 import static io.barnabas.metadata.acl.ResourceType.TOPIC;
 
 import io.barnabas.broker.partition.Failure;
+import io.barnabas.broker.partition.PartitionQuestion;
 import io.barnabas.broker.request.ApiHandler;
 import io.barnabas.broker.request.Call;
 import io.barnabas.log.TopicPartition;
@@ -16,6 +17,9 @@ import io.barnabas.protocol.message.DescribeProducersResponse;
 import io.barnabas.protocol.message.DescribeProducersResponse.PartitionResponse;
 import io.barnabas.protocol.message.DescribeProducersResponse.ProducerState;
 import io.barnabas.protocol.message.DescribeProducersResponse.TopicResponse;
+import io.barnabas.replication.PartitionFollower;
+import io.barnabas.replication.PartitionLeader;
+import io.barnabas.replication.Role;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -64,10 +68,18 @@ public final class DescribeProducersHandler implements ApiHandler<DescribeProduc
                 leaders.ask(
                     call.shard(),
                     partition,
-                    leader -> CompletableFuture.completedStage(leader.log().activeProducers())))
+                    PartitionQuestion.toAny(DescribeProducersHandler::activeProducers)))
         .thenApply(DescribeProducersHandler::producers)
         .exceptionally(failure -> refusal(Failure.of(failure)))
         .thenApply(answer -> answer.partitionIndex(partition.partition()));
+  }
+
+  private static CompletionStage<List<ActiveProducer>> activeProducers(Role role) {
+    return CompletableFuture.completedStage(
+        switch (role) {
+          case PartitionLeader leader -> leader.log().activeProducers();
+          case PartitionFollower follower -> follower.log().activeProducers();
+        });
   }
 
   private static PartitionResponse producers(List<ActiveProducer> producers) {

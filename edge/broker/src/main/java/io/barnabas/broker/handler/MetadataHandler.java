@@ -42,7 +42,7 @@ import org.slf4j.LoggerFactory;
 public final class MetadataHandler implements ApiHandler<MetadataRequest> {
   private static final Logger log = LoggerFactory.getLogger(MetadataHandler.class);
 
-  /** Stands for the broker's default. */
+  /** Leaves to the controller what this broker's file does not set. */
   private static final int DEFAULT = -1;
 
   private final Supplier<ClusterImage> image;
@@ -137,7 +137,14 @@ public final class MetadataHandler implements ApiHandler<MetadataRequest> {
       case InternalTopics.TRANSACTIONS ->
           CoordinatorTopic.ofTransactions(config.transactions()).creatable(image.get());
       default ->
-          new CreatableTopic().name(name).numPartitions(DEFAULT).replicationFactor((short) DEFAULT);
+          new CreatableTopic()
+              .name(name)
+              .numPartitions(config.sets("num.partitions") ? config.numPartitions() : DEFAULT)
+              .replicationFactor(
+                  (short)
+                      (config.sets("default.replication.factor")
+                          ? config.defaultReplicationFactor()
+                          : DEFAULT));
     };
   }
 

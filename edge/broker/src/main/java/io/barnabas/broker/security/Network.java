@@ -46,13 +46,17 @@ public interface Network {
   }
 
   /**
-   * The index of the listener that clients in this process use. It is the first, unless that wants
-   * a login: a node has an account only where brokers meet.
+   * The index of the listener that clients in this process use. It is the first, unless that is not
+   * advertised or wants a login: a node has an account only where brokers meet.
    */
   static int ownClientsListener(BrokerConfig config) {
     List<Listener> bound = config.listeners().bound();
     return IntStream.range(0, bound.size())
-        .filter(_ -> bound.getFirst().protocol().hasLogin())
+        .filter(
+            _ ->
+                bound.getFirst().protocol().hasLogin()
+                    || config.listeners().advertised().stream()
+                        .noneMatch(it -> it.name().equals(bound.getFirst().name())))
         .filter(at -> bound.get(at).name().equalsIgnoreCase(config.interBrokerListener()))
         .findFirst()
         .orElse(0);

@@ -10,6 +10,8 @@ import io.barnabas.metadata.store.LocalMetadataStore;
 import io.barnabas.metadata.store.MetadataStore;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.Message;
+import io.barnabas.protocol.message.DescribeConfigsRequest;
+import io.barnabas.protocol.message.DescribeConfigsResponse;
 import io.barnabas.protocol.message.IncrementalAlterConfigsRequest;
 import io.barnabas.protocol.message.IncrementalAlterConfigsRequest.AlterConfigsResource;
 import io.barnabas.protocol.message.IncrementalAlterConfigsRequest.AlterableConfig;
@@ -106,5 +108,26 @@ class CommittedConfigTest {
     assertThat(Topics.error(after.produce("payments", 0, Topics.batch(10))))
         .isEqualTo(ErrorCode.NONE);
     assertThat(setForAllBrokers(1, null).responses().getFirst().errorCode()).isZero();
+  }
+
+  @Test
+  void anInheritedSettingIsShownAndBlocksNoOtherChange() {
+    broker.stop();
+    commit(
+        List.of(
+            record(ConfigResource.ALL_BROKERS, "num.io.threads", "16"),
+            record(ConfigResource.ALL_BROKERS, "a.plugins.setting", "1")));
+    broker.start();
+
+    assertThat(setForAllBrokers(0, "5000").responses().getFirst().errorMessage()).isNull();
+    var all =
+        new DescribeConfigsRequest.DescribeConfigsResource()
+            .resourceType(ConfigResource.Type.BROKER.id())
+            .resourceName("");
+    DescribeConfigsResponse described =
+        broker.connect().ask(4, new DescribeConfigsRequest().resources(List.of(all)));
+    assertThat(described.results().getFirst().configs())
+        .map(it -> it.name() + "=" + it.value())
+        .containsExactly("log.roll.ms=5000", "num.io.threads=16");
   }
 }

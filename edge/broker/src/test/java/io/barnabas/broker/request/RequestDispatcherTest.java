@@ -44,7 +44,7 @@ class RequestDispatcherTest {
 
   @Test
   void anApiOfTheSchemasThatIsNotServedClosesTheConnection() {
-    client.send(header(ApiKey.DESCRIBE_QUORUM.id(), 0));
+    client.send(header(ApiKey.VOTE.id(), 0));
 
     client.awaitClosed();
   }

@@ -1,0 +1,58 @@
+package io.barnabas.metadata.config;
+
+import io.barnabas.environment.text.UserProperties;
+import io.barnabas.environment.text.UserTextException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/** A broker's properties file, with what the command line sets above it. */
+public record ConfigFile(Path path, List<String> overrides) {
+  /**
+   * Reads and checks it.
+   *
+   * @throws InvalidConfigException with the file and, where one setting is at fault, its line
+   */
+  public BrokerConfig read(HostDefaults host) {
+    Map<String, String> properties = PropertiesText.read(path, overrides);
+    try {
+      return BrokerConfig.parse(properties, host);
+    } catch (InvalidConfigException e) {
+      String message = String.valueOf(e.getMessage());
+      throw new InvalidConfigException(message + placeOf(message), e);
+    }
+  }
+
+  /** Messages begin with the setting's name, or have Kafka's "for configuration NAME:". */
+  private String placeOf(String message) {
+    Set<String> overridden = PropertiesText.parse("", overrides).keySet();
+    return entries().reversed().stream()
+        .filter(it -> !overridden.contains(it.name()))
+        .filter(
+            it ->
+                message.startsWith(it.name() + " ")
+                    || message.startsWith(it.name() + ":")
+                    || message.contains(" for configuration " + it.name() + ":"))
+        .findFirst()
+        .map(it -> " (%s, line %d%s)".formatted(path, it.line(), hint(it.value())))
+        .orElse("");
+  }
+
+  private static String hint(String value) {
+    if (value.contains(" #")) {
+      return "; a comment needs a line of its own";
+    }
+    return value.startsWith("\"") || value.startsWith("'") ? "; quotes are part of the value" : "";
+  }
+
+  private List<UserProperties.Entry> entries() {
+    try {
+      // A pipe can't be read twice.
+      return Files.isRegularFile(path) ? UserProperties.entries(path) : List.of();
+    } catch (UserTextException e) {
+      return List.of();
+    }
+  }
+}

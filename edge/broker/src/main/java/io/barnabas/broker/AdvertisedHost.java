@@ -1,0 +1,82 @@
+package io.barnabas.broker;
+
+import io.barnabas.metadata.config.BrokerConfig;
+import io.barnabas.metadata.config.Listeners;
+import java.io.IOException;
+import java.net.DatagramSocket;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.NetworkInterface;
+import java.net.UnknownHostException;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Finds the host to advertise for a listener that names none. */
+final class AdvertisedHost {
+  private static final Logger log = LoggerFactory.getLogger(AdvertisedHost.class);
+
+  /** Connecting a datagram socket only looks up the route: nothing is sent to this port. */
+  private static final int ANY_PORT = 9;
+
+  private AdvertisedHost() {}
+
+  /**
+   * The canonical host name, as in Kafka. Where that does not lead to this machine's network
+   * interfaces, and the cluster has other machines, the address by which they are reached.
+   */
+  static String of(BrokerConfig config) {
+    Listeners listeners = config.listeners();
+    if (Stream.concat(listeners.advertised().stream(), listeners.advertisedControllers().stream())
+        .noneMatch(ListenerAddresses::isWildcard)) {
+      // Spares the start a reverse lookup, which can take seconds.
+      return localHost().map(InetAddress::getHostName).orElse("localhost");
+    }
+    Optional<InetAddress> own = localHost();
+    return (own.filter(AdvertisedHost::isOnNetwork).isPresent()
+            ? Optional.<String>empty()
+            : towardsPeers(config))
+        .or(() -> own.map(InetAddress::getCanonicalHostName))
+        .orElse("localhost");
+  }
+
+  private static Optional<String> towardsPeers(BrokerConfig config) {
+    Optional<String> routed =
+        config.cluster().remoteHosts().stream()
+            .flatMap(peer -> towards(peer).stream())
+            .findFirst()
+            .map(InetAddress::getHostAddress);
+    routed.ifPresent(
+        address ->
+            log.info(
+                "Advertising {}: the host name does not resolve to a network interface of this machine. Set advertised.listeners to choose another",
+                address));
+    return routed;
+  }
+
+  private static Optional<InetAddress> localHost() {
+    try {
+      return Optional.of(InetAddress.getLocalHost());
+    } catch (UnknownHostException e) {
+      return Optional.empty();
+    }
+  }
+
+  private static boolean isOnNetwork(InetAddress address) {
+    try {
+      return !address.isLoopbackAddress() && NetworkInterface.getByInetAddress(address) != null;
+    } catch (IOException e) {
+      return false;
+    }
+  }
+
+  private static Optional<InetAddress> towards(String peer) {
+    try (DatagramSocket socket = new DatagramSocket()) {
+      socket.connect(new InetSocketAddress(peer, ANY_PORT));
+      return Optional.of(socket.getLocalAddress()).filter(AdvertisedHost::isOnNetwork);
+    } catch (IOException e) {
+      return Optional.empty();
+    }
+  }
+}
