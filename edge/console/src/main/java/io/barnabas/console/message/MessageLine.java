@@ -3,8 +3,6 @@ package io.barnabas.console.message;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.barnabas.client.consume.ConsumerRecord;
 import io.barnabas.client.produce.ProducerRecord;
-import io.barnabas.console.web.BadRequestException;
-import io.barnabas.console.web.Json;
 import io.barnabas.record.RecordHeader;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -65,15 +63,6 @@ record MessageLine(
   }
 
   /**
-   * Reads a line.
-   *
-   * @throws BadRequestException if it has another form
-   */
-  static MessageLine parse(String line) {
-    return Json.read(line.getBytes(StandardCharsets.UTF_8), MessageLine.class);
-  }
-
-  /**
    * The message for another topic, or the same once more; its key decides on the partition.
    *
    * @throws IllegalArgumentException if base64 is broken
@@ -92,5 +81,11 @@ record MessageLine(
                     new RecordHeader(
                         header.name(), header.value() == null ? null : header.value().buffer()))
             .toList());
+  }
+
+  MessageLine timed(ImportTimes times, long nowMs) {
+    return time == null || time < 0
+        ? this
+        : new MessageLine(partition, offset, times.of(time, nowMs), key, value, headers);
   }
 }

@@ -100,11 +100,11 @@ public final class MessageRoutes {
   private Answer importFile(Request request) throws IOException {
     return Answer.json(
         clients.ask(
-            client ->
-                Transfer.importFrom(
-                    client,
-                    target(client, request, request.name("topic")),
-                    request.body().array())));
+            client -> {
+              String topic = target(client, request, request.name("topic"));
+              ImportTimes times = ImportTimes.chosen(request.text("times"), client, topic);
+              return Transfer.importFrom(client, topic, request.body().array(), times);
+            }));
   }
 
   private Answer send(Request request) {

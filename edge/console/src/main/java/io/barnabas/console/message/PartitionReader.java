@@ -27,8 +27,21 @@ final class PartitionReader {
 
   private final Cluster cluster;
 
+  private final ClientProperties settings;
+
   PartitionReader(Cluster cluster) {
+    this(cluster, PIECES);
+  }
+
+  private PartitionReader(Cluster cluster, ClientProperties settings) {
     this.cluster = cluster;
+    this.settings = settings;
+  }
+
+  /** Leaves out aborted and open transactions. */
+  static PartitionReader ofCommitted(Cluster cluster) {
+    return new PartitionReader(
+        cluster, PIECES.overriddenBy(Map.of("isolation.level", "read_committed")));
   }
 
   /**
@@ -42,7 +55,7 @@ final class PartitionReader {
       long to,
       Predicate<ConsumerRecord<ByteBuffer, ByteBuffer>> visitor) {
     try (Consumer<ByteBuffer, ByteBuffer> consumer =
-        Consumer.open(cluster, PIECES, Deserializer.buffers(), Deserializer.buffers())) {
+        Consumer.open(cluster, settings, Deserializer.buffers(), Deserializer.buffers())) {
       consumer.assign(Map.of(partition, new StartPosition.AtOffset(from)));
       long position = from;
       while (position < to) {

@@ -13,14 +13,14 @@ import io.barnabas.client.produce.Sent;
 import io.barnabas.console.web.BadRequestException;
 import io.barnabas.console.web.Json;
 import io.barnabas.console.web.Request;
-import java.io.BufferedReader;
+import io.barnabas.environment.text.UserLines;
+import io.barnabas.environment.text.UserText;
+import io.barnabas.environment.text.UserTextException;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
-import java.io.InputStreamReader;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -33,13 +33,13 @@ public final class Transfer {
   private Transfer() {}
 
   /**
-   * Writes the messages that are there now, partition by partition.
+   * Writes what a read_committed consumer sees now, partition by partition.
    *
    * @throws IOException if nobody takes them any more
    */
   public static void exportTo(Cluster cluster, Request request, OutputStream out)
       throws IOException {
-    PartitionReader reader = new PartitionReader(cluster);
+    PartitionReader reader = PartitionReader.ofCommitted(cluster);
     String topic = request.name("topic");
     long only = request.number("partition", -1);
     Map<TopicPartition, OffsetSpec> wanted = new HashMap<>();
@@ -48,7 +48,7 @@ public final class Transfer {
         .forEach(
             partition ->
                 wanted.put(new TopicPartition(topic, partition.index()), OffsetSpec.LATEST));
-    Map<TopicPartition, ListedOffset> ends = new OffsetLookup(cluster).find(wanted, false);
+    Map<TopicPartition, ListedOffset> ends = new OffsetLookup(cluster).find(wanted, true);
     try {
       ends.entrySet().stream()
           .sorted(Comparator.comparing(end -> end.getKey().partition()))
@@ -83,10 +83,17 @@ public final class Transfer {
    * @throws BadRequestException with the line that is broken
    */
   public static int importFrom(Cluster cluster, String topic, byte[] file) throws IOException {
-    forEachMessage(file, topic, _ -> {});
+    return importFrom(cluster, topic, file, ImportTimes.KEEP);
+  }
+
+  static int importFrom(Cluster cluster, String topic, byte[] file, ImportTimes times)
+      throws IOException {
+    // Both passes judge by one moment, or the second could refuse what the first has let through.
+    long nowMs = System.currentTimeMillis();
+    forEachMessage(file, topic, times, nowMs, _ -> {});
     List<Sent> sent = new ArrayList<>();
     try (Producer<ByteBuffer, ByteBuffer> producer = open(cluster)) {
-      forEachMessage(file, topic, message -> sent.add(producer.send(message)));
+      forEachMessage(file, topic, times, nowMs, message -> sent.add(producer.send(message)));
       await(producer, sent);
     }
     return sent.size();
@@ -95,25 +102,28 @@ public final class Transfer {
   static void forEachMessage(
       byte[] file, String topic, Consumer<ProducerRecord<ByteBuffer, ByteBuffer>> sink)
       throws IOException {
-    BufferedReader lines =
-        new BufferedReader(
-            new InputStreamReader(new ByteArrayInputStream(file), StandardCharsets.UTF_8));
-    long nowMs = System.currentTimeMillis();
-    int number = 0;
-    for (String line = lines.readLine(); line != null; line = lines.readLine()) {
-      number++;
-      if (!line.isBlank()) {
-        sink.accept(messageOf(line, number, topic, nowMs));
-      }
-    }
+    forEachMessage(file, topic, ImportTimes.KEEP, System.currentTimeMillis(), sink);
   }
 
-  private static ProducerRecord<ByteBuffer, ByteBuffer> messageOf(
-      String line, int number, String topic, long nowMs) {
+  private static void forEachMessage(
+      byte[] file,
+      String topic,
+      ImportTimes times,
+      long nowMs,
+      Consumer<ProducerRecord<ByteBuffer, ByteBuffer>> sink)
+      throws IOException {
+    UserLines lines = new UserLines(new ByteArrayInputStream(file), "the file");
     try {
-      return MessageLine.parse(line).to(topic, nowMs);
+      for (String line = lines.next(); line != null; line = lines.next()) {
+        String json = UserText.strip(line);
+        if (!json.isEmpty()) {
+          sink.accept(MessageLineParser.parse(json).timed(times, nowMs).to(topic, nowMs));
+        }
+      }
+    } catch (UserTextException e) {
+      throw new BadRequestException(String.valueOf(e.getMessage()));
     } catch (BadRequestException | IllegalArgumentException e) {
-      throw new BadRequestException("line " + number + ": " + e.getMessage());
+      throw new BadRequestException("line " + lines.number() + ": " + e.getMessage());
     }
   }
 

@@ -2,6 +2,7 @@ package io.barnabas.console.schema;
 
 import io.barnabas.console.web.BadRequestException;
 import io.barnabas.console.web.Json;
+import io.barnabas.environment.text.UserText;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -39,9 +40,11 @@ public final class Schemas {
       if (schema.length > MAX_BYTES) {
         throw new IOException("a schema has at most " + MAX_BYTES + " bytes");
       }
-      return Json.document(schema) == null
+      // A Protobuf descriptor set is binary; it passes the lenient reader and is no JSON.
+      String text = UserText.decodeLenient(schema, file);
+      return Json.document(text.getBytes(StandardCharsets.UTF_8)) == null
           ? new ProtobufDecoder(schema, message)
-          : new AvroDecoder(new String(schema, StandardCharsets.UTF_8));
+          : new AvroDecoder(text);
     }
   }
 

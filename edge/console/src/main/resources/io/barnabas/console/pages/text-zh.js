@@ -22,6 +22,7 @@ export const zh = {
   'An Avro schema (.avsc), or a Protobuf descriptor:': 'Avro Schema(.avsc)或 Protobuf 描述文件:',
   'An offset': '某个偏移量',
   'Anywhere': '任意位置',
+  'Use the present time instead of the times in the file': '使用当前时间,而不是文件中的时间',
   'As the export writes it: a JSON document in each line. Nothing is sent if a line can’t be read.': '与导出格式相同:每行一个 JSON 文档。如果有一行无法读取,则不会发送任何消息。',
   'Ask the messages of a topic. Ctrl+Enter runs the query.': '查询主题中的消息。按 Ctrl+Enter 运行。',
   'At least 8 characters.': '至少 8 个字符。',

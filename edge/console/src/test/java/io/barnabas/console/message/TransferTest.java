@@ -1,5 +1,6 @@
 package io.barnabas.console.message;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -17,6 +18,8 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class TransferTest {
   private static ByteBuffer bytes(int... bytes) {
@@ -82,5 +85,43 @@ class TransferTest {
         .hasMessageStartingWith("line 2: ");
     assertThatThrownBy(() -> read("{\"value\":{\"base64\":\"?\"}}"))
         .hasMessageStartingWith("line 1: ");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {"{\"price\": 1.10, \"id\":12345678901234567890}", "[1, 2]", "1.10", "true"})
+  void aValueInJsonIsSentAsItIsWritten(String json) throws IOException {
+    var message =
+        read("\uFEFF{\"value\": "
+                + json
+                + " , \"headers\":{\"h\":\"A\"}, \"time\":\"1970-01-01T01:00:05+01:00\"}\r\n")
+            .getFirst();
+    assertThat(message)
+        .isEqualTo(
+            new ProducerRecord<>(
+                "copy",
+                null,
+                5_000L,
+                null,
+                UTF_8.encode(json),
+                List.of(new RecordHeader("h", bytes('A')))));
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "null",
+        "[{}]",
+        "{}{}",
+        "{\"vaule\":1}",
+        "{\"key\":1,\"key\":2}",
+        "{\"time\":\"01/02/2026\"}",
+        "{\"headers\":[{}]}",
+        "{\"headers\":["
+      })
+  void anAmbiguousLineIsRefused(String line) {
+    assertThatThrownBy(() -> read("\n" + line))
+        .isInstanceOf(BadRequestException.class)
+        .hasMessageStartingWith("line 2: ");
   }
 }

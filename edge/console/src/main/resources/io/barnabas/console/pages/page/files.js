@@ -16,8 +16,9 @@ const base64Of = async (file) => {
 
 const ImportDialog = ({ path, onClose, onDone }) => {
   const [file, setFile] = useState(null);
+  const [now, setNow] = useState(false);
   const submit = async () => {
-    const sent = await send('POST', `${path}/import`, file);
+    const sent = await send('POST', `${path}/import${now ? '?times=now' : ''}`, file);
     tell(t('{n} messages were sent.', { n: number(sent) }));
     onDone();
   };
@@ -25,6 +26,8 @@ const ImportDialog = ({ path, onClose, onDone }) => {
     <${Dialog} title=${t('Import messages')} action=${t('Send them')} ready=${file} onDo=${submit} onClose=${onClose}>
       <${Field} name=${t('File')} note=${t('As the export writes it: a JSON document in each line. Nothing is sent if a line can’t be read.')}>
         <input name="file" type="file" data-first onChange=${(event) => setFile(event.target.files[0])} /><//>
+      <label class="check"><input type="checkbox" name="now" checked=${now} onChange=${(event) => setNow(event.target.checked)} />
+        ${t('Use the present time instead of the times in the file')}</label>
     <//>`;
 };
 

@@ -1,0 +1,148 @@
+package io.barnabas.console.message;
+
+import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.core.JsonToken;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.barnabas.console.message.MessageLine.Bytes;
+import io.barnabas.console.message.MessageLine.Header;
+import io.barnabas.console.web.BadRequestException;
+import java.io.IOException;
+import java.time.OffsetDateTime;
+import java.time.format.DateTimeParseException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reads a line of an import. Beside the export's form it takes what people write: a key or value as
+ * plain text or JSON, headers as an object, and a time in ISO 8601.
+ */
+record MessageLineParser(String line, JsonParser parser) {
+  private static final ObjectMapper MAPPER =
+      new ObjectMapper().enable(JsonParser.Feature.STRICT_DUPLICATE_DETECTION);
+
+  /**
+   * @throws BadRequestException if the line has another form
+   */
+  static MessageLine parse(String line) throws IOException {
+    try (JsonParser parser = MAPPER.createParser(line.toCharArray())) {
+      require(
+          parser.nextToken() == JsonToken.START_OBJECT, "expected one JSON object in each line");
+      MessageLine message = new MessageLineParser(line, parser).message();
+      require(parser.nextToken() == null, "a second document begins; give it a line of its own");
+      return message;
+    } catch (JsonProcessingException e) {
+      throw new BadRequestException("not one JSON object: " + e.getOriginalMessage());
+    }
+  }
+
+  private MessageLine message() throws IOException {
+    Long time = null;
+    Bytes key = null;
+    Bytes value = null;
+    List<Header> headers = null;
+    for (String field = nextField(); field != null; field = nextField()) {
+      switch (field) {
+        case "topic", "partition", "offset" -> parser.skipChildren();
+        case "time", "timestamp" -> time = time();
+        case "key" -> key = bytes();
+        case "value" -> value = bytes();
+        case "headers" -> headers = headers();
+        default ->
+            throw new BadRequestException(
+                "unknown field '" + field + "'; a message has key, value, headers and time");
+      }
+    }
+    return new MessageLine(null, null, time, key, value, headers);
+  }
+
+  /** Moves to the value of the object's next field; null at its end. */
+  private @Nullable String nextField() throws IOException {
+    String name = parser.nextFieldName();
+    if (name != null) {
+      parser.nextToken();
+    }
+    return name;
+  }
+
+  private @Nullable Long time() throws IOException {
+    if (parser.hasToken(JsonToken.VALUE_NULL)) {
+      return null;
+    }
+    if (parser.currentToken().isNumeric()) {
+      return parser.getLongValue();
+    }
+    String text = parser.getText().strip();
+    try {
+      return text.matches("-?\\d{1,18}")
+          ? Long.parseLong(text)
+          : OffsetDateTime.parse(text).toInstant().toEpochMilli();
+    } catch (DateTimeParseException | ArithmeticException e) {
+      throw new BadRequestException(
+          "the time '" + text + "' is neither milliseconds nor like 2026-01-31T13:00:00Z");
+    }
+  }
+
+  /** JSON is sent as it is written, so that no number is rounded. */
+  private @Nullable Bytes bytes() throws IOException {
+    if (parser.currentToken().isScalarValue()) {
+      return parser.hasToken(JsonToken.VALUE_NULL) ? null : new Bytes(parser.getText(), null);
+    }
+    int start = (int) parser.currentTokenLocation().getCharOffset();
+    JsonNode node = parser.readValueAsTree();
+    boolean isExported =
+        node.isObject()
+            && !node.isEmpty()
+            && node.properties().stream()
+                .allMatch(
+                    it ->
+                        Set.of("text", "base64").contains(it.getKey())
+                            && it.getValue().isValueNode());
+    return isExported
+        ? MAPPER.treeToValue(node, Bytes.class)
+        : new Bytes(line.substring(start, (int) parser.currentLocation().getCharOffset()), null);
+  }
+
+  private List<Header> headers() throws IOException {
+    List<Header> headers = new ArrayList<>();
+    if (parser.hasToken(JsonToken.START_OBJECT)) {
+      for (String name = nextField(); name != null; name = nextField()) {
+        headers.add(new Header(name, bytes()));
+      }
+    } else if (parser.hasToken(JsonToken.START_ARRAY)) {
+      while (parser.nextToken() != JsonToken.END_ARRAY) {
+        headers.add(header());
+      }
+    } else {
+      require(parser.hasToken(JsonToken.VALUE_NULL), "headers are an object or an array");
+    }
+    return headers;
+  }
+
+  private Header header() throws IOException {
+    String form = "a header is an object with a name and a value";
+    require(parser.hasToken(JsonToken.START_OBJECT), form);
+    String name = null;
+    Bytes value = null;
+    for (String field = nextField(); field != null; field = nextField()) {
+      switch (field) {
+        case "name", "key" -> name = parser.readValueAs(String.class);
+        case "value" -> value = bytes();
+        default -> throw new BadRequestException(form);
+      }
+    }
+    if (name == null) {
+      throw new BadRequestException(form);
+    }
+    return new Header(name, value);
+  }
+
+  private static void require(boolean condition, String otherwise) {
+    if (!condition) {
+      throw new BadRequestException(otherwise);
+    }
+  }
+}
