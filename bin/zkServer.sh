@@ -3,10 +3,25 @@
 here=$(dirname "$(readlink -f "$0")")
 . "$here/launch"
 . "$here/stop"
-config=$(readlink -f "${2:-$root/config/zookeeper.properties}")
+# shellcheck source=bin/properties
+. "$here/properties"
+
+# As in ZooKeeper, the file is conf/zoo.cfg, and a bare name is looked for beside it.
+folder=${ZOOCFGDIR:-}
+if [ "${1:-}" = --config ]; then
+  folder=${2:?--config needs a folder}
+  shift 2
+fi
+config=${folder:-$root/conf}/${2:-${ZOOCFG:-zoo.cfg}}
+if [ $# -gt 1 ]; then
+  if [ -e "$2" ] || [ ! -e "$config" ]; then config=$2; fi
+elif [ ! -e "$config" ] && [ -z "$folder${ZOOCFG:-}" ]; then
+  config=$root/config/zookeeper.properties
+fi
+config=$(readlink -f "$config" || echo "$config")
 
 is_meant() {
-  [ "${1##*QuorumPeerMain }" = "$config" ]
+  [ "${1##*QuorumPeerMain }" = "$config" ] || [ "${1##*QuorumPeerMain }" = "$(clean_copy_of "$config")" ]
 }
 
 signal() {
@@ -39,9 +54,10 @@ stop() {
 
 # Says whether it leads, follows, or is alone.
 status() {
-  port=$(sed -n 's/^clientPort *= *//p' "$config" | tail -n 1)
+  port=$(setting "$config" clientPort)
+  host=$(setting "$config" clientPortAddress)
   echo "Using config: $config"
-  answer=$(launch_zookeeper_client org.apache.zookeeper.client.FourLetterWordMain localhost "${port:-2181}" srvr 2> /dev/null)
+  answer=$(launch_zookeeper_client org.apache.zookeeper.client.FourLetterWordMain "${host:-localhost}" "${port:-2181}" srvr 2> /dev/null)
   echo "$answer" | grep '^Mode: ' || {
     echo "Error contacting service. It is probably not running."
     exit 1
@@ -52,5 +68,5 @@ case ${1:-} in
   start | stop | status) "$1" ;;
   start-foreground) exec "$here/zookeeper-server-start.sh" "$config" ;;
   restart) stop && start ;;
-  *) echo "Usage: zkServer.sh {start|start-foreground|stop|restart|status} [zookeeper.properties]" >&2; exit 1 ;;
+  *) echo "Usage: zkServer.sh [--config FOLDER] {start|start-foreground|stop|restart|status} [zoo.cfg]" >&2; exit 1 ;;
 esac

@@ -1,6 +1,8 @@
 #!/bin/sh
 # Starts a ZooKeeper server: zookeeper-server-start.sh [-daemon] zookeeper.properties
 . "$(dirname "$(readlink -f "$0")")/launch"
+# shellcheck source=bin/properties
+. "$root/bin/properties"
 
 daemon=
 if [ "${1:-}" = -daemon ]; then
@@ -18,13 +20,27 @@ config=$(readlink -f "$1")
 
 # A dataDir without a slash in front is in the installation, wherever the script is called from.
 cd "$root" || exit 1
-data=$(sed -n 's/^dataDir *= *//p' "$config" | tail -n 1)
-if grep -q '^server\.' "$config"; then
-  id=$(cat "$data/myid" 2> /dev/null)
-  if ! grep -q "^server\.${id:-none} *=" "$config"; then
+data=$(setting "$config" dataDir)
+if [ -n "$(setting "$config" 'server[.][0-9]+')" ]; then
+  id=$(text_of "$data/myid" 2> /dev/null | awk 'NF { print $1; exit }')
+  if [ -z "$(setting "$config" "server[.]${id:-none}")" ]; then
     echo "$data/myid says '$id', and $config has no line server.$id=. Change one of the two." >&2
     exit 1
   fi
+  # ZooKeeper takes nothing but digits there.
+  if [ "$(head -n 1 "$data/myid" | tr -d '\r' | tr '\000' ' ')" != "$id" ]; then
+    echo "$id" > "$data/myid" || exit 1
+  fi
 fi
+# ZooKeeper would miss the first line behind a byte order mark, and all of UTF-16.
+case $(first_bytes "$config") in
+  efbb | fffe | feff | ??00 | 00??)
+    if ! (umask 077 && text_of "$config" > "$(clean_copy_of "$config")"); then
+      echo "$config, line 1: ZooKeeper can't read this encoding. Save it as UTF-8 without a byte order mark." >&2
+      exit 1
+    fi
+    config=$(clean_copy_of "$config")
+    ;;
+esac
 output=zookeeper${id:+-$id}
 launch_zookeeper org.apache.zookeeper.server.quorum.QuorumPeerMain $daemon "$config"

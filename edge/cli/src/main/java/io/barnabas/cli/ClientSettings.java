@@ -1,6 +1,10 @@
 package io.barnabas.cli;
 
+import io.barnabas.client.ClientException;
 import io.barnabas.client.ClientProperties;
+import io.barnabas.environment.text.UserProperties;
+import io.barnabas.environment.text.UserText;
+import io.barnabas.environment.text.UserTextException;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -20,6 +24,23 @@ public final class ClientSettings {
     ClientProperties fromFile =
         file == null ? new ClientProperties(Map.of()) : ClientProperties.load(file);
     return fromFile.overriddenBy(parse(options));
+  }
+
+  /** As {@link #merged}, for readers and formatters: blanks in their separators count. */
+  public static Map<String, String> untrimmed(@Nullable Path file, List<String> options) {
+    Map<String, String> settings = new LinkedHashMap<>();
+    try {
+      for (UserProperties.Entry entry :
+          file == null ? List.<UserProperties.Entry>of() : UserProperties.entries(file)) {
+        boolean isSeparator =
+            entry.name().endsWith(".separator") || entry.name().endsWith(".delimiter");
+        settings.put(entry.name(), isSeparator ? entry.value() : UserText.strip(entry.value()));
+      }
+    } catch (UserTextException e) {
+      throw new ClientException("can't read the properties file " + e.getMessage(), e);
+    }
+    settings.putAll(parse(options));
+    return settings;
   }
 
   /**

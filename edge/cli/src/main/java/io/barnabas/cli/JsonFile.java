@@ -1,13 +1,15 @@
 package io.barnabas.cli;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.core.JsonParseException;
+import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.barnabas.client.ClientException;
 import io.barnabas.client.TopicPartition;
+import io.barnabas.environment.text.UserText;
+import io.barnabas.environment.text.UserTextException;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -34,12 +36,26 @@ public final class JsonFile {
     }
   }
 
+  /** A second document or a repeated name would be dropped silently, so both are refused. */
   private JsonNode read() {
-    try {
-      return new ObjectMapper().readTree(Files.readString(file));
-    } catch (NoSuchFileException e) {
-      throw new ClientException("there is no file " + file, e);
-    } catch (JsonProcessingException e) {
+    if (Files.notExists(file)) {
+      throw new ClientException("there is no file " + file);
+    }
+    ObjectMapper mapper = new ObjectMapper().enable(JsonParser.Feature.STRICT_DUPLICATE_DETECTION);
+    try (JsonParser parser = mapper.createParser(UserText.read(file))) {
+      JsonNode document = mapper.readTree(parser);
+      if (document == null) {
+        throw bad("it is empty");
+      }
+      if (parser.nextToken() != null) {
+        throw bad(
+            "line %d: a second document begins; put all entries into one"
+                .formatted(parser.currentTokenLocation().getLineNr()));
+      }
+      return document;
+    } catch (UserTextException e) {
+      throw new ClientException(String.valueOf(e.getMessage()), e);
+    } catch (JsonParseException e) {
       throw bad(
           "line %d, column %d: %s"
               .formatted(

@@ -14,6 +14,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.util.List;
+import java.util.UUID;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -86,7 +87,8 @@ final class JarFolder {
       try {
         byte[] content = read(client, address);
         if (jar.isWhole(content)) {
-          Path part = Files.createTempFile(folder, jar.name(), ".part");
+          // Not createTempFile, whose files only their owner may read.
+          Path part = folder.resolve(jar.name() + "." + UUID.randomUUID() + ".part");
           Files.write(part, content);
           return Files.move(part, place(jar), StandardCopyOption.ATOMIC_MOVE);
         }

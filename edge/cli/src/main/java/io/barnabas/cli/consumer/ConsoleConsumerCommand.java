@@ -112,7 +112,7 @@ public final class ConsoleConsumerCommand implements Callable<Integer> {
   public Integer call() {
     source.check();
     ClientProperties properties = properties();
-    RecordFormatter formatter = new RecordFormatter(format.config(), console.out());
+    MessageFormatter formatter = format.formatter(console.out());
     try (OrderlyEnd end = new OrderlyEnd();
         Cluster cluster = new Cluster(ClientConfig.from(properties, "console-consumer"))) {
       ClientProperties complete = GroupSettings.complete(properties, source);
@@ -126,7 +126,7 @@ public final class ConsoleConsumerCommand implements Callable<Integer> {
   }
 
   private void readInGroup(
-      Cluster cluster, ClientProperties properties, RecordFormatter formatter, OrderlyEnd end) {
+      Cluster cluster, ClientProperties properties, MessageFormatter formatter, OrderlyEnd end) {
     try (Consumer<ByteBuffer, ByteBuffer> consumer = open(cluster, properties)) {
       consumer.subscribe(source.subscription());
       printing(consumer, formatter).run(end);
@@ -148,7 +148,7 @@ public final class ConsoleConsumerCommand implements Callable<Integer> {
   }
 
   private void readAlone(
-      Cluster cluster, ClientProperties properties, RecordFormatter formatter, OrderlyEnd end) {
+      Cluster cluster, ClientProperties properties, MessageFormatter formatter, OrderlyEnd end) {
     StartPosition start =
         source.start(properties.text("auto.offset.reset", "latest").equals("earliest"));
     try (Consumer<ByteBuffer, ByteBuffer> consumer =
@@ -182,7 +182,7 @@ public final class ConsoleConsumerCommand implements Callable<Integer> {
   }
 
   private RecordPrinting printing(
-      Consumer<ByteBuffer, ByteBuffer> records, RecordFormatter formatter) {
+      Consumer<ByteBuffer, ByteBuffer> records, MessageFormatter formatter) {
     return new RecordPrinting(
         records,
         formatter,

@@ -1,9 +1,9 @@
 package io.barnabas.cli.consumer;
 
 import io.barnabas.cli.ClientSettings;
+import java.io.PrintStream;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -11,6 +11,12 @@ import picocli.CommandLine.Option;
 
 /** Parses the options that say how records are printed. */
 final class FormatOptions {
+  @Option(
+      names = "--formatter",
+      paramLabel = "CLASS",
+      description = "One of Kafka's, as org.apache.kafka.tools.consumer.OffsetsMessageFormatter.")
+  private String formatter = "DefaultMessageFormatter";
+
   @Option(
       names = {"--formatter-property", "--property"},
       paramLabel = "NAME=VALUE",
@@ -42,14 +48,18 @@ final class FormatOptions {
       description = "The same for values.")
   private @Nullable String valueDeserializer;
 
-  FormatConfig config() {
-    Map<String, String> chosen = new HashMap<>();
+  MessageFormatter formatter(PrintStream out) {
+    return MessageFormatter.of(formatter, config(), out);
+  }
+
+  private FormatConfig config() {
+    Map<String, String> chosen = ClientSettings.untrimmed(file, properties);
     if (keyDeserializer != null) {
       chosen.put("key.deserializer", keyDeserializer);
     }
     if (valueDeserializer != null) {
       chosen.put("value.deserializer", valueDeserializer);
     }
-    return FormatConfig.from(ClientSettings.merged(file, properties).overriddenBy(chosen).values());
+    return FormatConfig.from(chosen);
   }
 }

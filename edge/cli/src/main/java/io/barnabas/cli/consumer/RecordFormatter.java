@@ -13,7 +13,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Prints records in the layout of Kafka's console consumer. */
-final class RecordFormatter {
+final class RecordFormatter implements MessageFormatter {
   private final FormatConfig config;
   private final PrintStream out;
 
@@ -22,12 +22,8 @@ final class RecordFormatter {
     this.out = out;
   }
 
-  /**
-   * Prints a record, all of it or nothing.
-   *
-   * @throws IllegalArgumentException if a part can't be decoded
-   */
-  void print(ConsumerRecord<ByteBuffer, ByteBuffer> record) {
+  @Override
+  public void print(ConsumerRecord<ByteBuffer, ByteBuffer> record) {
     ByteArrayOutputStream line = new ByteArrayOutputStream();
     boolean first = true;
     for (FormatConfig.Field field : config.fields()) {

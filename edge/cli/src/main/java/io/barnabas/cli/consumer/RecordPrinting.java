@@ -18,7 +18,7 @@ final class RecordPrinting {
   private static final Duration PATIENCE = Duration.ofMillis(500);
 
   private final Consumer<ByteBuffer, ByteBuffer> source;
-  private final RecordFormatter formatter;
+  private final MessageFormatter formatter;
   private final Console console;
   private final Limits limits;
   private long printed;
@@ -34,7 +34,7 @@ final class RecordPrinting {
 
   RecordPrinting(
       Consumer<ByteBuffer, ByteBuffer> source,
-      RecordFormatter formatter,
+      MessageFormatter formatter,
       Console console,
       Limits limits) {
     this.source = source;

@@ -11,19 +11,21 @@ import io.barnabas.protocol.coordinator.TransactionRecords;
 import io.barnabas.record.Record;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
+import java.util.Optional;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Makes text of the records in a coordinator's log: a key is its type and its fields, a value its
  * version and its fields.
  */
-final class CoordinatorDecoder {
+public final class CoordinatorDecoder {
   /** Of {@code __consumer_offsets}. */
-  static final CoordinatorDecoder GROUPS =
+  public static final CoordinatorDecoder GROUPS =
       new CoordinatorDecoder(GroupRecords::readKey, GroupRecords::readValue);
 
   /** Of {@code __transaction_state}. */
-  static final CoordinatorDecoder TRANSACTIONS =
+  public static final CoordinatorDecoder TRANSACTIONS =
       new CoordinatorDecoder(TransactionRecords::readKey, TransactionRecords::readValue);
 
   /** Of {@code __share_group_state}. */
@@ -60,6 +62,41 @@ final class CoordinatorDecoder {
       return new Text(
           "Error at offset %d, skipping. %s".formatted(record.offset(), e.getMessage()), null);
     }
+  }
+
+  /**
+   * Key and value as one document, as Kafka's message formatters print them; empty for other types.
+   *
+   * @throws IllegalArgumentException if the record is malformed
+   */
+  public Optional<String> document(
+      @Nullable ByteBuffer key, @Nullable ByteBuffer value, Set<Integer> keyTypes) {
+    try {
+      return key == null || !keyTypes.contains((int) key.slice().getShort())
+          ? Optional.empty()
+          : Optional.of(documentOf(key.slice(), value).toString());
+    } catch (MalformedMessageException | BufferUnderflowException e) {
+      throw new IllegalArgumentException("it is not a coordinator record: " + e, e);
+    }
+  }
+
+  private ObjectNode documentOf(ByteBuffer key, @Nullable ByteBuffer value) {
+    ObjectNode document = JsonNodeFactory.instance.objectNode();
+    short type = key.getShort();
+    document
+        .putObject("key")
+        .put("type", type)
+        .set("data", MessageJson.fields(keys.read(type, KEY_VERSION, key), KEY_VERSION));
+    if (value == null) {
+      return document.putNull("value");
+    }
+    ByteBuffer in = value.slice();
+    short version = in.getShort();
+    document
+        .putObject("value")
+        .put("version", version)
+        .set("data", MessageJson.fields(values.read(type, version, in), version));
+    return document;
   }
 
   private Text decoded(Record record) {

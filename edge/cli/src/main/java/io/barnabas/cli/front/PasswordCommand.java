@@ -3,15 +3,13 @@ package io.barnabas.cli.front;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.barnabas.cli.Console;
 import io.barnabas.cli.UsageException;
-import java.io.BufferedReader;
+import io.barnabas.environment.text.UserLines;
 import java.io.IOException;
-import java.io.InputStreamReader;
 import java.net.ConnectException;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
-import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -46,8 +44,7 @@ final class PasswordCommand implements Callable<Integer> {
   @Override
   public Integer call() throws IOException, InterruptedException {
     try (HttpClient client = HttpClient.newHttpClient()) {
-      BufferedReader lines =
-          new BufferedReader(new InputStreamReader(console.in(), StandardCharsets.UTF_8));
+      UserLines lines = new UserLines(console.in(), "standard input");
       boolean hasPassword =
           new ObjectMapper()
               .readTree(answerTo(client, HttpRequest.newBuilder(uri("/api/session"))))
@@ -84,7 +81,7 @@ final class PasswordCommand implements Callable<Integer> {
   }
 
   /** Reads a line; nothing is shown of it where a person types. */
-  private String read(BufferedReader lines, String prompt) throws IOException {
+  private String read(UserLines lines, String prompt) throws IOException {
     Optional<java.io.Console> terminal =
         Optional.ofNullable(System.console()).filter(java.io.Console::isTerminal);
     if (terminal.isPresent()) {
@@ -92,6 +89,6 @@ final class PasswordCommand implements Callable<Integer> {
       return typed == null ? "" : new String(typed);
     }
     console.err().print(prompt);
-    return Objects.requireNonNullElse(lines.readLine(), "");
+    return Objects.requireNonNullElse(lines.next(), "");
   }
 }

@@ -40,6 +40,7 @@ final class PlanReport {
     list(
         "Not taken along (Kafka's metadata log, which is kept aside, still has it):",
         plan.findings(Finding.Weight.LEFT_BEHIND));
+    list(ChangedDefaults.TITLE, ChangedDefaults.ofKraft());
     list("What stands in the way:", plan.findings(Finding.Weight.REFUSED));
     out.println();
     out.println(

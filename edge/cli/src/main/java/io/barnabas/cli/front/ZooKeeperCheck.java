@@ -15,6 +15,7 @@ import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * Tells what a broker would take over from a Kafka that has its metadata in ZooKeeper. Kafka may be
@@ -61,7 +62,10 @@ record ZooKeeperCheck(PrintStream out, Path file, BrokerConfig config) {
         image.users().byName().size());
     out.println("  groups with their committed offsets (__consumer_offsets)");
     PlanReport report = new PlanReport(out);
-    report.list("In " + file + ":", config.warnings());
+    report.list(
+        "In " + file + ":",
+        Stream.concat(config.warnings().stream(), config.notes().stream()).toList());
+    report.list(ChangedDefaults.TITLE, ChangedDefaults.of(config));
     report.list(
         "No broker has used these log.dirs; their replicas begin empty (Kafka's default is /tmp/kafka-logs):",
         config.storage().logDirs().stream()

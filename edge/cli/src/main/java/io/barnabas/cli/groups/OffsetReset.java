@@ -46,7 +46,7 @@ final class OffsetReset {
       console.err().println("This shows what would be; to change the offsets, add --execute.");
     }
     SortedMap<String, SortedMap<TopicPartition, Long>> plans = new TreeMap<>();
-    boolean complete = true;
+    boolean complete = !(rule instanceof ResetRule.ToListed listed) || matches(listed, groups);
     for (String group : groups) {
       if (isInactive(group)) {
         plans.put(group, plan(group, rule, topics));
@@ -65,6 +65,27 @@ final class OffsetReset {
       print(plans);
     }
     return complete;
+  }
+
+  /** Reports the rows and groups that match nothing; returns whether anything matches. */
+  private boolean matches(ResetRule.ToListed listed, List<String> groups) {
+    listed
+        .offsets()
+        .forEach(
+            (group, rows) -> {
+              if (!groups.contains(group)) {
+                console
+                    .err()
+                    .println(
+                        "Skipping the rows for %s of group '%s', which is not selected."
+                            .formatted(rows.keySet(), group));
+              }
+            });
+    List<String> unlisted =
+        groups.stream().filter(group -> !listed.offsets().containsKey(group)).toList();
+    unlisted.forEach(
+        group -> console.err().println("The file has no row for group '" + group + "'."));
+    return unlisted.size() < groups.size();
   }
 
   private boolean isInactive(String group) {

@@ -2,8 +2,8 @@ package io.barnabas.cli.groups;
 
 import io.barnabas.cli.UsageException;
 import io.barnabas.client.ClientException;
+import io.barnabas.environment.text.UserText;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.DateTimeException;
 import java.time.Duration;
@@ -129,7 +129,8 @@ final class ResetOptions {
       return new ResetRule.ToTime(before(clock.instant(), byDuration).toEpochMilli());
     }
     if (fromFile != null) {
-      return new ResetRule.ToListed(OffsetsCsv.read(content(fromFile), onlyGroup));
+      return new ResetRule.ToListed(
+          OffsetsCsv.read(content(fromFile), onlyGroup, fromFile.toString()));
     }
     return toEarliest
         ? new ResetRule.ToEarliest()
@@ -146,9 +147,9 @@ final class ResetOptions {
 
   private static List<String> content(Path file) {
     try {
-      return Files.readAllLines(file);
+      return UserText.read(file).lines().toList();
     } catch (IOException e) {
-      throw new ClientException("can't read the file " + file + ": " + e, e);
+      throw new ClientException("can't read the file " + e.getMessage(), e);
     }
   }
 

@@ -3,8 +3,8 @@ package io.barnabas.cli.performance;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.barnabas.cli.UsageException;
+import io.barnabas.environment.text.UserText;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Random;
@@ -44,7 +44,10 @@ interface Payloads {
     try {
       List<byte[]> pieces =
           Pattern.compile(Pattern.quote(delimiter))
-              .splitAsStream(Files.readString(file))
+              .splitAsStream(
+                  delimiter.equals("\n")
+                      ? UserText.read(file)
+                      : UserText.decodeKeepingLineEnds(UserText.bytes(file), file.toString()))
               .filter(piece -> !piece.isEmpty())
               .map(piece -> piece.getBytes(UTF_8))
               .toList();
@@ -54,7 +57,7 @@ interface Payloads {
       Random random = new Random(0);
       return _ -> pieces.get(random.nextInt(pieces.size()));
     } catch (IOException e) {
-      throw new UsageException("can't read the payload file " + file + ": " + e);
+      throw new UsageException("can't read the payload file " + e.getMessage());
     }
   }
 }

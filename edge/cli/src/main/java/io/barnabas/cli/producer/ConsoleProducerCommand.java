@@ -1,7 +1,5 @@
 package io.barnabas.cli.producer;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import io.barnabas.cli.ClientSettings;
 import io.barnabas.cli.Console;
 import io.barnabas.cli.Tool;
@@ -12,9 +10,9 @@ import io.barnabas.client.ClientProperties;
 import io.barnabas.client.Cluster;
 import io.barnabas.client.Serializer;
 import io.barnabas.client.produce.Producer;
-import java.io.BufferedReader;
+import io.barnabas.environment.text.UserLines;
+import io.barnabas.environment.text.UserTextException;
 import java.io.IOException;
-import java.io.InputStreamReader;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -43,7 +41,6 @@ import picocli.CommandLine.Option;
 public final class ConsoleProducerCommand implements Callable<Integer> {
   private static final int DONE = 0;
   private static final int FAILED = 1;
-  private static final int INPUT_BUFFER_CHARS = 1 << 16;
 
   private final Console console;
 
@@ -95,7 +92,7 @@ public final class ConsoleProducerCommand implements Callable<Integer> {
   @Override
   public Integer call() throws IOException {
     ReaderConfig reading =
-        ReaderConfig.from(ClientSettings.merged(readerFile, readerProperties).values());
+        ReaderConfig.from(ClientSettings.untrimmed(readerFile, readerProperties));
     ClientProperties properties =
         sending.properties().overriddenBy(Map.of("bootstrap.servers", bootstrapServer));
     try (Cluster cluster = new Cluster(ClientConfig.from(properties, "console-producer"));
@@ -108,8 +105,7 @@ public final class ConsoleProducerCommand implements Callable<Integer> {
 
   /** Lines that are there together are sent together; nothing waits for a line to come. */
   private void sendLines(Producer<byte[], byte[]> producer, LineParser parser) throws IOException {
-    BufferedReader lines =
-        new BufferedReader(new InputStreamReader(console.in(), UTF_8), INPUT_BUFFER_CHARS);
+    UserLines lines = new UserLines(console.in(), "standard input");
     try {
       String line;
       while ((line = nextLine(lines)) != null) {
@@ -124,12 +120,16 @@ public final class ConsoleProducerCommand implements Callable<Integer> {
     }
   }
 
-  private @Nullable String nextLine(BufferedReader lines) throws IOException {
+  private @Nullable String nextLine(UserLines lines) throws IOException {
     if (isInteractive()) {
       console.out().print(">");
       console.out().flush();
     }
-    return lines.readLine();
+    try {
+      return lines.next();
+    } catch (UserTextException e) {
+      throw new ClientException(e.getMessage() + ". Only the lines before it are sent", e);
+    }
   }
 
   @SuppressWarnings("SystemConsoleNull") // it may be, where the JVM has no console module

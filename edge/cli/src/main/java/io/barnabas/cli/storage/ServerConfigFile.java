@@ -1,12 +1,10 @@
 package io.barnabas.cli.storage;
 
 import io.barnabas.client.ClientException;
-import io.barnabas.environment.text.UserText;
 import io.barnabas.metadata.config.BrokerConfig;
+import io.barnabas.metadata.config.ConfigFile;
 import io.barnabas.metadata.config.HostDefaults;
 import io.barnabas.metadata.config.InvalidConfigException;
-import io.barnabas.metadata.config.PropertiesText;
-import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 
@@ -26,9 +24,8 @@ public final class ServerConfigFile {
             Runtime.getRuntime().availableProcessors(),
             home.resolve("data").normalize().toString());
     try {
-      return BrokerConfig.parse(
-          PropertiesText.parse(UserText.readLenient(file), List.of()), defaults);
-    } catch (IOException | InvalidConfigException e) {
+      return new ConfigFile(file, List.of()).read(defaults);
+    } catch (InvalidConfigException e) {
       throw new ClientException("can't use the configuration " + file + ": " + e.getMessage(), e);
     }
   }

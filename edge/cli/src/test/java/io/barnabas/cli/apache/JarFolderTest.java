@@ -57,6 +57,8 @@ class JarFolderTest {
     remote.put("/maven/" + HELLO.path(), "hello");
     complete();
     assertThat(folder().resolve("hello-1.jar")).hasContent("hello");
+    assertThat(Files.getPosixFilePermissions(folder().resolve("hello-1.jar")))
+        .isEqualTo(Files.getPosixFilePermissions(Files.createFile(temporary.resolve("ordinary"))));
     assertThat(progress.toString(UTF_8)).startsWith("Fetching 1 jars");
 
     progress.reset();

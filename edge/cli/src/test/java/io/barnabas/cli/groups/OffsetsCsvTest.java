@@ -40,4 +40,25 @@ class OffsetsCsvTest {
         .isInstanceOf(UsageException.class)
         .hasMessageStartingWith("'" + line + "' is not topic,partition,offset");
   }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "g;a;0;7\ng;b;1;8",
+        "a\t0\t7\nb\t1\t8",
+        "sep=;\nGroup;Topic;Partition;Offset\ng;a;0;7;;\n;;;\ng;b;1;8",
+        "# plan\n g , a , 0 , 7 \n\"g\",\"b\",\"1\",\"8\"\n#b,1,9"
+      })
+  void what_spreadsheets_save_is_read(String file) {
+    assertThat(OffsetsCsv.read(file.lines().toList(), "g"))
+        .containsExactly(Map.entry("g", OFFSETS));
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {"a,0,8", "b;1;1.200", "b;1;1,200", "b,1,1.2E+07", "topic,offset,partition"})
+  void an_ambiguous_row_is_refused_with_its_place(String row) {
+    assertThatThrownBy(() -> OffsetsCsv.read(List.of("a,0,7", row), "g", "plan.csv"))
+        .hasMessageEndingWith("(plan.csv, line 2)");
+  }
 }

@@ -1,6 +1,7 @@
 package io.barnabas.cli.cluster.hosts;
 
 import io.barnabas.client.ClientException;
+import io.barnabas.environment.text.UserText;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -33,7 +34,7 @@ record HostsFile(TextFile file) {
   }
 
   private static Optional<Host> hostIn(String line) {
-    String text = line.replaceFirst("(^|\\s)#.*", "");
+    String text = UserText.strip(line.replaceFirst("(^|\\h)#.*", ""));
     return text.isBlank() ? Optional.empty() : Optional.of(Host.parse(text));
   }
 

@@ -1,0 +1,66 @@
+package io.barnabas.cli.front;
+
+import io.barnabas.metadata.config.BrokerConfig;
+import io.barnabas.metadata.config.ConfigDescription;
+import io.barnabas.metadata.config.HostDefaults;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/** The defaults that have an effect here, and were different in a Kafka that can be taken over. */
+final class ChangedDefaults {
+  static final String TITLE =
+      "Defaults that differ; set them in server.properties to keep Kafka's:";
+
+  /**
+   * @param release the last of 0.11, 2.8, 3.9 and 4.4 with that default
+   */
+  private record Change(String name, String before, String release) {}
+
+  private static final List<Change> SINCE_KRAFT =
+      List.of(
+          new Change("log.message.timestamp.after.max.ms", "9223372036854775807", "3.9"),
+          new Change("group.consumer.migration.policy", "disabled", "3.9"),
+          new Change("group.coordinator.rebalance.protocols", "classic", "3.9"),
+          new Change("num.network.threads", "3", "4.4"));
+
+  private static final List<Change> EARLIER =
+      List.of(
+          new Change("delete.topic.enable", "false", "0.11"),
+          new Change("group.max.session.timeout.ms", "300000", "0.11"),
+          new Change("message.max.bytes", "1000012", "0.11"),
+          new Change("offsets.retention.minutes", "1440", "0.11"),
+          new Change("replica.lag.time.max.ms", "10000", "0.11"),
+          new Change("ssl.enabled.protocols", "TLSv1.2,TLSv1.1,TLSv1", "0.11"),
+          new Change("ssl.endpoint.identification.algorithm", "empty", "0.11"),
+          new Change(
+              "transaction.abort.timed.out.transaction.cleanup.interval.ms", "60000", "0.11"),
+          new Change("zookeeper.session.timeout.ms", "6000", "0.11"));
+
+  private ChangedDefaults() {}
+
+  /** For a KRaft node, whose file is not known. */
+  static List<String> ofKraft() {
+    return of(
+        BrokerConfig.parse(
+            Map.of(), HostDefaults.of(Runtime.getRuntime().availableProcessors(), "data")));
+  }
+
+  /** A line for each that the file leaves to its default. */
+  static List<String> of(BrokerConfig config) {
+    Map<String, String> here = new HashMap<>();
+    new ConfigDescription(config)
+        .ofBroker()
+        .forEach(it -> here.put(it.name(), String.valueOf(it.value())));
+    return Stream.concat(
+            SINCE_KRAFT.stream(),
+            config.cluster().zooKeeper().isPresent() ? EARLIER.stream() : Stream.empty())
+        .filter(it -> !config.sets(it.name()) && !it.before().equals(here.get(it.name())))
+        .map(
+            it ->
+                "%s: %s here, %s in Kafka %s"
+                    .formatted(it.name(), here.get(it.name()), it.before(), it.release()))
+        .toList();
+  }
+}

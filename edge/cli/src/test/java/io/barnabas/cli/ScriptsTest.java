@@ -1,0 +1,83 @@
+package io.barnabas.cli;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Runs the scripts that read properties files themselves, in an installation without a JVM. */
+class ScriptsTest {
+  @TempDir Path root;
+
+  @BeforeEach
+  void install() throws Exception {
+    sh("cp -R '" + Path.of("../../bin").toAbsolutePath() + "' .; mkdir conf");
+    Files.writeString(
+        root.resolve("bin/launch"),
+        "root=%s\nlaunch_zookeeper() { cat \"$2\"; }\n".formatted(root));
+  }
+
+  private String sh(String script) throws Exception {
+    Process process =
+        new ProcessBuilder("sh", "-c", script)
+            .directory(root.toFile())
+            .redirectErrorStream(true)
+            .start();
+    String output = new String(process.getInputStream().readAllBytes(), UTF_8);
+    process.waitFor();
+    return output;
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"UTF-8", "UTF-16LE", "UTF-16BE"})
+  void zooKeeperGetsConfZooCfgHoweverItWasSaved(String charset) throws Exception {
+    String text =
+        Files.readString(Path.of("src/test/resources/ordinary-files/zoo-trailing-blank.cfg"));
+    Files.write(
+        root.resolve("conf/zoo.cfg"), ("\uFEFF" + text.replace("\n", "\r\n")).getBytes(charset));
+    Path id =
+        Files.write(
+            Files.createDirectory(root.resolve("data")).resolve("myid"),
+            "\uFEFF1 \r\n".getBytes(charset));
+
+    assertThat(sh("bin/zkServer.sh start-foreground")).isEqualTo(text);
+    assertThat(id).hasContent("1");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "--process-role=broker | a",
+        "--process-role controller | b",
+        "--process-role=broker,controller | c",
+        "--node-id=8 --process-role=broker | b",
+        "--node-id 9 | c",
+        "--node-id=1 | No kafka server to stop"
+      })
+  void onlyTheNodeThatIsMeantIsStopped(String options, String stopped) throws Exception {
+    Files.writeString(root.resolve("a"), "\uFEFFnode.id=7\r\n#process.roles=controller\r\n");
+    Files.writeString(root.resolve("b"), " node.id : 8 \nprocess.roles = controller ");
+    Files.writeString(root.resolve("c"), "node.id=1\nprocess.roles=controller, \\\n  broker\n");
+    Files.writeString(
+        root.resolve("bin/stop"),
+"""
+kill() { echo "$3"; }
+processes() {
+  for it in a b 'c --override=node.id=9'; do
+    echo "${it%% *} java -Dbarnabas.home=$root -cp x kafka.Kafka $root/$it"
+  done
+}
+""",
+        StandardOpenOption.APPEND);
+
+    assertThat(sh("bin/kafka-server-stop.sh " + options).strip()).isEqualTo(stopped);
+  }
+}
