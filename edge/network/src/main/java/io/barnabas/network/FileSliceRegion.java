@@ -1,34 +1,25 @@
 package io.barnabas.network;
 
+import java.io.EOFException;
 import io.barnabas.environment.FileSlice;
-import io.barnabas.environment.VolumeFile;
+import java.io.IOException;
+import org.slf4j.LoggerFactory;
 import io.barnabas.environment.real.NioVolumeFile;
+import java.util.Optional;
+import java.io.UncheckedIOException;
+import io.barnabas.environment.VolumeFile;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.DefaultFileRegion;
-import java.io.EOFException;
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.ByteBuffer;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
+import io.netty.channel.FileRegion;
 
-/**
- * A file's range on its way to a socket by sendfile(2). Gives its reference to the file back when
- * it is sent or given up.
- */
-final class FileSliceRegion extends DefaultFileRegion {
-  private static final Logger LOG = LoggerFactory.getLogger(FileSliceRegion.class);
-
-  private final FileSlice slice;
-
-  private FileSliceRegion(FileSlice slice, NioVolumeFile file) {
-    super(file.channel(), slice.position(), slice.sizeBytes());
-    this.slice = slice;
-  }
+/** A file's range on its way to a socket. Closes its reference when it is sent or given up. */
+sealed interface FileSliceRegion extends FileRegion permits FileSliceRegion.Sendfile, CopiedRegion {
+  FileSlice slice();
 
   /** The region of a slice, whose file must be a {@link NioVolumeFile}. */
   static FileSliceRegion of(FileSlice slice) {
-    return new FileSliceRegion(slice, (NioVolumeFile) slice.file());
+    Optional<NioVolumeFile.Lease> lease = ((NioVolumeFile) slice.file()).longLease();
+    return lease.isPresent() ? new Sendfile(slice, lease.get()) : new CopiedRegion(slice);
   }
 
   /**
@@ -36,18 +27,15 @@ final class FileSliceRegion extends DefaultFileRegion {
    *
    * @throws EOFException if the file has become shorter
    */
-  void read(ByteBuf target, int from, int bytes) throws IOException {
-    ByteBuffer room = target.internalNioBuffer(0, bytes);
-    if (slice.file().read(room, slice.position() + from) < bytes) {
-      throw new EOFException(slice.file().path() + " ends before " + slice);
+  default void read(ByteBuf target, int from, int bytes) throws IOException {
+    try (NioVolumeFile.Lease lease = ((NioVolumeFile) slice().file()).lease()) {
+      while (target.writerIndex() < bytes) {
+        int done = target.writerIndex();
+        if (target.writeBytes(lease.channel(), position() + from + done, bytes - done) < 0) {
+          throw new EOFException(slice().file().path() + " ends before " + slice());
+        }
+      }
     }
-    target.writerIndex(bytes);
-  }
-
-  /** Not the file's channel, which others may be using. */
-  @Override
-  protected void deallocate() {
-    close(slice);
   }
 
   /** Closes the slice's reference to its file. */
@@ -56,7 +44,29 @@ final class FileSliceRegion extends DefaultFileRegion {
     try {
       file.close();
     } catch (IOException | UncheckedIOException e) {
-      LOG.warn("Can't close {}", file.path(), e);
+      LoggerFactory.getLogger(FileSliceRegion.class).warn("Can't close {}", file.path(), e);
+    }
+  }
+
+  /** Goes by sendfile(2), for which Netty needs the descriptor until the socket has all of it. */
+  final class Sendfile extends DefaultFileRegion implements FileSliceRegion {
+    private final FileSlice slice;
+    private final NioVolumeFile.Lease lease;
+
+    private Sendfile(FileSlice slice, NioVolumeFile.Lease lease) {
+      super(lease.channel(), slice.position(), slice.sizeBytes());
+      this.slice = slice;
+      this.lease = lease;
+    }
+
+    @Override
+    public FileSlice slice() { return slice; }
+
+    /** Not the file's channel, which others may be using. */
+    @Override
+    protected void deallocate() {
+      lease.close();
+      FileSliceRegion.close(slice);
     }
   }
 }

@@ -13,9 +13,14 @@ import java.nio.channels.FileChannel;
 final class AlignedBuffer {
   private static final int CAPACITY_BYTES = 1 << 20;
   private static final ThreadLocal<ByteBuffer> OF_THREAD =
-      ThreadLocal.withInitial(() -> AlignedMemory.allocate(CAPACITY_BYTES));
+      ThreadLocal.withInitial(AlignedBuffer::allocate);
 
   private AlignedBuffer() {}
+
+/** Without direct memory to spare, writes are smaller; they do not fail. */
+private static ByteBuffer allocate() {
+try { return AlignedMemory.allocate(CAPACITY_BYTES); } catch (OutOfMemoryError e) { return TransferBuffer.get().memory(); }
+}
 
   /** Writes the sources' bytes, which are whole blocks in all, and consumes them. */
   static void write(FileChannel channel, long position, ByteBuffer... sources) throws IOException {

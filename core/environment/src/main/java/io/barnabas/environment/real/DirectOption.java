@@ -1,5 +1,10 @@
 package io.barnabas.environment.real;
 
+import java.nio.channels.FileChannel;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import io.barnabas.environment.Volume;
 import java.nio.file.OpenOption;
 import java.util.Optional;
 
@@ -9,9 +14,23 @@ import java.util.Optional;
  */
 final class DirectOption {
   /** Empty where the Java run-time does not have it. */
-  static final Optional<OpenOption> DIRECT = find();
+  private static final Optional<OpenOption> DIRECT = find();
 
   private DirectOption() {}
+
+/** Fails where the file system has no direct I/O, or none in units of {@link Volume#BLOCK_BYTES}. */
+static FileChannel open(Path file) throws IOException {
+  OpenOption direct = DIRECT.orElseThrow(() -> new IOException("not in this Java runtime"));
+  FileChannel channel = FileChannel.open(file, StandardOpenOption.WRITE, StandardOpenOption.CREATE, direct);
+  try {
+    // Writes nothing, but the JDK checks the position against the file system's block size.
+    channel.write(TransferBuffer.get().memory().limit(0), Volume.BLOCK_BYTES);
+    return channel;
+  } catch (IOException e) {
+    channel.close();
+    throw e;
+  }
+}
 
   private static Optional<OpenOption> find() {
     try {

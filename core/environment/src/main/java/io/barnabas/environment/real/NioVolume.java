@@ -1,5 +1,10 @@
 package io.barnabas.environment.real;
 
+import java.util.concurrent.atomic.AtomicBoolean;
+import io.barnabas.environment.Volume.Entry;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import io.barnabas.environment.Volume.OpenMode;
 import io.barnabas.environment.FileLockedException;
 import io.barnabas.environment.Volume;
 import io.barnabas.environment.VolumeFile;
@@ -24,26 +29,42 @@ import java.util.Optional;
 
 /** The machine's file system. Its calls may come from any thread that may block. */
 public final class NioVolume implements Volume {
-  @Override
-  public VolumeFile open(Path file, OpenMode mode) throws IOException {
-    return mode == OpenMode.DIRECT
-        ? new NioVolumeFile(file, openDirect(file), true)
-        : new NioVolumeFile(file, openChannel(file, mode), false);
-  }
+private static final Logger LOG = LoggerFactory.getLogger(NioVolume.class);
 
-  /** Not every file system has direct writes: tmpfs learnt them late, others never will. */
-  private static FileChannel openDirect(Path file) throws IOException {
-    Optional<OpenOption> direct = DirectOption.DIRECT;
-    if (direct.isPresent()) {
-      try {
-        return FileChannel.open(
-            file, StandardOpenOption.WRITE, StandardOpenOption.CREATE, direct.get());
-      } catch (UnsupportedOperationException | FileSystemException e) {
-        // Through the page cache then; what else may be wrong shows there too.
-      }
-    }
-    return openChannel(file, OpenMode.WRITE);
+private final DescriptorCache descriptors;
+private final AtomicBoolean toldOfFallback = new AtomicBoolean();
+
+/** A volume whose open files keep their descriptors until the process runs out of them. */
+public NioVolume() { this(Long.MAX_VALUE); }
+
+/** A volume whose open files, however many, share about so many descriptors. */
+public NioVolume(long maxDescriptors) { descriptors = new DescriptorCache(maxDescriptors); }
+
+@Override
+public VolumeFile open(Path file, OpenMode mode) throws IOException {
+  if (mode == OpenMode.DIRECT) { return openDirect(file); }
+  OpenOption access = mode == OpenMode.READ ? StandardOpenOption.READ : StandardOpenOption.WRITE;
+  DescriptorCache.Handle handle = descriptors.open(file, () -> openChannel(file, mode), StandardOpenOption.READ, access);
+  try {
+    return new NioVolumeFile(file, descriptors, handle, false);
+  } finally {
+    descriptors.release(handle);
   }
+}
+
+/** Such files are few, and keep their descriptors: the journal never waits for one. */
+private VolumeFile openDirect(Path file) throws IOException {
+  try {
+    return new NioVolumeFile(file, descriptors, descriptors.open(file, () -> openChannel(file, OpenMode.DIRECT)), true);
+  } catch (UnsupportedOperationException | IOException e) {
+    // What else may be wrong shows in the second attempt too.
+    DescriptorCache.Handle buffered = descriptors.open(file, () -> openChannel(file, OpenMode.WRITE));
+    if (!toldOfFallback.getAndSet(true)) {
+      LOG.info("No direct I/O for {} ({}): using buffered writes with fsync", file, e.getMessage());
+    }
+    return new NioVolumeFile(file, descriptors, buffered, false);
+  }
+}
 
   private static FileChannel openChannel(Path file, OpenMode mode) throws IOException {
     return switch (mode) {
@@ -52,7 +73,7 @@ public final class NioVolume implements Volume {
           FileChannel.open(
               file, StandardOpenOption.READ, StandardOpenOption.WRITE, StandardOpenOption.CREATE);
       case TRUNCATE -> emptied(openChannel(file, OpenMode.WRITE));
-      case DIRECT -> openDirect(file);
+      case DIRECT -> DirectOption.open(file);
     };
   }
 
@@ -69,7 +90,7 @@ public final class NioVolume implements Volume {
   @Override
   public List<Entry> list(Path folder) throws IOException {
     List<Entry> entries = new ArrayList<>();
-    try (DirectoryStream<Path> paths = Files.newDirectoryStream(folder)) {
+    try (DirectoryStream<Path> paths = descriptors.patiently(() -> Files.newDirectoryStream(folder))) {
       for (Path path : paths) {
         addEntry(path, entries);
       }
@@ -101,17 +122,17 @@ public final class NioVolume implements Volume {
 
   @Override
   public void move(Path from, Path to) throws IOException {
-    Files.move(from, to, StandardCopyOption.ATOMIC_MOVE);
+    descriptors.rename(from, to, () -> Files.move(from, to, StandardCopyOption.ATOMIC_MOVE));
   }
 
   @Override
   public boolean delete(Path path) throws IOException {
-    return Files.deleteIfExists(path);
+    return descriptors.unlink(path, () -> Files.deleteIfExists(path));
   }
 
   @Override
   public Closeable lock(Path file) throws IOException {
-    FileChannel channel = openChannel(file, OpenMode.WRITE);
+    FileChannel channel = descriptors.patiently(() -> openChannel(file, OpenMode.WRITE));
     try {
       if (channel.tryLock() != null) {
         return channel;
@@ -126,7 +147,7 @@ public final class NioVolume implements Volume {
   /** On Linux and macOS a folder can be opened for reading and then synced like a file. */
   @Override
   public void syncDirectory(Path folder) throws IOException {
-    try (FileChannel channel = FileChannel.open(folder, StandardOpenOption.READ)) {
+    try (FileChannel channel = descriptors.patiently(() -> FileChannel.open(folder, StandardOpenOption.READ))) {
       channel.force(true);
     }
   }

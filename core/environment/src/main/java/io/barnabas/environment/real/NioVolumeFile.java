@@ -1,5 +1,8 @@
 package io.barnabas.environment.real;
 
+import java.nio.channels.ClosedChannelException;
+import java.util.Optional;
+import java.io.UncheckedIOException;
 import io.barnabas.environment.Owners;
 import io.barnabas.environment.Volume;
 import io.barnabas.environment.VolumeFile;
@@ -16,7 +19,9 @@ public final class NioVolumeFile implements VolumeFile {
   private static final int LOAD_BYTES = 128 << 10;
 
   private final Path path;
-  private final FileChannel channel;
+  private final DescriptorCache descriptors;
+private final DescriptorCache.Handle handle;
+private final FileChannel firstChannel;
   private final boolean aligned;
   private final HotChunks hot = new HotChunks();
   private final Owners owners;
@@ -24,20 +29,42 @@ public final class NioVolumeFile implements VolumeFile {
   /**
    * @param aligned whether writes must be of whole blocks from aligned memory
    */
-  NioVolumeFile(Path path, FileChannel channel, boolean aligned) {
+  NioVolumeFile(Path path, DescriptorCache descriptors, DescriptorCache.Handle handle, boolean aligned) throws IOException {
     this.path = path;
     owners = new Owners(path);
-    this.channel = channel;
-    this.aligned = aligned;
-  }
+    this.descriptors = descriptors; this.handle = handle; this.aligned = aligned;
+firstChannel = descriptors.lease(handle, true);
+descriptors.release(handle);
+}
+
+/** Keeps the file's descriptor open. Only positional calls may be made on it. Close it once. */
+public final class Lease implements AutoCloseable {
+private final FileChannel channel;
+
+private Lease(boolean mayWait) throws IOException { channel = descriptors.lease(handle, mayWait); }
+
+public FileChannel channel() { return channel; }
+
+@Override
+public void close() { descriptors.release(handle); }
+}
+
+/** A lease for a moment. May open the file again, but never waits for a descriptor. */
+public Lease lease() throws IOException { return new Lease(false); }
+
+/** A lease for as long as a socket takes; empty if descriptors are short. */
+public Optional<Lease> longLease() {
+try { return descriptors.allowsLongLease() ? Optional.of(lease()) : Optional.empty(); }
+catch (IOException e) { return Optional.empty(); // reading it will tell
+}}
 
   /**
    * The channel, for sending a range without copying it. Good as long as the caller owns the file;
-   * its position is nobody's, so only positional calls may be made.
-   */
-  public FileChannel channel() {
-    return channel;
-  }
+   * its position is nobody's, so only positional calls may be made. Unlike a lease, this holds a descriptor until the file is closed.
+ */
+public FileChannel channel() {
+try { return lease().channel(); } catch (ClosedChannelException e) { return firstChannel; } catch (IOException e) { throw new UncheckedIOException(e); }
+}
 
   @Override
   public Path path() {
@@ -46,17 +73,15 @@ public final class NioVolumeFile implements VolumeFile {
 
   @Override
   public long size() throws IOException {
-    return channel.size();
+    try (Lease lease = new Lease(true)) {return lease.channel.size();}
   }
 
   @Override
   public int read(ByteBuffer target, long position) throws IOException {
-    return target.isDirect()
-        ? readDirect(target, position)
-        : TransferBuffer.get().read(channel, target, position);
+    try (Lease lease = new Lease(true)) {return target.isDirect() ? readDirect(lease.channel, target, position) : TransferBuffer.get().read(lease.channel, target, position);}
   }
 
-  private int readDirect(ByteBuffer target, long position) throws IOException {
+  private static int readDirect(FileChannel channel, ByteBuffer target, long position) throws IOException {
     int start = target.position();
     while (target.hasRemaining()) {
       if (channel.read(target, position + target.position() - start) < 0) {
@@ -85,17 +110,19 @@ public final class NioVolumeFile implements VolumeFile {
 
   /** Of a chunk that is not all there, what is between the positions may be. */
   private boolean isInMemory(int chunk, long start, long end, long nowNs) throws IOException {
-    long chunkStart = HotChunks.startOf(chunk);
+    try (Lease lease = lease()) {
+FileChannel channel = lease.channel;
+long chunkStart = HotChunks.startOf(chunk);
     long chunkEnd = Math.min(chunkStart + HotChunks.CHUNK_BYTES, channel.size());
-    if (isLoaded(chunkStart, chunkEnd)) {
+    if (isLoaded(channel, chunkStart, chunkEnd)) {
       hot.noteHot(chunk, nowNs);
       return true;
     }
-    return isLoaded(Math.max(start, chunkStart), Math.min(end, chunkEnd));
+    return isLoaded(channel, Math.max(start, chunkStart), Math.min(end, chunkEnd));}
   }
 
   /** Asks mincore(2), by a mapping that is never touched. */
-  private boolean isLoaded(long start, long end) throws IOException {
+  private static boolean isLoaded(FileChannel channel, long start, long end) throws IOException {
     if (start >= end) {
       return true;
     }
@@ -106,19 +133,22 @@ public final class NioVolumeFile implements VolumeFile {
 
   @Override
   public void load(long position, int sizeBytes) throws IOException {
-    long end = Math.min(position + sizeBytes, channel.size());
+    try (Lease lease = new Lease(true)) {load(lease.channel, position, sizeBytes);}}
+
+private static void load(FileChannel channel, long position, int sizeBytes) throws IOException {
+long end = Math.min(position + sizeBytes, channel.size());
     long at = position & -Volume.BLOCK_BYTES;
     while (at < end) {
       // A part of a block that is left over goes with the last piece.
       long restBytes = end - at;
       int pieceBytes = (int) (restBytes < LOAD_BYTES + Volume.BLOCK_BYTES ? restBytes : LOAD_BYTES);
-      advise(at, pieceBytes);
+      advise(channel, at, pieceBytes);
       TransferBuffer.get().load(channel, at, pieceBytes);
       at += pieceBytes;
     }
   }
 
-  private void advise(long position, int sizeBytes) throws IOException {
+  private static void advise(FileChannel channel, long position, int sizeBytes) throws IOException {
     try (Arena arena = Arena.ofConfined()) {
       ReadAdvice.willNeed(channel.map(MapMode.READ_ONLY, position, sizeBytes, arena));
     } catch (UnsupportedOperationException e) {
@@ -128,7 +158,10 @@ public final class NioVolumeFile implements VolumeFile {
 
   @Override
   public void write(long position, ByteBuffer... sources) throws IOException {
-    if (aligned) {
+    try (Lease lease = new Lease(true)) {write(lease.channel, position, sources);}}
+
+private void write(FileChannel channel, long position, ByteBuffer[] sources) throws IOException {
+if (aligned) {
       AlignedBuffer.write(channel, position, sources);
       return;
     }
@@ -143,16 +176,16 @@ public final class NioVolumeFile implements VolumeFile {
   /** The size is made durable too: fdatasync omits only what is not needed to read the data. */
   @Override
   public void sync() throws IOException {
-    channel.force(false);
+    try (Lease lease = new Lease(true)) {lease.channel.force(false);}
   }
 
   @Override
   public void truncate(long sizeBytes) throws IOException {
-    if (sizeBytes < 0 || sizeBytes > channel.size()) {
+    if (sizeBytes < 0 || sizeBytes > size()) {
       throw new IllegalArgumentException(
-          "Can't cut " + path + " of " + channel.size() + " bytes to " + sizeBytes);
+          "Can't cut " + path + " of " + size() + " bytes to " + sizeBytes);
     }
-    channel.truncate(sizeBytes);
+    try (Lease lease = new Lease(true)) {lease.channel.truncate(sizeBytes);}
   }
 
   @Override
@@ -164,7 +197,7 @@ public final class NioVolumeFile implements VolumeFile {
   @Override
   public void close() throws IOException {
     if (owners.remove()) {
-      channel.close();
+      descriptors.close(handle);
     }
   }
 }

@@ -1,5 +1,7 @@
 package io.barnabas.environment.real;
 
+import io.barnabas.environment.AlignedMemory;
+import org.slf4j.LoggerFactory;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -24,13 +26,22 @@ final class TransferBuffer {
   private static final ThreadLocal<TransferBuffer> OF_THREAD =
       ThreadLocal.withInitial(TransferBuffer::new);
 
-  private final ByteBuffer buffer = ByteBuffer.allocateDirect(CAPACITY_BYTES);
+  private final ByteBuffer buffer = AlignedMemory.allocate(CAPACITY_BYTES);
 
-  static TransferBuffer get() {
+  /** Takes this thread's memory now, so that a later lack of it fails no disk work. */
+static void reserve() {
+try { OF_THREAD.get(); } catch (OutOfMemoryError e) {
+LoggerFactory.getLogger(TransferBuffer.class).warn("Out of direct memory: {}", e.getMessage());
+}}
+
+static TransferBuffer get() {
     return OF_THREAD.get();
   }
 
-  int read(FileChannel channel, ByteBuffer target, long position) throws IOException {
+  /** The aligned memory, for use between two transfers. */
+ByteBuffer memory() { return buffer.clear(); }
+
+int read(FileChannel channel, ByteBuffer target, long position) throws IOException {
     int start = target.position();
     while (target.hasRemaining()) {
       buffer.clear().limit(Math.min(CAPACITY_BYTES, target.remaining()));

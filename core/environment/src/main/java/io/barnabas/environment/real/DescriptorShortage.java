@@ -1,0 +1,67 @@
+package io.barnabas.environment.real;
+
+import java.util.function.BooleanSupplier;
+import java.nio.channels.FileChannel;
+import java.nio.file.FileSystemException;
+import java.io.IOException;
+import java.util.concurrent.locks.LockSupport;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import java.nio.file.Path;
+/** Keeps a lack of file descriptors (EMFILE, ENFILE) from looking like a failed disk. */
+final class DescriptorShortage {
+  private static final Logger LOG = LoggerFactory.getLogger(DescriptorShortage.class);
+  private static final long PAUSE_NS = 20_000_000;
+  private static final int PAUSES_PER_WARNING = 500;
+
+  private DescriptorShortage() {}
+
+  /**
+   * Repeats a call for as long as it fails for lack of descriptors.
+   *
+   * @param freeOne closes a descriptor, and says whether there was one
+   * @param mayWait whether to wait for others to close one; never on a shard
+   */
+  static <T> T retry(DescriptorCache.Call<T> call, BooleanSupplier freeOne, boolean mayWait) throws IOException {
+    long pauses = 0;
+    while (true) {
+      try {
+        return call.run();
+      } catch (FileSystemException e) {
+        if (!caused(e)) {
+          throw e;
+        }
+        if (!freeOne.getAsBoolean()) {
+          if (!mayWait || Thread.currentThread().isInterrupted()) {
+            throw e;
+          }
+          pause(e, pauses++);
+        }
+      }
+    }
+  }
+
+  private static void pause(FileSystemException cause, long pauses) {
+    if (pauses % PAUSES_PER_WARNING == 0) {
+      LOG.warn("Out of file descriptors: waiting to open {}. Raise ulimit -n", cause.getFile());
+    }
+    LockSupport.parkNanos(PAUSE_NS);
+  }
+
+  /** Java gives the error as text only. In another language, any open fails with the same text. */
+  static boolean caused(FileSystemException failure) {
+    String reason = failure.getReason();
+    if (reason == null) {
+      return false;
+    }
+    if (reason.startsWith("Too many open files") || reason.startsWith("No file descriptors")) {
+      return true;
+    }
+    try {
+      FileChannel.open(Path.of("/dev/null")).close();
+      return false;
+    } catch (IOException e) {
+      return e instanceof FileSystemException probe && reason.equals(probe.getReason());
+    }
+  }
+}
