@@ -17,23 +17,40 @@ import org.jspecify.annotations.Nullable;
  * that owns the log.
  */
 public final class ProducerStates {
-  private final Map<Long, ProducerState> byId = new HashMap<>();
+  /** A verification with its key and its node in the map. */
+private static final int VERIFICATION_BYTES = 96;
+
+private final ProducerTable byId = new ProducerTable();
   private final OpenTransactions transactions = new OpenTransactions();
 
   /** Of each producer whose next transaction the coordinator is being asked about. */
   private final Map<Long, Verification> verifications = new HashMap<>();
 
-  /** All producers that are remembered, ordered by id. */
+  private long maxHeapBytes = Long.MAX_VALUE;
+
+/** How many producers are remembered. */
+public int count() { return byId.size(); }
+
+/** About what they take of the heap. */
+public long heapBytes() { return byId.heapBytes() + (long) verifications.size() * VERIFICATION_BYTES; }
+
+/**
+ * From this size on, clients' new producers are refused. None is forgotten to make room, and
+ * replication and recovery take all that a leader accepted.
+ */
+public void limitTo(long heapBytes) { maxHeapBytes = heapBytes; }
+
+/** The producers as they are now, for any one thread. */
+public ProducerTable frozen() { return new ProducerTable(byId); }
+
+/** All producers that are remembered, ordered by id. */
   public List<ActiveProducer> activeProducers() {
-    return inOrder().stream().map(ProducerState::describe).toList();
+    return byId.stream().map(ProducerState::describe).toList();
   }
 
   /** The producers ordered by id, so that the same states make the same bytes. */
   public List<ProducerState> inOrder() {
-    return byId.entrySet().stream()
-        .sorted(Map.Entry.comparingByKey())
-        .map(Map.Entry::getValue)
-        .toList();
+return byId.stream().toList();
   }
 
   /** One producer, if it is remembered. */
@@ -67,8 +84,10 @@ public final class ProducerStates {
     ProducerState state = byId.get(batch.producerId());
     ProducerBatch duplicate = state == null ? null : state.findDuplicate(batch);
     if (duplicate != null) {
-      return duplicate;
-    }
+      return duplicate; }
+if (state == null && heapBytes() >= maxHeapBytes && !verifications.containsKey(batch.producerId())) {
+throw new LogException.TooManyProducers(count());
+}
     if (state != null) {
       state.checkEpoch(batch.producerEpoch());
     }
@@ -152,15 +171,14 @@ public final class ProducerStates {
     if (batch.isTransactional() && !state.isInTransaction()) {
       state.beginTransaction(batch.baseOffset());
       transactions.begin(batch.baseOffset());
-      verifications.remove(batch.producerId());
-    }
-    return null;
+      verifications.remove(batch.producerId()); }
+byId.put(state);
+return null;
   }
 
   private ProducerState stateOf(RecordBatch batch) {
-    return byId.computeIfAbsent(
-        batch.producerId(),
-        id -> new ProducerState(id, batch.producerEpoch(), batch.maxTimestamp()));
+ProducerState known = byId.get(batch.producerId());
+return known != null ? known : new ProducerState(batch.producerId(), batch.producerEpoch(), batch.maxTimestamp());
   }
 
   /** A marker that ends nothing tells the producer's epoch all the same. */
@@ -169,6 +187,7 @@ public final class ProducerStates {
     long firstOffset = state.transactionStart();
     boolean endsSomething = state.isInTransaction();
     state.endTransaction(batch.producerEpoch(), marker.coordinatorEpoch(), batch.maxTimestamp());
+byId.put(state);
     verifications.remove(batch.producerId());
     if (!endsSomething) {
       return null;
@@ -182,10 +201,10 @@ public final class ProducerStates {
 
   /** Takes an entry of a snapshot; one of a known producer adds its batch. */
   void restore(ProducerState state) {
-    ProducerState known = byId.putIfAbsent(state.producerId(), state);
+    ProducerState known = byId.get(state.producerId());
     if (known != null) {
-      state.batches().forEach(batch -> known.add(state.epoch(), batch));
-    }
+      state.batches().forEach(batch -> known.add(state.epoch(), batch)); }
+byId.put(known != null ? known : state);
     if (state.isInTransaction()) {
       transactions.begin(state.transactionStart());
     }
@@ -193,7 +212,7 @@ public final class ProducerStates {
 
   /** Forgets producers that were last heard of before a time, but for those in a transaction. */
   public void expire(long beforeMs) {
-    byId.values().removeIf(s -> s.lastTimestampMs() < beforeMs && !s.isInTransaction());
+    byId.removeIf(s -> s.lastTimestampMs() < beforeMs && !s.isInTransaction());
     verifications.values().removeIf(pending -> pending.askedMs() < beforeMs);
   }
 }

@@ -50,8 +50,7 @@ final class ProducerRecovery {
     Long snapshot = folder.snapshots().floor(transactions.soundOffset());
     while (snapshot != null && snapshot >= firstBaseOffset) {
       Path file = folder.paths(snapshot).producerSnapshot();
-      try {
-        states = ProducerSnapshot.decode(file, volume.readFully(file));
+      try (VolumeFile opened = volume.open(file, OpenMode.READ)) { states = ProducerSnapshot.readFrom(opened);
         fromOffset = snapshot;
         break;
       } catch (MalformedFileException e) {

@@ -1,5 +1,6 @@
 package io.barnabas.log.write;
 
+import io.barnabas.log.producer.ProducerTable;
 import io.barnabas.environment.Volume.OpenMode;
 import io.barnabas.environment.VolumeFile;
 import io.barnabas.log.FileChange;
@@ -25,7 +26,7 @@ record RecoveryMark(
     Supplier<IndexTail> index,
     TransactionIndex.Tail aborted,
     SegmentPaths end,
-    ByteBuffer snapshot)
+    ProducerTable producers)
     implements Supplier<FileChange> {
 
   /** The mark at the end of the active segment, of which the index is given. */
@@ -35,7 +36,7 @@ record RecoveryMark(
         index,
         active.aborted().takeTail(),
         new SegmentPaths(state.identity().folder(), state.logEndOffset()),
-        ProducerSnapshot.encode(state.producers()));
+        state.producers().frozen());
   }
 
   @Override
@@ -45,7 +46,7 @@ record RecoveryMark(
       entries.write(volume, segment);
       aborted.write(volume, segment);
       try (VolumeFile file = volume.open(end.producerSnapshot(), OpenMode.TRUNCATE)) {
-        file.write(0, snapshot);
+        ProducerSnapshot.writeTo(file, producers);
       }
     };
   }

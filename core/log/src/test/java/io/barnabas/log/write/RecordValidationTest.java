@@ -25,6 +25,7 @@ import java.util.Random;
 import java.util.stream.LongStream;
 import java.util.zip.CRC32;
 import org.apache.kafka.common.protocol.Errors;
+import org.xerial.snappy.SnappyError;
 import org.apache.kafka.storage.internals.log.RecordValidationException;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -76,7 +77,7 @@ class RecordValidationTest {
           .isInstanceOfSatisfying(
               InvalidBatchException.class, ours -> assertSameBlame(sent, ours, kafka));
       return false;
-    } catch (RuntimeException kafka) {
+    } catch (RuntimeException | SnappyError kafka) {
       if (String.valueOf(kafka.getMessage()).startsWith("Invalid negative timestamp")) {
         return false; // Kafka takes these, but fails where it has to rewrite the batch
       }
