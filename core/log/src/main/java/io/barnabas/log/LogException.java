@@ -38,18 +38,22 @@ public abstract sealed class LogException extends RefusedException {
   }
 
   /**
- * A new producer for which there is no memory. Not retriable: a log takes any sequence number from
- * an unknown producer, so a later batch could overtake the retry.
- */
-public static final class TooManyProducers extends LogException {
-private static final long serialVersionUID = 1L;
+   * A new producer for which there is no memory. Not retriable: a log takes any sequence number
+   * from an unknown producer, so a later batch could overtake the retry.
+   */
+  public static final class TooManyProducers extends LogException {
+    private static final long serialVersionUID = 1L;
 
-public TooManyProducers(int producers) {
-super(ErrorCode.POLICY_VIOLATION, "The broker has no memory for a new producer id: this partition has " + producers
- + ". Reuse producers, lower producer.id.expiration.ms or raise the heap");
-}}
+    public TooManyProducers(int producers) {
+      super(
+          ErrorCode.POLICY_VIOLATION,
+          "The broker has no memory for a new producer id: this partition has "
+              + producers
+              + ". Reuse producers, lower producer.id.expiration.ms or raise the heap");
+    }
+  }
 
-/** A producer that a newer epoch has replaced. */
+  /** A producer that a newer epoch has replaced. */
   public static final class InvalidProducerEpoch extends LogException {
     private static final long serialVersionUID = 1L;
 

@@ -1,19 +1,23 @@
 package io.barnabas.network;
 
-import java.io.EOFException;
 import io.barnabas.environment.FileSlice;
-import java.io.IOException;
 import io.barnabas.environment.real.NioVolumeFile;
 import io.netty.channel.FileRegion;
 import io.netty.util.AbstractReferenceCounted;
+import java.io.EOFException;
+import java.io.IOException;
 import java.nio.channels.WritableByteChannel;
 
-/** A region that holds no descriptor while it waits: a fetch may name more files than can be open. */
+/**
+ * A region that holds no descriptor while it waits: a fetch may name more files than can be open.
+ */
 final class CopiedRegion extends AbstractReferenceCounted implements FileSliceRegion {
   private final FileSlice slice;
   private long transferred;
 
-  CopiedRegion(FileSlice slice) { this.slice = slice; }
+  CopiedRegion(FileSlice slice) {
+    this.slice = slice;
+  }
 
   @Override
   public long transferTo(WritableByteChannel target, long from) throws IOException {
@@ -27,24 +31,55 @@ final class CopiedRegion extends AbstractReferenceCounted implements FileSliceRe
     }
   }
 
-  @Override protected void deallocate() { FileSliceRegion.close(slice); }
+  @Override
+  protected void deallocate() {
+    FileSliceRegion.close(slice);
+  }
 
-  @Override public FileSlice slice() { return slice; }
+  @Override
+  public FileSlice slice() {
+    return slice;
+  }
 
-  @Override public long position() { return slice.position(); }
+  @Override
+  public long position() {
+    return slice.position();
+  }
 
-  @Override public long count() { return slice.sizeBytes(); }
+  @Override
+  public long count() {
+    return slice.sizeBytes();
+  }
 
-  @Override public long transferred() { return transferred; }
+  @Override
+  public long transferred() {
+    return transferred;
+  }
 
-  @Override @SuppressWarnings("deprecation") // Netty's interface demands it
-  public long transfered() { return transferred; }
+  @Override
+  @SuppressWarnings("deprecation") // Netty's interface demands it
+  public long transfered() {
+    return transferred;
+  }
 
-  @Override public FileRegion retain() { return retain(1); }
+  @Override
+  public FileRegion retain() {
+    return retain(1);
+  }
 
-  @Override public FileRegion retain(int increment) { super.retain(increment); return this; }
+  @Override
+  public FileRegion retain(int increment) {
+    super.retain(increment);
+    return this;
+  }
 
-  @Override public FileRegion touch() { return this; }
+  @Override
+  public FileRegion touch() {
+    return this;
+  }
 
-  @Override public FileRegion touch(Object hint) { return this; }
+  @Override
+  public FileRegion touch(Object hint) {
+    return this;
+  }
 }

@@ -1,16 +1,16 @@
 package io.barnabas.network;
 
-import java.io.EOFException;
 import io.barnabas.environment.FileSlice;
-import java.io.IOException;
-import org.slf4j.LoggerFactory;
-import io.barnabas.environment.real.NioVolumeFile;
-import java.util.Optional;
-import java.io.UncheckedIOException;
 import io.barnabas.environment.VolumeFile;
+import io.barnabas.environment.real.NioVolumeFile;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.DefaultFileRegion;
 import io.netty.channel.FileRegion;
+import java.io.EOFException;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.Optional;
+import org.slf4j.LoggerFactory;
 
 /** A file's range on its way to a socket. Closes its reference when it is sent or given up. */
 sealed interface FileSliceRegion extends FileRegion permits FileSliceRegion.Sendfile, CopiedRegion {
@@ -60,7 +60,9 @@ sealed interface FileSliceRegion extends FileRegion permits FileSliceRegion.Send
     }
 
     @Override
-    public FileSlice slice() { return slice; }
+    public FileSlice slice() {
+      return slice;
+    }
 
     /** Not the file's channel, which others may be using. */
     @Override

@@ -17,10 +17,14 @@ final class AlignedBuffer {
 
   private AlignedBuffer() {}
 
-/** Without direct memory to spare, writes are smaller; they do not fail. */
-private static ByteBuffer allocate() {
-try { return AlignedMemory.allocate(CAPACITY_BYTES); } catch (OutOfMemoryError e) { return TransferBuffer.get().memory(); }
-}
+  /** Without direct memory to spare, writes are smaller; they do not fail. */
+  private static ByteBuffer allocate() {
+    try {
+      return AlignedMemory.allocate(CAPACITY_BYTES);
+    } catch (OutOfMemoryError e) {
+      return TransferBuffer.get().memory();
+    }
+  }
 
   /** Writes the sources' bytes, which are whole blocks in all, and consumes them. */
   static void write(FileChannel channel, long position, ByteBuffer... sources) throws IOException {

@@ -58,7 +58,7 @@ final class CommitThread<E, R> implements CommitLane<E, R>, Runnable {
 
   @Override
   public void run() {
-TransferBuffer.reserve();
+    TransferBuffer.reserve();
     List<Waiting<E, R>> group = new ArrayList<>();
     while (true) {
       if (inbox.drain(group::add)) {

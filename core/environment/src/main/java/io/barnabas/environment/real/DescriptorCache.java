@@ -1,22 +1,23 @@
 package io.barnabas.environment.real;
 
-import java.util.ArrayList;
-import java.nio.channels.ClosedChannelException;
-import java.util.function.Consumer;
 import java.io.File;
-import java.nio.channels.FileChannel;
 import java.io.IOException;
-import java.util.LinkedHashSet;
-import java.util.List;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
+import java.nio.channels.ClosedChannelException;
+import java.nio.channels.FileChannel;
 import java.nio.file.NoSuchFileException;
-import org.jspecify.annotations.Nullable;
-import java.util.Objects;
 import java.nio.file.OpenOption;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
 /**
  * Bounds the descriptors behind the open files of a volume: the least recently used idle one is
  * closed, and opened again when it is needed. Any thread; no system call is made under the lock.
@@ -49,7 +50,7 @@ final class DescriptorCache {
     private @Nullable FileChannel channel;
     private int leases = 1;
     private boolean opening = true;
-private boolean closed;
+    private boolean closed;
 
     private Handle(Path path, OpenOption[] reopenOptions) {
       this.path = path;
@@ -58,7 +59,8 @@ private boolean closed;
   }
 
   /** Opens a file; the caller has a lease on it. */
-  Handle open(Path file, Call<FileChannel> opening, OpenOption... reopenOptions) throws IOException {
+  Handle open(Path file, Call<FileChannel> opening, OpenOption... reopenOptions)
+      throws IOException {
     Handle handle = new Handle(file.toAbsolutePath(), reopenOptions);
     synchronized (this) {
       register(handle);
@@ -95,14 +97,18 @@ private boolean closed;
       path = handle.path;
     }
     try {
-      return attach(handle, DescriptorShortage.retry(() -> FileChannel.open(path, handle.reopenOptions), () -> evict(0), mayWait));
+      return attach(
+          handle,
+          DescriptorShortage.retry(
+              () -> FileChannel.open(path, handle.reopenOptions), () -> evict(0), mayWait));
     } catch (IOException e) {
       return afterFailedReopen(handle, e);
     }
   }
 
   /** A rename or deletion that came in between has opened it first. */
-  private synchronized FileChannel afterFailedReopen(Handle handle, IOException failure) throws IOException {
+  private synchronized FileChannel afterFailedReopen(Handle handle, IOException failure)
+      throws IOException {
     if (handle.channel != null) {
       return handle.channel;
     }
@@ -116,7 +122,7 @@ private boolean closed;
     synchronized (this) {
       if (handle.channel == null && !handle.closed) {
         handle.channel = opened;
-handle.opening = false;
+        handle.opening = false;
         openCount++;
       }
       winner = handle.channel;
@@ -189,15 +195,22 @@ handle.opening = false;
   <T> T rename(Path from, Path to, Call<T> change) throws IOException {
     Path source = from.toAbsolutePath();
     Path target = to.toAbsolutePath();
-    return unlink(target, () -> changeName(source, change, handle -> {
-      unregister(handle);
-      handle.path = target.resolve(source.relativize(handle.path));
-      register(handle);
-      release(handle);
-    }));
+    return unlink(
+        target,
+        () ->
+            changeName(
+                source,
+                change,
+                handle -> {
+                  unregister(handle);
+                  handle.path = target.resolve(source.relativize(handle.path));
+                  register(handle);
+                  release(handle);
+                }));
   }
 
-  private <T> T changeName(Path name, Call<T> change, Consumer<Handle> afterwards) throws IOException {
+  private <T> T changeName(Path name, Call<T> change, Consumer<Handle> afterwards)
+      throws IOException {
     List<Handle> leased = new ArrayList<>();
     Consumer<Handle> outcome = this::release;
     try {
@@ -221,9 +234,9 @@ handle.opening = false;
     String inside = name + File.separator;
     byName.subMap(inside, inside + Character.MAX_VALUE).values().forEach(affected::addAll);
     // Nobody knows which file an open call under way will get, so that one is never reopened.
-affected.stream().filter(handle -> handle.opening).forEach(handle -> handle.leases++);
-affected.removeIf(handle -> handle.opening);
-return affected;
+    affected.stream().filter(handle -> handle.opening).forEach(handle -> handle.leases++);
+    affected.removeIf(handle -> handle.opening);
+    return affected;
   }
 
   private void leaseIfThere(Handle handle, List<Handle> leased) throws IOException {
@@ -237,7 +250,9 @@ return affected;
 
   private void register(Handle handle) {
     if (!handle.closed) {
-      byName.computeIfAbsent(handle.path.toString(), unused -> new ArrayList<>(1)).add(handle);
+      List<Handle> handles = byName.getOrDefault(handle.path.toString(), new ArrayList<>(1));
+      handles.add(handle);
+      byName.put(handle.path.toString(), handles);
     }
   }
 

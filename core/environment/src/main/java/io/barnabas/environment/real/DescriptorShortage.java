@@ -1,13 +1,14 @@
 package io.barnabas.environment.real;
 
-import java.util.function.BooleanSupplier;
+import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.FileSystemException;
-import java.io.IOException;
+import java.nio.file.Path;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import java.nio.file.Path;
+
 /** Keeps a lack of file descriptors (EMFILE, ENFILE) from looking like a failed disk. */
 final class DescriptorShortage {
   private static final Logger LOG = LoggerFactory.getLogger(DescriptorShortage.class);
@@ -22,7 +23,8 @@ final class DescriptorShortage {
    * @param freeOne closes a descriptor, and says whether there was one
    * @param mayWait whether to wait for others to close one; never on a shard
    */
-  static <T> T retry(DescriptorCache.Call<T> call, BooleanSupplier freeOne, boolean mayWait) throws IOException {
+  static <T> T retry(DescriptorCache.Call<T> call, BooleanSupplier freeOne, boolean mayWait)
+      throws IOException {
     long pauses = 0;
     while (true) {
       try {

@@ -1,11 +1,11 @@
 package io.barnabas.environment.real;
 
-import java.nio.channels.FileChannel;
+import io.barnabas.environment.Volume;
 import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.file.OpenOption;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import io.barnabas.environment.Volume;
-import java.nio.file.OpenOption;
 import java.util.Optional;
 
 /**
@@ -18,19 +18,22 @@ final class DirectOption {
 
   private DirectOption() {}
 
-/** Fails where the file system has no direct I/O, or none in units of {@link Volume#BLOCK_BYTES}. */
-static FileChannel open(Path file) throws IOException {
-  OpenOption direct = DIRECT.orElseThrow(() -> new IOException("not in this Java runtime"));
-  FileChannel channel = FileChannel.open(file, StandardOpenOption.WRITE, StandardOpenOption.CREATE, direct);
-  try {
-    // Writes nothing, but the JDK checks the position against the file system's block size.
-    channel.write(TransferBuffer.get().memory().limit(0), Volume.BLOCK_BYTES);
-    return channel;
-  } catch (IOException e) {
-    channel.close();
-    throw e;
+  /**
+   * Fails where the file system has no direct I/O, or none in units of {@link Volume#BLOCK_BYTES}.
+   */
+  static FileChannel open(Path file) throws IOException {
+    OpenOption direct = DIRECT.orElseThrow(() -> new IOException("not in this Java runtime"));
+    FileChannel channel =
+        FileChannel.open(file, StandardOpenOption.WRITE, StandardOpenOption.CREATE, direct);
+    try {
+      // Writes nothing, but the JDK checks the position against the file system's block size.
+      channel.write(TransferBuffer.get().memory().limit(0), Volume.BLOCK_BYTES);
+      return channel;
+    } catch (IOException e) {
+      channel.close();
+      throw e;
+    }
   }
-}
 
   private static Optional<OpenOption> find() {
     try {

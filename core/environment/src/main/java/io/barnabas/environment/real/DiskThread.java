@@ -49,7 +49,7 @@ final class DiskThread implements Runnable {
 
   @Override
   public void run() {
-TransferBuffer.reserve();
+    TransferBuffer.reserve();
     while (true) {
       if (inbox.drain(this::perform)) {
         handOver();

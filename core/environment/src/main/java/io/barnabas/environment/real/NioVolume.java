@@ -1,12 +1,9 @@
 package io.barnabas.environment.real;
 
-import java.util.concurrent.atomic.AtomicBoolean;
-import io.barnabas.environment.Volume.Entry;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
-import io.barnabas.environment.Volume.OpenMode;
 import io.barnabas.environment.FileLockedException;
 import io.barnabas.environment.Volume;
+import io.barnabas.environment.Volume.Entry;
+import io.barnabas.environment.Volume.OpenMode;
 import io.barnabas.environment.VolumeFile;
 import java.io.Closeable;
 import java.io.File;
@@ -14,7 +11,6 @@ import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.OverlappingFileLockException;
 import java.nio.file.DirectoryStream;
-import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.OpenOption;
@@ -25,46 +21,61 @@ import java.nio.file.attribute.BasicFileAttributes;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** The machine's file system. Its calls may come from any thread that may block. */
 public final class NioVolume implements Volume {
-private static final Logger LOG = LoggerFactory.getLogger(NioVolume.class);
+  private static final Logger LOG = LoggerFactory.getLogger(NioVolume.class);
 
-private final DescriptorCache descriptors;
-private final AtomicBoolean toldOfFallback = new AtomicBoolean();
+  private final DescriptorCache descriptors;
+  private final AtomicBoolean toldOfFallback = new AtomicBoolean();
 
-/** A volume whose open files keep their descriptors until the process runs out of them. */
-public NioVolume() { this(Long.MAX_VALUE); }
-
-/** A volume whose open files, however many, share about so many descriptors. */
-public NioVolume(long maxDescriptors) { descriptors = new DescriptorCache(maxDescriptors); }
-
-@Override
-public VolumeFile open(Path file, OpenMode mode) throws IOException {
-  if (mode == OpenMode.DIRECT) { return openDirect(file); }
-  OpenOption access = mode == OpenMode.READ ? StandardOpenOption.READ : StandardOpenOption.WRITE;
-  DescriptorCache.Handle handle = descriptors.open(file, () -> openChannel(file, mode), StandardOpenOption.READ, access);
-  try {
-    return new NioVolumeFile(file, descriptors, handle, false);
-  } finally {
-    descriptors.release(handle);
+  /** A volume whose open files keep their descriptors until the process runs out of them. */
+  public NioVolume() {
+    this(Long.MAX_VALUE);
   }
-}
 
-/** Such files are few, and keep their descriptors: the journal never waits for one. */
-private VolumeFile openDirect(Path file) throws IOException {
-  try {
-    return new NioVolumeFile(file, descriptors, descriptors.open(file, () -> openChannel(file, OpenMode.DIRECT)), true);
-  } catch (UnsupportedOperationException | IOException e) {
-    // What else may be wrong shows in the second attempt too.
-    DescriptorCache.Handle buffered = descriptors.open(file, () -> openChannel(file, OpenMode.WRITE));
-    if (!toldOfFallback.getAndSet(true)) {
-      LOG.info("No direct I/O for {} ({}): using buffered writes with fsync", file, e.getMessage());
+  /** A volume whose open files, however many, share about so many descriptors. */
+  public NioVolume(long maxDescriptors) {
+    descriptors = new DescriptorCache(maxDescriptors);
+  }
+
+  @Override
+  public VolumeFile open(Path file, OpenMode mode) throws IOException {
+    if (mode == OpenMode.DIRECT) {
+      return openDirect(file);
     }
-    return new NioVolumeFile(file, descriptors, buffered, false);
+    OpenOption access = mode == OpenMode.READ ? StandardOpenOption.READ : StandardOpenOption.WRITE;
+    DescriptorCache.Handle handle =
+        descriptors.open(file, () -> openChannel(file, mode), StandardOpenOption.READ, access);
+    try {
+      return new NioVolumeFile(file, descriptors, handle, false);
+    } finally {
+      descriptors.release(handle);
+    }
   }
-}
+
+  /** Such files are few, and keep their descriptors: the journal never waits for one. */
+  private VolumeFile openDirect(Path file) throws IOException {
+    try {
+      return new NioVolumeFile(
+          file,
+          descriptors,
+          descriptors.open(file, () -> openChannel(file, OpenMode.DIRECT)),
+          true);
+    } catch (UnsupportedOperationException | IOException e) {
+      // What else may be wrong shows in the second attempt too.
+      DescriptorCache.Handle buffered =
+          descriptors.open(file, () -> openChannel(file, OpenMode.WRITE));
+      if (!toldOfFallback.getAndSet(true)) {
+        LOG.info(
+            "No direct I/O for {} ({}): using buffered writes with fsync", file, e.getMessage());
+      }
+      return new NioVolumeFile(file, descriptors, buffered, false);
+    }
+  }
 
   private static FileChannel openChannel(Path file, OpenMode mode) throws IOException {
     return switch (mode) {
@@ -88,9 +99,11 @@ private VolumeFile openDirect(Path file) throws IOException {
   }
 
   @Override
+  @SuppressWarnings("StreamResourceLeak") // the lambda's stream is the resource of the try
   public List<Entry> list(Path folder) throws IOException {
     List<Entry> entries = new ArrayList<>();
-    try (DirectoryStream<Path> paths = descriptors.patiently(() -> Files.newDirectoryStream(folder))) {
+    try (DirectoryStream<Path> paths =
+        descriptors.patiently(() -> Files.newDirectoryStream(folder))) {
       for (Path path : paths) {
         addEntry(path, entries);
       }
@@ -147,7 +160,8 @@ private VolumeFile openDirect(Path file) throws IOException {
   /** On Linux and macOS a folder can be opened for reading and then synced like a file. */
   @Override
   public void syncDirectory(Path folder) throws IOException {
-    try (FileChannel channel = descriptors.patiently(() -> FileChannel.open(folder, StandardOpenOption.READ))) {
+    try (FileChannel channel =
+        descriptors.patiently(() -> FileChannel.open(folder, StandardOpenOption.READ))) {
       channel.force(true);
     }
   }

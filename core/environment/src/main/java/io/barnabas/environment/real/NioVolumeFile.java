@@ -1,17 +1,17 @@
 package io.barnabas.environment.real;
 
-import java.nio.channels.ClosedChannelException;
-import java.util.Optional;
-import java.io.UncheckedIOException;
 import io.barnabas.environment.Owners;
 import io.barnabas.environment.Volume;
 import io.barnabas.environment.VolumeFile;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.lang.foreign.Arena;
 import java.nio.ByteBuffer;
+import java.nio.channels.ClosedChannelException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileChannel.MapMode;
 import java.nio.file.Path;
+import java.util.Optional;
 
 /** A file of the machine's file system. */
 public final class NioVolumeFile implements VolumeFile {
@@ -20,8 +20,8 @@ public final class NioVolumeFile implements VolumeFile {
 
   private final Path path;
   private final DescriptorCache descriptors;
-private final DescriptorCache.Handle handle;
-private final FileChannel firstChannel;
+  private final DescriptorCache.Handle handle;
+  private final FileChannel firstChannel;
   private final boolean aligned;
   private final HotChunks hot = new HotChunks();
   private final Owners owners;
@@ -29,42 +29,64 @@ private final FileChannel firstChannel;
   /**
    * @param aligned whether writes must be of whole blocks from aligned memory
    */
-  NioVolumeFile(Path path, DescriptorCache descriptors, DescriptorCache.Handle handle, boolean aligned) throws IOException {
+  NioVolumeFile(
+      Path path, DescriptorCache descriptors, DescriptorCache.Handle handle, boolean aligned)
+      throws IOException {
     this.path = path;
     owners = new Owners(path);
-    this.descriptors = descriptors; this.handle = handle; this.aligned = aligned;
-firstChannel = descriptors.lease(handle, true);
-descriptors.release(handle);
-}
+    this.descriptors = descriptors;
+    this.handle = handle;
+    this.aligned = aligned;
+    firstChannel = descriptors.lease(handle, true);
+    descriptors.release(handle);
+  }
 
-/** Keeps the file's descriptor open. Only positional calls may be made on it. Close it once. */
-public final class Lease implements AutoCloseable {
-private final FileChannel channel;
+  /** Keeps the file's descriptor open. Only positional calls may be made on it. Close it once. */
+  public final class Lease implements AutoCloseable {
+    private final FileChannel channel;
 
-private Lease(boolean mayWait) throws IOException { channel = descriptors.lease(handle, mayWait); }
+    private Lease(boolean mayWait) throws IOException {
+      channel = descriptors.lease(handle, mayWait);
+    }
 
-public FileChannel channel() { return channel; }
+    public FileChannel channel() {
+      return channel;
+    }
 
-@Override
-public void close() { descriptors.release(handle); }
-}
+    @Override
+    public void close() {
+      descriptors.release(handle);
+    }
+  }
 
-/** A lease for a moment. May open the file again, but never waits for a descriptor. */
-public Lease lease() throws IOException { return new Lease(false); }
+  /** A lease for a moment. May open the file again, but never waits for a descriptor. */
+  public Lease lease() throws IOException {
+    return new Lease(false);
+  }
 
-/** A lease for as long as a socket takes; empty if descriptors are short. */
-public Optional<Lease> longLease() {
-try { return descriptors.allowsLongLease() ? Optional.of(lease()) : Optional.empty(); }
-catch (IOException e) { return Optional.empty(); // reading it will tell
-}}
+  /** A lease for as long as a socket takes; empty if descriptors are short. */
+  public Optional<Lease> longLease() {
+    try {
+      return descriptors.allowsLongLease() ? Optional.of(lease()) : Optional.empty();
+    } catch (IOException e) {
+      return Optional.empty(); // reading it will tell
+    }
+  }
 
   /**
    * The channel, for sending a range without copying it. Good as long as the caller owns the file;
-   * its position is nobody's, so only positional calls may be made. Unlike a lease, this holds a descriptor until the file is closed.
- */
-public FileChannel channel() {
-try { return lease().channel(); } catch (ClosedChannelException e) { return firstChannel; } catch (IOException e) { throw new UncheckedIOException(e); }
-}
+   * its position is nobody's, so only positional calls may be made. Unlike a lease, this holds a
+   * descriptor until the file is closed.
+   */
+  public FileChannel channel() {
+    try {
+      return lease().channel();
+    } catch (ClosedChannelException e) {
+      return firstChannel;
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
 
   @Override
   public Path path() {
@@ -73,15 +95,22 @@ try { return lease().channel(); } catch (ClosedChannelException e) { return firs
 
   @Override
   public long size() throws IOException {
-    try (Lease lease = new Lease(true)) {return lease.channel.size();}
+    try (Lease lease = new Lease(true)) {
+      return lease.channel.size();
+    }
   }
 
   @Override
   public int read(ByteBuffer target, long position) throws IOException {
-    try (Lease lease = new Lease(true)) {return target.isDirect() ? readDirect(lease.channel, target, position) : TransferBuffer.get().read(lease.channel, target, position);}
+    try (Lease lease = new Lease(true)) {
+      return target.isDirect()
+          ? readDirect(lease.channel, target, position)
+          : TransferBuffer.get().read(lease.channel, target, position);
+    }
   }
 
-  private static int readDirect(FileChannel channel, ByteBuffer target, long position) throws IOException {
+  private static int readDirect(FileChannel channel, ByteBuffer target, long position)
+      throws IOException {
     int start = target.position();
     while (target.hasRemaining()) {
       if (channel.read(target, position + target.position() - start) < 0) {
@@ -111,14 +140,15 @@ try { return lease().channel(); } catch (ClosedChannelException e) { return firs
   /** Of a chunk that is not all there, what is between the positions may be. */
   private boolean isInMemory(int chunk, long start, long end, long nowNs) throws IOException {
     try (Lease lease = lease()) {
-FileChannel channel = lease.channel;
-long chunkStart = HotChunks.startOf(chunk);
-    long chunkEnd = Math.min(chunkStart + HotChunks.CHUNK_BYTES, channel.size());
-    if (isLoaded(channel, chunkStart, chunkEnd)) {
-      hot.noteHot(chunk, nowNs);
-      return true;
+      FileChannel channel = lease.channel;
+      long chunkStart = HotChunks.startOf(chunk);
+      long chunkEnd = Math.min(chunkStart + HotChunks.CHUNK_BYTES, channel.size());
+      if (isLoaded(channel, chunkStart, chunkEnd)) {
+        hot.noteHot(chunk, nowNs);
+        return true;
+      }
+      return isLoaded(channel, Math.max(start, chunkStart), Math.min(end, chunkEnd));
     }
-    return isLoaded(channel, Math.max(start, chunkStart), Math.min(end, chunkEnd));}
   }
 
   /** Asks mincore(2), by a mapping that is never touched. */
@@ -133,10 +163,13 @@ long chunkStart = HotChunks.startOf(chunk);
 
   @Override
   public void load(long position, int sizeBytes) throws IOException {
-    try (Lease lease = new Lease(true)) {load(lease.channel, position, sizeBytes);}}
+    try (Lease lease = new Lease(true)) {
+      load(lease.channel, position, sizeBytes);
+    }
+  }
 
-private static void load(FileChannel channel, long position, int sizeBytes) throws IOException {
-long end = Math.min(position + sizeBytes, channel.size());
+  private static void load(FileChannel channel, long position, int sizeBytes) throws IOException {
+    long end = Math.min(position + sizeBytes, channel.size());
     long at = position & -Volume.BLOCK_BYTES;
     while (at < end) {
       // A part of a block that is left over goes with the last piece.
@@ -158,10 +191,13 @@ long end = Math.min(position + sizeBytes, channel.size());
 
   @Override
   public void write(long position, ByteBuffer... sources) throws IOException {
-    try (Lease lease = new Lease(true)) {write(lease.channel, position, sources);}}
+    try (Lease lease = new Lease(true)) {
+      write(lease.channel, position, sources);
+    }
+  }
 
-private void write(FileChannel channel, long position, ByteBuffer[] sources) throws IOException {
-if (aligned) {
+  private void write(FileChannel channel, long position, ByteBuffer[] sources) throws IOException {
+    if (aligned) {
       AlignedBuffer.write(channel, position, sources);
       return;
     }
@@ -176,7 +212,9 @@ if (aligned) {
   /** The size is made durable too: fdatasync omits only what is not needed to read the data. */
   @Override
   public void sync() throws IOException {
-    try (Lease lease = new Lease(true)) {lease.channel.force(false);}
+    try (Lease lease = new Lease(true)) {
+      lease.channel.force(false);
+    }
   }
 
   @Override
@@ -185,7 +223,9 @@ if (aligned) {
       throw new IllegalArgumentException(
           "Can't cut " + path + " of " + size() + " bytes to " + sizeBytes);
     }
-    try (Lease lease = new Lease(true)) {lease.channel.truncate(sizeBytes);}
+    try (Lease lease = new Lease(true)) {
+      lease.channel.truncate(sizeBytes);
+    }
   }
 
   @Override

@@ -1,10 +1,10 @@
 package io.barnabas.environment.real;
 
 import io.barnabas.environment.AlignedMemory;
-import org.slf4j.LoggerFactory;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
+import org.slf4j.LoggerFactory;
 
 /**
  * A thread's piece of direct memory between heap buffers and a file.
@@ -29,19 +29,25 @@ final class TransferBuffer {
   private final ByteBuffer buffer = AlignedMemory.allocate(CAPACITY_BYTES);
 
   /** Takes this thread's memory now, so that a later lack of it fails no disk work. */
-static void reserve() {
-try { OF_THREAD.get(); } catch (OutOfMemoryError e) {
-LoggerFactory.getLogger(TransferBuffer.class).warn("Out of direct memory: {}", e.getMessage());
-}}
+  static void reserve() {
+    try {
+      OF_THREAD.get();
+    } catch (OutOfMemoryError e) {
+      LoggerFactory.getLogger(TransferBuffer.class)
+          .warn("Out of direct memory: {}", e.getMessage());
+    }
+  }
 
-static TransferBuffer get() {
+  static TransferBuffer get() {
     return OF_THREAD.get();
   }
 
   /** The aligned memory, for use between two transfers. */
-ByteBuffer memory() { return buffer.clear(); }
+  ByteBuffer memory() {
+    return buffer.clear();
+  }
 
-int read(FileChannel channel, ByteBuffer target, long position) throws IOException {
+  int read(FileChannel channel, ByteBuffer target, long position) throws IOException {
     int start = target.position();
     while (target.hasRemaining()) {
       buffer.clear().limit(Math.min(CAPACITY_BYTES, target.remaining()));

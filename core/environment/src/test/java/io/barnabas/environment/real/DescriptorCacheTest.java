@@ -1,25 +1,26 @@
 package io.barnabas.environment.real;
 
-import org.junit.jupiter.api.AfterEach;
-import java.util.ArrayList;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.barnabas.environment.Volume.OpenMode;
+import io.barnabas.environment.VolumeFile;
+import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
-import java.io.IOException;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
-import java.nio.file.NoSuchFileException;
-import io.barnabas.environment.Volume.OpenMode;
-import java.nio.file.Path;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.Test;
-import io.barnabas.environment.VolumeFile;
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static java.nio.charset.StandardCharsets.UTF_8;
-import java.util.concurrent.FutureTask;
 import java.util.concurrent.Future;
+import java.util.concurrent.FutureTask;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 class DescriptorCacheTest {
   private final NioVolume volume = new NioVolume(4);
@@ -90,19 +91,22 @@ class DescriptorCacheTest {
     VolumeFile file = create("lost");
     evictAll();
     Files.delete(file.path());
-    assertThatThrownBy(() -> file.write(4, UTF_8.encode("more"))).isInstanceOf(NoSuchFileException.class);
+    assertThatThrownBy(() -> file.write(4, UTF_8.encode("more")))
+        .isInstanceOf(NoSuchFileException.class);
   }
 
   @Test
   void readersKeepTheirVersionWhileTheNameIsReplaced() throws IOException {
     NioVolume tight = new NioVolume(1);
     Path name = Files.writeString(folder.resolve("name"), "first");
-    FutureTask<Void> replacing = new FutureTask<>(() -> {
-      for (int i = 0; i < 500; i++) {
-        tight.move(Files.writeString(folder.resolve("next"), "version " + i), name);
-      }
-      return null;
-    });
+    FutureTask<Void> replacing =
+        new FutureTask<>(
+            () -> {
+              for (int i = 0; i < 500; i++) {
+                tight.move(Files.writeString(folder.resolve("next"), "version " + i), name);
+              }
+              return null;
+            });
     Thread.ofPlatform().start(replacing);
     while (!replacing.isDone()) {
       try (VolumeFile file = tight.open(name, OpenMode.READ)) {
@@ -117,13 +121,22 @@ class DescriptorCacheTest {
   @Test
   void slowSocketsGetHalfOfTheDescriptors() throws IOException {
     evictAll();
-    assertThat(opened.stream().flatMap(file -> ((NioVolumeFile) file).longLease().stream())).hasSize(2);
+    assertThat(opened.stream().flatMap(file -> ((NioVolumeFile) file).longLease().stream()))
+        .hasSize(2);
   }
 
   @Test
   void aLackOfDescriptorsIsWaitedOutButADiskErrorIsNot() {
-    Iterator<String> reasons = List.of("Too many open files", "Too many open files in system", "Input/output error").iterator();
-    assertThatThrownBy(() -> new DescriptorCache(4).patiently(() -> { throw new FileSystemException("file", null, reasons.next()); }))
+    Iterator<String> reasons =
+        List.of("Too many open files", "Too many open files in system", "Input/output error")
+            .iterator();
+    assertThatThrownBy(
+            () ->
+                new DescriptorCache(4)
+                    .patiently(
+                        () -> {
+                          throw new FileSystemException("file", null, reasons.next());
+                        }))
         .hasMessageContaining("Input/output error");
   }
 }

@@ -1,12 +1,10 @@
 package io.barnabas.log.compaction;
 
-import io.barnabas.log.producer.ProducerTable;
 import io.barnabas.log.producer.ProducerBatch;
 import io.barnabas.log.producer.ProducerState;
 import io.barnabas.log.producer.ProducerStates;
+import io.barnabas.log.producer.ProducerTable;
 import io.barnabas.record.RecordBatch;
-import java.util.HashMap;
-import java.util.Map;
 
 /**
  * Knows the last batch of each producer that a log remembers. It stays whatever becomes of its
@@ -14,13 +12,19 @@ import java.util.Map;
  */
 record LastBatches(ProducerTable producers) {
 
-static LastBatches of(ProducerStates producers) { return new LastBatches(producers.frozen()); }
+  static LastBatches of(ProducerStates producers) {
+    return new LastBatches(producers.frozen());
+  }
 
-/** A marker is the last where the producer's epoch has begun with it, and is no further. */
-boolean contains(RecordBatch batch) {
-ProducerState producer = producers.get(batch.producerId());
-if (producer == null) { return false; }
-ProducerBatch last = producer.lastBatch();
-return batch.isControl() ? last == null && producer.epoch() == batch.producerEpoch() : last != null && last.lastOffset() == batch.lastOffset();
-}
+  /** A marker is the last where the producer's epoch has begun with it, and is no further. */
+  boolean contains(RecordBatch batch) {
+    ProducerState producer = producers.get(batch.producerId());
+    if (producer == null) {
+      return false;
+    }
+    ProducerBatch last = producer.lastBatch();
+    return batch.isControl()
+        ? last == null && producer.epoch() == batch.producerEpoch()
+        : last != null && last.lastOffset() == batch.lastOffset();
+  }
 }

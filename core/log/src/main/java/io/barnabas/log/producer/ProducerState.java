@@ -1,10 +1,10 @@
 package io.barnabas.log.producer;
 
-import java.nio.ByteBuffer;
-import io.barnabas.protocol.primitive.Varint;
 import io.barnabas.log.LogException;
+import io.barnabas.protocol.primitive.Varint;
 import io.barnabas.record.RecordBatch;
 import io.barnabas.record.TransactionMarker;
+import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.Collection;
 import org.jspecify.annotations.Nullable;
@@ -24,9 +24,9 @@ public final class ProducerState {
   static final long NO_TRANSACTION = -1;
 
   /** Every varint at its widest. */
-private static final int MAX_PACKED_BYTES = 38 + REMEMBERED_BATCHES * 20;
+  private static final int MAX_PACKED_BYTES = 38 + REMEMBERED_BATCHES * 20;
 
-private final long producerId;
+  private final long producerId;
   private final ArrayDeque<ProducerBatch> batches = new ArrayDeque<>(REMEMBERED_BATCHES);
   private short epoch;
   private long lastTimestampMs;
@@ -196,37 +196,40 @@ private final long producerId;
         producerId, epoch, lastSequence(), lastTimestampMs, coordinatorEpoch, transactionStart);
   }
 
-/** The state as varints, the id first. Each batch is told by its distance from the one before. */
-ByteBuffer pack() {
-ByteBuffer out = ByteBuffer.allocate(MAX_PACKED_BYTES);
-Varint.writeUnsignedLong(out, producerId);
-Varint.writeSigned(out, epoch);
-Varint.writeSignedLong(out, lastTimestampMs);
-Varint.writeSigned(out, coordinatorEpoch);
-Varint.writeSignedLong(out, transactionStart);
-int sequence = 0;
-long offset = 0;
-for (ProducerBatch batch : batches) {
- Varint.writeUnsigned(out, batch.lastSequence() - sequence);
- Varint.writeUnsignedLong(out, batch.lastOffset() - offset);
- Varint.writeUnsigned(out, batch.offsetDelta());
- sequence = batch.lastSequence();
- offset = batch.lastOffset();
-}
-return out.flip();
-}
+  /** The state as varints, the id first. Each batch is told by its distance from the one before. */
+  ByteBuffer pack() {
+    ByteBuffer out = ByteBuffer.allocate(MAX_PACKED_BYTES);
+    Varint.writeUnsignedLong(out, producerId);
+    Varint.writeSigned(out, epoch);
+    Varint.writeSignedLong(out, lastTimestampMs);
+    Varint.writeSigned(out, coordinatorEpoch);
+    Varint.writeSignedLong(out, transactionStart);
+    int sequence = 0;
+    long offset = 0;
+    for (ProducerBatch batch : batches) {
+      Varint.writeUnsigned(out, batch.lastSequence() - sequence);
+      Varint.writeUnsignedLong(out, batch.lastOffset() - offset);
+      Varint.writeUnsigned(out, batch.offsetDelta());
+      sequence = batch.lastSequence();
+      offset = batch.lastOffset();
+    }
+    return out.flip();
+  }
 
-/** All batches get the producer's last timestamp, as they do from a snapshot. */
-static ProducerState unpack(ByteBuffer in) {
-ProducerState state = new ProducerState(Varint.readUnsignedLong(in), (short) Varint.readSigned(in), Varint.readSignedLong(in));
-state.restoreTransaction(Varint.readSigned(in), Varint.readSignedLong(in));
-int sequence = 0;
-long offset = 0;
-while (in.hasRemaining()) {
- sequence += Varint.readUnsigned(in);
- offset += Varint.readUnsignedLong(in);
- state.batches.add(new ProducerBatch(sequence, offset, Varint.readUnsigned(in), state.lastTimestampMs));
-}
-return state;
-}
+  /** All batches get the producer's last timestamp, as they do from a snapshot. */
+  static ProducerState unpack(ByteBuffer in) {
+    ProducerState state =
+        new ProducerState(
+            Varint.readUnsignedLong(in), (short) Varint.readSigned(in), Varint.readSignedLong(in));
+    state.restoreTransaction(Varint.readSigned(in), Varint.readSignedLong(in));
+    int sequence = 0;
+    long offset = 0;
+    while (in.hasRemaining()) {
+      sequence += Varint.readUnsigned(in);
+      offset += Varint.readUnsignedLong(in);
+      state.batches.add(
+          new ProducerBatch(sequence, offset, Varint.readUnsigned(in), state.lastTimestampMs));
+    }
+    return state;
+  }
 }

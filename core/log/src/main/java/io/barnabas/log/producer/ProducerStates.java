@@ -18,9 +18,9 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ProducerStates {
   /** A verification with its key and its node in the map. */
-private static final int VERIFICATION_BYTES = 96;
+  private static final int VERIFICATION_BYTES = 96;
 
-private final ProducerTable byId = new ProducerTable();
+  private final ProducerTable byId = new ProducerTable();
   private final OpenTransactions transactions = new OpenTransactions();
 
   /** Of each producer whose next transaction the coordinator is being asked about. */
@@ -28,29 +28,37 @@ private final ProducerTable byId = new ProducerTable();
 
   private long maxHeapBytes = Long.MAX_VALUE;
 
-/** How many producers are remembered. */
-public int count() { return byId.size(); }
+  /** How many producers are remembered. */
+  public int count() {
+    return byId.size();
+  }
 
-/** About what they take of the heap. */
-public long heapBytes() { return byId.heapBytes() + (long) verifications.size() * VERIFICATION_BYTES; }
+  /** About what they take of the heap. */
+  public long heapBytes() {
+    return byId.heapBytes() + (long) verifications.size() * VERIFICATION_BYTES;
+  }
 
-/**
- * From this size on, clients' new producers are refused. None is forgotten to make room, and
- * replication and recovery take all that a leader accepted.
- */
-public void limitTo(long heapBytes) { maxHeapBytes = heapBytes; }
+  /**
+   * From this size on, clients' new producers are refused. None is forgotten to make room, and
+   * replication and recovery take all that a leader accepted.
+   */
+  public void limitTo(long heapBytes) {
+    maxHeapBytes = heapBytes;
+  }
 
-/** The producers as they are now, for any one thread. */
-public ProducerTable frozen() { return new ProducerTable(byId); }
+  /** The producers as they are now, for any one thread. */
+  public ProducerTable frozen() {
+    return new ProducerTable(byId);
+  }
 
-/** All producers that are remembered, ordered by id. */
+  /** All producers that are remembered, ordered by id. */
   public List<ActiveProducer> activeProducers() {
     return byId.stream().map(ProducerState::describe).toList();
   }
 
   /** The producers ordered by id, so that the same states make the same bytes. */
   public List<ProducerState> inOrder() {
-return byId.stream().toList();
+    return byId.stream().toList();
   }
 
   /** One producer, if it is remembered. */
@@ -84,10 +92,13 @@ return byId.stream().toList();
     ProducerState state = byId.get(batch.producerId());
     ProducerBatch duplicate = state == null ? null : state.findDuplicate(batch);
     if (duplicate != null) {
-      return duplicate; }
-if (state == null && heapBytes() >= maxHeapBytes && !verifications.containsKey(batch.producerId())) {
-throw new LogException.TooManyProducers(count());
-}
+      return duplicate;
+    }
+    if (state == null
+        && heapBytes() >= maxHeapBytes
+        && !verifications.containsKey(batch.producerId())) {
+      throw new LogException.TooManyProducers(count());
+    }
     if (state != null) {
       state.checkEpoch(batch.producerEpoch());
     }
@@ -171,14 +182,17 @@ throw new LogException.TooManyProducers(count());
     if (batch.isTransactional() && !state.isInTransaction()) {
       state.beginTransaction(batch.baseOffset());
       transactions.begin(batch.baseOffset());
-      verifications.remove(batch.producerId()); }
-byId.put(state);
-return null;
+      verifications.remove(batch.producerId());
+    }
+    byId.put(state);
+    return null;
   }
 
   private ProducerState stateOf(RecordBatch batch) {
-ProducerState known = byId.get(batch.producerId());
-return known != null ? known : new ProducerState(batch.producerId(), batch.producerEpoch(), batch.maxTimestamp());
+    ProducerState known = byId.get(batch.producerId());
+    return known != null
+        ? known
+        : new ProducerState(batch.producerId(), batch.producerEpoch(), batch.maxTimestamp());
   }
 
   /** A marker that ends nothing tells the producer's epoch all the same. */
@@ -187,7 +201,7 @@ return known != null ? known : new ProducerState(batch.producerId(), batch.produ
     long firstOffset = state.transactionStart();
     boolean endsSomething = state.isInTransaction();
     state.endTransaction(batch.producerEpoch(), marker.coordinatorEpoch(), batch.maxTimestamp());
-byId.put(state);
+    byId.put(state);
     verifications.remove(batch.producerId());
     if (!endsSomething) {
       return null;
@@ -203,8 +217,9 @@ byId.put(state);
   void restore(ProducerState state) {
     ProducerState known = byId.get(state.producerId());
     if (known != null) {
-      state.batches().forEach(batch -> known.add(state.epoch(), batch)); }
-byId.put(known != null ? known : state);
+      state.batches().forEach(batch -> known.add(state.epoch(), batch));
+    }
+    byId.put(known != null ? known : state);
     if (state.isInTransaction()) {
       transactions.begin(state.transactionStart());
     }

@@ -1,18 +1,19 @@
 package io.barnabas.log.producer;
 
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.nio.ByteBuffer;
-import java.util.stream.IntStream;
 import java.util.Iterator;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 import java.util.function.Predicate;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
 /**
- * The producers of a log ordered by id, packed into about 20 bytes each. A page is a run of entries,
- * each led by its size and its producer id. Pages are never changed, so a copy for another thread
- * costs a reference for each.
+ * The producers of a log ordered by id, packed into about 20 bytes each. A page is a run of
+ * entries, each led by its size and its producer id. Pages are never changed, so a copy for another
+ * thread costs a reference for each.
  */
 public final class ProducerTable implements Iterable<ProducerState> {
   private static final int MAX_PAGE_BYTES = 512;
@@ -34,9 +35,13 @@ public final class ProducerTable implements Iterable<ProducerState> {
     size = other.size;
   }
 
-  int size() { return size; }
+  int size() {
+    return size;
+  }
 
-  long heapBytes() { return heapBytes; }
+  long heapBytes() {
+    return heapBytes;
+  }
 
   /** A copy of the producer's state, null if it is unknown. */
   public @Nullable ProducerState get(long producerId) {
@@ -56,10 +61,15 @@ public final class ProducerTable implements Iterable<ProducerState> {
     int index = pageOf(state.producerId());
     byte[] old = pages.get(index);
     int start = placeOf(old, state.producerId());
-    int end = start < old.length && idAt(old, start) == state.producerId() ? after(old, start) : start;
+    int end =
+        start < old.length && idAt(old, start) == state.producerId() ? after(old, start) : start;
     ByteBuffer entry = state.pack();
     byte[] page = new byte[old.length - (end - start) + 1 + entry.limit()];
-    ByteBuffer.wrap(page).put(old, 0, start).put((byte) entry.limit()).put(entry).put(old, end, old.length - end);
+    ByteBuffer.wrap(page)
+        .put(old, 0, start)
+        .put((byte) entry.limit())
+        .put(entry)
+        .put(old, end, old.length - end);
     pages.set(index, page);
     size += start == end ? 1 : 0;
     heapBytes += page.length - old.length;
@@ -97,11 +107,17 @@ public final class ProducerTable implements Iterable<ProducerState> {
   }
 
   Stream<ProducerState> stream() {
-    return pages.stream().flatMap(page -> IntStream.iterate(0, at -> at < page.length, at -> after(page, at)).mapToObj(at -> unpack(page, at)));
+    return pages.stream()
+        .flatMap(
+            page ->
+                IntStream.iterate(0, at -> at < page.length, at -> after(page, at))
+                    .mapToObj(at -> unpack(page, at)));
   }
 
   @Override
-  public Iterator<ProducerState> iterator() { return stream().iterator(); }
+  public Iterator<ProducerState> iterator() {
+    return stream().iterator();
+  }
 
   private int pageOf(long producerId) {
     int low = 0;
@@ -126,7 +142,9 @@ public final class ProducerTable implements Iterable<ProducerState> {
     return at;
   }
 
-  private static int after(byte[] page, int at) { return at + 1 + Byte.toUnsignedInt(page[at]); }
+  private static int after(byte[] page, int at) {
+    return at + 1 + Byte.toUnsignedInt(page[at]);
+  }
 
   private static long idAt(byte[] page, int at) {
     long id = 0;

@@ -50,7 +50,8 @@ final class ProducerRecovery {
     Long snapshot = folder.snapshots().floor(transactions.soundOffset());
     while (snapshot != null && snapshot >= firstBaseOffset) {
       Path file = folder.paths(snapshot).producerSnapshot();
-      try (VolumeFile opened = volume.open(file, OpenMode.READ)) { states = ProducerSnapshot.readFrom(opened);
+      try (VolumeFile opened = volume.open(file, OpenMode.READ)) {
+        states = ProducerSnapshot.readFrom(opened);
         fromOffset = snapshot;
         break;
       } catch (MalformedFileException e) {

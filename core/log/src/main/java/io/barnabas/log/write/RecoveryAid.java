@@ -36,8 +36,11 @@ public final class RecoveryAid {
       aidedBytes = 0;
     }
     // A large snapshot is written more rarely, so that the work stays in proportion to the appends.
-long dueBytes = Math.max(state.producers().heapBytes(), Math.min(MAX_BYTES, state.config().segments().bytes() / 4));
-if (index == null || active.sizeBytes() - aidedBytes < dueBytes) {
+    long dueBytes =
+        Math.max(
+            state.producers().heapBytes(),
+            Math.min(MAX_BYTES, state.config().segments().bytes() / 4));
+    if (index == null || active.sizeBytes() - aidedBytes < dueBytes) {
       return Optional.empty();
     }
     aidedBytes = active.sizeBytes();

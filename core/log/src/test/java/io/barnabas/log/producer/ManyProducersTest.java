@@ -1,24 +1,32 @@
 package io.barnabas.log.producer;
 
-import java.nio.ByteBuffer;
-import java.io.IOException;
-import java.util.List;
-import io.barnabas.log.LogException;
-import io.barnabas.log.LogFixture;
-import io.barnabas.environment.Volume.OpenMode;
-import java.util.Optional;
-import java.util.Random;
-import io.barnabas.record.RecordBatch;
-import org.junit.jupiter.api.Test;
-import java.util.TreeMap;
-import io.barnabas.environment.Volume;
-import io.barnabas.environment.VolumeFile;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.barnabas.environment.Volume;
+import io.barnabas.environment.Volume.OpenMode;
+import io.barnabas.environment.VolumeFile;
+import io.barnabas.log.LogException;
+import io.barnabas.log.LogFixture;
+import io.barnabas.record.RecordBatch;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.List;
+import java.util.Optional;
+import java.util.Random;
+import java.util.TreeMap;
+import org.junit.jupiter.api.Test;
+
 class ManyProducersTest {
   private static RecordBatch batch(long producerId, int sequence, long offset) {
-    return RecordBatch.at(LogFixture.builder().baseOffset(offset).producer(producerId, (short) 0, sequence).add(1_800_000_000_000L + offset, null, null).build(), 0);
+    return RecordBatch.at(
+        LogFixture.builder()
+            .baseOffset(offset)
+            .producer(producerId, (short) 0, sequence)
+            .add(1_800_000_000_000L + offset, null, null)
+            .build(),
+        0);
   }
 
   @Test
@@ -36,17 +44,26 @@ class ManyProducersTest {
         model.keySet().removeIf(id -> id % divisor == 0);
       }
       long id = random.nextInt(500);
-      assertThat(Optional.ofNullable(table.get(id)).map(ManyProducersTest::facts).orElse(null)).isEqualTo(model.get(id));
+      assertThat(Optional.ofNullable(table.get(id)).map(ManyProducersTest::facts).orElse(null))
+          .isEqualTo(model.get(id));
     }
-    assertThat(table.stream().map(ManyProducersTest::facts).toList()).hasSize(table.size()).isEqualTo(List.copyOf(model.values()));
+    assertThat(table.stream().map(ManyProducersTest::facts).toList())
+        .hasSize(table.size())
+        .isEqualTo(List.copyOf(model.values()));
   }
 
   private static ProducerState anyState(Random random) {
     long timeMs = random.nextLong();
-    ProducerState state = new ProducerState(random.nextBoolean() ? random.nextInt(500) : random.nextLong(), (short) random.nextInt(), timeMs);
+    ProducerState state =
+        new ProducerState(
+            random.nextBoolean() ? random.nextInt(500) : random.nextLong(),
+            (short) random.nextInt(),
+            timeMs);
     state.restoreTransaction(random.nextInt(), random.nextLong());
     for (int i = random.nextInt(7); i > 0; i--) {
-      state.add(state.epoch(), new ProducerBatch(random.nextInt(), random.nextLong(), random.nextInt(), timeMs));
+      state.add(
+          state.epoch(),
+          new ProducerBatch(random.nextInt(), random.nextLong(), random.nextInt(), timeMs));
     }
     return state;
   }
@@ -82,7 +99,8 @@ class ManyProducersTest {
     states.update(batch(1, 0, 7));
     states.limitTo(states.heapBytes());
 
-    assertThatThrownBy(() -> states.check(batch(2, 0, 0), null, 0)).isInstanceOf(LogException.TooManyProducers.class);
+    assertThatThrownBy(() -> states.check(batch(2, 0, 0), null, 0))
+        .isInstanceOf(LogException.TooManyProducers.class);
     assertThat(states.check(batch(1, 0, 0), null, 0).firstOffset()).as("a retry").isEqualTo(7);
     assertThat(states.check(batch(1, 1, 0), null, 0)).as("its next batch").isNull();
 

@@ -25,12 +25,12 @@ import java.util.Random;
 import java.util.stream.LongStream;
 import java.util.zip.CRC32;
 import org.apache.kafka.common.protocol.Errors;
-import org.xerial.snappy.SnappyError;
 import org.apache.kafka.storage.internals.log.RecordValidationException;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.xerial.snappy.SnappyError;
 
 /** Compares what a log takes with Kafka's own validator and consumer. */
 class RecordValidationTest {

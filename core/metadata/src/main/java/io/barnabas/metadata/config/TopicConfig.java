@@ -110,19 +110,23 @@ public final class TopicConfig {
 
   /** The codec batches are kept in: a codec's name, {@code uncompressed} or {@code producer}. */
   public String compressionType() {
-    return compressionType; }
+    return compressionType;
+  }
 
-/** The level of that codec; 0 if it has none. */
-public int compressionLevel() {
-return switch (compressionType) {
-case "gzip" -> values.intOf("compression.gzip.level");
-case "lz4" -> values.intOf("compression.lz4.level");
-case "zstd" -> values.intOf("compression.zstd.level");
-default -> 0;
-};}
+  /** The level of that codec; 0 if it has none. */
+  public int compressionLevel() {
+    return switch (compressionType) {
+      case "gzip" -> values.intOf("compression.gzip.level");
+      case "lz4" -> values.intOf("compression.lz4.level");
+      case "zstd" -> values.intOf("compression.zstd.level");
+      default -> 0;
+    };
+  }
 
-/** The largest record in a compressed batch. */
-public int maxDecompressedMessageBytes() { return values.intOf("max.decompressed.message.bytes"); }
+  /** The largest record in a compressed batch. */
+  public int maxDecompressedMessageBytes() {
+    return values.intOf("max.decompressed.message.bytes");
+  }
 
   /** Whether the newest record of a key replaces the older ones. */
   public boolean isCompacted() {

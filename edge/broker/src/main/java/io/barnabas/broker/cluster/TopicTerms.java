@@ -66,7 +66,9 @@ record TopicTerms(
             config.isLogAppendTime() ? TimestampType.LOG_APPEND_TIME : TimestampType.CREATE_TIME,
             config.messageTimestampBeforeMaxMs(),
             config.messageTimestampAfterMaxMs(),
-            compressionType(config.compressionType()), config.compressionLevel(), config.maxDecompressedMessageBytes()),
+            compressionType(config.compressionType()),
+            config.compressionLevel(),
+            config.maxDecompressedMessageBytes()),
         retention(config),
         new Compaction(
             config.deleteRetentionMs(),
