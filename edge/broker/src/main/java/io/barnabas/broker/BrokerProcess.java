@@ -18,11 +18,14 @@ import java.util.List;
 /** A broker on the real world: this machine's threads, files and sockets. */
 public final class BrokerProcess {
   private final Broker broker;
+  private final SecuredNetwork network;
   private final NettyShards shards;
   private final DiskThreads diskThreads;
 
-  private BrokerProcess(Broker broker, NettyShards shards, DiskThreads diskThreads) {
+  private BrokerProcess(
+      Broker broker, SecuredNetwork network, NettyShards shards, DiskThreads diskThreads) {
     this.broker = broker;
+    this.network = network;
     this.shards = shards;
     this.diskThreads = diskThreads;
   }
@@ -43,15 +46,19 @@ public final class BrokerProcess {
     NettyShards shards =
         NettyShards.start(
             budget, new SystemClock(), _ -> new SystemRandomness(), diskThreads::diskOf);
+    SecuredNetwork network = null;
     try {
       NetworkLimits limits = new NetworkLimits(fitted, shards);
-      SecuredNetwork network = new SecuredNetwork(config, limits.transport());
+      network = new SecuredNetwork(config, limits.transport());
       Broker broker =
           Broker.start(config, shards.all(), network, hostName()).toCompletableFuture().join();
       broker.follow(network::follow);
       broker.follow(limits::follow);
-      return new BrokerProcess(broker, shards, diskThreads);
+      return new BrokerProcess(broker, network, shards, diskThreads);
     } catch (RuntimeException | Error e) {
+      if (network != null) {
+        network.close();
+      }
       diskThreads.close();
       shards.close();
       throw e;
@@ -78,6 +85,7 @@ public final class BrokerProcess {
 
   /** Stops it in order: a clean shutdown. */
   public void stop() {
+    network.close();
     broker.stop().toCompletableFuture().join();
     diskThreads.close();
     shards.close();

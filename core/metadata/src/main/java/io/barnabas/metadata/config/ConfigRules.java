@@ -1,9 +1,11 @@
 package io.barnabas.metadata.config;
 
 import io.barnabas.environment.text.ConfigProviders;
+import io.barnabas.protocol.login.SecurityPlugins;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 
 /**
@@ -78,6 +80,7 @@ public final class ConfigRules {
           }
           checkValue(key, value);
           checkApplicable(key, value);
+          checkPlugin(name, value);
           switch (key.updateMode()) {
             case READ_ONLY -> fixed.add(name);
             case PER_BROKER -> perBroker.add(name);
@@ -124,11 +127,19 @@ public final class ConfigRules {
     new TreeMap<>(properties)
         .forEach(
             (name, value) -> {
+              checkPlugin(name, value);
               ConfigKey key = ConfigTable.BROKER.findPrefixed(name);
               if (key != null && key.stateOf(value) == Support.State.REFUSED) {
                 throw key.unsupported();
               }
             });
+  }
+
+  private static void checkPlugin(String name, String value) {
+    Optional<String> refusal = SecurityPlugins.refusal(name, value);
+    if (refusal.isPresent()) {
+      throw new InvalidConfigException(refusal.get());
+    }
   }
 
   private static Map<String, String> changed(

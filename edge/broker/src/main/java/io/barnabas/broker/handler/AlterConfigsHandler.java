@@ -7,18 +7,29 @@ import io.barnabas.broker.cluster.ControllerClient;
 import io.barnabas.broker.partition.Failure;
 import io.barnabas.broker.request.ApiHandler;
 import io.barnabas.broker.request.Call;
+import io.barnabas.broker.security.SecurityValidator;
+import io.barnabas.environment.Shard;
 import io.barnabas.metadata.controller.Command;
 import io.barnabas.protocol.message.AlterConfigsRequest;
 import io.barnabas.protocol.message.AlterConfigsRequest.AlterConfigsResource;
 import io.barnabas.protocol.message.AlterConfigsResponse;
 import io.barnabas.protocol.message.AlterConfigsResponse.AlterConfigsResourceResponse;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletionStage;
 
 /** Has the controller replace all configs of topics and brokers. */
 public final class AlterConfigsHandler implements ApiHandler<AlterConfigsRequest> {
   private final ControllerClient controller;
+  private final SecurityValidator security;
 
   public AlterConfigsHandler(ControllerClient controller) {
+    this(controller, SecurityValidator.NONE);
+  }
+
+  public AlterConfigsHandler(ControllerClient controller, SecurityValidator security) {
     this.controller = controller;
+    this.security = security;
   }
 
   @Override
@@ -29,19 +40,37 @@ public final class AlterConfigsHandler implements ApiHandler<AlterConfigsRequest
             it ->
                 ConfigPermission.allows(
                     call.rights(), ALTER_CONFIGS, it.resourceType(), it.resourceName()));
-    AlterConfigsRequest request = call.request().resources(resources.allowed());
+    List<AlterConfigsResource> own =
+        resources.allowed().stream()
+            .filter(it -> security.isOwn(it.resourceType(), it.resourceName()))
+            .toList();
+    List<SecurityValidator.Edit> edits =
+        own.stream()
+            .flatMap(it -> it.configs().stream())
+            .map(it -> new SecurityValidator.Edit(it.name(), it.value()))
+            .toList();
     call.answer(
-        controller
-            .submit(call.shard(), new Command.AlterConfigs(request))
-            .exceptionally(failure -> refusal(request, Failure.of(failure)))
-            .thenApply(
-                answer ->
-                    answer.responses(
-                        Sifted.together(
-                            answer.responses(),
-                            resources.refused().stream()
-                                .map(it -> refusal(it, notAllowed(it)))
-                                .toList()))));
+        security
+            .validate(call.shard(), edits, !own.isEmpty())
+            .thenCompose(
+                invalid -> {
+                  List<AlterConfigsResourceResponse> refused = new ArrayList<>();
+                  resources.refused().forEach(it -> refused.add(refusal(it, notAllowed(it))));
+                  if (invalid.isPresent()) {
+                    own.forEach(it -> refused.add(refusal(it, invalid.get())));
+                    resources.allowed().removeAll(own);
+                  }
+                  return submit(
+                      call.shard(), call.request().resources(resources.allowed()), refused);
+                }));
+  }
+
+  private CompletionStage<AlterConfigsResponse> submit(
+      Shard shard, AlterConfigsRequest request, List<AlterConfigsResourceResponse> refused) {
+    return controller
+        .submit(shard, new Command.AlterConfigs(request))
+        .exceptionally(failure -> refusal(request, Failure.of(failure)))
+        .thenApply(answer -> answer.responses(Sifted.together(answer.responses(), refused)));
   }
 
   private static AlterConfigsResponse refusal(AlterConfigsRequest request, Failure failure) {

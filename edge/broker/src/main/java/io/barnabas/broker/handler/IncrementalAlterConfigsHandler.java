@@ -7,19 +7,30 @@ import io.barnabas.broker.cluster.ControllerClient;
 import io.barnabas.broker.partition.Failure;
 import io.barnabas.broker.request.ApiHandler;
 import io.barnabas.broker.request.Call;
+import io.barnabas.broker.security.SecurityValidator;
+import io.barnabas.environment.Shard;
 import io.barnabas.metadata.controller.Command;
 import io.barnabas.protocol.message.IncrementalAlterConfigsRequest;
 import io.barnabas.protocol.message.IncrementalAlterConfigsRequest.AlterConfigsResource;
 import io.barnabas.protocol.message.IncrementalAlterConfigsResponse;
 import io.barnabas.protocol.message.IncrementalAlterConfigsResponse.AlterConfigsResourceResponse;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletionStage;
 
 /** Has the controller change single configs of topics and brokers (KIP-339). */
 public final class IncrementalAlterConfigsHandler
     implements ApiHandler<IncrementalAlterConfigsRequest> {
   private final ControllerClient controller;
+  private final SecurityValidator security;
 
   public IncrementalAlterConfigsHandler(ControllerClient controller) {
+    this(controller, SecurityValidator.NONE);
+  }
+
+  public IncrementalAlterConfigsHandler(ControllerClient controller, SecurityValidator security) {
     this.controller = controller;
+    this.security = security;
   }
 
   @Override
@@ -30,19 +41,39 @@ public final class IncrementalAlterConfigsHandler
             it ->
                 ConfigPermission.allows(
                     call.rights(), ALTER_CONFIGS, it.resourceType(), it.resourceName()));
-    IncrementalAlterConfigsRequest request = call.request().resources(resources.allowed());
+    List<AlterConfigsResource> own =
+        resources.allowed().stream()
+            .filter(it -> security.isOwn(it.resourceType(), it.resourceName()))
+            .toList();
+    List<SecurityValidator.Edit> edits =
+        own.stream()
+            .flatMap(it -> it.configs().stream())
+            .map(it -> new SecurityValidator.Edit(it.name(), it.configOperation(), it.value()))
+            .toList();
     call.answer(
-        controller
-            .submit(call.shard(), new Command.IncrementalAlterConfigs(request))
-            .exceptionally(failure -> refusal(request, Failure.of(failure)))
-            .thenApply(
-                answer ->
-                    answer.responses(
-                        Sifted.together(
-                            answer.responses(),
-                            resources.refused().stream()
-                                .map(it -> refusal(it, notAllowed(it)))
-                                .toList()))));
+        security
+            .validate(call.shard(), edits, false)
+            .thenCompose(
+                invalid -> {
+                  List<AlterConfigsResourceResponse> refused = new ArrayList<>();
+                  resources.refused().forEach(it -> refused.add(refusal(it, notAllowed(it))));
+                  if (invalid.isPresent()) {
+                    own.forEach(it -> refused.add(refusal(it, invalid.get())));
+                    resources.allowed().removeAll(own);
+                  }
+                  return submit(
+                      call.shard(), call.request().resources(resources.allowed()), refused);
+                }));
+  }
+
+  private CompletionStage<IncrementalAlterConfigsResponse> submit(
+      Shard shard,
+      IncrementalAlterConfigsRequest request,
+      List<AlterConfigsResourceResponse> refused) {
+    return controller
+        .submit(shard, new Command.IncrementalAlterConfigs(request))
+        .exceptionally(failure -> refusal(request, Failure.of(failure)))
+        .thenApply(answer -> answer.responses(Sifted.together(answer.responses(), refused)));
   }
 
   private static IncrementalAlterConfigsResponse refusal(

@@ -15,9 +15,12 @@ import java.util.function.Supplier;
 
 /** Lets users of the broker into its console. There they may do what their ACLs allow. */
 public final class ConsoleAccounts implements Accounts {
-  private final List<Mechanisms> listeners;
+  private final List<CurrentMechanisms> listeners;
   private final Optional<Authorizer> authorizer;
   private final Supplier<ClusterImage> image;
+
+  /** Turning a mechanism off must not open the console. */
+  private final boolean hadPasswords;
 
   /** Those who can log in at any of the listeners. */
   public ConsoleAccounts(BrokerConfig config, Supplier<ClusterImage> image) {
@@ -25,16 +28,20 @@ public final class ConsoleAccounts implements Accounts {
         config.listeners().bound().stream()
             .filter(listener -> listener.protocol().hasLogin())
             .map(listener -> mechanisms(config, listener.name(), image))
-            .filter(Mechanisms::havePasswords)
             .toList();
     authorizer = config.authorizer();
     this.image = image;
+    hadPasswords = havePasswords();
+  }
+
+  private boolean havePasswords() {
+    return listeners.stream().anyMatch(mechanisms -> mechanisms.get().havePasswords());
   }
 
   /** Nobody types a token. */
-  private static Mechanisms mechanisms(
+  private static CurrentMechanisms mechanisms(
       BrokerConfig config, String listener, Supplier<ClusterImage> image) {
-    return new Mechanisms(
+    return new CurrentMechanisms(
         config,
         listener,
         image,
@@ -45,12 +52,12 @@ public final class ConsoleAccounts implements Accounts {
 
   @Override
   public boolean isEmpty() {
-    return listeners.isEmpty();
+    return !hadPasswords && !havePasswords();
   }
 
   @Override
   public boolean accepts(String user, String password) {
-    return listeners.stream().anyMatch(mechanisms -> mechanisms.accept(user, password));
+    return listeners.stream().anyMatch(mechanisms -> mechanisms.get().accept(user, password));
   }
 
   @Override
@@ -66,7 +73,9 @@ public final class ConsoleAccounts implements Accounts {
 
   @Override
   public Object stampOf(String user) {
-    return image.get().users().credentials(user);
+    return List.of(
+        image.get().users().credentials(user),
+        listeners.stream().map(CurrentMechanisms::get).toList());
   }
 
   @Override

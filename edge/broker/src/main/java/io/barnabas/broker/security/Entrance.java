@@ -8,8 +8,10 @@ import io.barnabas.metadata.config.BrokerConfig;
 import io.barnabas.metadata.config.InvalidConfigException;
 import io.barnabas.metadata.config.Listener;
 import io.barnabas.metadata.image.ClusterImage;
+import io.barnabas.metadata.image.ConfigResource;
 import io.barnabas.protocol.Principal;
 import io.barnabas.protocol.login.CertificateNames;
+import io.barnabas.protocol.login.SecurityPlugins;
 import java.util.Optional;
 import java.util.function.Supplier;
 
@@ -45,6 +47,10 @@ public final class Entrance {
    * @throws InvalidConfigException if its rules can't be read
    */
   public ConnectionAcceptor of(Listener listener, Service service) {
+    refuseStoredPlugins();
+    if (listener.protocol().isEncrypted() && config.listeners().bound().contains(listener)) {
+      network.catchUp(image.get());
+    }
     return switch (listener.protocol()) {
       case PLAINTEXT -> connection -> service.serve(connection, Principal.ANONYMOUS);
       case SSL -> byCertificate(listener, service);
@@ -52,8 +58,25 @@ public final class Entrance {
     };
   }
 
+  /** Those that were set at run time, under Kafka. A line in the file is the way to do without. */
+  private void refuseStoredPlugins() {
+    image
+        .get()
+        .configs(ConfigResource.ofBroker(config.nodeId()))
+        .forEach(
+            (name, value) -> {
+              if (SecurityPlugins.refusal(name, value).isPresent()
+                  && !config.layers().statics().containsKey(name)) {
+                throw new InvalidConfigException(
+                    "The dynamic configuration %s=%s is unsupported: Barnabas loads no plug-ins. To start without it, set %s to Kafka's default class in the properties file"
+                        .formatted(name, value, name));
+              }
+            });
+  }
+
   private ConnectionAcceptor byLogin(Listener listener, Service service) {
-    Mechanisms mechanisms = new Mechanisms(config, listener.name(), image, network::tokens);
+    CurrentMechanisms mechanisms =
+        new CurrentMechanisms(config, listener.name(), image, network::tokens);
     LoginTerms terms = LoginTerms.of(config, listener.name(), mechanisms);
     return connection -> new SaslLogin(connection, terms, service);
   }

@@ -12,18 +12,22 @@ import java.util.Locale;
 record LoginTerms(
     BrokerConfig config,
     String listener,
-    Mechanisms mechanisms,
+    CurrentMechanisms current,
     long refusalDelayMs,
     int maxTokenBytes) {
   private static final String MAX_SESSION = "connections.max.reauth.ms";
 
-  static LoginTerms of(BrokerConfig config, String listener, Mechanisms mechanisms) {
+  static LoginTerms of(BrokerConfig config, String listener, CurrentMechanisms mechanisms) {
     return new LoginTerms(
         config,
         listener,
         mechanisms,
         number(config, listener, "connection.failed.authentication.delay.ms"),
         (int) number(config, listener, "sasl.server.max.receive.size"));
+  }
+
+  Mechanisms mechanisms() {
+    return current.get();
   }
 
   /** How long a login by a mechanism lasts, in milliseconds; 0 for as long as the connection. */

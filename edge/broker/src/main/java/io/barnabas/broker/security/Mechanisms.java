@@ -13,6 +13,7 @@ import io.barnabas.protocol.login.PlainServer;
 import io.barnabas.protocol.login.ScramCredential;
 import io.barnabas.protocol.login.ScramMechanism;
 import io.barnabas.protocol.login.ScramServer;
+import io.barnabas.protocol.login.SecurityPlugins;
 import io.barnabas.protocol.login.ServerExchange;
 import io.barnabas.protocol.login.TokenVerifier;
 import java.nio.charset.StandardCharsets;
@@ -78,6 +79,16 @@ final class Mechanisms {
         .toList();
   }
 
+  /** The mechanism by which nodes log in at a listener; empty where it is for clients only. */
+  static Optional<String> ofNodes(BrokerConfig config, String listener) {
+    if (config.listeners().controllers().stream()
+        .anyMatch(it -> it.name().equalsIgnoreCase(listener))) {
+      return Optional.ofNullable(config.textOf(listener, "sasl.mechanism.controller.protocol"));
+    }
+    return Optional.ofNullable(config.textOf(listener, "sasl.mechanism.inter.broker.protocol"))
+        .filter(_ -> listener.equalsIgnoreCase(config.interBrokerListener()));
+  }
+
   private static Mechanism mechanism(
       String name, BrokerConfig config, String listener, Supplier<ClusterImage> image) {
     if (name.equals(KerberosService.MECHANISM)) {
@@ -122,7 +133,13 @@ final class Mechanisms {
 
   private static Map<String, String> passwords(BrokerConfig config, String listener) {
     Map<String, String> passwords = new HashMap<>();
-    entry(config, listener, PLAIN)
+    JaasText.Entry entry = entry(config, listener, PLAIN);
+    if (!entry.module().equals("PlainLoginModule")) {
+      throw new InvalidConfigException(
+          "The listener %s needs a PlainLoginModule in %s, not %s"
+              .formatted(listener, settingOf(PLAIN), entry));
+    }
+    entry
         .options()
         .forEach(
             (name, value) -> {
@@ -154,7 +171,7 @@ final class Mechanisms {
   static Optional<JaasText.Entry> find(BrokerConfig config, String listener, String mechanism) {
     String text = config.textOf(listener, settingOf(mechanism));
     if (text != null) {
-      return Optional.of(ClientCredentials.parse(text));
+      return Optional.of(builtIn(ClientCredentials.parse(text), listener, settingOf(mechanism)));
     }
     String module =
         switch (mechanism) {
@@ -163,9 +180,29 @@ final class Mechanisms {
           case KerberosService.MECHANISM -> "Krb5LoginModule";
           default -> "ScramLoginModule";
         };
-    return JaasText.find(
-        JaasFile.context(listener.toLowerCase(Locale.ROOT) + ".KafkaServer", "KafkaServer"),
-        module);
+    return JaasFile.context(listener.toLowerCase(Locale.ROOT) + ".KafkaServer", "KafkaServer")
+        .stream()
+        .map(entry -> builtIn(entry, listener, "java.security.auth.login.config"))
+        .filter(entry -> entry.module().equals(module))
+        .reduce(Mechanisms::merge);
+  }
+
+  /** Kafka looks a user up in each entry of the module, and takes the first. */
+  private static JaasText.Entry merge(JaasText.Entry first, JaasText.Entry second) {
+    Map<String, String> options = new HashMap<>(second.options());
+    options.keySet().removeIf(name -> !name.startsWith(USER));
+    options.putAll(first.options());
+    return new JaasText.Entry(first.module(), options, first.className());
+  }
+
+  /** Another module's options may be hashes, which must not become passwords. */
+  private static JaasText.Entry builtIn(JaasText.Entry entry, String listener, String setting) {
+    if (!SecurityPlugins.isBuiltIn(entry)) {
+      throw new InvalidConfigException(
+          "Unsupported login module %s in %s of the listener %s: Barnabas loads no plug-ins"
+              .formatted(entry.className(), setting, listener));
+    }
+    return entry;
   }
 
   private static String settingOf(String mechanism) {

@@ -4,6 +4,7 @@ import io.barnabas.environment.Transport;
 import io.barnabas.metadata.config.BrokerConfig;
 import io.barnabas.metadata.config.InvalidConfigException;
 import io.barnabas.metadata.config.Listener;
+import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.network.login.ClientSecurity;
 import io.barnabas.protocol.login.TokenVerifier;
 import java.util.List;
@@ -39,6 +40,9 @@ public interface Network {
 
   /** For connections to controllers. */
   Transport toControllers();
+
+  /** Applies the TLS settings that were changed at run time, before a listener opens. Blocks. */
+  default void catchUp(ClusterImage image) {}
 
   /** Checks the tokens of clients that log in with one at a listener. */
   default TokenVerifier tokens(String listener) {

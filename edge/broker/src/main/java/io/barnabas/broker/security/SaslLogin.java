@@ -114,15 +114,15 @@ final class SaslLogin implements FrameHandler {
 
   private void shakeHands(Exchange exchange, RequestFrame frame) {
     SaslHandshakeRequest request = (SaslHandshakeRequest) body(frame);
-    SaslHandshakeResponse response =
-        new SaslHandshakeResponse().mechanisms(terms.mechanisms().names());
+    Mechanisms mechanisms = terms.mechanisms();
+    SaslHandshakeResponse response = new SaslHandshakeResponse().mechanisms(mechanisms.names());
     String mechanism = request.mechanism();
-    if (!terms.mechanisms().has(mechanism)) {
+    if (!mechanisms.has(mechanism)) {
       response.errorCode(ErrorCode.UNSUPPORTED_SASL_MECHANISM.code());
       refuse(exchange, encode(frame, response), "there is no SASL mechanism " + mechanism);
       return;
     }
-    state = new Answering(mechanism, terms.mechanisms().begin(mechanism), frame.version() > 0);
+    state = new Answering(mechanism, mechanisms.begin(mechanism), frame.version() > 0);
     exchange.respond(encode(frame, response));
   }
 

@@ -8,10 +8,13 @@ import io.barnabas.metadata.config.Listener.SecurityProtocol;
 import io.barnabas.metadata.controller.EffectiveConfig;
 import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.network.NettyTransport;
+import io.barnabas.network.TlsTransport;
 import io.barnabas.network.login.ClientCredentials;
 import io.barnabas.network.login.ClientSecurity;
 import io.barnabas.network.tls.TlsSettings;
 import io.barnabas.protocol.login.ClientLogins;
+import io.barnabas.protocol.login.JaasText;
+import io.barnabas.protocol.login.LoginRefusedException;
 import io.barnabas.protocol.login.LoginTransport;
 import io.barnabas.protocol.login.TokenVerifier;
 import java.util.ArrayList;
@@ -27,7 +30,7 @@ import org.jspecify.annotations.Nullable;
  * Puts TLS below the connections of the listeners whose protocol wants it, each with its own
  * settings.
  */
-public final class SecuredNetwork implements Network {
+public final class SecuredNetwork implements Network, AutoCloseable {
   private static final String CLIENT_AUTH = "ssl.client.auth";
   private static final String BROKERS_MECHANISM = "sasl.mechanism.inter.broker.protocol";
 
@@ -35,7 +38,7 @@ public final class SecuredNetwork implements Network {
   private final NettyTransport plain;
   private final Map<String, Transport> encrypted = new ConcurrentHashMap<>();
   private final Map<String, ClientLogins> accounts = new ConcurrentHashMap<>();
-  private final Map<String, TokenVerifier> tokens = new HashMap<>();
+  private final Map<String, JsonWebTokens> tokens = new HashMap<>();
   private @Nullable Object followed;
   private volatile BrokerConfig current;
 
@@ -49,14 +52,23 @@ public final class SecuredNetwork implements Network {
     for (Listener listener : all) {
       if (listener.protocol().hasLogin()
           && Mechanisms.enabled(config, listener.name()).contains(Mechanisms.BEARER)) {
-        tokens.put(listener.name(), JsonWebTokens.of(config, listener.name()));
+        Map<String, String> options =
+            Mechanisms.find(config, listener.name(), Mechanisms.BEARER)
+                .map(JaasText.Entry::options)
+                .orElse(Map.of());
+        tokens.put(listener.name(), JsonWebTokens.of(config, listener.name(), options));
       }
     }
   }
 
   @Override
   public TokenVerifier tokens(String listener) {
-    return Objects.requireNonNull(tokens.get(listener));
+    TokenVerifier known = tokens.get(listener);
+    return known != null
+        ? known
+        : _ -> {
+          throw new LoginRefusedException("OAUTHBEARER is not enabled in the properties file");
+        };
   }
 
   /**
@@ -66,8 +78,29 @@ public final class SecuredNetwork implements Network {
   public void follow(ClusterImage image) {
     if (image.configs() != followed) {
       followed = image.configs();
+      BrokerConfig before = current;
       current = EffectiveConfig.of(started, image);
+      if (!encrypted.isEmpty() && !before.layers().equals(current.layers())) {
+        Thread.ofVirtual().name("certificates").start(this::reloadTls);
+      }
     }
+  }
+
+  @Override
+  public void catchUp(ClusterImage image) {
+    // Each begins with the file's settings, and keeps them if the stored ones can't be used.
+    started.listeners().bound().forEach(this::at);
+    current = EffectiveConfig.of(started, image);
+    reloadTls();
+  }
+
+  private void reloadTls() {
+    encrypted.values().forEach(transport -> ((TlsTransport) transport).context().refresh());
+  }
+
+  @Override
+  public void close() {
+    tokens.values().forEach(JsonWebTokens::close);
   }
 
   @Override
@@ -117,7 +150,7 @@ public final class SecuredNetwork implements Network {
     Listener listener = started.listeners().bound().get(Network.ownClientsListener(started));
     return new ClientSecurity(
         listener.protocol().isEncrypted()
-            ? Optional.of(settingsOf(listener.name(), listener.protocol()))
+            ? Optional.of(settingsOf(current, listener.name(), listener.protocol()))
             : Optional.empty(),
         listener.protocol().hasLogin()
             ? Optional.of(credentials(listener.name(), BROKERS_MECHANISM))
@@ -128,7 +161,7 @@ public final class SecuredNetwork implements Network {
     SecurityProtocol protocol = started.listeners().protocolOf(listener);
     return protocol.isEncrypted()
         ? encrypted.computeIfAbsent(
-            listener, name -> plain.withTls(() -> settingsOf(name, protocol)))
+            listener, name -> plain.withTls(() -> settingsOf(current, name, protocol)))
         : plain;
   }
 
@@ -136,8 +169,7 @@ public final class SecuredNetwork implements Network {
    * Clients that log in by SASL show a certificate only where this is set for their listener alone
    * (KIP-684).
    */
-  private TlsSettings settingsOf(String listener, SecurityProtocol protocol) {
-    BrokerConfig config = current;
+  static TlsSettings settingsOf(BrokerConfig config, String listener, SecurityProtocol protocol) {
     return TlsSettings.from(
         name ->
             name.equals(CLIENT_AUTH) && protocol.hasLogin()

@@ -1,26 +1,28 @@
 package io.barnabas.broker.security.token;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.barnabas.metadata.config.BrokerConfig;
 import io.barnabas.metadata.config.InvalidConfigException;
+import io.barnabas.network.login.OAuthEndpoint;
 import io.barnabas.protocol.login.LoginRefusedException;
 import io.barnabas.protocol.login.TokenVerifier;
 import java.io.IOException;
-import java.net.URI;
-import java.nio.charset.StandardCharsets;
-import java.security.GeneralSecurityException;
-import java.security.PublicKey;
-import java.security.Signature;
 import java.util.Arrays;
-import java.util.Base64;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.StreamSupport;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import org.jose4j.jwa.AlgorithmConstraints;
+import org.jose4j.jwt.JwtClaims;
+import org.jose4j.jwt.MalformedClaimException;
+import org.jose4j.jwt.consumer.ErrorCodes;
+import org.jose4j.jwt.consumer.InvalidJwtException;
+import org.jose4j.jwt.consumer.JwtConsumer;
+import org.jose4j.jwt.consumer.JwtConsumerBuilder;
+import org.jose4j.lang.UnresolvableKeyException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks signed tokens (RFC 7519) by the settings {@code sasl.oauthbearer.*}.
+ * Checks signed tokens (RFC 7519) with jose4j, by the settings {@code sasl.oauthbearer.*}.
  *
  * @param issuer null for any
  * @param audiences one of which it must be for; empty for any
@@ -32,20 +34,24 @@ public record JsonWebTokens(
     List<String> audiences,
     String subjectClaim,
     long skewMs)
-    implements TokenVerifier {
+    implements TokenVerifier, AutoCloseable {
   private static final String MECHANISM = "OAUTHBEARER";
   private static final String PREFIX = "sasl.oauthbearer.";
-  private static final ObjectMapper JSON = new ObjectMapper();
 
-  /** Those that need no secret of ours. */
-  private static final Map<String, String> ALGORITHMS =
+  /** The library skips stray characters, and would go on to decrypt a token of five parts. */
+  private static final Pattern SIGNED = Pattern.compile("[\\w-]++\\.[\\w-]++\\.[\\w-]++");
+
+  /** The library's own messages quote the token. */
+  private static final Map<Integer, String> REASONS =
       Map.of(
-          "RS256", "SHA256withRSA",
-          "RS384", "SHA384withRSA",
-          "RS512", "SHA512withRSA",
-          "ES256", "SHA256withECDSAinP1363Format",
-          "ES384", "SHA384withECDSAinP1363Format",
-          "ES512", "SHA512withECDSAinP1363Format");
+          ErrorCodes.EXPIRED, "token expired",
+          ErrorCodes.EXPIRATION_MISSING, "token has no expiry",
+          ErrorCodes.NOT_YET_VALID, "token not yet valid",
+          ErrorCodes.AUDIENCE_INVALID, "audience mismatch",
+          ErrorCodes.AUDIENCE_MISSING, "token has no audience",
+          ErrorCodes.ISSUER_INVALID, "issuer mismatch",
+          ErrorCodes.ISSUER_MISSING, "token has no issuer",
+          ErrorCodes.SIGNATURE_INVALID, "invalid signature");
 
   /**
    * Reads a listener's settings and fetches the keys. Blocks.
@@ -53,6 +59,12 @@ public record JsonWebTokens(
    * @throws InvalidConfigException if a setting is missing, or there are no keys
    */
   public static JsonWebTokens of(BrokerConfig config, String listener) {
+    return of(config, listener, Map.of());
+  }
+
+  /** The same with the options of the listener's login module, which may name a private CA. */
+  public static JsonWebTokens of(
+      BrokerConfig config, String listener, Map<String, String> options) {
     String address = config.textOf(listener, MECHANISM, PREFIX + "jwks.endpoint.url");
     String issuer = config.textOf(listener, MECHANISM, PREFIX + "expected.issuer");
     String audience = config.textOf(listener, MECHANISM, PREFIX + "expected.audience");
@@ -63,9 +75,15 @@ public record JsonWebTokens(
     require(config, listener, audience, "audience");
     try {
       long refreshMs = number(config, listener, "jwks.endpoint.refresh.ms");
+      OAuthEndpoint endpoint =
+          new OAuthEndpoint(
+              PREFIX + "jwks.endpoint.url",
+              PREFIX + "jwks.endpoint.",
+              options,
+              name -> config.textOf(listener, MECHANISM, name));
       return new JsonWebTokens(
-          new SigningKeys(URI.create(address), refreshMs),
-          issuer,
+          new SigningKeys(endpoint, refreshMs),
+          issuer == null || issuer.isBlank() ? null : issuer.strip(),
           audience == null || audience.isBlank()
               ? List.of()
               : Arrays.stream(audience.split(",", -1)).map(String::strip).toList(),
@@ -96,57 +114,57 @@ public record JsonWebTokens(
 
   @Override
   public Token verify(String text) throws LoginRefusedException {
-    String[] parts = text.split("\\.", -1);
-    if (parts.length != 3) {
-      throw new LoginRefusedException("a token has three parts");
+    if (!SIGNED.matcher(text).matches()) {
+      throw new LoginRefusedException("not a signed JWT");
     }
     try {
-      checkSignature(parts);
-      return check(JSON.readTree(Base64.getUrlDecoder().decode(parts[1])));
-    } catch (IOException | GeneralSecurityException | IllegalArgumentException e) {
-      throw new LoginRefusedException("the token can't be read: " + e.getClass().getSimpleName());
+      JwtClaims claims = consumer().processToClaims(text);
+      Object subject = claims.getClaimValue(subjectClaim);
+      if (!(subject instanceof String || subject instanceof Number)
+          || subject.toString().isBlank()) {
+        throw new LoginRefusedException("token has no claim " + subjectClaim);
+      }
+      return new Token(subject.toString(), claims.getExpirationTime().getValueInMillis());
+    } catch (InvalidJwtException e) {
+      throw refusal(e);
+    } catch (MalformedClaimException | RuntimeException | StackOverflowError e) {
+      // The library prints deeply nested JSON by recursion.
+      throw new LoginRefusedException("malformed token");
     }
   }
 
-  private void checkSignature(String[] parts)
-      throws IOException, GeneralSecurityException, LoginRefusedException {
-    JsonNode header = JSON.readTree(Base64.getUrlDecoder().decode(parts[0]));
-    String algorithm = ALGORITHMS.get(header.path("alg").asText());
-    PublicKey key = keys.find(header.path("kid").asText(""));
-    if (algorithm == null || key == null) {
-      throw new LoginRefusedException("its key is not known");
-    }
-    Signature signature = Signature.getInstance(algorithm);
-    signature.initVerify(key);
-    signature.update((parts[0] + "." + parts[1]).getBytes(StandardCharsets.US_ASCII));
-    if (!signature.verify(Base64.getUrlDecoder().decode(parts[2]))) {
-      throw new LoginRefusedException("its signature is wrong");
-    }
+  private JwtConsumer consumer() {
+    JwtConsumerBuilder builder =
+        new JwtConsumerBuilder()
+            .setJwsAlgorithmConstraints(AlgorithmConstraints.DISALLOW_NONE)
+            .setVerificationKeyResolver(keys.resolver())
+            .setRequireExpirationTime()
+            .setAllowedClockSkewInSeconds((int) (skewMs / 1_000))
+            .setExpectedIssuer(issuer != null, issuer);
+    return audiences.isEmpty()
+        ? builder.setSkipDefaultAudienceValidation().build()
+        : builder.setExpectedAudience(audiences.toArray(String[]::new)).build();
   }
 
-  private Token check(JsonNode claims) throws LoginRefusedException {
-    long nowMs = System.currentTimeMillis();
-    long expiresMs = 1_000 * claims.path("exp").asLong(0);
-    if (nowMs >= expiresMs + skewMs || 1_000 * claims.path("nbf").asLong(0) > nowMs + skewMs) {
-      throw new LoginRefusedException("its time is not now");
+  private LoginRefusedException refusal(InvalidJwtException failure) {
+    boolean isUnknownKey = failure.getCause() instanceof UnresolvableKeyException;
+    if (isUnknownKey || failure.hasErrorCode(ErrorCodes.SIGNATURE_INVALID)) {
+      keys.refreshSoon();
     }
-    if (issuer != null && !issuer.equals(claims.path("iss").asText())) {
-      throw new LoginRefusedException("somebody else has issued it");
-    }
-    if (!audiences.isEmpty() && !isForUs(claims.path("aud"))) {
-      throw new LoginRefusedException("it is for somebody else");
-    }
-    String subject = claims.path(subjectClaim).asText("");
-    if (subject.isEmpty()) {
-      throw new LoginRefusedException("it names nobody");
-    }
-    return new Token(subject, expiresMs);
+    return new LoginRefusedException(
+        isUnknownKey
+            ? "unknown signing key"
+            : failure.getErrorDetails().stream()
+                .map(
+                    error ->
+                        REASONS.getOrDefault(
+                            error.getErrorCode(), "malformed or unsupported token"))
+                .collect(Collectors.joining(", ")));
   }
 
-  private boolean isForUs(JsonNode audience) {
-    return audience.isArray()
-        ? StreamSupport.stream(audience.spliterator(), false)
-            .anyMatch(one -> audiences.contains(one.asText()))
-        : audiences.contains(audience.asText());
+  /** Stops refreshing the keys. */
+  @Override
+  public void close() {
+    keys.close();
   }
 }

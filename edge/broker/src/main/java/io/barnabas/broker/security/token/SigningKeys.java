@@ -1,114 +1,121 @@
 package io.barnabas.broker.security.token;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
+import io.barnabas.network.login.OAuthEndpoint;
 import java.io.IOException;
-import java.io.InputStream;
-import java.math.BigInteger;
-import java.net.URI;
-import java.net.URLConnection;
-import java.security.AlgorithmParameters;
-import java.security.GeneralSecurityException;
-import java.security.KeyFactory;
-import java.security.PublicKey;
-import java.security.spec.ECGenParameterSpec;
-import java.security.spec.ECParameterSpec;
-import java.security.spec.ECPoint;
-import java.security.spec.ECPublicKeySpec;
-import java.security.spec.RSAPublicKeySpec;
-import java.util.Base64;
-import java.util.HashMap;
-import java.util.Map;
-import org.jspecify.annotations.Nullable;
+import java.security.interfaces.RSAPublicKey;
+import java.util.List;
+import java.util.concurrent.ArrayBlockingQueue;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.TimeUnit;
+import org.jose4j.jwk.JsonWebKey;
+import org.jose4j.jwk.JsonWebKeySet;
+import org.jose4j.jwk.PublicJsonWebKey;
+import org.jose4j.keys.resolvers.JwksVerificationKeyResolver;
+import org.jose4j.keys.resolvers.VerificationKeyResolver;
+import org.jose4j.lang.JoseException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps the public keys of whoever signs tokens (RFC 7517). They are fetched again from time to
- * time, and when a token names one that is not known. Any thread may ask.
+ * Keeps the provider's public keys (RFC 7517). A thread of its own fetches them again on a timer,
+ * and sooner after a failure or a token with an unknown key. Any thread may ask.
  */
-final class SigningKeys {
+final class SigningKeys implements AutoCloseable {
   private static final Logger log = LoggerFactory.getLogger(SigningKeys.class);
-  private static final int TIMEOUT_MS = 10_000;
+  private static final int MIN_RSA_BITS = 2048;
+  private static final long MIN_REFRESH_MS = 10;
 
   /** Tokens with invented keys must not have us ask all the time. */
-  private static final long MIN_AGE_NS = 10_000_000_000L;
+  private static final long PAUSE_MS = 10_000;
 
-  private final URI address;
-  private final long maxAgeNs;
-  private volatile Map<String, PublicKey> keys = Map.of();
-  private volatile long fetchedNs;
+  private final OAuthEndpoint endpoint;
+  private final BlockingQueue<Boolean> wanted = new ArrayBlockingQueue<>(1);
+  private final Thread refresher;
+  private volatile List<JsonWebKey> keys = List.of();
 
   /**
    * Fetches the keys. Blocks.
    *
-   * @throws IOException if they can't be had
+   * @throws IOException if the provider gives no key set
    */
-  SigningKeys(URI address, long refreshMs) throws IOException {
-    this.address = address;
-    this.maxAgeNs = refreshMs * 1_000_000;
+  SigningKeys(OAuthEndpoint endpoint, long refreshMs) throws IOException {
+    this.endpoint = endpoint;
     fetch();
+    refresher =
+        Thread.ofVirtual()
+            .name("jwks-refresh")
+            .start(() -> refreshEvery(Math.max(MIN_REFRESH_MS, refreshMs)));
   }
 
-  /** The key of an id, null where it is not known, or not yet. */
-  @Nullable PublicKey find(String id) {
-    PublicKey found = keys.get(id);
-    long ageNs = System.nanoTime() - fetchedNs;
-    if (ageNs > (found == null ? MIN_AGE_NS : maxAgeNs)) {
-      fetchedNs = System.nanoTime();
-      Thread.ofVirtual().name("signing keys").start(this::fetchAgain);
+  /** A token without {@code kid} is tried with each key that fits its algorithm. */
+  VerificationKeyResolver resolver() {
+    JwksVerificationKeyResolver resolver = new JwksVerificationKeyResolver(keys);
+    resolver.setDisambiguateWithVerifySignature(true);
+    return resolver;
+  }
+
+  void refreshSoon() {
+    wanted.offer(true);
+  }
+
+  private void refreshEvery(long refreshMs) {
+    long pauseMs = Math.min(PAUSE_MS, refreshMs);
+    try {
+      wanted.poll(refreshMs, TimeUnit.MILLISECONDS);
+      while (true) {
+        refresh();
+        Thread.sleep(pauseMs);
+        wanted.poll(refreshMs - pauseMs, TimeUnit.MILLISECONDS);
+      }
+    } catch (InterruptedException closed) {
+      Thread.currentThread().interrupt();
     }
-    return found;
   }
 
-  private void fetchAgain() {
+  private void refresh() {
     try {
       fetch();
-    } catch (IOException e) {
-      log.warn("The keys of tokens stay as they are; {} can't be read: {}", address, e.toString());
+    } catch (IOException | RuntimeException e) {
+      log.warn(
+          "JWKS refresh from {} failed, keeping the previous keys: {}", endpoint, e.toString());
+      refreshSoon();
     }
   }
 
+  /** An empty set is an outage of the provider. Any other revokes the keys that it lacks. */
   private void fetch() throws IOException {
-    URLConnection connection = address.toURL().openConnection();
-    connection.setConnectTimeout(TIMEOUT_MS);
-    connection.setReadTimeout(TIMEOUT_MS);
-    Map<String, PublicKey> fetched = new HashMap<>();
-    try (InputStream in = connection.getInputStream()) {
-      for (JsonNode key : new ObjectMapper().readTree(in).path("keys")) {
-        PublicKey known = keyOf(key);
-        if (known != null) {
-          fetched.put(key.path("kid").asText(""), known);
-        }
-      }
-    } catch (GeneralSecurityException | IllegalArgumentException e) {
-      throw new IOException("a key there is damaged", e);
+    List<JsonWebKey> published = parse(endpoint.get());
+    if (published.isEmpty()) {
+      log.warn("The JWKS at {} is empty, keeping the {} previous keys", endpoint, keys.size());
+      refreshSoon();
+      return;
     }
-    keys = Map.copyOf(fetched);
-    fetchedNs = System.nanoTime();
+    keys = published.stream().filter(SigningKeys::canVerify).toList();
+    if (keys.isEmpty()) {
+      log.warn("The JWKS at {} has no usable signing key; every token is rejected", endpoint);
+    }
   }
 
-  /** Null for kinds that we can't check. */
-  private static @Nullable PublicKey keyOf(JsonNode key) throws GeneralSecurityException {
-    return switch (key.path("kty").asText()) {
-      case "RSA" ->
-          KeyFactory.getInstance("RSA")
-              .generatePublic(new RSAPublicKeySpec(number(key, "n"), number(key, "e")));
-      case "EC" -> {
-        AlgorithmParameters curve = AlgorithmParameters.getInstance("EC");
-        String name = key.path("crv").asText().replaceFirst("P-(\\d+)", "secp$1r1");
-        curve.init(new ECGenParameterSpec(name));
-        yield KeyFactory.getInstance("EC")
-            .generatePublic(
-                new ECPublicKeySpec(
-                    new ECPoint(number(key, "x"), number(key, "y")),
-                    curve.getParameterSpec(ECParameterSpec.class)));
-      }
-      default -> null;
-    };
+  /** The library leaves out keys of unknown types and curves. */
+  private static List<JsonWebKey> parse(String json) throws IOException {
+    try {
+      return new JsonWebKeySet(json).getJsonWebKeys();
+    } catch (JoseException | ClassCastException e) {
+      throw new IOException("it is not a JSON web key set", e);
+    }
   }
 
-  private static BigInteger number(JsonNode key, String name) {
-    return new BigInteger(1, Base64.getUrlDecoder().decode(key.path(name).asText()));
+  /** With a published symmetric key, everybody could sign. */
+  private static boolean canVerify(JsonWebKey key) {
+    return key instanceof PublicJsonWebKey
+        && (key.getUse() == null || key.getUse().equals("sig"))
+        && (key.getKeyOps() == null || key.getKeyOps().contains("verify"))
+        && !(key.getKey() instanceof RSAPublicKey rsa
+            && rsa.getModulus().bitLength() < MIN_RSA_BITS);
+  }
+
+  @Override
+  public void close() {
+    refresher.interrupt();
   }
 }

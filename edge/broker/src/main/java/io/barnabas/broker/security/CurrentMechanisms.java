@@ -1,0 +1,54 @@
+package io.barnabas.broker.security;
+
+import io.barnabas.metadata.config.BrokerConfig;
+import io.barnabas.metadata.config.InvalidConfigException;
+import io.barnabas.metadata.image.ClusterImage;
+import io.barnabas.metadata.image.ConfigResource;
+import io.barnabas.network.login.InvalidLoginException;
+import io.barnabas.protocol.login.TokenVerifier;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** A listener's SASL mechanisms, made anew when their settings change at run time. Any thread. */
+final class CurrentMechanisms {
+  private static final Logger log = LoggerFactory.getLogger(CurrentMechanisms.class);
+
+  private final BrokerConfig started;
+  private final String listener;
+  private final Supplier<ClusterImage> image;
+  private final Function<String, TokenVerifier> tokens;
+  private Map<String, String> applied = Map.of();
+  private Mechanisms mechanisms;
+
+  CurrentMechanisms(
+      BrokerConfig started,
+      String listener,
+      Supplier<ClusterImage> image,
+      Function<String, TokenVerifier> tokens) {
+    this.started = started;
+    this.listener = listener;
+    this.image = image;
+    this.tokens = tokens;
+    mechanisms = new Mechanisms(started, listener, image, tokens);
+  }
+
+  synchronized Mechanisms get() {
+    Map<String, String> dynamic =
+        new HashMap<>(image.get().configs(ConfigResource.ofBroker(started.nodeId())));
+    dynamic.keySet().removeIf(name -> !name.contains("sasl."));
+    if (!dynamic.equals(applied)) {
+      applied = dynamic;
+      try {
+        mechanisms =
+            new Mechanisms(started.withDynamic(dynamic, Map.of()), listener, image, tokens);
+      } catch (InvalidConfigException | InvalidLoginException e) {
+        log.error("Listener {} keeps its previous SASL settings: {}", listener, e.getMessage());
+      }
+    }
+    return mechanisms;
+  }
+}

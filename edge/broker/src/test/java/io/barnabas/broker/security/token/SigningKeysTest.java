@@ -1,0 +1,240 @@
+package io.barnabas.broker.security.token;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.sun.net.httpserver.HttpsConfigurator;
+import com.sun.net.httpserver.HttpsServer;
+import io.barnabas.metadata.config.BrokerConfig;
+import io.barnabas.metadata.config.HostDefaults;
+import io.barnabas.metadata.config.InvalidConfigException;
+import io.barnabas.network.login.ClientCredentials;
+import io.barnabas.network.tls.TlsContext;
+import io.barnabas.network.tls.TlsSettings;
+import io.barnabas.network.tls.issue.Authority;
+import io.barnabas.network.tls.issue.Identity;
+import io.barnabas.protocol.login.JaasText;
+import io.barnabas.protocol.login.LoginRefusedException;
+import java.net.InetSocketAddress;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.Semaphore;
+import org.jose4j.base64url.Base64Url;
+import org.jose4j.jwk.EcJwkGenerator;
+import org.jose4j.jwk.JsonWebKey;
+import org.jose4j.jwk.JsonWebKeySet;
+import org.jose4j.jwk.OctJwkGenerator;
+import org.jose4j.jwk.OkpJwkGenerator;
+import org.jose4j.jwk.PublicJsonWebKey;
+import org.jose4j.jwk.RsaJwkGenerator;
+import org.jose4j.jws.JsonWebSignature;
+import org.jose4j.keys.EllipticCurves;
+import org.jose4j.lang.JoseException;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/** Tokens and key sets of a provider whose certificate is from a private CA. */
+@Timeout(120)
+class SigningKeysTest {
+  private static final String PREFIX = "sasl.oauthbearer.";
+  private static final String UNAVAILABLE = "503";
+
+  private final Queue<String> first = new ConcurrentLinkedQueue<>();
+  private final Semaphore requests = new Semaphore(0);
+  private final Map<String, String> settings = new HashMap<>();
+  private final List<JsonWebTokens> opened = new ArrayList<>();
+  private volatile String published = "";
+  private HttpsServer provider;
+  private Map<String, String> trust;
+
+  @BeforeEach
+  void startProvider() throws Exception {
+    Instant from = Instant.now().minusSeconds(60);
+    Authority ca = Authority.create("CN=CA", from, Duration.ofDays(1));
+    Identity own = ca.issue("CN=provider", List.of("127.0.0.1"), from, Duration.ofDays(1));
+    trust = Map.of("ssl.truststore.certificates", ca.identity().certificatePem());
+    Map<String, String> keys =
+        Map.of(
+            "ssl.keystore.key",
+            own.keyPem(),
+            "ssl.keystore.certificate.chain",
+            own.certificatePem(),
+            "ssl.provider",
+            "SunJSSE");
+    provider = HttpsServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
+    provider.setHttpsConfigurator(
+        new HttpsConfigurator(new TlsContext(() -> TlsSettings.from(keys::get)).forJdkServer()));
+    provider.createContext(
+        "/keys",
+        exchange -> {
+          try (exchange) {
+            String body = Objects.requireNonNullElse(first.poll(), published);
+            requests.release();
+            exchange.sendResponseHeaders(body.equals(UNAVAILABLE) ? 503 : 200, 0);
+            exchange.getResponseBody().write(body.getBytes(UTF_8));
+          }
+        });
+    provider.start();
+    settings.put(
+        PREFIX + "jwks.endpoint.url",
+        "https://127.0.0.1:" + provider.getAddress().getPort() + "/keys");
+    settings.put(PREFIX + "allow.unverified.issuer", "true");
+    settings.put(PREFIX + "allow.unverified.audience", "true");
+  }
+
+  @AfterEach
+  void stop() {
+    opened.forEach(JsonWebTokens::close);
+    provider.stop(0);
+  }
+
+  private JsonWebTokens open() {
+    opened.add(
+        JsonWebTokens.of(BrokerConfig.parse(settings, new HostDefaults(1, "data")), "L", trust));
+    return opened.getLast();
+  }
+
+  private static PublicJsonWebKey newKey() throws JoseException {
+    return EcJwkGenerator.generateJwk(EllipticCurves.P256);
+  }
+
+  private static String token(JsonWebKey key, String algorithm, String... critical)
+      throws JoseException {
+    JsonWebSignature token = new JsonWebSignature();
+    token.setPayload(
+        "{\"sub\":\"ann\",\"iss\":\"any\",\"aud\":\"any\",\"exp\":"
+            + (Instant.now().getEpochSecond() + 600)
+            + "}");
+    token.setAlgorithmHeaderValue(algorithm);
+    token.setKey(key instanceof PublicJsonWebKey pair ? pair.getPrivateKey() : key.getKey());
+    token.setDoKeyValidation(false);
+    if (critical.length > 0) {
+      token.setCriticalHeaderNames(critical);
+    }
+    return token.getCompactSerialization();
+  }
+
+  /** One fetch may be under way; the third begins when the second has been applied. */
+  private void publishAndAwait(String keys) throws InterruptedException {
+    published = keys;
+    requests.drainPermits();
+    requests.acquire(3);
+  }
+
+  @Test
+  void soundKeysVerifyWithoutKidAndOthersNever() throws Exception {
+    PublicJsonWebKey rsa = RsaJwkGenerator.generateJwk(2048);
+    PublicJsonWebKey weak = RsaJwkGenerator.generateJwk(512);
+    PublicJsonWebKey edwards = OkpJwkGenerator.generateJwk("Ed25519");
+    PublicJsonWebKey curve = newKey();
+    PublicJsonWebKey encrypting = newKey();
+    encrypting.setUse("enc");
+    JsonWebKey shared = OctJwkGenerator.generateJwk(256);
+    published =
+        new JsonWebKeySet(weak, rsa, edwards, newKey(), curve, encrypting, shared)
+            .toJson()
+            .replace("[", "[{\"kty\":\"EC\",\"crv\":\"P-999\",\"x\":\"AA\",\"y\":\"AA\"},");
+    JsonWebTokens tokens = open();
+    for (String good :
+        List.of(
+            token(rsa, "PS256"),
+            token(rsa, "RS512"),
+            token(curve, "ES256"),
+            token(edwards, "EdDSA"))) {
+      assertThat(tokens.verify(good).subject()).isEqualTo("ann");
+    }
+    String nested =
+        Base64Url.encodeUtf8ByteRepresentation(
+                "{\"alg\":" + "[".repeat(50_000) + "]".repeat(50_000) + "}")
+            + ".e30.AA";
+    for (String bad :
+        List.of(
+            token(weak, "RS256"),
+            token(encrypting, "ES256"),
+            token(shared, "HS256"),
+            token(rsa, "RS256", "unknown"),
+            nested)) {
+      assertThatThrownBy(() -> tokens.verify(bad))
+          .isInstanceOf(LoginRefusedException.class)
+          .hasMessageNotContaining("eyJ");
+    }
+  }
+
+  @Test
+  void keysSurviveOutagesAndAreRevokedByTheTimer() throws Exception {
+    settings.put(PREFIX + "jwks.endpoint.refresh.ms", "10");
+    settings.put(PREFIX + "jwks.endpoint.retry.backoff.max.ms", "0");
+    PublicJsonWebKey old = newKey();
+    published = new JsonWebKeySet(old).toJson();
+    JsonWebTokens tokens = open();
+    for (String outage : List.of(UNAVAILABLE, "{\"keys\":[]}", "<html>", "{\"keys\":3}")) {
+      publishAndAwait(outage);
+      assertThat(tokens.verify(token(old, "ES256")).subject()).isEqualTo("ann");
+    }
+    PublicJsonWebKey next = newKey();
+    publishAndAwait(new JsonWebKeySet(next).toJson());
+    assertThatThrownBy(() -> tokens.verify(token(old, "ES256")))
+        .isInstanceOf(LoginRefusedException.class);
+    assertThat(tokens.verify(token(next, "ES256")).subject()).isEqualTo("ann");
+  }
+
+  @Test
+  void theStartRetriesAndTrustsOnlyTheNamedCa() throws Exception {
+    settings.put(PREFIX + "jwks.endpoint.retry.backoff.max.ms", "100000");
+    PublicJsonWebKey key = newKey();
+    published = new JsonWebKeySet(key).toJson();
+    first.addAll(List.of(UNAVAILABLE, UNAVAILABLE));
+    assertThat(open().verify(token(key, "ES256")).subject()).isEqualTo("ann");
+    trust = Map.of();
+    assertThatThrownBy(this::open)
+        .isInstanceOf(InvalidConfigException.class)
+        .hasMessageContaining("PKIX");
+  }
+
+  @Test
+  void aTokenRequestRetriesAndCarriesExtensions() throws Exception {
+    first.add(UNAVAILABLE);
+    published = "{\"access_token\":\"eyA.b.c\"}";
+    assertThat(logIn("/keys", Map.of("sasl.login.retry.backoff.max.ms", "100000")))
+        .contains("Bearer eyA.b.c\u0001pool=7\u0001");
+  }
+
+  @Test
+  void aSilentProviderTimesOut() {
+    provider.createContext("/silent", _ -> {});
+    assertThatThrownBy(
+            () ->
+                logIn(
+                    "/silent",
+                    Map.of(
+                        "sasl.login.read.timeout.ms", "1", "sasl.login.retry.backoff.max.ms", "0")))
+        .hasMessageContaining("timed out");
+  }
+
+  private String logIn(String path, Map<String, String> more) throws Exception {
+    settings.putAll(more);
+    settings.put(
+        PREFIX + "token.endpoint.url",
+        "https://127.0.0.1:" + provider.getAddress().getPort() + path);
+    Map<String, String> options = new HashMap<>(trust);
+    options.put("extension_pool", "7");
+    return new String(
+        ClientCredentials.of(
+                "OAUTHBEARER", new JaasText.Entry("OAuthBearerLoginModule", options), settings::get)
+            .begin("host")
+            .toCompletableFuture()
+            .get()
+            .first(),
+        UTF_8);
+  }
+}
