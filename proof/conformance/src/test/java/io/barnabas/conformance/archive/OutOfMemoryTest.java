@@ -70,7 +70,10 @@ class OutOfMemoryTest {
             "--override",
             "listeners=PLAINTEXT://" + server,
             "--override",
-            "log.dirs=" + data);
+            "log.dirs=" + data,
+            "--override",
+            // Without this the broker refuses the topic that is to exhaust it.
+            "max.broker.partitions=20000");
     // Before that it may tell how far the opening of the logs has come.
     String line = broker.inputReader().readLine();
     while (line != null && !line.startsWith("Barnabas is ready at ")) {
