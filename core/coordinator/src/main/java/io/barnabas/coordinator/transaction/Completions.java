@@ -98,8 +98,12 @@ final class Completions {
               @Override
               public void failed(ErrorCode error) {
                 // Not decided again: one that aborts would fail again at once, without end.
-Waiting wait = waiting.remove(ending.transactionalId());
-if (wait != null) { wait.refuse(new RefusedException(error, "The end of the transaction could not be written")); }
+                Waiting wait = waiting.remove(ending.transactionalId());
+                if (wait != null) {
+                  wait.refuse(
+                      new RefusedException(
+                          error, "The end of the transaction could not be written"));
+                }
               }
             });
   }

@@ -32,6 +32,8 @@ final class MixedRun {
   private static final Logger LOG = LoggerFactory.getLogger(MixedRun.class);
   private static final long MS = 1_000_000;
   private static final long LIMIT_NS = 30_000 * MS;
+  private static final long WINDOW_NS = 500 * MS;
+  private static final int MAX_EVENTS_IN_WINDOW = 40_000;
 
   private final Mix mix;
   private final SimulatedWorld world;
@@ -58,6 +60,7 @@ final class MixedRun {
 
   Outcome run() {
     LOG.info("{}", mix);
+    requireNoLivelock(0);
     try {
       startCluster();
       List<ClusterWorkload> workloads = workloads();
@@ -79,6 +82,16 @@ final class MixedRun {
         world.trace().hash(),
         "%s, %s, %d ms, %d events"
             .formatted(mix.features(), badDisks, world.nowNs() / MS, world.trace().count()));
+  }
+
+  /** A retry without a back-off must fail its seed, not just make it slow. */
+  private void requireNoLivelock(long eventsBefore) {
+    long events = world.trace().count();
+    if (events - eventsBefore > MAX_EVENTS_IN_WINDOW) {
+      throw new Violation(
+          "Livelock: %d events in %d ms".formatted(events - eventsBefore, WINDOW_NS / MS));
+    }
+    clients.later(WINDOW_NS, () -> requireNoLivelock(events));
   }
 
   private void startCluster() {
