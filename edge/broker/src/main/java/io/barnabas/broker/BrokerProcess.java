@@ -10,9 +10,7 @@ import io.barnabas.environment.real.SystemRandomness;
 import io.barnabas.metadata.config.BrokerConfig;
 import io.barnabas.network.NettyShards;
 import io.barnabas.network.ProcessResources;
-import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.UnknownHostException;
 import java.util.List;
 
 /** A broker on the real world: this machine's threads, files and sockets. */
@@ -36,6 +34,7 @@ public final class BrokerProcess {
    * @throws java.util.concurrent.CompletionException with what {@link Broker#start} failed with
    */
   public static BrokerProcess start(BrokerConfig config) {
+    BrokerConfig.checkStart(config);
     return start(BrokerBudget.of(config, ProcessResources.budget(1)));
   }
 
@@ -51,7 +50,9 @@ public final class BrokerProcess {
       NetworkLimits limits = new NetworkLimits(fitted, shards);
       network = new SecuredNetwork(config, limits.transport());
       Broker broker =
-          Broker.start(config, shards.all(), network, hostName()).toCompletableFuture().join();
+          Broker.start(config, shards.all(), network, AdvertisedHost.of(config))
+              .toCompletableFuture()
+              .join();
       broker.follow(network::follow);
       broker.follow(limits::follow);
       return new BrokerProcess(broker, network, shards, diskThreads);
@@ -62,14 +63,6 @@ public final class BrokerProcess {
       diskThreads.close();
       shards.close();
       throw e;
-    }
-  }
-
-  private static String hostName() {
-    try {
-      return InetAddress.getLocalHost().getHostName();
-    } catch (UnknownHostException e) {
-      return "localhost";
     }
   }
 

@@ -38,7 +38,7 @@ public final class Main {
   public static void main(String[] arguments) {
     try {
       CommandLine commandLine = CommandLine.parse(List.of(arguments));
-      BrokerConfig config = BrokerConfig.parse(commandLine.properties(), hostDefaults());
+      BrokerConfig config = commandLine.config(hostDefaults());
       BrokerBudget budget = BrokerBudget.of(config, ProcessResources.budget(1));
       Stream.of(
               config.warnings().stream(),
@@ -48,6 +48,7 @@ public final class Main {
           .flatMap(lines -> lines)
           .forEach(warning -> System.err.println("Warning: " + warning));
       BrokerProcess process = BrokerProcess.start(budget);
+      config.notes().forEach(note -> System.err.println("Note: " + note));
       Optional<Console> console = ConsoleStart.beside(process.observed(), config);
       Runtime.getRuntime()
           .addShutdownHook(
