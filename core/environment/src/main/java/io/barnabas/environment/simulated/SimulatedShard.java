@@ -68,7 +68,8 @@ public final class SimulatedShard implements Shard {
 
   private Timers.Timer schedule(long delayMs, Runnable task) {
     SimulatedTimer timer = new SimulatedTimer(task);
-    long delayNs = Math.max(0, delayMs) * 1_000_000;
+    // Settings say "never" with the largest number, which must not overflow into "now".
+    long delayNs = Math.clamp(delayMs, 0, Long.MAX_VALUE / 4 / 1_000_000) * 1_000_000;
     executeAt(process.world().nowNs() + delayNs, "timer", timer::run);
     return timer;
   }

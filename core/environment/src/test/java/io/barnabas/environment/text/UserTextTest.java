@@ -5,9 +5,11 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -53,5 +55,15 @@ class UserTextTest {
         .hasMessageStartingWith("f, line 2: a NUL byte");
     assertThatThrownBy(() -> UserText.read(folder.resolve("none")))
         .hasMessageEndingWith("none: no such file");
+  }
+
+  @Test
+  void aStreamIsReadByLinesUpToTheFirstThatIsNotUnicode() throws IOException {
+    var wide = new UserLines(new ByteArrayInputStream("北🏿\r\nb".getBytes("UTF-16")), "f");
+    assertThat(Arrays.asList(wide.next(), wide.next(), wide.next()))
+        .containsExactly("北🏿", "b", null);
+    var legacy = new UserLines(new ByteArrayInputStream("a\n北京".getBytes("GBK")), "f");
+    assertThat(legacy.next()).isEqualTo("a");
+    assertThatThrownBy(legacy::next).hasMessageStartingWith("f, line 2: the encoding");
   }
 }

@@ -8,6 +8,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -194,7 +195,7 @@ public final class ClusterConfig {
   /** How often leadership returns to the preferred replicas; 0 for never. */
   public long leaderBalanceIntervalMs() {
     return values.booleanOf("auto.leader.rebalance.enable")
-        ? values.longOf("leader.imbalance.check.interval.seconds") * 1_000
+        ? TimeUnit.SECONDS.toMillis(values.longOf("leader.imbalance.check.interval.seconds"))
         : 0;
   }
 

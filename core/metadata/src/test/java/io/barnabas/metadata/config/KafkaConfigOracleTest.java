@@ -1,21 +1,31 @@
 package io.barnabas.metadata.config;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Random;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.common.config.ConfigException;
+import org.apache.kafka.common.utils.Utils;
+import org.apache.kafka.coordinator.group.GroupConfig;
 import org.apache.kafka.server.config.AbstractKafkaConfig;
 import org.apache.kafka.server.config.ConfigSynonym;
 import org.apache.kafka.server.config.DynamicBrokerConfig;
 import org.apache.kafka.server.config.ServerTopicConfigSynonyms;
 import org.apache.kafka.storage.internals.log.LogConfig;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Compares the tables with the definitions of Apache Kafka itself. */
 class KafkaConfigOracleTest {
@@ -33,6 +43,20 @@ class KafkaConfigOracleTest {
   private static final Set<String> READ_ONLY_HERE =
       Set.of(
           "listeners", "listener.security.protocol.map", "num.io.threads", "num.network.threads");
+
+  /** Kafka checks these when the broker starts, not in their definitions. */
+  private static final Set<String> CHECKED_LATER =
+      Set.of(
+          "broker.id",
+          "max.connections.per.ip.overrides",
+          "replica.selector.class",
+          "log.roll.ms",
+          "log.roll.jitter.ms",
+          "log.retention.ms",
+          "log.retention.minutes",
+          "log.retention.hours",
+          "log.flush.scheduler.interval.ms",
+          "log.flush.interval.ms");
 
   private static final List<String> VALUES =
       List.of(
@@ -185,6 +209,73 @@ class KafkaConfigOracleTest {
             .as(key.name())
             .isEqualTo(theirs);
       }
+    }
+  }
+
+  @Test
+  void brokerConfigsTakeTheValuesKafkaTakes() {
+    List<String> refusedHere = new ArrayList<>();
+    for (ConfigDef.ConfigKey theirs : AbstractKafkaConfig.CONFIG_DEF.configKeys().values()) {
+      ConfigDef alone = new ConfigDef().define(theirs);
+      ConfigKey ours = ConfigTable.BROKER.require(theirs.name);
+      String usual = String.valueOf(ours.defaultValue());
+      if (Stream.concat(
+              VALUES.stream(),
+              Stream.of(usual.toUpperCase(Locale.ROOT), usual.toLowerCase(Locale.ROOT)))
+          .anyMatch(value -> !isTaken(ours, value) && isTakenByKafka(alone, theirs.name, value))) {
+        refusedHere.add(theirs.name);
+      }
+    }
+    assertThat(refusedHere).isSubsetOf(CHECKED_LATER);
+  }
+
+  @Test
+  void groupConfigsHaveKafkasTypes() {
+    for (ConfigDef.ConfigKey theirs : GroupConfig.CONFIG_DEF.configKeys().values()) {
+      assertThat(ConfigTable.GROUP.require(theirs.name).type().name())
+          .as(theirs.name)
+          .isEqualTo(theirs.type.name());
+    }
+  }
+
+  @Test
+  void generatedFilesAreReadAsKafkaReadsThem(@TempDir Path folder) throws IOException {
+    List<String> pieces =
+        List.of(
+            "a",
+            "b.c",
+            "=",
+            ":",
+            " ",
+            "\t",
+            "\f",
+            "\n",
+            "\r\n",
+            "\r",
+            "#",
+            "!",
+            "x\\\n",
+            "x\\\r\n ",
+            "\\\\",
+            "\\=",
+            "\\u00e9",
+            "ü",
+            "\"",
+            "'",
+            ",");
+    Random random = new Random(1);
+    Path file = folder.resolve("server.properties");
+    for (int i = 0; i < 2_000; i++) {
+      String text =
+          random
+              .ints(random.nextInt(30), 0, pieces.size())
+              .mapToObj(pieces::get)
+              .collect(Collectors.joining());
+      Files.writeString(file, text, ISO_8859_1);
+      Map<String, String> theirs = Utils.propsToStringMap(Utils.loadProps(file.toString()));
+      theirs.replaceAll(
+          (name, value) -> (String) ConfigDef.parseType(name, value, ConfigDef.Type.STRING));
+      assertThat(PropertiesText.read(file, List.of())).as(text).isEqualTo(theirs);
     }
   }
 }
