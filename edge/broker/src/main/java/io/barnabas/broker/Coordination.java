@@ -65,6 +65,13 @@ public record Coordination(
     // A marker waits for its replicas; no producer's question is to wait behind it.
     OtherBrokers forMarkers = new OtherBrokers(config, shards, transport, member.image());
     OtherBrokers forQuestions = new OtherBrokers(config, shards, transport, member.image());
+    member
+        .controller()
+        .addListener(
+            (before, after, _) -> {
+              forMarkers.onImage(before, after);
+              forQuestions.onImage(before, after);
+            });
     HostedCoordinators<TransactionCoordinator> transactions =
         HostedTransactions.start(config, shards, member, producerIds, markers, forMarkers);
     return new Coordination(

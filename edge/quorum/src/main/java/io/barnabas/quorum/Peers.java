@@ -64,6 +64,9 @@ final class Peers implements NetworkChannel {
 
     /** Its machine refuses connections: its process is dead. */
     void onGone(InetSocketAddress address);
+
+    /** It was sent a fetch. */
+    void onFetch(int node, CompletionStage<?> response);
   }
 
   private record Outgoing(int node, Runnable sending) {}
@@ -99,8 +102,7 @@ final class Peers implements NetworkChannel {
             request.destination().host(), request.destination().port());
     Runnable sending =
         () ->
-            channel(new Way(address, api == ApiKey.FETCH))
-                .ask(message, Message.class, self.settings().requestTimeoutMs())
+            ask(request.destination().id(), new Way(address, api == ApiKey.FETCH), message)
                 .thenApply(
                     response -> {
                       if (errorOf(response) == ErrorCode.INCONSISTENT_CLUSTER_ID.code()) {
@@ -129,6 +131,15 @@ final class Peers implements NetworkChannel {
                                         request.destination()))));
     outgoing.add(new Outgoing(request.destination().id(), sending));
     return answer;
+  }
+
+  private CompletionStage<Message> ask(int node, Way way, Message request) {
+    CompletionStage<Message> response =
+        channel(way).ask(request, Message.class, self.settings().requestTimeoutMs());
+    if (way.isForNews()) {
+      signs.onFetch(node, response);
+    }
+    return response;
   }
 
   /**

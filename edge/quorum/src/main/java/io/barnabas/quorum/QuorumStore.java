@@ -16,10 +16,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.IntPredicate;
 import org.apache.kafka.raft.Batch;
 import org.apache.kafka.raft.LeaderAndEpoch;
 import org.jspecify.annotations.Nullable;
@@ -45,6 +47,7 @@ public final class QuorumStore implements SharedStore {
   private final Transport transport;
   private final QuorumSurvey survey;
   private final ClockCheck clocks;
+  private final LeaderWatch leaderWatch;
   private final Map<Long, CompletableFuture<?>> unanswered = new TreeMap<>();
   private final ArrayDeque<Appended> appended = new ArrayDeque<>();
   private final Set<InetSocketAddress> foreign = new HashSet<>();
@@ -80,7 +83,12 @@ public final class QuorumStore implements SharedStore {
     this.transport = transport;
     this.survey = new QuorumSurvey(home, transport, member);
     this.clocks = new ClockCheck(home.clock());
+    this.leaderWatch = new LeaderWatch(home, this::suspectLeader);
     prepareLibrary();
+  }
+
+  private void suspectLeader() {
+    thread.run(_ -> node.suspectLeader());
   }
 
   private void prepareLibrary() {
@@ -231,6 +239,16 @@ public final class QuorumStore implements SharedStore {
     onOtherLeader = told;
   }
 
+  @Override
+  public void giveUpEarlyOn(IntPredicate nodes) {
+    leaderWatch.watchOnly(nodes);
+  }
+
+  @Override
+  public OptionalInt silentPredecessor() {
+    return leaderWatch.silentLeader();
+  }
+
   /** Hands leadership over, if this node has it, and ends. */
   @Override
   public CompletionStage<Void> close() {
@@ -264,6 +282,11 @@ public final class QuorumStore implements SharedStore {
   }
 
   private final class PeerSigns implements Peers.Signs {
+    @Override
+    public void onFetch(int other, CompletionStage<?> response) {
+      leaderWatch.onFetch(other, response);
+    }
+
     @Override
     public boolean isRival(InetSocketAddress other) {
       return survey.isRival(other);
@@ -421,5 +444,8 @@ public final class QuorumStore implements SharedStore {
     leader = leaderId == member.nodeId() ? null : address.orElse(null);
     onOtherLeader.run();
     Objects.requireNonNull(listener).onLeaderChanged(leaderId, epoch);
+    if (leaderId != NO_LEADER) {
+      leaderWatch.onLeader(leaderId);
+    }
   }
 }

@@ -224,9 +224,13 @@ final class RaftNode implements RaftThread.Pollable {
     int epoch = client().leaderAndEpoch().epoch();
     if (epoch != epochGivenUp) {
       epochGivenUp = epoch;
-      long turnMs = member.nodeId() % TURNS * TURN_MS;
-      RaftAccess.hurry(client(), time.milliseconds(), turnMs);
+      suspectLeader();
     }
+  }
+
+  /** Stands for election in its turn, unless the leader answers before. */
+  void suspectLeader() {
+    RaftAccess.hurry(client(), time.milliseconds(), member.nodeId() % TURNS * TURN_MS);
   }
 
   /** Any thread. */

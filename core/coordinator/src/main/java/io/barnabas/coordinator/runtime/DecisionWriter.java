@@ -203,6 +203,12 @@ final class DecisionWriter {
       throw new RefusedException(
           ErrorCode.COORDINATOR_LOAD_IN_PROGRESS, coordinatorLog.name() + " is loaded again");
     }
+    if (last() == null && coordinatorLog.endOffset() > knownEnd) {
+      // A batch that failed after its append is undone here, and may still be committed.
+      throw new RefusedException(
+          ErrorCode.COORDINATOR_NOT_AVAILABLE,
+          coordinatorLog.name() + " ends with uncommitted records");
+    }
   }
 
   /** Clients ask again and again: else there would be more that waits each time. */

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * machine that does not answer says nothing about it. To be used on one shard.
  */
 public final class BrokerProbe {
-  private static final long PATIENCE_MS = 1_000;
+  private static final long PATIENCE_MS = FailureDetection.FAST_SESSION_MS;
 
   /** A process that dies closes one socket after the other. */
   private static final long RETRY_MS = 20;
@@ -35,15 +35,20 @@ public final class BrokerProbe {
     this.transport = transport;
   }
 
-  /** Completes with true only if it is sure. */
-  CompletionStage<Boolean> isGone(BrokerRegistration broker) {
-    CompletableFuture<Boolean> answer = new CompletableFuture<>();
+  enum Result {
+    ALIVE,
+    GONE,
+    UNKNOWN
+  }
+
+  CompletionStage<Result> probe(BrokerRegistration broker) {
+    CompletableFuture<Result> answer = new CompletableFuture<>();
     Endpoint endpoint = broker.endpoints().getFirst();
     look(InetSocketAddress.createUnresolved(endpoint.host(), endpoint.port()), 1, answer);
     return answer;
   }
 
-  private void look(InetSocketAddress address, int tries, CompletableFuture<Boolean> answer) {
+  private void look(InetSocketAddress address, int tries, CompletableFuture<Result> answer) {
     RequestChannel channel =
         new RequestChannel(shard, transport, address, ChannelSettings.of("controller"));
     channel
@@ -62,12 +67,14 @@ public final class BrokerProbe {
   private void conclude(
       InetSocketAddress address,
       int tries,
-      CompletableFuture<Boolean> answer,
+      CompletableFuture<Result> answer,
       @Nullable Throwable failure) {
-    if (failure == null || failure instanceof RequestTimeoutException || tries == MAX_TRIES) {
-      answer.complete(false);
+    if (failure == null) {
+      answer.complete(Result.ALIVE);
+    } else if (failure instanceof RequestTimeoutException || tries == MAX_TRIES) {
+      answer.complete(Result.UNKNOWN);
     } else if (failure instanceof ConnectException) {
-      answer.complete(true);
+      answer.complete(Result.GONE);
     } else {
       shard.timers().schedule(RETRY_MS, () -> look(address, tries + 1, answer));
     }

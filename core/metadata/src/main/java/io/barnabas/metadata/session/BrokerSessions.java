@@ -11,9 +11,7 @@ import io.barnabas.protocol.message.BrokerHeartbeatResponse;
 import io.barnabas.protocol.message.BrokerRegistrationRequest;
 import io.barnabas.protocol.message.BrokerRegistrationResponse;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
@@ -32,20 +30,42 @@ public final class BrokerSessions {
   public static final int NONE = -1;
 
   private static final long MS_NS = 1_000_000;
-  private static final long MAX_LATE_NS = 500 * MS_NS;
+  private static final long TICK_MS = 100;
+
+  /** What is left of its session to a broker whose silence has caused the election. */
+  private static final long GRACE_MS = 500;
+
+  /**
+   * A change of many partitions keeps a healthy broker busy, so the short session grows with them.
+   */
+  private static final int PARTITIONS_PER_TICK = 1_000;
 
   private final Shard shard;
   private final Controller controller;
   private final long timeoutMs;
   private final BrokerProbe probe;
-  private final Map<Integer, Timer> expiries = new HashMap<>();
-  private final Set<Integer> heard = new HashSet<>();
+  private final boolean shortensSessions;
+  private final Map<Integer, BrokerSession> sessions = new HashMap<>();
   private final Map<Long, Integer> followers = new HashMap<>();
+  private @Nullable Timer nextTick;
 
   /**
    * @param timeoutMs the silence after which a broker is fenced ({@code broker.session.timeout.ms})
    */
   public BrokerSessions(Shard shard, Controller controller, long timeoutMs, BrokerProbe probe) {
+    this(shard, controller, timeoutMs, probe, false);
+  }
+
+  /**
+   * @param shortensSessions see {@link FailureDetection#shortensSessions}
+   */
+  public BrokerSessions(
+      Shard shard,
+      Controller controller,
+      long timeoutMs,
+      BrokerProbe probe,
+      boolean shortensSessions) {
+    this.shortensSessions = shortensSessions;
     this.shard = shard;
     this.controller = controller;
     this.timeoutMs = timeoutMs;
@@ -61,9 +81,18 @@ public final class BrokerSessions {
   public void begin(int own) {
     for (BrokerRegistration broker : controller.image().brokers().values()) {
       if (!broker.isFenced() && broker.id() != own) {
-        extend(broker.id(), broker.epoch());
-        fenceIfGone(broker);
+        probe(broker, sessionOf(broker));
       }
+    }
+  }
+
+  /**
+   * The active controller before this one fell silent: its broker has used up most of a session.
+   */
+  public void onSilentPredecessor(int node) {
+    BrokerRegistration broker = controller.image().brokers().get(node);
+    if (broker != null && isFast(broker)) {
+      sessionOf(broker).pass(FailureDetection.FAST_SESSION_MS - GRACE_MS);
     }
   }
 
@@ -87,7 +116,7 @@ public final class BrokerSessions {
         known != null
             && !known.isFenced()
             && !known.incarnationId().equals(request.incarnationId())
-            && heard.contains(known.id());
+            && isHeard(known);
     return isTaken
         ? CompletableFuture.completedStage(
             new BrokerRegistrationResponse()
@@ -95,71 +124,108 @@ public final class BrokerSessions {
         : controller.submit(new Command.RegisterBroker(request));
   }
 
+  private boolean isHeard(BrokerRegistration broker) {
+    BrokerSession session = sessions.get(broker.id());
+    return session != null && session.isHeard();
+  }
+
   /** Takes a sign of life. */
   public CompletionStage<BrokerHeartbeatResponse> heartbeat(BrokerHeartbeatRequest request) {
+    CompletionStage<BrokerHeartbeatResponse> response =
+        controller.submit(new Command.BrokerHeartbeat(request));
     BrokerRegistration broker = controller.image().brokers().get(request.brokerId());
-    if (broker != null && broker.epoch() == request.brokerEpoch() && controller.isLeading()) {
-      heard.add(broker.id());
-      extend(broker.id(), broker.epoch());
+    if (broker == null || broker.epoch() != request.brokerEpoch() || !controller.isLeading()) {
+      return response.whenComplete((_, _) -> watch(request.brokerId()));
     }
-    return controller
-        .submit(new Command.BrokerHeartbeat(request))
-        .whenComplete((_, _) -> watch(request.brokerId()));
+    BrokerSession session = sessionOf(broker);
+    session.onHeartbeat();
+    return response.whenComplete((_, _) -> session.onHeartbeatAnswered());
+  }
+
+  /** A heartbeat that came just before the election may be decided after it. */
+  private void watch(int id) {
+    BrokerRegistration broker = controller.image().brokers().get(id);
+    if (broker != null && controller.isLeading()) {
+      sessionOf(broker);
+    }
+  }
+
+  private BrokerSession sessionOf(BrokerRegistration broker) {
+    if (nextTick == null) {
+      scheduleTick();
+    }
+    BrokerSession session = sessions.get(broker.id());
+    if (session == null || session.epoch() != broker.epoch()) {
+      session = new BrokerSession(broker.epoch());
+      sessions.put(broker.id(), session);
+    }
+    return session;
+  }
+
+  private void scheduleTick() {
+    long sinceNs = shard.clock().monotonicNs();
+    long tickMs = Math.clamp(timeoutMs / 20, 1, TICK_MS);
+    // A late tick means that this process was paused, and what brokers sent is still to be read.
+    nextTick =
+        shard
+            .timers()
+            .schedule(
+                tickMs,
+                () -> tick(Math.min((shard.clock().monotonicNs() - sinceNs) / MS_NS, 2 * tickMs)));
+  }
+
+  private void tick(long listenedMs) {
+    scheduleTick();
+    Map<Integer, BrokerRegistration> brokers = controller.image().brokers();
+    sessions.keySet().retainAll(brokers.keySet());
+    for (BrokerRegistration broker : brokers.values()) {
+      BrokerSession session = sessions.get(broker.id());
+      if (session != null && !broker.isFenced()) {
+        if (isOver(broker, session)) {
+          fence(broker.id(), session, "silent for " + session.silentMs() + " ms");
+        }
+        session.pass(listenedMs);
+      }
+    }
+  }
+
+  private boolean isOver(BrokerRegistration broker, BrokerSession session) {
+    long overdueMs = session.silentMs() - FailureDetection.FAST_SESSION_MS;
+    return session.silentMs() >= timeoutMs
+        || (overdueMs >= 0
+            && isFast(broker)
+            && !session.isLookingForController()
+            && overdueMs >= partitionCount() / PARTITIONS_PER_TICK * TICK_MS);
+  }
+
+  private boolean isFast(BrokerRegistration broker) {
+    return shortensSessions && FailureDetection.isFast(broker);
+  }
+
+  private long partitionCount() {
+    return controller.image().topics().all().stream()
+        .mapToLong(topic -> topic.partitions().size())
+        .sum();
   }
 
   /**
-   * A broker's session may have ended before the record was committed that puts it into service.
+   * A broker is fenced as if it had asked for it. If that fails, its next session ends the same.
    */
-  private void watch(int id) {
+  private void fence(int id, BrokerSession session, String why) {
     BrokerRegistration broker = controller.image().brokers().get(id);
-    if (broker != null
-        && !broker.isFenced()
-        && !expiries.containsKey(id)
-        && controller.isLeading()) {
-      extend(id, broker.epoch());
-    }
-  }
-
-  private void extend(int broker, long epoch) {
-    end(broker);
-    long dueNs = shard.clock().monotonicNs() + timeoutMs * MS_NS;
-    expiries.put(broker, shard.timers().schedule(timeoutMs, () -> expire(broker, epoch, dueNs)));
-  }
-
-  /** When this process itself was held up, what the brokers said meanwhile is still to be read. */
-  private void expire(int broker, long epoch, long dueNs) {
-    expiries.remove(broker);
-    if (shard.clock().monotonicNs() - dueNs > MAX_LATE_NS) {
-      extend(broker, epoch);
-    } else {
-      fence(broker, epoch, "silent for " + timeoutMs + " ms");
-    }
-  }
-
-  private void end(int broker) {
-    Timer expiry = expiries.remove(broker);
-    if (expiry != null) {
-      expiry.cancel();
-    }
-  }
-
-  /** A broker is fenced as if it had asked for it. */
-  private void fence(int id, long epoch, String why) {
-    BrokerRegistration broker = controller.image().brokers().get(id);
-    if (broker == null || broker.epoch() != epoch || broker.isFenced()) {
+    if (broker == null || broker.epoch() != session.epoch() || broker.isFenced()) {
       return;
     }
     log.warn("Broker {} is fenced: {}", id, why);
-    end(id);
+    session.renew();
     BrokerHeartbeatRequest wish =
-        new BrokerHeartbeatRequest().brokerId(id).brokerEpoch(epoch).wantFence(true);
+        new BrokerHeartbeatRequest().brokerId(id).brokerEpoch(session.epoch()).wantFence(true);
     controller
         .submit(new Command.BrokerHeartbeat(wish))
         .exceptionally(
             failure -> {
               if (controller.epoch() >= 0) {
                 log.warn("Broker {} can't be fenced: {}", id, failure.toString());
-                extend(id, epoch);
               }
               return null;
             });
@@ -174,27 +240,32 @@ public final class BrokerSessions {
   public void onConnectionClosed(long connection) {
     Integer id = followers.remove(connection);
     @Nullable BrokerRegistration broker = id == null ? null : controller.image().brokers().get(id);
-    if (id != null && broker != null && !broker.isFenced() && expiries.containsKey(id)) {
-      fenceIfGone(broker);
+    if (id != null && broker != null && !broker.isFenced() && sessions.containsKey(id)) {
+      probe(broker, sessionOf(broker));
     }
   }
 
-  private void fenceIfGone(BrokerRegistration broker) {
+  private void probe(BrokerRegistration broker, BrokerSession session) {
     probe
-        .isGone(broker)
+        .probe(broker)
         .thenAccept(
-            isGone -> {
-              if (isGone && expiries.containsKey(broker.id())) {
-                fence(broker.id(), broker.epoch(), "nobody listens at its address any more");
+            result -> {
+              if (result == BrokerProbe.Result.ALIVE) {
+                session.onProbedAlive();
+              } else if (result == BrokerProbe.Result.GONE
+                  && sessions.get(broker.id()) == session) {
+                fence(broker.id(), session, "nobody listens at its address any more");
               }
             });
   }
 
   /** Fences nobody any more, until it begins anew. */
   public void end() {
-    expiries.values().forEach(Timer::cancel);
-    expiries.clear();
+    if (nextTick != null) {
+      nextTick.cancel();
+      nextTick = null;
+    }
+    sessions.clear();
     followers.clear();
-    heard.clear();
   }
 }

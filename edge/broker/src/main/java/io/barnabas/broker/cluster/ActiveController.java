@@ -13,12 +13,14 @@ import io.barnabas.metadata.controller.ImageListener;
 import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.metadata.session.BrokerProbe;
 import io.barnabas.metadata.session.BrokerSessions;
+import io.barnabas.metadata.session.FailureDetection;
 import io.barnabas.metadata.store.NotLeaderException;
 import io.barnabas.metadata.store.SharedStore;
 import io.barnabas.protocol.ApiKey;
 import io.barnabas.protocol.Message;
 import io.barnabas.protocol.channel.ChannelSettings;
 import io.barnabas.protocol.channel.RequestChannel;
+import io.barnabas.protocol.message.BrokerHeartbeatRequest;
 import io.barnabas.protocol.message.EnvelopeResponse;
 import io.barnabas.quorum.QuorumMember;
 import io.barnabas.quorum.QuorumStore;
@@ -27,12 +29,14 @@ import io.barnabas.zookeeper.ZooKeeperStore;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -60,8 +64,19 @@ public final class ActiveController implements ControllerLink {
   private final Controller own;
   private final BrokerSessions sessions;
   private final SharedStore store;
-  private @Nullable RequestChannel leader;
+
+  /**
+   * To the active controller. Responses come in order, so heartbeats have a connection of their
+   * own.
+   */
+  private final Map<Traffic, RequestChannel> channels = new EnumMap<>(Traffic.class);
+
   private boolean closed;
+
+  private enum Traffic {
+    HEARTBEATS,
+    COMMANDS
+  }
 
   /**
    * This node's part in a quorum, or in a cluster with ZooKeeper; it begins with {@link #open}.
@@ -81,7 +96,8 @@ public final class ActiveController implements ControllerLink {
             home,
             own,
             config.cluster().sessionTimeoutMs(),
-            new BrokerProbe(home, network.toBrokers()));
+            new BrokerProbe(home, network.toBrokers()),
+            new FailureDetection(config).shortensSessions());
     return new ActiveController(home, network.toControllers(), config, own, sessions, store);
   }
 
@@ -151,11 +167,15 @@ public final class ActiveController implements ControllerLink {
         isLeading -> {
           if (isLeading) {
             sessions.begin(BrokerSessions.NONE);
+            store.silentPredecessor().ifPresent(sessions::onSilentPredecessor);
           } else {
             sessions.end();
           }
         });
     store.onOtherLeader(this::leaveFormerLeader);
+    if (new FailureDetection(config).shortensFetchTimeout()) {
+      store.giveUpEarlyOn(node -> FailureDetection.isFast(own.image().brokers().get(node)));
+    }
     Timer impatience = home.timers().schedule(FIRST_WORD_MS, this::tellThatItWaits);
     return own.open().whenComplete((_, _) -> impatience.cancel());
   }
@@ -165,11 +185,16 @@ public final class ActiveController implements ControllerLink {
    * waiting would cost the broker its session.
    */
   private void leaveFormerLeader() {
-    RequestChannel former = leader;
-    if (former != null && !store.leader().equals(Optional.of(former.address()))) {
-      leader = null;
-      former.close();
+    if (channels.values().stream()
+        .anyMatch(it -> !store.leader().equals(Optional.of(it.address())))) {
+      disconnect();
     }
+  }
+
+  private void disconnect() {
+    List<RequestChannel> open = List.copyOf(channels.values());
+    channels.clear();
+    open.forEach(RequestChannel::close);
   }
 
   private void tellThatItWaits() {
@@ -254,7 +279,7 @@ public final class ActiveController implements ControllerLink {
     if (address.isEmpty()) {
       return CompletableFuture.failedStage(new NotLeaderException(own.epoch(), own.epoch()));
     }
-    return channelTo(address.get())
+    return channelTo(address.get(), request)
         .ask(request, highestVersion, Message.class, PATIENCE_MS)
         .thenApply(ActiveController::answerOf);
   }
@@ -268,26 +293,20 @@ public final class ActiveController implements ControllerLink {
     return (R) answer;
   }
 
-  private RequestChannel channelTo(InetSocketAddress address) {
-    RequestChannel current = leader;
-    if (current == null || !current.address().equals(address)) {
-      if (current != null) {
-        current.close();
-      }
-      current =
-          new RequestChannel(home, transport, address, ChannelSettings.of(SharedStore.CLIENT_ID));
-      leader = current;
-    }
-    return current;
+  private RequestChannel channelTo(InetSocketAddress address, Message request) {
+    leaveFormerLeader();
+    return channels.computeIfAbsent(
+        request instanceof BrokerHeartbeatRequest ? Traffic.HEARTBEATS : Traffic.COMMANDS,
+        _ ->
+            new RequestChannel(
+                home, transport, address, ChannelSettings.of(SharedStore.CLIENT_ID)));
   }
 
   @Override
   public CompletionStage<Void> close() {
     closed = true;
     sessions.end();
-    if (leader != null) {
-      leader.close();
-    }
+    disconnect();
     return own.close();
   }
 }

@@ -6,6 +6,7 @@ import io.barnabas.metadata.config.BrokerConfig;
 import io.barnabas.metadata.controller.Command;
 import io.barnabas.metadata.controller.ControllerLink;
 import io.barnabas.metadata.image.BrokerRegistration;
+import io.barnabas.metadata.session.FailureDetection;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.message.BrokerHeartbeatRequest;
 import io.barnabas.protocol.message.BrokerHeartbeatResponse;
@@ -52,8 +53,9 @@ final class Heartbeats {
     this.home = home;
     this.controller = controller;
     this.nodeId = config.nodeId();
-    this.intervalMs = config.cluster().heartbeatIntervalMs();
-    this.sessionNs = TimeUnit.MILLISECONDS.toNanos(config.cluster().sessionTimeoutMs());
+    FailureDetection detection = new FailureDetection(config);
+    this.intervalMs = detection.heartbeatIntervalMs();
+    this.sessionNs = TimeUnit.MILLISECONDS.toNanos(detection.ownSessionMs());
     this.isLocal = config.cluster().isAlone();
   }
 
@@ -66,6 +68,7 @@ final class Heartbeats {
   CompletionStage<Void> start(long brokerEpoch, Supplier<List<Uuid>> failed) {
     failedDirectories = failed;
     epoch = brokerEpoch;
+    takenNs = home.clock().monotonicNs();
     beat();
     return inService;
   }

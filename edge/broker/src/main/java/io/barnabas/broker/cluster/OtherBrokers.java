@@ -5,6 +5,7 @@ import io.barnabas.environment.Shard;
 import io.barnabas.environment.Transport;
 import io.barnabas.log.TopicPartition;
 import io.barnabas.metadata.config.BrokerConfig;
+import io.barnabas.metadata.image.BrokerRegistration;
 import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.metadata.image.PartitionImage;
 import io.barnabas.metadata.image.TopicImage;
@@ -107,6 +108,23 @@ public final class OtherBrokers {
       own.put(broker, channel);
     }
     return channel;
+  }
+
+  /** Fails what waits for brokers that were fenced, so that it is asked of their successors. */
+  public void onImage(ClusterImage before, ClusterImage after) {
+    for (BrokerRegistration was : before.brokers().values()) {
+      BrokerRegistration now = after.brokers().get(was.id());
+      if (!was.isFenced() && (now == null || now.isFenced())) {
+        shards.forEach(shard -> shard.execute(() -> disconnect(shard, was.id())));
+      }
+    }
+  }
+
+  private void disconnect(Shard shard, int broker) {
+    RequestChannel channel = channels.get(shard.index()).remove(broker);
+    if (channel != null) {
+      channel.close();
+    }
   }
 
   /** Closes the connections; questions without an answer fail. */

@@ -1,0 +1,75 @@
+package io.barnabas.replication;
+
+import io.barnabas.protocol.ErrorCode;
+import io.barnabas.protocol.RefusedException;
+
+/**
+ * Tells whether a leader hears from neither the controller nor its followers. Another broker may
+ * lead by then, and clients had better look for it than wait. To be used on the partition's shard.
+ */
+final class LeaderIsolation {
+  private static final long FOLLOWER_SILENCE_NS = 1_500_000_000;
+  private static final long CHECK_MS = 250;
+
+  private final ReplicaWorld world;
+  private final InSyncReplicas inSync;
+  private final DataWaiters followers;
+  private final OffsetWaiters commits;
+  private long heardNs;
+  private boolean isWatching;
+
+  /**
+   * @param followers their fetches that wait for records
+   * @param commits the appends that wait for them
+   */
+  LeaderIsolation(
+      ReplicaWorld world, InSyncReplicas inSync, DataWaiters followers, OffsetWaiters commits) {
+    this.world = world;
+    this.inSync = inSync;
+    this.followers = followers;
+    this.commits = commits;
+    onFollowerFetch();
+  }
+
+  void onFollowerFetch() {
+    heardNs = world.shard().clock().monotonicNs();
+  }
+
+  /** A fetch may wait for longer than a follower may be silent. */
+  void noteWaitingFetches() {
+    if (followers.size() > 0) {
+      onFollowerFetch();
+    }
+  }
+
+  /** The only replica in sync has no successor, and serves on. */
+  boolean isIsolated() {
+    noteWaitingFetches();
+    return inSync.size() > 1
+        && world.shard().clock().monotonicNs() - heardNs > FOLLOWER_SILENCE_NS
+        && world.inSyncChanges().isOutOfTouch();
+  }
+
+  static RefusedException refusal() {
+    return new RefusedException(
+        ErrorCode.NOT_LEADER_OR_FOLLOWER,
+        "this broker hears from neither the controller nor the followers");
+  }
+
+  /** Fails the waiting appends as soon as the leader is isolated. */
+  void watchCommits() {
+    if (!isWatching) {
+      isWatching = true;
+      world.shard().timers().schedule(CHECK_MS, this::check);
+    }
+  }
+
+  private void check() {
+    isWatching = false;
+    if (isIsolated()) {
+      commits.fail(refusal());
+    } else if (!commits.isEmpty()) {
+      watchCommits();
+    }
+  }
+}
