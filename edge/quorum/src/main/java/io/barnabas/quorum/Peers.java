@@ -20,6 +20,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.BooleanSupplier;
 import org.apache.kafka.common.message.FetchResponseData;
 import org.apache.kafka.common.network.ListenerName;
 import org.apache.kafka.common.protocol.ApiKeys;
@@ -51,6 +52,7 @@ final class Peers implements NetworkChannel {
   private final List<Outgoing> outgoing = new ArrayList<>();
 
   private volatile long leadersHighWatermark = Long.MAX_VALUE;
+  private BooleanSupplier withholdsVoteRequests = () -> false;
   private int lastCorrelationId;
   private boolean closed;
 
@@ -91,11 +93,19 @@ final class Peers implements NetworkChannel {
     return new ListenerName(self.settings().listener());
   }
 
+  /** They are lost, as on a network. To be called on the library's thread. */
+  void withholdVoteRequestsWhile(BooleanSupplier condition) {
+    withholdsVoteRequests = condition;
+  }
+
   /** The result never fails: the library could not bear it. */
   @Override
   public CompletionStage<RaftResponse.Inbound> send(RaftRequest.Outbound request) {
     CompletableFuture<RaftResponse.Inbound> answer = new CompletableFuture<>();
     ApiKey api = Objects.requireNonNull(ApiKey.forId(request.data().apiKey()));
+    if (api == ApiKey.VOTE && withholdsVoteRequests.getAsBoolean()) {
+      return answer;
+    }
     Message message = KafkaMessages.request(api, request.data());
     InetSocketAddress address =
         InetSocketAddress.createUnresolved(
@@ -161,7 +171,7 @@ final class Peers implements NetworkChannel {
     };
   }
 
-  private static ApiMessage noAnswer(ApiKey api) {
+  static ApiMessage noAnswer(ApiKey api) {
     return RaftUtil.errorResponse(ApiKeys.forId(api.id()), Errors.BROKER_NOT_AVAILABLE);
   }
 

@@ -331,7 +331,8 @@ public final class QuorumStore implements SharedStore {
     leader = null;
     onOtherLeader.run();
     Objects.requireNonNull(listener).onLeaderChanged(NO_LEADER, epoch);
-    if (opened.completeExceptionally(told(failure)) || isClosing) {
+    boolean isFinal = isClosing || !(failure instanceof RepairGuard.PrematureCandidacy);
+    if ((isFinal && opened.completeExceptionally(told(failure))) || isClosing) {
       end();
       return;
     }
@@ -414,6 +415,17 @@ public final class QuorumStore implements SharedStore {
     public void onLeader(LeaderAndEpoch newLeader) {
       Optional<InetSocketAddress> address = node.leaderAddress();
       home.execute(() -> lead(newLeader, address));
+    }
+
+    @Override
+    public void onLeaderAddress(LeaderAndEpoch known, InetSocketAddress address) {
+      home.execute(
+          () -> {
+            if (!hasFailed && leaderId != member.nodeId() && known.isLeader(leaderId)) {
+              leader = address;
+              onOtherLeader.run();
+            }
+          });
     }
 
     @Override

@@ -3,6 +3,7 @@ package io.barnabas.quorum;
 import io.barnabas.environment.Volume;
 import io.barnabas.metadata.config.QuorumSettings;
 import io.barnabas.metadata.image.ClusterImage;
+import io.barnabas.protocol.ApiKey;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.Message;
 import io.barnabas.protocol.RefusedException;
@@ -10,6 +11,7 @@ import io.barnabas.protocol.metadata.BeginTransactionRecord;
 import io.barnabas.protocol.metadata.EndTransactionRecord;
 import io.barnabas.quorum.log.DiskRaftLog;
 import io.barnabas.quorum.log.ElectionFile;
+import io.barnabas.quorum.log.LogRepair;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
@@ -19,6 +21,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Random;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.Gatherers;
 import java.util.stream.Stream;
@@ -31,6 +34,7 @@ import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.utils.Time;
 import org.apache.kafka.raft.Endpoints;
 import org.apache.kafka.raft.KafkaRaftClient;
+import org.apache.kafka.raft.LeaderAndEpoch;
 import org.apache.kafka.raft.QuorumConfig;
 import org.apache.kafka.raft.RaftAccess;
 import org.apache.kafka.raft.RaftRequest;
@@ -73,6 +77,8 @@ final class RaftNode implements RaftThread.Pollable {
   private final CommitListener committed;
   private @Nullable DiskRaftLog log;
   private @Nullable KafkaRaftClient<Message> client;
+  private @Nullable RepairGuard guard;
+  private Optional<InetSocketAddress> toldAddress = Optional.empty();
   private long endAtStart;
   private boolean isCaughtUp;
   private int epochGivenUp = -1;
@@ -81,6 +87,9 @@ final class RaftNode implements RaftThread.Pollable {
   /** Takes what was committed, and the news that this is all there was at the start. */
   interface Sink extends CommitListener.Sink {
     void onCaughtUp();
+
+    /** A node whose log does not name the voters learns this later than who leads. */
+    void onLeaderAddress(LeaderAndEpoch leader, InetSocketAddress address);
   }
 
   RaftNode(
@@ -106,9 +115,12 @@ final class RaftNode implements RaftThread.Pollable {
   }
 
   void open(Volume volume) throws IOException {
+    LogRepair repair = LogRepair.check(volume, member.folder(), member.settings().isController());
     DiskRaftLog opened = DiskRaftLog.open(volume, member.folder());
     log = opened;
-    endAtStart = opened.endOffset().offset();
+    opened.reportEndTo(repair);
+    peers.withholdVoteRequestsWhile(repair::isUnderWay);
+    endAtStart = repair.acknowledgedEnd().offset();
     QuorumSettings settings = member.settings();
     Endpoints endpoints =
         Endpoints.fromInetSocketAddresses(
@@ -119,7 +131,11 @@ final class RaftNode implements RaftThread.Pollable {
       // leader.
       elections.clear();
     }
-    if (settings.isController() && elections.readElectionState().isEmpty()) {
+    elections.restore(repair.isReplicated());
+    guard = new RepairGuard(member.nodeId(), repair, elections);
+    if (settings.isController()
+        && elections.readElectionState().isEmpty()
+        && !repair.isUnderWay()) {
       ReplicaKey key = ReplicaKey.of(member.nodeId(), directoryId());
       new FirstVoter(member, key, endpoints, opened).begin(time.milliseconds());
     }
@@ -138,7 +154,7 @@ final class RaftNode implements RaftThread.Pollable {
             Math.min(FETCH_MAX_WAIT_MS, settings.fetchTimeoutMs() / FETCHES_PER_TIMEOUT),
             configs(settings));
     created.register(committed);
-    created.initialize(settings.voters(), elections, new Metrics(time), _ -> {});
+    created.initialize(settings.voters(), guard(), new Metrics(time), _ -> {});
     client = created;
   }
 
@@ -163,9 +179,14 @@ final class RaftNode implements RaftThread.Pollable {
     return Objects.requireNonNull(client);
   }
 
+  private RepairGuard guard() {
+    return Objects.requireNonNull(guard);
+  }
+
   @Override
   public void poll() {
     client().poll();
+    Objects.requireNonNull(log).requireReadable();
     RaftAccess.rereadVotersAfterTruncation(client());
     peers.flush();
   }
@@ -178,7 +199,13 @@ final class RaftNode implements RaftThread.Pollable {
   @Override
   public void afterPolls() {
     kraftVersion = client().kraftVersion().featureLevel();
-    if (!isCaughtUp && committed.nextOffset() >= offsetToCatchUpWith()) {
+    if (!leaderAddress().equals(toldAddress)) {
+      toldAddress = leaderAddress();
+      toldAddress.ifPresent(address -> sink.onLeaderAddress(client().leaderAndEpoch(), address));
+    }
+    LogRepair repair = guard().repair();
+    repair.noteReplicated(!RaftAccess.isOnlyVoter(client()));
+    if (!isCaughtUp && !repair.isUnderWay() && committed.nextOffset() >= offsetToCatchUpWith()) {
       isCaughtUp = true;
       sink.onCaughtUp();
     }
@@ -252,6 +279,9 @@ final class RaftNode implements RaftThread.Pollable {
   }
 
   CompletionStage<ApiMessage> handle(Message request, short version) {
+    if (!guard().admits(request)) {
+      return CompletableFuture.completedStage(Peers.noAnswer(ApiKey.VOTE));
+    }
     return client()
         .handle(
             new RaftRequest.Inbound(

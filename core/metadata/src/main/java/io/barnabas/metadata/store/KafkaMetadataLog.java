@@ -26,6 +26,9 @@ public final class KafkaMetadataLog {
    */
   public static final String OWN_MARK = "\"writer\":\"barnabas\"";
 
+  /** Another field that only we write, so that one changed byte does not make the file Kafka's. */
+  public static final String CHECKSUM_FIELD = "\"crc32c\":";
+
   private static final String NEW_FOLDER = FileNames.FOLDER + ".takeover";
 
   /** What Kafka's is renamed to; with a number behind it where that name is taken. */
@@ -55,8 +58,14 @@ public final class KafkaMetadataLog {
   /** Whether the metadata log in a log directory is one of Kafka's. */
   public static boolean isIn(Volume volume, Path logDir) throws IOException {
     Path state = logDir.resolve(FileNames.FOLDER).resolve(QuorumState.FILE_NAME);
-    return volume.exists(state)
-        && !StandardCharsets.UTF_8.decode(volume.readFully(state)).toString().contains(OWN_MARK);
+    if (!volume.exists(state)) {
+      return false;
+    }
+    String json = StandardCharsets.UTF_8.decode(volume.readFully(state)).toString().strip();
+    boolean isWhole = json.contains("\"data_version\"") && json.endsWith("}");
+    return !json.contains(OWN_MARK)
+        && !json.contains(CHECKSUM_FIELD)
+        && (isWhole || !volume.exists(state.resolveSibling(LogEndCheckpoint.FILE_NAME)));
   }
 
   /** Whether there is any metadata log in a log directory, be it one that is being put there. */

@@ -2,6 +2,7 @@ package io.barnabas.metadata.store;
 
 import io.barnabas.environment.Lane;
 import io.barnabas.environment.Shard;
+import io.barnabas.environment.Volume;
 import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.metadata.store.FileNames.SnapshotId;
 import io.barnabas.protocol.Message;
@@ -9,21 +10,27 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * The log of a cluster of one, on this disk: the folder {@code __cluster_metadata-0} with the files
  * of Kafka's KRaft mode. An append is synced before it counts. Whoever opens the store leads.
  */
 public final class LocalMetadataStore implements MetadataStore {
+  private static final Logger LOG = LoggerFactory.getLogger(LocalMetadataStore.class);
+
   private final Shard shard;
   private final Lane lane;
   private final Path folder;
   private final int nodeId;
   private final MetadataLog log;
+  private final boolean keepsCheckpoint;
   private @Nullable Listener listener;
   private int epoch;
   private long bytesSinceSnapshot;
@@ -33,6 +40,16 @@ public final class LocalMetadataStore implements MetadataStore {
    * @param logDir the folder in which the log's folder is or will be
    */
   public LocalMetadataStore(Shard shard, Path logDir, int nodeId) {
+    this(shard, logDir, nodeId, false);
+  }
+
+  /** A store that keeps a {@link LogEndCheckpoint}, and so never takes a loss for a torn write. */
+  public static LocalMetadataStore checkpointed(Shard shard, Path logDir, int nodeId) {
+    return new LocalMetadataStore(shard, logDir, nodeId, true);
+  }
+
+  private LocalMetadataStore(Shard shard, Path logDir, int nodeId, boolean keepsCheckpoint) {
+    this.keepsCheckpoint = keepsCheckpoint;
     this.shard = shard;
     this.folder = logDir.resolve(FileNames.FOLDER);
     this.lane = shard.disk().lane(FileNames.FOLDER.hashCode());
@@ -43,9 +60,38 @@ public final class LocalMetadataStore implements MetadataStore {
   @Override
   public CompletionStage<Void> open(Listener newListener) {
     this.listener = newListener;
-    return lane.submit(log::load)
+    return lane.submit(this::load)
         .handle((loaded, failure) -> result(loaded, failure, "read"))
         .thenAccept(this::publish);
+  }
+
+  private LoadedMetadataLog load(Volume volume) throws IOException {
+    Optional<String> corruption =
+        keepsCheckpoint ? MetadataLogCheck.findCorruption(volume, folder) : Optional.empty();
+    if (corruption.isPresent()) {
+      throw MetadataLogCheck.refusal(corruption.get(), folder);
+    }
+    LoadedMetadataLog loaded = log.load(volume);
+    checkpoint(volume, new LogEnd(loaded.epoch(), loaded.endOffset()));
+    return loaded;
+  }
+
+  private MetadataLog.Appended write(
+      Volume volume, int leaderEpoch, long timestampMs, List<Message> records) throws IOException {
+    MetadataLog.Appended appended = log.append(leaderEpoch, timestampMs, records);
+    checkpoint(volume, new LogEnd(leaderEpoch, appended.baseOffset() + records.size()));
+    return appended;
+  }
+
+  /** The records are durable, and count whether this succeeds or not. */
+  private void checkpoint(Volume volume, LogEnd end) {
+    try {
+      if (keepsCheckpoint) {
+        new LogEndCheckpoint(end, false).write(volume, folder);
+      }
+    } catch (IOException e) {
+      LOG.warn("Writing {} failed: {}", folder.resolve(LogEndCheckpoint.FILE_NAME), e.toString());
+    }
   }
 
   private void publish(LoadedMetadataLog loaded) {
@@ -69,7 +115,7 @@ public final class LocalMetadataStore implements MetadataStore {
       return CompletableFuture.failedFuture(new NotLeaderException(leaderEpoch, epoch));
     }
     long timestampMs = shard.clock().wallMs();
-    return lane.submit(volume -> log.append(leaderEpoch, timestampMs, records))
+    return lane.submit(volume -> write(volume, leaderEpoch, timestampMs, records))
         .handle((appended, failure) -> result(appended, failure, "written"))
         .thenApply(
             appended -> {

@@ -5,7 +5,9 @@ import io.barnabas.protocol.Message;
 import io.barnabas.protocol.message.SnapshotFooterRecord;
 import io.barnabas.protocol.message.SnapshotHeaderRecord;
 import io.barnabas.protocol.primitive.MessageWriter;
+import io.barnabas.record.RecordBatch;
 import io.barnabas.record.RecordBatchBuilder;
+import io.barnabas.record.RecordCursor;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -64,5 +66,14 @@ final class SnapshotBatches {
   private void write(ByteBuffer batch, int records) throws IOException {
     sink.write(batch);
     nextOffset += records;
+  }
+
+  static boolean isFooter(RecordBatch batch) {
+    if (!batch.isControl()) {
+      return false;
+    }
+    RecordCursor record = batch.cursor(batch.sizeBytes());
+    ByteBuffer key = record.next() ? record.key() : null;
+    return key != null && key.getShort(key.position() + Short.BYTES) == FOOTER_TYPE;
   }
 }

@@ -1,6 +1,7 @@
 package io.barnabas.quorum.log;
 
 import io.barnabas.environment.Volume;
+import io.barnabas.metadata.store.LogEnd;
 import io.barnabas.metadata.store.MetadataStoreException;
 import io.barnabas.quorum.log.BatchIndex.Entry;
 import io.barnabas.quorum.log.Segments.Place;
@@ -24,6 +25,7 @@ import org.apache.kafka.raft.RaftLog;
 import org.apache.kafka.server.common.OffsetAndEpoch;
 import org.apache.kafka.snapshot.RawSnapshotReader;
 import org.apache.kafka.snapshot.RawSnapshotWriter;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Keeps the metadata log for the Raft library in the files of Kafka's KRaft mode. What is asked of
@@ -39,6 +41,13 @@ public final class DiskRaftLog implements RaftLog {
   private final BatchIndex index;
   private long startOffset;
   private long highWatermark;
+  private EndListener endListener = _ -> {};
+  private @Nullable UncheckedIOException readFailure;
+
+  /** Hears how much of the log is sure to be on disk: after a sync, and before a truncation. */
+  public interface EndListener {
+    void onDurableEnd(LogEnd end);
+  }
 
   private DiskRaftLog(Segments segments, SnapshotFiles snapshots, BatchIndex index) {
     this.segments = segments;
@@ -114,6 +123,28 @@ public final class DiskRaftLog implements RaftLog {
                         .formatted(folder, firstOffset)));
   }
 
+  /** Tells the listener at once, and from now on. */
+  public void reportEndTo(EndListener listener) {
+    endListener = listener;
+    flush(false);
+  }
+
+  /** Throws what a read has met. The library would only log it, and go on leading. */
+  public void requireReadable() {
+    if (readFailure != null) {
+      throw readFailure;
+    }
+  }
+
+  private <T> T reading(Step<T> step) {
+    try {
+      return step.run();
+    } catch (IOException e) {
+      readFailure = new UncheckedIOException(e);
+      throw readFailure;
+    }
+  }
+
   private long end() {
     return index.isEmpty() ? startOffset : Math.max(startOffset, index.last().nextOffset());
   }
@@ -185,7 +216,7 @@ public final class DiskRaftLog implements RaftLog {
     ByteBuffer bytes =
         wantedBytes == 0
             ? ByteBuffer.allocate(0)
-            : unchecked(() -> segments.read(behind.getFirst().place(), wantedBytes));
+            : reading(() -> segments.readVerified(behind, wantedBytes));
     return new LogFetchInfo(
         MemoryRecords.readableRecords(bytes), new LogOffsetMetadata(fromOffset));
   }
@@ -240,12 +271,13 @@ public final class DiskRaftLog implements RaftLog {
     List<Entry> cut = index.from(offset);
     if (!cut.isEmpty()) {
       Place first = cut.getFirst().place();
+      index.cutTo(offset);
+      flush(false);
       unchecked(
           () -> {
             segments.cutTo(first);
             return true;
           });
-      index.cutTo(offset);
     }
   }
 
@@ -268,6 +300,7 @@ public final class DiskRaftLog implements RaftLog {
     index.cutTo(0);
     startOffset = latest.offset();
     highWatermark = startOffset;
+    flush(false);
     return true;
   }
 
@@ -305,6 +338,7 @@ public final class DiskRaftLog implements RaftLog {
           segments.sync();
           return true;
         });
+    endListener.onDurableEnd(new LogEnd(lastFetchedEpoch(), end()));
   }
 
   @Override
@@ -338,7 +372,7 @@ public final class DiskRaftLog implements RaftLog {
 
   @Override
   public Optional<RawSnapshotReader> readSnapshot(OffsetAndEpoch id) {
-    return unchecked(() -> snapshots.read(id));
+    return reading(() -> snapshots.read(id));
   }
 
   @Override

@@ -3,12 +3,13 @@ package io.barnabas.quorum.log;
 import io.barnabas.environment.Volume;
 import io.barnabas.environment.Volume.OpenMode;
 import io.barnabas.environment.VolumeFile;
+import io.barnabas.metadata.store.MetadataLogCheck;
 import io.barnabas.metadata.store.MetadataStoreException;
-import io.barnabas.record.InvalidBatchException;
 import io.barnabas.record.RecordBatch;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
@@ -141,15 +142,7 @@ final class Segments {
   }
 
   private static boolean isBatchAt(ByteBuffer content, int position) {
-    if (content.limit() - position < RecordBatch.HEADER_BYTES) {
-      return false;
-    }
-    try {
-      RecordBatch batch = RecordBatch.at(content, position);
-      return batch.sizeBytes() <= content.limit() - position && batch.isCrcValid();
-    } catch (InvalidBatchException e) {
-      return false;
-    }
+    return MetadataLogCheck.intactBatchAt(content, position) != null;
   }
 
   private void cutDamage(long baseOffset, Segment segment, long lostBytes) throws IOException {
@@ -198,7 +191,26 @@ final class Segments {
     }
   }
 
-  ByteBuffer read(Place from, int sizeBytes) throws IOException {
+  /** Reads the first of some batches, and compares them with what was written. */
+  ByteBuffer readVerified(List<BatchIndex.Entry> batches, int sizeBytes) throws IOException {
+    ByteBuffer bytes = read(batches.getFirst().place(), sizeBytes);
+    int position = 0;
+    for (int i = 0; position < sizeBytes; i++) {
+      BatchIndex.Entry known = batches.get(i);
+      RecordBatch batch = MetadataLogCheck.intactBatchAt(bytes, position);
+      if (batch == null
+          || batch.baseOffset() != known.baseOffset()
+          || batch.partitionLeaderEpoch() != known.epoch()) {
+        throw new IOException(
+            "%s is corrupt at byte %d"
+                .formatted(path(known.place().segment()), known.place().position()));
+      }
+      position += batch.sizeBytes();
+    }
+    return bytes;
+  }
+
+  private ByteBuffer read(Place from, int sizeBytes) throws IOException {
     ByteBuffer target = ByteBuffer.allocate(sizeBytes);
     Segment segment = segments.get(from.segment());
     if (segment == null || segment.file.read(target, from.position()) < sizeBytes) {

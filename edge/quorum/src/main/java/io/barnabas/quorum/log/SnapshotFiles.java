@@ -3,6 +3,7 @@ package io.barnabas.quorum.log;
 import io.barnabas.environment.Volume;
 import io.barnabas.environment.Volume.OpenMode;
 import io.barnabas.environment.VolumeFile;
+import io.barnabas.metadata.store.MetadataLogCheck;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
@@ -80,9 +81,14 @@ final class SnapshotFiles {
   }
 
   Optional<RawSnapshotReader> read(OffsetAndEpoch id) throws IOException {
-    return ids.contains(id)
-        ? Optional.of(new Reader(id, volume.readFully(path(id))))
-        : Optional.empty();
+    if (!ids.contains(id)) {
+      return Optional.empty();
+    }
+    ByteBuffer content = volume.readFully(path(id));
+    if (!MetadataLogCheck.isWholeSnapshot(content)) {
+      throw new IOException(path(id) + " is corrupt");
+    }
+    return Optional.of(new Reader(id, content));
   }
 
   /**

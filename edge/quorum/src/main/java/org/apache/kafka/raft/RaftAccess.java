@@ -88,6 +88,10 @@ public final class RaftAccess {
         config);
   }
 
+  public static boolean isOnlyVoter(KafkaRaftClient<?> client) {
+    return client.quorum().isOnlyVoter();
+  }
+
   /** Where the leader can be reached, as far as this client knows one. */
   public static Optional<InetSocketAddress> leaderAddress(
       KafkaRaftClient<?> client, ListenerName listener) {

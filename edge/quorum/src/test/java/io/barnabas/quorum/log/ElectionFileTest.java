@@ -4,8 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.barnabas.environment.real.NioVolume;
+import io.barnabas.environment.simulated.SimulatedVolume;
 import io.barnabas.metadata.store.MetadataStoreException;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -55,5 +57,27 @@ class ElectionFileTest {
     assertThatThrownBy(ours::readElectionState)
         .isInstanceOf(MetadataStoreException.class)
         .hasMessageContaining("might vote twice");
+  }
+
+  @Test
+  void noTruncationOrChangedBitReadsAsAnotherVote() throws IOException {
+    SimulatedVolume volume = new SimulatedVolume(1, Path.of("/disk"));
+    ElectionFile ours = new ElectionFile(volume, volume.root());
+    for (KRaftVersion version : KRaftVersion.values()) {
+      ours.writeElectionState(
+          ElectionState.withVotedCandidate(18, ReplicaKey.of(3, new Uuid(3, 3)), Set.of(1, 2, 3)),
+          version);
+      Optional<ElectionState> written = ours.readElectionState();
+      byte[] whole = volume.readFully(ours.path()).array();
+      for (int at = 0; at < whole.length; at++) {
+        volume.replace(ours.path(), ByteBuffer.wrap(whole, 0, at));
+        assertThatThrownBy(ours::readElectionState).hasMessageContaining("might vote twice");
+        byte[] changed = whole.clone();
+        changed[at] ^= 1;
+        volume.replace(ours.path(), ByteBuffer.wrap(changed));
+        ours.restore(true);
+        assertThat(ours.readElectionState()).isEqualTo(written);
+      }
+    }
   }
 }

@@ -1,0 +1,72 @@
+package io.barnabas.quorum;
+
+import io.barnabas.metadata.store.LogEnd;
+import io.barnabas.metadata.store.MetadataStoreException;
+import io.barnabas.protocol.Message;
+import io.barnabas.protocol.message.VoteRequest;
+import io.barnabas.quorum.log.ElectionFile;
+import io.barnabas.quorum.log.LogRepair;
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.Set;
+import org.apache.kafka.raft.ElectionState;
+import org.apache.kafka.raft.QuorumStateStore;
+import org.apache.kafka.server.common.KRaftVersion;
+
+/**
+ * Keeps a controller whose log is being fetched again from breaking Raft's promises. It does not
+ * stand for election, and votes only for whom it would have voted with the log that it lost.
+ */
+record RepairGuard(int nodeId, LogRepair repair, ElectionFile file) implements QuorumStateStore {
+  /** The library has to begin again, with an empty log. */
+  static final class PrematureCandidacy extends MetadataStoreException {
+    PrematureCandidacy() {
+      super("The quorum's leader was lost before the metadata log was repaired");
+    }
+  }
+
+  /** Whether the library may see a request. */
+  boolean admits(Message request) {
+    return !(request instanceof VoteRequest vote)
+        || vote.topics().stream()
+            .flatMap(topic -> topic.partitions().stream())
+            .noneMatch(
+                it -> repair.lacksLostRecords(new LogEnd(it.lastOffsetEpoch(), it.lastOffset())));
+  }
+
+  /** A former candidate or leader goes on in the next epoch, in which it has promised nothing. */
+  @Override
+  public Optional<ElectionState> readElectionState() {
+    return file.readElectionState()
+        .map(
+            state ->
+                isForbidden(state)
+                    ? ElectionState.withUnknownLeader(state.epoch() + 1, Set.of())
+                    : state);
+  }
+
+  /** The start of a log may name this node as the only voter, which then asks nobody for votes. */
+  @Override
+  public void writeElectionState(ElectionState state, KRaftVersion version) {
+    if (isForbidden(state)) {
+      throw new PrematureCandidacy();
+    }
+    file.writeElectionState(state, version);
+  }
+
+  private boolean isForbidden(ElectionState state) {
+    return repair.isUnderWay()
+        && (state.isLeader(nodeId)
+            || state.optionalVotedKey().filter(key -> key.id() == nodeId).isPresent());
+  }
+
+  @Override
+  public Path path() {
+    return file.path();
+  }
+
+  @Override
+  public void clear() {
+    file.clear();
+  }
+}
