@@ -43,6 +43,7 @@ public final class PartitionLeader implements Role {
   private final DataWaiters consumers = new DataWaiters();
   private final DataWaiters followers = new DataWaiters();
   private final LimitedCopies limitedCopies;
+  private final LeaderIsolation isolation;
   private int minInsyncReplicas;
 
   private boolean ended;
@@ -68,6 +69,7 @@ public final class PartitionLeader implements Role {
             log().topicPartition().partition(),
             terms.assignment(),
             this::advance);
+    this.isolation = new LeaderIsolation(world, inSync, followers, commits);
     advance();
   }
 
@@ -202,6 +204,9 @@ public final class PartitionLeader implements Role {
    */
   private CompletionStage<AppendResult> append(
       int countedBytes, Acknowledgement acks, Supplier<CompletionStage<AppendResult>> append) {
+    if (isolation.isIsolated()) {
+      return CompletableFuture.failedStage(LeaderIsolation.refusal());
+    }
     if (acks.required() == RequiredAcks.ALL && inSync.isBelow(minInsyncReplicas)) {
       return refused(
           ErrorCode.NOT_ENOUGH_REPLICAS,
@@ -240,6 +245,7 @@ public final class PartitionLeader implements Role {
       return CompletableFuture.completedStage(result);
     }
     acks.onWritten().run();
+    isolation.watchCommits();
     return commits.add(result.lastOffset() + 1, acks.timeoutMs()).thenApply(_ -> result);
   }
 
@@ -250,6 +256,11 @@ public final class PartitionLeader implements Role {
     }
     if (reader.isFollower() && !inSync.hasReplica(reader.brokerId())) {
       return unknownReplica(wanted, reader);
+    }
+    if (reader.isFollower()) {
+      isolation.onFollowerFetch();
+    } else if (wanted.fetchOffset() >= log().highWatermark() && isolation.isIsolated()) {
+      return CompletableFuture.failedStage(LeaderIsolation.refusal());
     }
     OptionalInt nearer = nearerReplica(wanted, reader);
     if (nearer.isPresent()) {
@@ -336,6 +347,7 @@ public final class PartitionLeader implements Role {
   @Override
   public void forget(WaitTicket ticket) {
     consumers.remove(ticket);
+    isolation.noteWaitingFetches();
     followers.remove(ticket);
   }
 
