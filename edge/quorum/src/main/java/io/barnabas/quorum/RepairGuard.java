@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.apache.kafka.raft.ElectionState;
 import org.apache.kafka.raft.QuorumStateStore;
+import org.apache.kafka.raft.ReplicaKey;
 import org.apache.kafka.server.common.KRaftVersion;
 
 /**
@@ -34,15 +35,25 @@ record RepairGuard(int nodeId, LogRepair repair, ElectionFile file) implements Q
                 it -> repair.lacksLostRecords(new LogEnd(it.lastOffsetEpoch(), it.lastOffset())));
   }
 
-  /** A former candidate or leader goes on in the next epoch, in which it has promised nothing. */
   @Override
   public Optional<ElectionState> readElectionState() {
-    return file.readElectionState()
-        .map(
-            state ->
-                isForbidden(state)
-                    ? ElectionState.withUnknownLeader(state.epoch() + 1, Set.of())
-                    : state);
+    return file.readElectionState().map(state -> repair.isUnderWay() ? forEmptyLog(state) : state);
+  }
+
+  /**
+   * A former candidate or leader goes on in the next epoch, in which it has promised nothing. The
+   * library fails over a leader that its log does not name, so a follower keeps only a vote.
+   */
+  private ElectionState forEmptyLog(ElectionState state) {
+    if (isForbidden(state)) {
+      return ElectionState.withUnknownLeader(state.epoch() + 1, Set.of());
+    }
+    if (!state.hasLeader()) {
+      return state;
+    }
+    ReplicaKey leader = ReplicaKey.of(state.leaderId(), ReplicaKey.NO_DIRECTORY_ID);
+    return ElectionState.withVotedCandidate(
+        state.epoch(), state.optionalVotedKey().orElse(leader), Set.of());
   }
 
   /** The start of a log may name this node as the only voter, which then asks nobody for votes. */

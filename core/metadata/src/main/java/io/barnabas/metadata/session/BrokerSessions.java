@@ -48,6 +48,7 @@ public final class BrokerSessions {
   private final Map<Integer, BrokerSession> sessions = new HashMap<>();
   private final Map<Long, Integer> followers = new HashMap<>();
   private @Nullable Timer nextTick;
+  private long followedNs;
 
   /**
    * @param timeoutMs the silence after which a broker is fenced ({@code broker.session.timeout.ms})
@@ -79,6 +80,7 @@ public final class BrokerSessions {
    * @param own the broker in this process if it needs no session, else {@link #NONE}
    */
   public void begin(int own) {
+    followedNs = shard.clock().monotonicNs();
     for (BrokerRegistration broker : controller.image().brokers().values()) {
       if (!broker.isFenced() && broker.id() != own) {
         probe(broker, sessionOf(broker));
@@ -234,6 +236,12 @@ public final class BrokerSessions {
   /** A broker follows the metadata by a connection, which ends when its process does. */
   public void onFollowed(long connection, int broker) {
     followers.put(connection, broker);
+    followedNs = shard.clock().monotonicNs();
+  }
+
+  /** When another node last fetched the metadata from here. */
+  public long followedNs() {
+    return followedNs;
   }
 
   /** A connection has closed, of a broker or of somebody else. */

@@ -157,6 +157,16 @@ public final class ActiveController implements ControllerLink {
     return sessions;
   }
 
+  /**
+   * Up to when a response that has just come shows contact with the quorum. This node's own
+   * controller goes on answering for a while after it was cut off.
+   */
+  long contactNs() {
+    return own.isLeading() && own.image().controllers().size() > 1
+        ? sessions.followedNs()
+        : home.clock().monotonicNs();
+  }
+
   public SharedStore store() {
     return store;
   }

@@ -130,7 +130,10 @@ final class Heartbeats {
       return;
     }
     isFailing = false;
-    takenNs = home.clock().monotonicNs();
+    takenNs =
+        controller instanceof ActiveController active
+            ? active.contactNs()
+            : home.clock().monotonicNs();
     if (answer.shouldShutDown()) {
       end();
     } else if (isLeaving || !isSeenInService()) {
