@@ -331,7 +331,8 @@ public final class QuorumStore implements SharedStore {
     leader = null;
     onOtherLeader.run();
     Objects.requireNonNull(listener).onLeaderChanged(NO_LEADER, epoch);
-    boolean isFinal = isClosing || !(failure instanceof RepairGuard.PrematureCandidacy);
+    // A repair that breaks off begins anew.
+    boolean isFinal = isClosing || !node.wasRepairing();
     if ((isFinal && opened.completeExceptionally(told(failure))) || isClosing) {
       end();
       return;

@@ -179,6 +179,11 @@ final class RaftNode implements RaftThread.Pollable {
     return Objects.requireNonNull(client);
   }
 
+  /** Whether the library ran on a partial log. Any thread, once it has failed. */
+  boolean wasRepairing() {
+    return client != null && guard().repair().isUnderWay();
+  }
+
   private RepairGuard guard() {
     return Objects.requireNonNull(guard);
   }
@@ -280,7 +285,8 @@ final class RaftNode implements RaftThread.Pollable {
 
   CompletionStage<ApiMessage> handle(Message request, short version) {
     if (!guard().admits(request)) {
-      return CompletableFuture.completedStage(Peers.noAnswer(ApiKey.VOTE));
+      return CompletableFuture.completedStage(
+          Peers.noAnswer(Objects.requireNonNull(ApiKey.forId(request.apiKey()))));
     }
     return client()
         .handle(

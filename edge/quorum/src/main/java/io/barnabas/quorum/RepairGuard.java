@@ -2,6 +2,7 @@ package io.barnabas.quorum;
 
 import io.barnabas.metadata.store.LogEnd;
 import io.barnabas.metadata.store.MetadataStoreException;
+import io.barnabas.protocol.ApiKey;
 import io.barnabas.protocol.Message;
 import io.barnabas.protocol.message.VoteRequest;
 import io.barnabas.quorum.log.ElectionFile;
@@ -19,15 +20,12 @@ import org.apache.kafka.server.common.KRaftVersion;
  * stand for election, and votes only for whom it would have voted with the log that it lost.
  */
 record RepairGuard(int nodeId, LogRepair repair, ElectionFile file) implements QuorumStateStore {
-  /** The library has to begin again, with an empty log. */
-  static final class PrematureCandidacy extends MetadataStoreException {
-    PrematureCandidacy() {
-      super("The quorum's leader was lost before the metadata log was repaired");
-    }
-  }
-
   /** Whether the library may see a request. */
   boolean admits(Message request) {
+    if (request.apiKey() == ApiKey.END_QUORUM_EPOCH.id()) {
+      // It names a leader without its address, which an empty log can't supply.
+      return !repair.isUnderWay();
+    }
     return !(request instanceof VoteRequest vote)
         || vote.topics().stream()
             .flatMap(topic -> topic.partitions().stream())
@@ -60,7 +58,8 @@ record RepairGuard(int nodeId, LogRepair repair, ElectionFile file) implements Q
   @Override
   public void writeElectionState(ElectionState state, KRaftVersion version) {
     if (isForbidden(state)) {
-      throw new PrematureCandidacy();
+      throw new MetadataStoreException(
+          "The quorum's leader was lost before the metadata log was repaired");
     }
     file.writeElectionState(state, version);
   }
