@@ -16,6 +16,7 @@ public final class LeaderEpochs {
   public static final String FILE_NAME = "leader-epoch-checkpoint";
 
   private final List<Entry> entries;
+  private boolean goBackwards;
 
   public LeaderEpochs() {
     this(List.of());
@@ -39,9 +40,18 @@ public final class LeaderEpochs {
     public static final EpochEnd UNKNOWN = new EpochEnd(-1, -1);
   }
 
-  /** The epochs as they are now, for another thread. */
-  public LeaderEpochs copy() {
-    return new LeaderEpochs(entries);
+  /**
+   * A copy to hold batches against. It is empty where the leader's own epochs go backwards:
+   * fetching again would not cure that.
+   */
+  public LeaderEpochs forChecks() {
+    return new LeaderEpochs(goBackwards ? List.of() : entries);
+  }
+
+  /** As {@link #assign}, for a batch that is being appended. */
+  public boolean onAppend(int epoch, long baseOffset) {
+    goBackwards |= epoch >= 0 && !entries.isEmpty() && epoch < entries.getLast().epoch();
+    return assign(epoch, baseOffset);
   }
 
   /** All epochs, the oldest first. */

@@ -204,7 +204,11 @@ final class LogLife {
   private CompletionStage<Void> onReloaded(
       LogParts before, @Nullable LoadedLog loaded, @Nullable Throwable error) {
     if (loaded == null) {
+      boolean wasTruncating = !(unavailable instanceof LogException.StorageFailure);
       unavailable = LogOpening.failure(error);
+      if (wasTruncating && !deleted && unavailable instanceof LogException.StorageFailure failure) {
+        owner.onStorageFailure(failure);
+      }
       return CompletableFuture.failedFuture(unavailable);
     }
     LogState known = before.state();

@@ -139,6 +139,7 @@ final class InSyncReplicas {
     Brokers brokers = world.brokers();
     return follower != null
         && follower.endOffset() >= 0
+        && !known.eligibility().isOffline(brokerId)
         && brokers.isInService(brokerId)
         && (follower.brokerEpoch() == Brokers.NO_EPOCH
             || follower.brokerEpoch() == brokers.epochOf(brokerId));
@@ -216,6 +217,7 @@ final class InSyncReplicas {
   }
 
   private void propose(List<Integer> wanted) {
+    Invariants.checkProposal(wanted, known);
     submit(
         new Proposal(
             topicId,
@@ -262,7 +264,8 @@ final class InSyncReplicas {
               leaderEpoch,
               decision.partitionEpoch(),
               known.replicas(),
-              decision.isr());
+              decision.isr(),
+              known.eligibility());
       onChange.run();
     }
   }

@@ -27,7 +27,8 @@ import org.slf4j.LoggerFactory;
 public final class PartitionFollower implements Role {
   private static final Logger LOG = LoggerFactory.getLogger(PartitionFollower.class);
   private static final long NS_PER_MS = 1_000_000;
-  private static final long NO_ROOM_MS = 10_000;
+  private static final long NO_ROOM_MS = 1_000;
+  private static final long MOVE_NO_ROOM_MS = 10_000;
   private static final long FIRST_BACKOFF_MS = 10;
   private static final long MAX_BACKOFF_MS = 100;
 
@@ -155,18 +156,14 @@ public final class PartitionFollower implements Role {
     return records.slice(records.position(), RecordBatches.withPartialTail(records).wholeBytes());
   }
 
-  /** A move waits for room: a full disk would stop all other partitions on it. */
+  /** Followers leave the disk's reserve free too. They go on asking, to hear of deleted records. */
   private CompletionStage<Void> copy(ByteBuffer batches, long leadersHighWatermark) {
     int sizeBytes = batches.remaining();
     if (sizeBytes == 0) {
       return Replica.done();
     }
-    if (isArriving() && !replica.takeRoom(sizeBytes)) {
-      LOG.warn(
-          "Partition {} waits for room in {}: make some, or cancel its move",
-          log().topicPartition(),
-          log().identity().directory());
-      pause(NO_ROOM_MS);
+    if (!replica.takeRoom(sizeBytes)) {
+      waitForRoom();
       return Replica.done();
     }
     long endOffset = log().logEndOffset();
@@ -174,6 +171,16 @@ public final class PartitionFollower implements Role {
         endOffset == log().logStartOffset() ? appendFirst(batches) : append(batches);
     count(sizeBytes, log().logEndOffset() - endOffset, leadersHighWatermark);
     return appended;
+  }
+
+  private void waitForRoom() {
+    if (isArriving()) {
+      LOG.warn(
+          "Partition {} waits for room in {}: make some, or cancel its move",
+          log().topicPartition(),
+          log().identity().directory());
+    }
+    pause(isArriving() ? MOVE_NO_ROOM_MS : NO_ROOM_MS);
   }
 
   private void count(int sizeBytes, long offsets, long leadersHighWatermark) {
@@ -235,6 +242,9 @@ public final class PartitionFollower implements Role {
       return Replica.done();
     }
     log.advanceHighWatermark(answer.highWatermark());
+    if (log.writtenOffset() >= answer.highWatermark()) {
+      replica.noteCaughtUp();
+    }
     if (bytes.onCommitted(log.highWatermark())) {
       consumers.complete(bytes.committed());
     }
@@ -257,7 +267,7 @@ public final class PartitionFollower implements Role {
       offset = Math.min(offset, own.endOffset());
     }
     LOG.info(
-        "Partition {} is cut from {} to {}: the leader's epoch {} ends at {}",
+        "Truncating {} from offset {} to {}: diverged from leader, whose epoch {} ends at {}",
         log.topicPartition(),
         log.logEndOffset(),
         offset,

@@ -53,6 +53,17 @@ public final class Replica {
     default boolean takeRoom(long bytes) {
       return true;
     }
+
+    /**
+     * The leader lacks committed records from an offset on. False where the owner replaces the log,
+     * so that it is not to be truncated.
+     */
+    default boolean mayTruncateCommitted(long offset) {
+      return true;
+    }
+
+    /** The follower has all that its leader calls committed. */
+    default void onCaughtUp() {}
   }
 
   private Replica(ReplicaWorld world, Owner owner, PartitionLog log, ReplicaTerms terms) {
@@ -100,6 +111,7 @@ public final class Replica {
     @Override
     public void onWritten(PartitionLog log, long writtenOffset) {
       if (replica != null) {
+        Invariants.checkOffsets(log);
         replica.role.onWritten();
       }
     }
@@ -113,6 +125,21 @@ public final class Replica {
     public void onStorageFailure(PartitionLog log, StorageFailure failure) {
       owner.onStorageFailure(log, failure);
     }
+
+    @Override
+    public void onCorruption(PartitionLog log, String finding) {
+      owner.onCorruption(log, finding);
+    }
+
+    @Override
+    public void onReadFailure(PartitionLog log, Throwable failure) {
+      owner.onReadFailure(log, failure);
+    }
+
+    @Override
+    public boolean isReplaceable() {
+      return owner.isReplaceable();
+    }
   }
 
   public PartitionLog log() {
@@ -125,6 +152,10 @@ public final class Replica {
 
   boolean takeRoom(long bytes) {
     return owner.takeRoom(bytes);
+  }
+
+  void noteCaughtUp() {
+    owner.onCaughtUp();
   }
 
   ReplicaTerms terms() {
@@ -152,6 +183,7 @@ public final class Replica {
     if (after.partitionEpoch() < before.partitionEpoch()) {
       return;
     }
+    Invariants.checkSuccession(before, after);
     terms = next;
     boolean isSameRole =
         after.leader() == before.leader() && after.leaderEpoch() == before.leaderEpoch();
@@ -177,6 +209,7 @@ public final class Replica {
   }
 
   private Role newRole() {
+    Invariants.checkOffsets(log);
     return terms.assignment().leader() == world.brokers().self()
         ? new PartitionLeader(this, world, terms)
         : new PartitionFollower(this, world, terms.assignment());
@@ -205,9 +238,13 @@ public final class Replica {
    * appended to again.
    */
   CompletionStage<Void> cutTo(long offset) {
-    if (offset < log.highWatermark()) {
+    Invariants.checkMayTruncate(role, log);
+    if (Math.max(offset, log.logStartOffset()) < log.highWatermark()) {
+      if (!owner.mayTruncateCommitted(offset)) {
+        return done();
+      }
       LOG.warn(
-          "Partition {} is cut to {}, though it was committed up to {}: its leader lacks the rest",
+          "Truncating {} to offset {}, below its high watermark {}: unclean leader election",
           log.topicPartition(),
           offset,
           log.highWatermark());

@@ -20,4 +20,18 @@ public record ReplicaTerms(
   public ReplicaTerms(Assignment assignment, int minInsyncReplicas, LogConfig logConfig) {
     this(assignment, minInsyncReplicas, logConfig, false, false, false);
   }
+
+  /** The terms of a replica that is neither to lead nor to fetch. */
+  public ReplicaTerms withoutLeader() {
+    Assignment idle =
+        new Assignment(
+            Assignment.NO_LEADER,
+            assignment.leaderEpoch(),
+            assignment.partitionEpoch(),
+            assignment.replicas(),
+            assignment.isr(),
+            assignment.eligibility());
+    return new ReplicaTerms(
+        idle, minInsyncReplicas, logConfig, limitsSending, limitsGetting, isArriving);
+  }
 }

@@ -24,6 +24,9 @@ public record DirectoryLook(Path directory, MetaProperties owner, boolean writes
 
   @Override
   public DiskSpace run(Volume volume) throws IOException {
+    if (writes) {
+      new MetaPropertiesBackup(volume, directory).restoreIf(owner::equals);
+    }
     Path file = directory.resolve(MetaProperties.FILE_NAME);
     MetaProperties found = MetaProperties.decode(file, volume.readFully(file));
     if (!found.equals(owner)) {

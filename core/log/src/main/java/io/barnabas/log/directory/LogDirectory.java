@@ -111,6 +111,11 @@ public final class LogDirectory {
     return replace(MetaProperties.FILE_NAME, metaProperties.encode());
   }
 
+  /** See {@link MetaPropertiesBackup}. */
+  public CompletionStage<Void> backUpOwner() {
+    return submit(volume -> new MetaPropertiesBackup(volume, path).write());
+  }
+
   /** Writes a checkpoint file anew, durably. */
   public CompletionStage<Void> write(CheckpointFile file, Map<TopicPartition, Long> offsets) {
     return replace(file.fileName(), OffsetCheckpoint.encode(offsets));

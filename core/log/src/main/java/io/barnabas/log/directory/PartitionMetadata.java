@@ -32,4 +32,10 @@ public record PartitionMetadata(Uuid topicId) {
       throw new MalformedFileException(file, "'" + lines[1] + "' has no topic id");
     }
   }
+
+  /** Whether a file's content is this one's, corrupted. */
+  public boolean isGarbledIn(ByteBuffer content) {
+    return Garbling.isGarbled(
+        UTF_8.decode(content).toString().strip(), UTF_8.decode(encode()).toString());
+  }
 }

@@ -41,7 +41,7 @@ public final class LogScrub {
     if (!state.segments().holds(segment)) {
       begin(state.segments().floor(nextOffset));
     }
-    SegmentCheck check = SegmentCheck.of(state, segment, state.epochs().copy());
+    SegmentCheck check = SegmentCheck.of(state, segment, state.epochs().forChecks());
     boolean isSealed = segment != state.segments().active() && segment.index() == null;
     long start = position;
     long firstOffset = nextOffset;

@@ -21,7 +21,8 @@ public final class ReadCheck {
     this.integrity = state.integrity();
     this.isReplaceable = integrity.isReplaceable();
     this.check =
-        SegmentCheck.of(state, segment, isReplaceable ? state.epochs().copy() : new LeaderEpochs());
+        SegmentCheck.of(
+            state, segment, isReplaceable ? state.epochs().forChecks() : new LeaderEpochs());
   }
 
   /**

@@ -186,7 +186,7 @@ public final class LogAppender {
       if (aborted != null) {
         active.aborted().add(aborted);
       }
-      if (state.epochs().assign(batch.partitionLeaderEpoch(), batch.baseOffset())) {
+      if (state.epochs().onAppend(batch.partitionLeaderEpoch(), batch.baseOffset())) {
         writeEpochs();
       }
       position += batch.sizeBytes();

@@ -100,4 +100,24 @@ public final class StorageConfig {
   public long metadataSnapshotBytes() {
     return values.longOf("metadata.log.max.record.bytes.between.snapshots");
   }
+
+  /** How often high watermarks are written down. */
+  public long highWatermarkCheckpointIntervalMs() {
+    return Math.max(1, values.longOf("replica.high.watermark.checkpoint.interval.ms"));
+  }
+
+  /** How long a write may take before its disk counts as hung. */
+  public long diskTimeoutMs() {
+    return values.longOf("log.disk.timeout.ms");
+  }
+
+  /** What the scrub reads at most; 0 for no scrub. */
+  public long scrubBytesPerSecond() {
+    return values.longOf("log.scrub.bytes.per.second");
+  }
+
+  /** The longest rest between two passes of the scrub. */
+  public long scrubIntervalMs() {
+    return values.longOf("log.scrub.interval.ms");
+  }
 }

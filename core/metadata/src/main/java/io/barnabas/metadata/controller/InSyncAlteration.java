@@ -132,7 +132,12 @@ final class InSyncAlteration {
         || (isRecovering && (members.size() > 1 || partition.leaderRecoveryState() == 0))) {
       return ErrorCode.INVALID_REQUEST;
     }
-    boolean areInService = members.stream().allMatch(elections::isInService);
+    boolean areInService =
+        members.stream()
+            .allMatch(
+                id ->
+                    elections.isInService(id)
+                        && (partition.isr().contains(id) || !partition.replicaSet().isOffline(id)));
     boolean areOfThisRun =
         wish.newIsrWithEpochs().stream()
             .allMatch(it -> it.brokerEpoch() == NO_EPOCH || it.brokerEpoch() == epochOf(it));

@@ -70,13 +70,51 @@ public final class Elections {
    * The change of one partition of which a broker has lost its replica, with the disk it was on.
    */
   public Optional<PartitionChangeRecord> withoutReplica(TopicImage topic, int number, int broker) {
+    return withoutReplica(topic, number, broker, broker);
+  }
+
+  private Optional<PartitionChangeRecord> withoutReplica(
+      TopicImage topic, int number, int broker, int forgetful) {
     PartitionImage partition = topic.partitions().get(number);
-    if (partition.replicas().size() == 1 || !counts(partition, broker, broker)) {
+    if (partition.replicas().size() == 1 || !counts(partition, broker, forgetful)) {
       return Optional.empty();
     }
     List<Integer> rest = PartitionElection.without(partition.isr(), broker);
     return PartitionElection.decide(
-        topic.id(), number, partition, rest, rules(topic, allBut(broker), broker));
+        topic.id(), number, partition, rest, rules(topic, allBut(broker), forgetful));
+  }
+
+  /**
+   * The change of one partition whose replica on a broker is in another log directory, or offline,
+   * or online again.
+   */
+  public Optional<PartitionChangeRecord> withReplicaIn(
+      TopicImage topic, int number, BrokerRegistration broker, Uuid directory) {
+    PartitionImage before = topic.partitions().get(number);
+    List<Uuid> directories = new ArrayList<>(before.replicaSet().directories());
+    boolean isMoved =
+        !directories.set(before.replicas().indexOf(broker.id()), directory).equals(directory);
+    PartitionChangeRecord move =
+        new PartitionChangeRecord()
+            .topicId(topic.id())
+            .partitionId(number)
+            .directories(directories);
+    Optional<PartitionChangeRecord> election = Optional.empty();
+    if (!broker.logDirs().contains(directory)) {
+      election =
+          withoutReplica(
+              topic,
+              number,
+              broker.id(),
+              directory.equals(ReplicaSet.SUSPENDED_DIRECTORY)
+                  ? ElectionRules.NOBODY
+                  : broker.id());
+    } else if (before.leader() == PartitionImage.NO_LEADER) {
+      election =
+          PartitionElection.decide(
+              topic.id(), number, before.changedBy(move), before.isr(), rules(topic));
+    }
+    return isMoved ? Optional.of(election.orElse(move).directories(directories)) : election;
   }
 
   private static boolean counts(PartitionImage partition, int broker, int forgetful) {

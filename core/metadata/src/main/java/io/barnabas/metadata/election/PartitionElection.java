@@ -3,6 +3,7 @@ package io.barnabas.metadata.election;
 import io.barnabas.metadata.image.PartitionImage;
 import io.barnabas.protocol.metadata.PartitionChangeRecord;
 import io.barnabas.protocol.primitive.Uuid;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
@@ -140,7 +141,7 @@ final class PartitionElection {
 
   private boolean isFit(int replica) {
     boolean isComplete = isr.isEmpty() ? eligible.contains(replica) : isr.contains(replica);
-    return isComplete && rules.inService().test(replica);
+    return isComplete && rules.inService().test(replica) && !before.replicaSet().isOffline(replica);
   }
 
   private int electUncleanly() {
@@ -149,7 +150,9 @@ final class PartitionElection {
     List<Integer> candidates =
         rules.allowsUnclean() ? plan.replicas() : isNobodyLeft ? lastKnown : List.of();
     Optional<Integer> found =
-        candidates.stream().filter(id -> rules.inService().test(id)).findFirst();
+        candidates.stream()
+            .filter(id -> rules.inService().test(id))
+            .min(Comparator.comparing(before.replicaSet()::isOffline));
     isUnclean = found.isPresent();
     return found.orElse(PartitionImage.NO_LEADER);
   }

@@ -32,6 +32,12 @@ public record ReplicaSet(
   /** The folder of a replica whose broker can't find it. */
   public static final Uuid LOST_DIRECTORY = new Uuid(0, 2);
 
+  /**
+   * The folder of a replica whose log is complete, but whose disk takes no writes. To Kafka it is
+   * some offline folder.
+   */
+  public static final Uuid SUSPENDED_DIRECTORY = new Uuid(0x4261726e61626173L, 1);
+
   public ReplicaSet {
     replicas = List.copyOf(replicas);
     isr = isr.equals(replicas) ? replicas : List.copyOf(isr);
@@ -48,5 +54,19 @@ public record ReplicaSet(
   /** The log folder of one of the replicas. */
   public Uuid directoryOf(int replica) {
     return directories.get(replicas.indexOf(replica));
+  }
+
+  /** Whether its broker has said that a replica can't lead. */
+  public boolean isOffline(int replica) {
+    return replicas.contains(replica)
+        && (directoryOf(replica).equals(LOST_DIRECTORY)
+            || directoryOf(replica).equals(SUSPENDED_DIRECTORY));
+  }
+
+  /** The replicas that are said to be in a folder. */
+  public List<Integer> in(Uuid directory) {
+    return directories.contains(directory)
+        ? replicas.stream().filter(id -> directoryOf(id).equals(directory)).toList()
+        : List.of();
   }
 }

@@ -67,12 +67,14 @@ final class BrokerIdentity {
 
   /**
    * The epoch of the last run, if all that was acknowledged then is still here: it was written to a
-   * journal, or the logs were closed in order. Else -1, and others lead what this broker led.
+   * journal that is provably whole, or the logs were closed in order. Else -1, and others lead what
+   * this broker led.
    */
   private long rememberedEpoch() {
     BrokerRegistration lastRun = controller.image().brokers().get(config.nodeId());
     return lastRun != null
             && hasDisksOf(lastRun)
+            && logDirs.losses().isEmpty()
             && (wasClosedInOrder() || (lastRun.features().contains(JOURNAL) && isAllJournaled()))
         ? lastRun.epoch()
         : -1;

@@ -74,7 +74,9 @@ public final class ClusterMember {
     InSyncChanges inSyncChanges =
         new AlteredPartitions(config.nodeId(), heartbeats, new ControllerClient(home, controller));
     this.local = new LocalPartitions(config, shards, network.toBrokers(), logDirs, inSyncChanges);
-    this.directories = new DirectoryReports(home, config, controller, logDirs, local.logDirWatch());
+    this.directories =
+        new DirectoryReports(
+            home, config, controller, logDirs, local.logDirWatch(), local.partitions().faults());
   }
 
   private static ControllerLink controller(
@@ -136,6 +138,13 @@ public final class ClusterMember {
         .thenCompose(_ -> controller.open())
         .thenApply(loaded -> TieredTopics.requireNone(loaded, config.nodeId()))
         .thenCompose(loaded -> strays(loaded).clear())
+        .thenCompose(
+            _ -> logDirs.losses().assess(controller.image().brokers().get(config.nodeId())))
+        .thenCompose(
+            _ ->
+                config.cluster().isAlone()
+                    ? CompletableFuture.completedStage(null)
+                    : logDirs.backUpOwners())
         .thenCompose(_ -> beginEpochs())
         .thenCompose(_ -> clearWhatWentMeanwhile())
         .thenAccept(_ -> controller.addListener(local.host(controller.image())));

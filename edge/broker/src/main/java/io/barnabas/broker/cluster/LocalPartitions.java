@@ -14,9 +14,11 @@ import io.barnabas.environment.Shard;
 import io.barnabas.environment.Transport;
 import io.barnabas.log.TopicPartition;
 import io.barnabas.log.directory.LogDirectory;
+import io.barnabas.log.integrity.Scrubber;
 import io.barnabas.log.journal.JournalKey;
 import io.barnabas.metadata.config.BrokerConfig;
 import io.barnabas.metadata.config.ReplicationConfig;
+import io.barnabas.metadata.config.StorageConfig;
 import io.barnabas.metadata.controller.EffectiveConfig;
 import io.barnabas.metadata.controller.ImageListener;
 import io.barnabas.metadata.image.ClusterImage;
@@ -129,6 +131,7 @@ public final class LocalPartitions {
             image);
     logDirWatch.start();
     updates.hostAll(loaded);
+    logDirs.losses().clearWhenSettled(partitions);
     new OpeningReport(home, partitions).start();
     opened.keepOnly(directory -> keysIn(directory, loaded));
     logDirMoves.start();
@@ -151,7 +154,11 @@ public final class LocalPartitions {
   }
 
   private void beginHousekeeping() {
-    checkpoints.every(config.storage().flushOffsetCheckpointIntervalMs());
+    checkpoints.every(
+        Math.min(
+            config.storage().flushOffsetCheckpointIntervalMs(),
+            config.storage().highWatermarkCheckpointIntervalMs()));
+    partitions.orderAll(this::watchForFaults);
     int expiryCheckMs = config.storage().producerIdExpirationCheckIntervalMs();
     partitions.orderAll(shard -> shard.expireProducersEvery(expiryCheckMs));
     long retentionCheckMs = config.storage().retentionCheckIntervalMs();
@@ -164,6 +171,15 @@ public final class LocalPartitions {
     // Deleted records must not come back after a crash, so their end is written down at once.
     partitions.orderAll(
         shard -> shard.tellOfLogStartOffsets(() -> home.execute(checkpoints::writeNow)));
+  }
+
+  private void watchForFaults(ShardPartitions shard) {
+    StorageConfig storage = config.storage();
+    shard.watchDisks(storage.diskTimeoutMs());
+    long bytesPerSecond = Math.ceilDiv(storage.scrubBytesPerSecond(), partitions.shards().size());
+    if (bytesPerSecond > 0) {
+      new Scrubber(shard.shard(), bytesPerSecond, storage.scrubIntervalMs(), shard::logs).start();
+    }
   }
 
   /** The partitions whose logs are in a directory, as its journal names them. */
@@ -203,6 +219,7 @@ public final class LocalPartitions {
    */
   public CompletionStage<Predicate<LogDirectory>> close() {
     logDirWatch.stop();
+    logDirs.losses().close();
     return partitions
         .askAll(home, ShardPartitions::close)
         .thenApply(byShard -> byShard.stream().flatMap(List::stream).toList())

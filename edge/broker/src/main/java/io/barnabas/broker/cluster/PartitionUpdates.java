@@ -5,6 +5,7 @@ import io.barnabas.broker.partition.Partitions;
 import io.barnabas.broker.storage.LogDirs;
 import io.barnabas.broker.storage.OffsetCheckpoints;
 import io.barnabas.environment.Shard;
+import io.barnabas.log.DataLoss;
 import io.barnabas.log.LogIdentity;
 import io.barnabas.log.TopicPartition;
 import io.barnabas.metadata.controller.ImageListener;
@@ -76,16 +77,23 @@ final class PartitionUpdates implements ImageListener {
       for (int partition : ownPartitions(topic)) {
         TopicPartition name = new TopicPartition(topic.name(), partition);
         Optional<String> offline = logDirs.whyOffline(name);
-        if (offline.isPresent()) {
+        if (offline.isPresent() && !canFetchAgain(name, topic.partitions().get(partition))) {
           partitions.order(name, shard -> shard.hostLost(name, offline.get()));
           lost.add(name);
         } else {
-          host(image, topic, partition);
+          host(image, topic, partition, true);
         }
       }
     }
     partitions.offline().lose(lost);
     published.publish(image);
+  }
+
+  /** A replica that is missing from a directory that works need not wait for one that does not. */
+  private boolean canFetchAgain(TopicPartition name, PartitionImage partition) {
+    return !logDirs.has(name)
+        && partition.replicas().size() > 1
+        && logDirs.directoryIds().contains(partition.replicaSet().directoryOf(nodeId));
   }
 
   /** The numbers of the partitions of which this broker has a replica. */
@@ -109,32 +117,48 @@ final class PartitionUpdates implements ImageListener {
       boolean wasHere = known != null && known.replicas().contains(nodeId);
       boolean isHere = topic.partitions().get(partition).replicas().contains(nodeId);
       if (isHere && wasHere) {
-        apply(after, topic, partition);
+        apply(after, topic, partition, known);
       } else if (isHere) {
-        host(after, topic, partition);
+        host(after, topic, partition, false);
       } else if (wasHere) {
         delete(new TopicPartition(topic.name(), partition));
       }
     }
   }
 
-  private void apply(ClusterImage image, TopicImage topic, int partition) {
+  private void apply(
+      ClusterImage image, TopicImage topic, int partition, @Nullable PartitionImage before) {
     TopicPartition name = new TopicPartition(topic.name(), partition);
-    ReplicaTerms terms = terms(image, topic, partition);
+    ReplicaTerms terms = terms(image, topic, partition, before);
     partitions.order(name, shard -> shard.apply(name, terms));
   }
 
-  private void host(ClusterImage image, TopicImage topic, int partition) {
+  private void host(ClusterImage image, TopicImage topic, int partition, boolean isStart) {
     TopicPartition name = new TopicPartition(topic.name(), partition);
-    ReplicaTerms terms = terms(image, topic, partition);
+    ReplicaTerms terms = terms(image, topic, partition, null);
     boolean isNew = !logDirs.has(name);
-    PartitionPlace place = logDirs.place(name, topic.id());
+    PartitionPlace found = logDirs.place(name, topic.id());
+    PartitionPlace place = isStart ? found.with(lossOf(found.identity(), isNew)) : found;
     if (isNew && checkpoints.mention(place.identity())) {
       partitions.order(name, shard -> shard.expect(place, terms));
       openWhenPurged(place.identity());
     } else {
       partitions.order(name, shard -> shard.host(place, terms));
     }
+  }
+
+  /** A folder is also missing where the partition came while this broker was away. */
+  private DataLoss lossOf(LogIdentity identity, boolean isMissing) {
+    DataLoss loss = logDirs.losses().of(identity.directory());
+    if (!isMissing) {
+      return loss;
+    }
+    String reason = identity.folder() + " is missing";
+    if (checkpoints.hadRecords(identity)) {
+      log.error("Replica of {} has lost records: {}", identity.topicPartition(), reason);
+      return DataLoss.likely(reason);
+    }
+    return loss.or(DataLoss.possible(reason));
   }
 
   /** Tries until it works: the disk that keeps it from working keeps the partition from working. */
@@ -153,10 +177,11 @@ final class PartitionUpdates implements ImageListener {
             });
   }
 
-  private ReplicaTerms terms(ClusterImage image, TopicImage topic, int partition) {
+  private ReplicaTerms terms(
+      ClusterImage image, TopicImage topic, int partition, @Nullable PartitionImage before) {
     return settings
         .of(image, topic.name())
-        .on(partition, topic.partitions().get(partition), nodeId);
+        .on(partition, topic.partitions().get(partition), before, nodeId);
   }
 
   private void delete(TopicImage topic) {
@@ -184,6 +209,6 @@ final class PartitionUpdates implements ImageListener {
   }
 
   private void reconfigure(ClusterImage image, TopicImage topic) {
-    ownPartitions(topic).forEach(partition -> apply(image, topic, partition));
+    ownPartitions(topic).forEach(partition -> apply(image, topic, partition, null));
   }
 }

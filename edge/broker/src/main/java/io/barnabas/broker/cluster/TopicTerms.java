@@ -8,12 +8,15 @@ import io.barnabas.log.LogConfig.Retention;
 import io.barnabas.log.LogConfig.Segments;
 import io.barnabas.metadata.config.TopicConfig;
 import io.barnabas.metadata.image.PartitionImage;
+import io.barnabas.metadata.image.ReplicaSet;
 import io.barnabas.record.CompressionType;
 import io.barnabas.record.TimestampType;
 import io.barnabas.replication.Assignment;
+import io.barnabas.replication.Eligibility;
 import io.barnabas.replication.ReplicaTerms;
 import java.util.List;
 import java.util.Locale;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Translates a topic's configs into the settings of its partitions. */
@@ -21,24 +24,28 @@ record TopicTerms(
     int minInsyncReplicas,
     LogConfig logConfig,
     List<String> limitedSenders,
-    List<String> limitedGetters) {
+    List<String> limitedGetters,
+    boolean allowsUnclean) {
   static TopicTerms of(TopicConfig config, long producerIdExpirationMs) {
     return new TopicTerms(
         config.minInsyncReplicas(),
         logConfig(config, producerIdExpirationMs),
         config.limitedSenders(),
-        config.limitedGetters());
+        config.limitedGetters(),
+        config.allowsUncleanElection());
   }
 
   /** The terms of one partition on a broker. */
-  ReplicaTerms on(int number, PartitionImage partition, int broker) {
+  ReplicaTerms on(
+      int number, PartitionImage partition, @Nullable PartitionImage before, int broker) {
     Assignment assignment =
         new Assignment(
             partition.leader(),
             partition.leaderEpoch(),
             partition.partitionEpoch(),
             partition.replicas(),
-            partition.isr());
+            partition.isr(),
+            eligibility(partition, before));
     String replica = number + ":" + broker;
     return new ReplicaTerms(
         assignment,
@@ -47,6 +54,25 @@ record TopicTerms(
         names(limitedSenders, replica),
         names(limitedGetters, replica),
         partition.replicaSet().adding().contains(broker));
+  }
+
+  private Eligibility eligibility(PartitionImage partition, @Nullable PartitionImage before) {
+    ReplicaSet replicas = partition.replicaSet();
+    return new Eligibility(
+        replicas.eligibleLeaders(),
+        replicas.in(ReplicaSet.SUSPENDED_DIRECTORY),
+        replicas.in(ReplicaSet.LOST_DIRECTORY),
+        allowsUnclean || (before != null && isUncleanOnRequest(before, partition)));
+  }
+
+  /** Unasked, the controller elects only the last known leader uncleanly. */
+  private static boolean isUncleanOnRequest(PartitionImage before, PartitionImage after) {
+    ReplicaSet old = before.replicaSet();
+    return before.leader() == PartitionImage.NO_LEADER
+        && after.leaderEpoch() == before.leaderEpoch() + 1
+        && after.leaderRecoveryState() != 0
+        && Stream.of(old.isr(), old.eligibleLeaders(), old.lastKnownLeaders())
+            .noneMatch(ids -> ids.contains(after.leader()));
   }
 
   private static boolean names(List<String> replicas, String replica) {

@@ -1,7 +1,6 @@
 package io.barnabas.broker.fetch;
 
 import io.barnabas.broker.partition.Failure;
-import io.barnabas.broker.partition.PartitionQuestion;
 import io.barnabas.broker.partition.Partitions;
 import io.barnabas.environment.Shard;
 import io.barnabas.log.TopicPartition;
@@ -67,11 +66,7 @@ final class FetchExecution {
         readsUnderWay--;
       } else {
         partitions
-            .<ReplicaRead>ask(
-                shard,
-                partition,
-                PartitionQuestion.toAny(
-                    replica -> replica.read(target.wanted(), limits.reading(), limits.reader())))
+            .<ReplicaRead>ask(shard, partition, new ReadQuestion(target.wanted(), limits))
             .whenComplete((result, failure) -> onRead(target, result, failure));
       }
     }

@@ -3,24 +3,30 @@ package io.barnabas.broker.metrics;
 import io.barnabas.broker.cluster.ActiveController;
 import io.barnabas.broker.cluster.ClusterMember;
 import io.barnabas.broker.coordinator.HostedCoordinators;
+import io.barnabas.broker.partition.ReplicaFaults;
 import io.barnabas.broker.partition.ShardPartitions;
 import io.barnabas.console.figures.BrokerFigures;
 import io.barnabas.console.figures.BrokerTraffic;
 import io.barnabas.console.figures.ClusterFigures;
 import io.barnabas.console.figures.GroupCount;
 import io.barnabas.console.figures.PartitionFigures;
+import io.barnabas.console.figures.ReplicaFigures;
 import io.barnabas.console.figures.RequestFigures;
 import io.barnabas.console.figures.Traffic;
 import io.barnabas.coordinator.group.GroupCoordinator;
 import io.barnabas.coordinator.group.GroupKind;
 import io.barnabas.environment.Shard;
 import io.barnabas.log.PartitionLog;
+import io.barnabas.log.TopicPartition;
 import io.barnabas.metadata.config.BrokerConfig;
 import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.metadata.image.PartitionImage;
 import io.barnabas.metadata.image.TopicImage;
+import io.barnabas.replication.repair.ReplicaFault;
+import io.barnabas.replication.repair.Standing;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -102,8 +108,18 @@ public final class BrokerMetrics {
 
   /** What this broker knows of its cluster. */
   public ClusterFigures cluster() {
-    int offline = member.partitions().offline().get().size();
-    return ClusterCount.of(member.image().get(), nodeId, isController, offline);
+    ReplicaFaults faults = member.partitions().faults();
+    Map<TopicPartition, ReplicaFault> all = faults.all();
+    Set<TopicPartition> offline = new HashSet<>(member.partitions().offline().get());
+    all.forEach(
+        (partition, fault) -> {
+          if (fault.standing() != Standing.ONLINE) {
+            offline.add(partition);
+          }
+        });
+    int corrupt = (int) all.values().stream().filter(ReplicaFault::isDamage).count();
+    ReplicaFigures replicas = new ReplicaFigures(corrupt, all.size() - corrupt, faults.incidents());
+    return ClusterCount.of(member.image().get(), nodeId, isController, offline.size(), replicas);
   }
 
   /** Whether this broker coordinates any group; false while it loads them. */

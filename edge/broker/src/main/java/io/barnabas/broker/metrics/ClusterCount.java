@@ -1,6 +1,7 @@
 package io.barnabas.broker.metrics;
 
 import io.barnabas.console.figures.ClusterFigures;
+import io.barnabas.console.figures.ReplicaFigures;
 import io.barnabas.metadata.image.BrokerRegistration;
 import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.metadata.image.PartitionImage;
@@ -28,7 +29,8 @@ final class ClusterCount {
    * @param isController whether the active controller of the cluster is in this process
    * @param offline partitions of this broker whose logs can't be had
    */
-  static ClusterFigures of(ClusterImage image, int nodeId, boolean isController, int offline) {
+  static ClusterFigures of(
+      ClusterImage image, int nodeId, boolean isController, int offline, ReplicaFigures replicas) {
     List<Integer> fenced =
         image.brokers().values().stream()
             .filter(BrokerRegistration::isFenced)
@@ -49,7 +51,8 @@ final class ClusterCount {
         count.hosted,
         offline,
         count.withoutLeader,
-        count.underReplicated);
+        count.underReplicated,
+        replicas);
   }
 
   private void add(PartitionImage partition) {

@@ -29,6 +29,10 @@ public final class AppendAllowances {
       return failed;
     }
 
+    long leftBytes() {
+      return leftBytes.get();
+    }
+
     /** Takes what is wanted and some more, so as to be asked seldom; 0 if that much is not left. */
     long take(long wantedBytes) {
       long left = leftBytes.get();

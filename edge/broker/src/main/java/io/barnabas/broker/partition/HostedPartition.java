@@ -1,21 +1,24 @@
 package io.barnabas.broker.partition;
 
+import io.barnabas.broker.cluster.InternalTopics;
 import io.barnabas.environment.Shard;
+import io.barnabas.log.FileChange;
 import io.barnabas.log.LogException;
 import io.barnabas.log.LogIdentity;
 import io.barnabas.log.PartitionLog;
+import io.barnabas.log.StartPoint;
 import io.barnabas.log.TopicPartition;
+import io.barnabas.log.integrity.Quarantine;
 import io.barnabas.log.write.ShardJournal;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.RefusedException;
-import io.barnabas.replication.FutureReplica;
 import io.barnabas.replication.PartitionLeader;
 import io.barnabas.replication.Replica;
 import io.barnabas.replication.ReplicaTerms;
 import io.barnabas.replication.ReplicaWorld;
 import io.barnabas.replication.Role;
+import io.barnabas.replication.repair.ReplicaRepair;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -29,67 +32,41 @@ import org.slf4j.LoggerFactory;
  * questions wait. While its disk fails they are refused, and it is tried again from time to time,
  * so that a disk which has room again needs no restart.
  */
-final class HostedPartition implements PartitionMover.Host, Replica.Owner {
+final class HostedPartition implements Replica.Owner, ReplicaRepair.Host {
   private static final Logger log = LoggerFactory.getLogger(HostedPartition.class);
-  private static final long FIRST_RETRY_MS = 1_000;
-  private static final long MAX_RETRY_MS = 30_000;
 
   private final Shard shard;
   private final ReplicaWorld world;
   private PartitionPlace place;
   private ShardAllowance room;
-  private final Owner owner;
+  private final PartitionOwner owner;
   private final WaitingQuestions questions = new WaitingQuestions();
   private ReplicaTerms terms;
   private CompletableFuture<Replica> opening = new CompletableFuture<>();
   private @Nullable Replica replica;
-  private @Nullable PartitionMover mover;
-  private @Nullable MoveOrder wantedMove;
-  private boolean heldBack;
-  private @Nullable RefusedException refusal;
-  private long retryMs = FIRST_RETRY_MS;
+  private final HostedMove move;
+  private final Retries retries;
+  private final PartitionHealth health;
+  private @Nullable Quarantine quarantine;
   private boolean begun;
   private boolean ended;
 
-  /** Is told what happens to the partition, on its shard. */
-  interface Owner {
-    /** This broker is to lead the partition; its log may not be open yet. */
-    void onElected(TopicPartition partition);
-
-    /** This broker leads the partition from now on. */
-    void onLed(PartitionLeader leader);
-
-    /** This broker leads the partition no more. */
-    void onDeposed(TopicPartition partition);
-
-    /** A log was cut: completes when the checkpoints in its directory know that. */
-    CompletionStage<Void> onCut(Path directory);
-
-    /** The log start offset has moved, which is to be remembered. */
-    void onLogStartOffset();
-
-    /** Something in a log directory has failed. */
-    void onStorageFailure(Path directory);
-
-    /** The log is in another directory than it was. */
-    void onMoved(LogIdentity from, LogIdentity to);
-
-    ShardAllowance roomIn(Path directory);
-
-    /** The journal of a log directory, null where there is none. */
-    @Nullable ShardJournal journalIn(Path directory);
-
-    /** What moves the log between directories. */
-    PartitionMover mover(Replica replica, PartitionMover.Host host);
-  }
-
-  HostedPartition(ReplicaWorld world, PartitionPlace place, ReplicaTerms terms, Owner owner) {
+  HostedPartition(
+      ReplicaWorld world, PartitionPlace place, ReplicaTerms terms, PartitionOwner owner) {
     this.shard = world.shard();
     this.world = world;
     this.place = place;
     this.terms = terms;
     this.owner = owner;
     this.room = owner.roomIn(place.identity().directory());
+    this.move = new HostedMove(owner, questions, this::onMoved);
+    this.retries = new Retries(shard.timers());
+    this.health = new PartitionHealth(this, world, terms.assignment(), owner.faults());
+    health.suspect(place.loss());
+  }
+
+  PartitionHealth health() {
+    return health;
   }
 
   TopicPartition topicPartition() {
@@ -97,18 +74,18 @@ final class HostedPartition implements PartitionMover.Host, Replica.Owner {
   }
 
   CheckpointedOffsets offsets() {
-    return replica != null
+    return replica != null && !health.repair().isInDoubt()
         ? CheckpointedOffsets.of(replica.log())
         : CheckpointedOffsets.before(place);
   }
 
-  /** Whether the log is open, or can't be opened for now. */
-  boolean isSettled() {
+  @Override
+  public boolean isSettled() {
     return replica != null || opening.isDone();
   }
 
-  /** The log, once it is open. */
-  Optional<PartitionLog> log() {
+  @Override
+  public Optional<PartitionLog> log() {
     return Optional.ofNullable(replica).map(Replica::log);
   }
 
@@ -128,8 +105,13 @@ final class HostedPartition implements PartitionMover.Host, Replica.Owner {
   }
 
   <R> CompletionStage<R> ask(PartitionQuestion<R> question) {
-    if (heldBack) {
-      return refusal == null ? questions.add(question) : CompletableFuture.failedStage(refusal);
+    question.introduceTo(health.repair());
+    Optional<RefusedException> offline = health.refusal();
+    if (offline.isPresent()) {
+      return CompletableFuture.failedStage(offline.get());
+    }
+    if (move.holdsBack()) {
+      return move.hold(question);
     }
     if (replica != null) {
       return question.attempt(replica.role());
@@ -140,7 +122,7 @@ final class HostedPartition implements PartitionMover.Host, Replica.Owner {
 
   /** Asks for what a producer wants to append, if there is room for it. */
   <R> CompletionStage<R> askToAppend(long bytes, PartitionQuestion<R> question) {
-    return room.take(bytes)
+    return takeAllowance(bytes)
         ? ask(question)
         : CompletableFuture.failedStage(
             new RefusedException(
@@ -149,36 +131,79 @@ final class HostedPartition implements PartitionMover.Host, Replica.Owner {
                     + " has no room beyond log.disk.reserve.bytes: make room, or wait for retention"));
   }
 
-  LogIdentity identity() {
+  @Override
+  public LogIdentity identity() {
     return place.identity();
   }
 
   /** Begins to open the log, unless that has begun or the partition has ended. */
   void open() {
-    if (!begun) {
+    if (!begun && !ended) {
       load();
     }
   }
 
   private void load() {
-    if (ended) {
-      return;
-    }
     begun = true;
     if (room.hasFailed()) {
       onOpened(null, new IOException(identity().directory() + " can't be used"));
       return;
     }
-    Replica.open(world, place.identity(), place.start(), place.highWatermark(), terms, this)
+    prepare()
+        .thenCompose(
+            start ->
+                Replica.open(
+                    world, identity(), start, place.highWatermark(), health.allowed(terms), this))
         .whenComplete(this::onOpened);
+  }
+
+  /** The checkpoints forget a quarantined log only when it is out of the way. */
+  private CompletionStage<StartPoint> prepare() {
+    if (quarantine == null) {
+      return place.confirmedStart(shard);
+    }
+    return shard
+        .disk()
+        .lane(shard.index())
+        .submit(FileChange.work(quarantine))
+        .thenRun(
+            () -> {
+              quarantine = null;
+              place = PartitionPlace.fresh(identity());
+            })
+        .thenCompose(_ -> onCut())
+        .thenApply(_ -> place.start());
+  }
+
+  @Override
+  public void replaceLog(Quarantine wanted) {
+    PartitionEnding old = ending("the replica is being repaired");
+    CompletionStage<Void> unmoved = move.end(PartitionMover::endForDeletion);
+    retries.reset();
+    replica = null;
+
+    opening = new CompletableFuture<>();
+    unmoved
+        .thenCompose(_ -> old.discard(journal()))
+        .thenRun(
+            () -> {
+              quarantine = new Quarantine(identity(), wanted.reason(), wanted.timeMs());
+              load();
+            });
+  }
+
+  @Override
+  public long knownEndOffset() {
+    return place.knownEndOffset(journal());
   }
 
   private void onOpened(@Nullable Replica opened, @Nullable Throwable failure) {
     if (opened != null) {
+      health.onOpened(opened.log(), place);
+      opened.apply(health.allowed(terms));
       replica = opened;
-      mover = owner.mover(opened, this);
-      retryMs = FIRST_RETRY_MS;
-      opened.apply(terms);
+
+      retries.reset();
       questions.ask(opened.role());
       opening.complete(opened);
       if (!ended) {
@@ -186,80 +211,55 @@ final class HostedPartition implements PartitionMover.Host, Replica.Owner {
         if (leader != null) {
           owner.onLed(leader);
         }
-        beginWantedMove();
+        move.onOpened(opened);
+        onHealthChanged();
       }
       return;
     }
     log.error(
-        "Partition {} can't be opened; trying again in {} ms", topicPartition(), retryMs, failure);
+        "Partition {} can't be opened; trying again in {} ms: {}",
+        topicPartition(),
+        retries.pauseMs(),
+        String.valueOf(failure));
     RefusedException cantBeOpened = storageError(failure);
     questions.refuse(cantBeOpened);
     opening.completeExceptionally(cantBeOpened);
     owner.onStorageFailure(identity().directory());
-    retryLater(this::openAgain);
+    retries.later(this::openAgain);
+    health.onNotOpened(failure);
+    onHealthChanged();
   }
 
-  /** Moves the log to another directory, when it is open. */
-  void move(MoveOrder order) {
-    wantedMove = order;
-    beginWantedMove();
-  }
-
-  private void beginWantedMove() {
-    if (mover != null && wantedMove != null) {
-      MoveOrder order = wantedMove;
-      wantedMove = null;
-      mover.move(order);
-    }
-  }
-
-  /** The copy of the log in the directory that it is being moved to. */
-  Optional<FutureReplica> future() {
-    return mover == null ? Optional.empty() : mover.future();
+  HostedMove move() {
+    return move;
   }
 
   @Override
   public boolean takeRoom(long bytes) {
-    return room.take(bytes);
+    return mayUseReserve() || takeAllowance(bytes);
   }
 
-  @Override
-  public ShardAllowance roomIn(Path directory) {
-    return owner.roomIn(directory);
+  private boolean mayUseReserve() {
+    return InternalTopics.contains(topicPartition().topic()) && !terms.isArriving();
   }
 
-  @Override
-  public void holdBack() {
-    heldBack = true;
-    if (replica != null) {
-      replica.holdBack(true);
+  private boolean takeAllowance(long bytes) {
+    boolean isTaken = room.take(bytes);
+    if (!isTaken && !mayUseReserve()) {
+      health.disk().onNoRoom(bytes);
+      health.publish();
     }
+    return isTaken;
   }
 
-  @Override
-  public void resume() {
-    heldBack = false;
-    refusal = null;
-    if (replica != null && !ended) {
-      replica.holdBack(false);
-      questions.ask(replica.role());
-    }
+  /** Takes note of the room on the disk, and goes on with a repair. */
+  void check() {
+    health.disk().noteRoom(mayUseReserve() ? Long.MAX_VALUE : room.leftBytes());
+    health.publish();
+    health.repair().review();
   }
 
-  @Override
-  public void refuse(Throwable why) {
-    log.error("Partition {} can't be moved, nor opened: {}", topicPartition(), why.toString());
-    refusal = storageError(why);
-    questions.refuse(refusal);
-  }
-
-  @Override
-  public @Nullable ShardJournal journalIn(Path directory) {
-    return owner.journalIn(directory);
-  }
-
-  @Override
-  public void onMoved(PartitionPlace newPlace) {
+  private void onMoved(PartitionPlace newPlace) {
     LogIdentity from = place.identity();
     place = newPlace;
     room = owner.roomIn(newPlace.identity().directory());
@@ -268,15 +268,12 @@ final class HostedPartition implements PartitionMover.Host, Replica.Owner {
 
   @Override
   public @Nullable ShardJournal journal() {
-    return journalIn(identity().directory());
+    return owner.journalIn(identity().directory());
   }
 
-  /** A copy of what was cut off would outlive it. */
   @Override
   public CompletionStage<Void> onCut() {
-    if (mover != null) {
-      mover.beginAgain();
-    }
+    move.onTruncated();
     return owner.onCut(identity().directory());
   }
 
@@ -302,17 +299,46 @@ final class HostedPartition implements PartitionMover.Host, Replica.Owner {
     load();
   }
 
-  private void retryLater(Runnable attempt) {
-    shard
-        .timers()
-        .schedule(
-            retryMs,
-            () -> {
-              if (!ended) {
-                attempt.run();
-              }
-            });
-    retryMs = Math.min(MAX_RETRY_MS, retryMs * 2);
+  @Override
+  public void onCorruption(PartitionLog corrupt, String finding) {
+    health.onCorruption(finding);
+    onHealthChanged();
+  }
+
+  @Override
+  public void onReadFailure(PartitionLog unreadable, Throwable failure) {
+    health.onReadFailure(failure);
+    owner.onStorageFailure(identity().directory());
+    onHealthChanged();
+  }
+
+  @Override
+  public boolean isReplaceable() {
+    return health.repair().isReplaceable();
+  }
+
+  @Override
+  public boolean mayTruncateCommitted(long offset) {
+    boolean may = health.mayTruncateCommitted(offset, offsets().highWatermark());
+    onHealthChanged();
+    return may;
+  }
+
+  @Override
+  public void onCaughtUp() {
+    health.repair().onCaughtUp();
+  }
+
+  @Override
+  public void onHealthChanged() {
+    if (ended) {
+      return;
+    }
+    if (replica != null) {
+      replica.apply(health.allowed(terms));
+    }
+    health.publish();
+    health.repair().review();
   }
 
   @Override
@@ -322,14 +348,19 @@ final class HostedPartition implements PartitionMover.Host, Replica.Owner {
 
   @Override
   public void onStorageFailure(PartitionLog failed, LogException.StorageFailure failure) {
+    if (replica == null || ended) {
+      return;
+    }
     log.error(
         "Partition {} is offline: its disk failed ({}); trying again in {} ms",
         topicPartition(),
         failure.getMessage(),
-        retryMs);
+        retries.pauseMs());
     role().ifPresent(role -> role.release(failure));
     owner.onStorageFailure(identity().directory());
-    retryLater(() -> reopen(failed));
+    retries.later(() -> reopen(failed));
+    health.disk().onFailed("its disk has failed");
+    onHealthChanged();
   }
 
   /** The directory of the log can't be used any more. */
@@ -344,20 +375,26 @@ final class HostedPartition implements PartitionMover.Host, Replica.Owner {
    */
   private void reopen(PartitionLog failed) {
     if (room.hasFailed()) {
-      retryMs = FIRST_RETRY_MS;
-      retryLater(() -> reopen(failed));
+      retries.reset();
+      retries.later(() -> reopen(failed));
       return;
     }
     failed
         .reopen()
         .whenComplete(
             (_, failure) -> {
+              if (!log().equals(Optional.of(failed))) {
+                return;
+              }
               if (failure == null) {
                 log.info("Partition {} is online again", topicPartition());
-                retryMs = FIRST_RETRY_MS;
+                retries.reset();
+                health.onReopened();
               } else {
-                retryLater(() -> reopen(failed));
+                retries.later(() -> reopen(failed));
+                health.onNotOpened(failure);
               }
+              onHealthChanged();
             });
   }
 
@@ -365,89 +402,50 @@ final class HostedPartition implements PartitionMover.Host, Replica.Owner {
   void apply(ReplicaTerms newTerms) {
     boolean wasElected = isElected();
     terms = newTerms;
-    if (replica != null) {
-      replica.apply(newTerms);
-    } else if (isElected() != wasElected) {
+    health.apply(newTerms.assignment());
+    if (replica == null && isElected() != wasElected) {
       if (wasElected) {
         owner.onDeposed(topicPartition());
       } else {
         owner.onElected(topicPartition());
       }
     }
+    onHealthChanged();
   }
 
   /** Closes the log, in order if its state allows that. */
   CompletionStage<ClosedPartition> close() {
-    ended = true;
-    return afterMove(PartitionMover::endForShutdown)
-        .thenCompose(_ -> closeLog())
-        .thenApply(inOrder -> new ClosedPartition(offsets(), inOrder));
-  }
-
-  private CompletionStage<Void> afterMove(Function<PartitionMover, CompletionStage<Void>> ending) {
-    return mover == null ? CompletableFuture.completedStage(null) : ending.apply(mover);
-  }
-
-  private CompletionStage<Boolean> closeLog() {
     return end(
-        "the broker is shutting down", HostedPartition::close, CompletableFuture::failedStage);
-  }
-
-  /** A log that has failed is let go, but what it leaves is not to be believed. */
-  private static CompletionStage<Void> close(PartitionLog closed) {
-    Optional<LogException> failure = closed.unavailable();
-    return failure.isEmpty()
-        ? closed.close().exceptionallyCompose(error -> letGo(closed, error))
-        : letGo(closed, failure.get());
-  }
-
-  private static CompletionStage<Void> letGo(PartitionLog failed, Throwable why) {
-    return failed.close().thenCompose(_ -> CompletableFuture.failedStage(why));
+            PartitionMover::endForShutdown, "the broker is shutting down", PartitionEnding::close)
+        .thenApply(inOrder -> new ClosedPartition(offsets(), inOrder));
   }
 
   /** Deletes the log and its files; completes with whether that went well. */
   CompletionStage<Boolean> delete() {
-    ended = true;
-    return afterMove(PartitionMover::endForDeletion)
-        .thenCompose(
-            _ -> end("the partition is deleted", PartitionLog::delete, this::deleteFolder));
+    health.forget();
+    return end(
+        PartitionMover::endForDeletion,
+        "the partition is deleted",
+        ending -> ending.delete(shard, journal()));
   }
 
-  /** A log that could not be opened is not to be in the way of the next one. */
-  private CompletionStage<Void> deleteFolder(Throwable why) {
-    return PartitionLog.deleteUnopened(shard, identity(), journal());
-  }
-
-  /**
-   * @param unopened what to do where the log could not be opened
-   */
   private CompletionStage<Boolean> end(
-      String why, LogEnding ending, Function<Throwable, CompletionStage<Void>> unopened) {
+      Function<PartitionMover, CompletionStage<Void>> endMove,
+      String why,
+      Function<PartitionEnding, CompletionStage<Boolean>> endLog) {
+    ended = true;
+    retries.end();
+    return move.end(endMove)
+        .thenApply(_ -> ending(why))
+        .thenCompose(
+            ending -> begun ? endLog.apply(ending) : CompletableFuture.completedStage(true));
+  }
+
+  private PartitionEnding ending(String why) {
     RefusedException goodbye = new RefusedException(ErrorCode.NOT_LEADER_OR_FOLLOWER, why);
     if (!begun || replica != null) {
       questions.refuse(goodbye);
     }
-    if (!begun) {
-      return CompletableFuture.completedStage(true);
-    }
-    return opening
-        .handle(
-            (opened, failure) ->
-                opened == null
-                    ? unopened.apply(failure)
-                    : opened.end(goodbye).thenCompose(_ -> ending.end(opened.log())))
-        .thenCompose(ended -> ended)
-        .handle((_, failure) -> endedInOrder(failure));
-  }
-
-  private boolean endedInOrder(@Nullable Throwable failure) {
-    if (failure != null) {
-      log.warn("Partition {} did not end in order: {}", topicPartition(), String.valueOf(failure));
-    }
-    return failure == null;
-  }
-
-  private interface LogEnding {
-    CompletionStage<Void> end(PartitionLog ended);
+    return new PartitionEnding(identity(), opening, goodbye);
   }
 }

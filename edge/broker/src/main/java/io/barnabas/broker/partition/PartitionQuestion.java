@@ -5,6 +5,7 @@ import io.barnabas.protocol.RefusedException;
 import io.barnabas.replication.PartitionFollower;
 import io.barnabas.replication.PartitionLeader;
 import io.barnabas.replication.Role;
+import io.barnabas.replication.repair.ReplicaRepair;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
@@ -28,6 +29,9 @@ public interface PartitionQuestion<R> {
   }
 
   CompletionStage<R> ask(PartitionLeader leader);
+
+  /** Tells a repair how far the asker is, whether or not the replica can answer. */
+  default void introduceTo(ReplicaRepair repair) {}
 
   default CompletionStage<R> ask(PartitionFollower follower) {
     return CompletableFuture.failedStage(

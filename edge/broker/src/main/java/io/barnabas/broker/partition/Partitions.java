@@ -18,16 +18,21 @@ import java.util.function.Function;
 public final class Partitions {
   private final List<ShardPartitions> shards;
   private final AppendAllowances rooms = new AppendAllowances();
+  private final ReplicaFaults faults = new ReplicaFaults();
   private final OfflinePartitions offline = new OfflinePartitions();
 
   public Partitions(List<ShardPartitions> shards) {
     this.shards = List.copyOf(shards);
-    this.shards.forEach(shard -> shard.limitBy(rooms));
+    this.shards.forEach(shard -> shard.join(rooms, faults));
   }
 
   /** What may be appended in each log directory. */
   public AppendAllowances rooms() {
     return rooms;
+  }
+
+  public ReplicaFaults faults() {
+    return faults;
   }
 
   /** The partitions that can't be had. */

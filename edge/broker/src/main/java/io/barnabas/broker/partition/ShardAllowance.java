@@ -38,4 +38,10 @@ final class ShardAllowance {
   boolean hasFailed() {
     return directory.allowance().failed();
   }
+
+  /** What may still be appended. */
+  long leftBytes() {
+    Allowance current = directory.allowance();
+    return Math.max(current.leftBytes(), current == allowance ? leftBytes : 0);
+  }
 }

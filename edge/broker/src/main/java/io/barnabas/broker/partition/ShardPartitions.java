@@ -51,6 +51,7 @@ public final class ShardPartitions {
   private final Map<Path, ShardAllowance> roomIn = new HashMap<>();
   private final MoveQueue moves = new MoveQueue();
   private MoveListener moveListener = MoveListener.NONE;
+  private ReplicaFaults faults = new ReplicaFaults();
   private AppendAllowances rooms = new AppendAllowances();
 
   /** Of the log directories. */
@@ -71,8 +72,9 @@ public final class ShardPartitions {
     return shard;
   }
 
-  /** From the beginning: what may be appended where. */
-  void limitBy(AppendAllowances limits) {
+  /** From the beginning: what may be appended where, and who hears of faults. */
+  void join(AppendAllowances limits, ReplicaFaults allFaults) {
+    faults = allFaults;
     rooms = limits;
   }
 
@@ -123,6 +125,21 @@ public final class ShardPartitions {
               logs().forEach(ShardPartitions::deleteOldSegments);
               deleteOldSegmentsEvery(intervalMs);
             });
+  }
+
+  /** From now on has replicas step back whose disks are full or hang. */
+  public void watchDisks(long timeoutMs) {
+    new ShardHealth(shard, partitions.values(), timeoutMs).start();
+  }
+
+  /** A log directory has become full, or has room again. */
+  public void checkRoom() {
+    partitions.values().forEach(HostedPartition::check);
+  }
+
+  /** Whether a log here has yet to be compared with its replicas. */
+  public boolean hasLogsInDoubt() {
+    return partitions.values().stream().anyMatch(it -> it.health().repair().isInDoubt());
   }
 
   /** Compacts the logs here that are to be compacted, from now on. */
@@ -201,7 +218,12 @@ public final class ShardPartitions {
   }
 
   /** A partition's shard, which is told what happens to it, tells others. */
-  private final class Listening implements HostedPartition.Owner {
+  private final class Listening implements PartitionOwner {
+    @Override
+    public ReplicaFaults faults() {
+      return faults;
+    }
+
     @Override
     public void onElected(TopicPartition partition) {
       listeners.onElected(partition);
@@ -262,13 +284,13 @@ public final class ShardPartitions {
   public void move(MoveOrder order) {
     HostedPartition hosted = partitions.get(order.target().topicPartition());
     if (hosted != null && hosted.identity().topicId().equals(order.target().topicId())) {
-      hosted.move(order);
+      hosted.move().order(order);
     }
   }
 
   /** The copies of logs that are to be in another directory. */
   public List<FutureReplica> futureReplicas() {
-    return partitions.values().stream().flatMap(hosted -> hosted.future().stream()).toList();
+    return partitions.values().stream().flatMap(hosted -> hosted.move().future().stream()).toList();
   }
 
   /** Refuses what is asked of a partition whose log is in no directory that works. */

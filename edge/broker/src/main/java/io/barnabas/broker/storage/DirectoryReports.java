@@ -1,5 +1,6 @@
 package io.barnabas.broker.storage;
 
+import io.barnabas.broker.partition.ReplicaFaults;
 import io.barnabas.environment.Shard;
 import io.barnabas.environment.Timers.Timer;
 import io.barnabas.log.TopicPartition;
@@ -14,24 +15,30 @@ import io.barnabas.protocol.message.AssignReplicasToDirsRequest;
 import io.barnabas.protocol.message.AssignReplicasToDirsRequest.DirectoryData;
 import io.barnabas.protocol.message.AssignReplicasToDirsRequest.PartitionData;
 import io.barnabas.protocol.message.AssignReplicasToDirsRequest.TopicData;
+import io.barnabas.protocol.message.BrokerHeartbeatRequest;
 import io.barnabas.protocol.message.BrokerRegistrationRequest;
 import io.barnabas.protocol.primitive.Uuid;
+import io.barnabas.replication.repair.Standing;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
+import java.util.stream.Gatherers;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Tells the controller in which log directory each replica is, and which directories work
- * (KIP-858). It compares what is with what the metadata say, so a report that got lost is made
- * again. To be used on the home shard.
+ * (KIP-858). A replica that steps back is reported in a directory that does not exist. It compares
+ * what is with what the metadata say, so a report that got lost is made again. To be used on the
+ * home shard.
  */
 public final class DirectoryReports {
   private static final long LOOK_EVERY_MS = 1_000;
+  private static final long SOON_MS = 10;
 
   /** Kafka's controllers take no more than 2,250 at a time. */
   private static final int MAX_REPLICAS = 2_000;
@@ -41,12 +48,20 @@ public final class DirectoryReports {
   private final ControllerLink controller;
   private final LogDirs logDirs;
   private final LogDirWatch watch;
+  private final ReplicaFaults faults;
 
-  /** The count of {@link Placement#additions} at which the metadata were last found right. */
-  private long agreedAt = -1;
+  /** When the metadata were last found right. */
+  private @Nullable Version agreedAt;
 
   private @Nullable Timer next;
   private boolean isOn;
+  private boolean isHurried;
+
+  /**
+   * @param imageOffset counts once there was a fault: a report may take effect after its reason has
+   *     passed
+   */
+  private record Version(long additions, long faultChanges, long imageOffset) {}
 
   private record Replica(Uuid directory, Uuid topicId, int partition) {}
 
@@ -55,7 +70,9 @@ public final class DirectoryReports {
       BrokerConfig config,
       ControllerLink controller,
       LogDirs logDirs,
-      LogDirWatch watch) {
+      LogDirWatch watch,
+      ReplicaFaults faults) {
+    this.faults = faults;
     this.home = home;
     this.nodeId = config.nodeId();
     this.controller = controller;
@@ -70,7 +87,17 @@ public final class DirectoryReports {
    */
   public void start(long brokerEpoch, Supplier<BrokerRegistrationRequest> registration) {
     isOn = true;
+    faults.tell(() -> home.execute(() -> hurry(brokerEpoch, registration)));
     look(brokerEpoch, registration);
+  }
+
+  /** A disk takes many partitions with it; they go into one report. */
+  private void hurry(long epoch, Supplier<BrokerRegistrationRequest> registration) {
+    if (!isHurried && next != null) {
+      next.cancel();
+      next = home.timers().schedule(SOON_MS, () -> look(epoch, registration));
+    }
+    isHurried = true;
   }
 
   /** The directories that have failed, for heartbeats. The protocol can't say that all have. */
@@ -86,11 +113,16 @@ public final class DirectoryReports {
   }
 
   private void look(long epoch, Supplier<BrokerRegistrationRequest> registration) {
+    next = null;
+    isHurried = false;
     report(epoch, registration)
         .whenComplete(
             (_, _) -> {
               if (isOn) {
-                next = home.timers().schedule(LOOK_EVERY_MS, () -> look(epoch, registration));
+                next =
+                    home.timers()
+                        .schedule(
+                            isHurried ? SOON_MS : LOOK_EVERY_MS, () -> look(epoch, registration));
               }
             });
   }
@@ -102,25 +134,48 @@ public final class DirectoryReports {
       // epoch.
       return controller.submit(new Command.RegisterBroker(registration.get().logDirs(ids(true))));
     }
-    long additions = logDirs.placement().additions();
-    List<Replica> misplaced = additions == agreedAt ? List.of() : misplaced();
-    if (misplaced.isEmpty()) {
-      agreedAt = additions;
-      return CompletableFuture.completedStage(null);
+    if (self != null && self.isInService() && !Collections.disjoint(self.logDirs(), failed())) {
+      // Only a heartbeat can say that a directory has failed, and the next may be seconds away.
+      return controller.submit(
+          new Command.BrokerHeartbeat(
+              new BrokerHeartbeatRequest()
+                  .brokerId(nodeId)
+                  .brokerEpoch(epoch)
+                  .currentMetadataOffset(controller.image().offset())
+                  .offlineLogDirs(failed())));
     }
-    return controller.submit(new Command.AssignReplicasToDirs(request(epoch, misplaced)));
+    Version version =
+        new Version(
+            logDirs.placement().additions(),
+            faults.changes(),
+            faults.changes() == 0 ? 0 : controller.image().offset());
+    List<Replica> misplaced = version.equals(agreedAt) ? List.of() : misplaced();
+    if (misplaced.isEmpty()) {
+      agreedAt = version;
+    }
+    CompletionStage<?> sent = CompletableFuture.completedStage(null);
+    for (List<Replica> some :
+        misplaced.stream().gather(Gatherers.windowFixed(MAX_REPLICAS)).toList()) {
+      sent =
+          sent.thenCompose(
+              _ -> controller.submit(new Command.AssignReplicasToDirs(request(epoch, some))));
+    }
+    return sent;
   }
 
   private List<Replica> misplaced() {
     List<Replica> found = new ArrayList<>();
     for (TopicImage topic : controller.image().topics().all()) {
-      for (int number = 0;
-          number < topic.partitions().size() && found.size() < MAX_REPLICAS;
-          number++) {
+      for (int number = 0; number < topic.partitions().size(); number++) {
         ReplicaSet replicas = topic.partitions().get(number).replicaSet();
         if (replicas.replicas().contains(nodeId)) {
           Uuid actual = directoryOf(new TopicPartition(topic.name(), number));
-          if (!actual.equals(replicas.directoryOf(nodeId))) {
+          // Kafka's controller lets an offline replica back into the ISR.
+          boolean isBack =
+              replicas.isOffline(nodeId)
+                  && replicas.isr().size() > 1
+                  && replicas.isr().contains(nodeId);
+          if (isBack || !actual.equals(replicas.directoryOf(nodeId))) {
             found.add(new Replica(actual, topic.id(), number));
           }
         }
@@ -131,9 +186,11 @@ public final class DirectoryReports {
 
   private Uuid directoryOf(TopicPartition partition) {
     List<LogDirectory> places = logDirs.placement().directoriesOf(partition);
-    return places.isEmpty()
-        ? ReplicaSet.LOST_DIRECTORY
-        : logDirs.directoryId(places.getFirst().path());
+    return switch (places.isEmpty() ? Standing.LOST : faults.standingOf(partition)) {
+      case ONLINE -> logDirs.directoryId(places.getFirst().path());
+      case SUSPENDED -> ReplicaSet.SUSPENDED_DIRECTORY;
+      case LOST -> ReplicaSet.LOST_DIRECTORY;
+    };
   }
 
   private AssignReplicasToDirsRequest request(long epoch, List<Replica> replicas) {
@@ -159,6 +216,7 @@ public final class DirectoryReports {
   /** Reports no more. */
   public void close() {
     isOn = false;
+    isHurried = true;
     if (next != null) {
       next.cancel();
     }

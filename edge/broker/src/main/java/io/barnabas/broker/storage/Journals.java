@@ -104,4 +104,8 @@ public final class Journals {
               return null;
             });
   }
+
+  Shard shard() {
+    return shard;
+  }
 }

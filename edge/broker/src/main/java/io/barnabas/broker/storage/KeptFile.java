@@ -54,4 +54,8 @@ final class KeptFile {
     rest.remove(partition);
     return write(rest);
   }
+
+  long offsetOf(TopicPartition partition) {
+    return sure.getOrDefault(partition, 0L);
+  }
 }

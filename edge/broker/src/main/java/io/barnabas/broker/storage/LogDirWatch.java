@@ -1,6 +1,7 @@
 package io.barnabas.broker.storage;
 
 import io.barnabas.broker.partition.Partitions;
+import io.barnabas.broker.partition.ShardPartitions;
 import io.barnabas.environment.Shard;
 import io.barnabas.environment.Timers.Timer;
 import io.barnabas.log.directory.DirectoryLook;
@@ -26,10 +27,14 @@ public final class LogDirWatch {
   private static final Logger log = LoggerFactory.getLogger(LogDirWatch.class);
   private static final long LOOK_EVERY_MS = 1_000;
 
+  /** Less than a batch may have. */
+  private static final long NEARLY_FULL_BYTES = 1 << 20;
+
   private final Shard home;
   private final LogDirs logDirs;
   private final Partitions partitions;
   private final DiskReserve reserve;
+  private final Set<Path> full = new HashSet<>();
   private final Set<Path> suspects = new HashSet<>();
   private final Set<Path> beingLookedAt = new HashSet<>();
   private volatile Map<Path, DirectoryState> states;
@@ -129,9 +134,22 @@ public final class LogDirWatch {
     }
     note(DirectoryState.usable(path, room));
     partitions.rooms().allow(path, reserve.allowed(room));
+    noteRoom(path, room);
     if (before.hasFailed()) {
       log.info("The log directory {} works again; its partitions are opened again", path);
       partitions.offline().recover(path);
+    }
+  }
+
+  private void noteRoom(Path path, DiskSpace room) {
+    if (reserve.allowed(room) < NEARLY_FULL_BYTES && full.add(path)) {
+      log.warn(
+          "Log directory {} is full: {} bytes are free, log.disk.reserve.bytes included. Produce requests are refused, and other in-sync replicas take over",
+          path,
+          room.usableBytes());
+      partitions.orderAll(ShardPartitions::checkRoom);
+    } else if (reserve.allowed(room) >= NEARLY_FULL_BYTES && full.remove(path)) {
+      log.info("Log directory {} has free space again", path);
     }
   }
 

@@ -41,6 +41,7 @@ public final class LogDirs {
   private final List<OfflineDirectory> offline;
   private final String clusterId;
   private final Journals journals;
+  private final DirectoryLosses losses;
   private final Placement placement = new Placement();
   private final Map<TopicPartition, String> undecided = new HashMap<>();
   private final Map<TopicPartition, Path> wishes = new LinkedHashMap<>();
@@ -56,6 +57,7 @@ public final class LogDirs {
     this.offline = List.copyOf(offline);
     this.clusterId = clusterId;
     this.journals = journals;
+    this.losses = new DirectoryLosses(journals.shard(), this);
     for (LogDirectory directory : directories()) {
       for (PartitionFolder folder : directory.partitionFolders()) {
         if (folder.kind() == PartitionFolder.Kind.CURRENT && !isMetadata(folder)) {
@@ -93,6 +95,15 @@ public final class LogDirs {
   /** Those of the directories that are open. */
   public Journals journals() {
     return journals;
+  }
+
+  public DirectoryLosses losses() {
+    return losses;
+  }
+
+  /** Keeps a second copy of each {@code meta.properties}, where there is room for it. */
+  public CompletionStage<Void> backUpOwners() {
+    return allOf(directories(), directory -> directory.backUpOwner().exceptionally(_ -> null));
   }
 
   public String clusterId() {

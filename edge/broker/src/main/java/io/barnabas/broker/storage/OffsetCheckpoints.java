@@ -161,6 +161,12 @@ public final class OffsetCheckpoints {
         .anyMatch(file -> file.mayMention(identity.topicPartition()));
   }
 
+  /** Whether they say that its partition has had records. */
+  public boolean hadRecords(LogIdentity identity) {
+    return filesIn(identity.directory()).stream()
+        .anyMatch(file -> file.offsetOf(identity.topicPartition()) > 0);
+  }
+
   /** Takes out what they say of it; completes when that is durable. */
   public CompletionStage<Void> purge(LogIdentity identity) {
     CompletionStage<Void> done = CompletableFuture.completedStage(null);

@@ -3,6 +3,7 @@ package io.barnabas.broker.storage;
 import io.barnabas.environment.Shard;
 import io.barnabas.environment.Volume;
 import io.barnabas.log.directory.MetaProperties;
+import io.barnabas.log.directory.MetaPropertiesBackup;
 import io.barnabas.metadata.config.BrokerConfig;
 import io.barnabas.zookeeper.Admission;
 import java.io.IOException;
@@ -29,9 +30,21 @@ public final class OwnNode {
         .lane(logDirs.hashCode())
         .submit(
             volume ->
-                owner(volume, logDirs)
+                owner(volume, restored(volume, logDirs, config))
                     .map(found -> withNodeOf(config, found))
                     .orElseGet(() -> numbered(config)));
+  }
+
+  private static List<Path> restored(Volume volume, List<Path> logDirs, BrokerConfig config) {
+    for (Path logDir : logDirs) {
+      try {
+        new MetaPropertiesBackup(volume, logDir)
+            .restoreIf(copy -> !config.namesNode() || copy.nodeId() == config.nodeId());
+      } catch (IOException e) {
+        log.debug("{} can't be compared with its backup", logDir, e);
+      }
+    }
+    return logDirs;
   }
 
   /** ZooKeeper gives an id to a new broker that has none. Blocking. */

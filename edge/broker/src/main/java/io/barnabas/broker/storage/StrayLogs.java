@@ -9,6 +9,7 @@ import io.barnabas.log.directory.PartitionMetadata;
 import io.barnabas.log.journal.JournalKey;
 import io.barnabas.protocol.primitive.Uuid;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -161,7 +162,11 @@ public final class StrayLogs {
     if (expected.isEmpty()) {
       return true;
     }
-    Uuid found = topicIdIn(volume, folder.resolve(PartitionMetadata.FILE_NAME));
+    Uuid found =
+        topicIdIn(
+            volume,
+            folder.resolve(PartitionMetadata.FILE_NAME),
+            new PartitionMetadata(expected.get()));
     return found != null && !found.equals(expected.get());
   }
 
@@ -169,11 +174,18 @@ public final class StrayLogs {
    * Null where the folder does not say, as one that was cut off at its creation. What can't be read
    * keeps this one log from being opened, not the broker from starting.
    */
-  private static @Nullable Uuid topicIdIn(Volume volume, Path file) {
+  private static @Nullable Uuid topicIdIn(Volume volume, Path file, PartitionMetadata expected) {
     try {
-      return volume.exists(file)
-          ? PartitionMetadata.decode(file, volume.readFully(file)).topicId()
-          : null;
+      if (!volume.exists(file)) {
+        return null;
+      }
+      ByteBuffer content = volume.readFully(file);
+      if (expected.isGarbledIn(content.duplicate())) {
+        log.error("{} is corrupt, and is written again", file);
+        volume.replace(file, expected.encode());
+        return expected.topicId();
+      }
+      return PartitionMetadata.decode(file, content).topicId();
     } catch (IOException e) {
       log.warn("Whose log it is can't be read: {}", e.toString());
       return null;

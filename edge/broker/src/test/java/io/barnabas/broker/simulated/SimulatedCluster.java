@@ -100,6 +100,11 @@ public final class SimulatedCluster {
     machines.remove(node).process.crash();
   }
 
+  /** A node's disk completes no sync for a while. */
+  public void stallSyncs(int node, long durationNs) {
+    machines.get(node).process.stallSyncs(durationNs);
+  }
+
   /** Ends a node in order. */
   public void stop(int node) {
     await(machines.get(node).broker.stop().toCompletableFuture());

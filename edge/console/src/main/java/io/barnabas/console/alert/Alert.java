@@ -15,6 +15,8 @@ public record Alert(
   /** Whether the overview has no other way to tell of it. */
   public boolean isNews() {
     return kind.equals(Finding.Kind.GROUP_BEHIND.name())
-        || kind.equals(Finding.Kind.BROKER_GONE.name());
+        || kind.equals(Finding.Kind.BROKER_GONE.name())
+        || kind.equals(Finding.Kind.REPLICA_CORRUPT.name())
+        || kind.equals(Finding.Kind.REPLICA_UNWRITABLE.name());
   }
 }

@@ -1,6 +1,7 @@
 package io.barnabas.console.alert;
 
 import io.barnabas.console.figures.ClusterFigures;
+import io.barnabas.console.figures.ReplicaFigures;
 import java.io.IOException;
 import java.nio.file.FileStore;
 import java.nio.file.Files;
@@ -18,7 +19,12 @@ final class BrokerCheck {
   private static final int FEW_PERCENT = 10;
   private static final int ALL_PERCENT = 100;
 
+  /** A repair may be over between two samples; the disk that needed it is still worth a look. */
+  private static final int CORRUPTION_SAMPLES = 30;
+
   private final List<Path> logDirs;
+  private long corruptions;
+  private int samplesSinceCorruption = CORRUPTION_SAMPLES;
   private Set<String> lastNames = Set.of();
 
   BrokerCheck(List<Path> logDirs) {
@@ -45,11 +51,35 @@ final class BrokerCheck {
               "Broker " + broker + " is gone.",
               "Broker " + broker + " is there again."));
     }
+    checkReplicas(cluster.replicas(), found);
     logDirs.forEach(directory -> checkDisk(directory, found));
     Set<String> names = new HashSet<>(found.stream().map(Finding::name).toList());
     found.removeIf(finding -> !lastNames.contains(finding.name()));
     lastNames = names;
     return found;
+  }
+
+  private void checkReplicas(ReplicaFigures replicas, List<Finding> found) {
+    samplesSinceCorruption = replicas.corruptions() > corruptions ? 0 : samplesSinceCorruption + 1;
+    corruptions = replicas.corruptions();
+    if (replicas.corrupt() > 0 || samplesSinceCorruption < CORRUPTION_SAMPLES) {
+      found.add(
+          new Finding(
+              Finding.Kind.REPLICA_CORRUPT,
+              "",
+              "Corrupt or lost data was found on this broker; %,d replicas await repair. Its log names the files."
+                  .formatted(replicas.corrupt()),
+              "No replica of this broker is corrupt any more."));
+    }
+    if (replicas.unwritable() > 0) {
+      found.add(
+          new Finding(
+              Finding.Kind.REPLICA_UNWRITABLE,
+              "",
+              "%,d replicas of this broker can't be written: their disk is full, hangs or has failed."
+                  .formatted(replicas.unwritable()),
+              "All replicas of this broker can be written again."));
+    }
   }
 
   private static void checkDisk(Path directory, List<Finding> found) {

@@ -14,7 +14,9 @@ record Finding(Kind kind, String about, String text, String end) {
     WITHOUT_LEADER,
     BROKER_GONE,
     DISK_FILLS,
-    DIRECTORY_FAILED
+    DIRECTORY_FAILED,
+    REPLICA_CORRUPT,
+    REPLICA_UNWRITABLE
   }
 
   /** The same trouble has the same name as long as it lasts. */

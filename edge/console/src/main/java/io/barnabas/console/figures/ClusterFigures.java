@@ -25,4 +25,33 @@ public record ClusterFigures(
     int hosted,
     int offlineHere,
     int withoutLeader,
-    int underReplicated) {}
+    int underReplicated,
+    ReplicaFigures replicas) {
+  /** With nothing wrong about this broker's replicas. */
+  public ClusterFigures(
+      String clusterId,
+      boolean isController,
+      int brokers,
+      List<Integer> fenced,
+      int topics,
+      int partitions,
+      int led,
+      int hosted,
+      int offlineHere,
+      int withoutLeader,
+      int underReplicated) {
+    this(
+        clusterId,
+        isController,
+        brokers,
+        fenced,
+        topics,
+        partitions,
+        led,
+        hosted,
+        offlineHere,
+        withoutLeader,
+        underReplicated,
+        ReplicaFigures.HEALTHY);
+  }
+}

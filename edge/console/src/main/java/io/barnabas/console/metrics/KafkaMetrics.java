@@ -3,6 +3,7 @@ package io.barnabas.console.metrics;
 import io.barnabas.console.figures.BrokerFigures;
 import io.barnabas.console.figures.ClusterFigures;
 import io.barnabas.console.figures.PartitionFigures;
+import io.barnabas.console.figures.ReplicaFigures;
 import io.barnabas.console.figures.Traffic;
 import java.util.function.ToLongFunction;
 
@@ -27,6 +28,7 @@ final class KafkaMetrics {
     metrics.traffic();
     metrics.requests();
     metrics.broker();
+    metrics.repairs();
     metrics.controller();
     metrics.groups();
     metrics.logs();
@@ -84,6 +86,15 @@ final class KafkaMetrics {
     gauge(SERVER, "ReplicaManager", "LeaderCount", cluster.led());
     gauge(SERVER, "ReplicaManager", "OfflineReplicaCount", cluster.offlineHere());
     gauge(SERVER, "ReplicaManager", "UnderReplicatedPartitions", cluster.underReplicated());
+  }
+
+  /** Kafka has no self-repair, and so no names for it. */
+  private void repairs() {
+    ReplicaFigures replicas = figures.cluster().replicas();
+    gauge("barnabas", "Repair", "CorruptReplicaCount", replicas.corrupt());
+    gauge("barnabas", "Repair", "UnwritableReplicaCount", replicas.unwritable());
+    sink.begin("barnabas", "Repair", "CorruptionsPerSec");
+    sink.counter(replicas.corruptions(), "corruptions");
   }
 
   private void controller() {

@@ -17,7 +17,6 @@ import io.barnabas.protocol.message.AssignReplicasToDirsResponse.PartitionData;
 import io.barnabas.protocol.message.AssignReplicasToDirsResponse.TopicData;
 import io.barnabas.protocol.message.BrokerHeartbeatRequest;
 import io.barnabas.protocol.metadata.BrokerRegistrationChangeRecord;
-import io.barnabas.protocol.metadata.PartitionChangeRecord;
 import io.barnabas.protocol.primitive.Uuid;
 import java.util.ArrayList;
 import java.util.List;
@@ -79,17 +78,7 @@ public final class ReplicaDirectories {
     if (!partition.replicas().contains(broker.id())) {
       return ErrorCode.NOT_LEADER_OR_FOLLOWER;
     }
-    List<Uuid> directories = new ArrayList<>(partition.replicaSet().directories());
-    if (!directories.set(partition.replicas().indexOf(broker.id()), directory).equals(directory)) {
-      records.add(
-          new PartitionChangeRecord()
-              .topicId(topic.id())
-              .partitionId(number)
-              .directories(directories));
-    }
-    if (!broker.logDirs().contains(directory)) {
-      elections.withoutReplica(topic, number, broker.id()).ifPresent(records::add);
-    }
+    elections.withReplicaIn(topic, number, broker, directory).ifPresent(records::add);
     return ErrorCode.NONE;
   }
 

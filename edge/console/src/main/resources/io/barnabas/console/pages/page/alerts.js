@@ -14,6 +14,8 @@ const places = {
   BROKER_GONE: () => '/brokers',
   DISK_FILLS: () => '/brokers',
   DIRECTORY_FAILED: () => '/brokers',
+  REPLICA_CORRUPT: () => '/brokers',
+  REPLICA_UNWRITABLE: () => '/brokers',
 };
 
 const mailUrl = ({ to, server, user, password }) => {

@@ -36,9 +36,9 @@ const Trouble = ({ trouble }) => {
 };
 
 const News = ({ alert }) =>
-  alert.kind === 'BROKER_GONE'
+  alert.kind !== 'GROUP_BEHIND'
     ? html`<a class="notice bad" href="/brokers"><span class="dot bad"></span>
-        <div><b>${alert.text}</b> <span class="soft">${t('Look whether it runs; its log says why it stopped.')}</span></div></a>`
+        <div><b>${alert.text}</b> <span class="soft">${alert.kind === 'BROKER_GONE' && t('Look whether it runs; its log says why it stopped.')}</span></div></a>`
     : html`<a class="notice" href="/groups/${encodeURIComponent(alert.about)}"><span class="dot warn"></span>
         <div><b>${alert.text}</b> <span class="soft">${t('Start more members, or make them faster.')}</span></div></a>`;
 

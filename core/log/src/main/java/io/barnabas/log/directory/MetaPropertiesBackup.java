@@ -1,0 +1,89 @@
+package io.barnabas.log.directory;
+
+import io.barnabas.environment.Volume;
+import io.barnabas.log.MalformedFileException;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.zip.CRC32C;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * A copy of {@code meta.properties} with a checksum. Without that file a node can't join its
+ * cluster, and so can't repair itself. Blocking.
+ */
+public record MetaPropertiesBackup(Volume volume, Path directory) {
+  private static final Logger LOG = LoggerFactory.getLogger(MetaPropertiesBackup.class);
+
+  private Path original() {
+    return directory.resolve(MetaProperties.FILE_NAME);
+  }
+
+  private Path file() {
+    return directory.resolve(MetaProperties.FILE_NAME + ".backup");
+  }
+
+  void write() throws IOException {
+    Optional<MetaProperties> owner = MetaProperties.read(volume, directory);
+    if (owner.isPresent() && !owner.equals(read())) {
+      volume.replace(file(), encode(owner.get()));
+    }
+  }
+
+  private static ByteBuffer encode(MetaProperties owner) {
+    CRC32C crc = new CRC32C();
+    crc.update(owner.encode());
+    return StandardCharsets.UTF_8.encode(text(owner) + "#crc32c=" + crc.getValue() + "\n");
+  }
+
+  private static String text(MetaProperties owner) {
+    return StandardCharsets.UTF_8.decode(owner.encode()).toString();
+  }
+
+  private Optional<MetaProperties> read() throws IOException {
+    try {
+      ByteBuffer content = volume.readFully(file());
+      return Optional.of(MetaProperties.decode(file(), content.duplicate()))
+          .filter(owner -> encode(owner).equals(content));
+    } catch (NoSuchFileException | MalformedFileException e) {
+      return Optional.empty();
+    }
+  }
+
+  /**
+   * Puts the copy back, if it is the expected one and the original is corrupt. One that an operator
+   * has changed stays.
+   */
+  public void restoreIf(Predicate<MetaProperties> isExpected) throws IOException {
+    Optional<MetaProperties> copy = read().filter(isExpected);
+    if (copy.isPresent() && isCorrupt(copy.get())) {
+      LOG.error("{} is missing or corrupt, and is restored from {}", original(), file());
+      volume.replace(original(), copy.get().encode());
+    }
+  }
+
+  /**
+   * People delete the file to join another cluster; with a metadata log left they can't mean that.
+   */
+  private boolean isCorrupt(MetaProperties copy) throws IOException {
+    try {
+      Optional<MetaProperties> found = MetaProperties.read(volume, directory);
+      return found.isEmpty()
+          ? volume.exists(directory.resolve("__cluster_metadata-0"))
+          : isGarbled(found.get(), copy);
+    } catch (MalformedFileException e) {
+      return true;
+    }
+  }
+
+  private static boolean isGarbled(MetaProperties found, MetaProperties copy) {
+    return found.clusterId().isEmpty()
+        || found.directoryId().isEmpty()
+        || Garbling.isGarbled(text(found), text(copy));
+  }
+}

@@ -1,0 +1,21 @@
+package io.barnabas.replication;
+
+import java.util.List;
+
+/**
+ * Who may lead a partition besides, or despite, being in sync.
+ *
+ * @param eligible out of sync, but with all committed records (KIP-966)
+ * @param suspended whose disks are full or have failed
+ * @param lost whose logs are corrupt or incomplete
+ * @param allowsUnclean whether the operator accepts a leader that lacks committed records
+ */
+public record Eligibility(
+    List<Integer> eligible, List<Integer> suspended, List<Integer> lost, boolean allowsUnclean) {
+  public static final Eligibility IN_SYNC_ONLY =
+      new Eligibility(List.of(), List.of(), List.of(), false);
+
+  public boolean isOffline(int replica) {
+    return suspended.contains(replica) || lost.contains(replica);
+  }
+}

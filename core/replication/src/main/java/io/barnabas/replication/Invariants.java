@@ -1,0 +1,55 @@
+package io.barnabas.replication;
+
+import io.barnabas.log.PartitionLog;
+import java.util.List;
+
+/**
+ * What must hold of every replica. The checks are cheap and always on: a defect ends the step that
+ * met it, before it reaches the log or the controller.
+ */
+final class Invariants {
+  private Invariants() {}
+
+  static void checkOffsets(PartitionLog log) {
+    if (log.logStartOffset() > log.highWatermark()
+        || log.highWatermark() > log.writtenOffset()
+        || log.writtenOffset() > log.logEndOffset()) {
+      throw violated(
+          "%s has log start offset %d, high watermark %d, written offset %d, log end offset %d",
+          log.topicPartition(),
+          log.logStartOffset(),
+          log.highWatermark(),
+          log.writtenOffset(),
+          log.logEndOffset());
+    }
+  }
+
+  /** An epoch has one leader, and epochs do not go back. */
+  static void checkSuccession(Assignment before, Assignment after) {
+    boolean hasTwoLeaders =
+        after.leader() != before.leader()
+            && after.leader() != Assignment.NO_LEADER
+            && before.leader() != Assignment.NO_LEADER;
+    if (after.leaderEpoch() < before.leaderEpoch()
+        || (after.leaderEpoch() == before.leaderEpoch() && hasTwoLeaders)) {
+      throw violated("%s is followed by %s", before, after);
+    }
+  }
+
+  static void checkProposal(List<Integer> isr, Assignment known) {
+    if (!isr.contains(known.leader()) || !known.replicas().containsAll(isr)) {
+      throw violated("ISR %s is proposed for %s", isr, known);
+    }
+  }
+
+  static void checkMayTruncate(Role role, PartitionLog log) {
+    if (role instanceof PartitionLeader) {
+      throw violated("the leader of %s truncates its log", log.topicPartition());
+    }
+  }
+
+  @SuppressWarnings("AnnotateFormatMethod") // the annotation is not on the class path
+  private static IllegalStateException violated(String format, Object... values) {
+    return new IllegalStateException("Invariant violated: " + format.formatted(values));
+  }
+}

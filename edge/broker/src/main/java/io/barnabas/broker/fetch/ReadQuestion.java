@@ -1,0 +1,30 @@
+package io.barnabas.broker.fetch;
+
+import io.barnabas.broker.partition.PartitionQuestion;
+import io.barnabas.replication.PartitionFollower;
+import io.barnabas.replication.PartitionLeader;
+import io.barnabas.replication.ReplicaRead;
+import io.barnabas.replication.fetch.FetchPartition;
+import io.barnabas.replication.repair.ReplicaRepair;
+import java.util.concurrent.CompletionStage;
+
+/** Reads one partition of a fetch, whatever the role of the replica is. */
+record ReadQuestion(FetchPartition wanted, FetchLimits limits)
+    implements PartitionQuestion<ReplicaRead> {
+  @Override
+  public CompletionStage<ReplicaRead> ask(PartitionLeader leader) {
+    return leader.read(wanted, limits.reading(), limits.reader());
+  }
+
+  @Override
+  public CompletionStage<ReplicaRead> ask(PartitionFollower follower) {
+    return follower.read(wanted, limits.reading(), limits.reader());
+  }
+
+  @Override
+  public void introduceTo(ReplicaRepair repair) {
+    if (limits.reader().isFollower()) {
+      repair.onFetch(limits.reader(), wanted);
+    }
+  }
+}

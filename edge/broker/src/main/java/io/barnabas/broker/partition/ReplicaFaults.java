@@ -1,0 +1,51 @@
+package io.barnabas.broker.partition;
+
+import io.barnabas.log.TopicPartition;
+import io.barnabas.replication.repair.ReplicaFault;
+import io.barnabas.replication.repair.Standing;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
+
+/** The replicas of this broker that something is wrong with. Any thread. */
+public final class ReplicaFaults {
+  private final Map<TopicPartition, ReplicaFault> faults = new ConcurrentHashMap<>();
+  private final AtomicLong changes = new AtomicLong();
+  private final AtomicLong incidents = new AtomicLong();
+  private volatile Runnable listener = () -> {};
+
+  /** From now on tells of changes, on the shard of the partition. */
+  public void tell(Runnable newListener) {
+    listener = newListener;
+  }
+
+  void set(TopicPartition partition, Optional<ReplicaFault> fault) {
+    faults.compute(partition, (_, _) -> fault.orElse(null));
+    changes.incrementAndGet();
+    listener.run();
+  }
+
+  void countIncident() {
+    incidents.incrementAndGet();
+  }
+
+  /** How often corruption or a likely loss was found since the start. */
+  public long incidents() {
+    return incidents.get();
+  }
+
+  /** Goes up with every change. */
+  public long changes() {
+    return changes.get();
+  }
+
+  public Standing standingOf(TopicPartition partition) {
+    ReplicaFault fault = faults.get(partition);
+    return fault == null ? Standing.ONLINE : fault.standing();
+  }
+
+  public Map<TopicPartition, ReplicaFault> all() {
+    return Map.copyOf(faults);
+  }
+}

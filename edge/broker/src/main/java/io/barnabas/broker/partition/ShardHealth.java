@@ -1,0 +1,77 @@
+package io.barnabas.broker.partition;
+
+import io.barnabas.environment.Shard;
+import java.nio.file.Path;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.Set;
+import java.util.TreeSet;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Checks the partitions of a shard every second: for hung and full disks, and repairs that are due.
+ */
+final class ShardHealth {
+  private static final Logger LOG = LoggerFactory.getLogger(ShardHealth.class);
+  private static final long CHECK_EVERY_MS = 1_000;
+
+  private final Shard shard;
+  private final Collection<HostedPartition> partitions;
+  private final long maxStalledChecks;
+  private Set<Path> hung = Set.of();
+
+  /**
+   * @param partitions a view that follows their coming and going
+   */
+  ShardHealth(Shard shard, Collection<HostedPartition> partitions, long diskTimeoutMs) {
+    this.shard = shard;
+    this.partitions = partitions;
+    this.maxStalledChecks = Math.ceilDiv(diskTimeoutMs, CHECK_EVERY_MS);
+  }
+
+  void start() {
+    shard.timers().schedule(CHECK_EVERY_MS, this::check);
+  }
+
+  /**
+   * The logs of a directory share its journal, so one hung write speaks for all. A slow opening
+   * does not.
+   */
+  private void check() {
+    start();
+    Set<HostedPartition> stalled = new HashSet<>();
+    Set<Path> directories = new TreeSet<>();
+    for (HostedPartition partition : partitions) {
+      if (partition.health().disk().countCheck(partition.log()) >= maxStalledChecks) {
+        stalled.add(partition);
+        partition.log().ifPresent(log -> directories.add(log.identity().directory()));
+      }
+    }
+    report(directories);
+    for (HostedPartition partition : partitions) {
+      partition
+          .health()
+          .disk()
+          .noteHung(
+              !stalled.isEmpty()
+                  && (stalled.contains(partition)
+                      || hung.contains(partition.identity().directory())));
+      partition.check();
+    }
+  }
+
+  private void report(Set<Path> directories) {
+    directories.stream()
+        .filter(it -> !hung.contains(it))
+        .forEach(
+            it ->
+                LOG.error(
+                    "Log directory {} hangs: a write has not completed within log.disk.timeout.ms",
+                    it));
+    hung.stream()
+        .filter(it -> !directories.contains(it))
+        .forEach(it -> LOG.info("Log directory {} completes writes again", it));
+    hung = directories;
+  }
+}

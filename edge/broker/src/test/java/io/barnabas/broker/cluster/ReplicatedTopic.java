@@ -1,0 +1,207 @@
+package io.barnabas.broker.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.barnabas.broker.Broker;
+import io.barnabas.broker.simulated.SimulatedBroker;
+import io.barnabas.broker.simulated.SimulatedCluster;
+import io.barnabas.broker.simulated.Topics;
+import io.barnabas.environment.Volume;
+import io.barnabas.environment.Volume.OpenMode;
+import io.barnabas.environment.VolumeFile;
+import io.barnabas.environment.simulated.SimulatedVolume;
+import io.barnabas.metadata.image.ClusterImage;
+import io.barnabas.metadata.image.PartitionImage;
+import io.barnabas.protocol.ErrorCode;
+import io.barnabas.protocol.message.CreateTopicsRequest;
+import io.barnabas.protocol.message.CreateTopicsRequest.CreatableReplicaAssignment;
+import io.barnabas.protocol.message.CreateTopicsRequest.CreatableTopic;
+import io.barnabas.protocol.message.CreateTopicsRequest.CreatableTopicConfig;
+import io.barnabas.protocol.message.FetchRequest;
+import io.barnabas.protocol.message.FetchResponse;
+import io.barnabas.record.RecordBatch;
+import io.barnabas.record.RecordBatchBuilder;
+import io.barnabas.record.RecordBatches;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/** One partition on three simulated brokers, of which broker 1 leads at first. */
+final class ReplicatedTopic {
+  static final long SECOND_NS = 1_000_000_000;
+  static final Path FOLDER = SimulatedBroker.LOG_DIR.resolve("t-0");
+  static final Path FIRST_SEGMENT = FOLDER.resolve("00000000000000000000.log");
+
+  final SimulatedCluster cluster = new SimulatedCluster(5);
+  final List<String> acknowledged = new ArrayList<>();
+  private final Map<Integer, Broker> brokers = new HashMap<>();
+  private final Map<String, String> settings = new HashMap<>();
+  private ClusterImage image;
+
+  ReplicatedTopic(Map<String, String> topicConfigs, Map<String, String> brokerSettings) {
+    settings.put("metadata.log.dir", SimulatedBroker.ROOT.resolve("metadata").toString());
+    settings.putAll(brokerSettings);
+    start(1, 2, 3, 4);
+    brokers.get(4).follow(it -> image = it);
+    CreatableTopic topic =
+        new CreatableTopic()
+            .name("t")
+            .numPartitions(-1)
+            .replicationFactor((short) -1)
+            .assignments(List.of(new CreatableReplicaAssignment().brokerIds(List.of(1, 2, 3))))
+            .configs(
+                Stream.concat(
+                        Stream.of(Map.entry("retention.ms", "-1")),
+                        topicConfigs.entrySet().stream())
+                    .map(it -> new CreatableTopicConfig().name(it.getKey()).value(it.getValue()))
+                    .toList());
+    cluster.connect(1).ask(7, new CreateTopicsRequest().topics(List.of(topic)));
+    pass(1);
+  }
+
+  static ReplicatedTopic withMinInSync(int replicas) {
+    return new ReplicatedTopic(Map.of("min.insync.replicas", "" + replicas), Map.of());
+  }
+
+  void start(int... nodes) {
+    for (int node : nodes) {
+      brokers.put(node, cluster.await(cluster.begin(node, settings)));
+    }
+  }
+
+  /** Cuts the power of one after the other; the controller notices each. */
+  void kill(int... nodes) {
+    for (int node : nodes) {
+      cluster.kill(node);
+      cluster.await(() -> image.brokers().get(node).isFenced());
+    }
+  }
+
+  void stop(int... nodes) {
+    for (int node : nodes) {
+      cluster.await(brokers.get(node).stop().toCompletableFuture());
+      kill(node);
+    }
+  }
+
+  void pass(int seconds) {
+    cluster.world().runFor(seconds * SECOND_NS);
+  }
+
+  PartitionImage partition() {
+    return image.topics().find("t").partitions().getFirst();
+  }
+
+  ByteBuffer nextBatch() {
+    long nowMs = cluster.world().nowNs() / 1_000_000;
+    return new RecordBatchBuilder()
+        .add(
+            nowMs, StandardCharsets.UTF_8.encode("key"), StandardCharsets.UTF_8.encode(nextValue()))
+        .build();
+  }
+
+  private String nextValue() {
+    return "value-%04d".formatted(acknowledged.size());
+  }
+
+  ErrorCode tryProduce() {
+    return Topics.error(
+        new Topics(cluster.connect(partition().leader())).produce("t", 0, nextBatch()));
+  }
+
+  void produce(int count) {
+    for (int i = 0; i < count; i++) {
+      assertThat(tryProduce()).isEqualTo(ErrorCode.NONE);
+      acknowledged.add(nextValue());
+    }
+  }
+
+  FetchResponse.PartitionData fetch(int node, long offset) {
+    FetchRequest.FetchTopic wanted =
+        new FetchRequest.FetchTopic()
+            .topic("t")
+            .partitions(
+                List.of(
+                    new FetchRequest.FetchPartition()
+                        .fetchOffset(offset)
+                        .partitionMaxBytes(1 << 20)));
+    FetchResponse response =
+        cluster.connect(node).ask(11, new FetchRequest().topics(List.of(wanted)));
+    return response.responses().getFirst().partitions().getFirst();
+  }
+
+  /** What a replica serves before its first error; no batch of it may be corrupt. */
+  List<String> read(int node) {
+    List<String> values = new ArrayList<>();
+    for (long offset = 0; ; ) {
+      FetchResponse.PartitionData read = fetch(node, offset);
+      if (read.errorCode() != 0 || read.records().sizeBytes() == 0) {
+        return values;
+      }
+      for (RecordBatch batch : RecordBatches.whole(read.records().bytes())) {
+        assertThat(batch.isCrcValid()).isTrue();
+        batch
+            .records(1 << 20)
+            .forEach(it -> values.add(StandardCharsets.UTF_8.decode(it.value()).toString()));
+        offset = batch.nextOffset();
+      }
+    }
+  }
+
+  /** All three are in sync, take a record, and have all that was acknowledged. */
+  void assertHealed() {
+    pass(4);
+    cluster.await(() -> partition().isr().size() == 3);
+    pass(1);
+    produce(1);
+    pass(2); // followers hear of the high watermark with a later fetch
+    for (int node = 1; node <= 3; node++) {
+      assertThat(read(node)).as("broker %d", node).isEqualTo(acknowledged);
+    }
+  }
+
+  /** The disk of a broker, which may be off. */
+  SimulatedVolume disk(int node) {
+    SimulatedVolume volume = cluster.volume(node);
+    if (volume.isCrashed()) {
+      volume.restart();
+    }
+    return volume;
+  }
+
+  List<Path> quarantined(int node) throws IOException {
+    return disk(node).list(SimulatedBroker.LOG_DIR).stream()
+        .map(Volume.Entry::name)
+        .filter(name -> name.endsWith("-stray"))
+        .map(SimulatedBroker.LOG_DIR::resolve)
+        .toList();
+  }
+
+  /**
+   * @param how "delete", "flip POSITION" or "truncate SIZE"; a negative number counts from the end
+   */
+  void damage(int node, Path file, String how) throws IOException {
+    SimulatedVolume volume = disk(node);
+    assertThat(volume.exists(file)).as("%s exists", file).isTrue();
+    if (how.equals("delete")) {
+      boolean _ = file.equals(FOLDER) ? volume.deleteRecursively(file) : volume.delete(file);
+      volume.syncDirectory(file.getParent());
+      return;
+    }
+    try (VolumeFile opened = volume.open(file, OpenMode.WRITE)) {
+      long at = Math.floorMod(Long.parseLong(how.substring(how.indexOf(' ') + 1)), opened.size());
+      if (how.startsWith("flip")) {
+        volume.flipBit(file, 8 * at + 2);
+      } else {
+        opened.truncate(at);
+      }
+      opened.sync();
+    }
+  }
+}

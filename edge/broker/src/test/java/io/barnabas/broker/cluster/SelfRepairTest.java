@@ -1,0 +1,146 @@
+package io.barnabas.broker.cluster;
+
+import static io.barnabas.broker.cluster.ReplicatedTopic.FIRST_SEGMENT;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.barnabas.broker.simulated.SimulatedBroker;
+import io.barnabas.broker.simulated.Warnings;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/**
+ * Three segments of ten batches each, of 81 bytes; broker 1 is the last to stop and the first to
+ * start.
+ */
+class SelfRepairTest {
+  private static ReplicatedTopic stopped(int minInSync, Map<String, String> settings) {
+    ReplicatedTopic topic =
+        new ReplicatedTopic(
+            Map.of("min.insync.replicas", "" + minInSync, "segment.ms", "1000"), settings);
+    for (int segment = 0; segment < 3; segment++) {
+      topic.produce(10);
+      topic.pass(2);
+    }
+    topic.stop(3, 2, 1);
+    return topic;
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      textBlock =
+          """
+      t-0/00000000000000000000.log,       flip 75
+      t-0/00000000000000000000.log,       delete
+      t-0/00000000000000000010.log,       flip 88
+      t-0/00000000000000000010.log,       flip 92
+      t-0/00000000000000000010.log,       flip 96
+      t-0/00000000000000000010.log,       truncate 162
+      t-0/00000000000000000010.log,       delete
+      t-0/00000000000000000020.log,       flip -3
+      t-0/00000000000000000020.log,       flip -74
+      t-0/00000000000000000020.log,       flip -66
+      t-0/00000000000000000020.log,       truncate -3
+      t-0/00000000000000000020.log,       truncate -81
+      t-0/00000000000000000020.log,       delete
+      t-0/00000000000000000010.index,     delete
+      t-0/00000000000000000030.snapshot,  flip 3
+      t-0/leader-epoch-checkpoint,        flip 0
+      t-0/leader-epoch-checkpoint,        flip 4
+      t-0/leader-epoch-checkpoint,        delete
+      t-0/partition.metadata,             flip 2
+      t-0/partition.metadata,             flip -5
+      t-0,                                delete
+      meta.properties,                    flip 15
+      meta.properties,                    truncate 20
+      recovery-point-offset-checkpoint,   flip -3
+      """)
+  void damageToAFileOfTheLastLeaderHeals(String file, String how) throws IOException {
+    for (int minInSync = 1; minInSync <= 2; minInSync++) {
+      ReplicatedTopic topic = stopped(minInSync, Map.of());
+      topic.damage(1, SimulatedBroker.LOG_DIR.resolve(file), how);
+
+      topic.start(1, 2, 3);
+
+      topic.assertHealed();
+      assertThat(topic.quarantined(2)).isEmpty();
+      assertThat(topic.quarantined(3)).isEmpty();
+    }
+  }
+
+  @Test
+  void aCorruptLogStartOffsetDeletesNothing() throws IOException {
+    ReplicatedTopic topic = stopped(2, Map.of());
+    topic
+        .disk(1)
+        .replace(
+            SimulatedBroker.LOG_DIR.resolve("log-start-offset-checkpoint"),
+            StandardCharsets.UTF_8.encode("0\n1\nt 0 25\n"));
+
+    topic.start(1, 2, 3);
+
+    topic.assertHealed();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"flip 480", "flip 412", "flip 405", "flip 420", "truncate 405"})
+  void aCorruptBatchIsNotSentAndItsReplicaIsRepaired(String how) throws IOException {
+    ReplicatedTopic topic = stopped(2, Map.of("log.scrub.bytes.per.second", "0"));
+    topic.start(1, 2, 3);
+    topic.cluster.await(() -> topic.partition().isr().size() == 3);
+    topic.damage(1, FIRST_SEGMENT, how);
+    ByteBuffer corrupt = topic.disk(1).readFully(FIRST_SEGMENT);
+
+    assertThat(topic.read(1)).hasSizeLessThanOrEqualTo(5);
+    topic.pass(2);
+
+    assertThat(topic.read(topic.partition().leader())).isEqualTo(topic.acknowledged);
+    topic.assertHealed();
+    assertThat(
+            topic
+                .disk(1)
+                .readFully(topic.quarantined(1).getFirst().resolve(FIRST_SEGMENT.getFileName())))
+        .isEqualTo(corrupt);
+  }
+
+  @Test
+  void theScrubFindsWhatNobodyReadsAndOneQuarantineIsKept() throws IOException {
+    ReplicatedTopic topic = stopped(2, Map.of());
+    topic.start(1, 2, 3);
+    try (Warnings warnings = new Warnings()) {
+      for (int round = 1; round <= 2; round++) {
+        topic.damage(3, FIRST_SEGMENT, "flip 75");
+        topic.pass(20);
+        assertThat(warnings.with("Replica of t-0 is corrupt")).hasSize(round);
+        assertThat(topic.quarantined(3)).hasSize(1);
+        topic.stop(3);
+        topic.start(3);
+      }
+    }
+    topic.assertHealed();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"flip -3", "flip -165"})
+  void theLastCopyIsNeverCut(String how) throws IOException {
+    ReplicatedTopic topic = ReplicatedTopic.withMinInSync(1);
+    topic.produce(5);
+    topic.stop(2, 3);
+    topic.produce(5);
+    topic.stop(1);
+    topic.damage(1, FIRST_SEGMENT, how);
+    ByteBuffer corrupt = topic.disk(1).readFully(FIRST_SEGMENT);
+
+    topic.start(1, 2, 3);
+    topic.pass(40);
+
+    assertThat(topic.partition().leader()).isEqualTo(1);
+    assertThat(topic.disk(1).readFully(FIRST_SEGMENT)).isEqualTo(corrupt);
+    assertThat(topic.fetch(1, 7).errorCode()).isNotZero();
+  }
+}
