@@ -1,5 +1,6 @@
 package io.barnabas.broker;
 
+import io.barnabas.broker.security.SecurityValidator;
 import io.barnabas.broker.access.AccessControl;
 import io.barnabas.broker.cluster.ControllerClient;
 import io.barnabas.broker.quota.ClientQuotas;
@@ -24,6 +25,10 @@ public sealed interface NodeParts permits BrokerParts, ControllerParts {
 
   /** Decides who may do what at this node's listeners. */
   AccessControl access();
+
+  default SecurityValidator securityValidator() {
+    return this instanceof BrokerParts broker ? new SecurityValidator(broker.config(), image()) : SecurityValidator.NONE;
+  }
 
   /** Keeps the clients of these listeners to their quotas. */
   ClientQuotas quotas();
