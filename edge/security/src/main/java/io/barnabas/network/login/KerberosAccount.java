@@ -49,10 +49,10 @@ final class KerberosAccount implements FetchedLogins {
     } catch (LoginException e) {
       throw new LoginRefusedException(
           "Kerberos gives no ticket; look at keyTab, principal and krb5.conf, or run kinit: "
-              + String.valueOf(e.getMessage()).strip());
+              + String.valueOf(e.getMessage()).strip(), e);
     } catch (CompletionException e) {
       throw new LoginRefusedException(
-          "Kerberos gives no ticket for %s/%s: %s".formatted(service, host, e.getCause()));
+          "Kerberos gives no ticket for %s/%s: %s".formatted(service, host, e.getCause()), e);
     }
   }
 

@@ -113,6 +113,13 @@ public final class OAuthEndpoint {
         });
   }
 
+  /** Another attempt would end the same way. */
+  static final class RefusalException extends IOException {
+    RefusalException(IOException cause) {
+      super(cause.getMessage(), cause);
+    }
+  }
+
   @FunctionalInterface
   private interface Request {
     void send(HttpURLConnection http) throws IOException;
@@ -130,7 +137,10 @@ public final class OAuthEndpoint {
         return read(http.getInputStream());
       } catch (IOException e) {
         long leftMs = maxBackoffMs - TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNs);
-        if (leftMs <= 0 || !isTransient(status) || e.getCause() instanceof CertificateException) {
+        if (!isTransient(status) || e.getCause() instanceof CertificateException) {
+          throw new RefusalException(e);
+        }
+        if (leftMs <= 0) {
           throw e;
         }
         pause(Math.min(pauseMs, leftMs));

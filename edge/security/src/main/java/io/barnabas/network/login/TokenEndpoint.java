@@ -82,8 +82,11 @@ final class TokenEndpoint implements FetchedLogins {
         keep(ask());
       }
       return new BearerClient(token, extensions);
+    } catch (OAuthEndpoint.RefusalException e) {
+      throw new LoginRefusedException(endpoint + " gives no token: " + e.getMessage());
     } catch (IOException e) {
-      throw new LoginRefusedException(endpoint + " gives no token: " + e);
+      // By this cause a client knows that it may try again.
+      throw new LoginRefusedException(endpoint + " gives no token: " + e, e);
     }
   }
 
