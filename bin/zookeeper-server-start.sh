@@ -27,6 +27,9 @@ if [ -n "$(setting "$config" 'server[.][0-9]+')" ]; then
     echo "$data/myid says '$id', and $config has no line server.$id=. Change one of the two." >&2
     exit 1
   fi
+  if [ "$(setting "$config" clientPortAddress)" = 127.0.0.1 ]; then
+    echo "Note: only this machine reaches this server. For brokers elsewhere, remove clientPortAddress from $config." >&2
+  fi
   # ZooKeeper takes nothing but digits there.
   if [ "$(head -n 1 "$data/myid" | tr -d '\r' | tr '\000' ' ')" != "$id" ]; then
     echo "$id" > "$data/myid" || exit 1
@@ -42,5 +45,7 @@ case $(first_bytes "$config") in
     config=$(clean_copy_of "$config")
     ;;
 esac
+# Its files hold the SCRAM credentials.
+umask o-rwx
 output=zookeeper${id:+-$id}
 launch_zookeeper org.apache.zookeeper.server.quorum.QuorumPeerMain $daemon "$config"

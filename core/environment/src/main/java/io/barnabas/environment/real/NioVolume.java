@@ -51,6 +51,9 @@ public final class NioVolume implements Volume {
     DescriptorCache.Handle handle =
         descriptors.open(file, () -> openChannel(file, mode), StandardOpenOption.READ, access);
     try {
+      if (mode != OpenMode.READ) {
+ SecretFiles.restrictIfMetadata(file);
+}
       return new NioVolumeFile(file, descriptors, handle, false);
     } finally {
       descriptors.release(handle);
@@ -131,11 +134,13 @@ public final class NioVolume implements Volume {
   @Override
   public void createDirectories(Path folder) throws IOException {
     Files.createDirectories(folder);
+    SecretFiles.restrictIfMetadata(folder);
   }
 
   @Override
   public void move(Path from, Path to) throws IOException {
     descriptors.rename(from, to, () -> Files.move(from, to, StandardCopyOption.ATOMIC_MOVE));
+    SecretFiles.restrictIfMetadata(to);
   }
 
   @Override

@@ -1,0 +1,54 @@
+package io.barnabas.environment.real;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermission;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.LoggerFactory;
+
+
+/** Keeps other users of the machine out of files with secrets. The group keeps what it has. */
+public final class SecretFiles {
+  /** The log has credentials, tokens and passwords. Its copies and drafts begin with its name. */
+  private static final String METADATA = "__cluster_metadata-0";
+
+  private static final Set<PosixFilePermission> OTHERS = PosixFilePermissions.fromString("------rwx");
+
+  private SecretFiles() {}
+
+  /** Restricts a folder of the metadata log with all that is in it, or one file of such a folder. */
+  static void restrictIfMetadata(Path path) throws IOException {
+    if (isMetadataFolder(path.getParent())) {
+      restrict(path);
+    } else if (isMetadataFolder(path) && Files.isDirectory(path)) {
+      restrict(path);
+      restrict(path.resolveSibling("bootstrap.checkpoint"));
+      try (Stream<Path> files = Files.list(path)) {
+        files.forEach(SecretFiles::restrict);
+      }
+    }
+  }
+
+  private static boolean isMetadataFolder(@Nullable Path path) {
+    return path != null && String.valueOf(path.getFileName()).startsWith(METADATA);
+  }
+
+  /** Warns where it can't be done: some mounts have no permissions, and the data must still open. */
+  public static void restrict(Path path) {
+    try {
+      Set<PosixFilePermission> permissions = Files.getPosixFilePermissions(path);
+      if (permissions.removeAll(OTHERS)) {
+        Files.setPosixFilePermissions(path, permissions);
+      }
+    } catch (NoSuchFileException gone) {
+      // Nothing to protect.
+    } catch (IOException | UnsupportedOperationException e) {
+      LoggerFactory.getLogger(SecretFiles.class).warn("{} holds secrets and stays readable for all users: {}", path, e.toString());
+    }
+  }
+}
