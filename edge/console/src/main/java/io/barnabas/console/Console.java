@@ -1,5 +1,6 @@
 package io.barnabas.console;
 
+import io.barnabas.console.access.Sight;
 import io.barnabas.console.alert.Watch;
 import io.barnabas.console.figures.ConsoleHost;
 import io.barnabas.console.figures.ObservedBroker;
@@ -71,7 +72,7 @@ public final class Console implements AutoCloseable {
             .get(
                 "/metrics",
                 console.logins.forPrograms(
-                    _ -> Answer.text(PrometheusText.of(broker.figures(), watch.groups()))))
+                    request -> metrics(broker, watch, Sight.of(request))))
             .get("/api/cluster", _ -> Answer.json(new ClusterName(broker.cluster().clusterId()))));
   }
 
@@ -83,6 +84,10 @@ public final class Console implements AutoCloseable {
   public static Console startAlone(ConsoleConfig config, List<ClusterAddress> clusters)
       throws IOException {
     return new Console(config, new LoneHost(), clusters).serve(new Routes());
+  }
+
+  private static Answer metrics(ObservedBroker broker, Watch watch, Sight sight) {
+    return Answer.text(sight.metrics(PrometheusText.of(broker.figures(), sight.groups(watch.groups()))));
   }
 
   private Console serve(Routes forAll) {

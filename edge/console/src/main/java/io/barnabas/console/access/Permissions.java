@@ -1,5 +1,7 @@
 package io.barnabas.console.access;
 
+import java.util.List;
+import java.util.function.Predicate;
 import static io.barnabas.metadata.acl.Operation.ALTER;
 import static io.barnabas.metadata.acl.Operation.ALTER_CONFIGS;
 import static io.barnabas.metadata.acl.Operation.CREATE;
@@ -44,11 +46,11 @@ public record Permissions(AuditSink audit) {
   /** Puts the check in front of a route's handler. */
   public Routes.Handler guard(String route, Routes.Handler handler) {
     return request -> {
-      Optional<Need> lacking =
-          Stream.concat(onCluster(DESCRIBE), needs(route, request))
-              .filter(need -> !request.permit().allows(need.operation(), need.type(), need.name()))
-              .findFirst();
-      return lacking.isPresent() ? refuse(route, request, lacking.get()) : handler.answer(request);
+      List<Need> needs = Stream.concat(onCluster(DESCRIBE), needs(route, request)).toList();
+      Predicate<Need> lacks = need -> !request.permit().allows(need.operation(), need.type(), need.name());
+      Optional<Need> lacking = needs.stream().filter(lacks).findFirst();
+      return lacking.isPresent() ? refuse(route, request, lacking.get())
+          : handler.answer(request).onlyWhile(() -> needs.stream().noneMatch(lacks), request.user() + " may not read this any more");
     };
   }
 

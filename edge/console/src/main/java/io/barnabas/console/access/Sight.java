@@ -1,5 +1,8 @@
 package io.barnabas.console.access;
 
+import io.barnabas.console.alert.Alert;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import static io.barnabas.metadata.acl.Operation.DESCRIBE;
 import static io.barnabas.metadata.acl.Operation.DESCRIBE_CONFIGS;
 import static io.barnabas.metadata.acl.ResourceType.GROUP;
@@ -18,6 +21,8 @@ import java.util.TreeMap;
 
 /** Leaves out of what was read for all visitors what one of them may not see. */
 public record Sight(Permit permit) {
+  private static final Pattern TOPIC_LABEL = Pattern.compile("[{,]topic=\"([\\w.-]+)\"");
+
   public static Sight of(Request request) {
     return new Sight(request.permit());
   }
@@ -55,6 +60,22 @@ public record Sight(Permit permit) {
 
   /** The address of a webhook is its password. */
   public Watch.State alerts(Watch.State all) {
-    return permit.isOfAdministrator() ? all : new Watch.State(all.alerts(), List.of());
+    return new Watch.State(alerts(all.alerts()), permit.isOfAdministrator() ? all.channels() : List.of());
+  }
+
+  public List<Alert> alerts(List<Alert> all) {
+    return all.stream().filter(alert -> !alert.kind().equals("GROUP_BEHIND") || permit.allows(DESCRIBE, GROUP, alert.about())).toList();
+  }
+
+  public boolean seesTopic(String topic) {
+    return permit.allows(DESCRIBE, TOPIC, topic);
+  }
+
+  /** Prometheus's page without the samples of hidden topics. The broker's totals stay whole. */
+  public String metrics(String page) {
+    if (permit == Permit.EVERYTHING) {
+      return page;
+    }
+    return page.lines().filter(line -> TOPIC_LABEL.matcher(line).results().allMatch(label -> seesTopic(label.group(1)))).collect(Collectors.joining("\n", "", "\n"));
   }
 }

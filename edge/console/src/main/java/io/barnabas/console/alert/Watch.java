@@ -1,5 +1,6 @@
 package io.barnabas.console.alert;
 
+import java.util.function.Predicate;
 import io.barnabas.client.ClientException;
 import io.barnabas.console.cluster.Clients;
 import io.barnabas.console.figures.ObservedCluster;
@@ -117,7 +118,12 @@ public final class Watch implements AutoCloseable {
 
   /** How far a group was behind since a time. */
   public History.Series historyOf(String group, long sinceMs) throws IOException {
-    return withHistory(history -> history.of(group, sinceMs));
+    return historyOf(group, sinceMs, _ -> true);
+  }
+
+  /** The same in some topics only. */
+  public History.Series historyOf(String group, long sinceMs, Predicate<String> topics) throws IOException {
+    return withHistory(history -> history.of(group, sinceMs, topics));
   }
 
   /** How far groups were behind at the last sample. */

@@ -1,5 +1,6 @@
 package io.barnabas.console.history;
 
+import java.util.function.Predicate;
 import io.barnabas.console.group.GroupLag;
 import io.barnabas.console.group.PartitionLag;
 import io.barnabas.console.post.Channel;
@@ -138,7 +139,12 @@ public final class History implements AutoCloseable {
       SortedMap<String, List<Long>> partitions) {}
 
   /** How far a group was behind since a time; of a long time fewer points are given. */
-  public synchronized Series of(String group, long sinceMs) throws SQLException {
+  public Series of(String group, long sinceMs) throws SQLException {
+    return of(group, sinceMs, _ -> true);
+  }
+
+  /** The same in some topics only. */
+  public synchronized Series of(String group, long sinceMs, Predicate<String> topics) throws SQLException {
     SortedMap<Long, SortedMap<String, long[]>> byTime = new TreeMap<>();
     try (PreparedStatement rows =
         database.prepareStatement(
@@ -147,6 +153,9 @@ public final class History implements AutoCloseable {
       rows.setLong(2, sinceMs);
       ResultSet found = rows.executeQuery();
       while (found.next()) {
+        if (!topics.test(found.getString(2))) {
+ continue;
+}
         byTime
             .computeIfAbsent(found.getLong(1), _ -> new TreeMap<>())
             .put(

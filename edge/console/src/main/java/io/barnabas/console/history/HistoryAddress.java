@@ -1,5 +1,6 @@
 package io.barnabas.console.history;
 
+import io.barnabas.environment.real.SecretFiles;
 import java.io.IOException;
 import java.net.MalformedURLException;
 import java.net.URL;
@@ -26,9 +27,12 @@ import java.util.ServiceLoader;
 public record HistoryAddress(String url, Path drivers, Path file) {
   Connection connect() throws SQLException {
     if (url.isEmpty()) {
-      return DriverManager.getConnection(
+      Connection embedded = DriverManager.getConnection(
           "jdbc:h2:file:%s;CACHE_SIZE=1024;DB_CLOSE_ON_EXIT=FALSE"
               .formatted(file.toAbsolutePath()));
+      // It has the addresses of webhooks and mail servers, with their passwords.
+      SecretFiles.restrict(Path.of(file + ".mv.db"));
+      return embedded;
     }
     for (Driver driver : ServiceLoader.load(Driver.class, loader())) {
       Connection database = driver.acceptsURL(url) ? driver.connect(url, new Properties()) : null;

@@ -106,20 +106,29 @@ public final class Logins implements Entrance {
 
   /**
    * Guards a page that programs read. It names topics and groups, so where the broker has users,
-   * other machines send the name and password of one (RFC 7617).
+   * other machines send the name and password of one (RFC 7617). The page gets the permit of
+   * whoever has said who it is.
    */
   public Routes.Handler forPrograms(Routes.Handler page) {
     return request -> {
-      if (!users.isEmpty() && !request.visitor().isHere()) {
-        String[] login = basicLogin(request.visitor().authorization());
-        if (login.length < 2) {
-          return Answer.refusal(
-              401, "send a user's name and password; Prometheus calls it basic_auth");
-        }
-        admit(request.visitor(), login[0], login[1]);
-      }
-      return page.answer(request);
+      Permit permit = permitOfProgram(request.visitor());
+      return permit == null
+          ? Answer.refusal(401, "send a user's name and password; Prometheus calls it basic_auth")
+          : page.answer(new Request(request.visitor(), request.user(), permit, request.names(), request.query(), request.body()));
     };
+  }
+
+  private @Nullable Permit permitOfProgram(Visitor visitor) {
+    String[] login = basicLogin(visitor.authorization());
+    User user = login.length == 2 && !isOpen() ? admit(visitor, login[0], login[1]) : sessions.user(visitor.session());
+    if (user != null) {
+      Permit permit = user.permitAt(visitor);
+      return permit.allows(DESCRIBE, CLUSTER, CLUSTER_NAME) ? permit : null;
+    }
+    if (visitor.isHere()) {
+      return Permit.EVERYTHING;
+    }
+    return users.isEmpty() ? users.permitOf("ANONYMOUS", visitor.address()) : null;
   }
 
   private static String[] basicLogin(String header) {

@@ -1,5 +1,6 @@
 package io.barnabas.console.web;
 
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
@@ -11,6 +12,11 @@ public final class EventStream {
 
   private final OutputStream out;
 
+  /** The same stream, ended by what the check throws before any later event. */
+  EventStream checkedBy(Runnable check) {
+    return new EventStream(new CheckedOutput(out, check));
+  }
+
   EventStream(OutputStream out) {
     this.out = out;
   }
@@ -21,9 +27,12 @@ public final class EventStream {
    * @throws IOException if the visitor is gone
    */
   public void tell(String name, Object data) throws IOException {
-    out.write(("event: " + name + "\ndata: ").getBytes(StandardCharsets.UTF_8));
-    out.write(Json.bytes(data));
-    out.write(END);
+    // In one piece, so that a stream never ends inside an event.
+    ByteArrayOutputStream event = new ByteArrayOutputStream();
+    event.writeBytes(("event: " + name + "\ndata: ").getBytes(StandardCharsets.UTF_8));
+    event.writeBytes(Json.bytes(data));
+    event.writeBytes(END);
+    event.writeTo(out);
     out.flush();
   }
 

@@ -1,5 +1,6 @@
 package io.barnabas.console.web;
 
+import com.sun.net.httpserver.HttpsParameters;
 import com.sun.net.httpserver.Headers;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
@@ -78,7 +79,12 @@ public final class WebServer implements AutoCloseable {
       return HttpServer.create(address, BACKLOG);
     }
     HttpsServer server = HttpsServer.create(address, BACKLOG);
-    server.setHttpsConfigurator(new HttpsConfigurator(tls.get().forJdkServer()));
+    server.setHttpsConfigurator(new HttpsConfigurator(tls.get().forJdkServer()) {
+      @Override
+      public void configure(HttpsParameters connection) {
+        connection.setSSLParameters(tls.get().parametersForJdkServer());
+      }
+    });
     return server;
   }
 
@@ -98,22 +104,15 @@ public final class WebServer implements AutoCloseable {
 
   private void handle(HttpExchange exchange, Routes first, Later<Routes> later, Entrance entrance)
       throws IOException {
-    try (exchange) {
-      String path = exchange.getRequestURI().getRawPath();
-      Visitor visitor = visitorOf(exchange);
-      boolean isFirst = first.find(exchange.getRequestMethod(), path) != null;
-      String user = isFirst || !path.startsWith("/api/") ? "" : entrance.nameOf(visitor);
-      send(
-          exchange,
-          user == null
-              ? Answer.refusal(401, "log in first")
-              : answer(
-                  exchange,
-                  isFirst ? first : later.get(),
-                  visitor,
-                  user,
-                  entrance.permitOf(visitor)));
-    }
+    String path = exchange.getRequestURI().getRawPath();
+    Visitor visitor = visitorOf(exchange);
+    boolean isFirst = first.find(exchange.getRequestMethod(), path) != null;
+    String user = isFirst || !path.startsWith("/api/") ? "" : entrance.nameOf(visitor);
+    send(exchange, user == null ? Answer.refusal(401, "log in first")
+        : answer(exchange, isFirst ? first : later.get(), visitor, user, entrance.permitOf(visitor))
+            .onlyWhile(() -> user.isEmpty() || user.equals(entrance.nameOf(visitor)), "the session has ended; log in again"));
+    // Not after a failure: the server then drops the connection, so that no partial export looks whole.
+    exchange.close();
   }
 
   private static Visitor visitorOf(HttpExchange exchange) {
@@ -212,9 +211,9 @@ public final class WebServer implements AutoCloseable {
         headers.set("Content-Type", "application/x-ndjson");
         headers.set("Content-Disposition", "attachment; filename=\"" + name + "\"");
         exchange.sendResponseHeaders(Answer.OK, 0);
-        try (OutputStream out = new BufferedOutputStream(exchange.getResponseBody(), 1 << 16)) {
-          writing.writeTo(out);
-        }
+        OutputStream out = new BufferedOutputStream(exchange.getResponseBody(), 1 << 16);
+        writing.writeTo(out);
+        out.flush();
       }
       case Answer.Redirect(String path) -> {
         headers.set("Location", path);

@@ -1,5 +1,8 @@
 package io.barnabas.console.login;
 
+import java.io.OutputStream;
+import org.junit.jupiter.api.Timeout;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.barnabas.console.ConsoleConfig;
@@ -65,7 +68,7 @@ class LoginsTest {
             new ConsoleConfig("localhost", 0, true, List.of(folder), "", folder, Optional.empty()));
     server.start(
         forAll,
-        () -> new Routes().get("/api/name", request -> Answer.json(request.user())),
+        () -> new Routes().get("/api/name", request -> Answer.json(request.user())).get("/api/export", _ -> new Answer.Export("all", this::exportWhileTheSessionExpires)),
         logins);
   }
 
@@ -134,6 +137,19 @@ class LoginsTest {
 
     ask(to("/api/session").DELETE().header("Cookie", session));
     assertThat(ask(to("/api/name").header("Cookie", session)).statusCode()).isEqualTo(401);
+  }
+
+  private void exportWhileTheSessionExpires(OutputStream out) throws IOException {
+    out.write(new byte[200_000]);
+    now = now.plusSeconds(86_400);
+    out.write(new byte[200_000]);
+  }
+
+  @Test
+  @Timeout(60)
+  void anExportBreaksOffVisiblyWhenItsSessionEnds() throws IOException {
+    String session = cookie(setPassword("", PASSWORD));
+    assertThatThrownBy(() -> ask(to("/api/export").header("Cookie", session))).isInstanceOf(IOException.class);
   }
 
   @Test

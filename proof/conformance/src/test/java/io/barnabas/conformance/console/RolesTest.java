@@ -1,5 +1,14 @@
 package io.barnabas.conformance.console;
 
+import org.apache.kafka.clients.admin.UserScramCredentialDeletion;
+import org.apache.kafka.common.acl.AclBinding;
+import org.apache.kafka.common.acl.AccessControlEntry;
+import org.apache.kafka.common.acl.AclOperation;
+import org.apache.kafka.common.acl.AclPermissionType;
+import org.apache.kafka.common.resource.ResourcePattern;
+import org.apache.kafka.common.resource.ResourceType;
+import org.apache.kafka.common.resource.PatternType;
+import org.junit.jupiter.api.Timeout;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -229,6 +238,31 @@ class RolesTest {
     admin.does("DELETE /api/users/ada");
     assertThat(second.asks("GET /api/users").statusCode()).isEqualTo(401);
     assertThat(admin.does("GET /api/users").body()).doesNotContain("ada");
+  }
+
+  @Test
+  @Timeout(120)
+  void aLiveViewEndsWhenAClientDeletesItsUser() throws Exception {
+    Stream<String> events = http.send(newUser("liv", "ADMINISTRATOR").request("GET /api/topics/wages/live"), HttpResponse.BodyHandlers.ofLines()).body();
+    try (Admin client = client("admin", adminsPassword())) {
+      for (var held : client.describeUserScramCredentials().description("liv").get().credentialInfos()) {
+        client.alterUserScramCredentials(List.of(new UserScramCredentialDeletion("liv", held.mechanism()))).all().get();
+      }
+    }
+    assertThat(events).anyMatch(line -> line.contains("the session has ended"));
+  }
+
+  @Test
+  void metricsNameOnlyWhatTheirReaderMayDescribe() throws Exception {
+    Visitor session = newUser("mia", "ADMINISTRATOR");
+    try (Admin client = client("admin", adminsPassword())) {
+      client.createAcls(List.of(new AclBinding(new ResourcePattern(ResourceType.TOPIC, "wages", PatternType.LITERAL), new AccessControlEntry("User:mia", "*", AclOperation.ALL, AclPermissionType.DENY)))).all().get();
+    }
+    String basic = "Basic " + Base64.getEncoder().encodeToString(("mia:" + PASSWORD).getBytes(UTF_8));
+    for (Visitor reader : List.of(session, new Visitor(List.of("Authorization", basic)))) {
+      assertThat(reader.does("GET /metrics").body()).contains("shop.orders").doesNotContain("wages");
+    }
+    assertThat(admin.does("GET /metrics").body()).contains("wages");
   }
 
   @Test
