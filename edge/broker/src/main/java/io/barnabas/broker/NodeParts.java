@@ -1,9 +1,9 @@
 package io.barnabas.broker;
 
-import io.barnabas.broker.security.SecurityValidator;
 import io.barnabas.broker.access.AccessControl;
 import io.barnabas.broker.cluster.ControllerClient;
 import io.barnabas.broker.quota.ClientQuotas;
+import io.barnabas.broker.security.SecurityValidator;
 import io.barnabas.metadata.config.BrokerConfig;
 import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.quorum.QuorumStore;
@@ -27,7 +27,9 @@ public sealed interface NodeParts permits BrokerParts, ControllerParts {
   AccessControl access();
 
   default SecurityValidator securityValidator() {
-    return this instanceof BrokerParts broker ? new SecurityValidator(broker.config(), image()) : SecurityValidator.NONE;
+    return this instanceof BrokerParts broker
+        ? new SecurityValidator(broker.config(), image())
+        : SecurityValidator.NONE;
   }
 
   /** Keeps the clients of these listeners to their quotas. */

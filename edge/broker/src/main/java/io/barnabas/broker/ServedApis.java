@@ -177,7 +177,9 @@ public final class ServedApis {
               .needs(DELETE, TOPIC),
           both(ApiKey.CREATE_PARTITIONS, it -> new CreatePartitionsHandler(it.controller()))
               .needs(ALTER, TOPIC),
-          both(ApiKey.ALTER_CONFIGS, it -> new AlterConfigsHandler(it.controller(), it.securityValidator()))
+          both(
+                  ApiKey.ALTER_CONFIGS,
+                  it -> new AlterConfigsHandler(it.controller(), it.securityValidator()))
               .needs(ALTER_CONFIGS, TOPIC)
               .needs(ALTER_CONFIGS, GROUP)
               .needs(ALTER_CONFIGS, CLUSTER),

@@ -45,6 +45,12 @@ public final class ConnectionOptions {
     return new Cluster(ClientConfig.from(withBootstrap(merged, bootstrapServer), "barnabas-cli"));
   }
 
+  /** As {@link #cluster()}; without a file it uses the {@link OwnLogin} where that fits. */
+  public Cluster clusterWithOwnLogin() {
+    return cluster(
+        commandConfig == null && bootstrapServer != null ? OwnLogin.at(bootstrapServer) : Map.of());
+  }
+
   static ClientProperties withBootstrap(
       ClientProperties properties, @Nullable String bootstrapServer) {
     if (bootstrapServer == null) {

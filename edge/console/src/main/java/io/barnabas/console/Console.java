@@ -71,8 +71,7 @@ public final class Console implements AutoCloseable {
         new Routes()
             .get(
                 "/metrics",
-                console.logins.forPrograms(
-                    request -> metrics(broker, watch, Sight.of(request))))
+                console.logins.forPrograms(request -> metrics(broker, watch, Sight.of(request))))
             .get("/api/cluster", _ -> Answer.json(new ClusterName(broker.cluster().clusterId()))));
   }
 
@@ -87,7 +86,8 @@ public final class Console implements AutoCloseable {
   }
 
   private static Answer metrics(ObservedBroker broker, Watch watch, Sight sight) {
-    return Answer.text(sight.metrics(PrometheusText.of(broker.figures(), sight.groups(watch.groups()))));
+    return Answer.text(
+        sight.metrics(PrometheusText.of(broker.figures(), sight.groups(watch.groups()))));
   }
 
   private Console serve(Routes forAll) {

@@ -80,7 +80,11 @@ final class Pages {
         "/api/overview",
         request ->
             Answer.json(
-                Overview.of(seenCluster(request), seenGroups(request), Sight.of(request).alerts(watch.alerts()), traffic)));
+                Overview.of(
+                    seenCluster(request),
+                    seenGroups(request),
+                    Sight.of(request).alerts(watch.alerts()),
+                    traffic)));
     routes.get("/api/brokers", _ -> Answer.json(BrokerPage.of(cluster.get(), observed)));
     addTopics(routes, changes);
     new MessageRoutes(clients, schemas).addTo(routes, changes);
@@ -190,7 +194,12 @@ final class Pages {
     routes.get("/api/groups", request -> Answer.json(seenGroups(request)));
     routes.get(
         "/api/groups/{group}/history",
-        request -> Answer.json(watch.historyOf(request.name("group"), request.number("since", 0), Sight.of(request)::seesTopic)));
+        request ->
+            Answer.json(
+                watch.historyOf(
+                    request.name("group"),
+                    request.number("since", 0),
+                    Sight.of(request)::seesTopic)));
     routes.add("POST", "/api/groups/{group}/offsets", this::reset);
     changes.change(
         "DELETE",

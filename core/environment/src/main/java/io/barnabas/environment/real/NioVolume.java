@@ -52,8 +52,8 @@ public final class NioVolume implements Volume {
         descriptors.open(file, () -> openChannel(file, mode), StandardOpenOption.READ, access);
     try {
       if (mode != OpenMode.READ) {
- SecretFiles.restrictIfMetadata(file);
-}
+        SecretFiles.restrictIfMetadata(file);
+      }
       return new NioVolumeFile(file, descriptors, handle, false);
     } finally {
       descriptors.release(handle);

@@ -11,17 +11,19 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 
-
 /** Keeps other users of the machine out of files with secrets. The group keeps what it has. */
 public final class SecretFiles {
   /** The log has credentials, tokens and passwords. Its copies and drafts begin with its name. */
   private static final String METADATA = "__cluster_metadata-0";
 
-  private static final Set<PosixFilePermission> OTHERS = PosixFilePermissions.fromString("------rwx");
+  private static final Set<PosixFilePermission> OTHERS =
+      PosixFilePermissions.fromString("------rwx");
 
   private SecretFiles() {}
 
-  /** Restricts a folder of the metadata log with all that is in it, or one file of such a folder. */
+  /**
+   * Restricts a folder of the metadata log with all that is in it, or one file of such a folder.
+   */
   static void restrictIfMetadata(Path path) throws IOException {
     if (isMetadataFolder(path.getParent())) {
       restrict(path);
@@ -38,7 +40,9 @@ public final class SecretFiles {
     return path != null && String.valueOf(path.getFileName()).startsWith(METADATA);
   }
 
-  /** Warns where it can't be done: some mounts have no permissions, and the data must still open. */
+  /**
+   * Warns where it can't be done: some mounts have no permissions, and the data must still open.
+   */
   public static void restrict(Path path) {
     try {
       Set<PosixFilePermission> permissions = Files.getPosixFilePermissions(path);
@@ -48,7 +52,8 @@ public final class SecretFiles {
     } catch (NoSuchFileException gone) {
       // Nothing to protect.
     } catch (IOException | UnsupportedOperationException e) {
-      LoggerFactory.getLogger(SecretFiles.class).warn("{} holds secrets and stays readable for all users: {}", path, e.toString());
+      LoggerFactory.getLogger(SecretFiles.class)
+          .warn("{} holds secrets and stays readable for all users: {}", path, e.toString());
     }
   }
 }

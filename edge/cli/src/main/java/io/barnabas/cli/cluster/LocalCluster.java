@@ -93,6 +93,12 @@ final class LocalCluster {
     command.add(
         Path.of(System.getProperty("barnabas.home", "."), "bin", "kafka-server-start.sh")
             .toString());
+    // Not the installation's file, which may be secured or belong to another cluster.
+    command.add(
+        Files.writeString(
+                folder.resolve("node-" + id + ".properties"),
+                "group.initial.rebalance.delay.ms=0\n")
+            .toString());
     settings.forEach((name, value) -> command.addAll(List.of("--override", name + "=" + value)));
     return new ProcessBuilder(command)
         .redirectErrorStream(true)

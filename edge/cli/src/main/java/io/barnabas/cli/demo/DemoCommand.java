@@ -2,6 +2,7 @@ package io.barnabas.cli.demo;
 
 import io.barnabas.cli.Console;
 import io.barnabas.cli.OrderlyEnd;
+import io.barnabas.cli.OwnLogin;
 import io.barnabas.client.ClientConfig;
 import io.barnabas.client.ClientException;
 import io.barnabas.client.ClientProperties;
@@ -14,10 +15,12 @@ import io.barnabas.client.network.BrokerAddress;
 import io.barnabas.client.produce.Producer;
 import io.barnabas.client.produce.ProducerRecord;
 import io.barnabas.client.produce.Sent;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.random.RandomGenerator;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -52,14 +55,22 @@ public final class DemoCommand implements Callable<Integer> {
       description = "The broker to play on; localhost:9092 if left out.")
   private String server = "localhost:9092";
 
+  @Option(
+      names = "--command-config",
+      paramLabel = "FILE",
+      description =
+          "Settings for the client. Left out, those that barnabas secure has written for that broker.")
+  private @Nullable Path commandConfig;
+
   public DemoCommand(Console console) {
     this.console = console;
   }
 
   @Override
   public Integer call() throws InterruptedException {
+    ClientConfig config = config();
     try (OrderlyEnd end = new OrderlyEnd(CLEARING_MS);
-        Cluster cluster = connect()) {
+        Cluster cluster = new Cluster(config)) {
       for (String topic : topics()) {
         new TopicAdmin(cluster).create(NewTopic.of(topic, PARTITIONS, -1));
       }
@@ -70,7 +81,9 @@ public final class DemoCommand implements Callable<Integer> {
       console.out().println("The shop is open" + page + ". Ctrl-C closes it.");
       console.out().flush();
       List<Thread> readers =
-          READERS.stream().map(reader -> reader.start(this::connect, end::isAskedFor)).toList();
+          READERS.stream()
+              .map(reader -> reader.start(() -> new Cluster(config), end::isAskedFor))
+              .toList();
       sell(cluster, end);
       for (Thread reader : readers) {
         reader.join();
@@ -80,8 +93,12 @@ public final class DemoCommand implements Callable<Integer> {
     }
   }
 
-  private Cluster connect() {
-    return new Cluster(ClientConfig.of(server, "demo"));
+  private ClientConfig config() {
+    ClientProperties login =
+        commandConfig == null
+            ? new ClientProperties(OwnLogin.at(server))
+            : ClientProperties.load(commandConfig);
+    return ClientConfig.from(login.overriddenBy(Map.of("bootstrap.servers", server)), "demo");
   }
 
   private static List<String> topics() {

@@ -29,7 +29,7 @@ public final class DoctorCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    try (Cluster cluster = connection.cluster()) {
+    try (Cluster cluster = connection.clusterWithOwnLogin()) {
       List<Finding> findings =
           Stream.of(
                   new AdvertisedAddresses(cluster).findings(),

@@ -2,6 +2,9 @@ package io.barnabas.cli.secure;
 
 import io.barnabas.cli.Console;
 import io.barnabas.client.ClientException;
+import io.barnabas.environment.text.UserTextException;
+import io.barnabas.metadata.config.InvalidConfigException;
+import io.barnabas.metadata.config.Listener;
 import io.barnabas.network.login.Nonces;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -11,6 +14,7 @@ import java.security.GeneralSecurityException;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -45,7 +49,7 @@ public final class SecureCommand implements Callable<Integer> {
       arity = "0..*",
       description =
           "Names and addresses by which clients reach the brokers. The first is told to them. Left"
-              + " out, it is this machine's name.")
+              + " out, it is the advertised one, or this machine's name.")
   private List<String> hosts = new ArrayList<>();
 
   @Option(
@@ -53,6 +57,13 @@ public final class SecureCommand implements Callable<Integer> {
       paramLabel = "FILE",
       description = "The broker's settings. Left out, config/server.properties.")
   private @Nullable Path config;
+
+  @Option(
+      names = "--user",
+      paramLabel = "NAME",
+      description =
+          "The user that runs the broker, and must read its key and settings. Left out, the owner of its data, or else of its settings.")
+  private @Nullable String user;
 
   public SecureCommand(Console console) {
     this.console = console;
@@ -67,6 +78,8 @@ public final class SecureCommand implements Callable<Integer> {
     try {
       secure(file.toAbsolutePath().normalize());
       return DONE;
+    } catch (UserTextException | InvalidConfigException | IllegalArgumentException e) {
+      throw new ClientException("can't secure the broker: " + e.getMessage(), e);
     } catch (IOException | GeneralSecurityException e) {
       throw new ClientException("can't secure the broker: " + e, e);
     }
@@ -77,12 +90,20 @@ public final class SecureCommand implements Callable<Integer> {
   }
 
   private void secure(Path file) throws IOException, GeneralSecurityException {
-    ServerSettings settings = ServerSettings.read(file);
-    SecurityFolder folder = new SecurityFolder(file.resolveSibling("security"));
-    List<String> names =
-        hosts.isEmpty() ? List.of(InetAddress.getLocalHost().getHostName()) : hosts;
-    folder.certify(Stream.concat(names.stream(), settings.controllerHosts().stream()).toList());
+    ServerSettings settings = ServerSettings.read(file, home());
+    Ownership owners =
+        Ownership.of(
+            file, settings.config().storage().logDirs().stream().map(Path::of).toList(), user);
+    SecurityFolder folder = new SecurityFolder(file.resolveSibling("security"), owners);
+    SecuredSettings secured = new SecuredSettings(settings.config(), firstHost(settings));
+    if (!settings.isSecured()) {
+      secured.refuseExistingTls();
+    }
+    List<String> named = hosts.isEmpty() && settings.isSecured() ? folder.certifiedHosts() : hosts;
+    folder.certify(
+        Stream.of(named, List.of(secured.host()), settings.hosts()).flatMap(List::stream).toList());
     if (settings.isSecured()) {
+      settings.makeReadable(owners);
       console
           .out()
           .println(
@@ -90,10 +111,28 @@ public final class SecureCommand implements Callable<Integer> {
       return;
     }
     String password = folder.password().orElseGet(SecureCommand::newPassword);
-    String server = names.getFirst() + ":" + settings.port();
     folder.writeClientFiles(password);
-    settings.secure(folder, names.getFirst(), password);
-    tell(folder, server);
+    settings.add(secured.all(folder, password), owners);
+    tell(folder, secured.address());
+    console
+        .out()
+        .printf(
+            "%nThe broker's key and settings belong to the user %s. If another runs it, repeat this with --user NAME.%n",
+            owners.service().getName());
+  }
+
+  private String firstHost(ServerSettings settings) throws IOException {
+    Optional<String> known =
+        Stream.concat(
+                hosts.stream(),
+                settings.config().listeners().advertised().stream()
+                    .map(Listener::host)
+                    .filter(
+                        host ->
+                            !SecuredSettings.isWildcard(host)
+                                && !host.matches("localhost|127\\..*|::1")))
+            .findFirst();
+    return known.isPresent() ? known.get() : InetAddress.getLocalHost().getHostName();
   }
 
   private static String newPassword() {

@@ -1,25 +1,30 @@
 package io.barnabas.cli.secure;
 
-import io.barnabas.metadata.config.PropertiesText;
+import io.barnabas.client.ClientException;
+import io.barnabas.environment.text.UserProperties;
+import io.barnabas.environment.text.UserText;
+import io.barnabas.network.tls.PemText;
 import io.barnabas.network.tls.issue.Authority;
 import io.barnabas.network.tls.issue.Identity;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.attribute.PosixFilePermissions;
+import java.nio.file.attribute.PosixFilePermission;
 import java.security.GeneralSecurityException;
+import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.SequencedSet;
+import java.util.stream.Stream;
 
 /** The folder beside the settings that has keys, certificates and files for clients. */
-record SecurityFolder(Path path) {
+record SecurityFolder(Path path, Ownership owners) {
   static final String USER = "admin";
   static final String MECHANISM = "SCRAM-SHA-512";
 
@@ -53,26 +58,52 @@ record SecurityFolder(Path path) {
   /** The administrator's, where the folder was copied from another node of the cluster. */
   Optional<String> password() throws IOException {
     return Files.exists(nativeClient())
-        ? Optional.ofNullable(
-            PropertiesText.parse(Files.readString(nativeClient()), List.of()).get("sasl.password"))
+        ? Optional.ofNullable(UserProperties.read(nativeClient()).get("sasl.password"))
         : Optional.empty();
   }
 
   /** Makes a certificate for a broker that has these names; its authority is made at first. */
   void certify(List<String> hosts) throws IOException, GeneralSecurityException {
-    Files.createDirectories(path);
+    if (!Files.exists(path)) {
+      owners.give(Files.createDirectory(path), owners.operator(), "rwxr-xr-x");
+    } else if (!Files.getPosixFilePermissions(path).contains(PosixFilePermission.OTHERS_EXECUTE)) {
+      owners.give(path.toRealPath(), owners.service(), "rwxr-x---");
+    }
     SequencedSet<String> names = new LinkedHashSet<>(hosts);
     names.addAll(List.of("localhost", "127.0.0.1", "::1"));
     Instant from = Instant.now().minus(BEFORE_NOW);
     Identity broker =
         readAuthority(from).issue("CN=" + hosts.getFirst(), new ArrayList<>(names), from, VALIDITY);
-    write(broker(), broker.keyPem() + broker.certificatePem(), OWNER_ONLY);
+    write(authority(), UserText.readLenient(authority()), EVERYBODY);
+    owners.write(
+        broker(),
+        (broker.keyPem() + broker.certificatePem()).getBytes(StandardCharsets.UTF_8),
+        owners.service(),
+        owners.keyPermissions());
+  }
+
+  /** The names in the broker's present certificate, which a renewal keeps. */
+  List<String> certifiedHosts() throws IOException, GeneralSecurityException {
+    if (!Files.exists(broker())) {
+      return List.of();
+    }
+    X509Certificate present = new PemText(UserText.readLenient(broker())).certificates().getFirst();
+    return Stream.ofNullable(present.getSubjectAlternativeNames())
+        .flatMap(Collection::stream)
+        .map(name -> name.get(1).toString().replace("0:0:0:0:0:0:0:1", "::1"))
+        .toList();
   }
 
   private Authority readAuthority(Instant from) throws IOException, GeneralSecurityException {
     Path key = path.resolve("ca-key.pem");
     if (Files.exists(key)) {
-      return new Authority(Identity.parse(Files.readString(key) + Files.readString(authority())));
+      return new Authority(
+          Identity.parse(UserText.readLenient(key) + "\n" + UserText.readLenient(authority())));
+    }
+    if (Files.exists(authority())) {
+      throw new ClientException(
+          "%s is missing: copy it here, or delete %s for a new CA that no client trusts yet"
+              .formatted(key, path));
     }
     Authority made = Authority.create("CN=Barnabas authority", from, VALIDITY);
     write(key, made.identity().keyPem(), OWNER_ONLY);
@@ -82,7 +113,7 @@ record SecurityFolder(Path path) {
 
   /** The first is all that a client needs; librdkafka can't have a certificate in its settings. */
   void writeClientFiles(String password) throws IOException {
-    String certificate = Files.readString(authority()).strip().replace("\n", "\\n");
+    String certificate = UserText.readLenient(authority()).strip().replace("\n", "\\n");
     write(
         javaClient(),
         """
@@ -112,16 +143,7 @@ record SecurityFolder(Path path) {
         .formatted(USER, password);
   }
 
-  /** Whole or not at all, for a broker may be reading it. */
-  static void write(Path file, String text, String permissions) throws IOException {
-    Path whole =
-        Files.createTempFile(
-            file.toAbsolutePath().getParent(),
-            file.getFileName().toString(),
-            ".new",
-            PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString(OWNER_ONLY)));
-    Files.write(whole, text.getBytes(StandardCharsets.UTF_8));
-    Files.setPosixFilePermissions(whole, PosixFilePermissions.fromString(permissions));
-    Files.move(whole, file, StandardCopyOption.REPLACE_EXISTING, StandardCopyOption.ATOMIC_MOVE);
+  private void write(Path file, String text, String permissions) throws IOException {
+    owners.write(file, text.getBytes(StandardCharsets.UTF_8), owners.operator(), permissions);
   }
 }

@@ -1,123 +1,115 @@
 package io.barnabas.cli.secure;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.barnabas.cli.PropertyLine;
+import io.barnabas.environment.text.Encoding;
+import io.barnabas.environment.text.UserProperties;
+import io.barnabas.environment.text.UserText;
 import io.barnabas.metadata.config.BrokerConfig;
 import io.barnabas.metadata.config.HostDefaults;
 import io.barnabas.metadata.config.Listener;
-import io.barnabas.metadata.config.PropertiesText;
 import java.io.IOException;
+import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Locale;
+import java.util.Map;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * A broker's settings, to which those of its security are added at the end, where they count over
- * what comes before.
+ * A broker's properties file, to which the security settings are added at the end.
+ *
+ * @param charset one that gives every byte back, whatever the comments were written in
+ * @param mark its byte order mark
  */
-record ServerSettings(Path file, String text, BrokerConfig config) {
+record ServerSettings(Path file, Charset charset, String mark, String text, BrokerConfig config) {
   private static final String TITLE = "# Written by barnabas secure";
 
-  /** Lines that would have no effect any more. */
-  private static final Pattern REPLACED =
+  /** Names that would have no effect any more, or contradict the new ones. */
+  private static final Pattern OBSOLETE =
       Pattern.compile(
-          "(?m)^[ \\t]*(inter\\.broker\\.listener\\.name|host\\.name|port|listeners|advertised\\.[a-z.]+)\\s*=");
+          "inter\\.broker\\.listener\\.name|security\\.inter\\.broker\\.protocol|listener\\.security\\.protocol\\.map|host\\.name|port|advertised\\..*|(listener\\.name\\..*\\.)?ssl\\.(key|keystore|truststore)\\..*");
+
+  /** A comment, or a setting with its continuation lines. */
+  private static final Pattern ENTRY =
+      Pattern.compile(
+          "[#!][^\r\n]*+|([\\w.-]++)(?:[^\\\\\r\n]++|\\\\\r\n|\\\\.)*+", Pattern.DOTALL);
 
   private static final String OWNER_AND_GROUP = "rw-r-----";
 
-  static ServerSettings read(Path file) throws IOException {
-    String text = Files.readString(file);
-    BrokerConfig config =
-        BrokerConfig.parse(PropertiesText.parse(text, List.of()), new HostDefaults(1, "data"));
-    return new ServerSettings(file, text, config);
+  static ServerSettings read(Path file, Path home) throws IOException {
+    byte[] bytes = Files.readAllBytes(file);
+    Encoding encoding = Encoding.detect(bytes);
+    Charset charset = encoding.charset().equals(UTF_8) ? ISO_8859_1 : encoding.charset();
+    int start = encoding.markBytes();
+    String mark =
+        charset.equals(ISO_8859_1) || start == 0 ? new String(bytes, 0, start, charset) : "\uFEFF";
+    return new ServerSettings(
+        file.toRealPath(),
+        charset,
+        mark,
+        new String(bytes, start, bytes.length - start, charset),
+        BrokerConfig.parseUnresolved(
+            UserProperties.read(file), new HostDefaults(1, home.resolve("data").toString())));
   }
 
   boolean isSecured() {
     return text.contains(TITLE);
   }
 
-  /** Where clients reach the broker, before and after. */
-  int port() {
-    return (config.cluster().isBroker()
-            ? config.listeners().bound()
-            : config.listeners().controllers())
-        .getFirst()
-        .port();
-  }
-
-  /** The names by which other nodes reach this one's controller; its certificate needs them. */
-  List<String> controllerHosts() {
-    return config.listeners().advertisedControllers().stream()
+  /** The names by which clients and other nodes reach this one; its certificate needs them. */
+  List<String> hosts() {
+    return Stream.concat(
+            config.listeners().advertised().stream(),
+            config.listeners().advertisedControllers().stream())
         .map(Listener::host)
-        .filter(host -> !host.isEmpty())
+        .filter(host -> !SecuredSettings.isWildcard(host))
         .toList();
   }
 
-  /** One listener for clients, where the node has any, and the controller's as they were. */
-  private String listeners(String host, List<Listener> controllers) {
-    return Stream.concat(
-            Stream.of("SASL_SSL://" + host + ":" + port()).filter(_ -> config.cluster().isBroker()),
-            controllers.stream().map(Listener::toString))
-        .collect(Collectors.joining(","));
-  }
-
-  /** Who reaches a controller could change everything, so its listener is closed too. */
-  private static String ofControllers(String listener, String password) {
-    return """
-    listener.security.protocol.map=SASL_SSL:SASL_SSL,%s:SASL_SSL
-    sasl.mechanism.controller.protocol=%s
-    listener.name.%s.sasl.jaas.config=%s
-    """
-        .formatted(
-            listener,
-            SecurityFolder.MECHANISM,
-            (listener + "." + SecurityFolder.MECHANISM).toLowerCase(Locale.ROOT),
-            SecurityFolder.loginModule(password));
-  }
-
   /**
-   * Has the broker listen on all of the machine's addresses, and let in who has a password.
-   *
-   * @param host what clients are told
+   * Comments out what the settings replace, and adds them. A result that can't be read is not
+   * written.
    */
-  void secure(SecurityFolder folder, String host, String password) throws IOException {
-    String shownHost = host.indexOf(':') < 0 ? host : "[" + host + "]";
-    String added =
-        """
+  void add(Map<String, String> settings, Ownership owners) throws IOException {
+    String kept =
+        ENTRY
+            .matcher(text.replace("\u001A", ""))
+            .replaceAll(
+                entry -> {
+                  String name = entry.group(1);
+                  boolean isReplaced =
+                      name != null
+                          && (settings.containsKey(name) || OBSOLETE.matcher(name).matches());
+                  return Matcher.quoteReplacement(
+                      isReplaced
+                          ? "#" + entry.group().replaceAll("\r\n|\r|\n", "$0#")
+                          : entry.group());
+                });
+    StringBuilder added =
+        new StringBuilder(
+            "\n\n"
+                + TITLE
+                + ". The passwords are in config/security; without these lines everybody is let in.\n");
+    settings.forEach((name, value) -> added.append(PropertyLine.of(name, value)));
+    byte[] whole =
+        (mark
+                + kept.stripTrailing()
+                + added.toString().replace("\n", text.contains("\r\n") ? "\r\n" : "\n"))
+            .getBytes(charset);
+    BrokerConfig.parseUnresolved(
+        UserProperties.parse(UserText.decodeLenient(whole, file.toString()), file.toString()),
+        new HostDefaults(1, "data"));
+    owners.write(file, whole, owners.service(), OWNER_AND_GROUP);
+  }
 
-        %1$s. The passwords are in config/security; without these lines everybody is let in.
-        listeners=%2$s
-        advertised.listeners=%3$s
-        security.inter.broker.protocol=SASL_SSL
-        sasl.enabled.mechanisms=%4$s
-        sasl.mechanism.inter.broker.protocol=%4$s
-        listener.name.sasl_ssl.%5$s.sasl.jaas.config=%6$s
-        ssl.keystore.type=PEM
-        ssl.keystore.location=%7$s
-        ssl.truststore.type=PEM
-        ssl.truststore.location=%8$s
-        authorizer.class.name=org.apache.kafka.metadata.authorizer.StandardAuthorizer
-        super.users=User:%9$s
-        """
-            .formatted(
-                TITLE,
-                listeners("", config.listeners().controllers()),
-                listeners(shownHost, config.listeners().advertisedControllers()),
-                SecurityFolder.MECHANISM,
-                SecurityFolder.MECHANISM.toLowerCase(Locale.ROOT),
-                SecurityFolder.loginModule(password),
-                folder.broker(),
-                folder.authority(),
-                SecurityFolder.USER);
-    String before = REPLACED.matcher(text.stripTrailing()).replaceAll("#$0");
-    SecurityFolder.write(
-        file,
-        before
-            + "\n"
-            + added
-            + config.controllerListener().map(name -> ofControllers(name, password)).orElse(""),
-        OWNER_AND_GROUP);
+  void makeReadable(Ownership owners) throws IOException {
+    if (!Files.getOwner(file).equals(owners.service())) {
+      owners.give(file, owners.service(), OWNER_AND_GROUP);
+    }
   }
 }

@@ -1,7 +1,5 @@
 package io.barnabas.console.access;
 
-import java.util.List;
-import java.util.function.Predicate;
 import static io.barnabas.metadata.acl.Operation.ALTER;
 import static io.barnabas.metadata.acl.Operation.ALTER_CONFIGS;
 import static io.barnabas.metadata.acl.Operation.CREATE;
@@ -24,8 +22,10 @@ import io.barnabas.console.web.Request;
 import io.barnabas.console.web.Routes;
 import io.barnabas.metadata.acl.Operation;
 import io.barnabas.metadata.acl.ResourceType;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -47,10 +47,16 @@ public record Permissions(AuditSink audit) {
   public Routes.Handler guard(String route, Routes.Handler handler) {
     return request -> {
       List<Need> needs = Stream.concat(onCluster(DESCRIBE), needs(route, request)).toList();
-      Predicate<Need> lacks = need -> !request.permit().allows(need.operation(), need.type(), need.name());
+      Predicate<Need> lacks =
+          need -> !request.permit().allows(need.operation(), need.type(), need.name());
       Optional<Need> lacking = needs.stream().filter(lacks).findFirst();
-      return lacking.isPresent() ? refuse(route, request, lacking.get())
-          : handler.answer(request).onlyWhile(() -> needs.stream().noneMatch(lacks), request.user() + " may not read this any more");
+      return lacking.isPresent()
+          ? refuse(route, request, lacking.get())
+          : handler
+              .answer(request)
+              .onlyWhile(
+                  () -> needs.stream().noneMatch(lacks),
+                  request.user() + " may not read this any more");
     };
   }
 

@@ -1,13 +1,11 @@
 package io.barnabas.console.access;
 
-import io.barnabas.console.alert.Alert;
-import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import static io.barnabas.metadata.acl.Operation.DESCRIBE;
 import static io.barnabas.metadata.acl.Operation.DESCRIBE_CONFIGS;
 import static io.barnabas.metadata.acl.ResourceType.GROUP;
 import static io.barnabas.metadata.acl.ResourceType.TOPIC;
 
+import io.barnabas.console.alert.Alert;
 import io.barnabas.console.alert.Watch;
 import io.barnabas.console.cluster.ClusterState;
 import io.barnabas.console.cluster.TopicState;
@@ -18,6 +16,8 @@ import io.barnabas.console.web.Request;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /** Leaves out of what was read for all visitors what one of them may not see. */
 public record Sight(Permit permit) {
@@ -60,11 +60,17 @@ public record Sight(Permit permit) {
 
   /** The address of a webhook is its password. */
   public Watch.State alerts(Watch.State all) {
-    return new Watch.State(alerts(all.alerts()), permit.isOfAdministrator() ? all.channels() : List.of());
+    return new Watch.State(
+        alerts(all.alerts()), permit.isOfAdministrator() ? all.channels() : List.of());
   }
 
   public List<Alert> alerts(List<Alert> all) {
-    return all.stream().filter(alert -> !alert.kind().equals("GROUP_BEHIND") || permit.allows(DESCRIBE, GROUP, alert.about())).toList();
+    return all.stream()
+        .filter(
+            alert ->
+                !alert.kind().equals("GROUP_BEHIND")
+                    || permit.allows(DESCRIBE, GROUP, alert.about()))
+        .toList();
   }
 
   public boolean seesTopic(String topic) {
@@ -76,6 +82,10 @@ public record Sight(Permit permit) {
     if (permit == Permit.EVERYTHING) {
       return page;
     }
-    return page.lines().filter(line -> TOPIC_LABEL.matcher(line).results().allMatch(label -> seesTopic(label.group(1)))).collect(Collectors.joining("\n", "", "\n"));
+    return page.lines()
+        .filter(
+            line ->
+                TOPIC_LABEL.matcher(line).results().allMatch(label -> seesTopic(label.group(1))))
+        .collect(Collectors.joining("\n", "", "\n"));
   }
 }

@@ -1,6 +1,5 @@
 package io.barnabas.console.alert;
 
-import java.util.function.Predicate;
 import io.barnabas.client.ClientException;
 import io.barnabas.console.cluster.Clients;
 import io.barnabas.console.figures.ObservedCluster;
@@ -16,6 +15,7 @@ import java.nio.file.Path;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -122,7 +122,8 @@ public final class Watch implements AutoCloseable {
   }
 
   /** The same in some topics only. */
-  public History.Series historyOf(String group, long sinceMs, Predicate<String> topics) throws IOException {
+  public History.Series historyOf(String group, long sinceMs, Predicate<String> topics)
+      throws IOException {
     return withHistory(history -> history.of(group, sinceMs, topics));
   }
 

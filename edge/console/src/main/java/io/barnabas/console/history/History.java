@@ -1,6 +1,5 @@
 package io.barnabas.console.history;
 
-import java.util.function.Predicate;
 import io.barnabas.console.group.GroupLag;
 import io.barnabas.console.group.PartitionLag;
 import io.barnabas.console.post.Channel;
@@ -14,6 +13,7 @@ import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 
 /**
  * Keeps how far groups were behind, for a week and up to half a million rows, in a database. What
@@ -144,7 +144,8 @@ public final class History implements AutoCloseable {
   }
 
   /** The same in some topics only. */
-  public synchronized Series of(String group, long sinceMs, Predicate<String> topics) throws SQLException {
+  public synchronized Series of(String group, long sinceMs, Predicate<String> topics)
+      throws SQLException {
     SortedMap<Long, SortedMap<String, long[]>> byTime = new TreeMap<>();
     try (PreparedStatement rows =
         database.prepareStatement(
@@ -154,8 +155,8 @@ public final class History implements AutoCloseable {
       ResultSet found = rows.executeQuery();
       while (found.next()) {
         if (!topics.test(found.getString(2))) {
- continue;
-}
+          continue;
+        }
         byTime
             .computeIfAbsent(found.getLong(1), _ -> new TreeMap<>())
             .put(

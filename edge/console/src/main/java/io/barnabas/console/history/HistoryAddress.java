@@ -27,9 +27,10 @@ import java.util.ServiceLoader;
 public record HistoryAddress(String url, Path drivers, Path file) {
   Connection connect() throws SQLException {
     if (url.isEmpty()) {
-      Connection embedded = DriverManager.getConnection(
-          "jdbc:h2:file:%s;CACHE_SIZE=1024;DB_CLOSE_ON_EXIT=FALSE"
-              .formatted(file.toAbsolutePath()));
+      Connection embedded =
+          DriverManager.getConnection(
+              "jdbc:h2:file:%s;CACHE_SIZE=1024;DB_CLOSE_ON_EXIT=FALSE"
+                  .formatted(file.toAbsolutePath()));
       // It has the addresses of webhooks and mail servers, with their passwords.
       SecretFiles.restrict(Path.of(file + ".mv.db"));
       return embedded;

@@ -114,13 +114,23 @@ public final class Logins implements Entrance {
       Permit permit = permitOfProgram(request.visitor());
       return permit == null
           ? Answer.refusal(401, "send a user's name and password; Prometheus calls it basic_auth")
-          : page.answer(new Request(request.visitor(), request.user(), permit, request.names(), request.query(), request.body()));
+          : page.answer(
+              new Request(
+                  request.visitor(),
+                  request.user(),
+                  permit,
+                  request.names(),
+                  request.query(),
+                  request.body()));
     };
   }
 
   private @Nullable Permit permitOfProgram(Visitor visitor) {
     String[] login = basicLogin(visitor.authorization());
-    User user = login.length == 2 && !isOpen() ? admit(visitor, login[0], login[1]) : sessions.user(visitor.session());
+    User user =
+        login.length == 2 && !isOpen()
+            ? admit(visitor, login[0], login[1])
+            : sessions.user(visitor.session());
     if (user != null) {
       Permit permit = user.permitAt(visitor);
       return permit.allows(DESCRIBE, CLUSTER, CLUSTER_NAME) ? permit : null;

@@ -1,11 +1,11 @@
 package io.barnabas.console.web;
 
 import java.io.BufferedOutputStream;
-import java.util.function.BooleanSupplier;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.util.function.BooleanSupplier;
 
 /** What a request is answered with. */
 public sealed interface Answer {
@@ -61,20 +61,23 @@ public sealed interface Answer {
 
   /** A response that is streamed ends, with this reason, when the visitor may no longer have it. */
   default Answer onlyWhile(BooleanSupplier isAllowed, String why) {
-    Runnable check = () -> {
-      if (!isAllowed.getAsBoolean()) {
-        throw new BadRequestException(why);
-      }
-    };
+    Runnable check =
+        () -> {
+          if (!isAllowed.getAsBoolean()) {
+            throw new BadRequestException(why);
+          }
+        };
     if (this instanceof Events(Source source)) {
       return new Events(events -> source.tell(events.checkedBy(check)));
     }
     if (this instanceof Export(String name, Writing writing)) {
-      return new Export(name, out -> {
-        OutputStream checked = new BufferedOutputStream(new CheckedOutput(out, check), 1 << 16);
-        writing.writeTo(checked);
-        checked.flush();
-      });
+      return new Export(
+          name,
+          out -> {
+            OutputStream checked = new BufferedOutputStream(new CheckedOutput(out, check), 1 << 16);
+            writing.writeTo(checked);
+            checked.flush();
+          });
     }
     return this;
   }

@@ -1,9 +1,8 @@
 package io.barnabas.console.web;
 
+import java.io.FilterOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
-import java.io.FilterOutputStream;
-
 
 /** Runs a check before each write; what that throws keeps the bytes back. */
 final class CheckedOutput extends FilterOutputStream {

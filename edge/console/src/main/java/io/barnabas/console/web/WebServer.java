@@ -1,11 +1,11 @@
 package io.barnabas.console.web;
 
-import com.sun.net.httpserver.HttpsParameters;
 import com.sun.net.httpserver.Headers;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import com.sun.net.httpserver.HttpsConfigurator;
 import com.sun.net.httpserver.HttpsExchange;
+import com.sun.net.httpserver.HttpsParameters;
 import com.sun.net.httpserver.HttpsServer;
 import io.barnabas.client.ClientException;
 import io.barnabas.console.ConsoleConfig;
@@ -79,12 +79,13 @@ public final class WebServer implements AutoCloseable {
       return HttpServer.create(address, BACKLOG);
     }
     HttpsServer server = HttpsServer.create(address, BACKLOG);
-    server.setHttpsConfigurator(new HttpsConfigurator(tls.get().forJdkServer()) {
-      @Override
-      public void configure(HttpsParameters connection) {
-        connection.setSSLParameters(tls.get().parametersForJdkServer());
-      }
-    });
+    server.setHttpsConfigurator(
+        new HttpsConfigurator(tls.get().forJdkServer()) {
+          @Override
+          public void configure(HttpsParameters connection) {
+            connection.setSSLParameters(tls.get().parametersForJdkServer());
+          }
+        });
     return server;
   }
 
@@ -108,10 +109,21 @@ public final class WebServer implements AutoCloseable {
     Visitor visitor = visitorOf(exchange);
     boolean isFirst = first.find(exchange.getRequestMethod(), path) != null;
     String user = isFirst || !path.startsWith("/api/") ? "" : entrance.nameOf(visitor);
-    send(exchange, user == null ? Answer.refusal(401, "log in first")
-        : answer(exchange, isFirst ? first : later.get(), visitor, user, entrance.permitOf(visitor))
-            .onlyWhile(() -> user.isEmpty() || user.equals(entrance.nameOf(visitor)), "the session has ended; log in again"));
-    // Not after a failure: the server then drops the connection, so that no partial export looks whole.
+    send(
+        exchange,
+        user == null
+            ? Answer.refusal(401, "log in first")
+            : answer(
+                    exchange,
+                    isFirst ? first : later.get(),
+                    visitor,
+                    user,
+                    entrance.permitOf(visitor))
+                .onlyWhile(
+                    () -> user.isEmpty() || user.equals(entrance.nameOf(visitor)),
+                    "the session has ended; log in again"));
+    // Not after a failure: the server then drops the connection, so that no partial export looks
+    // whole.
     exchange.close();
   }
 

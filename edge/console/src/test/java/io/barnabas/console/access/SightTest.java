@@ -1,9 +1,14 @@
 package io.barnabas.console.access;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.barnabas.console.alert.Alert;
+import io.barnabas.console.alert.Watch;
 import io.barnabas.console.group.GroupLag;
 import io.barnabas.console.group.PartitionLag;
+import io.barnabas.console.history.History;
 import io.barnabas.console.history.HistoryAddress;
+import io.barnabas.metadata.acl.Operation;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermission;
@@ -11,30 +16,36 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import static org.assertj.core.api.Assertions.assertThat;
-import io.barnabas.console.history.History;
-import io.barnabas.console.alert.Watch;
-import io.barnabas.metadata.acl.Operation;
-
 
 class SightTest {
-  private final Sight sight = new Sight((operation, _, name) -> !name.startsWith("secret") && operation == Operation.DESCRIBE);
+  private final Sight sight =
+      new Sight(
+          (operation, _, name) -> !name.startsWith("secret") && operation == Operation.DESCRIBE);
 
   @Test
   void alertsOfHiddenGroupsAreLeftOut() {
-    List<Alert> all = Stream.of("open", "secret").map(id -> new Alert(id, "GROUP_BEHIND", id, id, 0, false)).toList();
-    assertThat(sight.alerts(new Watch.State(all, List.of())).alerts()).containsExactly(all.getFirst());
+    List<Alert> all =
+        Stream.of("open", "secret")
+            .map(id -> new Alert(id, "GROUP_BEHIND", id, id, 0, false))
+            .toList();
+    assertThat(sight.alerts(new Watch.State(all, List.of())).alerts())
+        .containsExactly(all.getFirst());
   }
 
   @Test
   void theHistoryOfAGroupHasNothingOfHiddenTopics(@TempDir Path folder) throws Exception {
-    try (History history = History.open(new HistoryAddress("", folder, folder.resolve("console")))) {
-      List<PartitionLag> lags = Stream.of("open", "secret").map(topic -> new PartitionLag(topic, 0, 0, 7, 7, 1, null)).toList();
+    try (History history =
+        History.open(new HistoryAddress("", folder, folder.resolve("console")))) {
+      List<PartitionLag> lags =
+          Stream.of("open", "secret")
+              .map(topic -> new PartitionLag(topic, 0, 0, 7, 7, 1, null))
+              .toList();
       history.add(1_000, List.of(new GroupLag("g", "Stable", "classic", List.of(), lags)));
       History.Series seen = history.of("g", 0, sight::seesTopic);
       assertThat(seen.partitions()).containsOnlyKeys("open-0");
       assertThat(seen.messages()).containsExactly(7L);
-      assertThat(Files.getPosixFilePermissions(folder.resolve("console.mv.db"))).doesNotContain(PosixFilePermission.OTHERS_READ);
+      assertThat(Files.getPosixFilePermissions(folder.resolve("console.mv.db")))
+          .doesNotContain(PosixFilePermission.OTHERS_READ);
     }
   }
 }

@@ -1,9 +1,7 @@
 package io.barnabas.console.login;
 
-import java.io.OutputStream;
-import org.junit.jupiter.api.Timeout;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.barnabas.console.ConsoleConfig;
 import io.barnabas.console.figures.AuditEvent;
@@ -11,6 +9,7 @@ import io.barnabas.console.web.Answer;
 import io.barnabas.console.web.Routes;
 import io.barnabas.console.web.WebServer;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -31,6 +30,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Asks a console for something only those may know who are let in. */
@@ -68,7 +68,12 @@ class LoginsTest {
             new ConsoleConfig("localhost", 0, true, List.of(folder), "", folder, Optional.empty()));
     server.start(
         forAll,
-        () -> new Routes().get("/api/name", request -> Answer.json(request.user())).get("/api/export", _ -> new Answer.Export("all", this::exportWhileTheSessionExpires)),
+        () ->
+            new Routes()
+                .get("/api/name", request -> Answer.json(request.user()))
+                .get(
+                    "/api/export",
+                    _ -> new Answer.Export("all", this::exportWhileTheSessionExpires)),
         logins);
   }
 
@@ -149,7 +154,8 @@ class LoginsTest {
   @Timeout(60)
   void anExportBreaksOffVisiblyWhenItsSessionEnds() throws IOException {
     String session = cookie(setPassword("", PASSWORD));
-    assertThatThrownBy(() -> ask(to("/api/export").header("Cookie", session))).isInstanceOf(IOException.class);
+    assertThatThrownBy(() -> ask(to("/api/export").header("Cookie", session)))
+        .isInstanceOf(IOException.class);
   }
 
   @Test

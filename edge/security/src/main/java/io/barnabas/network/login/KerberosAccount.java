@@ -49,7 +49,8 @@ final class KerberosAccount implements FetchedLogins {
     } catch (LoginException e) {
       throw new LoginRefusedException(
           "Kerberos gives no ticket; look at keyTab, principal and krb5.conf, or run kinit: "
-              + String.valueOf(e.getMessage()).strip(), e);
+              + String.valueOf(e.getMessage()).strip(),
+          e);
     } catch (CompletionException e) {
       throw new LoginRefusedException(
           "Kerberos gives no ticket for %s/%s: %s".formatted(service, host, e.getCause()), e);

@@ -1,14 +1,5 @@
 package io.barnabas.conformance.console;
 
-import org.apache.kafka.clients.admin.UserScramCredentialDeletion;
-import org.apache.kafka.common.acl.AclBinding;
-import org.apache.kafka.common.acl.AccessControlEntry;
-import org.apache.kafka.common.acl.AclOperation;
-import org.apache.kafka.common.acl.AclPermissionType;
-import org.apache.kafka.common.resource.ResourcePattern;
-import org.apache.kafka.common.resource.ResourceType;
-import org.apache.kafka.common.resource.PatternType;
-import org.junit.jupiter.api.Timeout;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -39,11 +30,20 @@ import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManagerFactory;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.UserScramCredentialDeletion;
+import org.apache.kafka.common.acl.AccessControlEntry;
+import org.apache.kafka.common.acl.AclBinding;
+import org.apache.kafka.common.acl.AclOperation;
+import org.apache.kafka.common.acl.AclPermissionType;
 import org.apache.kafka.common.config.ConfigResource;
+import org.apache.kafka.common.resource.PatternType;
+import org.apache.kafka.common.resource.ResourcePattern;
+import org.apache.kafka.common.resource.ResourceType;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Visits the console of a broker that {@code barnabas secure} has closed, over HTTPS. */
@@ -243,10 +243,19 @@ class RolesTest {
   @Test
   @Timeout(120)
   void aLiveViewEndsWhenAClientDeletesItsUser() throws Exception {
-    Stream<String> events = http.send(newUser("liv", "ADMINISTRATOR").request("GET /api/topics/wages/live"), HttpResponse.BodyHandlers.ofLines()).body();
+    Stream<String> events =
+        http.send(
+                newUser("liv", "ADMINISTRATOR").request("GET /api/topics/wages/live"),
+                HttpResponse.BodyHandlers.ofLines())
+            .body();
     try (Admin client = client("admin", adminsPassword())) {
-      for (var held : client.describeUserScramCredentials().description("liv").get().credentialInfos()) {
-        client.alterUserScramCredentials(List.of(new UserScramCredentialDeletion("liv", held.mechanism()))).all().get();
+      for (var held :
+          client.describeUserScramCredentials().description("liv").get().credentialInfos()) {
+        client
+            .alterUserScramCredentials(
+                List.of(new UserScramCredentialDeletion("liv", held.mechanism())))
+            .all()
+            .get();
       }
     }
     assertThat(events).anyMatch(line -> line.contains("the session has ended"));
@@ -256,11 +265,22 @@ class RolesTest {
   void metricsNameOnlyWhatTheirReaderMayDescribe() throws Exception {
     Visitor session = newUser("mia", "ADMINISTRATOR");
     try (Admin client = client("admin", adminsPassword())) {
-      client.createAcls(List.of(new AclBinding(new ResourcePattern(ResourceType.TOPIC, "wages", PatternType.LITERAL), new AccessControlEntry("User:mia", "*", AclOperation.ALL, AclPermissionType.DENY)))).all().get();
+      client
+          .createAcls(
+              List.of(
+                  new AclBinding(
+                      new ResourcePattern(ResourceType.TOPIC, "wages", PatternType.LITERAL),
+                      new AccessControlEntry(
+                          "User:mia", "*", AclOperation.ALL, AclPermissionType.DENY))))
+          .all()
+          .get();
     }
-    String basic = "Basic " + Base64.getEncoder().encodeToString(("mia:" + PASSWORD).getBytes(UTF_8));
+    String basic =
+        "Basic " + Base64.getEncoder().encodeToString(("mia:" + PASSWORD).getBytes(UTF_8));
     for (Visitor reader : List.of(session, new Visitor(List.of("Authorization", basic)))) {
-      assertThat(reader.does("GET /metrics").body()).contains("shop.orders").doesNotContain("wages");
+      assertThat(reader.does("GET /metrics").body())
+          .contains("shop.orders")
+          .doesNotContain("wages");
     }
     assertThat(admin.does("GET /metrics").body()).contains("wages");
   }

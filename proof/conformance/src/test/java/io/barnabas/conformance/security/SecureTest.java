@@ -25,6 +25,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -61,6 +62,36 @@ class SecureTest {
         .contains("User:admin")
         .doesNotContain(password, "wonderland", "PRIVATE KEY");
     assertThat(typed("bin/barnabas secure").output()).contains("Passwords stay as they are");
+  }
+
+  @Tag("long")
+  @Test
+  void doctorDemoAndClusterTryWorkAfterwards() throws IOException {
+    layOut();
+    assertThat(
+            typed("bin/barnabas secure localhost && bin/kafka-server-start.sh -daemon").exitCode())
+        .isZero();
+    awaitReady();
+    String server = " --bootstrap-server localhost:" + port;
+    assertThat(typed("bin/barnabas doctor" + server).output()).contains("and answers there");
+    runUntil("demo" + server, "The shop is open");
+    stop();
+    runUntil("cluster try --port " + port, "Three brokers are ready");
+  }
+
+  private void runUntil(String command, String expected) throws IOException {
+    Path said = home.resolve("said");
+    Process process =
+        new ProcessBuilder((home + "/bin/barnabas " + command).split(" "))
+            .redirectErrorStream(true)
+            .redirectOutput(said.toFile())
+            .start();
+    try {
+      Eventually.holds(() -> read(said).contains(expected), () -> read(said));
+    } finally {
+      process.destroy();
+      process.onExit().join();
+    }
   }
 
   private void officialClientsReadWithTheSameFile() throws IOException {

@@ -1,5 +1,8 @@
 package io.barnabas.conformance.security;
 
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
 import io.barnabas.broker.BrokerProcess;
 import io.barnabas.conformance.broker.Ports;
 import io.barnabas.conformance.group.Eventually;
@@ -20,26 +23,24 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import javax.net.ssl.SSLSocket;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.io.TempDir;
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.errors.InvalidRequestException;
-
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Kafka's admin client changes the TLS and SASL settings of a running broker. */
 @Timeout(180)
 class SecurityChangeTest {
   private static final String KEYS = "listener.name.ssl.ssl.keystore.location";
   private static final String USERS = "listener.name.sasl_plaintext.plain.sasl.jaas.config";
-  private static final String PLAIN = "org.apache.kafka.common.security.plain.PlainLoginModule required ";
+  private static final String PLAIN =
+      "org.apache.kafka.common.security.plain.PlainLoginModule required ";
   private static final Duration WEEK = Duration.ofDays(7);
 
   @TempDir Path folder;
@@ -52,19 +53,30 @@ class SecurityChangeTest {
   @BeforeEach
   void configure() throws Exception {
     ca = Authority.create("CN=CA", from, WEEK);
-    settings.putAll(Map.of(
-        "listeners", "PLAINTEXT://localhost:%d,SSL://localhost:%d,SASL_PLAINTEXT://localhost:%d".formatted(Ports.free(), Ports.free(), Ports.free()),
-        "inter.broker.listener.name", "SSL",
-        "ssl.keystore.type", "PEM",
-        "ssl.keystore.location", store(issue("CN=broker", "localhost")),
-        "ssl.truststore.certificates", ca.identity().certificatePem(),
-        "sasl.enabled.mechanisms", "PLAIN",
-        USERS, PLAIN + "user_ann=pw;"));
+    settings.putAll(
+        Map.of(
+            "listeners",
+            "PLAINTEXT://localhost:%d,SSL://localhost:%d,SASL_PLAINTEXT://localhost:%d"
+                .formatted(Ports.free(), Ports.free(), Ports.free()),
+            "inter.broker.listener.name",
+            "SSL",
+            "ssl.keystore.type",
+            "PEM",
+            "ssl.keystore.location",
+            store(issue("CN=broker", "localhost")),
+            "ssl.truststore.certificates",
+            ca.identity().certificatePem(),
+            "sasl.enabled.mechanisms",
+            "PLAIN",
+            USERS,
+            PLAIN + "user_ann=pw;"));
     start();
   }
 
   private void start() {
-    broker = BrokerProcess.start(BrokerConfig.parse(settings, new HostDefaults(1, folder.resolve("data").toString())));
+    broker =
+        BrokerProcess.start(
+            BrokerConfig.parse(settings, new HostDefaults(1, folder.resolve("data").toString())));
     admin = Admin.create(Map.of("bootstrap.servers", "localhost:" + port(0)));
   }
 
@@ -83,19 +95,34 @@ class SecurityChangeTest {
   }
 
   private String store(Identity identity) throws IOException {
-    return Files.writeString(Files.createTempFile(folder, "keys", ".pem"), identity.keyPem() + identity.certificatePem()).toString();
+    return Files.writeString(
+            Files.createTempFile(folder, "keys", ".pem"),
+            identity.keyPem() + identity.certificatePem())
+        .toString();
   }
 
   private void set(String name, String value) throws Exception {
-    admin.incrementalAlterConfigs(Map.of(new ConfigResource(ConfigResource.Type.BROKER, "1"), List.of(new AlterConfigOp(new ConfigEntry(name, value), AlterConfigOp.OpType.SET)))).all().get();
+    admin
+        .incrementalAlterConfigs(
+            Map.of(
+                new ConfigResource(ConfigResource.Type.BROKER, "1"),
+                List.of(new AlterConfigOp(new ConfigEntry(name, value), AlterConfigOp.OpType.SET))))
+        .all()
+        .get();
   }
 
   private void refused(String name, String value, String why) {
-    assertThatThrownBy(() -> set(name, value)).hasCauseInstanceOf(InvalidRequestException.class).hasMessageContaining(why);
+    assertThatThrownBy(() -> set(name, value))
+        .hasCauseInstanceOf(InvalidRequestException.class)
+        .hasMessageContaining(why);
   }
 
   private Certificate shown() {
-    try (SSLSocket socket = (SSLSocket) JdkTls.load(TlsSettings.from(settings::get)).socketFactory().createSocket("localhost", port(1))) {
+    try (SSLSocket socket =
+        (SSLSocket)
+            JdkTls.load(TlsSettings.from(settings::get))
+                .socketFactory()
+                .createSocket("localhost", port(1))) {
       return socket.getSession().getPeerCertificates()[0];
     } catch (IOException e) {
       throw new UncheckedIOException(e);
@@ -107,12 +134,18 @@ class SecurityChangeTest {
     Certificate first = shown();
     Identity renewed = issue("CN=broker", "localhost");
     List<String> here = List.of("localhost");
-    refused(KEYS, store(new Identity(ca.identity().key(), renewed.certificate())), "does not match the certificate");
+    refused(
+        KEYS,
+        store(new Identity(ca.identity().key(), renewed.certificate())),
+        "does not match the certificate");
     refused(KEYS, folder.resolve("none").toString(), "no such file");
     refused(KEYS, store(issue("CN=other", "localhost")), "ssl.allow.dn.changes");
     refused(KEYS, store(issue("CN=broker", "other")), "ssl.allow.san.changes");
     refused(KEYS, store(ca.issue("CN=broker", here, from, Duration.ofSeconds(1))), "expired");
-    refused(KEYS, store(Authority.create("CN=New", from, WEEK).issue("CN=broker", here, from, WEEK)), "trust each other");
+    refused(
+        KEYS,
+        store(Authority.create("CN=New", from, WEEK).issue("CN=broker", here, from, WEEK)),
+        "trust each other");
     refused("ssl.enabled.protocols", "TLSv1", "insecure");
     refused("principal.builder.class", "com.acme.Own", "principal.builder.class");
     assertThat(shown()).isEqualTo(first);
@@ -140,8 +173,24 @@ class SecurityChangeTest {
   }
 
   private boolean logsIn(String user) {
-    try (Admin client = Admin.create(Map.of("bootstrap.servers", "localhost:" + port(2), "security.protocol", "SASL_PLAINTEXT", "sasl.mechanism", "PLAIN", "sasl.jaas.config", PLAIN + "password=pw username=" + user + ";"))) {
-      return client.listTopics().names().toCompletionStage().handle((_, failure) -> failure == null).toCompletableFuture().join();
+    try (Admin client =
+        Admin.create(
+            Map.of(
+                "bootstrap.servers",
+                "localhost:" + port(2),
+                "security.protocol",
+                "SASL_PLAINTEXT",
+                "sasl.mechanism",
+                "PLAIN",
+                "sasl.jaas.config",
+                PLAIN + "password=pw username=" + user + ";"))) {
+      return client
+          .listTopics()
+          .names()
+          .toCompletionStage()
+          .handle((_, failure) -> failure == null)
+          .toCompletableFuture()
+          .join();
     }
   }
 }

@@ -70,7 +70,8 @@ final class Ensemble {
   /** The files of a new member, by their paths. */
   Map<String, String> filesOf(Seat seat) {
     StringBuilder text =
-        new StringBuilder(template.replaceAll("(?m)^(server\\.|clientPortAddress=127\\.0\\.0\\.1)", "#$0"))
+        new StringBuilder(
+                template.replaceAll("(?m)^(server\\.|clientPortAddress=127\\.0\\.0\\.1)", "#$0"))
             .append("\n# Written by barnabas cluster distribute.\n");
     String bound = seat.host().boundName();
     text.append(

@@ -1,0 +1,50 @@
+package io.barnabas.cli;
+
+import io.barnabas.client.ClientConfig;
+import io.barnabas.client.ClientProperties;
+import io.barnabas.client.network.BrokerAddress;
+import io.barnabas.network.tls.JdkTls;
+import io.barnabas.network.tls.TlsSettings;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import javax.net.ssl.SSLSocket;
+
+/**
+ * Finds the administrator's login that {@code barnabas secure} has written into this installation.
+ */
+public final class OwnLogin {
+  private static final int TIMEOUT_MS = 10_000;
+
+  private OwnLogin() {}
+
+  /** Its settings if one of the servers has a certificate of this installation's CA, else none. */
+  public static Map<String, String> at(String servers) {
+    Path file =
+        Path.of(
+            System.getProperty("barnabas.home", "."), "config", "security", "client.properties");
+    if (!Files.isReadable(file)) {
+      return Map.of();
+    }
+    Map<String, String> settings = ClientProperties.load(file).values();
+    TlsSettings tls = TlsSettings.from(settings::get);
+    boolean isOwn =
+        tls.trusted().certificates() != null
+            && ClientConfig.of(servers, "barnabas-cli").bootstrapServers().stream()
+                .anyMatch(server -> isCertified(server, JdkTls.load(tls)));
+    return isOwn ? settings : Map.of();
+  }
+
+  private static boolean isCertified(BrokerAddress server, JdkTls tls) {
+    try (SSLSocket socket = (SSLSocket) tls.socketFactory().createSocket()) {
+      socket.connect(new InetSocketAddress(server.host(), server.port()), TIMEOUT_MS);
+      socket.setSoTimeout(TIMEOUT_MS);
+      socket.startHandshake();
+      return true;
+    } catch (IOException another) {
+      return false;
+    }
+  }
+}

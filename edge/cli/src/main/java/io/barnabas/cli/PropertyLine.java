@@ -1,0 +1,22 @@
+package io.barnabas.cli;
+
+import java.util.stream.Collectors;
+
+/** Writes one line of a properties file, in ASCII, so that it reads back as it was given. */
+public final class PropertyLine {
+  private PropertyLine() {}
+
+  public static String of(String name, String value) {
+    return escaped(name, "\\ :=#!") + "=" + escaped(value, "\\") + "\n";
+  }
+
+  private static String escaped(String text, String special) {
+    return text.chars()
+        .mapToObj(
+            c ->
+                c < ' ' || c > '~'
+                    ? "\\u%04x".formatted(c)
+                    : (special.indexOf(c) < 0 ? "" : "\\") + (char) c)
+        .collect(Collectors.joining());
+  }
+}

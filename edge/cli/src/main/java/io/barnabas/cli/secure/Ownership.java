@@ -1,0 +1,107 @@
+package io.barnabas.cli.secure;
+
+import io.barnabas.client.ClientException;
+import java.io.IOException;
+import java.nio.file.FileSystemException;
+import java.nio.file.FileSystems;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.GroupPrincipal;
+import java.nio.file.attribute.PosixFileAttributeView;
+import java.nio.file.attribute.PosixFileAttributes;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.nio.file.attribute.UserPrincipal;
+import java.nio.file.attribute.UserPrincipalNotFoundException;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Whose the written files are. Run as root, they must still be readable for the broker.
+ *
+ * @param operator owns the settings, and gets the CA's key and the clients' files
+ * @param service runs the broker
+ * @param group of the settings
+ */
+record Ownership(UserPrincipal operator, UserPrincipal service, GroupPrincipal group) {
+  private static final String ROOT = "root";
+
+  /**
+   * @param named the broker's user; null for the owner of its data, or else of its settings
+   */
+  static Ownership of(Path settings, List<Path> logDirs, @Nullable String named)
+      throws IOException {
+    PosixFileAttributes file = Files.readAttributes(settings, PosixFileAttributes.class);
+    UserPrincipal service = named == null ? ownerOf(logDirs).orElse(file.owner()) : user(named);
+    return new Ownership(file.owner(), service, file.group());
+  }
+
+  private static UserPrincipal user(String name) throws IOException {
+    try {
+      return FileSystems.getDefault().getUserPrincipalLookupService().lookupPrincipalByName(name);
+    } catch (UserPrincipalNotFoundException e) {
+      throw new ClientException("there is no user " + name, e);
+    }
+  }
+
+  /** A directory that the first start is still to make belongs to whoever owns its parent. */
+  private static Optional<UserPrincipal> ownerOf(List<Path> logDirs) throws IOException {
+    for (Path logDir : logDirs) {
+      Path existing = logDir.toAbsolutePath();
+      while (!Files.exists(existing) && existing.getParent() != null) {
+        existing = existing.getParent();
+      }
+      if (!Files.getOwner(existing).getName().equals(ROOT)) {
+        return Optional.of(Files.getOwner(existing));
+      }
+    }
+    return Optional.empty();
+  }
+
+  /** Where root owns everything, the group of the settings is how the broker reads. */
+  String keyPermissions() {
+    return service.getName().equals(ROOT) && !group.getName().equals(ROOT)
+        ? "rw-r-----"
+        : "rw-------";
+  }
+
+  /** Whole or not at all, for a broker may be reading it. */
+  void write(Path file, byte[] content, UserPrincipal owner, String permissions)
+      throws IOException {
+    Path whole =
+        Files.createTempFile(
+            file.toAbsolutePath().getParent(), file.getFileName().toString(), ".new");
+    try {
+      Files.write(
+          whole,
+          content,
+          StandardOpenOption.WRITE,
+          StandardOpenOption.SYNC,
+          LinkOption.NOFOLLOW_LINKS);
+      give(whole, owner, permissions);
+      Files.move(whole, file, StandardCopyOption.REPLACE_EXISTING, StandardCopyOption.ATOMIC_MOVE);
+    } finally {
+      Files.deleteIfExists(whole);
+    }
+  }
+
+  void give(Path path, UserPrincipal owner, String permissions) throws IOException {
+    PosixFileAttributeView view =
+        Files.getFileAttributeView(path, PosixFileAttributeView.class, LinkOption.NOFOLLOW_LINKS);
+    view.setPermissions(PosixFilePermissions.fromString(permissions));
+    try {
+      view.setOwner(owner);
+      view.setGroup(group);
+    } catch (FileSystemException notRoot) {
+      if (!view.getOwner().equals(service)) {
+        throw new ClientException(
+            "the broker's user %s could not read the files: run this as that user or as root, or name another with --user"
+                .formatted(service.getName()),
+            notRoot);
+      }
+    }
+  }
+}

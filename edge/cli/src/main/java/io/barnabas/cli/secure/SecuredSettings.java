@@ -1,0 +1,160 @@
+package io.barnabas.cli.secure;
+
+import io.barnabas.client.ClientException;
+import io.barnabas.metadata.config.BrokerConfig;
+import io.barnabas.metadata.config.Listener;
+import io.barnabas.metadata.config.Listener.SecurityProtocol;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.SequencedMap;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Works out the settings that put TLS and SCRAM on every listener of a node. A single listener is
+ * opened on all interfaces. Several keep their names and addresses.
+ *
+ * @param host what clients are told where the file says nothing better
+ */
+record SecuredSettings(BrokerConfig config, String host) {
+  private static final SecurityProtocol SECURED = SecurityProtocol.SASL_SSL;
+
+  /** Their certificates and their clients' trust would be lost. */
+  void refuseExistingTls() {
+    for (String name :
+        Stream.concat(config.listeners().bound().stream().map(Listener::name), controllerNames())
+            .toList()) {
+      if (config.listeners().protocolOf(name).isEncrypted()) {
+        throw new ClientException(
+            "the listener "
+                + name
+                + " has TLS already, and its certificate would be replaced. Nothing was changed; docs/security.md shows the settings to add");
+      }
+    }
+  }
+
+  /** Where the administrator connects. */
+  String address() {
+    Listener first =
+        Stream.concat(advertised(), config.listeners().advertisedControllers().stream())
+            .findFirst()
+            .orElseThrow();
+    return at(first, first.host().isEmpty() ? host : first.host())
+        .toString()
+        .replaceFirst(".*://", "");
+  }
+
+  SequencedMap<String, String> all(SecurityFolder folder, String password) {
+    SequencedMap<String, String> settings = new LinkedHashMap<>();
+    settings.put(
+        "listeners", joined(Stream.concat(bound(), config.listeners().controllers().stream())));
+    settings.put(
+        "advertised.listeners",
+        joined(Stream.concat(advertised(), config.listeners().advertisedControllers().stream())));
+    List<String> names = Stream.concat(bound().map(Listener::name), controllerNames()).toList();
+    if (!names.equals(List.of(SECURED.name()))) {
+      settings.put(
+          "listener.security.protocol.map",
+          joined(
+              Stream.concat(Stream.of(SECURED.name()), names.stream())
+                  .distinct()
+                  .map(name -> name + ":" + SECURED)));
+    }
+    settings.put(
+        interBroker().equals(SECURED.name())
+            ? "security.inter.broker.protocol"
+            : "inter.broker.listener.name",
+        interBroker());
+    settings.put("sasl.enabled.mechanisms", SecurityFolder.MECHANISM);
+    settings.put("sasl.mechanism.inter.broker.protocol", SecurityFolder.MECHANISM);
+    if (config.controllerListener().isPresent()) {
+      settings.put("sasl.mechanism.controller.protocol", SecurityFolder.MECHANISM);
+    }
+    names.forEach(name -> addLogin(settings, name, password));
+    settings.put("ssl.keystore.type", "PEM");
+    settings.put("ssl.keystore.location", folder.broker().toString());
+    settings.put("ssl.truststore.type", "PEM");
+    settings.put("ssl.truststore.location", folder.authority().toString());
+    settings.put(
+        "authorizer.class.name", "org.apache.kafka.metadata.authorizer.StandardAuthorizer");
+    settings.put(
+        "super.users",
+        with(config.layers().statics().get("super.users"), ";", "User:" + SecurityFolder.USER));
+    return settings;
+  }
+
+  /** Users who could log in before still can. */
+  private void addLogin(Map<String, String> settings, String listener, String password) {
+    String prefix = "listener.name." + listener.toLowerCase(Locale.ROOT) + ".";
+    String enabled = "sasl.enabled.mechanisms";
+    if (!listener.equals(SECURED.name())
+        && (config.listeners().protocolOf(listener).hasLogin()
+            || config.ownTextOf(listener, enabled) != null)) {
+      settings.put(
+          prefix + enabled, with(config.textOf(listener, enabled), ",", SecurityFolder.MECHANISM));
+    }
+    boolean isForNodes =
+        listener.equals(interBroker()) || controllerNames().anyMatch(listener::equals);
+    String login = SecurityFolder.loginModule(password);
+    settings.put(
+        prefix + SecurityFolder.MECHANISM.toLowerCase(Locale.ROOT) + ".sasl.jaas.config",
+        isForNodes ? login : login.replaceFirst(";$", " bootstrapUser=true;"));
+  }
+
+  private Stream<String> controllerNames() {
+    return Stream.concat(
+            config.controllerListener().stream(),
+            config.listeners().controllers().stream().map(Listener::name))
+        .map(name -> name.toUpperCase(Locale.ROOT))
+        .distinct();
+  }
+
+  private String interBroker() {
+    List<String> names = bound().map(Listener::name).toList();
+    return names.stream()
+        .filter(config.interBrokerListener()::equalsIgnoreCase)
+        .findFirst()
+        .orElse(names.isEmpty() ? SECURED.name() : names.getFirst());
+  }
+
+  private boolean isSingle() {
+    return config.listeners().bound().size() == 1;
+  }
+
+  private Stream<Listener> bound() {
+    return config.listeners().bound().stream().map(it -> at(it, isSingle() ? "" : it.host()));
+  }
+
+  private Stream<Listener> advertised() {
+    return config.listeners().advertised().stream()
+        .map(it -> at(it, isSingle() || isWildcard(it.host()) ? host : it.host()));
+  }
+
+  static boolean isWildcard(String host) {
+    return Set.of("", "0.0.0.0", "::").contains(host);
+  }
+
+  private Listener at(Listener old, String newHost) {
+    boolean isRenamed = isSingle() && old.name().equals("PLAINTEXT") && !old.protocol().hasLogin();
+    return new Listener(isRenamed ? SECURED.name() : old.name(), SECURED, newHost, old.port());
+  }
+
+  private static String with(@Nullable String list, String separator, String item) {
+    return Stream.concat(
+            Stream.ofNullable(list).flatMap(Pattern.compile(separator)::splitAsStream),
+            Stream.of(item))
+        .map(String::strip)
+        .filter(it -> !it.isEmpty())
+        .distinct()
+        .collect(Collectors.joining(separator));
+  }
+
+  private static String joined(Stream<?> items) {
+    return items.map(Object::toString).collect(Collectors.joining(","));
+  }
+}
