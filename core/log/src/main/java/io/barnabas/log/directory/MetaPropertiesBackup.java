@@ -28,6 +28,11 @@ public record MetaPropertiesBackup(Volume volume, Path directory) {
     return directory.resolve(MetaProperties.FILE_NAME + ".backup");
   }
 
+  /** Only the nodes of a cluster keep one. */
+  public boolean exists() throws IOException {
+    return volume.exists(file());
+  }
+
   void write() throws IOException {
     Optional<MetaProperties> owner = MetaProperties.read(volume, directory);
     if (owner.isPresent() && !owner.equals(read())) {

@@ -66,7 +66,8 @@ public final class MissingSegments {
         .findFirst();
   }
 
-  private static NavigableSet<Long> bases(List<String> names, String suffix) {
+  /** The base offsets of the files that have a suffix. */
+  public static NavigableSet<Long> bases(List<String> names, String suffix) {
     NavigableSet<Long> bases = new TreeSet<>();
     names.forEach(name -> SegmentPaths.baseOffsetOf(name, suffix).ifPresent(bases::add));
     return bases;

@@ -4,12 +4,14 @@ import io.barnabas.environment.Volume;
 import io.barnabas.environment.Volume.Entry;
 import io.barnabas.environment.Volume.OpenMode;
 import io.barnabas.environment.VolumeFile;
+import io.barnabas.log.DataLoss;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** Reads a journal file for people to look into, as a start would read it. Blocking. */
@@ -63,6 +65,21 @@ public final class JournalInspection {
     RecoveredEntries entries = new RecoveredEntries();
     new JournalScan(volume, directory, entries).run();
     return entries.of(key).appends();
+  }
+
+  /**
+   * The journal of a directory that no broker uses.
+   *
+   * @param loss what a start would find missing
+   */
+  public record Content(Function<JournalKey, RecoveredLog> logs, DataLoss loss) {}
+
+  /** Reads all files of a directory's journal, and changes nothing. */
+  public Content read(Path directory) throws IOException {
+    RecoveredEntries entries = new RecoveredEntries();
+    JournalScan scan = new JournalScan(volume, directory, entries);
+    DataLoss missing = new JournalCheckpoint(directory).check(volume, scan.run().files());
+    return new Content(entries::of, scan.loss().or(missing));
   }
 
   /** Reads a file; empty if it has no header, as one that is not used yet. */

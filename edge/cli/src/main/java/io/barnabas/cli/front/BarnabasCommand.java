@@ -10,6 +10,7 @@ import io.barnabas.cli.doctor.DoctorCommand;
 import io.barnabas.cli.metadata.MetadataCommand;
 import io.barnabas.cli.secure.SecureCommand;
 import io.barnabas.cli.ship.ShipCommand;
+import io.barnabas.cli.verify.VerifyCommand;
 import java.util.concurrent.Callable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -43,7 +44,8 @@ public final class BarnabasCommand implements Callable<Integer> {
         .addSubcommand(MetadataCommand.create(console))
         .addSubcommand(new PasswordCommand(console))
         .addSubcommand(new SecureCommand(console))
-        .addSubcommand(new ShipCommand(console));
+        .addSubcommand(new ShipCommand(console))
+        .addSubcommand(new VerifyCommand(console));
   }
 
   /** Runs the tool. */
@@ -54,6 +56,6 @@ public final class BarnabasCommand implements Callable<Integer> {
   @Override
   public Integer call() {
     throw new UsageException(
-        "say what to do: cluster, demo, doctor, import-kafka, metadata, password, secure or ship");
+        "say what to do: cluster, demo, doctor, import-kafka, metadata, password, secure, ship or verify");
   }
 }

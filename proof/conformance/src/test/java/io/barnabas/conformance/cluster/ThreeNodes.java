@@ -27,13 +27,21 @@ final class ThreeNodes implements AutoCloseable {
   }
 
   static ThreeNodes start(Path folder) throws IOException {
+    return start(folder, Map.of());
+  }
+
+  static ThreeNodes start(Path folder, Map<String, String> configs) throws IOException {
     ThreeNodes cluster = new ThreeNodes(folder);
     for (int id = 1; id <= 3; id++) {
       cluster.controllerPorts.put(id, Ports.free());
     }
     try {
       for (int id = 1; id <= 3; id++) {
-        cluster.settings.put(id, cluster.format(id, cluster.settings(id)));
+        BrokerSettings node = cluster.settings(id);
+        for (Map.Entry<String, String> config : configs.entrySet()) {
+          node = node.with(config.getKey(), config.getValue());
+        }
+        cluster.settings.put(id, cluster.format(id, node));
         cluster.restart(id);
       }
       return cluster;
@@ -68,6 +76,10 @@ final class ThreeNodes implements AutoCloseable {
         of.dataFolder().resolve("meta.properties"),
         "version=1\ncluster.id=4L6g3nShT-eMCtK--X86sw\nnode.id=" + id + "\n");
     return of;
+  }
+
+  Path dataFolder(int id) {
+    return settings.get(id).dataFolder();
   }
 
   Broker broker(int id) {

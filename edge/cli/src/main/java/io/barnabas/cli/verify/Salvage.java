@@ -1,0 +1,118 @@
+package io.barnabas.cli.verify;
+
+import io.barnabas.environment.Volume;
+import io.barnabas.environment.Volume.OpenMode;
+import io.barnabas.environment.VolumeFile;
+import io.barnabas.log.LogIdentity;
+import io.barnabas.log.directory.PartitionFolder;
+import io.barnabas.log.directory.PartitionMetadata;
+import io.barnabas.log.integrity.Quarantine;
+import io.barnabas.log.segment.FileCopy;
+import io.barnabas.log.segment.LogFolder;
+import io.barnabas.log.segment.SegmentPaths;
+import io.barnabas.protocol.primitive.Uuid;
+import io.barnabas.record.RecordBatch;
+import io.barnabas.record.RecordBatchBuilder;
+import java.io.Closeable;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.UserPrincipal;
+import java.util.Objects;
+import java.util.UUID;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Writes the readable batches of a log into a new folder, which takes the old one's place. An empty
+ * batch stands for lost offsets, so none is given out twice. The broker rebuilds indexes and
+ * producer state.
+ */
+final class Salvage implements LogWalk.Visitor, Closeable {
+  private final Volume volume;
+  private final Path folder;
+  private @Nullable VolumeFile segment;
+
+  private Salvage(Volume volume, Path folder) {
+    this.volume = volume;
+    this.folder = folder;
+  }
+
+  /**
+   * Returns where the old files are. The new folder is named as in a move, which a start completes
+   * or undoes.
+   */
+  static Path run(Volume volume, StoredLog log) throws IOException {
+    LogIdentity identity = log.identity();
+    Path copy =
+        identity
+            .directory()
+            .resolve(
+                PartitionFolder.futureName(identity.topicPartition(), UUID.randomUUID())
+                    .orElseThrow(
+                        () -> new IOException("the topic's name is too long to make a copy")));
+    volume.createDirectories(copy);
+    try (Salvage salvage = new Salvage(volume, copy)) {
+      new LogWalk(volume, log, salvage).run();
+      if (!identity.topicId().equals(Uuid.ZERO)) {
+        volume.replace(
+            copy.resolve(PartitionMetadata.FILE_NAME),
+            new PartitionMetadata(identity.topicId()).encode());
+      }
+    } catch (IOException e) {
+      volume.deleteRecursively(copy);
+      throw e;
+    }
+    keepOwner(identity.folder(), copy);
+    volume.syncDirectory(copy);
+    Quarantine old =
+        new Quarantine(identity, Quarantine.Reason.CORRUPT, System.currentTimeMillis());
+    old.make(volume);
+    LogFolder.moveDurably(volume, copy, identity.folder());
+    return old.folder();
+  }
+
+  /** Files of root's would lock the broker's user out. */
+  private static void keepOwner(Path original, Path copy) throws IOException {
+    UserPrincipal owner = Files.getOwner(original);
+    try (Stream<Path> paths = Files.walk(copy)) {
+      for (Path path : paths.toList()) {
+        Files.setOwner(path, owner);
+      }
+    }
+  }
+
+  @Override
+  public void onSegment(long baseOffset) throws IOException {
+    close();
+    segment = volume.open(new SegmentPaths(folder, baseOffset).log(), OpenMode.TRUNCATE);
+  }
+
+  @Override
+  public void onIntact(VolumeFile file, long start, long end) throws IOException {
+    VolumeFile target = Objects.requireNonNull(segment);
+    FileCopy.copy(file, start, end, target, target.size());
+  }
+
+  @Override
+  public void onLost(long from, long to) throws IOException {
+    VolumeFile target = Objects.requireNonNull(segment);
+    target.write(
+        target.size(),
+        new RecordBatchBuilder()
+            .baseOffset(from)
+            .partitionLeaderEpoch(RecordBatch.NO_PARTITION_LEADER_EPOCH)
+            .endingAt(to - 1, RecordBatch.NO_TIMESTAMP)
+            .build());
+  }
+
+  @Override
+  public void close() throws IOException {
+    if (segment != null) {
+      try (VolumeFile written = segment) {
+        segment = null;
+        written.sync();
+      }
+    }
+  }
+}

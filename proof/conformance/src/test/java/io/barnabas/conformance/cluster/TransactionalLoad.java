@@ -1,0 +1,137 @@
+package io.barnabas.conformance.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.barnabas.conformance.group.Eventually;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
+import java.util.stream.IntStream;
+import org.apache.kafka.clients.consumer.ConsumerGroupMetadata;
+import org.apache.kafka.clients.consumer.KafkaConsumer;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.clients.producer.RecordMetadata;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.serialization.StringDeserializer;
+import org.apache.kafka.common.serialization.StringSerializer;
+
+/**
+ * The official producer writes numbered transactions with an offset each, and aborts every third.
+ */
+final class TransactionalLoad implements AutoCloseable {
+  static final String TOPIC = "orders";
+  static final List<TopicPartition> PARTITIONS =
+      IntStream.range(0, 3).mapToObj(it -> new TopicPartition(TOPIC, it)).toList();
+  private static final String GROUP = "copiers";
+
+  private final String servers;
+  private final List<String> committed = new CopyOnWriteArrayList<>();
+  private final CompletableFuture<Void> running;
+  private volatile boolean isStopped;
+
+  TransactionalLoad(String servers) {
+    this.servers = servers;
+    running = CompletableFuture.runAsync(this::run, Thread.ofPlatform().daemon()::start);
+  }
+
+  @SuppressWarnings("removal") // a group without members
+  private void run() {
+    Map<String, Object> settings =
+        Map.of(
+            "bootstrap.servers",
+            servers,
+            "transactional.id",
+            "load",
+            "linger.ms",
+            100,
+            "request.timeout.ms",
+            5_000);
+    try (KafkaProducer<String, String> producer =
+        new KafkaProducer<>(settings, new StringSerializer(), new StringSerializer())) {
+      producer.initTransactions();
+      for (int number = 0; !isStopped; number++) {
+        String key = Integer.toString(number);
+        producer.beginTransaction();
+        List<Future<RecordMetadata>> sent =
+            PARTITIONS.stream()
+                .map(
+                    it ->
+                        producer.send(
+                            new ProducerRecord<>(TOPIC, it.partition(), key, "x".repeat(5_000))))
+                .toList();
+        for (Future<RecordMetadata> record : sent) {
+          record.get();
+        }
+        producer.sendOffsetsToTransaction(
+            Map.of(PARTITIONS.getFirst(), new OffsetAndMetadata(number)),
+            new ConsumerGroupMetadata(GROUP));
+        if (number % 3 == 0) {
+          producer.abortTransaction();
+        } else {
+          producer.commitTransaction();
+          committed.add(key);
+        }
+      }
+    } catch (InterruptedException | ExecutionException e) {
+      throw new AssertionError(e);
+    }
+  }
+
+  void awaitCommits(int count) {
+    int wanted = committed.size() + count;
+    Eventually.holds(
+        () -> running.getNow(null) == null && committed.size() >= wanted,
+        () -> committed.size() + " commits");
+  }
+
+  /**
+   * Each partition has what was committed, once and in order, and nothing else; so has the group.
+   */
+  void assertExactlyOnce() {
+    List<String> expected = List.copyOf(committed);
+    Map<String, Object> settings =
+        Map.of(
+            "bootstrap.servers",
+            servers,
+            "group.id",
+            GROUP,
+            "enable.auto.commit",
+            false,
+            "isolation.level",
+            "read_committed");
+    try (KafkaConsumer<String, String> consumer =
+        new KafkaConsumer<>(settings, new StringDeserializer(), new StringDeserializer())) {
+      for (TopicPartition partition : PARTITIONS) {
+        consumer.assign(List.of(partition));
+        consumer.seek(partition, 0);
+        List<String> keys = new ArrayList<>();
+        Eventually.holds(
+            () -> {
+              consumer.poll(Duration.ofMillis(100)).forEach(it -> keys.add(it.key()));
+              return keys.size() >= expected.size();
+            },
+            () -> keys);
+        assertThat(keys.subList(0, expected.size())).isEqualTo(expected);
+      }
+      long offset =
+          consumer.committed(Set.of(PARTITIONS.getFirst())).get(PARTITIONS.getFirst()).offset();
+      assertThat(offset)
+          .isGreaterThanOrEqualTo(Long.parseLong(expected.getLast()))
+          .matches(it -> it % 3 != 0);
+    }
+  }
+
+  @Override
+  public void close() {
+    isStopped = true;
+    running.join();
+  }
+}
