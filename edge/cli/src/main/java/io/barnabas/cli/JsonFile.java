@@ -81,7 +81,7 @@ public final class JsonFile {
     if (!text.isTextual()) {
       throw bad(entry + " has no text '" + name + "'");
     }
-    return text.asText();
+    return UserText.strip(text.asText());
   }
 
   /** A whole number; one of an int where it can't be negative. */

@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.regex.Pattern;
 
 /** Warns of lines in a properties file that have no effect. */
 final class ConfigWarnings {
@@ -23,6 +24,8 @@ final class ConfigWarnings {
 
   private static final Set<String> LISTENER_LIMITS =
       Set.of("max.connections", "max.connection.creation.rate");
+
+  private static final Pattern SHELL_HABIT = Pattern.compile("\".*\"|'.*'|.*\\s#.*");
 
   private ConfigWarnings() {}
 
@@ -57,6 +60,8 @@ final class ConfigWarnings {
         warnings.add(unknown(name));
       } else if (key == null || hasIgnoredPrefix(name)) {
         unused.add(name);
+      } else if (!key.isSensitive() && SHELL_HABIT.matcher(property.getValue()).matches()) {
+        warnings.add("Quotes and comments are part of a value, as in Kafka: " + property);
       }
     }
     warnings.addAll(byReason(properties, Support.State.UNSUPPORTED, "Unsupported, and ignored"));

@@ -143,4 +143,10 @@ class SupportTest {
     assertThat(parse("host.name=localhost", line).listeners().bound().getFirst().host())
         .isEqualTo("localhost");
   }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"log.dirs=\"/data\"", "broker.rack=north # the old hall"})
+  void quotesAndCommentsInAValueAreWarnedOf(String line) {
+    assertThat(parse(line).warnings()).singleElement().asString().endsWith(line);
+  }
 }

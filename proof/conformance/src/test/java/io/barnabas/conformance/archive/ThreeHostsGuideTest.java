@@ -1,20 +1,26 @@
 package io.barnabas.conformance.archive;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
+
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-/** Three brokers in network namespaces of their own, each with the shipped file and the two lines that guides add. Needs root and iproute2. All processes end with the PID namespace. */
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * Three brokers in network namespaces of their own, each with the shipped file and the two lines
+ * that guides add. Needs root and iproute2. All processes end with the PID namespace.
+ */
 @Tag("long")
 @Timeout(value = 5, unit = TimeUnit.MINUTES)
 class ThreeHostsGuideTest {
-private static final String GUIDE = """
+  private static final String GUIDE =
+"""
 mount -t tmpfs none /run
 ip link set lo up
 ip link add lan type bridge
@@ -45,12 +51,19 @@ bin/kafka-console-consumer.sh --bootstrap-server 10.0.0.2:9092 --topic t --parti
 bin/zkServer.sh stop >> read
 """;
 
-@Test void brokerIdAndZooKeeperConnectMakeACluster(@TempDir Path folder) throws IOException {
-Terminal terminal = Terminal.withSharedRuntime(folder, Map.of());
-Files.writeString(folder.resolve("guide"), GUIDE);
-Path sample = Archive.checkout().home().resolve("conf/zoo_sample.cfg");
+  @Test
+  void brokerIdAndZooKeeperConnectMakeACluster(@TempDir Path folder) throws IOException {
+    Terminal terminal = Terminal.withSharedRuntime(folder, Map.of());
+    Files.writeString(folder.resolve("guide"), GUIDE);
+    Path sample = Archive.checkout().home().resolve("conf/zoo_sample.cfg");
 
-terminal.begin("unshare --net --mount --pid --fork --kill-child --mount-proc timeout 150 sh -e guide '" + sample + "'").awaitExit(0);
+    terminal
+        .begin(
+            "unshare --net --mount --pid --fork --kill-child --mount-proc timeout 150 sh -e guide '"
+                + sample
+                + "'")
+        .awaitExit(0);
 
-assertThat(folder.resolve("read")).hasContent("replicated\nStopping zookeeper ... STOPPED"); }
+    assertThat(folder.resolve("read")).hasContent("replicated\nStopping zookeeper ... STOPPED");
+  }
 }
