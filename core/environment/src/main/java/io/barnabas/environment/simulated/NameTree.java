@@ -30,8 +30,12 @@ final class NameTree {
       return null;
     }
     Node node = root;
-    for (Path name : rootPath.relativize(path)) {
-      node = node instanceof Node.Folder folder ? folder.names.get(name.toString()) : null;
+    Path plain = path.normalize();
+    for (int at = rootPath.getNameCount(); at < plain.getNameCount(); at++) {
+      node =
+          node instanceof Node.Folder folder
+              ? folder.names.get(plain.getName(at).toString())
+              : null;
       if (node == null) {
         return null;
       }

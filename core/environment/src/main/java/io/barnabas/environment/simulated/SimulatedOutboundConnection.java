@@ -2,12 +2,15 @@ package io.barnabas.environment.simulated;
 
 import io.barnabas.environment.Outbound;
 import io.barnabas.environment.OutboundConnection;
+import io.barnabas.environment.OutboundConnection.AnswerHandler;
+import io.barnabas.environment.OutboundConnection.LentFrame;
 import io.barnabas.environment.simulated.SimulatedNetwork.ClientHandler;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.ConnectException;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
+import java.util.Arrays;
 
 /**
  * A process's end of a connection that it opened. A frame's bytes are spoiled once it is given
@@ -84,9 +87,7 @@ final class SimulatedOutboundConnection implements OutboundConnection, ClientHan
   }
 
   private static void spoil(ByteBuffer frame) {
-    for (int i = 0; i < frame.capacity(); i++) {
-      frame.put(i, SPOILED);
-    }
+    Arrays.fill(frame.array(), frame.arrayOffset(), frame.capacity(), SPOILED);
   }
 
   @Override

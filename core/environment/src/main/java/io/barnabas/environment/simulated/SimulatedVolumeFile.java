@@ -60,7 +60,7 @@ final class SimulatedVolumeFile implements VolumeFile {
     int length = fault == Fault.SHORT ? shortened(bytes.length) : bytes.length;
     int fitting = (int) Math.min(length, roomAt(position));
     if (fitting > 0 && fault != Fault.IGNORE) {
-      content.write(position, Arrays.copyOf(bytes, fitting));
+      content.write(position, fitting == bytes.length ? bytes : Arrays.copyOf(bytes, fitting));
       node.modifiedNs = volume.nowNs();
     }
     if (fitting < length) {

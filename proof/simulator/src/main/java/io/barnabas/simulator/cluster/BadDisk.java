@@ -5,6 +5,7 @@ import io.barnabas.environment.simulated.FaultPlan;
 import io.barnabas.environment.simulated.SeededRandomness;
 import io.barnabas.environment.simulated.SimulatedVolume;
 import io.barnabas.environment.simulated.SimulatedWorld;
+import io.barnabas.metadata.image.PartitionImage;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -53,6 +54,7 @@ final class BadDisk {
   private final ClusterNode node;
   private String details = "";
   private boolean wasRunning;
+  private boolean isInPartition;
 
   BadDisk(SimulatedWorld world, SimulatedCluster cluster, Kind kind) {
     this.world = world;
@@ -60,6 +62,24 @@ final class BadDisk {
     this.kind = kind;
     chance = world.randomness().fork();
     node = chance.oneOf(cluster.brokers());
+  }
+
+  /** Whether a node has a reason in this fault to give a log up. */
+  boolean excuses(ClusterNode other) {
+    return other == node && (kind.damagesFile() || kind == Kind.FAILED);
+  }
+
+  /** Whether the node leads a partition that it can't write, though another replica could. */
+  boolean blocks(PartitionImage partition) {
+    return kind != Kind.NONE
+        && !kind.damagesFile()
+        && partition.leader() == node.id()
+        && partition.isr().size() > 1;
+  }
+
+  /** Whether the damage is in a partition's folder, where only the scrub may come across it. */
+  boolean needsScrub() {
+    return isInPartition;
   }
 
   /** A process may never miss a file that it has open, or has read already. Its next start does. */
@@ -133,6 +153,7 @@ final class BadDisk {
     }
     SimulatedVolume volume = node.volume();
     Path file = anyFile();
+    isInPartition = String.valueOf(file.getParent()).matches(".*(?<!metadata)-\\d+");
     try {
       int position = anyPosition(volume.content(file));
       details = " %s at %d %s".formatted(file, position, moment);

@@ -22,11 +22,17 @@ final class Consumer {
   private static final int NO_SESSION = -1;
 
   private final ClusterClients clients;
+  private final int maxPauseNs;
   private final List<SimulatedPartition> partitions;
   private final SeededRandomness chance;
   private final ClusterClients.Connections connections;
 
   Consumer(ClusterClients clients, List<SimulatedPartition> partitions) {
+    this(clients, partitions, MAX_PAUSE_NS);
+  }
+
+  Consumer(ClusterClients clients, List<SimulatedPartition> partitions, int maxPauseNs) {
+    this.maxPauseNs = maxPauseNs;
     this.clients = clients;
     this.partitions = partitions;
     chance = clients.newChance();
@@ -34,7 +40,7 @@ final class Consumer {
   }
 
   void start() {
-    clients.later(chance.nextInt(MAX_PAUSE_NS), this::act);
+    clients.later(chance.nextInt(maxPauseNs), this::act);
   }
 
   private void act() {

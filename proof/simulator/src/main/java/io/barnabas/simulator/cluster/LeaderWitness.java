@@ -33,9 +33,13 @@ final class LeaderWitness {
   }
 
   void start() {
+    start(PAUSE_NS);
+  }
+
+  void start(long pauseNs) {
     if (clients.isRunning()) {
       partition.image().replicas().forEach(this::ask);
-      clients.later(PAUSE_NS, this::start);
+      clients.later(pauseNs, () -> start(pauseNs));
     }
   }
 

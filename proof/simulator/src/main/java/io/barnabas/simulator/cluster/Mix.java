@@ -44,7 +44,12 @@ record Mix(
   private static final Map<String, String> SETTINGS =
       PropertiesText.parse(
           """
-          log.roll.ms=600
+          log.roll.ms=800
+          replica.fetch.wait.max.ms=250
+          replica.lag.time.max.ms=450
+          replica.socket.timeout.ms=600
+          log.scrub.interval.ms=500
+          log.disk.timeout.ms=2000
           log.index.interval.bytes=500
           log.segment.delete.delay.ms=100
           log.retention.check.interval.ms=400

@@ -19,6 +19,7 @@ import io.barnabas.simulator.cluster.Mix.Feature;
 import io.barnabas.simulator.compaction.KeyedWorkload;
 import io.barnabas.simulator.group.GroupWorkload;
 import io.barnabas.simulator.transaction.TransactionWorkload;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -32,6 +33,7 @@ final class MixedRun {
   private static final Logger LOG = LoggerFactory.getLogger(MixedRun.class);
   private static final long MS = 1_000_000;
   private static final long LIMIT_NS = 30_000 * MS;
+  private static final long SCRUB_PASS_NS = 1_000 * MS;
   private static final long WINDOW_NS = 500 * MS;
   private static final int MAX_EVENTS_IN_WINDOW = 40_000;
 
@@ -97,7 +99,7 @@ final class MixedRun {
   private void startCluster() {
     cluster.nodes().forEach(ClusterNode::start);
     patience.resolve(this::unhealthy);
-    quorum.start();
+    quorum.start(500 * MS);
     List<String> names =
         Stream.concat(
                 mix.topics().stream().map(CreatableTopic::name), mix.internalTopics().stream())
@@ -169,11 +171,42 @@ final class MixedRun {
     disk.start(mix.dataDirectory());
     pass(500, 1_500);
     administrator.end();
+    if (mix.troubles().isEmpty()) {
+      requireHandOver(disk);
+    }
     disk.end();
     troubles.end();
     patience.resolve(this::unhealthy);
-    disk.restartIfUnnoticed();
-    patience.resolve(this::unhealthy);
+    if (badDisks.size() < mix.diskFaults().size() || chance.chance(700)) {
+      disk.restartIfUnnoticed();
+      patience.resolve(this::unhealthy);
+    }
+    if (disk.needsScrub()) {
+      patience.waitFor(() -> false, SCRUB_PASS_NS);
+      patience.resolve(this::unhealthy);
+    }
+    requireGoodReplicasUnharmed();
+  }
+
+  private void requireHandOver(BadDisk disk) {
+    for (SimulatedPartition partition : partitions.subList(0, PlainWorkload.PARTITIONS)) {
+      patience.poll(
+          () -> !disk.blocks(partition.image()),
+          () -> partition + " is not handed over: " + partition.image());
+    }
+  }
+
+  /** Self-repair would otherwise hide a defect that corrupts logs. */
+  private void requireGoodReplicasUnharmed() {
+    for (ClusterNode node : cluster.brokers()) {
+      if (badDisks.stream().noneMatch(disk -> disk.excuses(node))) {
+        for (Path file : node.volume().fileSizes().keySet()) {
+          if (file.toString().contains(".corrupt") || file.toString().contains(".diverged")) {
+            throw new Violation("%s has a good disk, and has quarantined %s".formatted(node, file));
+          }
+        }
+      }
+    }
   }
 
   private void pass(int minMs, int maxMs) {
@@ -200,6 +233,7 @@ final class MixedRun {
     patience.resolve(this::unhealthy);
     patience.poll(quorum::seesAllVote, () -> "A controller has lost its vote");
     cluster.stopBrokers(patience);
+    requireGoodReplicasUnharmed();
     partitions.forEach(this::audit);
   }
 

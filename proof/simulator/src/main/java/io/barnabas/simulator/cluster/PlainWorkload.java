@@ -23,7 +23,7 @@ final class PlainWorkload implements ClusterWorkload {
   /** More than a writer has in flight, so that every replica can still tell a duplicate. */
   static final int RETENTION_BYTES = 4_000;
 
-  private static final int MAX_PAUSE_NS = 140_000_000;
+  private static final int MAX_PAUSE_NS = 200_000_000;
 
   private final ClusterClients clients;
   private final List<SimulatedPartition> partitions;
@@ -68,8 +68,8 @@ final class PlainWorkload implements ClusterWorkload {
   @Override
   public void start() {
     writers.forEach(Writer::start);
-    partitions.forEach(partition -> new LeaderWitness(clients, partition).start());
-    new Consumer(clients, partitions).start();
+    partitions.forEach(partition -> new LeaderWitness(clients, partition).start(2L * MAX_PAUSE_NS));
+    new Consumer(clients, partitions, MAX_PAUSE_NS / 2).start();
   }
 
   @Override

@@ -27,8 +27,12 @@ final class QuorumWitness {
   }
 
   void start() {
+    start(PAUSE_NS);
+  }
+
+  void start(long pauseNs) {
     cluster.controllerIds().forEach(this::ask);
-    clients.later(PAUSE_NS, this::start);
+    clients.later(pauseNs, () -> start(pauseNs));
   }
 
   /** The controller that led last. */

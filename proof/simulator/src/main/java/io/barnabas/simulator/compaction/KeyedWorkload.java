@@ -30,7 +30,7 @@ public final class KeyedWorkload implements ClusterWorkload {
   private static final int VERSION = 9;
   private static final long PRODUCER_ID = 1L << 40;
   private static final int TIMEOUT_MS = 300;
-  private static final int MAX_PAUSE_NS = 100_000_000;
+  private static final int MAX_PAUSE_NS = 150_000_000;
 
   private final SimulatedWorld world;
   private final SeededRandomness chance;

@@ -24,7 +24,7 @@ public final class TransactionWorkload implements ClusterWorkload {
 
   private static final int PRODUCERS = 2;
   private static final int MAX_LIFE_MS = 6_000;
-  private static final int MAX_MARKER_PAUSE_MS = 30;
+  private static final int MAX_MARKER_PAUSE_MS = 60;
 
   private final TransactionWorld world;
   private final Routes routes;

@@ -21,7 +21,7 @@ import java.util.function.Function;
  */
 final class TransactionalProducer {
   private static final int MAX_PAUSE_MS = 30;
-  private static final int CLUSTER_PAUSE_MS = 100;
+  private static final int CLUSTER_PAUSE_MS = 250;
   private static final int MAX_RECORDS = 4;
   private static final int INIT_VERSION = 4;
   private static final int ADD_PARTITIONS_VERSION = 3;

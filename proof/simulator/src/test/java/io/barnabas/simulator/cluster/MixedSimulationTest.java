@@ -1,11 +1,127 @@
 package io.barnabas.simulator.cluster;
 
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.barnabas.log.DataLoss;
+import io.barnabas.protocol.ErrorCode;
+import io.barnabas.simulator.DefectLog;
 import io.barnabas.simulator.SeedRange;
+import io.barnabas.simulator.Simulation;
+import io.barnabas.simulator.Violation;
+import io.barnabas.simulator.cluster.Mix.Feature;
+import io.barnabas.simulator.cluster.PlantedFault.Change;
+import java.lang.classfile.CodeBuilder;
+import java.lang.constant.ClassDesc;
+import java.lang.constant.MethodTypeDesc;
+import java.util.OptionalLong;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.slf4j.LoggerFactory;
 
 class MixedSimulationTest {
+  private static final Simulation SOUND = DefectLog.watching(new MixedSimulation());
+
   @Test
   void everySeedHolds() {
-    SeedRange.fromProperties(3).run("MixedSimulationTest", new MixedSimulation());
+    SeedRange.fromProperties(3).run("MixedSimulationTest", SOUND);
+  }
+
+  @Test
+  void aSeedRunsTheSameWayEachTime() {
+    assertThat(SOUND.run(2)).isEqualTo(SOUND.run(2));
+  }
+
+  @Test
+  void aDefectThatIsOnlyLoggedFailsItsSeed() {
+    Simulation logging =
+        _ -> {
+          LoggerFactory.getLogger(getClass()).error("Failed", new NullPointerException());
+          return new Simulation.Outcome(0, "");
+        };
+    assertThatThrownBy(() -> DefectLog.watching(logging).run(0)).isInstanceOf(Violation.class);
+  }
+
+  @Test
+  @Tag("long")
+  void aDamagedJournalThatPassesForCompleteIsFound() throws ReflectiveOperationException {
+    assertFound(
+        mix -> mix.diskFaults().getFirst().damagesFile() && !mix.has(Feature.TRANSACTIONS),
+        "\\.journal .*(acknowledged|OFFSET_OUT_OF_RANGE|diverged)",
+        Change.atReturn(
+            DataLoss.class.getName(),
+            "likely",
+            code -> constant(code.pop(), DataLoss.class, "NONE")),
+        Change.atReturn(
+            DataLoss.class.getName(),
+            "possible",
+            code -> constant(code.pop(), DataLoss.class, "NONE")));
+  }
+
+  /** The coordinator does not check markers, and passes the log's refusal on to all who wait. */
+  @Test
+  @Tag("long")
+  void aRefusedMarkerThatDropsOtherMarkersIsFound() throws ReflectiveOperationException {
+    String runtime = "io.barnabas.coordinator.runtime.";
+    assertFound(
+        mix -> mix.has(Feature.TRANSACTIONS) && mix.has(Feature.STALE_MARKERS),
+        "waits for stable offsets|has the offset",
+        Change.insteadOfCall(
+            runtime + "DecisionWriter",
+            "takeMarker",
+            "isFenced",
+            code -> code.pop2().pop().iconst_0()),
+        Change.insteadOfCall(
+            runtime + "DecisionWriter",
+            "fail",
+            "error",
+            code -> constant(code.pop(), ErrorCode.class, "NOT_COORDINATOR")));
+  }
+
+  /** A journal entry begins with its first batch, not at the log's end before it. */
+  @Test
+  @Tag("long")
+  void aCompactionGapThatPassesForALossIsFound() throws ReflectiveOperationException {
+    ClassDesc buffer = ClassDesc.of("java.nio.ByteBuffer");
+    assertFound(
+        mix -> mix.has(Feature.COMPACTION) && mix.has(Feature.REASSIGNMENT),
+        "has a good disk",
+        Change.atStart(
+            "io.barnabas.log.write.WriteQueue",
+            "append",
+            code ->
+                code.aload(code.parameterSlot(2))
+                    .invokevirtual(buffer, "duplicate", MethodTypeDesc.of(buffer))
+                    .invokevirtual(buffer, "getLong", MethodTypeDesc.ofDescriptor("()J"))
+                    .lstore(code.parameterSlot(1))));
+  }
+
+  private static void constant(CodeBuilder code, Class<?> type, String name) {
+    code.getstatic(ClassDesc.of(type.getName()), name, ClassDesc.of(type.getName()));
+  }
+
+  /** Some seed must show the symptom with the fault, and hold without it. */
+  private static void assertFound(Predicate<Mix> isRelevant, String symptom, Change... fault)
+      throws ReflectiveOperationException {
+    Simulation flawed = new PlantedFault(fault).simulation(MixedSimulation.class);
+    OptionalLong found =
+        LongStream.range(0, 5_000)
+            .filter(seed -> isRelevant.test(Mix.of(seed)) && shows(flawed, seed, symptom))
+            .findFirst();
+    assertThat(found).isPresent();
+    SOUND.run(found.orElseThrow());
+  }
+
+  private static boolean shows(Simulation flawed, long seed, String symptom) {
+    try {
+      flawed.run(seed);
+      return false;
+    } catch (Violation violation) {
+      System.out.printf("As planted: seed %d: %s%n", seed, violation.getMessage());
+      return Pattern.compile(symptom).matcher(violation.getMessage()).find();
+    }
   }
 }
