@@ -1,6 +1,7 @@
 package io.barnabas.coordinator.group;
 
 import io.barnabas.coordinator.runtime.CoordinatorRecord;
+import io.barnabas.coordinator.runtime.HeapAccount;
 import io.barnabas.protocol.RefusedException;
 import io.barnabas.protocol.message.ListGroupsResponse.ListedGroup;
 import java.util.List;
@@ -11,6 +12,11 @@ public interface Group {
   String groupId();
 
   GroupType type();
+
+  /** What it takes with its members; its offsets count by themselves. */
+  default HeapAccount heap() {
+    return new HeapAccount();
+  }
 
   /** Its state under the name that clients know, such as Stable or Empty. */
   String stateName();

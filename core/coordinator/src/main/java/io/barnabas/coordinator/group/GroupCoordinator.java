@@ -54,7 +54,7 @@ public final class GroupCoordinator implements StateMachine {
       Supplier<TopicCatalog> topics,
       GroupConfig config,
       GroupMetrics metrics) {
-    this.groups = new Groups(context.undoLog());
+    this.groups = new Groups(context.undoLog(), context.heap());
     this.classic = new ClassicGroups(context, groups, config.classic(), metrics);
     this.offsets = new Offsets(context, groups, topics, config.offsets(), metrics);
     PatternResolver patterns = new RegexResolver(context.timers());

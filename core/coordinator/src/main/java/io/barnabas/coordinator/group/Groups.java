@@ -1,5 +1,6 @@
 package io.barnabas.coordinator.group;
 
+import io.barnabas.coordinator.runtime.HeapAccount;
 import io.barnabas.coordinator.runtime.TrackedMap;
 import io.barnabas.coordinator.runtime.UndoLog;
 import java.util.Collection;
@@ -10,7 +11,11 @@ public final class Groups {
   private final TrackedMap<String, Group> byId;
 
   public Groups(UndoLog undoLog) {
-    byId = new TrackedMap<>(undoLog);
+    this(undoLog, new HeapAccount());
+  }
+
+  Groups(UndoLog undoLog, HeapAccount heap) {
+    byId = new TrackedMap<>(undoLog, heap.attaching(Group::heap));
   }
 
   public @Nullable Group find(String groupId) {

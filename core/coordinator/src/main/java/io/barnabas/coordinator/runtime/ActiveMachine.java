@@ -31,6 +31,8 @@ final class ActiveMachine<S extends StateMachine> {
   private final DecisionWriter writer;
   private final UndoLog undoLog = new UndoLog();
   private final Confirmations confirmations = new Confirmations();
+  private final HeapAccount heap = new HeapAccount();
+  private StateBudget budget = StateBudget.unlimited();
   private boolean begun;
   private boolean ended;
   private boolean deciding;
@@ -47,6 +49,16 @@ final class ActiveMachine<S extends StateMachine> {
     this.writer = new DecisionWriter(shard, coordinatorLog, machine, undoLog, metrics, onDiverged);
   }
 
+  /** Counts the state against a budget, until it is released. */
+  void drawOn(StateBudget shared) {
+    budget = shared;
+    heap.attachTo(shared::add);
+  }
+
+  void releaseHeap() {
+    heap.detach();
+  }
+
   S machine() {
     return machine;
   }
@@ -54,6 +66,7 @@ final class ActiveMachine<S extends StateMachine> {
   /** The log is replayed up to an offset. */
   void begin(long endOffset) {
     begun = true;
+    budget.onLoaded();
     writer.begin(endOffset);
     attempt("loaded", StateMachine::onLoaded);
   }
@@ -62,6 +75,7 @@ final class ActiveMachine<S extends StateMachine> {
     ended = true;
     attempt("unloaded", StateMachine::onUnloaded);
     writer.end(why);
+    releaseHeap();
   }
 
   void tell(Consumer<? super S> message) {
@@ -159,6 +173,16 @@ final class ActiveMachine<S extends StateMachine> {
     @Override
     public UndoLog undoLog() {
       return undoLog;
+    }
+
+    @Override
+    public HeapAccount heap() {
+      return heap;
+    }
+
+    @Override
+    public void requireHeap(StateBudget.Demand demand, long bytes, ErrorCode error) {
+      budget.require(demand, bytes, error, shard.clock());
     }
 
     @Override

@@ -3,6 +3,7 @@ package io.barnabas.coordinator.runtime;
 import io.barnabas.environment.Clock;
 import io.barnabas.environment.Randomness;
 import io.barnabas.environment.Timers;
+import io.barnabas.protocol.ErrorCode;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 
@@ -17,6 +18,18 @@ public interface CoordinatorContext {
 
   /** Where the machine's tracked collections note how to undo a change. */
   UndoLog undoLog();
+
+  /** Where the machine counts its state. By default nobody reads it. */
+  default HeapAccount heap() {
+    return new HeapAccount();
+  }
+
+  /**
+   * Admits a request that makes the state larger by some bytes; none or fewer always pass.
+   *
+   * @throws io.barnabas.protocol.RefusedException with this error where they exceed the budget
+   */
+  default void requireHeap(StateBudget.Demand demand, long bytes, ErrorCode error) {}
 
   /**
    * Has a decision taken that no client asked for, such as a timer's. Its failure is told to its

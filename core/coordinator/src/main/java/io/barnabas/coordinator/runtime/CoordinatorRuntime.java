@@ -41,6 +41,7 @@ public final class CoordinatorRuntime<S extends StateMachine> {
   private final RecordCodec codec;
   private final Function<CoordinatorContext, S> factory;
   private final CoordinatorMetrics metrics;
+  private final StateBudget budget;
   private State<S> state = new Closed<>();
   private long retryMs = FIRST_RETRY_MS;
 
@@ -49,7 +50,8 @@ public final class CoordinatorRuntime<S extends StateMachine> {
 
   private sealed interface State<S extends StateMachine> {}
 
-  private record Loading<S extends StateMachine>(LogLoad load) implements State<S> {}
+  private record Loading<S extends StateMachine>(LogLoad load, ActiveMachine<S> machine)
+      implements State<S> {}
 
   private record Active<S extends StateMachine>(ActiveMachine<S> machine) implements State<S> {}
 
@@ -68,6 +70,18 @@ public final class CoordinatorRuntime<S extends StateMachine> {
       RecordTypes types,
       Function<CoordinatorContext, S> factory,
       CoordinatorMetrics metrics) {
+    this(shard, coordinatorLog, types, factory, metrics, StateBudget.unlimited());
+  }
+
+  /** A runtime whose machine draws on a budget while it is loaded. */
+  public CoordinatorRuntime(
+      Shard shard,
+      CoordinatorLog coordinatorLog,
+      RecordTypes types,
+      Function<CoordinatorContext, S> factory,
+      CoordinatorMetrics metrics,
+      StateBudget budget) {
+    this.budget = budget;
     this.shard = shard;
     this.coordinatorLog = coordinatorLog;
     this.codec = new RecordCodec(types);
@@ -81,13 +95,15 @@ public final class CoordinatorRuntime<S extends StateMachine> {
         new ActiveMachine<>(shard, coordinatorLog, factory, metrics, this::loadAgain);
     BatchReplay replay = new BatchReplay(coordinatorLog.name(), codec, machine.machine());
     LogLoad load = new LogLoad(shard, coordinatorLog, replay);
-    state = new Loading<>(load);
+    machine.drawOn(budget);
+    state = new Loading<>(load, machine);
     load.run()
         .whenComplete(
             (_, failure) -> {
               if (failure == null) {
                 onLoaded(load, replay, machine);
               } else {
+                machine.releaseHeap();
                 onLoadFailed(failure);
               }
             });
@@ -145,7 +161,10 @@ public final class CoordinatorRuntime<S extends StateMachine> {
     state = new Closed<>();
     untold.clear();
     switch (before) {
-      case Loading<S>(LogLoad load) -> load.cancel();
+      case Loading<S>(LogLoad load, ActiveMachine<S> machine) -> {
+        load.cancel();
+        machine.releaseHeap();
+      }
       case Active<S>(ActiveMachine<S> machine) -> machine.end(notCoordinator());
       case Failed<S> _, Closed<S> _ -> {}
     }

@@ -15,7 +15,19 @@ public final class TrackedMap<K, V> {
   private final UndoLog undoLog;
   private final Map<K, V> map = new HashMap<>();
 
+  private final Observer<K, V> observer;
+
+  /** Hears of each change, and of its undoing; null stands for no entry. */
+  public interface Observer<K, V> {
+    void onChange(K key, @Nullable V before, @Nullable V after);
+  }
+
   public TrackedMap(UndoLog undoLog) {
+    this(undoLog, (_, _, _) -> {});
+  }
+
+  public TrackedMap(UndoLog undoLog, Observer<K, V> observer) {
+    this.observer = observer;
     this.undoLog = undoLog;
   }
 
@@ -52,14 +64,14 @@ public final class TrackedMap<K, V> {
 
   /** Returns what was there before. */
   public @Nullable V put(K key, V value) {
-    V before = map.put(key, value);
+    V before = set(key, value);
     noteBefore(key, before);
     return before;
   }
 
   /** Returns what was there before. */
   public @Nullable V remove(K key) {
-    V before = map.remove(key);
+    V before = set(key, null);
     if (before != null) {
       noteBefore(key, before);
     }
@@ -67,14 +79,12 @@ public final class TrackedMap<K, V> {
   }
 
   private void noteBefore(K key, @Nullable V before) {
-    undoLog.note(() -> restore(key, before));
+    undoLog.note(() -> set(key, before));
   }
 
-  private void restore(K key, @Nullable V before) {
-    if (before == null) {
-      map.remove(key);
-    } else {
-      map.put(key, before);
-    }
+  private @Nullable V set(K key, @Nullable V value) {
+    V before = value == null ? map.remove(key) : map.put(key, value);
+    observer.onChange(key, before, value);
+    return before;
   }
 }

@@ -8,6 +8,8 @@ import io.barnabas.coordinator.transaction.TransactionState.Ended;
 import io.barnabas.coordinator.transaction.TransactionState.Ending;
 import io.barnabas.coordinator.transaction.TransactionState.Idle;
 import io.barnabas.coordinator.transaction.TransactionState.Ongoing;
+import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -21,6 +23,9 @@ final class Expirations {
 
   /** Tombstones that are written together; the rest follows when they are committed. */
   private static final int MAX_TOMBSTONES = 1_000;
+
+  /** Of their ids: a batch that is too large would be refused each time. */
+  private static final int MAX_CHARS = 100_000;
 
   private final CoordinatorContext context;
   private final Registrations registrations;
@@ -92,18 +97,21 @@ final class Expirations {
   }
 
   private Decision<Void> forgetSome() {
-    List<CoordinatorRecord> tombstones =
-        registrations.all().stream()
-            .filter(this::isUnused)
-            .limit(MAX_TOMBSTONES)
-            .map(unused -> RegistrationRecords.tombstone(unused.transactionalId()))
-            .toList();
+    Iterator<Registration> unused = registrations.all().stream().filter(this::isUnused).iterator();
+    List<CoordinatorRecord> tombstones = new ArrayList<>();
+    int chars = 0;
+    while (unused.hasNext() && tombstones.size() < MAX_TOMBSTONES && chars < MAX_CHARS) {
+      String id = unused.next().transactionalId();
+      tombstones.add(RegistrationRecords.tombstone(id));
+      chars += id.length();
+    }
+    boolean hasMore = unused.hasNext();
     return Decision.unasked(tombstones)
         .withOutcome(
             new Decision.Outcome() {
               @Override
               public void committed() {
-                if (tombstones.size() == MAX_TOMBSTONES) {
+                if (hasMore) {
                   forgetUnused();
                 }
               }

@@ -3,15 +3,14 @@ package io.barnabas.coordinator.transaction;
 import io.barnabas.coordinator.ProducerIdentity;
 import io.barnabas.coordinator.runtime.CoordinatorContext;
 import io.barnabas.coordinator.runtime.Decision;
+import io.barnabas.coordinator.runtime.StateBudget;
 import io.barnabas.coordinator.transaction.TransactionState.Ended;
 import io.barnabas.coordinator.transaction.TransactionState.Ending;
 import io.barnabas.coordinator.transaction.TransactionState.Idle;
 import io.barnabas.coordinator.transaction.TransactionState.Ongoing;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.RefusedException;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,12 +24,6 @@ final class Initializations {
   private final TransactionEnds ends;
   private final SpareProducerIds spareIds;
   private final int maxTimeoutMs;
-
-  /**
-   * What producers had before their identity was raised for themselves. No record says so; after a
-   * load a producer that asks again is refused, as Kafka refuses it.
-   */
-  private final Map<String, ProducerIdentity> raisedFrom = new HashMap<>();
 
   Initializations(
       CoordinatorContext context,
@@ -50,7 +43,8 @@ final class Initializations {
   /**
    * Decides on a producer's identity.
    *
-   * @throws RefusedException INVALID_REQUEST, INVALID_TRANSACTION_TIMEOUT, PRODUCER_FENCED
+   * @throws RefusedException INVALID_REQUEST, INVALID_TRANSACTION_TIMEOUT, PRODUCER_FENCED;
+   *     POLICY_VIOLATION where there is no memory for a new id
    */
   Decision<ProducerIdentity> initialize(InitializationRequest request) {
     String transactionalId = request.transactionalId();
@@ -65,6 +59,10 @@ final class Initializations {
     }
     Registration current = registrations.find(transactionalId);
     if (current == null) {
+      context.requireHeap(
+          StateBudget.Demand.NEW,
+          Registrations.bytesOf(transactionalId),
+          ErrorCode.POLICY_VIOLATION);
       return begin(request, null);
     }
     return switch (current.state()) {
@@ -99,7 +97,7 @@ final class Initializations {
   private Decision<ProducerIdentity> raise(Registration current, InitializationRequest request) {
     ProducerIdentity known = request.known();
     if (known != null && !known.equals(current.producer())) {
-      if (known.equals(raisedFrom.get(current.transactionalId()))) {
+      if (known.equals(registrations.raisedFrom(current.transactionalId()))) {
         return decide(request, current.producer(), current);
       }
       throw current.fenced(known);
@@ -120,14 +118,19 @@ final class Initializations {
             previous == null ? Registration.NO_PRODUCER_ID : previous.producer().id(),
             request.timeoutMs(),
             context.clock().wallMs());
-    return Decision.of(List.of(RegistrationRecords.of(idle)), producer);
+    return Decision.of(List.of(RegistrationRecords.of(idle)), producer)
+        .withOutcome(
+            new Decision.Outcome() {
+              @Override
+              public void failed(ErrorCode error) {
+                if (previous == null) {
+                  registrations.noteRaisedFrom(request.transactionalId(), null);
+                }
+              }
+            });
   }
 
   private void noteRaised(InitializationRequest request) {
-    if (request.known() == null) {
-      raisedFrom.remove(request.transactionalId());
-    } else {
-      raisedFrom.put(request.transactionalId(), request.known());
-    }
+    registrations.noteRaisedFrom(request.transactionalId(), request.known());
   }
 }

@@ -3,10 +3,12 @@ package io.barnabas.coordinator.transaction;
 import io.barnabas.coordinator.ProducerIdentity;
 import io.barnabas.coordinator.runtime.CoordinatorContext;
 import io.barnabas.coordinator.runtime.Decision;
+import io.barnabas.coordinator.runtime.StateBudget;
 import io.barnabas.coordinator.transaction.TransactionState.Ended;
 import io.barnabas.coordinator.transaction.TransactionState.Ending;
 import io.barnabas.coordinator.transaction.TransactionState.Idle;
 import io.barnabas.coordinator.transaction.TransactionState.Ongoing;
+import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.RefusedException;
 import java.util.List;
 import java.util.Set;
@@ -40,6 +42,11 @@ final class Participation {
       case Idle _, Ongoing _, Ended _ when current.state().openParticipants().containsAll(added) ->
           Decision.answer(added);
       case Idle _, Ongoing _, Ended _ -> {
+        // Clients retry this error, and other transactions end meanwhile.
+        context.requireHeap(
+            StateBudget.Demand.IN_PROGRESS,
+            Registrations.bytesOf(added),
+            ErrorCode.CONCURRENT_TRANSACTIONS);
         Registration ongoing = current.with(added, generation, context.clock().wallMs());
         yield Decision.of(List.of(RegistrationRecords.of(ongoing)), added);
       }

@@ -34,7 +34,7 @@ public final class TransactionCoordinator implements StateMachine {
       MarkerWriter markers,
       ProducerIdSource producerIds) {
     SpareProducerIds spareIds = new SpareProducerIds(context, producerIds);
-    this.registrations = new Registrations(context.undoLog());
+    this.registrations = new Registrations(context.undoLog(), context.heap());
     this.completions = new Completions(context, registrations, markers, coordinatorEpoch);
     this.participation = new Participation(context, registrations, completions);
     this.ends = new TransactionEnds(context, registrations, completions, spareIds);

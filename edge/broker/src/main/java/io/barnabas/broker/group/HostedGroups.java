@@ -9,6 +9,8 @@ import io.barnabas.broker.metrics.GroupCounters;
 import io.barnabas.coordinator.group.GroupCoordinator;
 import io.barnabas.coordinator.group.GroupRecordTypes;
 import io.barnabas.coordinator.runtime.CoordinatorRuntime;
+import io.barnabas.coordinator.runtime.StateBudget;
+import io.barnabas.environment.ResourceBudget;
 import io.barnabas.environment.Shard;
 import io.barnabas.metadata.config.BrokerConfig;
 import io.barnabas.metadata.config.ClusterConfig;
@@ -28,6 +30,7 @@ public final class HostedGroups {
   private final GroupSettings settings;
   private final GroupCounters counters;
   private final ClusterConfig cluster;
+  private final StateBudget budget;
 
   private HostedGroups(BrokerConfig config, ClusterMember member, GroupCounters counters) {
     this.config = config.coordinator();
@@ -35,6 +38,9 @@ public final class HostedGroups {
     consumer.onBrokerConfigs(member.image().get());
     this.settings = GroupSettings.of(this.config, consumer, member.image(), counters);
     this.counters = counters;
+    this.budget =
+        new StateBudget(
+            "groups, members and offsets", member.home().budget().of(ResourceBudget.Share.GROUPS));
     this.cluster = config.cluster();
   }
 
@@ -71,7 +77,8 @@ public final class HostedGroups {
             cluster),
         new GroupRecordTypes(),
         settings::coordinator,
-        counters);
+        counters,
+        budget);
   }
 
   private void onImage(

@@ -9,9 +9,11 @@ import io.barnabas.broker.coordinator.ShardCoordinators;
 import io.barnabas.coordinator.runtime.CoordinatorMetrics;
 import io.barnabas.coordinator.runtime.CoordinatorRuntime;
 import io.barnabas.coordinator.runtime.RecordTypes;
+import io.barnabas.coordinator.runtime.StateBudget;
 import io.barnabas.coordinator.transaction.MarkerWriter;
 import io.barnabas.coordinator.transaction.TransactionConfig;
 import io.barnabas.coordinator.transaction.TransactionCoordinator;
+import io.barnabas.environment.ResourceBudget;
 import io.barnabas.environment.Shard;
 import io.barnabas.metadata.config.BrokerConfig;
 import io.barnabas.metadata.config.ClusterConfig;
@@ -26,8 +28,11 @@ public final class HostedTransactions {
   private final TransactionConfig config;
   private final int commitTimeoutMs;
   private final ClusterConfig cluster;
+  private final StateBudget budget;
 
-  private HostedTransactions(BrokerConfig broker) {
+  private HostedTransactions(BrokerConfig broker, ResourceBudget resources) {
+    this.budget =
+        new StateBudget("transactional ids", resources.of(ResourceBudget.Share.TRANSACTIONS));
     TransactionTerms terms = broker.transactions();
     this.config =
         new TransactionConfig(
@@ -52,7 +57,7 @@ public final class HostedTransactions {
       List<ProducerIds> producerIds,
       Markers markers,
       OtherBrokers others) {
-    HostedTransactions transactions = new HostedTransactions(config);
+    HostedTransactions transactions = new HostedTransactions(config, member.home().budget());
     CoordinatorTopic topic = CoordinatorTopic.ofTransactions(config.transactions());
     return new HostedCoordinators<>(
         topic,
@@ -83,6 +88,7 @@ public final class HostedTransactions {
         RecordTypes.of(TransactionRecords::readKey, TransactionRecords::readValue),
         context ->
             new TransactionCoordinator(context, config, leader.leaderEpoch(), markers, producerIds),
-        CoordinatorMetrics.NONE);
+        CoordinatorMetrics.NONE,
+        budget);
   }
 }

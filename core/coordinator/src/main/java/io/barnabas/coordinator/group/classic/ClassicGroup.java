@@ -7,6 +7,7 @@ import io.barnabas.coordinator.group.OffsetsUnused;
 import io.barnabas.coordinator.group.PartitionCommitCheck;
 import io.barnabas.coordinator.runtime.CoordinatorContext;
 import io.barnabas.coordinator.runtime.CoordinatorRecord;
+import io.barnabas.coordinator.runtime.HeapAccount;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.RefusedException;
 import io.barnabas.protocol.coordinator.GroupMetadataValue;
@@ -25,11 +26,13 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ClassicGroup implements Group {
   private static final long UNKNOWN_TIME = -1;
+  private static final long FIXED_BYTES = 560;
 
   private final String groupId;
   private final CoordinatorContext context;
-  private final Roster roster = new Roster();
-  private final ExpectedMembers expected = new ExpectedMembers();
+  private final HeapAccount heap = new HeapAccount();
+  private final Roster roster = new Roster(heap);
+  private final ExpectedMembers expected = new ExpectedMembers(heap);
   private final Deadline phaseEnd;
   private ClassicState state = new ClassicState.Empty();
   private long stateSinceMs;
@@ -43,6 +46,20 @@ public final class ClassicGroup implements Group {
     this.context = context;
     phaseEnd = new Deadline(context);
     stateSinceMs = context.clock().wallMs();
+    weigh();
+  }
+
+  private void weigh() {
+    heap.setOwn(
+        FIXED_BYTES
+            + HeapAccount.bytesOf(groupId)
+            + HeapAccount.bytesOf(protocolType)
+            + (subscribedTopics == null ? 0 : HeapAccount.bytesOfNames(subscribedTopics)));
+  }
+
+  @Override
+  public HeapAccount heap() {
+    return heap;
   }
 
   /** Takes over what a record says, whose members are in the roster already. */
@@ -53,6 +70,7 @@ public final class ClassicGroup implements Group {
     stateSinceMs = value.currentStateTimestamp();
     subscribedTopics = readSubscribedTopics();
     state = roster.isEmpty() ? new ClassicState.Empty() : new ClassicState.Stable(Set.of());
+    weigh();
   }
 
   /** Who is in the group. */
@@ -114,6 +132,7 @@ public final class ClassicGroup implements Group {
   void add(ClassicMember member, String type) {
     if (roster.isEmpty()) {
       protocolType = type;
+      weigh();
     }
     roster.add(member);
     expected.remove(member.memberId());
@@ -124,6 +143,7 @@ public final class ClassicGroup implements Group {
     generation++;
     protocolName = roster.isEmpty() ? null : ProtocolVote.of(roster.all());
     subscribedTopics = readSubscribedTopics();
+    weigh();
   }
 
   private @Nullable Set<String> readSubscribedTopics() {

@@ -7,6 +7,7 @@ import io.barnabas.coordinator.group.Requester;
 import io.barnabas.coordinator.runtime.CoordinatorContext;
 import io.barnabas.coordinator.runtime.CoordinatorRecord;
 import io.barnabas.coordinator.runtime.Decision;
+import io.barnabas.coordinator.runtime.StateBudget;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.RefusedException;
 import io.barnabas.protocol.coordinator.GroupMetadataKey;
@@ -61,6 +62,8 @@ public final class ClassicGroups {
     }
     Group group = groups.find(request.groupId());
     if (group instanceof ClassicGroup classic) {
+      context.requireHeap(
+          StateBudget.Demand.GROWTH, joining.addedBytes(classic), ErrorCode.GROUP_MAX_SIZE_REACHED);
       return joins.join(classic, joining);
     }
     if (group != null && !group.isEmpty()) {
@@ -77,6 +80,10 @@ public final class ClassicGroups {
    */
   private Decision<JoinGroupResponse> create(@Nullable Group former, Joining joining) {
     ClassicGroup group = new ClassicGroup(joining.request().groupId(), context);
+    context.requireHeap(
+        StateBudget.Demand.NEW,
+        group.heap().bytes() + joining.addedBytes(group),
+        ErrorCode.GROUP_MAX_SIZE_REACHED);
     Decision<JoinGroupResponse> joined = joins.join(group, joining);
     if (group.roster().isEmpty() && group.expected().isEmpty()) {
       return joined;

@@ -1,5 +1,6 @@
 package io.barnabas.coordinator.group.classic;
 
+import io.barnabas.coordinator.runtime.HeapAccount;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.message.JoinGroupResponse;
 import io.barnabas.protocol.message.SyncGroupResponse;
@@ -9,6 +10,10 @@ import org.jspecify.annotations.Nullable;
 
 /** A member of a classic group, and the requests of it that wait for an answer. */
 final class ClassicMember {
+  private static final long FIXED_BYTES = 480;
+  private static final long PROTOCOL_BYTES = 100;
+
+  private final HeapAccount heap = new HeapAccount();
   private final MemberIdentity identity;
   private final Deadline session;
   private MemberTerms terms;
@@ -21,6 +26,33 @@ final class ClassicMember {
     this.identity = identity;
     this.terms = terms;
     this.session = session;
+    weigh();
+  }
+
+  /** The heap of a member without an assignment. */
+  static long bytesOf(MemberIdentity identity, MemberTerms terms) {
+    return bytesOf(identity)
+        + terms.protocols().stream().mapToLong(it -> bytesOf(it.name(), it.metadata())).sum();
+  }
+
+  static long bytesOf(MemberIdentity identity) {
+    return FIXED_BYTES
+        + HeapAccount.bytesOf(identity.memberId())
+        + HeapAccount.bytesOf(identity.instanceId())
+        + HeapAccount.bytesOf(identity.clientId())
+        + HeapAccount.bytesOf(identity.clientHost());
+  }
+
+  static long bytesOf(String protocol, ByteBuffer metadata) {
+    return PROTOCOL_BYTES + HeapAccount.bytesOf(protocol) + metadata.remaining();
+  }
+
+  private void weigh() {
+    heap.setOwn(bytesOf(identity, terms) + assignment.remaining());
+  }
+
+  HeapAccount heap() {
+    return heap;
   }
 
   MemberIdentity identity() {
@@ -41,6 +73,7 @@ final class ClassicMember {
 
   void terms(MemberTerms newTerms) {
     terms = newTerms;
+    weigh();
   }
 
   ByteBuffer assignment() {
@@ -49,6 +82,7 @@ final class ClassicMember {
 
   void assignment(ByteBuffer newAssignment) {
     assignment = newAssignment;
+    weigh();
   }
 
   /** When it has been silent for too long. */

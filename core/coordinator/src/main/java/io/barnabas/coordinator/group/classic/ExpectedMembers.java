@@ -1,6 +1,8 @@
 package io.barnabas.coordinator.group.classic;
 
+import io.barnabas.coordinator.runtime.HeapAccount;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 
 /**
@@ -8,13 +10,25 @@ import java.util.Map;
  * was lost leaves no member behind, only its id here, and that for no longer than its session.
  */
 final class ExpectedMembers {
+  private static final long ENTRY_BYTES = 240;
+
   private final Map<String, Deadline> deadlines = new HashMap<>();
+  private final HeapAccount heap;
+
+  ExpectedMembers(HeapAccount heap) {
+    this.heap = heap;
+  }
+
+  static long bytesOf(String memberId) {
+    return ENTRY_BYTES + HeapAccount.bytesOf(memberId);
+  }
 
   /**
    * @param deadline when it is expected no more
    */
   void add(String memberId, Deadline deadline) {
     deadlines.put(memberId, deadline);
+    heap.accept(bytesOf(memberId));
   }
 
   boolean contains(String memberId) {
@@ -34,12 +48,12 @@ final class ExpectedMembers {
     Deadline deadline = deadlines.remove(memberId);
     if (deadline != null) {
       deadline.cancel();
+      heap.accept(-bytesOf(memberId));
     }
     return deadline != null;
   }
 
   void clear() {
-    deadlines.values().forEach(Deadline::cancel);
-    deadlines.clear();
+    List.copyOf(deadlines.keySet()).forEach(this::remove);
   }
 }

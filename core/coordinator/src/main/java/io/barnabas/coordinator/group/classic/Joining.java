@@ -43,6 +43,23 @@ record Joining(
         memberId, request.groupInstanceId(), requester.clientId(), requester.clientHost());
   }
 
+  /** How much more heap the group takes if this is granted. */
+  long addedBytes(ClassicGroup group) {
+    ClassicMember known =
+        isStatic()
+            ? group.roster().findStatic(request.groupInstanceId())
+            : group.roster().find(request.memberId());
+    long protocols =
+        request.protocols().stream()
+            .mapToLong(it -> ClassicMember.bytesOf(it.name(), it.metadata()))
+            .sum();
+    return known == null
+        ? protocols + ClassicMember.bytesOf(identity(request.memberId()))
+        : protocols
+            + ClassicMember.bytesOf(identity(known.memberId()))
+            - ClassicMember.bytesOf(known.identity(), known.terms());
+  }
+
   /** Answered when the group is complete. */
   Decision<JoinGroupResponse> waits(List<CoordinatorRecord> records) {
     return new Decision<>(records, answer, Decision.Outcome.NONE);

@@ -1,5 +1,6 @@
 package io.barnabas.coordinator.group.classic;
 
+import io.barnabas.coordinator.runtime.HeapAccount;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.RefusedException;
 import java.util.Collection;
@@ -17,7 +18,12 @@ import org.jspecify.annotations.Nullable;
 final class Roster {
   private final Map<String, ClassicMember> byId = new LinkedHashMap<>();
   private final Map<String, ClassicMember> byInstanceId = new HashMap<>();
+  private final HeapAccount heap;
   private @Nullable String leader;
+
+  Roster(HeapAccount heap) {
+    this.heap = heap;
+  }
 
   Collection<ClassicMember> all() {
     return Collections.unmodifiableCollection(byId.values());
@@ -69,6 +75,7 @@ final class Roster {
 
   void add(ClassicMember member) {
     byId.put(member.memberId(), member);
+    member.heap().attachTo(heap);
     if (member.identity().instanceId() != null) {
       byInstanceId.put(member.identity().instanceId(), member);
     }
@@ -79,6 +86,7 @@ final class Roster {
 
   void remove(ClassicMember member) {
     byId.remove(member.memberId());
+    member.heap().detach();
     byInstanceId.remove(member.identity().instanceId(), member);
     if (isLeader(member)) {
       leader = byId.keySet().stream().findFirst().orElse(null);

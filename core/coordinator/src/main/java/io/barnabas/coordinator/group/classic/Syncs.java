@@ -10,6 +10,7 @@ import io.barnabas.coordinator.group.classic.ClassicState.PreparingRebalance;
 import io.barnabas.coordinator.group.classic.ClassicState.Stable;
 import io.barnabas.coordinator.runtime.CoordinatorContext;
 import io.barnabas.coordinator.runtime.Decision;
+import io.barnabas.coordinator.runtime.StateBudget;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.RefusedException;
 import io.barnabas.protocol.message.SyncGroupRequest;
@@ -74,6 +75,13 @@ final class Syncs {
 
   private Decision<SyncGroupResponse> await(
       ClassicGroup group, ClassicMember member, SyncGroupRequest request) {
+    if (group.roster().isLeader(member)) {
+      long addedBytes =
+          request.assignments().stream().mapToLong(it -> it.assignment().remaining()).sum()
+              - group.roster().all().stream().mapToLong(it -> it.assignment().remaining()).sum();
+      context.requireHeap(
+          StateBudget.Demand.IN_PROGRESS, addedBytes, ErrorCode.GROUP_MAX_SIZE_REACHED);
+    }
     CompletableFuture<SyncGroupResponse> answer = new CompletableFuture<>();
     member.awaitSync(answer);
     rebalance.synced(group, member.memberId());

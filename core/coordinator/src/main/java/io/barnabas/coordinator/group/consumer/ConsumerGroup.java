@@ -8,6 +8,7 @@ import io.barnabas.coordinator.group.PartitionCommitCheck;
 import io.barnabas.coordinator.group.TopicCatalog;
 import io.barnabas.coordinator.group.assignor.Assignment;
 import io.barnabas.coordinator.runtime.CoordinatorRecord;
+import io.barnabas.coordinator.runtime.HeapAccount;
 import io.barnabas.coordinator.runtime.TrackedMap;
 import io.barnabas.coordinator.runtime.TrackedValue;
 import io.barnabas.coordinator.runtime.UndoLog;
@@ -39,6 +40,7 @@ public final class ConsumerGroup implements Group {
   private static final int FIRST_EPOCH = 1;
 
   private final String groupId;
+  private final HeapAccount heap = new HeapAccount();
   private final Supplier<TopicCatalog> catalog;
   private final TrackedValue<GroupEpoch> epoch;
   private final TrackedValue<TargetEpoch> targetEpoch;
@@ -62,11 +64,12 @@ public final class ConsumerGroup implements Group {
     epoch = new TrackedValue<>(undoLog, new GroupEpoch(FIRST_EPOCH, 0, 0));
     targetEpoch = new TrackedValue<>(undoLog, new TargetEpoch(0, 0));
     hasPartitionMetadata = new TrackedValue<>(undoLog, false);
-    members = new TrackedMap<>(undoLog);
+    heap.setOwn(ConsumerHeap.ofGroup(groupId));
+    members = new TrackedMap<>(undoLog, heap.weighing((_, member) -> ConsumerHeap.of(member)));
     staticMembers = new TrackedMap<>(undoLog);
-    targets = new TrackedMap<>(undoLog);
+    targets = new TrackedMap<>(undoLog, heap.weighing((_, target) -> ConsumerHeap.of(target)));
     stableByEpoch = new Tally<>(undoLog);
-    subscriptions = new Subscriptions(undoLog);
+    subscriptions = new Subscriptions(undoLog, heap);
     owners = new PartitionOwners(undoLog);
   }
 
@@ -78,6 +81,11 @@ public final class ConsumerGroup implements Group {
   @Override
   public GroupType type() {
     return GroupType.CONSUMER;
+  }
+
+  @Override
+  public HeapAccount heap() {
+    return heap;
   }
 
   public ConsumerGroupState state() {

@@ -9,6 +9,7 @@ import io.barnabas.coordinator.runtime.CoordinatorContext;
 import io.barnabas.coordinator.runtime.CoordinatorRecord;
 import io.barnabas.coordinator.runtime.Decision;
 import io.barnabas.coordinator.runtime.RecordOrigin;
+import io.barnabas.coordinator.runtime.StateBudget;
 import io.barnabas.coordinator.runtime.UndoLog;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.RefusedException;
@@ -61,7 +62,7 @@ public final class ConsumerGroups {
     sessions = new MemberSessions(context, groups, settings, departures, timers, metrics);
     heartbeats =
         new ConsumerHeartbeats(
-            context.clock(),
+            context,
             catalog,
             settings,
             assigner,
@@ -126,6 +127,8 @@ public final class ConsumerGroups {
     if (found != null && !found.isEmpty()) {
       return convert(found);
     }
+    context.requireHeap(
+        StateBudget.Demand.NEW, ConsumerHeap.ofGroup(groupId), ErrorCode.GROUP_MAX_SIZE_REACHED);
     GroupChange change = new GroupChange(new ConsumerGroup(groupId, catalog, context.undoLog()));
     if (found != null) {
       change.add(found.tombstones());

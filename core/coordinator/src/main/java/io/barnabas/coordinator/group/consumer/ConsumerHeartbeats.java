@@ -3,8 +3,10 @@ package io.barnabas.coordinator.group.consumer;
 import io.barnabas.coordinator.group.Requester;
 import io.barnabas.coordinator.group.TopicCatalog;
 import io.barnabas.coordinator.group.assignor.Assignment;
+import io.barnabas.coordinator.runtime.CoordinatorContext;
 import io.barnabas.coordinator.runtime.Decision;
-import io.barnabas.environment.Clock;
+import io.barnabas.coordinator.runtime.StateBudget;
+import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.message.ConsumerGroupHeartbeatRequest;
 import io.barnabas.protocol.message.ConsumerGroupHeartbeatResponse;
 import java.util.List;
@@ -14,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Decides what follows from a member's heartbeat, other than a goodbye. */
 final class ConsumerHeartbeats {
-  private final Clock clock;
+  private final CoordinatorContext context;
   private final Supplier<TopicCatalog> catalog;
   private final ConsumerGroupSettings settings;
   private final TargetAssigner assigner;
@@ -23,14 +25,14 @@ final class ConsumerHeartbeats {
   private final MemberSessions sessions;
 
   ConsumerHeartbeats(
-      Clock clock,
+      CoordinatorContext context,
       Supplier<TopicCatalog> catalog,
       ConsumerGroupSettings settings,
       TargetAssigner assigner,
       DelayedAssignments assignments,
       PatternSubscriptions patterns,
       MemberSessions sessions) {
-    this.clock = clock;
+    this.context = context;
     this.catalog = catalog;
     this.settings = settings;
     this.assigner = assigner;
@@ -69,6 +71,13 @@ final class ConsumerHeartbeats {
       ConsumerMember before,
       ConsumerMember updated,
       @Nullable Assignment owned) {
+    if (!updated.metadata().equals(before.metadata())) {
+      long knownBytes = before.metadata().equals(MemberMetadata.NONE) ? 0 : ConsumerHeap.of(before);
+      context.requireHeap(
+          StateBudget.Demand.GROWTH,
+          ConsumerHeap.of(updated) - knownBytes,
+          ErrorCode.GROUP_MAX_SIZE_REACHED);
+    }
     boolean subscriptionChanged = subscribe(change, requester, before, updated);
     assignments.assignOrWait(change);
     ConsumerMember after = reconcile(change, updated, subscriptionChanged, owned);
@@ -140,7 +149,8 @@ final class ConsumerHeartbeats {
         new ConsumerGroupHeartbeatResponse()
             .memberId(after.memberId())
             .memberEpoch(after.epoch())
-            .heartbeatIntervalMs(new HeartbeatPace(settledMs, clock.wallMs()).of(change, after));
+            .heartbeatIntervalMs(
+                new HeartbeatPace(settledMs, context.clock().wallMs()).of(change, after));
     boolean changed = !before.current().assigned().equals(after.current().assigned());
     if (request.memberEpoch() == 0 || saysAll(request) || changed) {
       response.assignment(HeartbeatPartitions.of(after.current().assigned()));

@@ -1,5 +1,6 @@
 package io.barnabas.coordinator.group.consumer;
 
+import io.barnabas.coordinator.runtime.HeapAccount;
 import io.barnabas.coordinator.runtime.TrackedMap;
 import io.barnabas.coordinator.runtime.UndoLog;
 import java.util.Collection;
@@ -20,11 +21,13 @@ final class Subscriptions {
   private final Tally<String> assignors;
   private final TrackedMap<String, ResolvedPattern> resolved;
 
-  Subscriptions(UndoLog undoLog) {
+  Subscriptions(UndoLog undoLog, HeapAccount heap) {
     topicNames = new Tally<>(undoLog);
     patterns = new Tally<>(undoLog);
     assignors = new Tally<>(undoLog);
-    resolved = new TrackedMap<>(undoLog);
+    resolved =
+        new TrackedMap<>(
+            undoLog, heap.weighing((_, found) -> HeapAccount.bytesOfNames(found.topics())));
   }
 
   void add(MemberMetadata member) {

@@ -1,6 +1,9 @@
 package io.barnabas.coordinator.group.offset;
 
+import io.barnabas.coordinator.runtime.HeapAccount;
 import io.barnabas.coordinator.runtime.UndoLog;
+import io.barnabas.protocol.coordinator.OffsetCommitKey;
+import io.barnabas.protocol.coordinator.OffsetCommitValue;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.Map;
@@ -9,12 +12,41 @@ import org.jspecify.annotations.Nullable;
 
 /** The offsets of all groups of a coordinator. Changes can be undone. To be used on its shard. */
 final class CommittedOffsets {
+  private static final long GROUP_BYTES = 140;
+  private static final long TOPIC_BYTES = 150;
+  private static final long OFFSET_BYTES = 64;
+
+  private final HeapAccount heap;
   private final UndoLog undoLog;
   private final Map<String, GroupOffsets> byGroup = new HashMap<>();
   private final InternedTopicNames topicNames = new InternedTopicNames();
 
-  CommittedOffsets(UndoLog undoLog) {
+  CommittedOffsets(UndoLog undoLog, HeapAccount heap) {
     this.undoLog = undoLog;
+    this.heap = heap;
+  }
+
+  /** The heap of an offset with this metadata. */
+  static long bytesOf(String metadata) {
+    return OFFSET_BYTES + HeapAccount.bytesOf(metadata);
+  }
+
+  /** How much more heap it takes to commit an offset; may be negative. */
+  long addedBytes(OffsetCommitKey key, OffsetCommitValue value) {
+    GroupOffsets group = byGroup.get(key.group());
+    return bytesOf(value.metadata())
+        - bytesOrZero(group == null ? null : group.find(key.topic(), key.partition()));
+  }
+
+  private static long bytesOrZero(@Nullable CommittedOffset offset) {
+    return offset == null ? 0 : bytesOf(offset.metadata());
+  }
+
+  /** Without the offsets themselves. */
+  private static long groupBytes(String groupId, GroupOffsets group) {
+    return group.isEmpty()
+        ? 0
+        : GROUP_BYTES + HeapAccount.bytesOf(groupId) + TOPIC_BYTES * group.topics().size();
   }
 
   /** Groups that have an offset. A view; not to be iterated over while offsets come and go. */
@@ -61,7 +93,11 @@ final class CommittedOffsets {
       group = new GroupOffsets();
       byGroup.put(groupId, group);
     }
-    return group.put(topic, partition, offset, topicNames);
+    long bytesBefore = groupBytes(groupId, group);
+    CommittedOffset before = group.put(topic, partition, offset, topicNames);
+    heap.accept(
+        groupBytes(groupId, group) - bytesBefore + bytesOrZero(offset) - bytesOrZero(before));
+    return before;
   }
 
   private @Nullable CommittedOffset removeNow(String groupId, String topic, int partition) {
@@ -69,7 +105,9 @@ final class CommittedOffsets {
     if (group == null) {
       return null;
     }
+    long bytesBefore = groupBytes(groupId, group);
     CommittedOffset before = group.remove(topic, partition, topicNames);
+    heap.accept(groupBytes(groupId, group) - bytesBefore - bytesOrZero(before));
     if (group.isEmpty()) {
       byGroup.remove(groupId);
     }

@@ -4,12 +4,17 @@ import io.barnabas.coordinator.group.Group;
 import io.barnabas.coordinator.group.OffsetCommitter;
 import io.barnabas.coordinator.group.PartitionCommitCheck;
 import io.barnabas.coordinator.group.TopicCatalog;
+import io.barnabas.coordinator.runtime.CoordinatorContext;
+import io.barnabas.coordinator.runtime.CoordinatorRecord;
 import io.barnabas.coordinator.runtime.Decision;
-import io.barnabas.environment.Clock;
+import io.barnabas.coordinator.runtime.StateBudget;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.RefusedException;
+import io.barnabas.protocol.coordinator.OffsetCommitKey;
+import io.barnabas.protocol.coordinator.OffsetCommitValue;
 import io.barnabas.protocol.message.OffsetCommitRequest;
 import io.barnabas.protocol.message.OffsetCommitResponse;
+import java.util.List;
 import java.util.function.Supplier;
 
 /** Decides on commits: who may commit, and what becomes of it. */
@@ -17,14 +22,20 @@ final class OffsetCommits {
   /** Older clients are told of a group that is not there as if their generation had ended. */
   private static final short FIRST_VERSION_WITH_GROUP_NOT_FOUND = 9;
 
-  private final Clock clock;
+  private final CoordinatorContext context;
+  private final CommittedOffsets offsets;
   private final KnownGroups groups;
   private final Supplier<TopicCatalog> topics;
   private final OffsetConfig config;
 
   OffsetCommits(
-      Clock clock, KnownGroups groups, Supplier<TopicCatalog> topics, OffsetConfig config) {
-    this.clock = clock;
+      CoordinatorContext context,
+      CommittedOffsets offsets,
+      KnownGroups groups,
+      Supplier<TopicCatalog> topics,
+      OffsetConfig config) {
+    this.context = context;
+    this.offsets = offsets;
     this.groups = groups;
     this.topics = topics;
     this.config = config;
@@ -39,11 +50,36 @@ final class OffsetCommits {
       OffsetCommitRequest request, short apiVersion, boolean transactional) {
     OffsetCommitDraft draft =
         new OffsetCommitDraft(
-            request, apiVersion, topics.get(), config.metadataMaxChars(), clock.wallMs());
+            request, apiVersion, topics.get(), config.metadataMaxChars(), context.clock().wallMs());
     try {
-      return draft.decide(check(request, apiVersion, transactional));
+      Decision<OffsetCommitResponse> decision =
+          draft.decide(check(request, apiVersion, transactional));
+      requireHeap(request.groupId(), decision.records(), transactional);
+      return decision;
     } catch (RefusedException refused) {
       return draft.refuse(refused.error());
+    }
+  }
+
+  /** A commit that only replaces offsets needs none. */
+  private void requireHeap(String groupId, List<CoordinatorRecord> records, boolean transactional) {
+    long addedBytes = 0;
+    for (CoordinatorRecord record : records) {
+      if (record.key() instanceof OffsetCommitKey key
+          && record.value() instanceof OffsetCommitValue value) {
+        addedBytes += offsets.addedBytes(key, value);
+      }
+    }
+    context.requireHeap(
+        groups.find(groupId) == null ? StateBudget.Demand.NEW : StateBudget.Demand.GROWTH,
+        addedBytes,
+        ErrorCode.INVALID_COMMIT_OFFSET_SIZE);
+    if (transactional) {
+      // Clients retry this error, and other transactions end meanwhile.
+      context.requireHeap(
+          StateBudget.Demand.IN_PROGRESS,
+          PendingOffsets.OFFSET_BYTES * records.size(),
+          ErrorCode.COORDINATOR_LOAD_IN_PROGRESS);
     }
   }
 

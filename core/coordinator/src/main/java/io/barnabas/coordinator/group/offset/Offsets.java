@@ -45,11 +45,11 @@ public final class Offsets {
       Supplier<TopicCatalog> topics,
       OffsetConfig config,
       GroupMetrics metrics) {
-    this.offsets = new CommittedOffsets(context.undoLog());
-    PendingOffsets pending = new PendingOffsets(context.undoLog());
+    this.offsets = new CommittedOffsets(context.undoLog(), context.heap());
+    PendingOffsets pending = new PendingOffsets(context.undoLog(), context.heap());
     this.replay = new OffsetReplay(offsets, pending);
     KnownGroups groups = new KnownGroups(protocolGroups, offsets);
-    this.commits = new OffsetCommits(context.clock(), groups, topics, config);
+    this.commits = new OffsetCommits(context, offsets, groups, topics, config);
     this.clock = context.clock();
     this.metrics = metrics;
     this.fetches = new OffsetFetches(offsets, pending, groups, topics);

@@ -1,0 +1,89 @@
+package io.barnabas.coordinator.runtime;
+
+import java.util.Collection;
+import java.util.function.Function;
+import java.util.function.LongConsumer;
+import java.util.function.ToLongBiFunction;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Estimates the heap that a part of a coordinator's state takes, with the parts attached to it. To
+ * be used on one shard.
+ */
+public final class HeapAccount implements LongConsumer {
+  private static final int STRING_BYTES = 44;
+
+  private @Nullable LongConsumer parent;
+  private long ownBytes;
+  private long totalBytes;
+
+  /** A string takes two bytes for each character unless all are Latin-1. */
+  public static long bytesOf(@Nullable String text) {
+    if (text == null) {
+      return 0;
+    }
+    for (int i = 0; i < text.length(); i++) {
+      if (text.charAt(i) > 0xff) {
+        return STRING_BYTES + 2L * text.length();
+      }
+    }
+    return STRING_BYTES + (long) text.length();
+  }
+
+  /** Names, each with its entries in a set and in an index. */
+  public static long bytesOfNames(Collection<String> names) {
+    return names.stream().mapToLong(name -> 80 + bytesOf(name)).sum();
+  }
+
+  public long bytes() {
+    return totalBytes;
+  }
+
+  /** Adds bytes, or with a negative number releases them. */
+  @Override
+  public void accept(long bytes) {
+    totalBytes += bytes;
+    if (parent != null && bytes != 0) {
+      parent.accept(bytes);
+    }
+  }
+
+  /** Replaces what the last call has added. */
+  public void setOwn(long bytes) {
+    accept(bytes - ownBytes);
+    ownBytes = bytes;
+  }
+
+  public void attachTo(LongConsumer newParent) {
+    detach();
+    parent = newParent;
+    newParent.accept(totalBytes);
+  }
+
+  public void detach() {
+    if (parent != null) {
+      parent.accept(-totalBytes);
+      parent = null;
+    }
+  }
+
+  /** Counts the entries of a map whose values are immutable. */
+  public <K, V> TrackedMap.Observer<K, V> weighing(ToLongBiFunction<K, V> bytes) {
+    return (key, before, after) ->
+        accept(
+            (after == null ? 0 : bytes.applyAsLong(key, after))
+                - (before == null ? 0 : bytes.applyAsLong(key, before)));
+  }
+
+  /** Counts the values of a map that keep accounts of their own. */
+  public <K, V> TrackedMap.Observer<K, V> attaching(Function<V, HeapAccount> account) {
+    return (_, before, after) -> {
+      if (before != null) {
+        account.apply(before).detach();
+      }
+      if (after != null) {
+        account.apply(after).attachTo(this);
+      }
+    };
+  }
+}
