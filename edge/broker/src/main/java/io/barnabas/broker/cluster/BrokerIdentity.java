@@ -12,6 +12,7 @@ import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.metadata.image.FeatureRange;
 import io.barnabas.metadata.image.PartitionImage;
 import io.barnabas.metadata.image.TopicImage;
+import io.barnabas.metadata.session.FailureDetection;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.RefusedException;
 import io.barnabas.protocol.message.BrokerRegistrationRequest;
@@ -116,8 +117,10 @@ final class BrokerIdentity {
             : "The controller does not register node %d: %s".formatted(config.nodeId(), error));
   }
 
-  private static List<Feature> features() {
-    return Stream.concat(FeatureRange.ofThisRelease().stream(), Stream.of(JOURNAL))
+  private List<Feature> features() {
+    return Stream.of(
+            FeatureRange.ofThisRelease(), List.of(JOURNAL), new FailureDetection(config).features())
+        .flatMap(List::stream)
         .map(
             it ->
                 new Feature()

@@ -1,0 +1,219 @@
+package io.barnabas.broker.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.barnabas.broker.fetch.Fetching;
+import io.barnabas.broker.simulated.SimulatedCluster;
+import io.barnabas.broker.simulated.SimulatedQuorum;
+import io.barnabas.broker.simulated.Topics;
+import io.barnabas.broker.simulated.TransactionalProducer;
+import io.barnabas.broker.simulated.Warnings;
+import io.barnabas.broker.simulated.WireClient;
+import io.barnabas.log.TopicPartition;
+import io.barnabas.protocol.ErrorCode;
+import io.barnabas.protocol.message.CreateTopicsRequest;
+import io.barnabas.protocol.message.CreateTopicsRequest.CreatableReplicaAssignment;
+import io.barnabas.protocol.message.CreateTopicsRequest.CreatableTopic;
+import io.barnabas.protocol.message.FindCoordinatorRequest;
+import io.barnabas.protocol.message.FindCoordinatorResponse;
+import io.barnabas.protocol.message.ProduceResponse;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** All times are simulated ones. */
+class HungNodeTest {
+  private static final long MS_NS = 1_000_000;
+  private static final List<Integer> NODES = List.of(1, 2, 3);
+
+  private final SimulatedQuorum cluster = SimulatedQuorum.ofVoters(7, 3);
+  private final Warnings warnings = new Warnings();
+
+  @AfterEach
+  void close() {
+    warnings.close();
+  }
+
+  /** Partition n - 1 is led by node n, and then by the next. */
+  private static void createTopic(WireClient client) {
+    List<CreatableReplicaAssignment> assignments =
+        NODES.stream()
+            .map(
+                node ->
+                    new CreatableReplicaAssignment()
+                        .partitionIndex(node - 1)
+                        .brokerIds(List.of(node, next(node), next(next(node)))))
+            .toList();
+    client.ask(
+        7,
+        new CreateTopicsRequest()
+            .topics(
+                List.of(
+                    new CreatableTopic()
+                        .name("orders")
+                        .numPartitions(-1)
+                        .replicationFactor((short) -1)
+                        .assignments(assignments))));
+  }
+
+  private static int next(int node) {
+    return node % 3 + 1;
+  }
+
+  private void start(Map<String, String> settings) {
+    NODES.stream().map(node -> cluster.begin(node, settings)).toList().forEach(cluster::await);
+    createTopic(cluster.connect(1));
+    pass(2_000);
+  }
+
+  private void pass(long ms) {
+    cluster.world().runFor(ms * MS_NS);
+  }
+
+  private long nowMs() {
+    return cluster.world().nowNs() / MS_NS;
+  }
+
+  private static ErrorCode write(WireClient client, int partition) {
+    return Topics.error(new Topics(client).produce("orders", partition, Topics.batch(10)));
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {1, 2, 3})
+  void writesGoOnWithinThreeSecondsWhicheverNodeHangs(int hung) {
+    start(Map.of());
+    long startMs = nowMs();
+    cluster.process(hung).pause(14_000 * MS_NS);
+
+    WireClient successor = cluster.connect(next(hung));
+    assertThat(write(successor, next(hung) - 1))
+        .as("with a hung follower")
+        .isEqualTo(ErrorCode.NONE);
+    cluster.await(() -> write(successor, hung - 1) == ErrorCode.NONE);
+
+    assertThat(nowMs() - startMs).isLessThan(2_500);
+    pass(15_000);
+    assertThat(warnings.with("is fenced")).singleElement().asString().contains("Broker " + hung);
+  }
+
+  @Test
+  void aMarkerDoesNotWaitForAFencedBroker() {
+    start(Map.of("transaction.state.log.num.partitions", "1"));
+    FindCoordinatorRequest find = new FindCoordinatorRequest().key("id").keyType((byte) 1);
+    WireClient client = cluster.connect(1);
+    cluster.await(() -> client.<FindCoordinatorResponse>ask(3, find).errorCode() == 0);
+    int coordinator = client.<FindCoordinatorResponse>ask(3, find).nodeId();
+    int hung = next(coordinator);
+    TransactionalProducer producer =
+        new TransactionalProducer(cluster.world(), cluster.connect(coordinator), "id");
+    assertThat(
+            producer.write(
+                cluster.connect(hung),
+                TransactionalProducer.PRODUCE_VERSION,
+                new TopicPartition("orders", hung - 1)))
+        .isEqualTo(ErrorCode.NONE);
+    cluster.link(coordinator, hung).slowBy(100 * MS_NS);
+    producer.end(true);
+    long startMs = nowMs();
+    cluster.process(hung).pause(60_000 * MS_NS);
+
+    cluster.await(() -> producer.write("orders", coordinator - 1) == ErrorCode.NONE);
+
+    assertThat(nowMs() - startMs).isLessThan(3_000);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"broker.session.timeout.ms, 9000", "broker.heartbeat.interval.ms, 2000"})
+  void timesThatTheOperatorSetHold(String name, String value) {
+    start(Map.of(name, value));
+    cluster.process(2).pause(20_000 * MS_NS);
+
+    pass(6_500);
+    assertThat(warnings.with("is fenced")).isEmpty();
+    pass(8_000);
+    assertThat(warnings.with("Broker 2 is fenced")).hasSize(1);
+  }
+
+  @Test
+  void slowDisksOnAllNodesFenceNobody() {
+    start(Map.of());
+    NODES.forEach(node -> cluster.process(node).stallSyncs((3_000 + 1_000L * node) * MS_NS));
+    cluster
+        .connect(1)
+        .send(
+            7,
+            new CreateTopicsRequest()
+                .topics(
+                    List.of(
+                        new CreatableTopic()
+                            .name("other")
+                            .numPartitions(1)
+                            .replicationFactor((short) 1))));
+    pass(20_000);
+
+    assertThat(warnings.with("is fenced")).isEmpty();
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {1_900, 2_200, 9_200, 15_000})
+  void aControllerThatIsPausedOrWaitsForItsDiskFencesNobody(int ms) {
+    SimulatedQuorum one = SimulatedQuorum.ofVoters(7, 1);
+    one.start(1);
+    one.await(
+        one.begin(
+            2, Map.of("process.roles", "broker", "listeners", "PLAINTEXT://127.0.0.1:10002")));
+
+    one.process(1).pause(ms * MS_NS);
+    one.world().runFor((ms + 3_000) * MS_NS);
+    one.process(1).stallSyncs(ms * MS_NS);
+    new Topics(one.connect(2)).create("other", 1);
+    one.world().runFor(3_000 * MS_NS);
+
+    assertThat(warnings.with("is fenced")).isEmpty();
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {1, 2, 3})
+  void anIsolatedLeaderSendsItsClientsAway(int isolated) {
+    start(Map.of());
+    for (int other : List.of(next(isolated), next(next(isolated)))) {
+      cluster.link(isolated, other).cut();
+      cluster.link(other, isolated).cut();
+    }
+    WireClient client = cluster.connect(isolated);
+    long startMs = nowMs();
+
+    assertThat(write(client, isolated - 1)).isEqualTo(ErrorCode.NOT_LEADER_OR_FOLLOWER);
+    ProduceResponse ofAcksOne =
+        client.ask(9, Topics.request(1, "orders", Map.of(isolated - 1, Topics.batch(10))));
+    assertThat(Topics.error(ofAcksOne.responses().getFirst().partitionResponses().getFirst()))
+        .isEqualTo(ErrorCode.NOT_LEADER_OR_FOLLOWER);
+    assertThat(
+            Fetching.only(
+                    Fetching.ask(client, Fetching.of("orders", Fetching.from(isolated - 1, 0))))
+                .errorCode())
+        .isEqualTo(ErrorCode.NOT_LEADER_OR_FOLLOWER.code());
+    assertThat(nowMs() - startMs).isLessThan(3_000);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"500", "8000"})
+  void brokersWithoutControllersServeOn(String fetchWaitMs) {
+    SimulatedCluster apart = new SimulatedCluster(7);
+    NODES.forEach(
+        node -> apart.await(apart.begin(node, Map.of("replica.fetch.wait.max.ms", fetchWaitMs))));
+    WireClient client = apart.connect(1);
+    createTopic(client);
+    apart.world().runFor(1_000 * MS_NS);
+    apart.kill(SimulatedCluster.CONTROLLER);
+
+    for (int i = 0; i < 3; i++) {
+      apart.world().runFor(5_000 * MS_NS);
+      assertThat(write(client, 0)).isEqualTo(ErrorCode.NONE);
+    }
+  }
+}
