@@ -72,7 +72,9 @@ public final class Console implements AutoCloseable {
             .get(
                 "/metrics",
                 console.logins.forPrograms(request -> metrics(broker, watch, Sight.of(request))))
-            .get("/api/cluster", _ -> Answer.json(new ClusterName(broker.cluster().clusterId()))));
+
+            .get("/health", _ -> probe(broker.whyUnhealthy()))
+            .get("/ready", _ -> probe(broker.whyNotReady())).get("/api/cluster", _ -> Answer.json(new ClusterName(broker.cluster().clusterId()))));
   }
 
   /**
@@ -88,6 +90,10 @@ public final class Console implements AutoCloseable {
   private static Answer metrics(ObservedBroker broker, Watch watch, Sight sight) {
     return Answer.text(
         sight.metrics(PrometheusText.of(broker.figures(), sight.groups(watch.groups()))));
+  }
+
+  private static Answer probe(Optional<String> problem) {
+    return problem.map(why -> Answer.refusal(503, why)).orElseGet(() -> Answer.text("ok\\n"));
   }
 
   private Console serve(Routes forAll) {

@@ -214,6 +214,11 @@ public final class ClusterMember {
     return heartbeats.leave();
   }
 
+  /** Whether no controller has accepted one for a whole session. */
+  public boolean areHeartbeatsOverdue() {
+    return heartbeats.areOverdue();
+  }
+
   public Shard home() {
     return home;
   }

@@ -1,5 +1,6 @@
 package io.barnabas.broker.console;
 
+import java.util.Optional;
 import io.barnabas.broker.access.AuditLog;
 import io.barnabas.broker.metrics.BrokerMetrics;
 import io.barnabas.broker.security.ConsoleAccounts;
@@ -72,6 +73,16 @@ public final class InnerView implements ObservedBroker {
   @Override
   public BrokerFigures figures() {
     return metrics.figures();
+  }
+
+  @Override
+  public Optional<String> whyUnhealthy() {
+    return metrics.health(config).whyUnhealthy();
+  }
+
+  @Override
+  public Optional<String> whyNotReady() {
+    return metrics.health(config).whyNotReady();
   }
 
   @Override

@@ -122,6 +122,10 @@ public final class BrokerMetrics {
     return ClusterCount.of(member.image().get(), nodeId, isController, offline.size(), replicas);
   }
 
+  public NodeHealth health(BrokerConfig config) {
+    return new NodeHealth(config, member);
+  }
+
   /** Whether this broker coordinates any group; false while it loads them. */
   public boolean hasGroups() {
     return !groups().isEmpty();

@@ -1,7 +1,18 @@
 package io.barnabas.console.figures;
 
+import java.util.Optional;
 /** The broker that a console runs in. Any thread but a shard's may call. */
 public interface ObservedBroker extends ObservedCluster, ConsoleHost {
   /** Asks all shards for what they counted, and waits for that. */
   BrokerFigures figures();
+
+  /** Why the process should be restarted. Anybody may read it, so it names no topic or path. */
+  default Optional<String> whyUnhealthy() {
+    return Optional.of("this broker does not report its health");
+  }
+
+  /** Why clients should not be sent here now. Anybody may read it. */
+  default Optional<String> whyNotReady() {
+    return whyUnhealthy();
+  }
 }

@@ -286,6 +286,12 @@ class RolesTest {
   }
 
   @Test
+  void probesNeedNoLogin() {
+    assertThat(Visitor.STRANGER.does("GET /health").body()).isEqualTo("ok\\n");
+    assertThat(Visitor.STRANGER.does("GET /ready").body()).isEqualTo("ok\\n");
+  }
+
+  @Test
   void otherMachinesNeedAPasswordForTheMetrics() {
     newUser("prometheus", "GUEST");
     assertThat(Visitor.STRANGER.asks("GET /metrics").statusCode()).isEqualTo(401);
