@@ -72,9 +72,9 @@ public final class Console implements AutoCloseable {
             .get(
                 "/metrics",
                 console.logins.forPrograms(request -> metrics(broker, watch, Sight.of(request))))
-
             .get("/health", _ -> probe(broker.whyUnhealthy()))
-            .get("/ready", _ -> probe(broker.whyNotReady())).get("/api/cluster", _ -> Answer.json(new ClusterName(broker.cluster().clusterId()))));
+            .get("/ready", _ -> probe(broker.whyNotReady()))
+            .get("/api/cluster", _ -> Answer.json(new ClusterName(broker.cluster().clusterId()))));
   }
 
   /**

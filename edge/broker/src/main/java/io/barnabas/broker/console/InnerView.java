@@ -1,6 +1,5 @@
 package io.barnabas.broker.console;
 
-import java.util.Optional;
 import io.barnabas.broker.access.AuditLog;
 import io.barnabas.broker.metrics.BrokerMetrics;
 import io.barnabas.broker.security.ConsoleAccounts;
@@ -28,6 +27,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Supplier;
 
 /** The broker as the console sees it: asked inside the process, and the others over the network. */

@@ -9,10 +9,9 @@ import java.nio.file.Path;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
-import java.util.concurrent.RejectedExecutionException;
-
 
 /** Answers liveness and readiness probes. Blocks, so any thread but a shard's. */
 public record NodeHealth(BrokerConfig config, ClusterMember member) {
@@ -20,11 +19,18 @@ public record NodeHealth(BrokerConfig config, ClusterMember member) {
 
   /** Only what a restart of this process may cure: a lost quorum must not restart every node. */
   public Optional<String> whyUnhealthy() {
-    return member.partitions().shards().stream().flatMap(shard -> ask(shard, Optional::empty).stream()).findFirst();
+    return member.partitions().shards().stream()
+        .flatMap(shard -> ask(shard, Optional::empty).stream())
+        .findFirst();
   }
 
   public Optional<String> whyNotReady() {
-    return whyUnhealthy().or(() -> ask(member.home(), config.cluster().isBroker() ? this::ofBroker : this::ofController));
+    return whyUnhealthy()
+        .or(
+            () ->
+                ask(
+                    member.home(),
+                    config.cluster().isBroker() ? this::ofBroker : this::ofController));
   }
 
   private Optional<String> ofBroker() {
@@ -35,17 +41,25 @@ public record NodeHealth(BrokerConfig config, ClusterMember member) {
     if (member.areHeartbeatsOverdue()) {
       return Optional.of("no controller has accepted a heartbeat within the session timeout");
     }
-    return config.storage().logDirs().stream().map(Path::of).anyMatch(member.logDirWatch()::isUsable)
-        ? Optional.empty() : Optional.of("all log directories are offline");
+    return config.storage().logDirs().stream()
+            .map(Path::of)
+            .anyMatch(member.logDirWatch()::isUsable)
+        ? Optional.empty()
+        : Optional.of("all log directories are offline");
   }
 
   private Optional<String> ofController() {
-    return member.quorum().filter(active -> active.store() instanceof QuorumStore quorum && quorum.leaderId() < 0).map(_ -> "the controller quorum has no leader");
+    return member
+        .quorum()
+        .filter(active -> active.store() instanceof QuorumStore quorum && quorum.leaderId() < 0)
+        .map(_ -> "the controller quorum has no leader");
   }
 
   private static Optional<String> ask(Shard shard, Supplier<Optional<String>> check) {
     try {
-      return CompletableFuture.supplyAsync(check, shard).orTimeout(TIMEOUT_SECONDS, TimeUnit.SECONDS).join();
+      return CompletableFuture.supplyAsync(check, shard)
+          .orTimeout(TIMEOUT_SECONDS, TimeUnit.SECONDS)
+          .join();
     } catch (CompletionException | RejectedExecutionException e) {
       return Optional.of("an event loop does not respond");
     }

@@ -1,6 +1,7 @@
 package io.barnabas.console.figures;
 
 import java.util.Optional;
+
 /** The broker that a console runs in. Any thread but a shard's may call. */
 public interface ObservedBroker extends ObservedCluster, ConsoleHost {
   /** Asks all shards for what they counted, and waits for that. */

@@ -1,0 +1,163 @@
+package io.barnabas.cli.container;
+
+import io.barnabas.cli.ClientSettings;
+import io.barnabas.cli.Console;
+import io.barnabas.cli.PropertyLine;
+import io.barnabas.cli.Tool;
+import io.barnabas.cli.storage.LogDirectories;
+import io.barnabas.cli.storage.StorageCommand;
+import io.barnabas.client.ClientException;
+import io.barnabas.environment.text.UserTextException;
+import io.barnabas.metadata.config.BrokerConfig;
+import io.barnabas.metadata.config.HostDefaults;
+import io.barnabas.metadata.config.InvalidConfigException;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/**
+ * The part of {@code bin/container-entrypoint} that writes the settings and formats new storage.
+ */
+@Command(
+    name = "container-entrypoint",
+    description = "Start a broker as KAFKA_* and KAFKA_CFG_* say.")
+public final class ContainerCommand implements Callable<Integer> {
+  /** The apache image's, so that controllers which were given none agree. */
+  private static final String DEFAULT_CLUSTER_ID = "5L6g3nShT-eMCtK--X86sw";
+
+  private final Console console;
+  private final Container container;
+  private final Path home;
+
+  @Option(
+      names = "--write",
+      description = "Where the settings go. Left out, only the first log directory is printed.")
+  private @Nullable Path target;
+
+  @Option(names = "--override", paramLabel = "NAME=VALUE")
+  private List<String> overrides = new ArrayList<>();
+
+  @Parameters(arity = "0..1", paramLabel = "server.properties")
+  private @Nullable Path named;
+
+  /**
+   * @param root of the container's file system
+   * @param home of the installation
+   */
+  public ContainerCommand(Console console, Map<String, String> variables, Path root, Path home) {
+    this.console = console;
+    this.container = new Container(variables, root);
+    this.home = home;
+  }
+
+  public static void main(String[] arguments) {
+    Path home = Path.of(System.getProperty("barnabas.home", "."));
+    Tool.main(
+        console -> new ContainerCommand(console, System.getenv(), Path.of("/"), home), arguments);
+  }
+
+  @Override
+  public Integer call() {
+    try {
+      ContainerSettings settings =
+          new ContainerSettings(
+              container,
+              named,
+              home.resolve("config/server.properties"),
+              ClientSettings.parse(overrides));
+      BrokerConfig config = BrokerConfig.parse(settings.values(), new HostDefaults(1, "data"));
+      if (target == null) {
+        console.out().println(config.storage().logDirs().getFirst());
+        return 0;
+      }
+      write(target, settings.values());
+      console.out().println("Data is kept in " + String.join(", ", config.storage().logDirs()));
+      return format(target, config, settings.scramUsers());
+    } catch (UserTextException | InvalidConfigException e) {
+      throw new ClientException(String.valueOf(e.getMessage()), e);
+    } catch (IOException e) {
+      throw new ClientException(
+          "can't write the settings; TMPDIR names the folder for them: " + e, e);
+    }
+  }
+
+  /** A temporary file is readable for its owner only. */
+  private static void write(Path file, Map<String, String> settings) throws IOException {
+    Path whole = Files.createTempFile(file.toAbsolutePath().getParent(), "barnabas", ".new");
+    Files.writeString(
+        whole,
+        settings.entrySet().stream()
+            .map(it -> PropertyLine.of(it.getKey(), it.getValue()))
+            .collect(Collectors.joining()));
+    Files.move(whole, file, StandardCopyOption.ATOMIC_MOVE);
+  }
+
+  private int format(Path file, BrokerConfig config, List<String> users) {
+    if (config.cluster().zooKeeper().isPresent()) {
+      if (!users.isEmpty()) {
+        console
+            .err()
+            .println(
+                "Warning: with ZooKeeper, KAFKA_CLIENT_USERS are for PLAIN only. Create SCRAM users with kafka-configs.sh");
+      }
+      return 0;
+    }
+    Optional<String> id =
+        Stream.of("CLUSTER_ID", "KAFKA_CLUSTER_ID", "KAFKA_KRAFT_CLUSTER_ID")
+            .flatMap(name -> container.get(name).stream())
+            .findFirst();
+    boolean isSkipped =
+        container.get("KAFKA_SKIP_KRAFT_STORAGE_INIT").orElse("").matches("(?i)true|yes|1");
+    // Any other node makes an id, or asks the controllers for it.
+    boolean needsId =
+        config.cluster().isController()
+            && (config.cluster().hasFixedVoters()
+                || !users.isEmpty()
+                || container.get("KAFKA_INITIAL_CONTROLLERS").isPresent());
+    if (isFormatted(config, id) || isSkipped || (id.isEmpty() && !needsId)) {
+      return 0;
+    }
+    List<String> arguments =
+        new ArrayList<>(
+            List.of("format", "--config=" + file, "--cluster-id=" + id.orElse(DEFAULT_CLUSTER_ID)));
+    users.forEach(user -> arguments.add("--add-scram=" + user));
+    container
+        .get("KAFKA_INITIAL_CONTROLLERS")
+        .ifPresent(voters -> arguments.add("--initial-controllers=" + voters));
+    return Tool.run(StorageCommand::create, console, arguments.toArray(String[]::new));
+  }
+
+  /**
+   * One formatted directory is enough: an empty one beside it is a new disk, which the broker
+   * handles.
+   */
+  private static boolean isFormatted(BrokerConfig config, Optional<String> id) {
+    List<Path> formatted =
+        Stream.concat(
+                config.storage().logDirs().stream(), Stream.of(config.storage().metadataLogDir()))
+            .map(Path::of)
+            .filter(LogDirectories::isFormatted)
+            .toList();
+    for (Path directory : formatted) {
+      String stored = LogDirectories.metadata(directory).get("cluster.id");
+      if (stored != null && !id.orElse(stored).equals(stored)) {
+        throw new ClientException(
+            "%s belongs to the cluster %s, but CLUSTER_ID is %s"
+                .formatted(directory, stored, id.orElseThrow()));
+      }
+    }
+    return !formatted.isEmpty();
+  }
+}

@@ -1,0 +1,125 @@
+package io.barnabas.cli.container;
+
+import io.barnabas.environment.text.UserProperties;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Puts a broker's settings together: a file, then the variables, then the command line. */
+final class ContainerSettings {
+  private static final String LISTENERS = "listeners";
+  private static final String ADVERTISED = "advertised.listeners";
+  private static final String PUBLISHED = "PLAINTEXT://localhost:9092";
+  private static final String SECRETS = "/etc/kafka/secrets/";
+
+  private final Container container;
+  private final Map<String, String> settings = new TreeMap<>();
+  private final List<String> scramUsers = new ArrayList<>();
+
+  /**
+   * @param named a file from the command line, if there is one
+   * @param stock the image's own file
+   */
+  ContainerSettings(
+      Container container, @Nullable Path named, Path stock, Map<String, String> overrides)
+      throws IOException {
+    this.container = container;
+    Optional<Path> mounted =
+        Optional.ofNullable(named)
+            .or(() -> container.firstExisting("/mnt/shared/config/server.properties"))
+            .or(() -> BitnamiSecurity.mounted(container, "server.properties"));
+    settings.putAll(UserProperties.read(mounted.orElse(stock)));
+    if (mounted.isEmpty()) {
+      settings.remove(ADVERTISED, PUBLISHED);
+      settings.remove("log.dirs", DataDirectory.OWN);
+      settings.remove("host.name", "localhost");
+      settings.remove("host.name", "");
+    }
+    Map<String, String> given = VariableNames.settings(container.variables());
+    settings.putAll(given);
+    settings.putAll(overrides);
+    addListeners(given, mounted.isEmpty());
+    settings.putAll(overrides);
+    addSecretFiles();
+    if (container.isForBitnami() && mounted.isEmpty()) {
+      scramUsers.addAll(new BitnamiSecurity(container, settings).apply());
+    }
+    if (!isSet("log.dirs") && !isSet("log.dir")) {
+      settings.put("log.dirs", new DataDirectory(container).choose(!given.isEmpty()).toString());
+    }
+  }
+
+  private boolean isSet(String name) {
+    return !settings.getOrDefault(name, "").isEmpty();
+  }
+
+  private void addListeners(Map<String, String> given, boolean isStock) {
+    settings.remove(LISTENERS, "");
+    settings.remove(ADVERTISED, "");
+    if (!isSet(LISTENERS)
+        && isSet(ADVERTISED)
+        && given.containsKey(ADVERTISED)
+        && !container.isForBitnami()) {
+      settings.put(
+          LISTENERS, settings.getOrDefault(ADVERTISED, "").replaceAll("://[^,]*:", "://:"));
+    }
+    if (isStock
+        && !container.isForBitnami()
+        && Stream.of(
+                LISTENERS,
+                ADVERTISED,
+                "advertised.host.name",
+                "host.name",
+                "port",
+                "zookeeper.connect",
+                "process.roles")
+            .noneMatch(this::isSet)) {
+      settings.put(ADVERTISED, PUBLISHED);
+    }
+    List<String> names =
+        Stream.of(LISTENERS, "controller.listener.names")
+            .flatMap(name -> Stream.of(settings.getOrDefault(name, "").split(",")))
+            .map(listener -> listener.replaceFirst(":.*", "").strip())
+            .toList();
+    for (String name : given.keySet()) {
+      Optional.ofNullable(settings.remove(name))
+          .ifPresent(value -> settings.put(VariableNames.withListenerName(name, names), value));
+    }
+  }
+
+  /** The apache and confluentinc images name stores and password files below one folder. */
+  private void addSecretFiles() {
+    for (String store : List.of("key", "keystore", "truststore")) {
+      String prefix = "KAFKA_SSL_" + store.toUpperCase(Locale.ROOT);
+      container
+          .get(prefix + "_FILENAME")
+          .ifPresent(
+              file ->
+                  settings.put(
+                      "ssl." + store + ".location", container.path(SECRETS + file).toString()));
+      container
+          .get(prefix + "_CREDENTIALS")
+          .ifPresent(
+              file ->
+                  settings.put(
+                      "ssl." + store + ".password",
+                      Container.read(container.path(SECRETS + file), prefix + "_CREDENTIALS")));
+    }
+  }
+
+  Map<String, String> values() {
+    return settings;
+  }
+
+  /** Those that a new cluster begins with, in the form of {@code --add-scram}. */
+  List<String> scramUsers() {
+    return scramUsers;
+  }
+}

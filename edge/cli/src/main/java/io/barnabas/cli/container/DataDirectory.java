@@ -1,0 +1,58 @@
+package io.barnabas.cli.container;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
+import io.barnabas.client.ClientException;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * Chooses where data is kept when no setting says it. The images differ, and their variables do not
+ * tell.
+ */
+record DataDirectory(Container container) {
+  static final String OWN = "/var/lib/barnabas";
+  private static final String CONFLUENT = "/var/lib/kafka/data";
+  private static final String BITNAMI = "/bitnami/kafka/data";
+  private static final List<String> KNOWN =
+      List.of(BITNAMI, "/tmp/kraft-combined-logs", "/tmp/kafka-logs", CONFLUENT, OWN);
+
+  /** Where data is already, else where a volume is mounted, else the usual place. */
+  Path choose(boolean hasKafkaVariables) throws IOException {
+    List<String> used = KNOWN.stream().filter(this::mayHaveData).toList();
+    if (used.size() > 1) {
+      throw new ClientException("there is data in each of " + used + ": set KAFKA_LOG_DIRS");
+    }
+    List<Path> mounts = mounts();
+    String usual = container.isForBitnami() ? BITNAMI : hasKafkaVariables ? CONFLUENT : OWN;
+    Stream<String> mounted =
+        Stream.concat(Stream.of(usual), KNOWN.stream())
+            .filter(path -> mounts.stream().anyMatch(Path.of(path)::startsWith));
+    return container.path(Stream.concat(used.stream(), mounted).findFirst().orElse(usual));
+  }
+
+  /** A directory that can't be looked into must not be passed over for an empty one. */
+  private boolean mayHaveData(String directory) {
+    return !Files.notExists(container.path(directory).resolve("meta.properties"));
+  }
+
+  /** Without anonymous volumes, which the engine makes by itself and names with 64 hex digits. */
+  private List<Path> mounts() throws IOException {
+    Path table = container.path("/proc/self/mountinfo");
+    if (!Files.exists(table)) {
+      return List.of();
+    }
+    return Files.readAllLines(table, ISO_8859_1).stream()
+        .map(line -> line.split(" ", -1))
+        .filter(
+            fields ->
+                !fields[3].matches(".*/[0-9a-f]{64}(/_data)?")
+                    && fields[4].matches("/[\\w/-]+")
+                    && !fields[4].equals("/tmp"))
+        .map(fields -> Path.of(fields[4]))
+        .toList();
+  }
+}

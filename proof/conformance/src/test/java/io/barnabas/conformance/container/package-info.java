@@ -1,0 +1,2 @@
+/** The image's entry point, without a container engine. */
+package io.barnabas.conformance.container;
