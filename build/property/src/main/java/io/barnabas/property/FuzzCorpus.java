@@ -1,0 +1,22 @@
+package io.barnabas.property;
+
+import java.nio.ByteBuffer;
+import java.nio.file.Files;
+import java.io.IOException;
+import java.util.List;
+import java.nio.file.Path;
+/** Writes what a fuzz target's static method {@code seeds()} returns into a folder, for Jazzer. */
+public final class FuzzCorpus {
+  private FuzzCorpus() {}
+
+  /** Takes the name of the target's class and the folder. */
+  public static void main(String[] arguments) throws ReflectiveOperationException, IOException {
+    int number = 0;
+    for (Object seed : (List<?>) Class.forName(arguments[0]).getMethod("seeds").invoke(null)) {
+      ByteBuffer buffer = (ByteBuffer) seed;
+      byte[] bytes = new byte[buffer.remaining()];
+      buffer.get(bytes);
+      Files.write(Path.of(arguments[1], "seed-" + number++), bytes);
+    }
+  }
+}
