@@ -25,13 +25,17 @@ final class KafkaValidation {
               new Class<?>[] {LogValidator.MetricsRecorder.class},
               (_, _, _) -> null);
 
-  private KafkaValidation() {}
+  private static final ThreadLocal<BufferSupplier> BUFFERS = ThreadLocal.withInitial(BufferSupplier::create);
+
+private KafkaValidation() {}
 
   /** Throws what the broker would. */
   static ByteBuffer store(ByteBuffer sent, LogConfig config) {
-    MemoryRecords records =
-        MemoryRecords.readableRecords(
-            ByteBuffer.allocate(sent.remaining()).put(sent.duplicate()).flip());
+return storeInPlace(ByteBuffer.allocate(sent.remaining()).put(sent.duplicate()).flip(), config);
+}
+
+static ByteBuffer storeInPlace(ByteBuffer sent, LogConfig config) {
+MemoryRecords records = MemoryRecords.readableRecords(sent);
     records.batches().forEach(batch -> batch.ensureValid());
     var source = records.firstBatch().compressionType();
     LogConfig.Messages messages = config.messages();
@@ -52,7 +56,7 @@ final class KafkaValidation {
             AppendOrigin.CLIENT,
             messages.maxDecompressedBytes())
         .validateMessagesAndAssignOffsets(
-            PrimitiveRef.ofLong(0), NO_METRICS, BufferSupplier.NO_CACHING)
+            PrimitiveRef.ofLong(0), NO_METRICS, BUFFERS.get())
         .validatedRecords()
         .buffer();
   }

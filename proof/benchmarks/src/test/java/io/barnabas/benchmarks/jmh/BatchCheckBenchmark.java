@@ -20,7 +20,7 @@ import org.openjdk.jmh.annotations.State;
 import org.openjdk.jmh.annotations.Warmup;
 
 /**
- * Measures what a leader checks of a produced batch: header and checksum, without decoding records.
+ * Measures the check of a produced batch's header and checksum. {@code ValidationCostTest} measures that of its records.
  */
 @State(Scope.Thread)
 @BenchmarkMode(Mode.AverageTime)
