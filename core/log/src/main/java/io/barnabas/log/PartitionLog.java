@@ -1,5 +1,7 @@
 package io.barnabas.log;
 
+import io.barnabas.log.producer.ProducerStates;
+import java.util.function.Supplier;
 import io.barnabas.environment.Lane;
 import io.barnabas.environment.Shard;
 import io.barnabas.log.compaction.CleanerLimits;
@@ -200,8 +202,10 @@ public final class PartitionLog {
   }
 
   public List<ActiveProducer> activeProducers() {
-    return state().producers().activeProducers();
-  }
+    return producers().activeProducers(); }
+
+/** The producer state; a truncation replaces it. */
+public ProducerStates producers() { return state().producers(); }
 
   /** One of them, if it is there. */
   public Optional<ActiveProducer> activeProducer(long producerId) {
@@ -392,6 +396,11 @@ public final class PartitionLog {
 
   /** Compacts the log as was planned; true if it came to its end. Never fails. */
   public CompletionStage<Boolean> clean(CleaningPlan plan, Lane lane, CleanerLimits limits) {
+return clean(plan, lane, () -> limits);
+}
+
+/** The same, under limits that may change meanwhile. */
+public CompletionStage<Boolean> clean(CleaningPlan plan, Lane lane, Supplier<CleanerLimits> limits) {
     return life.unavailable() == null
         ? life.parts().cleaner().clean(plan, lane, limits)
         : CompletableFuture.completedFuture(false);

@@ -1,5 +1,7 @@
 package io.barnabas.log.compaction;
 
+import java.io.IOException;
+import io.barnabas.environment.Volume;
 import io.barnabas.record.CompactedBatch;
 import io.barnabas.record.GrowingBuffer;
 import io.barnabas.record.InvalidBatchException;
@@ -56,7 +58,8 @@ final class BatchRetention {
    * The bytes that are to stand in place of a batch, null for none. To be asked for all batches
    * from the log's start, in order.
    */
-  @Nullable ByteBuffer retain(RecordBatch batch) {
+  @Nullable ByteBuffer retain(Volume volume, RecordBatch batch) throws IOException {
+transactions.advanceTo(volume, batch);
     if (batch.isControl()) {
       return retainMarker(batch);
     }

@@ -1,5 +1,8 @@
 package io.barnabas.log.compaction;
 
+import org.jspecify.annotations.Nullable;
+import io.barnabas.environment.Timers.Timer;
+import io.barnabas.environment.Timers;
 import io.barnabas.environment.Lane;
 import io.barnabas.environment.Shard;
 import io.barnabas.log.PartitionLog;
@@ -15,8 +18,9 @@ import java.util.function.Supplier;
 public final class CleanerSchedule {
   private final Shard shard;
   private final Lane lane;
-  private final CleanerLimits limits;
+  private final CleanerPool pool;
   private final Supplier<Collection<PartitionLog>> logs;
+private Timers.@Nullable Timer pause;
 
   /**
    * @param lane for the disk work, in slices; shards that share a disk thread by it take turns
@@ -24,9 +28,14 @@ public final class CleanerSchedule {
    */
   public CleanerSchedule(
       Shard shard, Lane lane, CleanerLimits limits, Supplier<Collection<PartitionLog>> logs) {
-    this.shard = shard;
+    this(shard, lane, new CleanerPool(shard, limits, 1), logs);
+}
+
+/** A schedule that takes turns with those of other shards. */
+public CleanerSchedule(Shard shard, Lane lane, CleanerPool pool, Supplier<Collection<PartitionLog>> logs) {
+this.shard = shard;
     this.lane = lane;
-    this.limits = limits;
+    this.pool = pool;
     this.logs = logs;
   }
 
@@ -39,8 +48,17 @@ public final class CleanerSchedule {
 
   /** Begins, and does not end as long as the shard runs. */
   public void start() {
-    shard.timers().schedule(limits.backoffMs(), this::round);
-  }
+    pauseFor(pool.limits().backoffMs());
+}
+
+/** Ends a pause, whose length may have been changed. Any thread. */
+public void wake() {
+shard.execute(() -> { if (pause != null) { pause.cancel(); pauseFor(0); } });
+}
+
+private void pauseFor(long delayMs) {
+pause = shard.timers().schedule(delayMs, () -> { pause = null; pool.acquire(shard, this::round); });
+}
 
   private void round() {
     List<PartitionLog> compacted =
@@ -68,12 +86,13 @@ public final class CleanerSchedule {
 
   private CompletionStage<Boolean> work(Optional<Job> job) {
     return job.isPresent()
-        ? job.get().log().clean(job.get().plan(), lane, limits)
+        ? job.get().log().clean(job.get().plan(), lane, pool::limits)
         : CompletableFuture.completedFuture(false);
   }
 
   /** What failed is left for a while, as if there were nothing to do. */
   private void goOn(boolean worked) {
-    shard.timers().schedule(worked ? 0 : limits.backoffMs(), this::round);
+    pool.release();
+pauseFor(worked ? 0 : pool.limits().backoffMs());
   }
 }

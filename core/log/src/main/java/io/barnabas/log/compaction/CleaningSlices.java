@@ -1,5 +1,6 @@
 package io.barnabas.log.compaction;
 
+import java.util.function.Supplier;
 import io.barnabas.environment.Lane;
 import io.barnabas.environment.Shard;
 import io.barnabas.log.FileChange;
@@ -14,13 +15,16 @@ import org.jspecify.annotations.Nullable;
  */
 final class CleaningSlices {
   private static final double NS = 1e9;
-  private static final long MS_NS = 1_000_000;
+  
+/** A pause is looked at again after so long: the limit may change, or the log be closed. */
+private static final long MAX_PAUSE_MS = 250;
 
   private final Shard shard;
   private final Lane lane;
-  private final CleanerLimits limits;
+  private final Supplier<CleanerLimits> limits;
   private final BooleanSupplier stopped;
-  private final long startNs;
+  private long paidNs;
+private double owedBytes;
   private long movedBytes;
 
   /**
@@ -29,12 +33,12 @@ final class CleaningSlices {
    * @param stopped asked before each slice: whether the work is to end with {@link
    *     AbandonedException}
    */
-  CleaningSlices(Shard shard, Lane lane, CleanerLimits limits, BooleanSupplier stopped) {
+  CleaningSlices(Shard shard, Lane lane, Supplier<CleanerLimits> limits, BooleanSupplier stopped) {
     this.shard = shard;
     this.lane = lane;
     this.limits = limits;
     this.stopped = stopped;
-    this.startNs = shard.clock().monotonicNs();
+    this.paidNs = shard.clock().monotonicNs();
   }
 
   /** The cleaning is not to go on: the log is cut or closed, or its segments are gone. */
@@ -68,7 +72,9 @@ final class CleaningSlices {
       done.completeExceptionally(new AbandonedException());
       return;
     }
-    int bytes = Math.max(1, limits.sliceBytes());
+    long pauseMs = pauseMs();
+if (pauseMs > 0) { shard.timers().schedule(pauseMs, () -> next(step, done)); return; }
+int bytes = Math.max(1, limits.get().sliceBytes());
     lane.submit(volume -> step.slice(volume, bytes))
         .whenComplete((moved, error) -> onSlice(step, done, moved, error));
   }
@@ -84,13 +90,16 @@ final class CleaningSlices {
       done.complete(null);
     } else {
       movedBytes += moved;
-      shard.timers().schedule(pauseMs(), () -> next(step, done));
+      owedBytes += moved;
+shard.timers().schedule(0, () -> next(step, done));
     }
   }
 
   private long pauseMs() {
-    double dueNs = movedBytes / limits.maxBytesPerSecond() * NS;
-    long elapsedNs = shard.clock().monotonicNs() - startNs;
-    return Math.max(0, ((long) dueNs - elapsedNs) / MS_NS);
-  }
+double rate = Math.clamp(limits.get().maxBytesPerSecond(), 1, Double.MAX_VALUE);
+long nowNs = shard.clock().monotonicNs();
+owedBytes = Math.max(0, owedBytes - (nowNs - paidNs) / NS * rate);
+paidNs = nowNs;
+return Math.min(MAX_PAUSE_MS, (long) (owedBytes / rate * 1000));
+}
 }

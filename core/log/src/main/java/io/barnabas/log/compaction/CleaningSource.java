@@ -1,5 +1,8 @@
 package io.barnabas.log.compaction;
 
+import io.barnabas.log.LeaderEpochs;
+import io.barnabas.log.LogState;
+import io.barnabas.log.integrity.SegmentCheck;
 import io.barnabas.environment.Volume;
 import io.barnabas.environment.Volume.OpenMode;
 import io.barnabas.environment.VolumeFile;
@@ -16,20 +19,27 @@ import java.util.List;
  * what can't be read must not be taken for what is not there. Blocking.
  */
 final class CleaningSource {
-  private final List<Part> parts;
-  private int current;
+  private final List<SegmentCheck> parts;
+  private final long cleanedOffset;
+private int current;
   private long position;
+private long nextOffset;
 
-  CleaningSource(List<Part> parts) {
+  private CleaningSource(List<SegmentCheck> parts, long cleanedOffset) {
+this.cleanedOffset = cleanedOffset;
     this.parts = parts;
   }
 
-  /** One segment, whose files do not change. */
-  record Part(SegmentPaths paths, long sizeBytes) {
-    static Part of(Segment segment) {
-      return new Part(segment.paths(), segment.fileBytes());
-    }
-  }
+/**
+ * To be called on the shard.
+ *
+ * @param cleanedOffset below it, Kafka's compaction may have left gaps between segments
+ */
+static CleaningSource of(List<Segment> sealed, LogState state, long cleanedOffset) {
+if (!sealed.stream().allMatch(state.segments()::holds)) { throw new CleaningSlices.AbandonedException(); }
+// Kafka's followers copy gaps without a checkpoint that says so, and a last copy has no better.
+return new CleaningSource(sealed.stream().map(segment -> SegmentCheck.of(state, segment, new LeaderEpochs())).toList(), state.integrity().isReplaceable() ? cleanedOffset : Long.MAX_VALUE);
+}
 
   /** Takes the batches of a source. */
   interface Taker {
@@ -51,29 +61,31 @@ final class CleaningSource {
     return read;
   }
 
-  private long readPart(Volume volume, Part part, long aboutBytes, Taker taker) throws IOException {
+  private long readPart(Volume volume, SegmentCheck part, long aboutBytes, Taker taker) throws IOException {
     long start = position;
-    if (start < part.sizeBytes()) {
+    if (start < part.fileBytes()) {
       try (VolumeFile log = volume.open(part.paths().log(), OpenMode.READ)) {
-        read(new BatchScanner(log, start, part.sizeBytes()), part, start + aboutBytes, taker);
+        read(BatchScanner.streaming(log, start, part.fileBytes()), part, start + aboutBytes, taker);
       }
     }
     long read = position - start;
-    if (position >= part.sizeBytes()) {
-      current++;
+    if (position >= part.fileBytes()) {
+      part.requireNoGap(volume, Math.max(nextOffset, part.paths().baseOffset()), cleanedOffset);
+current++;
       position = 0;
     }
     return read;
   }
 
-  private void read(BatchScanner scanner, Part part, long end, Taker taker) throws IOException {
-    while (position < Math.min(end, part.sizeBytes())) {
+  private void read(BatchScanner scanner, SegmentCheck part, long end, Taker taker) throws IOException {
+    while (position < Math.min(end, part.fileBytes())) {
       RecordBatch header = scanner.next();
-      if (header == null || !scanner.whole().isCrcValid()) {
+      if (header == null || !isInOrder(header, part) || !scanner.hasValidChecksum()) {
         throw new MalformedFileException(
             part.paths().log(), "the batch at position " + position + " is damaged");
       }
-      if (!taker.take(scanner.whole())) {
+      nextOffset = header.nextOffset();
+if (!taker.take(scanner.whole())) {
         current = parts.size();
         return;
       }
@@ -81,7 +93,12 @@ final class CleaningSource {
     }
   }
 
-  boolean isAtEnd() {
+  /** The checksum does not cover the base offset. */
+private boolean isInOrder(RecordBatch batch, SegmentCheck part) {
+return batch.baseOffset() >= Math.max(nextOffset, part.paths().baseOffset()) && batch.lastOffset() < part.endOffset();
+}
+
+boolean isAtEnd() {
     return current >= parts.size();
   }
 }

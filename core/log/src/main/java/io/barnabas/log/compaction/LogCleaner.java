@@ -1,5 +1,7 @@
 package io.barnabas.log.compaction;
 
+import io.barnabas.log.segment.Segments;
+import java.util.function.Supplier;
 import io.barnabas.environment.Lane;
 import io.barnabas.log.LogConfig;
 import io.barnabas.log.LogException;
@@ -60,7 +62,12 @@ public final class LogCleaner {
 
   /** Cleans as planned; completes with whether it came to its end, and never fails. */
   public CompletionStage<Boolean> clean(CleaningPlan plan, Lane lane, CleanerLimits limits) {
-    if (stopped || running != null) {
+return clean(plan, lane, () -> limits);
+}
+
+/** The same, under limits that may change meanwhile. */
+public CompletionStage<Boolean> clean(CleaningPlan plan, Lane lane, Supplier<CleanerLimits> limits) {
+if (stopped || running != null) {
       return CompletableFuture.completedFuture(false);
     }
     CompletableFuture<Boolean> done = new CompletableFuture<>();
@@ -68,7 +75,7 @@ public final class LogCleaner {
     CleaningSlices slices = new CleaningSlices(state.shard(), lane, limits, () -> stopped);
     // What is thrown fails the stage too: else the log would count as being cleaned for ever.
     CompletableFuture.completedStage(plan)
-        .thenCompose(_ -> newMap(plan, lane, limits))
+        .thenCompose(_ -> newMap(plan, lane, limits.get()))
         .thenCompose(map -> pass(plan, map, slices))
         .whenComplete(
             (end, error) -> {
@@ -88,10 +95,9 @@ public final class LogCleaner {
   }
 
   private CompletionStage<Long> pass(CleaningPlan plan, OffsetMap map, CleaningSlices slices) {
-    List<CleaningSource.Part> dirty = plan.dirty().stream().map(CleaningSource.Part::of).toList();
-    FinishedTransactions transactions = new FinishedTransactions(state.segments().aborted());
-    OffsetMapping mapping =
-        new OffsetMapping(new CleaningSource(dirty), plan.fromOffset(), map, transactions);
+Segments segments = state.segments();
+OffsetMapping mapping = new OffsetMapping(CleaningSource.of(plan.dirty(), state, progress.cleanedOffset()), plan.fromOffset(), map, new FinishedTransactions(segments, plan.toOffset()));
+FinishedTransactions transactions = new FinishedTransactions(segments, plan.toOffset());
     return slices
         .run(mapping)
         .thenCompose(
@@ -143,7 +149,7 @@ public final class LogCleaner {
       List<Segment> group, BatchRetention retention, CleaningSlices slices) {
     SwapFiles files = new SwapFiles(group.getFirst().paths());
     CleaningSource source =
-        new CleaningSource(group.stream().map(CleaningSource.Part::of).toList());
+        CleaningSource.of(group, state, progress.cleanedOffset());
     SegmentRewrite rewrite =
         new SegmentRewrite(
             source, retention, files, state.config().segments().indexIntervalBytes());
@@ -180,7 +186,10 @@ public final class LogCleaner {
       case CleaningSlices.AbandonedException e -> LOG.debug("{}", e.getMessage());
       case LogException e -> LOG.debug("The log has failed meanwhile", e);
       case NoSuchFileException e -> LOG.debug("A segment was deleted meanwhile", e);
-      case MalformedFileException e -> markUncleanable(e);
+      case MalformedFileException e -> {
+markUncleanable(e);
+state.integrity().report(e);
+}
       case InvalidBatchException e -> markUncleanable(e);
       case IOException e -> warn(e);
       case OutOfMemoryError e -> warn(e);

@@ -28,14 +28,15 @@ final class OffsetMapping implements CleaningStep {
 
   @Override
   public long slice(Volume volume, int aboutBytes) throws IOException {
-    return source.isAtEnd() ? -1 : source.read(volume, aboutBytes, this::note);
+    return source.isAtEnd() ? -1 : source.read(volume, aboutBytes, batch -> note(volume, batch));
   }
 
-  private boolean note(RecordBatch batch) {
+  private boolean note(Volume volume, RecordBatch batch) throws IOException {
     if (batch.lastOffset() < fromOffset) {
       return true;
     }
-    boolean counts = !batch.isControl() && !transactions.isAborted(batch);
+    transactions.advanceTo(volume, batch);
+boolean counts = !batch.isControl() && !transactions.isAborted(batch);
     // A record that consumers cannot read must not replace one that they can.
     if (counts && StoredRecords.areValid(batch) && !noteRecords(batch)) {
       full = true;

@@ -72,7 +72,7 @@ final class SegmentRewrite implements CleaningStep {
     long startBytes = sizeBytes;
     ByteBuffer pending = ByteBuffer.allocate(Math.min(aboutBytes, WRITE_BYTES));
     try (VolumeFile log = openLog(volume)) {
-      long read = source.read(volume, aboutBytes, batch -> retain(batch, log, pending));
+      long read = source.read(volume, aboutBytes, batch -> retain(volume, batch, log, pending));
       log.write(sizeBytes - pending.position(), pending.flip());
       return read + sizeBytes - startBytes;
     }
@@ -85,8 +85,8 @@ final class SegmentRewrite implements CleaningStep {
   }
 
   /** Small batches are gathered; a large one is written from where it is. */
-  private boolean retain(RecordBatch batch, VolumeFile log, ByteBuffer pending) throws IOException {
-    ByteBuffer bytes = retention.retain(batch);
+  private boolean retain(Volume volume, RecordBatch batch, VolumeFile log, ByteBuffer pending) throws IOException {
+    ByteBuffer bytes = retention.retain(volume, batch);
     if (bytes == null) {
       lastDropped = CompactedBatch.emptied(batch);
       return true;

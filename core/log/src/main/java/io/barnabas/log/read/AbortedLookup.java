@@ -1,42 +1,65 @@
 package io.barnabas.log.read;
 
+import io.barnabas.log.segment.AbortedBlock;
 import io.barnabas.log.AbortedTransaction;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.io.IOException;
+import java.util.List;
+import java.util.PriorityQueue;
+import io.barnabas.record.RecordBatch;
 import io.barnabas.log.segment.Segment;
 import io.barnabas.log.segment.Segments;
-import io.barnabas.record.RecordBatch;
-import java.util.Comparator;
-import java.util.List;
-
+import java.util.stream.Stream;
+import io.barnabas.environment.Volume;
 /**
- * Finds the aborted transactions that may have records in what was read from a segment. To be asked
+ * Finds the aborted transactions that may have records in what was read from a segment. To be made
  * in the turn in which the read is done: later the segment may be another.
  */
-record AbortedLookup(Segments segments, Segment segment) {
+final class AbortedLookup {
+  private final long offset;
+  private final int mostBegun;
+  private final List<AbortedBlock> blocks;
+  private final List<AbortedTransaction> begunBefore = new ArrayList<>();
+  private final PriorityQueue<AbortedTransaction> begunWithin = new PriorityQueue<>(Comparator.comparingLong(AbortedTransaction::firstOffset).reversed());
+  private long endOffset;
 
-  ReadResult tell(ReadResult found, ReadRequest request) {
-    if (!request.wantsAborted() || found.isEmpty()) {
-      return found;
-    }
+  AbortedLookup(Segments segments, Segment segment, ReadRequest request, int sizeBytes) {
     Segment next = segments.after(segment);
-    long endOffset =
-        next == null
-            ? request.upperBoundOffset()
-            : Math.min(request.upperBoundOffset(), next.baseOffset());
-    List<AbortedTransaction> aborted = segments.abortedBetween(request.offset(), endOffset);
-    return found.passingOver(fitting(aborted, request.offset(), found.sizeBytes()));
+    offset = request.offset();
+    endOffset = Math.min(request.upperBoundOffset(), next == null ? Long.MAX_VALUE : next.baseOffset());
+    mostBegun = sizeBytes / RecordBatch.HEADER_BYTES + 1;
+    blocks = segments.abortedBlocks(offset, endOffset);
+    segments.abortedBetween(offset, endOffset).forEach(this::add);
+  }
+
+  boolean needsFiles() {
+    return !blocks.isEmpty();
+  }
+
+  /** Completes the result from the files. Blocking. */
+  List<AbortedTransaction> read(Volume volume) throws IOException {
+    for (AbortedBlock block : blocks) {
+      if (block.firstOffset() < endOffset) {
+        block.read(volume).forEach(this::add);
+      }
+    }
+    return result();
   }
 
   /** Where there are very many, most begin behind the data: each has a batch of its own. */
-  private static List<AbortedTransaction> fitting(
-      List<AbortedTransaction> aborted, long offset, int sizeBytes) {
-    int mostBegun = sizeBytes / RecordBatch.HEADER_BYTES + 1;
-    if (aborted.size() <= mostBegun) {
-      return aborted;
+  private void add(AbortedTransaction transaction) {
+    if (transaction.lastOffset() < offset || transaction.firstOffset() >= endOffset) {
+      return;
     }
-    long begunBefore = aborted.stream().filter(one -> one.firstOffset() < offset).count();
-    return aborted.stream()
-        .sorted(Comparator.comparingLong(AbortedTransaction::firstOffset))
-        .limit(begunBefore + mostBegun)
-        .toList();
+    (transaction.firstOffset() < offset ? begunBefore : begunWithin).add(transaction);
+    if (begunWithin.size() > mostBegun) {
+      endOffset = begunWithin.remove().firstOffset();
+    }
+  }
+
+  /** Ordered by marker. */
+  List<AbortedTransaction> result() {
+    return Stream.concat(begunBefore.stream(), begunWithin.stream()).sorted(Comparator.comparingLong(AbortedTransaction::lastOffset)).toList();
   }
 }

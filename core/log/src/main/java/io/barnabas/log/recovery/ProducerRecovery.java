@@ -1,5 +1,6 @@
 package io.barnabas.log.recovery;
 
+import java.util.NavigableSet;
 import io.barnabas.environment.Volume;
 import io.barnabas.environment.Volume.OpenMode;
 import io.barnabas.environment.VolumeFile;
@@ -45,28 +46,44 @@ final class ProducerRecovery {
    */
   ProducerStates recover(long firstBaseOffset, long logEndOffset) throws IOException {
     folder.deleteSnapshotsAbove(volume, logEndOffset);
-    ProducerStates states = new ProducerStates();
-    long fromOffset = 0;
-    Long snapshot = folder.snapshots().floor(transactions.soundOffset());
-    while (snapshot != null && snapshot >= firstBaseOffset) {
-      Path file = folder.paths(snapshot).producerSnapshot();
-      try (VolumeFile opened = volume.open(file, OpenMode.READ)) {
-        states = ProducerSnapshot.readFrom(opened);
-        fromOffset = snapshot;
-        break;
-      } catch (MalformedFileException e) {
-        LOG.warn("A producer snapshot is not used: {}", e.getMessage());
-        volume.delete(file);
-        folder.snapshots().remove(snapshot);
-        snapshot = folder.snapshots().floor(snapshot);
-      }
-    }
-    if (fromOffset < logEndOffset) {
-      replay(fromOffset, states);
-    }
-    deleteOutdated();
-    return states;
-  }
+Start start = latestSnapshot(firstBaseOffset, transactions.soundOffset());
+if (start.offset() < logEndOffset) {
+ for (long base : basesFrom(start)) { replaySegment(folder.paths(base), start, transactions::note); }
+}
+deleteOutdated();
+return start.states();
+}
+
+/**
+ * Reads the aborted transactions of a segment, and maybe earlier ones, from the markers.
+ *
+ * @throws MalformedFileException if a segment can't be read to its end: one might be missed
+ */
+void findAborted(long baseOffset, TransactionIndexRepair.Sink sink) throws IOException {
+Start start = latestSnapshot(folder.segmentBytes().firstKey(), baseOffset);
+for (long base : basesFrom(start).headSet(baseOffset, true)) {
+ if (!replaySegment(folder.paths(base), start, sink)) {
+  throw new MalformedFileException(folder.paths(base).log(), "corrupt, and needed to rebuild a transaction index");
+ }}
+}
+
+/** The states as of an offset. */
+private record Start(long offset, ProducerStates states) {}
+
+private Start latestSnapshot(long lowestOffset, long highestOffset) throws IOException {
+Long snapshot = folder.snapshots().floor(highestOffset);
+while (snapshot != null && snapshot >= lowestOffset) {
+ Path file = folder.paths(snapshot).producerSnapshot();
+ try (VolumeFile opened = volume.open(file, OpenMode.READ)) {
+  return new Start(snapshot, ProducerSnapshot.readFrom(opened));
+ } catch (MalformedFileException e) {
+  LOG.warn("A producer snapshot is not used: {}", e.getMessage());
+  volume.delete(file);
+  folder.snapshots().remove(snapshot);
+  snapshot = folder.snapshots().floor(snapshot);
+ }}
+return new Start(0, new ProducerStates());
+}
 
   /** But for the youngest two only those at the start of a segment are ever used again. */
   private void deleteOutdated() throws IOException {
@@ -78,29 +95,25 @@ final class ProducerRecovery {
     }
   }
 
-  private void replay(long fromOffset, ProducerStates states) throws IOException {
-    Long floor = folder.segmentBytes().floorKey(fromOffset);
-    long firstBase = floor == null ? 0 : floor;
-    for (long base : folder.segmentBytes().tailMap(firstBase, true).keySet()) {
-      replaySegment(folder.paths(base), fromOffset, states);
-    }
-  }
+private NavigableSet<Long> basesFrom(Start start) {
+Long floor = folder.segmentBytes().floorKey(start.offset());
+return folder.segmentBytes().navigableKeySet().tailSet(floor == null ? 0 : floor, true);
+}
 
-  private void replaySegment(SegmentPaths paths, long fromOffset, ProducerStates states)
-      throws IOException {
-    try (VolumeFile log = volume.open(paths.log(), OpenMode.READ)) {
-      long sizeBytes = log.size();
-      long start =
-          new BatchLocator(volume, paths, log, sizeBytes).startFor(fromOffset, Integer.MAX_VALUE);
-      BatchScanner scanner = new BatchScanner(log, start, sizeBytes);
-      for (RecordBatch batch = scanner.next(); batch != null; batch = scanner.next()) {
-        if (batch.baseOffset() >= fromOffset) {
-          AbortedTransaction aborted = states.update(batch.isControl() ? scanner.whole() : batch);
-          if (aborted != null) {
-            transactions.note(aborted);
-          }
-        }
-      }
-    }
-  }
+/** Returns whether it came to the segment's end, and all markers on the way were intact. */
+private boolean replaySegment(SegmentPaths paths, Start start, TransactionIndexRepair.Sink sink) throws IOException {
+try (VolumeFile log = volume.open(paths.log(), OpenMode.READ)) {
+ long sizeBytes = log.size();
+ long position = new BatchLocator(volume, paths, log, sizeBytes).startFor(start.offset(), Integer.MAX_VALUE);
+ BatchScanner scanner = new BatchScanner(log, position, sizeBytes);
+ boolean isIntact = true;
+ for (RecordBatch header = scanner.next(); header != null; header = scanner.next()) {
+  if (header.baseOffset() >= start.offset()) {
+   RecordBatch batch = header.isControl() ? scanner.whole() : header;
+   isIntact &= !batch.isControl() || batch.isCrcValid();
+   AbortedTransaction aborted = start.states().update(batch);
+   if (aborted != null) { sink.accept(aborted); }
+  }}
+ return isIntact && scanner.end() == sizeBytes;
+}}
 }

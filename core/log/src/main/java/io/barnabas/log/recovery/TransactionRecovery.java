@@ -1,5 +1,11 @@
 package io.barnabas.log.recovery;
 
+import java.util.HashMap;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import java.util.Objects;
 import io.barnabas.environment.Volume;
 import io.barnabas.log.AbortedTransaction;
 import io.barnabas.log.segment.LogFolder;
@@ -16,10 +22,14 @@ import java.util.List;
  * believed, beyond that from the markers. Writes anew the files that say something else. Blocking.
  */
 final class TransactionRecovery {
-  private final Volume volume;
+  private static final Logger LOG = LoggerFactory.getLogger(TransactionRecovery.class);
+
+private final Volume volume;
   private final LogFolder folder;
   private final long soundOffset;
-  private final List<AbortedTransaction> seen = new ArrayList<>();
+  private final Map<Long, TransactionIndex> loaded = new HashMap<>();
+private @Nullable TransactionIndexRepair current;
+private long currentBase = -1;
 
   /**
    * @param soundOffset markers below it are in the files for sure
@@ -34,48 +44,48 @@ final class TransactionRecovery {
     return soundOffset;
   }
 
-  /** Notes a transaction whose marker was seen; all from the sound offset on must be. */
-  void note(AbortedTransaction transaction) {
-    if (transaction.lastOffset() >= soundOffset) {
-      seen.add(transaction);
-    }
-  }
+/** Notes a transaction whose marker was seen; all from the sound offset on must be, in order. */
+void note(AbortedTransaction transaction) throws IOException {
+if (transaction.lastOffset() >= soundOffset) {
+ advanceTo(transaction.lastOffset());
+ Objects.requireNonNull(current).add(transaction);
+}}
 
-  /** Completes the segments' indexes. */
-  void finish(List<Segment> segments, long logEndOffset) throws IOException {
-    for (int i = 0; i < segments.size(); i++) {
-      Segment segment = segments.get(i);
-      long end = i + 1 < segments.size() ? segments.get(i + 1).baseOffset() : logEndOffset;
-      List<AbortedTransaction> aborted =
-          seen.stream().filter(t -> isWithin(t, segment.baseOffset(), end)).toList();
-      if (!aborted.isEmpty() || folder.transactionIndexes().contains(segment.baseOffset())) {
-        finish(segment, end, aborted);
-      }
-    }
-  }
+/** Completes the segments' indexes. */
+void finish(List<Segment> segments, long logEndOffset) throws IOException {
+advanceTo(logEndOffset);
+finishCurrent();
+for (Segment segment : segments) {
+ TransactionIndex index = loaded.get(segment.baseOffset());
+ if (index != null) { segment.aborted().takeOver(index); }
+}}
 
-  private static boolean isWithin(AbortedTransaction transaction, long start, long end) {
-    return transaction.lastOffset() >= start && transaction.lastOffset() < end;
-  }
+/** Goes on to the segment of an offset that is not beyond the log's end. */
+private void advanceTo(long offset) throws IOException {
+Long base = folder.segmentBytes().higherKey(currentBase);
+while (base != null && base <= offset) {
+ finishCurrent();
+ Long next = folder.segmentBytes().higherKey(base);
+ currentBase = base;
+ current = begin(folder.paths(base), Math.min(soundOffset, next == null ? offset : next));
+ base = next;
+}}
 
-  private void finish(Segment segment, long end, List<AbortedTransaction> markersSeen)
-      throws IOException {
-    List<AbortedTransaction> inFile = TransactionIndex.read(volume, segment.paths());
-    List<AbortedTransaction> aborted = new ArrayList<>(inFile);
-    aborted.removeIf(t -> !isWithin(t, segment.baseOffset(), Math.min(end, soundOffset)));
-    aborted.addAll(markersSeen);
-    if (!aborted.equals(inFile)) {
-      write(segment.paths(), TransactionIndex.encode(aborted));
-    }
-    segment.aborted().restore(aborted);
-  }
+private void finishCurrent() throws IOException {
+if (current != null) { loaded.put(currentBase, current.finish()); }
+}
 
-  private void write(SegmentPaths paths, ByteBuffer entries) throws IOException {
-    if (entries.hasRemaining()) {
-      volume.replace(paths.transactionIndex(), entries);
-    } else {
-      volume.delete(paths.transactionIndex());
-      volume.syncDirectory(paths.folder());
-    }
-  }
+/** Begins with the transactions whose markers are below an offset. */
+private TransactionIndexRepair begin(SegmentPaths paths, long endOffset) throws IOException {
+TransactionIndexRepair repair = new TransactionIndexRepair(volume, paths, folder.transactionIndexes().contains(paths.baseOffset()));
+if (endOffset <= paths.baseOffset()) { return repair; }
+TransactionIndexRepair.Sink sink = transaction -> {
+ if (transaction.lastOffset() >= paths.baseOffset() && transaction.lastOffset() < endOffset) { repair.add(transaction); }
+};
+if (repair.isIntact()) { repair.readStored(sink); } else {
+ LOG.warn("Rebuilding {}: it is missing, incomplete or corrupt", paths.transactionIndex());
+ new ProducerRecovery(volume, folder, this).findAborted(paths.baseOffset(), sink);
+}
+return repair;
+}
 }

@@ -163,6 +163,7 @@ public record LogFolder(
   public static void deleteIndexes(Volume volume, SegmentPaths paths) throws IOException {
     volume.delete(paths.offsetIndex());
     volume.delete(paths.timeIndex());
-    volume.delete(paths.transactionIndex());
+    volume.delete(paths.transactionChecksum());
+volume.delete(paths.transactionIndex());
   }
 }

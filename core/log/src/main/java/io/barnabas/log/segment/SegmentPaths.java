@@ -29,7 +29,10 @@ public record SegmentPaths(Path folder, long baseOffset) {
     return of(TRANSACTION_INDEX);
   }
 
-  /** The producers' state as of the base offset. */
+  /** Ours alone: Kafka passes over it. */
+public Path transactionChecksum() { return of(".txncrc"); }
+
+/** The producers' state as of the base offset. */
   public Path producerSnapshot() {
     return of(PRODUCER_SNAPSHOT);
   }

@@ -1,5 +1,6 @@
 package io.barnabas.log.write;
 
+import io.barnabas.environment.Timers.Timer;
 import io.barnabas.environment.Lane;
 import io.barnabas.environment.Timers;
 import io.barnabas.environment.Volume;
@@ -177,7 +178,7 @@ public final class Flusher {
     return new Target(
         segment.paths(),
         file == null ? null : file.retain(),
-        !segment.aborted().entries().isEmpty());
+        segment.aborted().size() > 0);
   }
 
   private static void sync(Volume volume, Path folder, List<Target> targets, boolean syncsNames)
@@ -210,6 +211,7 @@ public final class Flusher {
     sync(volume, target.paths().timeIndex());
     if (target.hasAborted()) {
       sync(volume, target.paths().transactionIndex());
+sync(volume, target.paths().transactionChecksum());
     }
   }
 

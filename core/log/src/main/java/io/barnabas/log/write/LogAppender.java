@@ -164,6 +164,9 @@ public final class LogAppender {
                 false));
     queue.append(active, logEndOffset, batches, append);
     indexRelief.onAppended(active);
+if (active.aborted().isFull()) {
+queue.change(active.aborted().takeWrite(active.paths()), active.aborted().spill(active.paths()));
+}
     return append.stage();
   }
 
@@ -203,11 +206,13 @@ public final class LogAppender {
   public void roll() {
     Segment sealed = state.segments().active();
     RecoveryMark mark = RecoveryMark.atEndOf(state, sealed, state.tail().index()::finish);
-    state.startSegment();
+    Runnable spill = sealed.aborted().spill(sealed.paths());
+state.startSegment();
     queue.changeInTurn(
         mark,
         () -> {
-          sealed.indexIsInFiles();
+          spill.run();
+sealed.indexIsInFiles();
           state.segments().noteUse(sealed);
           onSealed.run();
         });

@@ -23,7 +23,7 @@ import java.util.function.Supplier;
 record RecoveryMark(
     SegmentPaths segment,
     Supplier<IndexTail> index,
-    TransactionIndex.Tail aborted,
+    FileChange aborted,
     SegmentPaths end,
     ProducerTable producers)
     implements Supplier<FileChange> {
@@ -33,7 +33,7 @@ record RecoveryMark(
     return new RecoveryMark(
         active.paths(),
         index,
-        active.aborted().takeTail(),
+        active.aborted().takeWrite(active.paths()),
         new SegmentPaths(state.identity().folder(), state.logEndOffset()),
         state.producers().frozen());
   }
@@ -43,7 +43,7 @@ record RecoveryMark(
     IndexTail entries = index.get();
     return volume -> {
       entries.write(volume, segment);
-      aborted.write(volume, segment);
+      aborted.make(volume);
       try (VolumeFile file = volume.open(end.producerSnapshot(), OpenMode.TRUNCATE)) {
         ProducerSnapshot.writeTo(file, producers);
       }

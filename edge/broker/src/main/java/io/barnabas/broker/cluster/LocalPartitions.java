@@ -137,9 +137,13 @@ public final class LocalPartitions {
     logDirMoves.start();
     beginHousekeeping();
     limitCopies(loaded);
+Cleaners cleaners = new Cleaners(home, partitions, config.storage());
+cleaners.configure(EffectiveConfig.of(config, loaded).storage());
+cleaners.start();
     return (before, after, delta) -> {
       if (!delta.configs().changed().isEmpty()) {
         limitCopies(after);
+cleaners.configure(EffectiveConfig.of(config, after).storage());
       }
       updates.onImage(before, after, delta);
     };
@@ -166,8 +170,7 @@ public final class LocalPartitions {
     // So a follower is out of sync after one and a half times the limit at most, as in Kafka.
     long lagCheckMs = Math.max(1, config.replication().lagTimeMaxMs() / 2);
     partitions.orderAll(shard -> shard.dropLateReplicasEvery(lagCheckMs));
-    CleanerTerms.of(config.storage(), partitions.shards().size())
-        .ifPresent(terms -> partitions.orderAll(terms::order));
+    new ProducerStateLimit(home, partitions).start();
     // Deleted records must not come back after a crash, so their end is written down at once.
     partitions.orderAll(
         shard -> shard.tellOfLogStartOffsets(() -> home.execute(checkpoints::writeNow)));

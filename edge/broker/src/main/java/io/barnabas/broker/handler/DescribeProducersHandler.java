@@ -1,5 +1,9 @@
 package io.barnabas.broker.handler;
 
+import java.util.concurrent.atomic.AtomicLong;
+import io.barnabas.log.PartitionLog;
+import io.barnabas.protocol.RefusedException;
+import io.barnabas.environment.ResourceBudget;
 import static io.barnabas.metadata.acl.Operation.READ;
 import static io.barnabas.metadata.acl.ResourceType.TOPIC;
 
@@ -26,7 +30,10 @@ import java.util.concurrent.CompletionStage;
 
 /** Tells which idempotent producers wrote to partitions lately (KIP-664). */
 public final class DescribeProducersHandler implements ApiHandler<DescribeProducersRequest> {
-  private final TopicLeaders leaders;
+  /** What a producer takes of the heap on its way into a response. */
+private static final int DESCRIBED_BYTES = 160;
+
+private final TopicLeaders leaders;
 
   public DescribeProducersHandler(TopicLeaders leaders) {
     this.leaders = leaders;
@@ -34,23 +41,24 @@ public final class DescribeProducersHandler implements ApiHandler<DescribeProduc
 
   @Override
   public void handle(Call<DescribeProducersRequest> call) {
-    call.answer(
+    AtomicLong room = new AtomicLong(call.shard().budget().of(ResourceBudget.Share.PRODUCER_STATE) / DESCRIBED_BYTES);
+call.answer(
         TopicLeaders.all(
-                call.request().topics().stream().map(topic -> topicAnswer(call, topic)).toList())
+                call.request().topics().stream().map(topic -> topicAnswer(call, topic, room)).toList())
             .thenApply(topics -> new DescribeProducersResponse().topics(topics)));
   }
 
   private CompletionStage<TopicResponse> topicAnswer(
-      Call<DescribeProducersRequest> call, TopicRequest topic) {
+      Call<DescribeProducersRequest> call, TopicRequest topic, AtomicLong room) {
     return TopicLeaders.all(
             topic.partitionIndexes().stream()
-                .map(index -> partitionAnswer(call, new TopicPartition(topic.name(), index)))
+                .map(index -> partitionAnswer(call, new TopicPartition(topic.name(), index), room))
                 .toList())
         .thenApply(partitions -> new TopicResponse().name(topic.name()).partitions(partitions));
   }
 
   private CompletionStage<PartitionResponse> partitionAnswer(
-      Call<DescribeProducersRequest> call, TopicPartition partition) {
+      Call<DescribeProducersRequest> call, TopicPartition partition, AtomicLong room) {
     if (!TopicNameRules.isLegal(partition.topic())) {
       return CompletableFuture.completedStage(
           refusal(
@@ -68,21 +76,23 @@ public final class DescribeProducersHandler implements ApiHandler<DescribeProduc
                 leaders.ask(
                     call.shard(),
                     partition,
-                    PartitionQuestion.toAny(DescribeProducersHandler::activeProducers)))
+                    PartitionQuestion.toAny(role -> activeProducers(role, room))))
         .thenApply(DescribeProducersHandler::producers)
         .exceptionally(failure -> refusal(Failure.of(failure)))
         .thenApply(answer -> answer.partitionIndex(partition.partition()));
   }
 
-  private static CompletionStage<List<ActiveProducer>> activeProducers(Role role) {
-    return CompletableFuture.completedStage(
-        switch (role) {
-          case PartitionLeader leader -> leader.log().activeProducers();
-          case PartitionFollower follower -> follower.log().activeProducers();
-        });
-  }
 
-  private static PartitionResponse producers(List<ActiveProducer> producers) {
+  /** On the log's shard. The room is how many producers the response may still have. */
+private static CompletionStage<List<ActiveProducer>> activeProducers(Role role, AtomicLong room) {
+PartitionLog log = switch (role) { case PartitionLeader leader -> leader.log(); case PartitionFollower follower -> follower.log(); };
+int count = log.producers().count();
+return room.getAndUpdate(left -> left < count ? left : left - count) < count
+ ? CompletableFuture.failedStage(new RefusedException(ErrorCode.POLICY_VIOLATION, "No memory to describe " + count + " producers. Ask for fewer partitions or raise the heap"))
+ : CompletableFuture.completedStage(log.activeProducers());
+}
+
+private static PartitionResponse producers(List<ActiveProducer> producers) {
     return new PartitionResponse()
         .activeProducers(producers.stream().map(DescribeProducersHandler::state).toList());
   }

@@ -1,0 +1,141 @@
+package io.barnabas.log.recovery;
+
+import io.barnabas.log.segment.AbortedBlock;
+import io.barnabas.log.AbortedTransaction;
+import java.nio.ByteBuffer;
+import java.util.zip.CRC32C;
+import io.barnabas.log.write.Flusher;
+import java.io.IOException;
+import java.util.List;
+import java.nio.file.NoSuchFileException;
+import io.barnabas.environment.Volume.OpenMode;
+import java.util.Optional;
+import java.nio.file.Path;
+import io.barnabas.log.segment.SegmentPaths;
+import io.barnabas.log.segment.TransactionIndex;
+import io.barnabas.log.segment.TransactionIndexChecksum;
+import io.barnabas.environment.Volume;
+import io.barnabas.environment.VolumeFile;
+/**
+ * Makes one segment's transaction index hold exactly the transactions that it is given, a block at
+ * a time. Writes only where the file differs. Blocking.
+ */
+final class TransactionIndexRepair {
+  private static final int BLOCK_BYTES = AbortedBlock.MAX_ENTRIES * TransactionIndex.ENTRY_BYTES;
+
+  private final Volume volume;
+  private final SegmentPaths paths;
+  private final Optional<TransactionIndexChecksum> expected;
+  private final long fileBytes;
+  private final TransactionIndex index = new TransactionIndex();
+  private boolean changed;
+
+  /** Takes aborted transactions in the order of their markers. */
+  interface Sink {
+    void accept(AbortedTransaction transaction) throws IOException;
+  }
+
+  TransactionIndexRepair(Volume volume, SegmentPaths paths, boolean isListed) throws IOException {
+    this.volume = volume;
+    this.paths = paths;
+    expected = TransactionIndexChecksum.read(volume, paths);
+    fileBytes = isListed ? sizeOf(volume, paths.transactionIndex()) : 0;
+  }
+
+  private static long sizeOf(Volume volume, Path path) throws IOException {
+    try (VolumeFile file = volume.open(path, OpenMode.READ)) {
+      return file.size();
+    } catch (NoSuchFileException e) {
+      return 0;
+    }
+  }
+
+  /** Whether the file is well-formed and, where it has a checksum, agrees with that. */
+  boolean isIntact() throws IOException {
+    long checkedBytes = (long) expected.map(TransactionIndexChecksum::entries).orElse(0) * TransactionIndex.ENTRY_BYTES;
+    CRC32C crc = new CRC32C();
+    long lastOffset = paths.baseOffset() - 1;
+    for (long position = 0; position < fileBytes; position += BLOCK_BYTES) {
+      ByteBuffer block = read(position, BLOCK_BYTES);
+      crc.update(block.array(), 0, Math.clamp(checkedBytes - position, 0, block.limit()));
+      List<AbortedTransaction> entries = TransactionIndex.decode(block);
+      if (entries.size() * TransactionIndex.ENTRY_BYTES != block.capacity() || entries.getFirst().lastOffset() <= lastOffset) {
+        return false;
+      }
+      lastOffset = entries.getLast().lastOffset();
+    }
+    return expected.isEmpty() || (checkedBytes > 0 && checkedBytes <= fileBytes && expected.get().crc() == (int) crc.getValue());
+  }
+
+  void readStored(Sink sink) throws IOException {
+    for (long position = 0; position < fileBytes; position += BLOCK_BYTES) {
+      for (AbortedTransaction transaction : TransactionIndex.decode(read(position, BLOCK_BYTES))) {
+        sink.accept(transaction);
+      }
+    }
+  }
+
+  private ByteBuffer read(long position, int maxBytes) throws IOException {
+    ByteBuffer bytes = ByteBuffer.allocate(Math.clamp(fileBytes - position, 0, maxBytes));
+    if (bytes.hasRemaining()) {
+      try (VolumeFile file = volume.open(paths.transactionIndex(), OpenMode.READ)) {
+        file.read(bytes, position);
+      }
+    }
+    return bytes.flip();
+  }
+
+  void add(AbortedTransaction transaction) throws IOException {
+    index.add(transaction);
+    if (index.entries().size() == AbortedBlock.MAX_ENTRIES) {
+      store();
+    }
+  }
+
+  private void store() throws IOException {
+    TransactionIndex.Tail tail = index.takeTail();
+    if (!tail.entries().equals(read(tail.position(), tail.entries().remaining()))) {
+      beginChange();
+      tail.write(volume, paths);
+    }
+    index.spill(paths).run();
+  }
+
+  /** A checksum that matches nothing, so that a repair which a crash ends is done again. */
+  private void beginChange() throws IOException {
+    if (!changed) {
+      changed = true;
+      writeDurably(new TransactionIndexChecksum(0, 0));
+    }
+  }
+
+  private void writeDurably(TransactionIndexChecksum checksum) throws IOException {
+    checksum.write(volume, paths);
+    Flusher.sync(volume, paths.transactionChecksum());
+    volume.syncDirectory(paths.folder());
+  }
+
+  /** The index, all of it in its file. */
+  TransactionIndex finish() throws IOException {
+    store();
+    long sizeBytes = (long) index.size() * TransactionIndex.ENTRY_BYTES;
+    if (sizeBytes == 0) {
+      deleteFiles();
+    } else if (changed || sizeBytes != fileBytes || !expected.equals(Optional.of(index.checksum()))) {
+      try (VolumeFile file = volume.open(paths.transactionIndex(), OpenMode.WRITE)) {
+        file.truncate(sizeBytes);
+        file.sync();
+      }
+      writeDurably(index.checksum());
+    }
+    return index;
+  }
+
+  private void deleteFiles() throws IOException {
+    if (fileBytes > 0 || expected.isPresent()) {
+      volume.delete(paths.transactionIndex());
+      volume.delete(paths.transactionChecksum());
+      volume.syncDirectory(paths.folder());
+    }
+  }
+}
