@@ -1,10 +1,11 @@
 package io.barnabas.property;
 
+import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
-import java.io.IOException;
-import java.util.List;
 import java.nio.file.Path;
+import java.util.List;
+
 /** Writes what a fuzz target's static method {@code seeds()} returns into a folder, for Jazzer. */
 public final class FuzzCorpus {
   private FuzzCorpus() {}

@@ -1,7 +1,5 @@
 package io.barnabas.log;
 
-import io.barnabas.log.producer.ProducerStates;
-import java.util.function.Supplier;
 import io.barnabas.environment.Lane;
 import io.barnabas.environment.Shard;
 import io.barnabas.log.compaction.CleanerLimits;
@@ -10,6 +8,7 @@ import io.barnabas.log.integrity.LogIntegrity;
 import io.barnabas.log.integrity.LogScrub;
 import io.barnabas.log.journal.RecoveredLog;
 import io.barnabas.log.producer.ActiveProducer;
+import io.barnabas.log.producer.ProducerStates;
 import io.barnabas.log.producer.Verification;
 import io.barnabas.log.read.ReadRequest;
 import io.barnabas.log.read.ReadResult;
@@ -27,6 +26,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -202,10 +202,13 @@ public final class PartitionLog {
   }
 
   public List<ActiveProducer> activeProducers() {
-    return producers().activeProducers(); }
+    return producers().activeProducers();
+  }
 
-/** The producer state; a truncation replaces it. */
-public ProducerStates producers() { return state().producers(); }
+  /** The producer state; a truncation replaces it. */
+  public ProducerStates producers() {
+    return state().producers();
+  }
 
   /** One of them, if it is there. */
   public Optional<ActiveProducer> activeProducer(long producerId) {
@@ -396,11 +399,12 @@ public ProducerStates producers() { return state().producers(); }
 
   /** Compacts the log as was planned; true if it came to its end. Never fails. */
   public CompletionStage<Boolean> clean(CleaningPlan plan, Lane lane, CleanerLimits limits) {
-return clean(plan, lane, () -> limits);
-}
+    return clean(plan, lane, () -> limits);
+  }
 
-/** The same, under limits that may change meanwhile. */
-public CompletionStage<Boolean> clean(CleaningPlan plan, Lane lane, Supplier<CleanerLimits> limits) {
+  /** The same, under limits that may change meanwhile. */
+  public CompletionStage<Boolean> clean(
+      CleaningPlan plan, Lane lane, Supplier<CleanerLimits> limits) {
     return life.unavailable() == null
         ? life.parts().cleaner().clean(plan, lane, limits)
         : CompletableFuture.completedFuture(false);

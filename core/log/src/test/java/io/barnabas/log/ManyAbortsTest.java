@@ -1,27 +1,29 @@
 package io.barnabas.log;
 
-import java.util.ArrayList;
-import java.nio.ByteBuffer;
-import io.barnabas.log.compaction.CleanerLimits;
-import io.barnabas.log.compaction.CleaningPlan;
-import org.junit.jupiter.params.provider.EnumSource;
-import java.io.IOException;
-import io.barnabas.environment.Lane;
-import java.util.List;
-import io.barnabas.environment.Volume.OpenMode;
-import org.junit.jupiter.params.ParameterizedTest;
-import java.nio.file.Path;
-import io.barnabas.log.read.ReadResult;
-import io.barnabas.record.RecordBatch;
-import io.barnabas.log.segment.Segment;
-import java.util.Set;
-import org.junit.jupiter.api.Test;
-import io.barnabas.log.segment.TransactionIndex;
-import java.util.TreeSet;
-import io.barnabas.environment.VolumeFile;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.barnabas.environment.Lane;
+import io.barnabas.environment.Volume.OpenMode;
+import io.barnabas.environment.VolumeFile;
+import io.barnabas.log.compaction.CleanerLimits;
+import io.barnabas.log.compaction.CleaningPlan;
+import io.barnabas.log.read.ReadResult;
+import io.barnabas.log.segment.Segment;
+import io.barnabas.log.segment.TransactionIndex;
+import io.barnabas.record.RecordBatch;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
 /** Aborted transactions that are in files only, and those files damaged. */
 class ManyAbortsTest {
   private static final long SLOW = 9;
@@ -33,7 +35,11 @@ class ManyAbortsTest {
 
   /** One aborted transaction spans all the others, of which each tenth is committed. */
   private void fill(int transactions, int segmentBytes) {
-    log = fixture.open(LogFixture.segmentsOf(segmentBytes).withRetention(new LogConfig.Retention(-1, -1, true)), StartPoint.UNKNOWN);
+    log =
+        fixture.open(
+            LogFixture.segmentsOf(segmentBytes)
+                .withRetention(new LogConfig.Retention(-1, -1, true)),
+            StartPoint.UNKNOWN);
     abortedOffsets.add(write(SLOW, 0));
     for (int i = 0; i < transactions; i++) {
       (i % 10 == 0 ? committedOffsets : abortedOffsets).add(write(1, i));
@@ -45,7 +51,15 @@ class ManyAbortsTest {
 
   private long write(long producer, int sequence) {
     ByteBuffer key = UTF_8.encode("key " + sequence / 10);
-    return fixture.appendInTransaction(log, LogFixture.builder().producer(producer, (short) 0, sequence).transactional().add(1000, key, key).build()).baseOffset();
+    return fixture
+        .appendInTransaction(
+            log,
+            LogFixture.builder()
+                .producer(producer, (short) 0, sequence)
+                .transactional()
+                .add(1000, key, key)
+                .build())
+        .baseOffset();
   }
 
   private void assertOnlyCommittedAreRead() throws IOException {
@@ -54,7 +68,9 @@ class ManyAbortsTest {
     for (long offset = 0; offset < log.lastStableOffset(); ) {
       try (ReadResult read = fixture.await(log.readStable(offset, 10_000))) {
         for (RecordBatch batch : fixture.read(log, offset, read.sizeBytes())) {
-          if (!batch.isControl() && batch.recordCount() > 0 && read.aborted().stream().noneMatch(t -> t.firstOffset() == batch.baseOffset())) {
+          if (!batch.isControl()
+              && batch.recordCount() > 0
+              && read.aborted().stream().noneMatch(t -> t.firstOffset() == batch.baseOffset())) {
             seen.add(batch.baseOffset());
           }
           offset = batch.nextOffset();
@@ -76,11 +92,16 @@ class ManyAbortsTest {
     Lane lane = fixture.shard().disk().lane(77);
     CleaningPlan plan = fixture.await(log.planCleaning(lane)).orElseThrow();
     assertThat(fixture.await(log.clean(plan, lane, CleanerLimits.DEFAULT))).isTrue();
-    assertThat(fixture.read(log, 0, 50_000)).noneMatch(batch -> batch.recordCount() > 0 && abortedOffsets.contains(batch.baseOffset()));
+    assertThat(fixture.read(log, 0, 50_000))
+        .noneMatch(batch -> batch.recordCount() > 0 && abortedOffsets.contains(batch.baseOffset()));
     assertOnlyCommittedAreRead();
   }
 
-  enum Damage { DELETED, SHORTENED, FLIPPED }
+  enum Damage {
+    DELETED,
+    SHORTENED,
+    FLIPPED
+  }
 
   private void damage(Path path, Damage damage) throws IOException {
     try (VolumeFile file = fixture.volume.open(path, OpenMode.WRITE)) {
@@ -97,7 +118,8 @@ class ManyAbortsTest {
   void aDamagedIndexOrChecksumIsRebuiltAtTheStart(Damage damage) throws IOException {
     fill(30, 2000);
     for (Segment segment : List.copyOf(log.state().segments().all())) {
-      for (Path path : List.of(segment.paths().transactionIndex(), segment.paths().transactionChecksum())) {
+      for (Path path :
+          List.of(segment.paths().transactionIndex(), segment.paths().transactionChecksum())) {
         fixture.await(log.close());
         ByteBuffer intact = fixture.volume.readFully(path);
         damage(path, damage);
@@ -113,6 +135,7 @@ class ManyAbortsTest {
   void damageWhileTheLogIsOpenFailsTheRead(Damage damage) throws IOException {
     fill(30, 2000);
     damage(log.state().segments().first().paths().transactionIndex(), damage);
-    assertThatThrownBy(() -> fixture.await(log.readStable(0, 10_000))).isInstanceOf(LogException.Damaged.class);
+    assertThatThrownBy(() -> fixture.await(log.readStable(0, 10_000)))
+        .isInstanceOf(LogException.Damaged.class);
   }
 }

@@ -1,44 +1,59 @@
 package io.barnabas.protocol;
 
-import io.barnabas.protocol.ApiKey;
-import java.util.ArrayList;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.barnabas.protocol.message.ProduceRequest;
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import io.barnabas.protocol.message.ProduceRequest;
 import org.junit.jupiter.api.Test;
-import static org.assertj.core.api.Assertions.assertThat;
+
 /** A target of {@code proof/fuzz/run}: a request is read or called malformed. */
 public class RequestJazzerTest {
 
-/** An empty request of each API and version. */
-public static List<ByteBuffer> seeds() {
-List<ByteBuffer> seeds = new ArrayList<>();
-for (ApiKey api : ApiKey.values()) {
- for (short version = 0; version < 32; version++) {
-  if (api.hasVersion(version)) { seeds.add(RequestFrame.encode(api, version, 1, "fuzz", emptyRequest(api)).bytes()); }
- }}
-return seeds;
-}
+  /** An empty request of each API and version. */
+  public static List<ByteBuffer> seeds() {
+    List<ByteBuffer> seeds = new ArrayList<>();
+    for (ApiKey api : ApiKey.values()) {
+      for (short version = 0; version < 32; version++) {
+        if (api.hasVersion(version)) {
+          seeds.add(RequestFrame.encode(api, version, 1, "fuzz", emptyRequest(api)).bytes());
+        }
+      }
+    }
+    return seeds;
+  }
 
-private static Message emptyRequest(ApiKey api) {
-StringBuilder name = new StringBuilder(ProduceRequest.class.getPackageName()).append('.');
-for (String word : api.name().split("_", -1)) { name.append(word.charAt(0)).append(word.substring(1).toLowerCase(Locale.ROOT)); }
-try { return (Message) Class.forName(name + "Request").getConstructor().newInstance(); }
-catch (ReflectiveOperationException e) { throw new LinkageError("No request of " + api, e); }
-}
+  private static Message emptyRequest(ApiKey api) {
+    StringBuilder name = new StringBuilder(ProduceRequest.class.getPackageName()).append('.');
+    for (String word : api.name().split("_", -1)) {
+      name.append(word.charAt(0)).append(word.substring(1).toLowerCase(Locale.ROOT));
+    }
+    try {
+      return (Message) Class.forName(name + "Request").getConstructor().newInstance();
+    } catch (ReflectiveOperationException e) {
+      throw new LinkageError("No request of " + api, e);
+    }
+  }
 
-private static boolean accepts(ByteBuffer input) {
-try {
- RequestFrame frame = RequestFrame.read(input);
- return frame.isSupported() && frame.readBody() != null;
-} catch (MalformedMessageException e) { return false; }
-}
+  private static boolean accepts(ByteBuffer input) {
+    try {
+      RequestFrame frame = RequestFrame.read(input);
+      return frame.isSupported() && frame.readBody() != null;
+    } catch (MalformedMessageException e) {
+      return false;
+    }
+  }
 
-@Test
-void theSeedsAreAccepted()  {
-for (ByteBuffer seed : seeds()) { assertThat(accepts(seed)).isTrue(); }
-}
+  @Test
+  void theSeedsAreAccepted() {
+    for (ByteBuffer seed : seeds()) {
+      assertThat(accepts(seed)).isTrue();
+    }
+  }
 
-public static void fuzzerTestOneInput(byte[] input)  { accepts(ByteBuffer.wrap(input)); }
+  public static void fuzzerTestOneInput(byte[] input) {
+    accepts(ByteBuffer.wrap(input));
+  }
 }

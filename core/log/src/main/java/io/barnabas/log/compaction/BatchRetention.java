@@ -1,6 +1,5 @@
 package io.barnabas.log.compaction;
 
-import java.io.IOException;
 import io.barnabas.environment.Volume;
 import io.barnabas.record.CompactedBatch;
 import io.barnabas.record.GrowingBuffer;
@@ -8,6 +7,7 @@ import io.barnabas.record.InvalidBatchException;
 import io.barnabas.record.Record;
 import io.barnabas.record.RecordBatch;
 import io.barnabas.record.RecordScanner;
+import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -59,7 +59,7 @@ final class BatchRetention {
    * from the log's start, in order.
    */
   @Nullable ByteBuffer retain(Volume volume, RecordBatch batch) throws IOException {
-transactions.advanceTo(volume, batch);
+    transactions.advanceTo(volume, batch);
     if (batch.isControl()) {
       return retainMarker(batch);
     }

@@ -1,7 +1,8 @@
 package io.barnabas.log.compaction;
 
-import java.util.ArrayDeque;
 import io.barnabas.environment.Shard;
+import java.util.ArrayDeque;
+
 /**
  * Lets the shards of a broker take turns at compaction, {@code log.cleaner.threads} at a time. So
  * memory and throughput are divided among the cleanings, however many shards there are. Its state
@@ -34,21 +35,25 @@ public final class CleanerPool {
   }
 
   /** What one cleaning may use now. */
-  CleanerLimits limits() { return each; }
+  CleanerLimits limits() {
+    return each;
+  }
 
   /** Runs the task on a shard when its turn has come; it is to {@link #release} that. */
   void acquire(Shard shard, Runnable task) {
-    home.execute(() -> {
-      waiting.add(() -> shard.execute(task));
-      admit();
-    });
+    home.execute(
+        () -> {
+          waiting.add(() -> shard.execute(task));
+          admit();
+        });
   }
 
   void release() {
-    home.execute(() -> {
-      running--;
-      admit();
-    });
+    home.execute(
+        () -> {
+          running--;
+          admit();
+        });
   }
 
   private void admit() {
@@ -61,7 +66,11 @@ public final class CleanerPool {
   }
 
   private static CleanerLimits share(CleanerLimits total, int threads, int running) {
-    return new CleanerLimits(total.dedupeBufferBytes() / Math.max(1, threads), total.loadFactor(),
-        total.sliceBytes() / Math.max(1, threads), total.maxBytesPerSecond() / Math.max(1, running), total.backoffMs());
+    return new CleanerLimits(
+        total.dedupeBufferBytes() / Math.max(1, threads),
+        total.loadFactor(),
+        total.sliceBytes() / Math.max(1, threads),
+        total.maxBytesPerSecond() / Math.max(1, running),
+        total.backoffMs());
   }
 }

@@ -1,10 +1,8 @@
 package io.barnabas.log.compaction;
 
-import org.jspecify.annotations.Nullable;
-import io.barnabas.environment.Timers.Timer;
-import io.barnabas.environment.Timers;
 import io.barnabas.environment.Lane;
 import io.barnabas.environment.Shard;
+import io.barnabas.environment.Timers;
 import io.barnabas.log.PartitionLog;
 import java.util.Collection;
 import java.util.Comparator;
@@ -13,6 +11,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /** Compacts the logs of one shard, one at a time, the dirtiest first. To be used on the shard. */
 public final class CleanerSchedule {
@@ -20,7 +19,7 @@ public final class CleanerSchedule {
   private final Lane lane;
   private final CleanerPool pool;
   private final Supplier<Collection<PartitionLog>> logs;
-private Timers.@Nullable Timer pause;
+  private Timers.@Nullable Timer pause;
 
   /**
    * @param lane for the disk work, in slices; shards that share a disk thread by it take turns
@@ -29,11 +28,12 @@ private Timers.@Nullable Timer pause;
   public CleanerSchedule(
       Shard shard, Lane lane, CleanerLimits limits, Supplier<Collection<PartitionLog>> logs) {
     this(shard, lane, new CleanerPool(shard, limits, 1), logs);
-}
+  }
 
-/** A schedule that takes turns with those of other shards. */
-public CleanerSchedule(Shard shard, Lane lane, CleanerPool pool, Supplier<Collection<PartitionLog>> logs) {
-this.shard = shard;
+  /** A schedule that takes turns with those of other shards. */
+  public CleanerSchedule(
+      Shard shard, Lane lane, CleanerPool pool, Supplier<Collection<PartitionLog>> logs) {
+    this.shard = shard;
     this.lane = lane;
     this.pool = pool;
     this.logs = logs;
@@ -49,16 +49,30 @@ this.shard = shard;
   /** Begins, and does not end as long as the shard runs. */
   public void start() {
     pauseFor(pool.limits().backoffMs());
-}
+  }
 
-/** Ends a pause, whose length may have been changed. Any thread. */
-public void wake() {
-shard.execute(() -> { if (pause != null) { pause.cancel(); pauseFor(0); } });
-}
+  /** Ends a pause, whose length may have been changed. Any thread. */
+  public void wake() {
+    shard.execute(
+        () -> {
+          if (pause != null) {
+            pause.cancel();
+            pauseFor(0);
+          }
+        });
+  }
 
-private void pauseFor(long delayMs) {
-pause = shard.timers().schedule(delayMs, () -> { pause = null; pool.acquire(shard, this::round); });
-}
+  private void pauseFor(long delayMs) {
+    pause =
+        shard
+            .timers()
+            .schedule(
+                delayMs,
+                () -> {
+                  pause = null;
+                  pool.acquire(shard, this::round);
+                });
+  }
 
   private void round() {
     List<PartitionLog> compacted =
@@ -93,6 +107,6 @@ pause = shard.timers().schedule(delayMs, () -> { pause = null; pool.acquire(shar
   /** What failed is left for a while, as if there were nothing to do. */
   private void goOn(boolean worked) {
     pool.release();
-pauseFor(worked ? 0 : pool.limits().backoffMs());
+    pauseFor(worked ? 0 : pool.limits().backoffMs());
   }
 }

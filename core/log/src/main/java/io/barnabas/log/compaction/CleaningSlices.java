@@ -1,12 +1,12 @@
 package io.barnabas.log.compaction;
 
-import java.util.function.Supplier;
 import io.barnabas.environment.Lane;
 import io.barnabas.environment.Shard;
 import io.barnabas.log.FileChange;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -15,16 +15,16 @@ import org.jspecify.annotations.Nullable;
  */
 final class CleaningSlices {
   private static final double NS = 1e9;
-  
-/** A pause is looked at again after so long: the limit may change, or the log be closed. */
-private static final long MAX_PAUSE_MS = 250;
+
+  /** A pause is looked at again after so long: the limit may change, or the log be closed. */
+  private static final long MAX_PAUSE_MS = 250;
 
   private final Shard shard;
   private final Lane lane;
   private final Supplier<CleanerLimits> limits;
   private final BooleanSupplier stopped;
   private long paidNs;
-private double owedBytes;
+  private double owedBytes;
   private long movedBytes;
 
   /**
@@ -73,8 +73,11 @@ private double owedBytes;
       return;
     }
     long pauseMs = pauseMs();
-if (pauseMs > 0) { shard.timers().schedule(pauseMs, () -> next(step, done)); return; }
-int bytes = Math.max(1, limits.get().sliceBytes());
+    if (pauseMs > 0) {
+      shard.timers().schedule(pauseMs, () -> next(step, done));
+      return;
+    }
+    int bytes = Math.max(1, limits.get().sliceBytes());
     lane.submit(volume -> step.slice(volume, bytes))
         .whenComplete((moved, error) -> onSlice(step, done, moved, error));
   }
@@ -91,15 +94,15 @@ int bytes = Math.max(1, limits.get().sliceBytes());
     } else {
       movedBytes += moved;
       owedBytes += moved;
-shard.timers().schedule(0, () -> next(step, done));
+      shard.timers().schedule(0, () -> next(step, done));
     }
   }
 
   private long pauseMs() {
-double rate = Math.clamp(limits.get().maxBytesPerSecond(), 1, Double.MAX_VALUE);
-long nowNs = shard.clock().monotonicNs();
-owedBytes = Math.max(0, owedBytes - (nowNs - paidNs) / NS * rate);
-paidNs = nowNs;
-return Math.min(MAX_PAUSE_MS, (long) (owedBytes / rate * 1000));
-}
+    double rate = Math.clamp(limits.get().maxBytesPerSecond(), 1, Double.MAX_VALUE);
+    long nowNs = shard.clock().monotonicNs();
+    owedBytes = Math.max(0, owedBytes - (nowNs - paidNs) / NS * rate);
+    paidNs = nowNs;
+    return Math.min(MAX_PAUSE_MS, (long) (owedBytes / rate * 1000));
+  }
 }

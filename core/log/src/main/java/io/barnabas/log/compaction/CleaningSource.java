@@ -1,15 +1,14 @@
 package io.barnabas.log.compaction;
 
-import io.barnabas.log.LeaderEpochs;
-import io.barnabas.log.LogState;
-import io.barnabas.log.integrity.SegmentCheck;
 import io.barnabas.environment.Volume;
 import io.barnabas.environment.Volume.OpenMode;
 import io.barnabas.environment.VolumeFile;
+import io.barnabas.log.LeaderEpochs;
+import io.barnabas.log.LogState;
 import io.barnabas.log.MalformedFileException;
+import io.barnabas.log.integrity.SegmentCheck;
 import io.barnabas.log.segment.BatchScanner;
 import io.barnabas.log.segment.Segment;
-import io.barnabas.log.segment.SegmentPaths;
 import io.barnabas.record.RecordBatch;
 import java.io.IOException;
 import java.util.List;
@@ -21,25 +20,31 @@ import java.util.List;
 final class CleaningSource {
   private final List<SegmentCheck> parts;
   private final long cleanedOffset;
-private int current;
+  private int current;
   private long position;
-private long nextOffset;
+  private long nextOffset;
 
   private CleaningSource(List<SegmentCheck> parts, long cleanedOffset) {
-this.cleanedOffset = cleanedOffset;
+    this.cleanedOffset = cleanedOffset;
     this.parts = parts;
   }
 
-/**
- * To be called on the shard.
- *
- * @param cleanedOffset below it, Kafka's compaction may have left gaps between segments
- */
-static CleaningSource of(List<Segment> sealed, LogState state, long cleanedOffset) {
-if (!sealed.stream().allMatch(state.segments()::holds)) { throw new CleaningSlices.AbandonedException(); }
-// Kafka's followers copy gaps without a checkpoint that says so, and a last copy has no better.
-return new CleaningSource(sealed.stream().map(segment -> SegmentCheck.of(state, segment, new LeaderEpochs())).toList(), state.integrity().isReplaceable() ? cleanedOffset : Long.MAX_VALUE);
-}
+  /**
+   * To be called on the shard.
+   *
+   * @param cleanedOffset below it, Kafka's compaction may have left gaps between segments
+   */
+  static CleaningSource of(List<Segment> sealed, LogState state, long cleanedOffset) {
+    if (!sealed.stream().allMatch(state.segments()::holds)) {
+      throw new CleaningSlices.AbandonedException();
+    }
+    // Kafka's followers copy gaps without a checkpoint that says so, and a last copy has no better.
+    return new CleaningSource(
+        sealed.stream()
+            .map(segment -> SegmentCheck.of(state, segment, new LeaderEpochs()))
+            .toList(),
+        state.integrity().isReplaceable() ? cleanedOffset : Long.MAX_VALUE);
+  }
 
   /** Takes the batches of a source. */
   interface Taker {
@@ -61,7 +66,8 @@ return new CleaningSource(sealed.stream().map(segment -> SegmentCheck.of(state, 
     return read;
   }
 
-  private long readPart(Volume volume, SegmentCheck part, long aboutBytes, Taker taker) throws IOException {
+  private long readPart(Volume volume, SegmentCheck part, long aboutBytes, Taker taker)
+      throws IOException {
     long start = position;
     if (start < part.fileBytes()) {
       try (VolumeFile log = volume.open(part.paths().log(), OpenMode.READ)) {
@@ -71,13 +77,14 @@ return new CleaningSource(sealed.stream().map(segment -> SegmentCheck.of(state, 
     long read = position - start;
     if (position >= part.fileBytes()) {
       part.requireNoGap(volume, Math.max(nextOffset, part.paths().baseOffset()), cleanedOffset);
-current++;
+      current++;
       position = 0;
     }
     return read;
   }
 
-  private void read(BatchScanner scanner, SegmentCheck part, long end, Taker taker) throws IOException {
+  private void read(BatchScanner scanner, SegmentCheck part, long end, Taker taker)
+      throws IOException {
     while (position < Math.min(end, part.fileBytes())) {
       RecordBatch header = scanner.next();
       if (header == null || !isInOrder(header, part) || !scanner.hasValidChecksum()) {
@@ -85,7 +92,7 @@ current++;
             part.paths().log(), "the batch at position " + position + " is damaged");
       }
       nextOffset = header.nextOffset();
-if (!taker.take(scanner.whole())) {
+      if (!taker.take(scanner.whole())) {
         current = parts.size();
         return;
       }
@@ -94,11 +101,12 @@ if (!taker.take(scanner.whole())) {
   }
 
   /** The checksum does not cover the base offset. */
-private boolean isInOrder(RecordBatch batch, SegmentCheck part) {
-return batch.baseOffset() >= Math.max(nextOffset, part.paths().baseOffset()) && batch.lastOffset() < part.endOffset();
-}
+  private boolean isInOrder(RecordBatch batch, SegmentCheck part) {
+    return batch.baseOffset() >= Math.max(nextOffset, part.paths().baseOffset())
+        && batch.lastOffset() < part.endOffset();
+  }
 
-boolean isAtEnd() {
+  boolean isAtEnd() {
     return current >= parts.size();
   }
 }

@@ -1,17 +1,16 @@
 package io.barnabas.log.compaction;
 
-import io.barnabas.log.segment.AbortedBlock;
-import java.util.Comparator;
-import java.io.IOException;
-import java.util.PriorityQueue;
-import io.barnabas.log.segment.Segments;
 import io.barnabas.environment.Volume;
 import io.barnabas.log.AbortedTransaction;
+import io.barnabas.log.segment.AbortedBlock;
+import io.barnabas.log.segment.Segments;
 import io.barnabas.record.RecordBatch;
+import java.io.IOException;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Map;
+import java.util.PriorityQueue;
 import java.util.Set;
 import java.util.TreeMap;
 
@@ -24,32 +23,45 @@ final class FinishedTransactions {
   private final Map<Long, TreeMap<Long, Long>> aborted = new HashMap<>();
 
   private final Set<Long> producersSeen = new HashSet<>();
-private final PriorityQueue<AbortedTransaction> byMarker = new PriorityQueue<>(Comparator.comparingLong(AbortedTransaction::lastOffset));
-private final PriorityQueue<AbortedBlock> unread = new PriorityQueue<>(Comparator.comparingLong(AbortedBlock::firstOffset));
+  private final PriorityQueue<AbortedTransaction> byMarker =
+      new PriorityQueue<>(Comparator.comparingLong(AbortedTransaction::lastOffset));
+  private final PriorityQueue<AbortedBlock> unread =
+      new PriorityQueue<>(Comparator.comparingLong(AbortedBlock::firstOffset));
 
-/** For one walk over a log below an offset. To be made on the shard. */
-FinishedTransactions(Segments segments, long endOffset) {
-segments.aborted().forEach(this::add);
-unread.addAll(segments.abortedBlocks(0, endOffset));
-}
+  /** For one walk over a log below an offset. To be made on the shard. */
+  FinishedTransactions(Segments segments, long endOffset) {
+    segments.aborted().forEach(this::add);
+    unread.addAll(segments.abortedBlocks(0, endOffset));
+  }
 
-private void add(AbortedTransaction transaction) {
-aborted.computeIfAbsent(transaction.producerId(), _ -> new TreeMap<>()).put(transaction.firstOffset(), transaction.lastOffset());
-byMarker.add(transaction);
-}
+  private void add(AbortedTransaction transaction) {
+    aborted
+        .computeIfAbsent(transaction.producerId(), _ -> new TreeMap<>())
+        .put(transaction.firstOffset(), transaction.lastOffset());
+    byMarker.add(transaction);
+  }
 
-/** Holds only the transactions around a batch; to be called before it is asked about. Blocking. */
-void advanceTo(Volume volume, RecordBatch batch) throws IOException {
-long offset = batch.baseOffset();
-while (!unread.isEmpty() && unread.element().firstOffset() <= offset) {
- AbortedBlock block = unread.remove();
- if (block.last().lastOffset() > offset) { block.read(volume).forEach(this::add); }
-}
-while (!byMarker.isEmpty() && byMarker.element().lastOffset() <= offset) {
- AbortedTransaction passed = byMarker.remove();
- TreeMap<Long, Long> ends = aborted.get(passed.producerId());
- if (ends != null && ends.remove(passed.firstOffset(), passed.lastOffset()) && ends.isEmpty()) { aborted.remove(passed.producerId()); }
-}}
+  /**
+   * Holds only the transactions around a batch; to be called before it is asked about. Blocking.
+   */
+  void advanceTo(Volume volume, RecordBatch batch) throws IOException {
+    long offset = batch.baseOffset();
+    while (!unread.isEmpty() && unread.element().firstOffset() <= offset) {
+      AbortedBlock block = unread.remove();
+      if (block.last().lastOffset() > offset) {
+        block.read(volume).forEach(this::add);
+      }
+    }
+    while (!byMarker.isEmpty() && byMarker.element().lastOffset() <= offset) {
+      AbortedTransaction passed = byMarker.remove();
+      TreeMap<Long, Long> ends = aborted.get(passed.producerId());
+      if (ends != null
+          && ends.remove(passed.firstOffset(), passed.lastOffset())
+          && ends.isEmpty()) {
+        aborted.remove(passed.producerId());
+      }
+    }
+  }
 
   boolean isAborted(RecordBatch batch) {
     TreeMap<Long, Long> ends = batch.isTransactional() ? aborted.get(batch.producerId()) : null;

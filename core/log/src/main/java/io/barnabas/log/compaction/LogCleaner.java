@@ -1,13 +1,12 @@
 package io.barnabas.log.compaction;
 
-import io.barnabas.log.segment.Segments;
-import java.util.function.Supplier;
 import io.barnabas.environment.Lane;
 import io.barnabas.log.LogConfig;
 import io.barnabas.log.LogException;
 import io.barnabas.log.LogState;
 import io.barnabas.log.MalformedFileException;
 import io.barnabas.log.segment.Segment;
+import io.barnabas.log.segment.Segments;
 import io.barnabas.log.segment.SwapFiles;
 import io.barnabas.record.InvalidBatchException;
 import java.io.IOException;
@@ -18,6 +17,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -62,12 +62,13 @@ public final class LogCleaner {
 
   /** Cleans as planned; completes with whether it came to its end, and never fails. */
   public CompletionStage<Boolean> clean(CleaningPlan plan, Lane lane, CleanerLimits limits) {
-return clean(plan, lane, () -> limits);
-}
+    return clean(plan, lane, () -> limits);
+  }
 
-/** The same, under limits that may change meanwhile. */
-public CompletionStage<Boolean> clean(CleaningPlan plan, Lane lane, Supplier<CleanerLimits> limits) {
-if (stopped || running != null) {
+  /** The same, under limits that may change meanwhile. */
+  public CompletionStage<Boolean> clean(
+      CleaningPlan plan, Lane lane, Supplier<CleanerLimits> limits) {
+    if (stopped || running != null) {
       return CompletableFuture.completedFuture(false);
     }
     CompletableFuture<Boolean> done = new CompletableFuture<>();
@@ -95,9 +96,14 @@ if (stopped || running != null) {
   }
 
   private CompletionStage<Long> pass(CleaningPlan plan, OffsetMap map, CleaningSlices slices) {
-Segments segments = state.segments();
-OffsetMapping mapping = new OffsetMapping(CleaningSource.of(plan.dirty(), state, progress.cleanedOffset()), plan.fromOffset(), map, new FinishedTransactions(segments, plan.toOffset()));
-FinishedTransactions transactions = new FinishedTransactions(segments, plan.toOffset());
+    Segments segments = state.segments();
+    OffsetMapping mapping =
+        new OffsetMapping(
+            CleaningSource.of(plan.dirty(), state, progress.cleanedOffset()),
+            plan.fromOffset(),
+            map,
+            new FinishedTransactions(segments, plan.toOffset()));
+    FinishedTransactions transactions = new FinishedTransactions(segments, plan.toOffset());
     return slices
         .run(mapping)
         .thenCompose(
@@ -148,8 +154,7 @@ FinishedTransactions transactions = new FinishedTransactions(segments, plan.toOf
   private CompletionStage<Void> rewrite(
       List<Segment> group, BatchRetention retention, CleaningSlices slices) {
     SwapFiles files = new SwapFiles(group.getFirst().paths());
-    CleaningSource source =
-        CleaningSource.of(group, state, progress.cleanedOffset());
+    CleaningSource source = CleaningSource.of(group, state, progress.cleanedOffset());
     SegmentRewrite rewrite =
         new SegmentRewrite(
             source, retention, files, state.config().segments().indexIntervalBytes());
@@ -187,9 +192,9 @@ FinishedTransactions transactions = new FinishedTransactions(segments, plan.toOf
       case LogException e -> LOG.debug("The log has failed meanwhile", e);
       case NoSuchFileException e -> LOG.debug("A segment was deleted meanwhile", e);
       case MalformedFileException e -> {
-markUncleanable(e);
-state.integrity().report(e);
-}
+        markUncleanable(e);
+        state.integrity().report(e);
+      }
       case InvalidBatchException e -> markUncleanable(e);
       case IOException e -> warn(e);
       case OutOfMemoryError e -> warn(e);

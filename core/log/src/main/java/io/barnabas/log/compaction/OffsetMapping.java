@@ -36,7 +36,7 @@ final class OffsetMapping implements CleaningStep {
       return true;
     }
     transactions.advanceTo(volume, batch);
-boolean counts = !batch.isControl() && !transactions.isAborted(batch);
+    boolean counts = !batch.isControl() && !transactions.isAborted(batch);
     // A record that consumers cannot read must not replace one that they can.
     if (counts && StoredRecords.areValid(batch) && !noteRecords(batch)) {
       full = true;

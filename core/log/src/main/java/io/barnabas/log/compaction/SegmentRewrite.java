@@ -85,7 +85,8 @@ final class SegmentRewrite implements CleaningStep {
   }
 
   /** Small batches are gathered; a large one is written from where it is. */
-  private boolean retain(Volume volume, RecordBatch batch, VolumeFile log, ByteBuffer pending) throws IOException {
+  private boolean retain(Volume volume, RecordBatch batch, VolumeFile log, ByteBuffer pending)
+      throws IOException {
     ByteBuffer bytes = retention.retain(volume, batch);
     if (bytes == null) {
       lastDropped = CompactedBatch.emptied(batch);

@@ -1,6 +1,5 @@
 package io.barnabas.log.read;
 
-import io.barnabas.log.segment.Segments;
 import io.barnabas.environment.DiskWork;
 import io.barnabas.environment.FileSlice;
 import io.barnabas.environment.Lane;
@@ -16,6 +15,7 @@ import io.barnabas.log.integrity.SegmentCheck;
 import io.barnabas.log.segment.RecentBatches;
 import io.barnabas.log.segment.Segment;
 import io.barnabas.log.segment.SegmentTail;
+import io.barnabas.log.segment.Segments;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.NoSuchFileException;
@@ -73,24 +73,33 @@ public final class LogReader {
   }
 
   private CompletionStage<ReadResult> done(Segment segment, ReadResult found, ReadRequest request) {
-if (!request.wantsAborted() || found.isEmpty()) { return CompletableFuture.completedFuture(found); }
-Segments segments = state.segments();
-AbortedLookup lookup = new AbortedLookup(segments, segment, request, found.sizeBytes());
-if (!lookup.needsFiles()) { return CompletableFuture.completedFuture(found.passingOver(lookup.result())); }
-CompletionStage<Void> replacement = segments.replacement();
-if (replacement != null) {
- discard(found);
- return replacement.thenCompose(_ -> readAgain(request));
-}
-return lane.submit(lookup::read).thenApply(found::passingOver).exceptionallyCompose(error -> {
- discard(found);
- return onError(segment, request, error.getCause());
-});
-}
+    if (!request.wantsAborted() || found.isEmpty()) {
+      return CompletableFuture.completedFuture(found);
+    }
+    Segments segments = state.segments();
+    AbortedLookup lookup = new AbortedLookup(segments, segment, request, found.sizeBytes());
+    if (!lookup.needsFiles()) {
+      return CompletableFuture.completedFuture(found.passingOver(lookup.result()));
+    }
+    CompletionStage<Void> replacement = segments.replacement();
+    if (replacement != null) {
+      discard(found);
+      return replacement.thenCompose(_ -> readAgain(request));
+    }
+    return lane.submit(lookup::read)
+        .thenApply(found::passingOver)
+        .exceptionallyCompose(
+            error -> {
+              discard(found);
+              return onError(segment, request, error.getCause());
+            });
+  }
 
-private static void discard(ReadResult found) {
-if (found.data() instanceof Outbound.FileBytes(FileSlice slice)) { Segment.close(slice.file()); }
-}
+  private static void discard(ReadResult found) {
+    if (found.data() instanceof Outbound.FileBytes(FileSlice slice)) {
+      Segment.close(slice.file());
+    }
+  }
 
   /** Null when a look at the disk is needed. */
   private @Nullable ReadResult fromMemory(Segment segment, SegmentSpan span, ReadRequest request) {

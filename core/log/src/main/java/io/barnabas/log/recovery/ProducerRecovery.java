@@ -1,6 +1,5 @@
 package io.barnabas.log.recovery;
 
-import java.util.NavigableSet;
 import io.barnabas.environment.Volume;
 import io.barnabas.environment.Volume.OpenMode;
 import io.barnabas.environment.VolumeFile;
@@ -17,6 +16,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.NavigableSet;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -46,44 +46,49 @@ final class ProducerRecovery {
    */
   ProducerStates recover(long firstBaseOffset, long logEndOffset) throws IOException {
     folder.deleteSnapshotsAbove(volume, logEndOffset);
-Start start = latestSnapshot(firstBaseOffset, transactions.soundOffset());
-if (start.offset() < logEndOffset) {
- for (long base : basesFrom(start)) { replaySegment(folder.paths(base), start, transactions::note); }
-}
-deleteOutdated();
-return start.states();
-}
+    Start start = latestSnapshot(firstBaseOffset, transactions.soundOffset());
+    if (start.offset() < logEndOffset) {
+      for (long base : basesFrom(start)) {
+        replaySegment(folder.paths(base), start, transactions::note);
+      }
+    }
+    deleteOutdated();
+    return start.states();
+  }
 
-/**
- * Reads the aborted transactions of a segment, and maybe earlier ones, from the markers.
- *
- * @throws MalformedFileException if a segment can't be read to its end: one might be missed
- */
-void findAborted(long baseOffset, TransactionIndexRepair.Sink sink) throws IOException {
-Start start = latestSnapshot(folder.segmentBytes().firstKey(), baseOffset);
-for (long base : basesFrom(start).headSet(baseOffset, true)) {
- if (!replaySegment(folder.paths(base), start, sink)) {
-  throw new MalformedFileException(folder.paths(base).log(), "corrupt, and needed to rebuild a transaction index");
- }}
-}
+  /**
+   * Reads the aborted transactions of a segment, and maybe earlier ones, from the markers.
+   *
+   * @throws MalformedFileException if a segment can't be read to its end: one might be missed
+   */
+  void findAborted(long baseOffset, TransactionIndexRepair.Sink sink) throws IOException {
+    Start start = latestSnapshot(folder.segmentBytes().firstKey(), baseOffset);
+    for (long base : basesFrom(start).headSet(baseOffset, true)) {
+      if (!replaySegment(folder.paths(base), start, sink)) {
+        throw new MalformedFileException(
+            folder.paths(base).log(), "corrupt, and needed to rebuild a transaction index");
+      }
+    }
+  }
 
-/** The states as of an offset. */
-private record Start(long offset, ProducerStates states) {}
+  /** The states as of an offset. */
+  private record Start(long offset, ProducerStates states) {}
 
-private Start latestSnapshot(long lowestOffset, long highestOffset) throws IOException {
-Long snapshot = folder.snapshots().floor(highestOffset);
-while (snapshot != null && snapshot >= lowestOffset) {
- Path file = folder.paths(snapshot).producerSnapshot();
- try (VolumeFile opened = volume.open(file, OpenMode.READ)) {
-  return new Start(snapshot, ProducerSnapshot.readFrom(opened));
- } catch (MalformedFileException e) {
-  LOG.warn("A producer snapshot is not used: {}", e.getMessage());
-  volume.delete(file);
-  folder.snapshots().remove(snapshot);
-  snapshot = folder.snapshots().floor(snapshot);
- }}
-return new Start(0, new ProducerStates());
-}
+  private Start latestSnapshot(long lowestOffset, long highestOffset) throws IOException {
+    Long snapshot = folder.snapshots().floor(highestOffset);
+    while (snapshot != null && snapshot >= lowestOffset) {
+      Path file = folder.paths(snapshot).producerSnapshot();
+      try (VolumeFile opened = volume.open(file, OpenMode.READ)) {
+        return new Start(snapshot, ProducerSnapshot.readFrom(opened));
+      } catch (MalformedFileException e) {
+        LOG.warn("A producer snapshot is not used: {}", e.getMessage());
+        volume.delete(file);
+        folder.snapshots().remove(snapshot);
+        snapshot = folder.snapshots().floor(snapshot);
+      }
+    }
+    return new Start(0, new ProducerStates());
+  }
 
   /** But for the youngest two only those at the start of a segment are ever used again. */
   private void deleteOutdated() throws IOException {
@@ -95,25 +100,32 @@ return new Start(0, new ProducerStates());
     }
   }
 
-private NavigableSet<Long> basesFrom(Start start) {
-Long floor = folder.segmentBytes().floorKey(start.offset());
-return folder.segmentBytes().navigableKeySet().tailSet(floor == null ? 0 : floor, true);
-}
+  private NavigableSet<Long> basesFrom(Start start) {
+    Long floor = folder.segmentBytes().floorKey(start.offset());
+    return folder.segmentBytes().navigableKeySet().tailSet(floor == null ? 0 : floor, true);
+  }
 
-/** Returns whether it came to the segment's end, and all markers on the way were intact. */
-private boolean replaySegment(SegmentPaths paths, Start start, TransactionIndexRepair.Sink sink) throws IOException {
-try (VolumeFile log = volume.open(paths.log(), OpenMode.READ)) {
- long sizeBytes = log.size();
- long position = new BatchLocator(volume, paths, log, sizeBytes).startFor(start.offset(), Integer.MAX_VALUE);
- BatchScanner scanner = new BatchScanner(log, position, sizeBytes);
- boolean isIntact = true;
- for (RecordBatch header = scanner.next(); header != null; header = scanner.next()) {
-  if (header.baseOffset() >= start.offset()) {
-   RecordBatch batch = header.isControl() ? scanner.whole() : header;
-   isIntact &= !batch.isControl() || batch.isCrcValid();
-   AbortedTransaction aborted = start.states().update(batch);
-   if (aborted != null) { sink.accept(aborted); }
-  }}
- return isIntact && scanner.end() == sizeBytes;
-}}
+  /** Returns whether it came to the segment's end, and all markers on the way were intact. */
+  private boolean replaySegment(SegmentPaths paths, Start start, TransactionIndexRepair.Sink sink)
+      throws IOException {
+    try (VolumeFile log = volume.open(paths.log(), OpenMode.READ)) {
+      long sizeBytes = log.size();
+      long position =
+          new BatchLocator(volume, paths, log, sizeBytes)
+              .startFor(start.offset(), Integer.MAX_VALUE);
+      BatchScanner scanner = new BatchScanner(log, position, sizeBytes);
+      boolean isIntact = true;
+      for (RecordBatch header = scanner.next(); header != null; header = scanner.next()) {
+        if (header.baseOffset() >= start.offset()) {
+          RecordBatch batch = header.isControl() ? scanner.whole() : header;
+          isIntact &= !batch.isControl() || batch.isCrcValid();
+          AbortedTransaction aborted = start.states().update(batch);
+          if (aborted != null) {
+            sink.accept(aborted);
+          }
+        }
+      }
+      return isIntact && scanner.end() == sizeBytes;
+    }
+  }
 }

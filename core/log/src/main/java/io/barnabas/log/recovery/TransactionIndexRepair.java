@@ -1,21 +1,22 @@
 package io.barnabas.log.recovery;
 
-import io.barnabas.log.segment.AbortedBlock;
-import io.barnabas.log.AbortedTransaction;
-import java.nio.ByteBuffer;
-import java.util.zip.CRC32C;
-import io.barnabas.log.write.Flusher;
-import java.io.IOException;
-import java.util.List;
-import java.nio.file.NoSuchFileException;
+import io.barnabas.environment.Volume;
 import io.barnabas.environment.Volume.OpenMode;
-import java.util.Optional;
-import java.nio.file.Path;
+import io.barnabas.environment.VolumeFile;
+import io.barnabas.log.AbortedTransaction;
+import io.barnabas.log.segment.AbortedBlock;
 import io.barnabas.log.segment.SegmentPaths;
 import io.barnabas.log.segment.TransactionIndex;
 import io.barnabas.log.segment.TransactionIndexChecksum;
-import io.barnabas.environment.Volume;
-import io.barnabas.environment.VolumeFile;
+import io.barnabas.log.write.Flusher;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.zip.CRC32C;
+
 /**
  * Makes one segment's transaction index hold exactly the transactions that it is given, a block at
  * a time. Writes only where the file differs. Blocking.
@@ -52,19 +53,25 @@ final class TransactionIndexRepair {
 
   /** Whether the file is well-formed and, where it has a checksum, agrees with that. */
   boolean isIntact() throws IOException {
-    long checkedBytes = (long) expected.map(TransactionIndexChecksum::entries).orElse(0) * TransactionIndex.ENTRY_BYTES;
+    long checkedBytes =
+        (long) expected.map(TransactionIndexChecksum::entries).orElse(0)
+            * TransactionIndex.ENTRY_BYTES;
     CRC32C crc = new CRC32C();
     long lastOffset = paths.baseOffset() - 1;
     for (long position = 0; position < fileBytes; position += BLOCK_BYTES) {
       ByteBuffer block = read(position, BLOCK_BYTES);
-      crc.update(block.array(), 0, Math.clamp(checkedBytes - position, 0, block.limit()));
+      crc.update(block.slice(0, Math.clamp(checkedBytes - position, 0, block.limit())));
       List<AbortedTransaction> entries = TransactionIndex.decode(block);
-      if (entries.size() * TransactionIndex.ENTRY_BYTES != block.capacity() || entries.getFirst().lastOffset() <= lastOffset) {
+      if (entries.size() * TransactionIndex.ENTRY_BYTES != block.capacity()
+          || entries.getFirst().lastOffset() <= lastOffset) {
         return false;
       }
       lastOffset = entries.getLast().lastOffset();
     }
-    return expected.isEmpty() || (checkedBytes > 0 && checkedBytes <= fileBytes && expected.get().crc() == (int) crc.getValue());
+    return expected.isEmpty()
+        || (checkedBytes > 0
+            && checkedBytes <= fileBytes
+            && expected.get().crc() == (int) crc.getValue());
   }
 
   void readStored(Sink sink) throws IOException {
@@ -121,7 +128,9 @@ final class TransactionIndexRepair {
     long sizeBytes = (long) index.size() * TransactionIndex.ENTRY_BYTES;
     if (sizeBytes == 0) {
       deleteFiles();
-    } else if (changed || sizeBytes != fileBytes || !expected.equals(Optional.of(index.checksum()))) {
+    } else if (changed
+        || sizeBytes != fileBytes
+        || !expected.equals(Optional.of(index.checksum()))) {
       try (VolumeFile file = volume.open(paths.transactionIndex(), OpenMode.WRITE)) {
         file.truncate(sizeBytes);
         file.sync();

@@ -1,15 +1,16 @@
 package io.barnabas.log.segment;
 
-import io.barnabas.log.AbortedTransaction;
-import java.nio.ByteBuffer;
-import java.util.zip.CRC32C;
-import java.io.IOException;
-import java.util.List;
-import io.barnabas.log.MalformedFileException;
-import java.nio.file.NoSuchFileException;
-import io.barnabas.environment.Volume.OpenMode;
 import io.barnabas.environment.Volume;
+import io.barnabas.environment.Volume.OpenMode;
 import io.barnabas.environment.VolumeFile;
+import io.barnabas.log.AbortedTransaction;
+import io.barnabas.log.MalformedFileException;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.file.NoSuchFileException;
+import java.util.List;
+import java.util.zip.CRC32C;
+
 /**
  * Stands in memory for a run of entries in a transaction index file.
  *
@@ -18,7 +19,13 @@ import io.barnabas.environment.VolumeFile;
  * @param last its last entry
  * @param crc CRC-32C of its bytes; Kafka's format has no checksum
  */
-public record AbortedBlock(SegmentPaths paths, int firstEntry, int count, long firstOffset, AbortedTransaction last, int crc) {
+public record AbortedBlock(
+    SegmentPaths paths,
+    int firstEntry,
+    int count,
+    long firstOffset,
+    AbortedTransaction last,
+    int crc) {
   public static final int MAX_ENTRIES = 1024;
 
   /**
@@ -30,12 +37,16 @@ public record AbortedBlock(SegmentPaths paths, int firstEntry, int count, long f
     ByteBuffer bytes = ByteBuffer.allocate(count * TransactionIndex.ENTRY_BYTES);
     CRC32C found = new CRC32C();
     try (VolumeFile file = volume.open(paths.transactionIndex(), OpenMode.READ)) {
-      found.update(bytes.array(), 0, file.read(bytes, (long) firstEntry * TransactionIndex.ENTRY_BYTES));
+      found.update(
+          bytes.array(), 0, file.read(bytes, (long) firstEntry * TransactionIndex.ENTRY_BYTES));
     } catch (NoSuchFileException e) {
-      throw volume.exists(paths.log()) ? new MalformedFileException(paths.transactionIndex(), "missing") : e;
+      throw volume.exists(paths.log())
+          ? new MalformedFileException(paths.transactionIndex(), "missing")
+          : e;
     }
     if (bytes.hasRemaining() || (int) found.getValue() != crc) {
-      throw new MalformedFileException(paths.transactionIndex(), "corrupt at or after entry " + firstEntry);
+      throw new MalformedFileException(
+          paths.transactionIndex(), "corrupt at or after entry " + firstEntry);
     }
     return TransactionIndex.decode(bytes.flip());
   }

@@ -164,6 +164,6 @@ public record LogFolder(
     volume.delete(paths.offsetIndex());
     volume.delete(paths.timeIndex());
     volume.delete(paths.transactionChecksum());
-volume.delete(paths.transactionIndex());
+    volume.delete(paths.transactionIndex());
   }
 }

@@ -30,9 +30,11 @@ public record SegmentPaths(Path folder, long baseOffset) {
   }
 
   /** Ours alone: Kafka passes over it. */
-public Path transactionChecksum() { return of(".txncrc"); }
+  public Path transactionChecksum() {
+    return of(".txncrc");
+  }
 
-/** The producers' state as of the base offset. */
+  /** The producers' state as of the base offset. */
   public Path producerSnapshot() {
     return of(PRODUCER_SNAPSHOT);
   }

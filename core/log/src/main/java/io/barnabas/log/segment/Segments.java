@@ -51,7 +51,8 @@ public final class Segments {
   }
 
   /**
-   * The aborted transactions in memory with records between two offsets; see {@link #abortedBlocks} for the others.
+   * The aborted transactions in memory with records between two offsets; see {@link #abortedBlocks}
+   * for the others.
    *
    * @param endOffset all transactions with records below it have ended
    */
@@ -71,17 +72,22 @@ public final class Segments {
   }
 
   /** The blocks that may have aborted transactions with records between two offsets. */
-public List<AbortedBlock> abortedBlocks(long offset, long endOffset) {
-List<AbortedBlock> found = new ArrayList<>();
-for (int i = floorIndex(offset); i < all.size(); i++) {
- for (AbortedBlock block : all.get(i).aborted().blocks()) {
-  if (block.last().lastOffset() >= offset && block.firstOffset() < endOffset) { found.add(block); }
-  if (block.last().lastStableOffset() >= endOffset) { return found; }
- }}
-return found;
-}
+  public List<AbortedBlock> abortedBlocks(long offset, long endOffset) {
+    List<AbortedBlock> found = new ArrayList<>();
+    for (int i = floorIndex(offset); i < all.size(); i++) {
+      for (AbortedBlock block : all.get(i).aborted().blocks()) {
+        if (block.last().lastOffset() >= offset && block.firstOffset() < endOffset) {
+          found.add(block);
+        }
+        if (block.last().lastStableOffset() >= endOffset) {
+          return found;
+        }
+      }
+    }
+    return found;
+  }
 
-/** All aborted transactions in memory, ordered by marker. */
+  /** All aborted transactions in memory, ordered by marker. */
   public List<AbortedTransaction> aborted() {
     return all.stream().flatMap(segment -> segment.aborted().entries().stream()).toList();
   }

@@ -1,99 +1,128 @@
 package io.barnabas.log.segment;
 
-import java.util.zip.CRC32C;
-import io.barnabas.log.FileChange;
 import io.barnabas.environment.Volume;
 import io.barnabas.environment.Volume.OpenMode;
 import io.barnabas.environment.VolumeFile;
 import io.barnabas.log.AbortedTransaction;
+import io.barnabas.log.FileChange;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.NoSuchFileException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.zip.CRC32C;
 
 /**
- * Lists the aborted transactions whose markers are in a segment, ordered by marker. The latest are in memory; of the others only an {@link AbortedBlock} for each thousand. The file, {@code .txnindex}, is there only if there are
- * any; an entry in it has 34 bytes, which begin with a version.
+ * Lists the aborted transactions whose markers are in a segment, ordered by marker. The latest are
+ * in memory; of the others only an {@link AbortedBlock} for each thousand. The file, {@code
+ * .txnindex}, is there only if there are any; an entry in it has 34 bytes, which begin with a
+ * version.
  */
 public final class TransactionIndex {
-public static final int ENTRY_BYTES = 34;
-private static final short VERSION = 0;
-private static final int MAX_IN_MEMORY = 64;
+  public static final int ENTRY_BYTES = 34;
+  private static final short VERSION = 0;
+  private static final int MAX_IN_MEMORY = 64;
 
-private final List<AbortedTransaction> entries = new ArrayList<>(0);
-private List<AbortedBlock> blocks = List.of();
-private CRC32C fileCrc = new CRC32C();
-private CRC32C lastBlockCrc = new CRC32C();
-private int entriesInFile;
-private int entriesInBlocks;
-private int entriesSpilled;
+  private final List<AbortedTransaction> entries = new ArrayList<>(0);
+  private List<AbortedBlock> blocks = List.of();
+  private CRC32C fileCrc = new CRC32C();
+  private CRC32C lastBlockCrc = new CRC32C();
+  private int entriesInFile;
+  private int entriesInBlocks;
+  private int entriesSpilled;
 
-/** Takes in what the file holds next; nothing must have been added yet. */
-public void restore(List<AbortedTransaction> inFile) {
-entries.addAll(inFile);
-takeTail();
-}
+  /** Takes in what the file holds next; nothing must have been added yet. */
+  public void restore(List<AbortedTransaction> inFile) {
+    entries.addAll(inFile);
+    takeTail();
+  }
 
-/** Takes the place of an index that recovery has loaded; there must be nothing yet. */
-public void takeOver(TransactionIndex loaded) {
-entries.addAll(loaded.entries);
-blocks = loaded.blocks;
-fileCrc = loaded.fileCrc;
-lastBlockCrc = loaded.lastBlockCrc;
-entriesInFile = loaded.entriesInFile;
-entriesInBlocks = loaded.entriesInBlocks;
-entriesSpilled = loaded.entriesSpilled;
-}
+  /** Takes the place of an index that recovery has loaded; there must be nothing yet. */
+  public void takeOver(TransactionIndex loaded) {
+    entries.addAll(loaded.entries);
+    blocks = loaded.blocks;
+    fileCrc = loaded.fileCrc;
+    lastBlockCrc = loaded.lastBlockCrc;
+    entriesInFile = loaded.entriesInFile;
+    entriesInBlocks = loaded.entriesInBlocks;
+    entriesSpilled = loaded.entriesSpilled;
+  }
 
-/** The latest transactions, which follow those of the {@link #blocks}. */
-public List<AbortedTransaction> entries() { return entries; }
+  /** The latest transactions, which follow those of the {@link #blocks}. */
+  public List<AbortedTransaction> entries() {
+    return entries;
+  }
 
-/** The earlier transactions; the list does not change. */
-public List<AbortedBlock> blocks() { return blocks; }
+  /** The earlier transactions; the list does not change. */
+  public List<AbortedBlock> blocks() {
+    return blocks;
+  }
 
-/** How many transactions there are in all. */
-public int size() { return entriesInBlocks + entries.size(); }
+  /** How many transactions there are in all. */
+  public int size() {
+    return entriesInBlocks + entries.size();
+  }
 
-/** Whether it is time to {@link #spill}. */
-public boolean isFull() { return size() - entriesSpilled >= MAX_IN_MEMORY; }
+  /** Whether it is time to {@link #spill}. */
+  public boolean isFull() {
+    return size() - entriesSpilled >= MAX_IN_MEMORY;
+  }
 
-/** Returns what drops the present entries from memory, to be run once they are in the file. */
-public Runnable spill(SegmentPaths paths) {
-int end = size();
-entriesSpilled = end;
-return () -> {
- while (entriesInBlocks < end) { moveToBlock(paths, end); }
-};
-}
+  /** Returns what drops the present entries from memory, to be run once they are in the file. */
+  public Runnable spill(SegmentPaths paths) {
+    int end = size();
+    entriesSpilled = end;
+    return () -> {
+      while (entriesInBlocks < end) {
+        moveToBlock(paths, end);
+      }
+    };
+  }
 
-private void moveToBlock(SegmentPaths paths, int end) {
-List<AbortedBlock> changed = new ArrayList<>(blocks);
-int begun = entriesInBlocks % AbortedBlock.MAX_ENTRIES;
-long firstOffset = Long.MAX_VALUE;
-if (begun == 0) { lastBlockCrc.reset(); } else { firstOffset = changed.removeLast().firstOffset(); }
-List<AbortedTransaction> moved = entries.subList(0, Math.min(end - entriesInBlocks, AbortedBlock.MAX_ENTRIES - begun));
-for (AbortedTransaction transaction : moved) { firstOffset = Math.min(firstOffset, transaction.firstOffset()); }
-lastBlockCrc.update(encode(moved));
-changed.add(new AbortedBlock(paths, entriesInBlocks - begun, begun + moved.size(), firstOffset, moved.getLast(), (int) lastBlockCrc.getValue()));
-blocks = List.copyOf(changed);
-entriesInBlocks += moved.size();
-moved.clear();
-}
+  private void moveToBlock(SegmentPaths paths, int end) {
+    List<AbortedBlock> changed = new ArrayList<>(blocks);
+    int begun = entriesInBlocks % AbortedBlock.MAX_ENTRIES;
+    long firstOffset = Long.MAX_VALUE;
+    if (begun == 0) {
+      lastBlockCrc.reset();
+    } else {
+      firstOffset = changed.removeLast().firstOffset();
+    }
+    List<AbortedTransaction> moved =
+        entries.subList(0, Math.min(end - entriesInBlocks, AbortedBlock.MAX_ENTRIES - begun));
+    for (AbortedTransaction transaction : moved) {
+      firstOffset = Math.min(firstOffset, transaction.firstOffset());
+    }
+    lastBlockCrc.update(encode(moved));
+    changed.add(
+        new AbortedBlock(
+            paths,
+            entriesInBlocks - begun,
+            begun + moved.size(),
+            firstOffset,
+            moved.getLast(),
+            (int) lastBlockCrc.getValue()));
+    blocks = List.copyOf(changed);
+    entriesInBlocks += moved.size();
+    moved.clear();
+  }
 
-/** Of what counts as written. */
-public TransactionIndexChecksum checksum() { return new TransactionIndexChecksum(entriesInFile, (int) fileCrc.getValue()); }
+  /** Of what counts as written. */
+  public TransactionIndexChecksum checksum() {
+    return new TransactionIndexChecksum(entriesInFile, (int) fileCrc.getValue());
+  }
 
-/** Writes {@link #takeTail} and the checksum. */
-public FileChange takeWrite(SegmentPaths paths) {
-Tail tail = takeTail();
-TransactionIndexChecksum checksum = checksum();
-return volume -> {
- if (tail.entries().hasRemaining()) {
-  tail.write(volume, paths);
-  checksum.write(volume, paths);
- }};
-}
+  /** Writes {@link #takeTail} and the checksum. */
+  public FileChange takeWrite(SegmentPaths paths) {
+    Tail tail = takeTail();
+    TransactionIndexChecksum checksum = checksum();
+    return volume -> {
+      if (tail.entries().hasRemaining()) {
+        tail.write(volume, paths);
+        checksum.write(volume, paths);
+      }
+    };
+  }
 
   /** Those in memory whose markers are at an offset or beyond. */
   List<AbortedTransaction> endedFrom(long offset) {
@@ -121,8 +150,8 @@ return volume -> {
         new Tail(
             (long) entriesInFile * ENTRY_BYTES,
             encode(entries.subList(entriesInFile - entriesInBlocks, entries.size())));
-entriesInFile = size();
-fileCrc.update(tail.entries().duplicate());
+    entriesInFile = size();
+    fileCrc.update(tail.entries().duplicate());
     return tail;
   }
 

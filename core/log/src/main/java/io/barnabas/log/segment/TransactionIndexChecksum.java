@@ -1,11 +1,12 @@
 package io.barnabas.log.segment;
 
-import java.nio.ByteBuffer;
-import java.io.IOException;
-import io.barnabas.environment.Volume.OpenMode;
-import java.util.Optional;
 import io.barnabas.environment.Volume;
+import io.barnabas.environment.Volume.OpenMode;
 import io.barnabas.environment.VolumeFile;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.Optional;
+
 /**
  * The {@code .txncrc} file: how many entries a transaction index has at least, and their CRC-32C.
  * Without it a lost or shortened index would show aborted records as committed. Blocking.
@@ -14,7 +15,8 @@ public record TransactionIndexChecksum(int entries, int crc) {
   private static final int BYTES = 2 * Integer.BYTES;
 
   /** Empty where there is none, as in Kafka's folders. A malformed one matches no index. */
-  public static Optional<TransactionIndexChecksum> read(Volume volume, SegmentPaths paths) throws IOException {
+  public static Optional<TransactionIndexChecksum> read(Volume volume, SegmentPaths paths)
+      throws IOException {
     if (!volume.exists(paths.transactionChecksum())) {
       return Optional.empty();
     }

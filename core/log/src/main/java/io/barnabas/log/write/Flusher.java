@@ -1,6 +1,5 @@
 package io.barnabas.log.write;
 
-import io.barnabas.environment.Timers.Timer;
 import io.barnabas.environment.Lane;
 import io.barnabas.environment.Timers;
 import io.barnabas.environment.Volume;
@@ -176,9 +175,7 @@ public final class Flusher {
   private static Target target(Segment segment) {
     VolumeFile file = segment.file();
     return new Target(
-        segment.paths(),
-        file == null ? null : file.retain(),
-        segment.aborted().size() > 0);
+        segment.paths(), file == null ? null : file.retain(), segment.aborted().size() > 0);
   }
 
   private static void sync(Volume volume, Path folder, List<Target> targets, boolean syncsNames)
@@ -211,7 +208,7 @@ public final class Flusher {
     sync(volume, target.paths().timeIndex());
     if (target.hasAborted()) {
       sync(volume, target.paths().transactionIndex());
-sync(volume, target.paths().transactionChecksum());
+      sync(volume, target.paths().transactionChecksum());
     }
   }
 

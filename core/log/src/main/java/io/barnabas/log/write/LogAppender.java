@@ -164,9 +164,10 @@ public final class LogAppender {
                 false));
     queue.append(active, logEndOffset, batches, append);
     indexRelief.onAppended(active);
-if (active.aborted().isFull()) {
-queue.change(active.aborted().takeWrite(active.paths()), active.aborted().spill(active.paths()));
-}
+    if (active.aborted().isFull()) {
+      queue.change(
+          active.aborted().takeWrite(active.paths()), active.aborted().spill(active.paths()));
+    }
     return append.stage();
   }
 
@@ -207,12 +208,12 @@ queue.change(active.aborted().takeWrite(active.paths()), active.aborted().spill(
     Segment sealed = state.segments().active();
     RecoveryMark mark = RecoveryMark.atEndOf(state, sealed, state.tail().index()::finish);
     Runnable spill = sealed.aborted().spill(sealed.paths());
-state.startSegment();
+    state.startSegment();
     queue.changeInTurn(
         mark,
         () -> {
           spill.run();
-sealed.indexIsInFiles();
+          sealed.indexIsInFiles();
           state.segments().noteUse(sealed);
           onSealed.run();
         });

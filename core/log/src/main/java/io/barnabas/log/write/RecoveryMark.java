@@ -9,7 +9,6 @@ import io.barnabas.log.producer.ProducerTable;
 import io.barnabas.log.segment.IndexTail;
 import io.barnabas.log.segment.Segment;
 import io.barnabas.log.segment.SegmentPaths;
-import io.barnabas.log.segment.TransactionIndex;
 import java.util.function.Supplier;
 
 /**

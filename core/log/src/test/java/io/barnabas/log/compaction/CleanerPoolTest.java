@@ -1,23 +1,28 @@
 package io.barnabas.log.compaction;
 
-import java.nio.ByteBuffer;
-import java.io.IOException;
-import java.util.List;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.barnabas.environment.Volume.OpenMode;
+import io.barnabas.environment.VolumeFile;
 import io.barnabas.log.LogConfig;
 import io.barnabas.log.LogFixture;
-import io.barnabas.environment.Volume.OpenMode;
 import io.barnabas.log.PartitionLog;
-import io.barnabas.log.segment.SegmentPaths;
 import io.barnabas.log.StartPoint;
+import io.barnabas.log.segment.SegmentPaths;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.List;
 import org.junit.jupiter.api.Test;
-import io.barnabas.environment.VolumeFile;
-import static org.assertj.core.api.Assertions.assertThat;
-import static java.nio.charset.StandardCharsets.UTF_8;
+
 class CleanerPoolTest {
   private static final long SECOND_NS = 1_000_000_000L;
 
   private final LogFixture fixture = new LogFixture(1);
-  private final PartitionLog log = fixture.open(LogFixture.segmentsOf(11_000).withRetention(new LogConfig.Retention(-1, -1, true)), StartPoint.UNKNOWN);
+  private final PartitionLog log =
+      fixture.open(
+          LogFixture.segmentsOf(11_000).withRetention(new LogConfig.Retention(-1, -1, true)),
+          StartPoint.UNKNOWN);
 
   private static CleanerLimits limits(double bytesPerSecond) {
     return new CleanerLimits(1 << 20, 0.9, 1000, bytesPerSecond, 100);
@@ -26,11 +31,13 @@ class CleanerPoolTest {
   /** Cleaning it reads ten batches of a kilobyte twice, and writes one. */
   private CleanerPool start(double bytesPerSecond, int threads) {
     for (int i = 0; i < 11; i++) {
-      fixture.append(log, LogFixture.builder().add(1, UTF_8.encode("k"), ByteBuffer.allocate(1000)).build());
+      fixture.append(
+          log, LogFixture.builder().add(1, UTF_8.encode("k"), ByteBuffer.allocate(1000)).build());
     }
     fixture.await(log.flush());
     CleanerPool pool = new CleanerPool(fixture.shard(), limits(bytesPerSecond), threads);
-    new CleanerSchedule(fixture.shard(), fixture.shard().disk().lane(77), pool, () -> List.of(log)).start();
+    new CleanerSchedule(fixture.shard(), fixture.shard().disk().lane(77), pool, () -> List.of(log))
+        .start();
     return pool;
   }
 
@@ -58,7 +65,8 @@ class CleanerPoolTest {
   void aThrottledCleaningDoesNotHoldUpTheClose() {
     start(1, 1);
     assertThat(isCleanedAfter(5)).isFalse();
-    assertThat(fixture.world.runUntil(log.close().toCompletableFuture()::isDone, 2 * SECOND_NS)).isTrue();
+    assertThat(fixture.world.runUntil(log.close().toCompletableFuture()::isDone, 2 * SECOND_NS))
+        .isTrue();
   }
 
   @Test
@@ -73,7 +81,8 @@ class CleanerPoolTest {
   @Test
   void aCorruptBaseOffsetIsNotCompactedAway() throws IOException {
     start(1e9, 1);
-    try (VolumeFile file = fixture.volume.open(new SegmentPaths(log.identity().folder(), 0).log(), OpenMode.WRITE)) {
+    try (VolumeFile file =
+        fixture.volume.open(new SegmentPaths(log.identity().folder(), 0).log(), OpenMode.WRITE)) {
       file.write(0, ByteBuffer.allocate(Long.BYTES).putLong(0, 4));
     }
     assertThat(isCleanedAfter(5)).isFalse();

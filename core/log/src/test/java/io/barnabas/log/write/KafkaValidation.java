@@ -25,17 +25,18 @@ final class KafkaValidation {
               new Class<?>[] {LogValidator.MetricsRecorder.class},
               (_, _, _) -> null);
 
-  private static final ThreadLocal<BufferSupplier> BUFFERS = ThreadLocal.withInitial(BufferSupplier::create);
+  private static final ThreadLocal<BufferSupplier> BUFFERS =
+      ThreadLocal.withInitial(BufferSupplier::create);
 
-private KafkaValidation() {}
+  private KafkaValidation() {}
 
   /** Throws what the broker would. */
   static ByteBuffer store(ByteBuffer sent, LogConfig config) {
-return storeInPlace(ByteBuffer.allocate(sent.remaining()).put(sent.duplicate()).flip(), config);
-}
+    return storeInPlace(ByteBuffer.allocate(sent.remaining()).put(sent.duplicate()).flip(), config);
+  }
 
-static ByteBuffer storeInPlace(ByteBuffer sent, LogConfig config) {
-MemoryRecords records = MemoryRecords.readableRecords(sent);
+  static ByteBuffer storeInPlace(ByteBuffer sent, LogConfig config) {
+    MemoryRecords records = MemoryRecords.readableRecords(sent);
     records.batches().forEach(batch -> batch.ensureValid());
     var source = records.firstBatch().compressionType();
     LogConfig.Messages messages = config.messages();
@@ -55,8 +56,7 @@ MemoryRecords records = MemoryRecords.readableRecords(sent);
             0,
             AppendOrigin.CLIENT,
             messages.maxDecompressedBytes())
-        .validateMessagesAndAssignOffsets(
-            PrimitiveRef.ofLong(0), NO_METRICS, BUFFERS.get())
+        .validateMessagesAndAssignOffsets(PrimitiveRef.ofLong(0), NO_METRICS, BUFFERS.get())
         .validatedRecords()
         .buffer();
   }

@@ -1,18 +1,20 @@
 package io.barnabas.log.write;
 
-import io.barnabas.record.BatchChecker;
-import java.nio.ByteBuffer;
-import io.barnabas.record.CompressionType;
-import org.junit.jupiter.params.provider.EnumSource;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.barnabas.log.LogConfig;
-import java.lang.management.ManagementFactory;
-import org.junit.jupiter.params.ParameterizedTest;
-import java.util.Random;
+import io.barnabas.record.BatchChecker;
+import io.barnabas.record.CompressionType;
 import io.barnabas.record.RecordBatchBuilder;
+import java.lang.management.ManagementFactory;
+import java.nio.ByteBuffer;
+import java.util.Random;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Tag;
-import static org.assertj.core.api.Assertions.assertThat;
-import static java.nio.charset.StandardCharsets.UTF_8;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
 /** Prints the CPU time that checking one produced batch takes, beside Kafka's. */
 @Tag("long")
 class ValidationCostTest {
@@ -24,11 +26,19 @@ class ValidationCostTest {
     Random random = new Random(1);
     RecordBatchBuilder builder = new RecordBatchBuilder(codec, codec.defaultLevel());
     for (int i = 0; i < 150; i++) {
-      builder.add(1000 + i, null, UTF_8.encode("%-100s".formatted("{id: " + random.nextLong() + ", price: " + random.nextDouble() + "}")));
+      builder.add(
+          1000 + i,
+          null,
+          UTF_8.encode(
+              "%-100s"
+                  .formatted(
+                      "{id: " + random.nextLong() + ", price: " + random.nextDouble() + "}")));
     }
     ByteBuffer heap = builder.build();
     ByteBuffer frame = ByteBuffer.allocateDirect(heap.limit()).put(heap.duplicate()).flip();
-    System.out.printf("%s: header %.1f us, records too %.1f us, Kafka %.1f us%n", codec,
+    System.out.printf(
+        "%s: header %.1f us, records too %.1f us, Kafka %.1f us%n",
+        codec,
         cpuMicros(heap, () -> BatchChecker.checkProduced(frame, 1 << 20).bytes()),
         cpuMicros(heap, () -> new AppendCheck(LogConfig.DEFAULT, 1000).check(frame)),
         cpuMicros(heap, () -> KafkaValidation.storeInPlace(heap.duplicate(), LogConfig.DEFAULT)));
@@ -43,7 +53,8 @@ class ValidationCostTest {
       for (int i = 0; i < BATCHES; i++) {
         bytes += check.get().remaining();
       }
-      bestNs = Math.min(bestNs, ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime() - startNs);
+      bestNs =
+          Math.min(bestNs, ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime() - startNs);
       assertThat(bytes).isEqualTo((long) BATCHES * sent.limit());
     }
     return bestNs / 1000.0 / BATCHES;

@@ -42,9 +42,9 @@ final class JaasTokens {
       }
     } catch (IOException e) {
       throw new UncheckedIOException(e);
-} catch (StackOverflowError e) {
-throw read.error("too many comments in a row"); // the JDK recurses for each
-}
+    } catch (StackOverflowError e) {
+      throw read.error("too many comments in a row"); // the JDK recurses for each
+    }
     return read;
   }
 

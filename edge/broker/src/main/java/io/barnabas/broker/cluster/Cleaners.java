@@ -1,29 +1,27 @@
 package io.barnabas.broker.cluster;
 
-import java.util.ArrayList;
+import io.barnabas.broker.partition.Partitions;
+import io.barnabas.broker.partition.ShardPartitions;
+import io.barnabas.environment.Lane;
+import io.barnabas.environment.ResourceBudget;
+import io.barnabas.environment.Shard;
 import io.barnabas.log.compaction.CleanerLimits;
 import io.barnabas.log.compaction.CleanerPool;
 import io.barnabas.log.compaction.CleanerSchedule;
+import io.barnabas.metadata.config.StorageConfig;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import io.barnabas.environment.Lane;
-import java.util.List;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
-import io.barnabas.broker.partition.Partitions;
-import io.barnabas.environment.ResourceBudget;
-import io.barnabas.environment.Shard;
-import io.barnabas.broker.partition.ShardPartitions;
-import io.barnabas.metadata.config.StorageConfig;
+
 /** Runs compaction on all shards under the {@code log.cleaner.*} settings. On the home shard. */
 final class Cleaners {
-  
 
   /** Far from the keys of logs, which have lanes of their own. */
   private static final int FIRST_LANE = 0x636c6561;
 
   private final Shard home;
-private final CleanerPool pool;
+  private final CleanerPool pool;
   private final List<CleanerSchedule> schedules = new ArrayList<>();
   private final Partitions partitions;
   private final long maxDedupeBytes;
@@ -33,22 +31,22 @@ private final CleanerPool pool;
 
   Cleaners(Shard home, Partitions partitions, StorageConfig config) {
     this.home = home;
-this.partitions = partitions;
+    this.partitions = partitions;
     maxDedupeBytes = home.budget().of(ResourceBudget.Share.CLEANER);
     settings = settingsOf(config);
     pool = new CleanerPool(home, settings.limits(), settings.threads());
   }
 
   void start() {
-partitions.askAll(home, this::start).thenAccept(schedules::addAll);
-}
+    partitions.askAll(home, this::start).thenAccept(schedules::addAll);
+  }
 
-private CompletionStage<CleanerSchedule> start(ShardPartitions owner) {
-Lane lane = owner.shard().disk().lane(FIRST_LANE + owner.shard().index());
-CleanerSchedule schedule = new CleanerSchedule(owner.shard(), lane, pool, owner::logs);
-schedule.start();
-return CompletableFuture.completedStage(schedule);
-}
+  private CompletionStage<CleanerSchedule> start(ShardPartitions owner) {
+    Lane lane = owner.shard().disk().lane(FIRST_LANE + owner.shard().index());
+    CleanerSchedule schedule = new CleanerSchedule(owner.shard(), lane, pool, owner::logs);
+    schedule.start();
+    return CompletableFuture.completedStage(schedule);
+  }
 
   /** Follows a change at run time. */
   void configure(StorageConfig config) {
@@ -63,9 +61,15 @@ return CompletableFuture.completedStage(schedule);
   }
 
   private Settings settingsOf(StorageConfig config) {
-    CleanerLimits limits = new CleanerLimits(Math.min(config.cleanerDedupeBufferSize(), maxDedupeBytes),
-        config.cleanerIoBufferLoadFactor(), config.cleanerIoBufferSize(), config.cleanerIoMaxBytesPerSecond(), config.cleanerBackoffMs());
-    int threads = config.cleanerEnable() ? Math.min(config.cleanerThreads(), partitions.shards().size()) : 0;
+    CleanerLimits limits =
+        new CleanerLimits(
+            Math.min(config.cleanerDedupeBufferSize(), maxDedupeBytes),
+            config.cleanerIoBufferLoadFactor(),
+            config.cleanerIoBufferSize(),
+            config.cleanerIoMaxBytesPerSecond(),
+            config.cleanerBackoffMs());
+    int threads =
+        config.cleanerEnable() ? Math.min(config.cleanerThreads(), partitions.shards().size()) : 0;
     return new Settings(limits, threads);
   }
 }

@@ -137,13 +137,13 @@ public final class LocalPartitions {
     logDirMoves.start();
     beginHousekeeping();
     limitCopies(loaded);
-Cleaners cleaners = new Cleaners(home, partitions, config.storage());
-cleaners.configure(EffectiveConfig.of(config, loaded).storage());
-cleaners.start();
+    Cleaners cleaners = new Cleaners(home, partitions, config.storage());
+    cleaners.configure(EffectiveConfig.of(config, loaded).storage());
+    cleaners.start();
     return (before, after, delta) -> {
       if (!delta.configs().changed().isEmpty()) {
         limitCopies(after);
-cleaners.configure(EffectiveConfig.of(config, after).storage());
+        cleaners.configure(EffectiveConfig.of(config, after).storage());
       }
       updates.onImage(before, after, delta);
     };

@@ -1,9 +1,5 @@
 package io.barnabas.broker.handler;
 
-import java.util.concurrent.atomic.AtomicLong;
-import io.barnabas.log.PartitionLog;
-import io.barnabas.protocol.RefusedException;
-import io.barnabas.environment.ResourceBudget;
 import static io.barnabas.metadata.acl.Operation.READ;
 import static io.barnabas.metadata.acl.ResourceType.TOPIC;
 
@@ -11,10 +7,13 @@ import io.barnabas.broker.partition.Failure;
 import io.barnabas.broker.partition.PartitionQuestion;
 import io.barnabas.broker.request.ApiHandler;
 import io.barnabas.broker.request.Call;
+import io.barnabas.environment.ResourceBudget;
+import io.barnabas.log.PartitionLog;
 import io.barnabas.log.TopicPartition;
 import io.barnabas.log.producer.ActiveProducer;
 import io.barnabas.metadata.controller.TopicNameRules;
 import io.barnabas.protocol.ErrorCode;
+import io.barnabas.protocol.RefusedException;
 import io.barnabas.protocol.message.DescribeProducersRequest;
 import io.barnabas.protocol.message.DescribeProducersRequest.TopicRequest;
 import io.barnabas.protocol.message.DescribeProducersResponse;
@@ -27,13 +26,14 @@ import io.barnabas.replication.Role;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicLong;
 
 /** Tells which idempotent producers wrote to partitions lately (KIP-664). */
 public final class DescribeProducersHandler implements ApiHandler<DescribeProducersRequest> {
   /** What a producer takes of the heap on its way into a response. */
-private static final int DESCRIBED_BYTES = 160;
+  private static final int DESCRIBED_BYTES = 160;
 
-private final TopicLeaders leaders;
+  private final TopicLeaders leaders;
 
   public DescribeProducersHandler(TopicLeaders leaders) {
     this.leaders = leaders;
@@ -41,10 +41,14 @@ private final TopicLeaders leaders;
 
   @Override
   public void handle(Call<DescribeProducersRequest> call) {
-    AtomicLong room = new AtomicLong(call.shard().budget().of(ResourceBudget.Share.PRODUCER_STATE) / DESCRIBED_BYTES);
-call.answer(
+    AtomicLong room =
+        new AtomicLong(
+            call.shard().budget().of(ResourceBudget.Share.PRODUCER_STATE) / DESCRIBED_BYTES);
+    call.answer(
         TopicLeaders.all(
-                call.request().topics().stream().map(topic -> topicAnswer(call, topic, room)).toList())
+                call.request().topics().stream()
+                    .map(topic -> topicAnswer(call, topic, room))
+                    .toList())
             .thenApply(topics -> new DescribeProducersResponse().topics(topics)));
   }
 
@@ -82,17 +86,25 @@ call.answer(
         .thenApply(answer -> answer.partitionIndex(partition.partition()));
   }
 
-
   /** On the log's shard. The room is how many producers the response may still have. */
-private static CompletionStage<List<ActiveProducer>> activeProducers(Role role, AtomicLong room) {
-PartitionLog log = switch (role) { case PartitionLeader leader -> leader.log(); case PartitionFollower follower -> follower.log(); };
-int count = log.producers().count();
-return room.getAndUpdate(left -> left < count ? left : left - count) < count
- ? CompletableFuture.failedStage(new RefusedException(ErrorCode.POLICY_VIOLATION, "No memory to describe " + count + " producers. Ask for fewer partitions or raise the heap"))
- : CompletableFuture.completedStage(log.activeProducers());
-}
+  private static CompletionStage<List<ActiveProducer>> activeProducers(Role role, AtomicLong room) {
+    PartitionLog log =
+        switch (role) {
+          case PartitionLeader leader -> leader.log();
+          case PartitionFollower follower -> follower.log();
+        };
+    int count = log.producers().count();
+    return room.getAndUpdate(left -> left < count ? left : left - count) < count
+        ? CompletableFuture.failedStage(
+            new RefusedException(
+                ErrorCode.POLICY_VIOLATION,
+                "No memory to describe "
+                    + count
+                    + " producers. Ask for fewer partitions or raise the heap"))
+        : CompletableFuture.completedStage(log.activeProducers());
+  }
 
-private static PartitionResponse producers(List<ActiveProducer> producers) {
+  private static PartitionResponse producers(List<ActiveProducer> producers) {
     return new PartitionResponse()
         .activeProducers(producers.stream().map(DescribeProducersHandler::state).toList());
   }

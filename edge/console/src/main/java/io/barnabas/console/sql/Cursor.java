@@ -5,19 +5,22 @@ import java.util.List;
 /** Goes through the tokens of a query. */
 final class Cursor {
   /** Each nests an expression, and parsing and evaluation recurse. */
-private static final List<String> NESTING = List.of("(", "not", "and", "or");
+  private static final List<String> NESTING = List.of("(", "not", "and", "or");
 
-private static final int MAX_NESTING = 500;
+  private static final int MAX_NESTING = 500;
 
-private final List<Token> tokens;
+  private final List<Token> tokens;
   private int next;
 
   Cursor(List<Token> tokens) {
     this.tokens = tokens;
-List<Token> nesting = tokens.stream().filter(token -> NESTING.stream().anyMatch(token::is)).toList();
-if (nesting.size() > MAX_NESTING) {
-throw new BrokenQueryException("a query may have " + MAX_NESTING + " of and, or, not and (; use in (...) for long lists", nesting.get(MAX_NESTING).at());
-}
+    List<Token> nesting =
+        tokens.stream().filter(token -> NESTING.stream().anyMatch(token::is)).toList();
+    if (nesting.size() > MAX_NESTING) {
+      throw new BrokenQueryException(
+          "a query may have " + MAX_NESTING + " of and, or, not and (; use in (...) for long lists",
+          nesting.get(MAX_NESTING).at());
+    }
   }
 
   Token peek() {

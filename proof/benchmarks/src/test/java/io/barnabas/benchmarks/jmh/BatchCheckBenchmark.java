@@ -20,7 +20,8 @@ import org.openjdk.jmh.annotations.State;
 import org.openjdk.jmh.annotations.Warmup;
 
 /**
- * Measures the check of a produced batch's header and checksum. {@code ValidationCostTest} measures that of its records.
+ * Measures the check of a produced batch's header and checksum. {@code ValidationCostTest} measures
+ * that of its records.
  */
 @State(Scope.Thread)
 @BenchmarkMode(Mode.AverageTime)

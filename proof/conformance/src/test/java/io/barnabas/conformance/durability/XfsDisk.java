@@ -31,11 +31,11 @@ public final class XfsDisk implements AutoCloseable {
    * @throws IOException with what the system says, if it can't be had here
    */
   public static XfsDisk mountedUnder(Path folder) throws IOException {
-return mountedUnder(folder, 4096);
-}
+    return mountedUnder(folder, 4096);
+  }
 
-/** The same with blocks of a size; those larger than a page need Linux 6.12. */
-public static XfsDisk mountedUnder(Path folder, int blockBytes) throws IOException {
+  /** The same with blocks of a size; those larger than a page need Linux 6.12. */
+  public static XfsDisk mountedUnder(Path folder, int blockBytes) throws IOException {
     XfsDisk disk =
         new XfsDisk(folder.resolve("image"), Files.createDirectories(folder.resolve("xfs")));
     try (RandomAccessFile file = new RandomAccessFile(disk.image.toFile(), "rw")) {
