@@ -2,7 +2,11 @@ package io.barnabas.log;
 
 import io.barnabas.environment.DiskWork;
 import io.barnabas.environment.Lane;
+import io.barnabas.log.journal.JournalSpill;
+import io.barnabas.log.journal.RecoveredLog;
 import io.barnabas.log.recovery.LoadedLog;
+import io.barnabas.log.recovery.LogLoader;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
@@ -18,6 +22,23 @@ final class LogOpening {
    */
   static CompletionStage<LoadedLog> load(Lane lane, DiskWork<LoadedLog> work) {
     return lane.submit(work).exceptionallyCompose(e -> CompletableFuture.failedFuture(failure(e)));
+  }
+
+  /** Opens a log with what the journal has of it, or has spilled into its folder. */
+  static DiskWork<LoadedLog> of(
+      LogIdentity identity, StartPoint start, LogConfig config, RecoveredLog journaled) {
+    return volume -> {
+      JournalSpill spill = new JournalSpill(volume, identity.folder());
+      Optional<RecoveredLog> spilled = spill.read();
+      RecoveredLog content = spilled.orElse(journaled);
+      LoadedLog loaded =
+          new LogLoader(identity, start.withRecoveryPoint(content.recoveryPoint()), config, content)
+              .open(volume);
+      if (spilled.isPresent()) {
+        spill.delete();
+      }
+      return loaded;
+    };
   }
 
   static LogException failure(@Nullable Throwable cause) {

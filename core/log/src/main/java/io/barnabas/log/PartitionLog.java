@@ -13,7 +13,6 @@ import io.barnabas.log.producer.Verification;
 import io.barnabas.log.read.ReadRequest;
 import io.barnabas.log.read.ReadResult;
 import io.barnabas.log.recovery.LoadedLog;
-import io.barnabas.log.recovery.LogLoader;
 import io.barnabas.log.retention.LogDeletion;
 import io.barnabas.log.retention.LogRetention;
 import io.barnabas.log.write.LogAppender;
@@ -89,7 +88,7 @@ public final class PartitionLog {
     RecoveredLog content = ShardJournal.recovered(journal, identity, known);
     StartPoint start = known.withRecoveryPoint(content.recoveryPoint());
     // All logs of a shard are opened at a start; on its lane each would wait for those before it.
-    return LogOpening.load(lanes.read(), new LogLoader(identity, start, config, content)::open)
+    return LogOpening.load(lanes.read(), LogOpening.of(identity, start, config, content))
         .thenApply(
             loaded -> {
               PartitionLog opened =

@@ -87,8 +87,14 @@ public record MetaPropertiesBackup(Volume volume, Path directory) {
   }
 
   private static boolean isGarbled(MetaProperties found, MetaProperties copy) {
-    return found.clusterId().isEmpty()
-        || found.directoryId().isEmpty()
+    // A garbled key makes its line disappear.
+    MetaProperties completed =
+        new MetaProperties(
+            found.version(),
+            found.clusterId().or(copy::clusterId),
+            found.nodeId(),
+            found.directoryId().or(copy::directoryId));
+    return (!found.equals(copy) && completed.equals(copy))
         || Garbling.isGarbled(text(found), text(copy));
   }
 }

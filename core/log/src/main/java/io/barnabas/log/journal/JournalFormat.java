@@ -161,7 +161,7 @@ final class JournalFormat {
     target.putInt(start, crc(target, start + 4, target.position()));
   }
 
-  private static void putSpan(ByteBuffer target, JournalSpan span) {
+  static void putSpan(ByteBuffer target, JournalSpan span) {
     target.putLong(span.segmentBaseOffset()).putLong(span.baseOffset());
     target.putLong(span.nextOffset()).putLong(span.durableOffset());
     target.putLong(span.recoveryPoint());

@@ -1,15 +1,18 @@
 package io.barnabas.log.write;
 
 import io.barnabas.environment.Shard;
+import io.barnabas.log.FileChange;
 import io.barnabas.log.LogIdentity;
 import io.barnabas.log.StartPoint;
 import io.barnabas.log.journal.Journal;
 import io.barnabas.log.journal.JournalKey;
+import io.barnabas.log.journal.JournalSpill;
 import io.barnabas.log.journal.RecoveredLog;
 import io.barnabas.log.segment.TailMemory;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
@@ -104,6 +107,23 @@ public final class ShardJournal {
   /** What was found of a log is in its files, or the log is deleted; the journal goes on. */
   public void settle(LogIdentity identity) {
     settled.add(key(identity));
+  }
+
+  /**
+   * Moves what was found of a corrupt log into its folder, see {@link JournalSpill}. Never fails.
+   */
+  public CompletionStage<Void> spill(LogIdentity identity, StartPoint start) {
+    RecoveredLog found = recovered(this, identity, start);
+    if (found.appends().isEmpty()) {
+      return CompletableFuture.completedStage(null);
+    }
+    return shard
+        .disk()
+        .lane(identity.topicPartition().hashCode())
+        .submit(FileChange.work(volume -> new JournalSpill(volume, identity.folder()).write(found)))
+        .thenRun(() -> settle(identity))
+        .thenCompose(_ -> journal.release(shard, key(identity), journal.foundSequence()))
+        .handle((_, _) -> null);
   }
 
   /** A log that can't be opened is deleted; completes when nothing of it can come back. */

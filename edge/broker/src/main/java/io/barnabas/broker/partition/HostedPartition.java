@@ -8,6 +8,7 @@ import io.barnabas.log.LogIdentity;
 import io.barnabas.log.PartitionLog;
 import io.barnabas.log.StartPoint;
 import io.barnabas.log.TopicPartition;
+import io.barnabas.log.integrity.LogIntegrity;
 import io.barnabas.log.integrity.Quarantine;
 import io.barnabas.log.write.ShardJournal;
 import io.barnabas.protocol.ErrorCode;
@@ -154,7 +155,20 @@ final class HostedPartition implements Replica.Owner, ReplicaRepair.Host {
             start ->
                 Replica.open(
                     world, identity(), start, place.highWatermark(), health.allowed(terms), this))
+        .exceptionallyCompose(
+            failure ->
+                spillIfStuck(failure).thenCompose(_ -> CompletableFuture.failedStage(failure)))
         .whenComplete(this::onOpened);
+  }
+
+  /** An only replica that is corrupt waits for the operator, for any length of time. */
+  private CompletionStage<Void> spillIfStuck(Throwable failure) {
+    ShardJournal journal = journal();
+    return journal != null
+            && terms.assignment().replicas().size() == 1
+            && LogIntegrity.corruptionIn(failure).isPresent()
+        ? journal.spill(identity(), place.start())
+        : CompletableFuture.completedStage(null);
   }
 
   /** The checkpoints forget a quarantined log only when it is out of the way. */

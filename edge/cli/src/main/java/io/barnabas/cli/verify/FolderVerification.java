@@ -14,6 +14,7 @@ import io.barnabas.log.directory.PartitionFolder;
 import io.barnabas.log.directory.PartitionMetadata;
 import io.barnabas.log.journal.JournalInspection;
 import io.barnabas.log.journal.JournalKey;
+import io.barnabas.log.journal.JournalSpill;
 import io.barnabas.log.journal.RecoveredLog;
 import io.barnabas.log.segment.SegmentPaths;
 import io.barnabas.protocol.primitive.Uuid;
@@ -110,7 +111,11 @@ final class FolderVerification {
         Math.max(start.recoveryPoint(), checkpointed(CheckpointFile.HIGH_WATERMARK, name)),
         start.cleanShutdown()
             ? RecoveredLog.NOTHING
-            : journal.logs().apply(new JournalKey(id, name.topic(), name.partition())));
+            : new JournalSpill(volume, path)
+                .read()
+                .orElseGet(
+                    () ->
+                        journal.logs().apply(new JournalKey(id, name.topic(), name.partition()))));
   }
 
   private void verify(StoredLog log, boolean salvages) throws IOException {

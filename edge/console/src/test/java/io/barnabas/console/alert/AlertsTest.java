@@ -3,11 +3,13 @@ package io.barnabas.console.alert;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.barnabas.console.figures.ClusterFigures;
+import io.barnabas.console.figures.ReplicaFigures;
 import io.barnabas.console.group.GroupLag;
 import io.barnabas.console.group.PartitionLag;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -76,5 +78,20 @@ class AlertsTest {
 
   private static ClusterFigures clusterWith(List<Integer> fenced, int withoutLeader) {
     return new ClusterFigures("a-cluster", true, 2, fenced, 1, 3, 1, 3, 0, withoutLeader, 0);
+  }
+
+  @Test
+  void corruptionIsAnAlertEvenIfItsRepairIsOver() {
+    BrokerCheck check = new BrokerCheck(List.of());
+    ClusterFigures repaired =
+        new ClusterFigures(
+            "c", true, 3, List.of(), 1, 1, 1, 1, 0, 0, 0, new ReplicaFigures(0, 0, 1));
+    check.add(repaired);
+
+    assertThat(check.add(repaired))
+        .extracting(Finding::kind)
+        .containsExactly(Finding.Kind.REPLICA_CORRUPT);
+    IntStream.range(0, 30).forEach(_ -> check.add(repaired));
+    assertThat(check.add(repaired)).isEmpty();
   }
 }
