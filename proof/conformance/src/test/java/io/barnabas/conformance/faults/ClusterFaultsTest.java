@@ -15,13 +15,14 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
 
 /**
  * Runs {@link FaultRun} in namespaces of its own, so that no process, link or mount outlives it. It
  * needs root, iproute2, xfsprogs and strace. {@code -Dfaults=KILL_ACTIVE,SLOW_SYNCS} chooses
  * faults, and {@code -Dfaults.settings=name=value,...} adds to the nodes' settings.
  */
-@Tag("long")
+@Isolated("no client may time out, and other tests would starve its nodes")
 @Timeout(value = 15, unit = TimeUnit.MINUTES)
 class ClusterFaultsTest {
   private static final String APART =
@@ -33,7 +34,18 @@ class ClusterFaultsTest {
   Path folder;
 
   @Test
+  void clientsSeeNoAnomalyWhenTheActiveControllerIsKilled()
+      throws IOException, InterruptedException {
+    assertNoAnomaly("KILL_ACTIVE");
+  }
+
+  @Test
+  @Tag("long")
   void clientsSeeNoErrorAndNoAnomalyWhateverHappens() throws IOException, InterruptedException {
+    assertNoAnomaly(System.getProperty("faults", ""));
+  }
+
+  private void assertNoAnomaly(String faults) throws IOException, InterruptedException {
     assumeTrue(
         Command.run("", List.of("sh", "-c", APART + " which ip mkfs.xfs strace")).exitCode() == 0,
         "needs root, iproute2, xfsprogs and strace");
@@ -42,11 +54,7 @@ class ClusterFaultsTest {
     command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
     command.addAll(List.of("-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1"));
     command.addAll(List.of("-cp", System.getProperty("java.class.path"), FaultRun.class.getName()));
-    command.addAll(
-        List.of(
-            folder.toString(),
-            System.getProperty("faults", ""),
-            System.getProperty("faults.settings", "")));
+    command.addAll(List.of(folder.toString(), faults, System.getProperty("faults.settings", "")));
     Path output = folder.resolve("output");
     Process run =
         new ProcessBuilder(command)

@@ -49,6 +49,9 @@ final class FaultRun {
     for (int id = 1; id <= 3; id++) {
       machines.add(new Machine(id, Path.of(arguments[0], "node-" + id), settings));
     }
+    for (Machine machine : machines) {
+      machine.awaitReady();
+    }
     List<Fault> faults =
         arguments[1].isEmpty()
             ? List.of(Fault.values())

@@ -38,7 +38,6 @@ import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Nodes of Apache Kafka 4.3, of 4.4 and of ours share one cluster. */
-@Tag("long")
 @Timeout(900)
 class MixedClusterTest {
   private static final Make OLDER = KafkaServer.V4_3.make();
@@ -48,6 +47,24 @@ class MixedClusterTest {
   Path folder;
 
   @Test
+  void aKafkaNodeReplicatesWithOursAndIsReplacedUnderLoad() throws Exception {
+    try (MixedCluster cluster = new MixedCluster(folder, BOTH, BOTH, BOTH).withFixedVoters()) {
+      cluster.begin(1, NEWER);
+      cluster.begin(2, BARNABAS);
+      cluster.begin(3, BARNABAS);
+      cluster.awaitWhole();
+      try (Load load = Load.start(cluster)) {
+        load.awaitProgress();
+        cluster.replace(1, BARNABAS);
+        load.awaitProgress();
+        load.assertNothingLost();
+        ReplicaBytes.assertEqual(cluster);
+      }
+    }
+  }
+
+  @Test
+  @Tag("long")
   void brokersAreKilledUnderKafkasController() throws Exception {
     try (MixedCluster cluster = brokersOfEachMake(NEWER)) {
       killEach(cluster);
@@ -56,6 +73,7 @@ class MixedClusterTest {
   }
 
   @Test
+  @Tag("long")
   void brokersAreKilledUnderOurControllerAndThenUpgraded() throws Exception {
     try (MixedCluster cluster = brokersOfEachMake(BARNABAS)) {
       killEach(cluster);
@@ -102,6 +120,7 @@ class MixedClusterTest {
 
   /** The level is one of before eligible replicas, as after an upgrade from 3.9. */
   @Test
+  @Tag("long")
   void nodesThatAreControllersTooAreKilled() throws Exception {
     try (MixedCluster cluster = new MixedCluster(folder, BOTH, BOTH, BOTH).withFixedVoters()) {
       List<Make> makes = List.of(BARNABAS, OLDER, NEWER);
@@ -207,6 +226,7 @@ class MixedClusterTest {
   }
 
   @Test
+  @Tag("long")
   void theVoteGoesToANewControllerOfOursAndOnToOneOfKafka() throws Exception {
     try (MixedCluster cluster =
         new MixedCluster(folder, "controller", "controller", "controller", "broker")

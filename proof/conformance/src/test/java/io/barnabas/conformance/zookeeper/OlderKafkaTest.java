@@ -18,17 +18,30 @@ import org.junit.jupiter.api.io.TempDir;
 /**
  * Barnabas takes over clusters of Apache Kafka with their configurations, ZooKeeper and folders.
  */
-@Tag("long")
 @Timeout(400)
 class OlderKafkaTest {
   @TempDir Path folder;
 
   @Test
+  void oneBrokerOfKafka39IsTakenOver() throws Exception {
+    try (Installation cluster = new Installation(folder, Ensemble.of(folder, 1), 1)) {
+      Shop shop = new Shop(cluster, 1);
+      cluster.start(OldKafka.V3_9);
+      shop.trade("monday");
+      cluster.stop();
+      cluster.start(Make.barnabas());
+      shop.trade("tuesday");
+    }
+  }
+
+  @Test
+  @Tag("long")
   void aClusterOfKafka28IsTakenOverAndGivenBack() throws Exception {
     takeOverAndGiveBack(OldKafka.V2_8);
   }
 
   @Test
+  @Tag("long")
   void soIsOneOfKafka39() throws Exception {
     takeOverAndGiveBack(OldKafka.V3_9);
   }
@@ -58,6 +71,7 @@ class OlderKafkaTest {
   }
 
   @Test
+  @Tag("long")
   void aKilledKafka011IsTakenOverWithItsZooKeeper34() throws Exception {
     Ensemble old = new Ensemble(folder, 1, OldKafka.V0_11.command(List.of(Ensemble.MAIN_CLASS)));
     try (Installation cluster = new Installation(folder, old, 1)) {
