@@ -18,8 +18,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Every version goes on where the ones before it have stopped. {@code proof/conformance/keep-data}
- * has made the folders: part of the records is in segments, part only in the journal.
+ * Every version goes on where the ones before it have stopped. These folders are of the first
+ * builds: part of the records is in segments, part only in the journal.
  */
 class DataOfReleasesTest {
   private static final Path KEPT = Path.of("src", "test", "resources", "data-of-releases");

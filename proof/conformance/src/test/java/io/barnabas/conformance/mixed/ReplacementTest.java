@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.barnabas.conformance.broker.KafkaServer;
 import io.barnabas.conformance.broker.Make;
+import io.barnabas.conformance.release.PreviousRelease;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -43,6 +44,15 @@ class ReplacementTest {
       }
       replaceAndGiveBack(
           cluster, KafkaServer.V4_4.make(), "--initial-controllers", cluster.initialControllers());
+    }
+  }
+
+  @Test
+  @Timeout(1200)
+  void thePreviousReleaseIsUpgradedAndRolledBack() throws Exception {
+    Make previous = PreviousRelease.build();
+    try (MixedCluster cluster = new MixedCluster(folder, BOTH, BOTH, BOTH).withFixedVoters()) {
+      replaceAndGiveBack(cluster, previous);
     }
   }
 

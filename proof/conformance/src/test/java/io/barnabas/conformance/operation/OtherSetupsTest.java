@@ -2,10 +2,10 @@ package io.barnabas.conformance.operation;
 
 import static io.barnabas.conformance.operation.Machines.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.barnabas.conformance.archive.Job;
 import io.barnabas.conformance.group.Eventually;
+import io.barnabas.conformance.release.PreviousRelease;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Looks after clusters over ssh that were set up in other ways than the README's. */
+/** Looks after clusters over ssh that were set up in other ways than the manual's. */
 @Tag("long")
 @Timeout(value = 10, unit = TimeUnit.MINUTES)
 class OtherSetupsTest {
@@ -45,9 +45,12 @@ class OtherSetupsTest {
   @Test
   void anEarlierReleaseIsUpgradedUnderLoad() throws IOException {
     String archive = System.getProperty("previous.archive");
-    assumeTrue(archive != null, "-Dprevious.archive names the archive of an earlier release");
+    String install =
+        archive == null
+            ? "cp -a '" + PreviousRelease.build().home() + "' old"
+            : "mkdir old; tar -zxf '" + archive + "' -C old --strip-components 1";
     try (Machines machines = new Machines(folder)) {
-      machines.type("mkdir old; tar -zxf '" + archive + "' -C old --strip-components 1");
+      machines.type(install);
       machines.name("kafka1", "kafka2", "kafka3");
       machines.type(cluster("distribute --from old --config config/server.properties"));
       machines.type(cluster("start"));

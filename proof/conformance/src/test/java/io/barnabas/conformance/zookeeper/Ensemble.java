@@ -21,7 +21,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /** Runs servers of ZooKeeper, each a process. Closing ends them. */
-final class Ensemble implements AutoCloseable {
+public final class Ensemble implements AutoCloseable {
   static final String CHROOT = "/clusters/kafka";
   static final String MAIN_CLASS = "org.apache.zookeeper.server.quorum.QuorumPeerMain";
 
@@ -34,7 +34,7 @@ final class Ensemble implements AutoCloseable {
       new Thread(() -> servers.values().forEach(Process::destroyForcibly));
 
   /** Starts the release that comes with Barnabas. */
-  static Ensemble of(Path folder, int size, String... jvmOptions) throws IOException {
+  public static Ensemble of(Path folder, int size, String... jvmOptions) throws IOException {
     List<String> command =
         new ArrayList<>(
             List.of(
@@ -64,7 +64,7 @@ final class Ensemble implements AutoCloseable {
   }
 
   /** With a chroot of two levels. */
-  String address() {
+  public String address() {
     return IntStream.rangeClosed(1, size)
         .mapToObj(id -> "127.0.0.1:" + port(id))
         .collect(Collectors.joining(",", "", CHROOT));

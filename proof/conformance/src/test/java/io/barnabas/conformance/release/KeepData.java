@@ -1,0 +1,124 @@
+package io.barnabas.conformance.release;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.barnabas.conformance.broker.Command;
+import io.barnabas.conformance.broker.Make;
+import io.barnabas.conformance.group.Eventually;
+import io.barnabas.conformance.release.KeptCluster.Mode;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.clients.admin.ScramCredentialInfo;
+import org.apache.kafka.clients.admin.ScramMechanism;
+import org.apache.kafka.clients.admin.UserScramCredentialUpsertion;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.acl.AccessControlEntry;
+import org.apache.kafka.common.acl.AclBinding;
+import org.apache.kafka.common.acl.AclOperation;
+import org.apache.kafka.common.acl.AclPermissionType;
+import org.apache.kafka.common.resource.PatternType;
+import org.apache.kafka.common.resource.ResourcePattern;
+import org.apache.kafka.common.resource.ResourceType;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.CleanupMode;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/**
+ * Has a release write the data for {@link KeptDataTest}; only {@code proof/conformance/keep-data}
+ * runs it. The cluster with ZooKeeper shuts down cleanly, the others are killed.
+ */
+@Timeout(300)
+class KeepData {
+  static final TopicPartition PARTITION = new TopicPartition("kept", 0);
+  static final String GROUP = "readers";
+  static final List<String> CODECS = List.of("none", "gzip", "snappy", "lz4", "zstd");
+  static final AclBinding ACL =
+      new AclBinding(
+          new ResourcePattern(ResourceType.TOPIC, "ke", PatternType.PREFIXED),
+          new AccessControlEntry("User:bob", "*", AclOperation.READ, AclPermissionType.ALLOW));
+
+  /** The first of two samples has reached the file, even if the process is then killed. */
+  private static final Pattern TWO_SAMPLES = Pattern.compile("\"times\":\\[(\\d+),\\d");
+
+  @Execution(ExecutionMode.CONCURRENT)
+  @ParameterizedTest
+  @EnumSource
+  void keep(Mode mode, @TempDir(cleanup = CleanupMode.ON_SUCCESS) Path folder) throws Exception {
+    Make release = new PreviousRelease(Path.of(System.getProperty("keep.home")));
+    try (KeptCluster cluster = new KeptCluster(folder, mode)) {
+      cluster.format(release);
+      cluster.start(release);
+      writeMetadata(cluster, mode);
+      writeTransactions(cluster);
+      Files.writeString(folder.resolve("first-sample"), awaitHistory(cluster));
+      if (mode == Mode.ZOOKEEPER) {
+        cluster.shutDownCleanly();
+      }
+    }
+    pack(folder, System.getProperty("keep.name") + "-" + mode.name().toLowerCase(Locale.ROOT));
+  }
+
+  private static void writeMetadata(KeptCluster cluster, Mode mode) throws Exception {
+    var topic =
+        new NewTopic(PARTITION.topic(), 1, mode.nodes).configs(Map.of("retention.ms", "-1"));
+    var scram = new ScramCredentialInfo(ScramMechanism.SCRAM_SHA_256, 4096);
+    var user = new UserScramCredentialUpsertion(KeptCluster.USER, scram, KeptCluster.PASSWORD);
+    try (Admin admin = cluster.admin()) {
+      admin.createTopics(List.of(topic)).all().get();
+      admin.alterUserScramCredentials(List.of(user)).all().get();
+      admin.createAcls(List.of(ACL)).all().get();
+      admin
+          .alterConsumerGroupOffsets(GROUP, Map.of(PARTITION, new OffsetAndMetadata(2)))
+          .all()
+          .get();
+    }
+  }
+
+  /** Each producer aborts the open transaction of the one before. The last one stays open. */
+  private static void writeTransactions(KeptCluster cluster) throws Exception {
+    for (String codec : CODECS) {
+      var producer = cluster.producer(codec);
+      producer.beginTransaction();
+      producer.send(new ProducerRecord<>(PARTITION.topic(), codec)).get();
+      producer.commitTransaction();
+      producer.beginTransaction();
+      producer.send(new ProducerRecord<>(PARTITION.topic(), "uncommitted")).get();
+      producer.close(Duration.ZERO);
+    }
+    try (Admin admin = cluster.admin()) {
+      assertThat(admin.describeTransactions(List.of("till")).description("till").get().state())
+          .hasToString("Ongoing");
+    }
+  }
+
+  private static String awaitHistory(KeptCluster cluster) {
+    Matcher samples = TWO_SAMPLES.matcher("");
+    Eventually.holds(
+        () -> samples.reset(cluster.lagHistory(GROUP)).find(), () -> cluster.lagHistory(GROUP));
+    return samples.group(1);
+  }
+
+  private static void pack(Path folder, String name) throws IOException {
+    Path archive = Files.createDirectories(KeptCluster.ARCHIVES).resolve(name + ".tgz");
+    String tar =
+        "cd \"$0\"; tar -czf \"$1\" --sparse --owner=0 --group=0 first-sample */data $(find * -name version-2)";
+    Command packed =
+        Command.run("", List.of("sh", "-ec", tar, "" + folder, "" + archive.toAbsolutePath()));
+    assertThat(packed.exitCode()).as(packed.errors()).isZero();
+  }
+}

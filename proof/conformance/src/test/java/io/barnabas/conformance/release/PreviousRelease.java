@@ -1,0 +1,47 @@
+package io.barnabas.conformance.release;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.barnabas.conformance.broker.BrokerSettings;
+import io.barnabas.conformance.broker.Command;
+import io.barnabas.conformance.broker.Make;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * An earlier Barnabas.
+ *
+ * @param home its unpacked archive
+ */
+public record PreviousRelease(Path home) implements Make {
+  /** Builds it from the Git history; the first call in a checkout takes minutes. */
+  public static synchronized PreviousRelease build() throws IOException {
+    Process script = new ProcessBuilder("./previous-release").redirectErrorStream(true).start();
+    List<String> output = script.inputReader().lines().toList();
+    assertThat(script.onExit().join().exitValue()).as("%s", output).isZero();
+    return new PreviousRelease(Path.of(output.getLast()));
+  }
+
+  @Override
+  public List<String> prepare(BrokerSettings settings, String java, List<String> commonOptions)
+      throws IOException {
+    Path file =
+        Files.writeString(settings.folder().resolve("broker.properties"), settings.properties());
+    List<String> main = List.of("-cp", classPath(), "kafka.Kafka", file.toString());
+    return Stream.of(List.of(java), commonOptions, settings.jvmOptions(), main)
+        .flatMap(List::stream)
+        .toList();
+  }
+
+  @Override
+  public Command storageTool(List<String> arguments) throws IOException {
+    return Command.java(classPath(), "io.barnabas.cli.storage.StorageCommand", "", arguments);
+  }
+
+  private String classPath() {
+    return home.resolve("libs/*") + ":" + home.resolve("libs/zookeeper/*");
+  }
+}
