@@ -1,0 +1,132 @@
+package io.barnabas.benchmarks.scale;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.barnabas.benchmarks.server.ProcessFigures;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+
+/** A broker as the start script starts it. Closing kills it and deletes its data. */
+final class Node implements AutoCloseable {
+  private static final double MB = 1 << 20;
+
+  private final Path home;
+  private final Path folder = Files.createTempDirectory("barnabas-scale");
+  private final int port;
+  private final Thread killAtExit = new Thread(this::kill);
+  private volatile Process process;
+
+  /** What it uses; the heap is what a full collection leaves. */
+  record Usage(double heapMb, double residentMb, long descriptors) {}
+
+  /** Starts one and does not wait. Its console is at the next port. */
+  Node(Path home, int port, List<String> settings) throws IOException, InterruptedException {
+    this.home = home;
+    this.port = port;
+    List<String> lines =
+        new ArrayList<>(
+            List.of(
+                "listeners=PLAINTEXT://127.0.0.1:" + port,
+                "console.port=" + (port + 1),
+                "log.dirs=" + folder.resolve("data")));
+    lines.addAll(settings);
+    String file = Files.write(folder.resolve("server.properties"), lines).toString();
+    run(home + "/bin/kafka-storage.sh", "format", "-t", "4L6g3nShT-eMCtK--X86sw", "-c", file);
+    process = launch();
+    Runtime.getRuntime().addShutdownHook(killAtExit);
+  }
+
+  private Process launch() throws IOException {
+    return new ProcessBuilder(home + "/bin/kafka-server-start.sh", folder + "/server.properties")
+        .redirectErrorStream(true)
+        .redirectOutput(folder.resolve("output").toFile())
+        .start();
+  }
+
+  private static String run(String... command) throws IOException, InterruptedException {
+    Process tool = new ProcessBuilder(command).redirectErrorStream(true).start();
+    String output = new String(tool.getInputStream().readAllBytes(), UTF_8);
+    if (tool.waitFor() != 0) {
+      throw new IOException(command[0] + " failed: " + output);
+    }
+    return output;
+  }
+
+  String address() {
+    return "127.0.0.1:" + port;
+  }
+
+  int port() {
+    return port;
+  }
+
+  private String output() throws IOException {
+    return Files.readString(folder.resolve("output"));
+  }
+
+  void awaitReady() throws IOException, InterruptedException {
+    while (!output().contains("Barnabas is ready")) {
+      if (process.waitFor(100, TimeUnit.MILLISECONDS)) {
+        throw new IOException("The broker did not start: " + output());
+      }
+    }
+  }
+
+  /** Waits, a minute at most, for the work that goes on after the last response. */
+  double cpuSecondsWhenQuiet() throws IOException, InterruptedException {
+    double seconds = 0;
+    double before = -1;
+    for (int waited = 0; waited < 60 && seconds - before > 0.05; waited++) {
+      Thread.sleep(1000);
+      before = seconds;
+      seconds = new ProcessFigures(process.pid()).cpuSeconds();
+    }
+    return seconds;
+  }
+
+  Usage usage() throws IOException, InterruptedException {
+    ProcessFigures figures = new ProcessFigures(process.pid());
+    double residentMb = figures.residentBytes() / MB;
+    String histogram =
+        run(
+                System.getProperty("java.home") + "/bin/jcmd",
+                Long.toString(process.pid()),
+                "GC.class_histogram")
+            .strip();
+    return new Usage(
+        Long.parseLong(histogram.substring(histogram.lastIndexOf(' ') + 1)) / MB,
+        residentMb,
+        figures.openFiles());
+  }
+
+  void crashAndRestart() throws IOException, InterruptedException {
+    kill();
+    process = launch();
+    awaitReady();
+  }
+
+  private void kill() {
+    process.destroyForcibly().onExit().join();
+  }
+
+  @Override
+  public void close() throws IOException {
+    kill();
+    Runtime.getRuntime().removeShutdownHook(killAtExit);
+    output()
+        .lines()
+        .filter(line -> line.contains(" ERROR ") || line.contains("OutOfMemory"))
+        .limit(10)
+        .forEach(System.err::println);
+    try (Stream<Path> files = Files.walk(folder)) {
+      for (Path file : files.toList().reversed()) {
+        Files.delete(file);
+      }
+    }
+  }
+}
