@@ -51,7 +51,7 @@ public record ResourceBudget(long heapBytes, long directBytes, long descriptors,
     /** Heap: the meters of client quotas. */
     QUOTAS(Resource.HEAP, 2),
     /** Direct memory: requests until they are answered. */
-    REQUESTS(Resource.DIRECT, 35),
+    REQUESTS(Resource.DIRECT, 25),
     /** Direct memory: responses until the socket has taken them. */
     RESPONSES(Resource.DIRECT, 15),
     /** Direct memory: the newest data of the logs. */

@@ -40,7 +40,7 @@ record BrokerBudget(ResourceBudget resources, BrokerConfig config) {
             "num.network.threads", maxShards,
             "num.io.threads", Math.max(2, direct / DIRECT_BYTES_PER_DISK_THREAD),
             // One request may exceed the share of requests, into what no share has.
-            "socket.request.max.bytes", direct / 5,
+            "socket.request.max.bytes", Math.max(direct / 8, (direct - 32 * MEGABYTE) / 4),
             "queued.max.request.bytes", budget.of(Share.REQUESTS),
             "replica.fetch.response.max.bytes",
                 Math.max(MEGABYTE, budget.perShard(Share.RESPONSES) / 4),

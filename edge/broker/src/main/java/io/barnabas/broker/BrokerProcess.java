@@ -3,6 +3,7 @@ package io.barnabas.broker;
 import io.barnabas.broker.security.SecuredNetwork;
 import io.barnabas.console.figures.ObservedBroker;
 import io.barnabas.environment.ResourceBudget;
+import io.barnabas.environment.ResourceBudget.Share;
 import io.barnabas.environment.real.DiskThreads;
 import io.barnabas.environment.real.NioVolume;
 import io.barnabas.environment.real.SystemClock;
@@ -41,7 +42,8 @@ public final class BrokerProcess {
   static BrokerProcess start(BrokerBudget fitted) {
     BrokerConfig config = fitted.config();
     ResourceBudget budget = fitted.resources();
-    DiskThreads diskThreads = new DiskThreads(new NioVolume(), config.numIoThreads());
+    DiskThreads diskThreads =
+        new DiskThreads(new NioVolume(budget.of(Share.OPEN_FILES)), config.numIoThreads());
     NettyShards shards =
         NettyShards.start(
             budget, new SystemClock(), _ -> new SystemRandomness(), diskThreads::diskOf);

@@ -34,6 +34,7 @@ public final class TailMemory {
 
   private int usedBlocks;
   private int lentBlocks;
+  private int heapBlocksLeft;
 
   /** The memory of a shard; at least a few blocks. Nothing is taken before it is needed. */
   public TailMemory(long bytes) {
@@ -110,9 +111,23 @@ public final class TailMemory {
   TailBlock take() {
     usedBlocks++;
     TailBlock known = spare.pollLast();
-    TailBlock block = known != null ? known : new TailBlock(ByteBuffer.allocateDirect(BLOCK_BYTES));
+    TailBlock block = known != null ? known : new TailBlock(allocate());
     block.take();
     return block;
+  }
+
+  /** The batch is accepted already, so lack of direct memory must not fail its log. */
+  private ByteBuffer allocate() {
+    if (heapBlocksLeft == 0) {
+      try {
+        return ByteBuffer.allocateDirect(BLOCK_BYTES);
+      } catch (OutOfMemoryError e) {
+        // The JVM waits half a second before it gives up, so it is not asked again at once.
+        heapBlocksLeft = 4 * PIECE_BYTES / BLOCK_BYTES;
+      }
+    }
+    heapBlocksLeft--;
+    return ByteBuffer.allocate(BLOCK_BYTES);
   }
 
   /** Takes a block back from its tail. */
