@@ -198,7 +198,10 @@ public final class RecordCursor {
     if (headerCount == 0) {
       return List.of();
     }
-    ByteBuffer in = ByteBuffer.wrap(bytes, headersStart, recordEnd - headersStart);
+    return readHeaders(ByteBuffer.wrap(bytes, headersStart, recordEnd - headersStart), headerCount);
+  }
+
+  static List<RecordHeader> readHeaders(ByteBuffer in, int headerCount) {
     List<RecordHeader> headers = new ArrayList<>();
     for (int i = 0; i < headerCount; i++) {
       String key = UTF_8.decode(take(in, Varint.readSigned(in))).toString();

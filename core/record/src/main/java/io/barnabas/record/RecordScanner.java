@@ -2,7 +2,10 @@ package io.barnabas.record;
 
 import static io.barnabas.record.InvalidBatchException.require;
 
+import io.barnabas.protocol.primitive.Varint;
 import java.nio.ByteBuffer;
+import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
@@ -53,6 +56,19 @@ public abstract class RecordScanner implements AutoCloseable {
 
   public final void copyValue(Consumer<ByteBuffer> sink) {
     in.copy(valueStart, valueBytes, sink);
+  }
+
+  /** Copies of the headers; empty if they are more or larger than this. */
+  public final Optional<List<RecordHeader>> headers(int maxCount, int maxBytes) {
+    if (headersBytes() > maxBytes) {
+      return Optional.empty();
+    }
+    ByteBuffer bytes = ByteBuffer.allocate(headersBytes());
+    copyHeaders(bytes::put);
+    int count = Varint.readSigned(bytes.flip());
+    return count > maxCount
+        ? Optional.empty()
+        : Optional.of(RecordCursor.readHeaders(bytes, count));
   }
 
   /** Decompressed bytes up to the end of this record. */

@@ -1,5 +1,7 @@
 package io.barnabas.broker.console;
 
+import io.barnabas.client.network.ResponseTooLargeException;
+import io.barnabas.console.web.ConsoleBudget;
 import io.barnabas.environment.Connection;
 import io.barnabas.environment.Exchange;
 import io.barnabas.environment.FileSlice;
@@ -129,6 +131,11 @@ final class InnerConnection implements OutboundConnection {
   }
 
   private void handOver(Outbound answer) {
+    if (answer.sizeBytes() > ConsoleBudget.RESPONSE_BYTES) {
+      release(answer);
+      fail(new ResponseTooLargeException(answer.sizeBytes(), ConsoleBudget.RESPONSE_BYTES));
+      return;
+    }
     try {
       answers.onAnswer(new LentFrame(bytesOf(answer), () -> {}));
     } catch (IOException e) {

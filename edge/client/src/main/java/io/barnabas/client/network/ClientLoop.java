@@ -40,11 +40,16 @@ public final class ClientLoop implements AutoCloseable {
 
   /** Starts the thread. It does not keep the process from ending. */
   public static ClientLoop start(ClientConfig config) {
+    return start(config, Integer.MAX_VALUE);
+  }
+
+  /** The same for a client that shares its heap: a larger response ends its connection. */
+  public static ClientLoop start(ClientConfig config, int maxResponseBytes) {
     SelectorShard shard = new SelectorShard(THREAD_PREFIX + config.clientId());
     try {
       return new ClientLoop(
           shard,
-          config.security().over(new SocketTransport(shard), config.clientId()),
+          config.security().over(new SocketTransport(shard, maxResponseBytes), config.clientId()),
           shard::close);
     } catch (RuntimeException e) {
       shard.close();

@@ -18,7 +18,12 @@ final class FrameDecoder {
 
   private final ByteBuffer length = ByteBuffer.allocate(Integer.BYTES);
   private final Queue<ByteBuffer> complete = new ArrayDeque<>();
+  private final int maxBytes;
   private @Nullable ByteBuffer partial;
+
+  FrameDecoder(int maxBytes) {
+    this.maxBytes = maxBytes;
+  }
 
   void add(ByteBuffer bytes) throws IOException {
     while (bytes.hasRemaining()) {
@@ -38,13 +43,16 @@ final class FrameDecoder {
     }
   }
 
-  private static ByteBuffer allocate(int size) throws IOException {
+  private ByteBuffer allocate(int size) throws IOException {
     if (size >>> Byte.SIZE == TLS_ALERT) {
       throw new IOException("This is a TLS listener: set security.protocol=SSL or SASL_SSL");
     }
     if (size <= 0 || size > MAX_FRAME_BYTES) {
       throw new IOException(
           "This is no Kafka listener: it announces a response of " + size + " bytes");
+    }
+    if (size > maxBytes) {
+      throw new ResponseTooLargeException(size, maxBytes);
     }
     return ByteBuffer.allocate(Math.min(size, FIRST_ALLOCATION_BYTES));
   }

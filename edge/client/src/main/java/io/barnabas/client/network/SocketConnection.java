@@ -27,7 +27,7 @@ final class SocketConnection implements OutboundConnection {
   private final SelectorShard shard;
   private final ByteBuffer transfer;
   private final AnswerHandler handler;
-  private final FrameDecoder frames = new FrameDecoder();
+  private final FrameDecoder frames;
   private final Queue<InetSocketAddress> untried = new ArrayDeque<>();
   private final ByteQueue requests = new ByteQueue();
   private @Nullable TlsCodec tls;
@@ -40,7 +40,9 @@ final class SocketConnection implements OutboundConnection {
   /**
    * @param transfer shared by the shard's connections; it holds nothing while a handler runs
    */
-  SocketConnection(SelectorShard shard, ByteBuffer transfer, AnswerHandler handler) {
+  SocketConnection(
+      SelectorShard shard, ByteBuffer transfer, AnswerHandler handler, int maxResponseBytes) {
+    this.frames = new FrameDecoder(maxResponseBytes);
     this.shard = shard;
     this.transfer = transfer;
     this.handler = handler;

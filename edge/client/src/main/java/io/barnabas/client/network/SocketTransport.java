@@ -32,12 +32,15 @@ final class SocketTransport implements TlsCapableTransport {
   private final SelectorShard home;
   private final ByteBuffer transfer;
   private final @Nullable Engines engines;
+  private final int maxResponseBytes;
 
-  SocketTransport(SelectorShard home) {
-    this(home, ByteBuffer.allocateDirect(TRANSFER_BYTES), null);
+  SocketTransport(SelectorShard home, int maxResponseBytes) {
+    this(home, ByteBuffer.allocateDirect(TRANSFER_BYTES), null, maxResponseBytes);
   }
 
-  private SocketTransport(SelectorShard home, ByteBuffer transfer, @Nullable Engines engines) {
+  private SocketTransport(
+      SelectorShard home, ByteBuffer transfer, @Nullable Engines engines, int maxResponseBytes) {
+    this.maxResponseBytes = maxResponseBytes;
     this.home = home;
     this.transfer = transfer;
     this.engines = engines;
@@ -45,7 +48,7 @@ final class SocketTransport implements TlsCapableTransport {
 
   @Override
   public Transport withTls(Supplier<TlsSettings> settings) {
-    return new SocketTransport(home, transfer, new Engines(settings));
+    return new SocketTransport(home, transfer, new Engines(settings), maxResponseBytes);
   }
 
   @Override
@@ -56,7 +59,7 @@ final class SocketTransport implements TlsCapableTransport {
   @Override
   public OutboundConnection connect(
       Shard shard, InetSocketAddress address, OutboundConnection.AnswerHandler handler) {
-    SocketConnection connection = new SocketConnection(home, transfer, handler);
+    SocketConnection connection = new SocketConnection(home, transfer, handler, maxResponseBytes);
     Thread.ofPlatform()
         .daemon()
         .name("barnabas-connect")

@@ -1,11 +1,10 @@
 package io.barnabas.console.message;
 
-import io.barnabas.client.ClientProperties;
 import io.barnabas.client.Cluster;
-import io.barnabas.client.Deserializer;
-import io.barnabas.client.consume.Consumer;
-import io.barnabas.client.consume.ConsumerRecord;
-import io.barnabas.client.consume.StartPosition;
+import io.barnabas.client.TopicPartition;
+import io.barnabas.client.admin.ListedOffset;
+import io.barnabas.client.admin.OffsetLookup;
+import io.barnabas.client.admin.OffsetSpec;
 import io.barnabas.console.schema.ValueDecoder;
 import io.barnabas.console.web.BadRequestException;
 import io.barnabas.console.web.EventStream;
@@ -13,8 +12,7 @@ import io.barnabas.console.web.Request;
 import io.barnabas.metadata.acl.Operation;
 import io.barnabas.metadata.acl.ResourceType;
 import java.io.IOException;
-import java.nio.ByteBuffer;
-import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
@@ -29,15 +27,6 @@ public final class LiveMessages {
 
   /** Faster nobody can read, and a browser has to draw it. */
   private static final long PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(400);
-
-  private static final ClientProperties NEWEST =
-      new ClientProperties(
-          Map.of(
-              "max.poll.records", "10000",
-              "allow.auto.create.topics", "false",
-              "auto.offset.reset", "latest"));
-
-  private static final Duration PATIENCE = Duration.ofSeconds(1);
 
   private LiveMessages() {}
 
@@ -57,38 +46,46 @@ public final class LiveMessages {
       Cluster cluster, Request request, @Nullable ValueDecoder decoder, EventStream events)
       throws IOException {
     long only = request.number("partition", -1);
-    try (Consumer<ByteBuffer, ByteBuffer> consumer =
-        Consumer.open(cluster, NEWEST, Deserializer.buffers(), Deserializer.buffers())) {
-      consumer.assign(
-          consumer.partitionsOf(request.name("topic")).stream()
-              .filter(partition -> only < 0 || partition.partition() == only)
-              .collect(Collectors.toMap(partition -> partition, _ -> new StartPosition.Latest())));
-      tellAll(request, consumer, decoder, events);
+    String topic = request.name("topic");
+    Map<TopicPartition, OffsetSpec> latest =
+        cluster.topic(topic).partitions().stream()
+            .filter(it -> only < 0 || it.index() == only)
+            .collect(
+                Collectors.toMap(
+                    it -> new TopicPartition(topic, it.index()), _ -> OffsetSpec.LATEST));
+    OffsetLookup lookup = new OffsetLookup(cluster);
+    PartitionReader reader = new PartitionReader(cluster);
+    Map<TopicPartition, ListedOffset> seen = lookup.find(latest, false);
+    while (true) {
+      events.signOfLife();
+      LockSupport.parkNanos(PAUSE_NS);
+      Map<TopicPartition, ListedOffset> ends = lookup.find(latest, false);
+      if (!request.permit().allows(Operation.READ, ResourceType.TOPIC, topic)) {
+        throw new BadRequestException(request.user() + " may not read this topic any more");
+      }
+      Batch batch = between(seen, ends, reader, decoder);
+      if (!batch.messages().isEmpty()) {
+        events.tell("messages", batch);
+      }
+      seen = ends;
     }
   }
 
-  private static void tellAll(
-      Request request,
-      Consumer<ByteBuffer, ByteBuffer> consumer,
-      @Nullable ValueDecoder decoder,
-      EventStream events)
-      throws IOException {
-    while (true) {
-      List<ConsumerRecord<ByteBuffer, ByteBuffer>> records = consumer.poll(PATIENCE);
-      if (!request.permit().allows(Operation.READ, ResourceType.TOPIC, request.name("topic"))) {
-        throw new BadRequestException(request.user() + " may not read this topic any more");
-      }
-      if (records.isEmpty()) {
-        events.signOfLife();
-      } else {
-        int left = Math.max(0, records.size() - MAX_AT_ONCE);
-        List<Message> newest =
-            records.subList(left, records.size()).reversed().stream()
-                .map(record -> Message.of(record, Message.PREVIEW_BYTES, decoder))
-                .toList();
-        events.tell("messages", new Batch(newest, left));
-        LockSupport.parkNanos(PAUSE_NS);
-      }
+  /** Reads only what is shown, however busy the topic is. */
+  private static Batch between(
+      Map<TopicPartition, ListedOffset> seen,
+      Map<TopicPartition, ListedOffset> ends,
+      PartitionReader reader,
+      @Nullable ValueDecoder decoder) {
+    List<Message> messages = new ArrayList<>();
+    long left = 0;
+    for (Map.Entry<TopicPartition, ListedOffset> end : ends.entrySet()) {
+      long to = end.getValue().offset();
+      long unseen = seen.getOrDefault(end.getKey(), end.getValue()).offset();
+      long from = Math.max(unseen, to - (MAX_AT_ONCE - messages.size()));
+      left += from - unseen;
+      reader.preview(end.getKey(), from, to, decoder, messages::add);
     }
+    return new Batch(messages.reversed(), Math.clamp(left, 0, Integer.MAX_VALUE));
   }
 }

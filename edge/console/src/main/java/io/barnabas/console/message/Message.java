@@ -2,7 +2,9 @@ package io.barnabas.console.message;
 
 import io.barnabas.client.consume.ConsumerRecord;
 import io.barnabas.console.schema.ValueDecoder;
+import io.barnabas.record.RecordHeader;
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -18,6 +20,8 @@ public record Message(
 
   static final int WHOLE_BYTES = 1 << 20;
 
+  private static final int HEADER_OVERHEAD_BYTES = 128;
+
   /** One header. */
   public record Header(String name, Payload value) {}
 
@@ -29,14 +33,39 @@ public record Message(
    */
   static Message of(
       ConsumerRecord<ByteBuffer, ByteBuffer> record, int maxBytes, @Nullable ValueDecoder decoder) {
+    List<Header> headers = headersOf(record, maxBytes);
+    Payload value = Payload.of(record.value(), maxBytes, decoder);
+    if (headers.size() < record.headers().size()) {
+      // Marked as cut, the whole message is asked for when it is opened.
+      value =
+          new Payload(
+              value.kind(),
+              value.text(),
+              value.bytes(),
+              true,
+              "%d of %d headers are shown".formatted(headers.size(), record.headers().size()));
+    }
     return new Message(
         record.partition().partition(),
         record.offset(),
         record.timestampMs(),
         Payload.of(record.key(), Math.min(maxBytes, PREVIEW_BYTES)),
-        Payload.of(record.value(), maxBytes, decoder),
-        record.headers().stream()
-            .map(header -> new Header(header.key(), Payload.of(header.value(), PREVIEW_BYTES)))
-            .toList());
+        value,
+        headers);
+  }
+
+  private static List<Header> headersOf(
+      ConsumerRecord<ByteBuffer, ByteBuffer> record, int maxBytes) {
+    List<Header> headers = new ArrayList<>();
+    long room = 2L * maxBytes;
+    for (RecordHeader header : record.headers()) {
+      Payload value = Payload.of(header.value(), PREVIEW_BYTES);
+      room -= HEADER_OVERHEAD_BYTES + header.key().length() + value.text().length();
+      if (room < 0) {
+        break;
+      }
+      headers.add(new Header(header.key(), value));
+    }
+    return headers;
   }
 }

@@ -8,6 +8,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import io.barnabas.console.message.MessageLine.Bytes;
 import io.barnabas.console.message.MessageLine.Header;
 import io.barnabas.console.web.BadRequestException;
+import io.barnabas.console.web.Json;
 import java.io.IOException;
 import java.time.OffsetDateTime;
 import java.time.format.DateTimeParseException;
@@ -22,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  */
 record MessageLineParser(String line, JsonParser parser) {
   private static final ObjectMapper MAPPER =
-      new ObjectMapper().enable(JsonParser.Feature.STRICT_DUPLICATE_DETECTION);
+      new ObjectMapper(Json.boundedFactory()).enable(JsonParser.Feature.STRICT_DUPLICATE_DETECTION);
 
   /**
    * @throws BadRequestException if the line has another form

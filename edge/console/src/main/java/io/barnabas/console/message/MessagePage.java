@@ -5,19 +5,15 @@ import io.barnabas.client.TopicPartition;
 import io.barnabas.client.admin.ListedOffset;
 import io.barnabas.client.admin.OffsetLookup;
 import io.barnabas.client.admin.OffsetSpec;
-import io.barnabas.client.consume.ConsumerRecord;
 import io.barnabas.console.schema.ValueDecoder;
 import io.barnabas.console.web.BadRequestException;
 import io.barnabas.console.web.Request;
-import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
@@ -95,15 +91,15 @@ public record MessagePage(List<Message> messages, Map<Integer, Long> next) {
       Map<TopicPartition, Long> starts = offsets(OffsetSpec.EARLIEST);
       Map<TopicPartition, Long> ends = offsets(OffsetSpec.LATEST);
       Map<Integer, Long> next = new TreeMap<>();
-      List<Deque<Message>> found = new ArrayList<>();
+      Deque<Message> found = new ArrayDeque<>();
       ends.forEach(
           (partition, end) -> {
             long before = Math.min(end, given.getOrDefault(partition.partition(), end));
             long start = starts.getOrDefault(partition, 0L);
             next.put(partition.partition(), before);
-            found.add(new ArrayDeque<>(last(partition, start, before).reversed()));
+            merge(found, last(partition, start, before), BY_TIME.reversed());
           });
-      List<Message> newest = merge(found, BY_TIME.reversed());
+      List<Message> newest = List.copyOf(found);
       newest.forEach(message -> next.merge(message.partition(), message.offset(), Math::min));
       ends.keySet()
           .forEach(
@@ -116,34 +112,41 @@ public record MessagePage(List<Message> messages, Map<Integer, Long> next) {
     }
 
     /**
-     * Of all partitions the first ones. Each partition stays in its own order, so that reading can
-     * go on behind the last one taken of it.
+     * Adds a partition to those found, and keeps a page of them. Each partition stays in its own
+     * order, so that reading can go on behind the last one taken of it.
      */
-    private List<Message> merge(List<Deque<Message>> found, Comparator<Message> order) {
-      List<Message> merged = new ArrayList<>();
-      while (merged.size() < rows) {
-        Optional<Deque<Message>> first =
-            found.stream()
-                .filter(rest -> !rest.isEmpty())
-                .min(Comparator.comparing(Deque::getFirst, order));
-        if (first.isEmpty()) {
-          break;
-        }
-        merged.add(first.get().removeFirst());
+    private void merge(Deque<Message> found, Deque<Message> part, Comparator<Message> order) {
+      Deque<Message> before = new ArrayDeque<>(found);
+      found.clear();
+      while (found.size() < rows && !(before.isEmpty() && part.isEmpty())) {
+        boolean isPartFirst =
+            before.isEmpty()
+                || (!part.isEmpty() && order.compare(part.getFirst(), before.getFirst()) < 0);
+        found.add((isPartFirst ? part : before).removeFirst());
       }
-      return merged;
     }
 
     /** Where records were compacted away, more offsets are needed for as many messages. */
-    private List<Message> last(TopicPartition partition, long start, long before) {
-      List<Message> messages = new ArrayList<>();
+    private Deque<Message> last(TopicPartition partition, long start, long before) {
+      Deque<Message> messages = new ArrayDeque<>();
       long to = before;
       long span = rows;
       while (to > start && messages.size() < rows) {
         long from = Math.max(start, to - span);
-        List<Message> part = new ArrayList<>();
-        reader.read(partition, from, to, record -> part.add(preview(record)));
-        messages.addAll(0, part);
+        Deque<Message> part = new ArrayDeque<>();
+        reader.preview(
+            partition,
+            from,
+            to,
+            decoder,
+            message -> {
+              part.addFirst(message);
+              if (messages.size() + part.size() > rows) {
+                part.removeLast();
+              }
+              return true;
+            });
+        messages.addAll(part);
         to = from;
         span *= 8;
       }
@@ -164,30 +167,27 @@ public record MessagePage(List<Message> messages, Map<Integer, Long> next) {
       Map<TopicPartition, Long> starts = offsets(OffsetSpec.EARLIEST);
       Map<TopicPartition, Long> ends = offsets(OffsetSpec.LATEST);
       Map<Integer, Long> next = new TreeMap<>();
-      List<Deque<Message>> found = new ArrayList<>();
+      Deque<Message> found = new ArrayDeque<>();
       for (TopicPartition partition : partitions) {
         Long known = given.get(partition.partition());
         long from = known == null ? start.in(partition) : known;
         from = Math.max(from, starts.getOrDefault(partition, 0L));
         next.put(partition.partition(), from);
         Deque<Message> part = new ArrayDeque<>();
-        reader.read(
+        reader.preview(
             partition,
             from,
             ends.getOrDefault(partition, 0L),
-            record -> part.add(preview(record)) && part.size() < rows);
-        found.add(part);
+            decoder,
+            message -> part.add(message) && part.size() < rows);
+        merge(found, part, BY_TIME);
       }
-      List<Message> oldest = merge(found, BY_TIME);
+      List<Message> oldest = List.copyOf(found);
       oldest.forEach(message -> next.merge(message.partition(), message.offset() + 1, Math::max));
       ends.forEach(
           (partition, end) ->
               next.computeIfPresent(partition.partition(), (_, at) -> at >= end ? null : at));
       return new MessagePage(oldest, next);
-    }
-
-    private Message preview(ConsumerRecord<ByteBuffer, ByteBuffer> record) {
-      return Message.of(record, Message.PREVIEW_BYTES, decoder);
     }
   }
 

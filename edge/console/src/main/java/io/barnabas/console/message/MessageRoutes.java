@@ -7,6 +7,7 @@ import io.barnabas.console.cluster.Clients;
 import io.barnabas.console.schema.Schemas;
 import io.barnabas.console.schema.ValueDecoder;
 import io.barnabas.console.web.Answer;
+import io.barnabas.console.web.BadRequestException;
 import io.barnabas.console.web.EventStream;
 import io.barnabas.console.web.Request;
 import io.barnabas.console.web.Routes;
@@ -92,7 +93,7 @@ public final class MessageRoutes {
   private static void write(Cluster client, Request request, OutputStream out) throws IOException {
     try {
       Transfer.exportTo(client, request, out);
-    } catch (ClientException e) {
+    } catch (ClientException | BadRequestException e) {
       out.write(("this file breaks off: " + e.getMessage()).getBytes(StandardCharsets.UTF_8));
     }
   }

@@ -2,6 +2,8 @@ package io.barnabas.console.message;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.barnabas.console.schema.ValueDecoder;
+import io.barnabas.console.schema.ValueTooLargeException;
+import io.barnabas.console.web.BadRequestException;
 import io.barnabas.console.web.Json;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -79,14 +81,16 @@ public record Payload(String kind, String text, int bytes, boolean isCut, String
     }
     try {
       if (decoder != null) {
-        return Json.document(decoder.jsonOf(payload));
+        return Json.boundedDocument(decoder.jsonOf(payload));
       }
+    } catch (ValueTooLargeException e) {
+      throw new BadRequestException(String.valueOf(e.getMessage()));
     } catch (IOException _) {
       return null;
     }
     byte[] bytes = new byte[payload.remaining()];
     payload.duplicate().get(bytes);
-    return Json.document(bytes);
+    return Json.boundedDocument(bytes);
   }
 
   /** All of it, binary as hexadecimal digits. */

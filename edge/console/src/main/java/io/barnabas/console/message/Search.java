@@ -3,23 +3,31 @@ package io.barnabas.console.message;
 import io.barnabas.client.Cluster;
 import io.barnabas.client.consume.ConsumerRecord;
 import io.barnabas.console.schema.ValueDecoder;
+import io.barnabas.console.web.ConsoleBudget;
 import io.barnabas.console.web.EventStream;
 import io.barnabas.console.web.Request;
+import io.barnabas.console.web.WorkLimit;
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.util.ArrayList;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Searches a topic for a text, and tells what it finds, the newest first. */
 public final class Search implements TopicScan.Visitor {
   private static final int MAX_FOUND = 500;
+  private static final int SMALL_BYTES = 4096;
 
   private final SearchText text;
   private final @Nullable ValueDecoder decoder;
   private final EventStream events;
-  private final List<Message> inBlock = new ArrayList<>();
+
+  /** The newest matches of the block, as many as may still be shown. */
+  private final Deque<Supplier<Message>> inBlock = new ArrayDeque<>();
+
   private int found;
 
   private Search(SearchText text, @Nullable ValueDecoder decoder, EventStream events) {
@@ -56,15 +64,18 @@ public final class Search implements TopicScan.Visitor {
   @Override
   public void visit(ConsumerRecord<ByteBuffer, ByteBuffer> message) {
     if (text.isIn(message)) {
-      inBlock.add(Message.of(message, Message.PREVIEW_BYTES, decoder));
+      inBlock.add(preview(message));
+      if (++found > MAX_FOUND) {
+        inBlock.removeFirst();
+      }
     }
   }
 
   @Override
   public boolean wantsMore(long newestLeftMs) throws IOException {
     if (!inBlock.isEmpty()) {
-      found += inBlock.size();
-      events.tell("found", inBlock.reversed());
+
+      events.tell("found", decodeBlock());
       inBlock.clear();
     }
     return found < MAX_FOUND;
@@ -76,5 +87,20 @@ public final class Search implements TopicScan.Visitor {
         "progress",
         new Progress(
             progress.read(), progress.total(), progress.bytes(), found, progress.isOver()));
+  }
+
+  /** Most matches give way to newer ones, so those that are cheap to keep are decoded last. */
+  private Supplier<Message> preview(ConsumerRecord<ByteBuffer, ByteBuffer> message) {
+    if (message.headers().isEmpty() && TopicScan.sizeOf(message) <= SMALL_BYTES) {
+      return () -> Message.of(message, Message.PREVIEW_BYTES, decoder);
+    }
+    Message decoded = Message.of(message, Message.PREVIEW_BYTES, decoder);
+    return () -> decoded;
+  }
+
+  private List<Message> decodeBlock() {
+    try (WorkLimit.Lease _ = ConsoleBudget.FETCHES.acquire()) {
+      return inBlock.reversed().stream().map(Supplier::get).toList();
+    }
   }
 }

@@ -6,6 +6,7 @@ import io.barnabas.client.Serializer;
 import io.barnabas.client.produce.Producer;
 import io.barnabas.client.produce.ProducerRecord;
 import io.barnabas.client.produce.RecordMetadata;
+import io.barnabas.console.web.ConsoleBudget;
 import io.barnabas.record.RecordHeader;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -18,9 +19,14 @@ public final class Sending {
   static final ClientProperties SOON =
       new ClientProperties(
           Map.of(
-              "delivery.timeout.ms", "10000",
-              "request.timeout.ms", "10000",
-              "linger.ms", "0"));
+              "delivery.timeout.ms",
+              "10000",
+              "request.timeout.ms",
+              "10000",
+              "buffer.memory",
+              Integer.toString(ConsoleBudget.MESSAGE_BYTES),
+              "linger.ms",
+              "0"));
 
   private Sending() {}
 

@@ -6,6 +6,9 @@ import io.barnabas.client.admin.ListedOffset;
 import io.barnabas.client.admin.OffsetLookup;
 import io.barnabas.client.admin.OffsetSpec;
 import io.barnabas.client.consume.ConsumerRecord;
+import io.barnabas.console.web.BadRequestException;
+import io.barnabas.console.web.ConsoleBudget;
+import io.barnabas.console.web.WorkLimit;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
@@ -34,6 +37,8 @@ public final class TopicScan {
   private final PriorityQueue<Rest> rests =
       new PriorityQueue<>(Comparator.comparingLong(Rest::newestMs).reversed());
 
+  private long skipped;
+  private String firstSkipped = "";
   private long total;
   private long read;
   private long bytes;
@@ -91,7 +96,7 @@ public final class TopicScan {
       throws IOException {
     TopicScan scan = new TopicScan(new PartitionReader(cluster), visitor);
     scan.plan(cluster, topic, range);
-    try {
+    try (WorkLimit.Lease _ = ConsoleBudget.SCANS.acquire()) {
       scan.read();
     } catch (UncheckedIOException e) {
       throw e.getCause();
@@ -146,7 +151,11 @@ public final class TopicScan {
       Rest next = rests.peek();
       isWanted = visitor.wantsMore(next == null ? Long.MIN_VALUE : next.newestMs());
     }
-    visitor.progress(new Progress(read, total, bytes, true));
+    visitor.progress(new Progress(read, total, bytes, skipped == 0));
+    if (skipped > 0) {
+      throw new BadRequestException(
+          "the result is incomplete, %d left out: %s".formatted(skipped, firstSkipped));
+    }
   }
 
   /** Gives the time of the block's first record. */
@@ -164,11 +173,21 @@ public final class TopicScan {
           visitor.visit(message);
           rest(message.offset() - from);
           return true;
+        },
+        oversized -> {
+          if (oldestMs[0] == Long.MIN_VALUE) {
+            oldestMs[0] = oversized.timeMs();
+          }
+          if (skipped++ == 0) {
+            firstSkipped = oversized.reason();
+          }
+          rest(oversized.offset() - from);
+          return true;
         });
     return oldestMs[0];
   }
 
-  private static int sizeOf(ConsumerRecord<ByteBuffer, ByteBuffer> message) {
+  static int sizeOf(ConsumerRecord<ByteBuffer, ByteBuffer> message) {
     return (message.key() == null ? 0 : message.key().remaining())
         + (message.value() == null ? 0 : message.value().remaining());
   }
@@ -177,7 +196,8 @@ public final class TopicScan {
   private void rest(long inBlock) {
     long now = System.nanoTime();
     if (now - workSinceNs > WORK_NS) {
-      LockSupport.parkNanos(now - workSinceNs);
+      // Much more than a slice was spent waiting, perhaps for another scan that rested.
+      LockSupport.parkNanos(Math.min(now - workSinceNs, 2 * WORK_NS));
       workSinceNs = System.nanoTime();
     }
     if (now - reportedNs > REPORT_NS) {

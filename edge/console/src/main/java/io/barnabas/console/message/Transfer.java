@@ -11,6 +11,7 @@ import io.barnabas.client.produce.ProducerRecord;
 import io.barnabas.client.produce.RecordMetadata;
 import io.barnabas.client.produce.Sent;
 import io.barnabas.console.web.BadRequestException;
+import io.barnabas.console.web.ConsoleBudget;
 import io.barnabas.console.web.Json;
 import io.barnabas.console.web.Request;
 import io.barnabas.environment.text.UserLines;
@@ -26,10 +27,13 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 
 /** Writes messages into a file and sends those of a file: a JSON document in each line. */
 public final class Transfer {
+  private static final int MAX_UNACKNOWLEDGED = 10_000;
+
   private Transfer() {}
 
   /**
@@ -91,12 +95,24 @@ public final class Transfer {
     // Both passes judge by one moment, or the second could refuse what the first has let through.
     long nowMs = System.currentTimeMillis();
     forEachMessage(file, topic, times, nowMs, _ -> {});
-    List<Sent> sent = new ArrayList<>();
+    List<Sent> unacknowledged = new ArrayList<>();
+    AtomicInteger count = new AtomicInteger();
     try (Producer<ByteBuffer, ByteBuffer> producer = open(cluster)) {
-      forEachMessage(file, topic, times, nowMs, message -> sent.add(producer.send(message)));
-      await(producer, sent);
+      forEachMessage(
+          file,
+          topic,
+          times,
+          nowMs,
+          message -> {
+            unacknowledged.add(producer.send(message));
+            if (count.incrementAndGet() % MAX_UNACKNOWLEDGED == 0) {
+              await(producer, unacknowledged);
+              unacknowledged.clear();
+            }
+          });
+      await(producer, unacknowledged);
     }
-    return sent.size();
+    return count.get();
   }
 
   static void forEachMessage(
@@ -112,6 +128,7 @@ public final class Transfer {
       long nowMs,
       Consumer<ProducerRecord<ByteBuffer, ByteBuffer>> sink)
       throws IOException {
+    requireShortLines(file);
     UserLines lines = new UserLines(new ByteArrayInputStream(file), "the file");
     try {
       for (String line = lines.next(); line != null; line = lines.next()) {
@@ -124,6 +141,20 @@ public final class Transfer {
       throw new BadRequestException(String.valueOf(e.getMessage()));
     } catch (BadRequestException | IllegalArgumentException e) {
       throw new BadRequestException("line " + lines.number() + ": " + e.getMessage());
+    }
+  }
+
+  /** A line is in memory several times over while it is parsed. */
+  private static void requireShortLines(byte[] file) {
+    int start = 0;
+    for (int at = 0; at < file.length; at++) {
+      if (file[at] == '\n' || file[at] == '\r') {
+        start = at + 1;
+      } else if (at - start > ConsoleBudget.MESSAGE_BYTES) {
+        throw new BadRequestException(
+            "the line at byte %d is longer than %d bytes; each message needs a line of its own"
+                .formatted(start, ConsoleBudget.MESSAGE_BYTES));
+      }
     }
   }
 

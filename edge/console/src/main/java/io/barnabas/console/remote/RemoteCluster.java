@@ -9,12 +9,14 @@ import io.barnabas.client.admin.OffsetSpec;
 import io.barnabas.client.metadata.ClusterView;
 import io.barnabas.client.metadata.Outcome;
 import io.barnabas.client.metadata.PartitionView;
+import io.barnabas.client.network.ClientLoop;
 import io.barnabas.console.cluster.Clients;
 import io.barnabas.console.cluster.ClusterReading;
 import io.barnabas.console.figures.BrokerTraffic;
 import io.barnabas.console.figures.ClusterFigures;
 import io.barnabas.console.figures.ObservedCluster;
 import io.barnabas.console.figures.Traffic;
+import io.barnabas.console.web.ConsoleBudget;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -59,9 +61,10 @@ public final class RemoteCluster implements ObservedCluster, AutoCloseable {
 
   @Override
   public Cluster connect() {
-    return new Cluster(
+    ClientConfig config =
         ClientConfig.from(
-            IMPATIENT.overriddenBy(address.settings().get().values()), "barnabas-console"));
+            IMPATIENT.overriddenBy(address.settings().get().values()), "barnabas-console");
+    return new Cluster(config, ClientLoop.start(config, ConsoleBudget.RESPONSE_BYTES));
   }
 
   @Override

@@ -12,13 +12,6 @@ import org.apache.avro.io.DecoderFactory;
 
 /** Reads values by an Avro schema, with or without the number of a registry before them. */
 final class AvroDecoder implements ValueDecoder {
-  /** Damaged values name lengths that would fill the broker's memory. */
-  private static final String MAX_BYTES = Integer.toString(16 << 20);
-
-  static {
-    System.setProperty("org.apache.avro.limits.bytes.maxLength", MAX_BYTES);
-    System.setProperty("org.apache.avro.limits.string.maxLength", MAX_BYTES);
-  }
 
   private final Schema schema;
 
@@ -40,8 +33,13 @@ final class AvroDecoder implements ValueDecoder {
     if (Framing.isOn(value)) {
       try {
         return read(Framing.without(value));
-      } catch (IOException _) {
+      } catch (IOException framed) {
         // A value may begin with a zero of its own.
+        try {
+          return read(value);
+        } catch (IOException bare) {
+          throw framed instanceof ValueTooLargeException ? framed : bare;
+        }
       }
     }
     return read(value);
@@ -52,6 +50,8 @@ final class AvroDecoder implements ValueDecoder {
     value.duplicate().get(bytes);
     BinaryDecoder decoder = DecoderFactory.get().binaryDecoder(bytes, null);
     try {
+      new AvroSizeCheck(DecoderFactory.get().binaryDecoder(bytes, null), new DecodedSize())
+          .walk(schema, 0);
       Object datum = new GenericDatumReader<>(schema).read(null, decoder);
       if (!decoder.isEnd()) {
         throw new IOException("there is more in it than the schema has");

@@ -64,6 +64,11 @@ final class ProtobufDecoder implements ValueDecoder {
 
   @Override
   public byte[] jsonOf(ByteBuffer value) throws IOException {
+    new ProtobufSizeCheck(open(value), new DecodedSize()).walk(type, 0);
+    return Json.bytes(fieldsOf(DynamicMessage.parseFrom(type, open(value))));
+  }
+
+  private static CodedInputStream open(ByteBuffer value) throws IOException {
     // No Protobuf message begins with a zero: there is no field of that number.
     boolean isFramed = Framing.isOn(value);
     CodedInputStream input =
@@ -73,7 +78,7 @@ final class ProtobufDecoder implements ValueDecoder {
         input.readSInt32(); // the way to the message within its file
       }
     }
-    return Json.bytes(fieldsOf(DynamicMessage.parseFrom(type, input)));
+    return input;
   }
 
   private static Map<String, Object> fieldsOf(Message message) {

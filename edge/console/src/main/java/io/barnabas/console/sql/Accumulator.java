@@ -42,4 +42,8 @@ final class Accumulator {
       case MIN, MAX -> extreme;
     };
   }
+
+  long heldBytes() {
+    return ResultSize.of(extreme);
+  }
 }

@@ -14,6 +14,7 @@ final class Grouping implements Result {
   private static final int MAX_GROUPS = 10_000;
 
   private final Query query;
+  private final ResultSize size = new ResultSize();
   private final List<Expression> by;
   private final List<Expression.Aggregate> aggregates;
   private final Map<List<@Nullable Object>, Map<Expression, Accumulator>> groups =
@@ -46,7 +47,13 @@ final class Grouping implements Result {
   public void add(MessageRow message) {
     List<@Nullable Object> common = new ArrayList<>();
     by.forEach(value -> common.add(Shown.cut(Evaluation.of(value, message))));
-    Map<Expression, Accumulator> group = groups.computeIfAbsent(common, _ -> newGroup());
+    Map<Expression, Accumulator> group =
+        groups.computeIfAbsent(
+            common,
+            _ -> {
+              size.add(ResultSize.of(common) + ResultSize.of(aggregates));
+              return newGroup();
+            });
     if (groups.size() > MAX_GROUPS) {
       throw new BadRequestException(
           "there are more than 10,000 groups; narrow them down with where");
@@ -55,7 +62,9 @@ final class Grouping implements Result {
       Expression value = aggregate.value();
       Accumulator accumulator = group.get(aggregate);
       if (accumulator != null) {
+        long before = accumulator.heldBytes();
         accumulator.add(value == null ? true : Shown.cut(Evaluation.of(value, message)));
+        size.add(accumulator.heldBytes() - before);
       }
     }
   }

@@ -10,6 +10,7 @@ import org.jspecify.annotations.Nullable;
 final class Sorting {
   private final List<Query.Order> orders;
   private final int limit;
+  private final ResultSize size = new ResultSize();
   private final Comparator<Sorted> order;
 
   /** The last one first. */
@@ -49,8 +50,10 @@ final class Sorting {
     items.forEach(item -> values.add(Shown.cut(Evaluation.of(item.value(), row))));
     kept.add(new Sorted(keys, values));
     if (kept.size() > limit) {
-      kept.remove();
+      Sorted dropped = kept.remove();
+      size.add(-ResultSize.of(dropped.keys()) - ResultSize.of(dropped.row()));
     }
+    size.add(ResultSize.of(keys) + ResultSize.of(values));
   }
 
   /** The first key of the last row that is kept; null as long as there is room for more. */

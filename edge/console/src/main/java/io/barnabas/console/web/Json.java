@@ -1,6 +1,9 @@
 package io.barnabas.console.web;
 
+import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.core.StreamReadConstraints;
+import com.fasterxml.jackson.core.exc.StreamConstraintsException;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -11,12 +14,20 @@ import org.jspecify.annotations.Nullable;
 /** Turns records into JSON and back. */
 public final class Json {
   private static final ObjectMapper MAPPER =
-      JsonMapper.builder()
+      JsonMapper.builder(boundedFactory())
           .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
           .enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS)
           .build();
 
   private Json() {}
+
+  /** Refuses a document whose tree would not fit the console's memory. */
+  public static JsonFactory boundedFactory() {
+    return JsonFactory.builder()
+        .streamReadConstraints(
+            StreamReadConstraints.builder().maxTokenCount(ConsoleBudget.JSON_TOKENS).build())
+        .build();
+  }
 
   public static byte[] bytes(Object data) {
     try {
@@ -44,6 +55,19 @@ public final class Json {
 
   /** The document, null if the bytes are none; an object or an array, no bare word or number. */
   public static @Nullable JsonNode document(byte[] bytes) {
+    try {
+      return boundedDocument(bytes);
+    } catch (BadRequestException tooLarge) {
+      return null;
+    }
+  }
+
+  /**
+   * As {@link #document}, for those who must not take a large document for none.
+   *
+   * @throws BadRequestException if it is too large to be read
+   */
+  public static @Nullable JsonNode boundedDocument(byte[] bytes) {
     int first = 0;
     while (first < bytes.length && Character.isWhitespace(bytes[first])) {
       first++;
@@ -53,6 +77,9 @@ public final class Json {
     }
     try {
       return MAPPER.readTree(bytes);
+    } catch (StreamConstraintsException e) {
+      throw new BadRequestException(
+          "a JSON document is too large for the console: " + e.getOriginalMessage());
     } catch (IOException | StackOverflowError e) {
       return null;
     }

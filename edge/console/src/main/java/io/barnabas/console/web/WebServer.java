@@ -18,6 +18,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.nio.channels.Channels;
+import java.time.Duration;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ExecutorService;
@@ -35,14 +36,12 @@ public final class WebServer implements AutoCloseable {
   private static final Logger log = LoggerFactory.getLogger(WebServer.class);
   private static final int BACKLOG = 100;
   private static final int NO_BODY = -1;
+  private static final int NOT_SENT = -1;
 
   /** How many are tried beside the one that was wished for. */
   private static final int MORE_PORTS = 20;
 
-  private static final int MAX_BODY_BYTES = 32 << 20;
-
-  /** Of those who are not let in yet. */
-  private static final int MAX_STRANGERS_BYTES = 64 << 10;
+  private static final Duration WRITE_TIMEOUT = Duration.ofSeconds(20);
 
   private final HttpServer server;
   private final ExecutorService threads;
@@ -60,6 +59,7 @@ public final class WebServer implements AutoCloseable {
    * @throws IOException if it can't be had
    */
   public static WebServer open(ConsoleConfig config) throws IOException {
+    RequestLimits.configureServer();
     InetAddress host = InetAddress.getByName(config.host());
     SiteGuard guard = new SiteGuard(host);
     for (int port = config.port(); ; port++) {
@@ -109,22 +109,48 @@ public final class WebServer implements AutoCloseable {
     Visitor visitor = visitorOf(exchange);
     boolean isFirst = first.find(exchange.getRequestMethod(), path) != null;
     String user = isFirst || !path.startsWith("/api/") ? "" : entrance.nameOf(visitor);
-    send(
+    sendInTurn(
         exchange,
-        user == null
-            ? Answer.refusal(401, "log in first")
-            : answer(
-                    exchange,
-                    isFirst ? first : later.get(),
-                    visitor,
-                    user,
-                    entrance.permitOf(visitor))
-                .onlyWhile(
-                    () -> user.isEmpty() || user.equals(entrance.nameOf(visitor)),
-                    "the session has ended; log in again"));
+        user,
+        () ->
+            user == null
+                ? Answer.refusal(401, "log in first")
+                : answer(
+                        exchange,
+                        isFirst ? first : later.get(),
+                        visitor,
+                        user,
+                        entrance.permitOf(visitor))
+                    .onlyWhile(
+                        () -> user.isEmpty() || user.equals(entrance.nameOf(visitor)),
+                        "the session has ended; log in again"));
     // Not after a failure: the server then drops the connection, so that no partial export looks
     // whole.
     exchange.close();
+  }
+
+  /** A whole response is sent within its turn, as it holds memory; a stream takes another. */
+  private static void sendInTurn(
+      HttpExchange exchange, @Nullable String user, Supplier<Answer> work) throws IOException {
+    exchange.setStreams(null, new TimedOutputStream(exchange.getResponseBody(), WRITE_TIMEOUT));
+    try {
+      Answer answer;
+      try (WorkLimit.Lease _ = RequestLimits.admit(exchange, user)) {
+        answer = work.get();
+        if (!(answer instanceof Answer.Events || answer instanceof Answer.Export)) {
+          send(exchange, answer);
+          return;
+        }
+      }
+      try (WorkLimit.Lease _ = ConsoleBudget.STREAMS.acquire()) {
+        send(exchange, answer);
+      }
+    } catch (BadRequestException busy) {
+      if (exchange.getResponseCode() != NOT_SENT) {
+        throw busy;
+      }
+      send(exchange, Answer.refusal(503, String.valueOf(busy.getMessage())));
+    }
   }
 
   private static Visitor visitorOf(HttpExchange exchange) {
@@ -192,11 +218,7 @@ public final class WebServer implements AutoCloseable {
   private static Request requestOf(
       HttpExchange exchange, Routes.Match match, Visitor visitor, String user, Permit permit)
       throws IOException {
-    int maxBytes = user.isEmpty() ? MAX_STRANGERS_BYTES : MAX_BODY_BYTES;
-    byte[] body = exchange.getRequestBody().readNBytes(maxBytes + 1);
-    if (body.length > maxBytes) {
-      throw new BadRequestException("more than " + maxBytes + " bytes can't be sent at once");
-    }
+    byte[] body = RequestLimits.bodyOf(exchange, user);
     return new Request(
         visitor,
         user,

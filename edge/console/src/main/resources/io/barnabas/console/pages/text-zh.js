@@ -229,6 +229,7 @@ export const zh = {
   'The folder {about} has failed.': '目录 {about} 发生故障。',
   'The group has members. They have to be stopped first.': '该消费组仍有成员,请先停止它们。',
   'The newest {searched} of {total} messages were searched, {found} found.': '已搜索 {total} 条中最新的 {searched} 条,找到 {found} 条。',
+  'The newest {shown} matches are shown.': '仅显示最新的 {shown} 条匹配消息。',
   'The password until now': '当前密码',
   'The topic and its settings stay. The messages can’t be had back.': '主题及其设置会保留。消息无法恢复。',
   'The topic {name} is there.': '主题 {name} 已创建。',

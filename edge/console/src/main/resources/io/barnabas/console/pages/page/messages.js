@@ -32,8 +32,8 @@ const Detail = ({ topic, message, columns, onResend, onCopy }) => {
           <dt>${t('Offset')}</dt><dd>${message.offset}</dd>
           <dt>${t('Size')}</dt><dd>${bytes(message.value.bytes)}</dd>
           <dt>${t('Key')}</dt><dd class="mono"><${Preview} of=${message.key} />${message.key.note && html`<br /><span class="soft">${message.key.note}</span>`}</dd>
-          ${message.value.note && html`<dt>${t('Value')}</dt><dd>${message.value.note}</dd>`}
-          ${message.headers.map((header) => html`<dt>${header.name}</dt><dd class="mono"><${Preview} of=${header.value} /></dd>`)}
+          ${shown.value.note && html`<dt>${t('Value')}</dt><dd>${shown.value.note}</dd>`}
+          ${shown.headers.map((header) => html`<dt>${header.name}</dt><dd class="mono"><${Preview} of=${header.value} /></dd>`)}
           <dt></dt><dd class="row">
             ${shown.value.kind !== 'binary' && html`<button class="button quiet" onClick=${copy}>${t('Copy')}</button>`}
             <a class="button quiet" href="${inCluster(path)}/value" download>${t('Download')}</a>
@@ -218,6 +218,7 @@ export const Messages = ({ topic, partitions }) => {
         <button type="button" class="button" onClick=${() => setDraft({})}>${t('Send a message…')}</button>
       </form>
       ${found.progress && html`<${Progress} of=${found.progress} isOver=${found.over} onStop=${found.stop} />`}
+      ${found.over && found.progress?.found > found.messages.length && html`<p class="small soft">${t('The newest {shown} matches are shown.', { shown: number(found.messages.length) })}</p>`}
       ${found.error && html`<div class="notice bad" role="alert"><div>${found.error}</div></div>`}
       ${found.messages?.length
         ? html`

@@ -1,0 +1,102 @@
+package io.barnabas.console.message;
+
+import io.barnabas.client.ClientException;
+import io.barnabas.client.Cluster;
+import io.barnabas.client.TopicPartition;
+import io.barnabas.client.admin.ListedOffset;
+import io.barnabas.client.admin.OffsetLookup;
+import io.barnabas.client.admin.OffsetSpec;
+import io.barnabas.client.cluster.Leaders;
+import io.barnabas.client.metadata.Outcome;
+import io.barnabas.client.metadata.TopicView;
+import io.barnabas.client.network.ResponseTooLargeException;
+import io.barnabas.protocol.ErrorCode;
+import io.barnabas.protocol.message.FetchRequest;
+import io.barnabas.protocol.message.FetchRequest.FetchPartition;
+import io.barnabas.protocol.message.FetchRequest.FetchTopic;
+import io.barnabas.protocol.message.FetchResponse;
+import io.barnabas.protocol.message.FetchResponse.PartitionData;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** Fetches one piece of a partition when asked. Unlike a consumer it reads nothing ahead. */
+final class PartitionFetcher {
+  private static final int PIECE_BYTES = 1 << 20;
+
+  private final Cluster cluster;
+  private final boolean committedOnly;
+  private final Map<String, TopicView> topics = new HashMap<>();
+
+  PartitionFetcher(Cluster cluster, boolean committedOnly) {
+    this.cluster = cluster;
+    this.committedOnly = committedOnly;
+  }
+
+  /** The batches from an offset on, or from the log's start if that has passed it. */
+  PartitionData fetch(TopicPartition partition, long offset) {
+    PartitionData data = ask(partition, offset);
+    if (data.errorCode() == 0) {
+      return data;
+    }
+    ListedOffset start =
+        new OffsetLookup(cluster)
+            .find(Map.of(partition, OffsetSpec.EARLIEST), false)
+            .get(partition);
+    return start != null && start.offset() > offset ? fetch(partition, start.offset()) : data;
+  }
+
+  private PartitionData ask(TopicPartition partition, long offset) {
+    TopicView topic = topics.computeIfAbsent(partition.topic(), cluster::topic);
+    FetchPartition wanted =
+        new FetchPartition()
+            .partition(partition.partition())
+            .fetchOffset(offset)
+            .partitionMaxBytes(PIECE_BYTES);
+    FetchRequest request =
+        new FetchRequest()
+            .maxBytes(PIECE_BYTES)
+            .isolationLevel((byte) (committedOnly ? 1 : 0))
+            .topics(
+                List.of(
+                    new FetchTopic()
+                        .topic(topic.name())
+                        .topicId(topic.id())
+                        .partitions(List.of(wanted))));
+    try {
+      return outcomeOf(
+              cluster.ask(topic.leaderOf(partition.partition()), request, FetchResponse.class))
+          .orThrow();
+    } catch (ClientException e) {
+      if (!e.isRetriable() || isTooLarge(e)) {
+        throw e;
+      }
+      topics.remove(partition.topic());
+      var question =
+          new Leaders.Question<>(
+              _ -> request, FetchResponse.class, it -> Map.of(partition, outcomeOf(it)));
+      return cluster.askLeaders(List.of(partition), question).firstEntry().getValue().orThrow();
+    }
+  }
+
+  private static boolean isTooLarge(@Nullable Throwable failure) {
+    return failure != null
+        && (failure instanceof ResponseTooLargeException || isTooLarge(failure.getCause()));
+  }
+
+  private static Outcome<PartitionData> outcomeOf(FetchResponse response) {
+    if (response.responses().isEmpty()) {
+      // A fetch that is throttled by a quota comes back without its partitions.
+      return Outcome.of(
+          response.errorCode() == 0
+              ? ErrorCode.THROTTLING_QUOTA_EXCEEDED.code()
+              : response.errorCode(),
+          PartitionData::new);
+    }
+    PartitionData data = response.responses().getFirst().partitions().getFirst();
+    return data.errorCode() == ErrorCode.OFFSET_OUT_OF_RANGE.code()
+        ? new Outcome.Answered<>(data)
+        : Outcome.of(data.errorCode(), () -> data);
+  }
+}

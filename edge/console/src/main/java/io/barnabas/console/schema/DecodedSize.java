@@ -1,0 +1,35 @@
+package io.barnabas.console.schema;
+
+import io.barnabas.console.web.ConsoleBudget;
+
+/**
+ * Adds up what a value will take as objects and as JSON, before a library builds either: a few
+ * bytes can stand for billions of elements.
+ */
+final class DecodedSize {
+  private static final int MAX_DEPTH = 200;
+  private static final int VALUE_BYTES = 128;
+
+  /** Copies of a text, and its escapes. */
+  private static final int BYTES_PER_CHARACTER = 8;
+
+  private long leftBytes = 5L * ConsoleBudget.MESSAGE_BYTES;
+
+  void addValues(long count, int depth) throws ValueTooLargeException {
+    if (depth > MAX_DEPTH) {
+      throw new ValueTooLargeException();
+    }
+    take(count * VALUE_BYTES);
+  }
+
+  void addText(int length) throws ValueTooLargeException {
+    take((long) length * BYTES_PER_CHARACTER);
+  }
+
+  private void take(long bytes) throws ValueTooLargeException {
+    leftBytes -= bytes;
+    if (leftBytes < 0) {
+      throw new ValueTooLargeException();
+    }
+  }
+}
