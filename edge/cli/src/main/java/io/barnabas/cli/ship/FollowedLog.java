@@ -16,27 +16,45 @@ import org.jspecify.annotations.Nullable;
 final class FollowedLog implements Closeable {
   private final Path path;
   private final Set<Path> allLogs;
-  private final int patience;
+  private final Options options;
+  private final Siblings siblings;
   private Place place;
   private @Nullable LineFile open;
   private @Nullable Trail exhausted;
   private int doubts;
 
   /**
-   * @param saved empty to begin with the file that has the name now
+   * How a log is read.
+   *
    * @param patience so many calls go by before a changed file is judged: an editor may be in the
    *     middle of writing it
+   * @param once whether nobody waits for more, so that the last line needs no ending
+   * @param numberedRotation whether every file like {@code app-1.log} is a rotated one
    */
+  record Options(int patience, boolean once, boolean numberedRotation) {}
+
   FollowedLog(Path path, Set<Path> allLogs, Optional<Place> saved, int patience)
+      throws IOException {
+    this(path, allLogs, saved, new Options(patience, false, false));
+  }
+
+  /**
+   * @param saved empty to begin with the file that has the name now
+   */
+  FollowedLog(Path path, Set<Path> allLogs, Optional<Place> saved, Options options)
       throws IOException {
     this.path = path;
     this.allLogs = allLogs;
-    this.patience = patience;
+    this.options = options;
+    this.siblings = new Siblings(path);
     this.place =
         saved.isPresent()
             ? saved.get()
             : Place.after(
-                look().rotated().stream().mapToLong(Generation::modifiedMs).max().orElse(0));
+                Generation.rotatedFrom(path, allLogs).stream()
+                    .mapToLong(Generation::modifiedMs)
+                    .max()
+                    .orElse(0));
   }
 
   /** The next lines, perhaps none. */
@@ -49,25 +67,27 @@ final class FollowedLog implements Closeable {
   private Lines readOn(LineFile file) throws IOException {
     Optional<Generation> live =
         Generation.at(path).filter(one -> one.inode().equals(place.inode()));
-    Lines lines = file.read(place, false);
+    Lines lines = file.read(place, options.once());
     if (!lines.isEmpty()) {
       doubts = 0;
       return live.map(lines::in).orElse(lines);
     }
-    doubts = live.isPresent() && file.holds(place) ? 0 : Math.min(doubts, patience) + 1;
-    return doubts > patience ? search() : lines;
+    doubts = live.isPresent() && file.holds(place) ? 0 : Math.min(doubts, options.patience()) + 1;
+    return doubts > options.patience() ? search() : lines;
   }
 
   private Trail look() throws IOException {
-    return new Trail(Generation.rotatedFrom(path, allLogs), Generation.at(path));
+    List<Generation> named = Generation.rotatedFrom(path, allLogs);
+    return new Trail(
+        options.numberedRotation() ? named : siblings.own(named, place), Generation.at(path));
   }
 
   private Lines search() throws IOException {
-    Trail trail = look();
-    if (trail.equals(exhausted)) {
-      return Lines.noneAt(place);
-    }
     try {
+      Trail trail = look();
+      if (trail.equals(exhausted)) {
+        return Lines.noneAt(place);
+      }
       Lines lines = follow(trail.from(place));
       if (trail.hasSameFilesAs(look())) {
         exhausted = lines.isEmpty() ? trail : null;
@@ -82,7 +102,7 @@ final class FollowedLog implements Closeable {
 
   private Lines follow(List<Trail.Lead> leads) throws IOException {
     for (Trail.Lead lead : leads) {
-      Lines lines = open(lead.file()).read(lead.from(), lead.isFinished());
+      Lines lines = open(lead.file()).read(lead.from(), lead.isFinished() || options.once());
       if (!lines.isEmpty()) {
         return lines.in(lead.file());
       }

@@ -15,11 +15,16 @@ import java.util.function.Predicate;
 import java.util.regex.Pattern;
 
 /** One file of a log at one moment: the one that is written, or one that was rotated away. */
-record Generation(Path path, String inode, long sizeBytes, long modifiedMs) {
+record Generation(Path path, String inode, long sizeBytes, long modifiedMs, long createdMs) {
   /**
    * What rotation adds to a name: a number, a date, or "old". Editors' backups are not among them.
    */
   private static final String MARK = "[._-](\\d[\\dT._:-]*|old)";
+
+  /** A date, a Unix time or "old": no other log is named so. */
+  private static final Pattern DATED =
+      Pattern.compile(
+          "old|(20\\d\\d[._-]?[01]\\d|\\d\\d[._-]\\d\\d[._-](20)?\\d\\d(?!\\.\\d)|\\d{10}).*");
 
   /** Empty if there is no such file. */
   static Optional<Generation> at(Path path) throws IOException {
@@ -30,7 +35,8 @@ record Generation(Path path, String inode, long sizeBytes, long modifiedMs) {
                   path,
                   String.valueOf(file.fileKey()),
                   file.size(),
-                  file.lastModifiedTime().toMillis()))
+                  file.lastModifiedTime().toMillis(),
+                  file.creationTime().toMillis()))
           .filter(_ -> file.isRegularFile());
     } catch (NoSuchFileException _) {
       return Optional.empty();
@@ -69,6 +75,22 @@ record Generation(Path path, String inode, long sizeBytes, long modifiedMs) {
             "%s(%s|%s)(\\.gz)?"
                 .formatted(Pattern.quote(name.substring(0, dot)), ending + MARK, MARK + ending));
     return file -> names.matcher(file.getFileName().toString()).matches();
+  }
+
+  /**
+   * The number in a name like {@code worker-2.log}, which may be a rotated {@code worker.log} or
+   * another log. Empty where the name can only come from rotation.
+   */
+  Optional<String> ambiguousNumber(Path log) {
+    String own = path.getFileName().toString().replaceFirst("\\.gz$", "");
+    String name = log.getFileName().toString();
+    int dot = name.lastIndexOf('.');
+    if (own.length() <= name.length() || own.startsWith(dot < 0 ? name + "." : name)) {
+      return Optional.empty();
+    }
+    int stem = dot < 0 ? name.length() : dot;
+    return Optional.of(own.substring(stem + 1, stem + own.length() - name.length()))
+        .filter(mark -> !DATED.matcher(mark).matches() && !(isPacked() && mark.matches("\\d+")));
   }
 
   boolean isPacked() {

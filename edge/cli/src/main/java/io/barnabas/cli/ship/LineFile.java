@@ -74,7 +74,9 @@ final class LineFile implements Closeable {
       return Lines.noneAt(from);
     }
     List<Lines.Line> lines =
-        split(bytes.position(known), base, isFinished && bytes.limit() < READ_BYTES);
+        new LineFormat(bytes(0, LineFormat.HEAD_BYTES))
+            .split(
+                bytes.position(known), base, isFinished && bytes.limit() < READ_BYTES, MAX_LINES);
     int end = bytes.position();
     int checked = Math.min(CHECKED_BYTES, end);
     return new Lines(
@@ -86,29 +88,6 @@ final class LineFile implements Closeable {
             lastOf(from.lastLines(), lines),
             from.inode(),
             from.modifiedMs()));
-  }
-
-  /** Leaves the position behind the last line. */
-  private static List<Lines.Line> split(ByteBuffer bytes, long base, boolean isAll) {
-    List<Lines.Line> lines = new ArrayList<>();
-    for (int end = bytes.position() + 1; end <= bytes.limit() && lines.size() < MAX_LINES; end++) {
-      int length = end - bytes.position();
-      if (bytes.get(end - 1) == '\n'
-          || length == MAX_LINE_BYTES
-          || (isAll && end == bytes.limit())) {
-        lines.add(
-            new Lines.Line(
-                without('\r', without('\n', bytes.slice(bytes.position(), length))), base + end));
-        bytes.position(end);
-      }
-    }
-    return lines;
-  }
-
-  private static ByteBuffer without(char last, ByteBuffer text) {
-    return text.hasRemaining() && text.get(text.limit() - 1) == last
-        ? text.limit(text.limit() - 1)
-        : text;
   }
 
   private static List<Integer> lastOf(List<Integer> before, List<Lines.Line> lines) {
@@ -130,9 +109,9 @@ final class LineFile implements Closeable {
     if (!alignment.isTelling()) {
       return Optional.empty();
     }
-    for (Lines lines = read(Place.after(0), false);
+    for (Lines lines = read(Place.after(0), true);
         !lines.isEmpty();
-        lines = read(lines.next(), false)) {
+        lines = read(lines.next(), true)) {
       lines.all().forEach(line -> alignment.add(checksum(line.text()), line.end()));
     }
     long end = alignment.end();

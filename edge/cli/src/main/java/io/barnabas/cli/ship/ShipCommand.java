@@ -82,6 +82,12 @@ public final class ShipCommand implements Callable<Integer> {
   private boolean once;
 
   @Option(
+      names = "--numbered-rotation",
+      description =
+          "Take every file like app-1.log for a rotated app.log, and never for another log.")
+  private boolean numberedRotation;
+
+  @Option(
       names = "--bootstrap-server",
       paramLabel = "HOST:PORT",
       description = "A broker of the cluster; localhost:9092 if left out.")
@@ -116,7 +122,8 @@ public final class ShipCommand implements Callable<Integer> {
                       new Shipper(
                           log,
                           logs,
-                          once ? 0 : IDLE_STEPS_OF_AN_EDIT,
+                          new FollowedLog.Options(
+                              once ? 0 : IDLE_STEPS_OF_AN_EDIT, once, numberedRotation),
                           () -> new Shipment(cluster, settings, topic, machine + ":" + log)))
               .toList();
       try {

@@ -14,18 +14,15 @@ import org.jspecify.annotations.Nullable;
 final class Shipper implements Closeable {
   private final Path path;
   private final Set<Path> allLogs;
-  private final int patience;
+  private final FollowedLog.Options options;
   private final Supplier<Shipment> shipments;
   private @Nullable Shipment shipment;
   private @Nullable FollowedLog log;
 
-  /**
-   * @param patience as {@link FollowedLog} takes it
-   */
-  Shipper(Path path, Set<Path> allLogs, int patience, Supplier<Shipment> shipments) {
+  Shipper(Path path, Set<Path> allLogs, FollowedLog.Options options, Supplier<Shipment> shipments) {
     this.path = path;
     this.allLogs = allLogs;
-    this.patience = patience;
+    this.options = options;
     this.shipments = shipments;
   }
 
@@ -38,7 +35,7 @@ final class Shipper implements Closeable {
     try {
       if (shipment == null || log == null) {
         shipment = shipments.get();
-        log = new FollowedLog(path, allLogs, shipment.takeOver(), patience);
+        log = new FollowedLog(path, allLogs, shipment.takeOver(), options);
       }
       Lines lines = log.next();
       shipment.send(lines);

@@ -1,0 +1,121 @@
+package io.barnabas.cli.ship;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.barnabas.environment.text.Encoding;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.IntStream;
+
+/** Cuts a file's bytes into lines. UTF-16 and UTF-32 become UTF-8; other bytes stay as they are. */
+final class LineFormat {
+  static final int HEAD_BYTES = 64 << 10;
+
+  private final Encoding encoding;
+  private final int unitBytes;
+  private final ByteOrder order;
+
+  /** In a file that has line feeds, a lone carriage return is text, as of a progress bar. */
+  private final boolean endsAtReturn;
+
+  /**
+   * @param head the file's first bytes
+   */
+  LineFormat(ByteBuffer head) {
+    byte[] mark = new byte[Math.min(Integer.BYTES, head.limit())];
+    head.get(0, mark);
+    encoding = Encoding.detect(mark);
+    byte[] feed = "\n".getBytes(encoding.charset());
+    unitBytes = feed.length;
+    order = feed[0] == 0 ? ByteOrder.BIG_ENDIAN : ByteOrder.LITTLE_ENDIAN;
+    endsAtReturn =
+        IntStream.range(0, head.limit() / unitBytes)
+            .noneMatch(index -> unit(head, index * unitBytes) == '\n');
+  }
+
+  /**
+   * The lines from the position on; leaves the position behind the last.
+   *
+   * @param base the offset in the file of the buffer's first byte
+   * @param isAll whether the last line needs no ending
+   */
+  List<Lines.Line> split(ByteBuffer bytes, long base, boolean isAll, int maxLines) {
+    List<Lines.Line> lines = new ArrayList<>();
+    int start = firstLine(bytes, base);
+    for (int at = start; at + unitBytes <= bytes.limit() && lines.size() < maxLines; ) {
+      int unit = unit(bytes, at);
+      int ending = unit == '\n' || unit == '\r' ? endingBytes(bytes, at, isAll) : 0;
+      if (ending > 0 || at - start >= LineFile.MAX_LINE_BYTES) {
+        int end = ending > 0 ? at : characterStart(bytes, at);
+        lines.add(line(bytes, start, end, ending, base));
+        start = bytes.position();
+        at = start;
+      } else {
+        at += unitBytes;
+      }
+    }
+    int rest = (bytes.limit() - start) / unitBytes * unitBytes;
+    if (isAll && rest > 0 && lines.size() < maxLines) {
+      lines.add(line(bytes, start, start + rest, 0, base));
+    }
+    return lines;
+  }
+
+  /** Behind the byte order mark, or behind the ending of a line that was shipped without it. */
+  private int firstLine(ByteBuffer bytes, long base) {
+    long offset = base + bytes.position();
+    if (offset == 0) {
+      return encoding.markBytes();
+    }
+    int start = bytes.position() + Math.floorMod(-offset, unitBytes);
+    return start
+        + switch (unit(bytes, start - unitBytes)) {
+          case '\n' -> 0;
+          case '\r' -> unit(bytes, start) == '\n' ? unitBytes : 0;
+          default -> endingBytes(bytes, start, true);
+        };
+  }
+
+  private int endingBytes(ByteBuffer bytes, int at, boolean isAll) {
+    if (unit(bytes, at) != '\r') {
+      return unit(bytes, at) == '\n' ? unitBytes : 0;
+    }
+    int next = unit(bytes, at + unitBytes);
+    if (next == '\n') {
+      return 2 * unitBytes;
+    }
+    return endsAtReturn || (isAll && next < 0) ? unitBytes : 0;
+  }
+
+  private int characterStart(ByteBuffer bytes, int at) {
+    if (unitBytes == 2 && Character.isLowSurrogate((char) unit(bytes, at))) {
+      return at - 2;
+    }
+    int start = at;
+    while (unitBytes == 1 && at - start < 3 && (unit(bytes, start) & 0xc0) == 0x80) {
+      start--;
+    }
+    return start;
+  }
+
+  private Lines.Line line(ByteBuffer bytes, int start, int end, int ending, long base) {
+    ByteBuffer text = bytes.slice(start, end - start);
+    bytes.position(end + ending);
+    return new Lines.Line(
+        unitBytes == 1 ? text : UTF_8.encode(encoding.charset().decode(text)), base + end + ending);
+  }
+
+  /** The code unit there, -1 behind the end. */
+  private int unit(ByteBuffer bytes, int at) {
+    if (at + unitBytes > bytes.limit()) {
+      return -1;
+    }
+    return switch (unitBytes) {
+      case 1 -> bytes.get(at) & 0xff;
+      case 2 -> bytes.order(order).getChar(at);
+      default -> bytes.order(order).getInt(at);
+    };
+  }
+}

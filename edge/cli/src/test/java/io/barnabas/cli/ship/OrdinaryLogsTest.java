@@ -1,0 +1,136 @@
+package io.barnabas.cli.ship;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.charset.Charset;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.FileTime;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Logs as programs write them, each shipped as by runs of {@code ship --once}. */
+class OrdinaryLogsTest {
+  @TempDir Path folder;
+  private Optional<Place> saved = Optional.empty();
+  private boolean numberedRotation;
+  private long nowMs = 1_000;
+
+  private void append(String name, String text) throws IOException {
+    append(name, text.getBytes(UTF_8));
+  }
+
+  private void append(String name, byte[] bytes) throws IOException {
+    Path file =
+        Files.write(
+            folder.resolve(name), bytes, StandardOpenOption.CREATE, StandardOpenOption.APPEND);
+    Files.setLastModifiedTime(file, FileTime.fromMillis(++nowMs));
+  }
+
+  private void rotateTo(String name) throws IOException {
+    Files.move(folder.resolve("worker.log"), folder.resolve(name));
+  }
+
+  private List<String> ship() throws IOException {
+    Path file = folder.resolve("worker.log");
+    List<String> shipped = new ArrayList<>();
+    try (FollowedLog log =
+        new FollowedLog(
+            file, Set.of(file), saved, new FollowedLog.Options(0, true, numberedRotation))) {
+      Lines lines;
+      do {
+        lines = log.next();
+        lines.all().forEach(line -> shipped.add(UTF_8.decode(line.text()).toString()));
+        saved = Optional.of(lines.next());
+      } while (!lines.isEmpty());
+    }
+    return shipped;
+  }
+
+  static Stream<Arguments> formats() {
+    return Stream.of("UTF-8", "UTF-16LE", "UTF-16BE", "UTF-32LE")
+        .flatMap(name -> Stream.of("\n", "\r\n", "\r").map(ending -> Arguments.of(name, ending)));
+  }
+
+  @ParameterizedTest
+  @MethodSource("formats")
+  void every_line_comes_whole_and_once_in_any_encoding(Charset charset, String ending)
+      throws IOException {
+    append("worker.log", String.join(ending, "\uFEFFone", "", "上不 😀").getBytes(charset));
+    assertThat(ship()).containsExactly("one", "", "上不 😀");
+    for (char late : ending.toCharArray()) {
+      append("worker.log", String.valueOf(late).getBytes(charset));
+      assertThat(ship()).isEmpty();
+    }
+    append("worker.log", ("four" + ending).getBytes(charset));
+    assertThat(ship()).containsExactly("four");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"UTF-8", "UTF-16"})
+  void a_huge_line_is_cut_between_characters(Charset charset) throws IOException {
+    String line = "x" + "😀".repeat(300_000);
+    append("worker.log", line.getBytes(charset));
+    assertThat(String.join("", ship()).equals(line)).isTrue();
+  }
+
+  @Test
+  void a_progress_bar_stays_one_line() throws IOException {
+    append("worker.log", "start\n1%\r2%\n");
+    assertThat(ship()).containsExactly("start", "1%\r2%");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "worker-2.log",
+        "worker_17.log",
+        "worker.2.log",
+        "worker-2-2026-12-24.log",
+        "worker-10.0.0.2.log"
+      })
+  void another_log_is_left_alone_when_this_one_rotates(String other) throws IOException {
+    append("worker.log", "started\n");
+    ship();
+    append("worker.log", "before\n");
+    rotateTo("worker.log.1");
+    append(other, "started\nforeign\n");
+    append("worker.log", "after\n");
+    assertThat(ship()).containsExactly("before", "after");
+  }
+
+  @Test
+  void a_log_that_rotates_by_number_is_followed() throws IOException {
+    append("worker.log", "started\n");
+    ship();
+    for (int i = 1; i <= 3; i++) {
+      append("worker.log", "file " + i + "\n");
+      rotateTo("worker-" + i + ".log");
+    }
+    append("worker.log", "live\n");
+    assertThat(ship()).containsExactly("file 1", "file 2", "file 3", "live");
+  }
+
+  @Test
+  void the_user_can_vouch_for_numbered_files() throws IOException {
+    numberedRotation = true;
+    append("worker.log", "");
+    ship();
+    append("worker.log", "unseen\n");
+    rotateTo("worker-1.log");
+    append("worker.log", "live\n");
+    assertThat(ship()).containsExactly("unseen", "live");
+  }
+}
