@@ -1,0 +1,69 @@
+package io.barnabas.test;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.nio.file.Path;
+import java.util.Map;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.serialization.StringSerializer;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+@Timeout(120)
+@WithBarnabas(topics = "orders", partitions = 2)
+class TestClusterTest {
+  private static long send(TestCluster cluster) throws Exception {
+    try (var producer =
+        new KafkaProducer<>(
+            Map.of("bootstrap.servers", cluster.bootstrapServers()),
+            new StringSerializer(),
+            new StringSerializer())) {
+      return producer.send(new ProducerRecord<>("orders", 1, "key", "value")).get().offset();
+    }
+  }
+
+  @Test
+  void a_node_keeps_its_data_and_its_port_over_a_restart(TestCluster cluster) throws Exception {
+    assertThat(send(cluster)).isZero();
+    cluster.stopNode(1);
+    cluster.startNode(1);
+    assertThat(send(cluster)).isEqualTo(1);
+  }
+
+  @Test
+  @WithBarnabas(nodes = 3, topics = "orders", partitions = 2)
+  void three_nodes_survive_the_loss_of_a_leader(TestCluster cluster) throws Exception {
+    assertThat(send(cluster)).isZero();
+    int leader = cluster.leaderOf("orders", 1);
+    cluster.stopNode(leader);
+    assertThat(send(cluster)).isEqualTo(1);
+    assertThat(cluster.leaderOf("orders", 1)).isNotEqualTo(leader);
+    cluster.startNode(leader);
+    assertThat(send(cluster)).isEqualTo(2);
+  }
+
+  @Test
+  void closing_leaves_nothing_behind() {
+    TestCluster cluster = TestCluster.start();
+    cluster.close();
+    cluster.close();
+    assertThat(cluster.folder()).doesNotExist();
+    assertThatThrownBy(() -> cluster.startNode(1)).hasMessageContaining("closed");
+  }
+
+  @Test
+  void mistakes_are_named(TestCluster cluster, @TempDir Path empty) {
+    assertThatThrownBy(() -> cluster.createTopic("orders", 1))
+        .hasMessageContaining("already exists");
+    assertThatThrownBy(() -> cluster.stopNode(2)).hasMessageContaining("1 to 1");
+    assertThatThrownBy(() -> TestCluster.builder().setting("num.partitions", "many").start())
+        .hasMessageContaining("num.partitions");
+    assertThatThrownBy(() -> TestCluster.builder().setting("log.dirs", "data"))
+        .hasMessageContaining("test kit");
+    assertThatThrownBy(() -> TestCluster.builder().installation(empty).start())
+        .hasMessageContaining("no installation");
+  }
+}
