@@ -70,7 +70,7 @@ public final class Barnabas implements AutoCloseable {
   private Barnabas(ClientProperties settings, Formats formats) {
     this.formats = formats;
     this.settings = settings;
-    this.cluster = new Cluster(ClientConfig.from(settings, "barnabas"));
+    this.cluster = new Cluster(ClientConfig.forApplication(settings));
   }
 
   /**

@@ -5,6 +5,7 @@ import io.barnabas.network.login.ClientSecurity;
 import io.barnabas.network.login.InvalidLoginException;
 import io.barnabas.network.tls.InvalidTlsException;
 import java.util.List;
+import org.slf4j.LoggerFactory;
 
 /**
  * Holds the settings that every kind of client needs.
@@ -52,6 +53,16 @@ public record ClientConfig(
         properties.number("default.api.timeout.ms", 60_000),
         properties.number("bootstrap.patience.ms", 3_000),
         security(properties));
+  }
+
+  /** As {@link #from}, and logs which of Kafka's settings are set but have no effect here. */
+  public static ClientConfig forApplication(ClientProperties properties) {
+    List<String> idle = KnownSettings.withoutEffect(properties);
+    if (!idle.isEmpty()) {
+      LoggerFactory.getLogger(ClientConfig.class)
+          .info("These settings have no effect in this client: {}", idle);
+    }
+    return from(properties, "barnabas");
   }
 
   /** The same, but for how connections are encrypted and logged in. */

@@ -1,7 +1,9 @@
 package io.barnabas.client;
 
 import io.barnabas.protocol.NearestName;
+import java.util.List;
 import java.util.Set;
+import java.util.regex.Pattern;
 
 /**
  * Knows the names of Kafka's client settings. Those that have no meaning here, as the intervals of
@@ -66,7 +68,21 @@ final class KnownSettings {
               .strip()
               .split("\\s+"));
 
+  private static final Pattern WITHOUT_EFFECT =
+      Pattern.compile(
+          "(send|receive)\\.buffer\\.bytes|reconnect\\..*|socket\\..*|connections\\.max\\.idle\\.ms|client\\.dns\\.lookup"
+              + "|check\\.crcs|exclude\\.internal\\.topics|metadata\\.(recovery|cluster|max\\.idle).*|metrics\\..*"
+              + "|partitioner\\.(adaptive|availability|rack).*|transaction\\.two\\.phase.*");
+
   private KnownSettings() {}
+
+  static List<String> withoutEffect(ClientProperties settings) {
+    return settings.values().keySet().stream()
+        .filter(NAMES::contains)
+        .filter(WITHOUT_EFFECT.asMatchPredicate())
+        .sorted()
+        .toList();
+  }
 
   /**
    * Refuses a name that looks like a known one. Others may be meant for somebody else, as for a

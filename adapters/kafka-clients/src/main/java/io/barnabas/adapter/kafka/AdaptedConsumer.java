@@ -1,31 +1,18 @@
 package io.barnabas.adapter.kafka;
 
-import static io.barnabas.adapter.kafka.Conversions.asKafka;
-import static io.barnabas.client.Deserializer.bytes;
-
-import io.barnabas.client.Barnabas;
+import io.barnabas.client.ClientConfig;
 import io.barnabas.client.ClientException;
 import io.barnabas.client.ClientProperties;
-import io.barnabas.client.admin.OffsetLookup;
-import io.barnabas.client.admin.OffsetSpec;
+import io.barnabas.client.Cluster;
 import io.barnabas.client.consume.ConsumerRecord;
-import io.barnabas.client.consume.RebalanceListener;
 import io.barnabas.client.consume.StartPosition;
-import io.barnabas.client.group.CommittedOffset;
-import io.barnabas.client.group.Committer;
-import io.barnabas.client.metadata.ClusterView;
-import io.barnabas.client.network.ClientLoop;
 import java.time.Duration;
 import java.util.Collection;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.Queue;
+import java.util.Properties;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.regex.Pattern;
 import org.apache.kafka.clients.consumer.CloseOptions;
 import org.apache.kafka.clients.consumer.Consumer;
@@ -42,114 +29,105 @@ import org.apache.kafka.common.MetricName;
 import org.apache.kafka.common.PartitionInfo;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.errors.InvalidGroupIdException;
 import org.apache.kafka.common.metrics.KafkaMetric;
 import org.apache.kafka.common.serialization.Deserializer;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.LoggerFactory;
 
 /**
- * Our consumer as one of Kafka's. It has no metrics. Only {@code poll} and {@code close} heed a
- * time-out; other calls wait for {@code default.api.timeout.ms}. For one thread, but for {@link
- * #wakeup}.
+ * Our consumer as one of Kafka's. For one thread at a time, but for {@link #wakeup} and {@link
+ * #metrics}.
  *
  * <pre>{@code
  * Consumer<String, String> consumer = new AdaptedConsumer<>(configs);
  * }</pre>
  */
 public final class AdaptedConsumer<K, V> implements Consumer<K, V> {
-  private final Barnabas barnabas;
+  private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(30);
+
   private final io.barnabas.client.consume.Consumer<byte[], byte[]> consumer;
   private final String group;
-  private final boolean readCommitted;
+  private final boolean autoCommits;
+  private final Duration apiTimeout;
   private final Plugins plugins;
   private final Decoding<K, V> decoding;
   private final List<ConsumerInterceptor<K, V>> interceptors;
-
-  /** Kafka's callbacks and interceptors count on being called by the thread that polls. */
-  private final Queue<Runnable> callbacks = new ConcurrentLinkedQueue<>();
-
-  private CompletableFuture<?> lastCommit = CompletableFuture.completedFuture(null);
-  private Set<String> subscription = Set.of();
+  private final ClientMetrics metrics;
+  private final ConsumerMeters meters;
+  private final ConsumerAccess access;
+  private final Subscriptions subscriptions;
+  private final OffsetCommits commits;
+  private final Lookups lookups;
 
   /** With deserializers that the settings name. */
   public AdaptedConsumer(Map<String, ?> configs) {
     this(configs, null, null);
   }
 
+  /** With deserializers that the settings name. */
+  public AdaptedConsumer(Properties properties) {
+    this(Settings.of(properties), null, null);
+  }
+
+  /** With these deserializers; null stands for the one that the settings name. */
+  public AdaptedConsumer(
+      Properties properties, @Nullable Deserializer<K> keys, @Nullable Deserializer<V> values) {
+    this(Settings.of(properties), keys, values);
+  }
+
   /** With these deserializers; null stands for the one that the settings name. */
   public AdaptedConsumer(
       Map<String, ?> configs, @Nullable Deserializer<K> keys, @Nullable Deserializer<V> values) {
-    ClientProperties settings = Conversions.settings(configs);
-    this.plugins = new Plugins(configs);
-    this.decoding =
-        new Decoding<>(
-            plugins.one(keys, "key.deserializer", Deserializer.class),
-            plugins.one(values, "value.deserializer", Deserializer.class));
-    this.interceptors = plugins.all(Plugins.INTERCEPTORS, ConsumerInterceptor.class);
-    this.group = settings.text("group.id", "");
-    this.readCommitted = settings.text("isolation.level", "").equals("read_committed");
-    this.barnabas = asKafka(() -> Barnabas.connect(settings));
+    Map<String, Object> all = Settings.completed(configs, "consumer");
+    ClientProperties settings = Settings.forLibrary(all);
+    group = settings.text("group.id", "");
+    plugins = new Plugins(all);
     try {
-      this.consumer = barnabas.consumer(group, bytes(), bytes()).intercepted(new CommitNews());
-    } catch (ClientException e) {
-      barnabas.close();
-      throw Conversions.exception(e);
+      decoding =
+          new Decoding<>(
+              plugins.one(keys, "key.deserializer", Deserializer.class),
+              plugins.one(values, "value.deserializer", Deserializer.class));
+      interceptors = plugins.all(Plugins.INTERCEPTORS, ConsumerInterceptor.class);
+      metrics = plugins.own(new ClientMetrics(all, "consumer"));
+      autoCommits = settings.flag("enable.auto.commit", true) && !group.isEmpty();
+      Cluster cluster = plugins.own(new Cluster(ClientConfig.forApplication(settings)));
+      apiTimeout = Duration.ofMillis(cluster.config().patienceMs());
+      consumer =
+          io.barnabas.client.consume.Consumer.openLikeKafka(
+              cluster, settings, AdaptedAssignor.configured(all, group, plugins));
+      lookups = new Lookups(cluster, consumer, settings);
+    } catch (RuntimeException e) {
+      plugins.close();
+      throw KafkaExceptions.ofConstructor(e);
     }
+    meters = new ConsumerMeters(metrics);
+    access = new ConsumerAccess(consumer);
+    subscriptions = new Subscriptions(consumer, meters);
+    commits = new OffsetCommits(consumer, interceptors, meters);
+    consumer.intercepted(commits);
   }
 
-  /** Tells Kafka's interceptors of all commits, the automatic ones too. */
-  private final class CommitNews
-      implements io.barnabas.client.consume.ConsumerInterceptor<byte[], byte[]> {
-    @Override
-    public List<ConsumerRecord<byte[], byte[]>> onConsume(
-        List<ConsumerRecord<byte[], byte[]>> records) {
-      return records;
-    }
-
-    @Override
-    public void onCommit(Map<io.barnabas.client.TopicPartition, CommittedOffset> offsets) {
-      callbacks.add(
-          () -> Plugins.tell(interceptors, one -> one.onCommit(Conversions.kafkas(offsets))));
-    }
+  /** Runs a task when this consumer has been closed. */
+  public void onClose(Runnable task) {
+    plugins.<AutoCloseable>own(task::run);
   }
 
-  private void callBack() {
-    for (Runnable next = callbacks.poll(); next != null; next = callbacks.poll()) {
-      next.run();
+  private ConsumerAccess inGroup() {
+    if (group.isEmpty()) {
+      throw new InvalidGroupIdException("subscriptions and committed offsets need a group.id");
     }
+    return access;
   }
 
   @Override
   public Set<TopicPartition> assignment() {
-    return Conversions.kafkas(consumer.assignment());
+    return access.get(() -> Conversions.kafkas(consumer.assignment()));
   }
 
   @Override
   public Set<String> subscription() {
-    return subscription;
-  }
-
-  /** Kafka's listener behind ours. */
-  private record Listener(@Nullable ConsumerRebalanceListener kafkas) implements RebalanceListener {
-    @Override
-    public void onPartitionsAssigned(Set<io.barnabas.client.TopicPartition> partitions) {
-      if (kafkas != null) {
-        kafkas.onPartitionsAssigned(Conversions.kafkas(partitions));
-      }
-    }
-
-    @Override
-    public void onPartitionsRevoked(Set<io.barnabas.client.TopicPartition> partitions) {
-      if (kafkas != null) {
-        kafkas.onPartitionsRevoked(Conversions.kafkas(partitions));
-      }
-    }
-
-    @Override
-    public void onPartitionsLost(Set<io.barnabas.client.TopicPartition> partitions) {
-      if (kafkas != null) {
-        kafkas.onPartitionsLost(Conversions.kafkas(partitions));
-      }
-    }
+    return access.get(subscriptions::topics);
   }
 
   @Override
@@ -159,12 +137,7 @@ public final class AdaptedConsumer<K, V> implements Consumer<K, V> {
 
   @Override
   public void subscribe(Collection<String> topics, @Nullable ConsumerRebalanceListener listener) {
-    if (topics.isEmpty()) {
-      unsubscribe();
-    } else {
-      subscription = Set.copyOf(topics);
-      asKafka(() -> consumer.subscribe(topics, new Listener(listener)));
-    }
+    inGroup().run(() -> subscriptions.subscribe(topics, listener));
   }
 
   @Override
@@ -174,7 +147,7 @@ public final class AdaptedConsumer<K, V> implements Consumer<K, V> {
 
   @Override
   public void subscribe(Pattern pattern, @Nullable ConsumerRebalanceListener listener) {
-    asKafka(() -> consumer.subscribe(pattern, new Listener(listener)));
+    inGroup().run(() -> subscriptions.subscribe(pattern, listener));
   }
 
   @Override
@@ -189,44 +162,67 @@ public final class AdaptedConsumer<K, V> implements Consumer<K, V> {
 
   @Override
   public void assign(Collection<TopicPartition> partitions) {
-    asKafka(() -> consumer.assign(Conversions.ours(partitions)));
+    access.run(() -> subscriptions.assign(partitions, autoCommits ? this::commitAsync : () -> {}));
   }
 
   @Override
   public void unsubscribe() {
-    subscription = Set.of();
-    asKafka(consumer::unsubscribe);
+    access.run(subscriptions::clear);
   }
 
   @Override
   public ConsumerRecords<K, V> poll(Duration timeout) {
-    callBack();
-    ConsumerRecords<K, V> records = asKafka(() -> decoding.of(consumer.poll(timeout), consumer));
-    return records.isEmpty()
-        ? records
-        : Plugins.through(interceptors, records, ConsumerInterceptor::onConsume);
+    return access.get(
+        () -> {
+          Conversions.checked(timeout);
+          subscriptions.beforePoll();
+          commits.callBack();
+          List<ConsumerRecord<byte[], byte[]>> polled = pollThroughOutage(timeout);
+          ConsumerRecords<K, V> records = decoding.of(polled, consumer);
+          meters.polled(polled.subList(0, records.count()), consumer);
+          if (records.isEmpty()) {
+            commits.callBack();
+            return records;
+          }
+          return Plugins.through(interceptors, records, ConsumerInterceptor::onConsume);
+        });
+  }
+
+  /** Of kafka-clients 3. */
+  public ConsumerRecords<K, V> poll(long timeoutMs) {
+    return poll(Duration.ofMillis(timeoutMs));
+  }
+
+  private List<ConsumerRecord<byte[], byte[]>> pollThroughOutage(Duration timeout) {
+    try {
+      return consumer.poll(timeout);
+    } catch (ClientException e) {
+      if (!e.isRetriable()) {
+        throw e;
+      }
+      LoggerFactory.getLogger(AdaptedConsumer.class).warn("Still trying: {}", e.getMessage());
+      return List.of();
+    }
   }
 
   @Override
   public void commitSync() {
-    asKafka(() -> consumer.commit());
-    callBack();
+    commitSync(apiTimeout);
   }
 
   @Override
   public void commitSync(Duration timeout) {
-    commitSync();
+    commitSync(access.get(commits::positions), timeout);
   }
 
   @Override
   public void commitSync(Map<TopicPartition, OffsetAndMetadata> offsets) {
-    asKafka(() -> consumer.commit(Conversions.ours(offsets)));
-    callBack();
+    commitSync(offsets, apiTimeout);
   }
 
   @Override
   public void commitSync(Map<TopicPartition, OffsetAndMetadata> offsets, Duration timeout) {
-    commitSync(offsets);
+    inGroup().run(() -> commits.sync(offsets, timeout));
   }
 
   @Override
@@ -236,38 +232,21 @@ public final class AdaptedConsumer<K, V> implements Consumer<K, V> {
 
   @Override
   public void commitAsync(@Nullable OffsetCommitCallback callback) {
-    Map<TopicPartition, OffsetAndMetadata> offsets = new HashMap<>();
-    consumer
-        .assignment()
-        .forEach(
-            partition ->
-                offsets.put(
-                    Conversions.kafkas(partition),
-                    new OffsetAndMetadata(consumer.position(partition))));
-    commitAsync(offsets, callback);
+    commitAsync(access.get(commits::positions), callback);
   }
 
   @Override
   public void commitAsync(
       Map<TopicPartition, OffsetAndMetadata> offsets, @Nullable OffsetCommitCallback callback) {
-    callBack();
-    lastCommit =
-        consumer
-            .commitLater(Conversions.ours(offsets))
-            .whenComplete(
-                (ignored, failure) -> {
-                  if (callback != null) {
-                    callbacks.add(
-                        () ->
-                            callback.onComplete(
-                                offsets, failure == null ? null : Conversions.exception(failure)));
-                  }
-                });
+    inGroup().run(() -> commits.async(offsets, callback));
   }
 
   @Override
   public void seek(TopicPartition partition, long offset) {
-    asKafka(() -> consumer.seek(Conversions.ours(partition), offset));
+    if (offset < 0) {
+      throw new IllegalArgumentException("the offset is negative: " + offset);
+    }
+    seekAll(Set.of(partition), new StartPosition.AtOffset(offset));
   }
 
   @Override
@@ -275,175 +254,148 @@ public final class AdaptedConsumer<K, V> implements Consumer<K, V> {
     seek(partition, offset.offset());
   }
 
-  private Collection<io.barnabas.client.TopicPartition> orAll(
-      Collection<TopicPartition> partitions) {
-    return partitions.isEmpty() ? consumer.assignment() : Conversions.ours(partitions);
-  }
-
   @Override
   public void seekToBeginning(Collection<TopicPartition> partitions) {
-    asKafka(() -> consumer.seek(orAll(partitions), new StartPosition.Earliest()));
+    seekAll(partitions, new StartPosition.Earliest());
   }
 
   @Override
   public void seekToEnd(Collection<TopicPartition> partitions) {
-    asKafka(() -> consumer.seek(orAll(partitions), new StartPosition.Latest()));
+    seekAll(partitions, new StartPosition.Latest());
+  }
+
+  private void seekAll(@Nullable Collection<TopicPartition> partitions, StartPosition place) {
+    if (partitions == null) {
+      throw new IllegalArgumentException("the partitions are null");
+    }
+    var sought = Conversions.ours(partitions.isEmpty() ? assignment() : partitions);
+    access.run(() -> consumer.seekLater(sought, place));
   }
 
   @Override
   public long position(TopicPartition partition) {
-    return asKafka(() -> consumer.position(Conversions.ours(partition)));
+    return position(partition, apiTimeout);
   }
 
   @Override
   public long position(TopicPartition partition, Duration timeout) {
-    return position(partition);
+    return access.get(timeout, () -> consumer.position(Conversions.ours(partition)));
   }
 
   @Override
   public Map<TopicPartition, OffsetAndMetadata> committed(Set<TopicPartition> partitions) {
-    return asKafka(() -> Conversions.kafkas(consumer.committed(Conversions.ours(partitions))));
+    return committed(partitions, apiTimeout);
   }
 
   @Override
   public Map<TopicPartition, OffsetAndMetadata> committed(
       Set<TopicPartition> partitions, Duration timeout) {
-    return committed(partitions);
+    return inGroup()
+        .get(timeout, () -> Conversions.kafkas(consumer.committed(Conversions.ours(partitions))));
+  }
+
+  /** Of kafka-clients 3. */
+  public @Nullable OffsetAndMetadata committed(TopicPartition partition) {
+    return committed(partition, apiTimeout);
+  }
+
+  /** Of kafka-clients 3. */
+  public @Nullable OffsetAndMetadata committed(TopicPartition partition, Duration timeout) {
+    return committed(Set.of(partition), timeout).get(partition);
   }
 
   @Override
   public List<PartitionInfo> partitionsFor(String topic) {
-    return asKafka(
-        () -> {
-          ClusterView view = barnabas.cluster().describeTopics(List.of(topic), true);
-          return view.allTopics().stream()
-              .flatMap(one -> Conversions.partitions(view, one).stream())
-              .toList();
-        });
+    return partitionsFor(topic, apiTimeout);
   }
 
   @Override
   public List<PartitionInfo> partitionsFor(String topic, Duration timeout) {
-    return partitionsFor(topic);
+    return access.get(timeout, () -> lookups.partitionsFor(topic));
   }
 
   @Override
   public Map<String, List<PartitionInfo>> listTopics() {
-    return asKafka(
-        () -> {
-          ClusterView view = barnabas.cluster().describeAllTopics();
-          Map<String, List<PartitionInfo>> topics = new HashMap<>();
-          view.allTopics()
-              .forEach(topic -> topics.put(topic.name(), Conversions.partitions(view, topic)));
-          return topics;
-        });
+    return listTopics(apiTimeout);
   }
 
   @Override
   public Map<String, List<PartitionInfo>> listTopics(Duration timeout) {
-    return listTopics();
+    return access.get(timeout, lookups::listTopics);
   }
 
   @Override
   public Set<TopicPartition> paused() {
-    return Conversions.kafkas(consumer.paused());
+    return access.get(() -> Conversions.kafkas(consumer.paused()));
   }
 
   @Override
   public void pause(Collection<TopicPartition> partitions) {
-    asKafka(() -> consumer.pause(Conversions.ours(partitions)));
+    access.run(() -> consumer.pause(Conversions.ours(partitions)));
   }
 
   @Override
   public void resume(Collection<TopicPartition> partitions) {
-    asKafka(() -> consumer.resume(Conversions.ours(partitions)));
+    access.run(() -> consumer.resume(Conversions.ours(partitions)));
   }
 
   /** A partition without a record of that time or later has null in the answer. */
   @Override
   public Map<TopicPartition, OffsetAndTimestamp> offsetsForTimes(Map<TopicPartition, Long> times) {
-    Map<io.barnabas.client.TopicPartition, OffsetSpec> wanted = new HashMap<>();
-    times.forEach(
-        (partition, time) -> wanted.put(Conversions.ours(partition), OffsetSpec.ofTime(time)));
-    Map<TopicPartition, OffsetAndTimestamp> found = new HashMap<>();
-    asKafka(() -> new OffsetLookup(barnabas.cluster()).find(wanted, readCommitted))
-        .forEach(
-            (partition, one) ->
-                found.put(
-                    Conversions.kafkas(partition),
-                    one.isFound()
-                        ? new OffsetAndTimestamp(one.offset(), one.timestampMs())
-                        : null));
-    return found;
+    return offsetsForTimes(times, apiTimeout);
   }
 
   @Override
   public Map<TopicPartition, OffsetAndTimestamp> offsetsForTimes(
       Map<TopicPartition, Long> times, Duration timeout) {
-    return offsetsForTimes(times);
-  }
-
-  private Map<TopicPartition, Long> offsets(
-      Collection<TopicPartition> partitions, StartPosition place) {
-    return asKafka(
-        () -> {
-          Map<TopicPartition, Long> offsets = new HashMap<>();
-          consumer
-              .offsets(Conversions.ours(partitions), place)
-              .forEach((partition, offset) -> offsets.put(Conversions.kafkas(partition), offset));
-          return offsets;
-        });
+    return access.get(timeout, () -> lookups.offsetsForTimes(times));
   }
 
   @Override
   public Map<TopicPartition, Long> beginningOffsets(Collection<TopicPartition> partitions) {
-    return offsets(partitions, new StartPosition.Earliest());
+    return beginningOffsets(partitions, apiTimeout);
   }
 
   @Override
   public Map<TopicPartition, Long> beginningOffsets(
       Collection<TopicPartition> partitions, Duration timeout) {
-    return beginningOffsets(partitions);
+    return access.get(timeout, () -> lookups.offsets(partitions, new StartPosition.Earliest()));
   }
 
   @Override
   public Map<TopicPartition, Long> endOffsets(Collection<TopicPartition> partitions) {
-    return offsets(partitions, new StartPosition.Latest());
+    return endOffsets(partitions, apiTimeout);
   }
 
   @Override
   public Map<TopicPartition, Long> endOffsets(
       Collection<TopicPartition> partitions, Duration timeout) {
-    return endOffsets(partitions);
+    return access.get(timeout, () -> lookups.offsets(partitions, new StartPosition.Latest()));
   }
 
-  /** Not known without asking. */
   @Override
   public OptionalLong currentLag(TopicPartition partition) {
-    return OptionalLong.empty();
+    return access.get(() -> consumer.lag(Conversions.ours(partition)));
   }
 
   @Override
-  @SuppressWarnings("removal") // there is no other constructor yet
   public ConsumerGroupMetadata groupMetadata() {
-    Committer committer = consumer.committer();
-    return new ConsumerGroupMetadata(
-        group,
-        committer.generationOrEpoch(),
-        committer.memberId(),
-        Optional.ofNullable(committer.instanceId()));
+    return inGroup().get(() -> Conversions.kafkas(group, consumer.committer()));
   }
 
-  /** The group rebalances when it has a reason to. */
   @Override
-  public void enforceRebalance() {}
+  public void enforceRebalance() {
+    access.run(consumer::rebalance);
+  }
 
   @Override
-  public void enforceRebalance(String reason) {}
+  public void enforceRebalance(String reason) {
+    enforceRebalance();
+  }
 
   @Override
   public Map<MetricName, ? extends Metric> metrics() {
-    return Map.of();
+    return metrics.all();
   }
 
   @Override
@@ -458,27 +410,38 @@ public final class AdaptedConsumer<K, V> implements Consumer<K, V> {
   }
 
   @Override
-  @SuppressWarnings("deprecation")
   public void close() {
-    close(Duration.ofSeconds(30));
+    closeWithin(CLOSE_TIMEOUT, consumer::close);
   }
 
   @Override
   @SuppressWarnings("deprecation") // as long as the interface has it
   public void close(Duration timeout) {
-    long startNs = System.nanoTime();
-    try (plugins;
-        barnabas) {
-      ClientLoop.awaitEnd(lastCommit, timeout.toMillis());
-      asKafka(() -> consumer.close(timeout.minusNanos(System.nanoTime() - startNs)));
-      callBack();
-    }
+    closeWithin(timeout, consumer::close);
   }
 
   @Override
-  @SuppressWarnings("deprecation")
   public void close(CloseOptions options) {
-    close(options.timeout().orElse(Duration.ofSeconds(30)));
+    var operation = options.groupMembershipOperation();
+    boolean remains = operation == CloseOptions.GroupMembershipOperation.REMAIN_IN_GROUP;
+    closeWithin(
+        options.timeout().orElse(CLOSE_TIMEOUT),
+        operation == CloseOptions.GroupMembershipOperation.DEFAULT
+            ? consumer::close
+            : left -> consumer.close(left, remains));
+  }
+
+  private void closeWithin(Duration timeout, java.util.function.Consumer<Duration> leave) {
+    Conversions.checked(timeout);
+    long startNs = System.nanoTime();
+    access.close(
+        () -> {
+          try (plugins) {
+            commits.awaitPending(timeout);
+            leave.accept(timeout.minusNanos(System.nanoTime() - startNs));
+            commits.callBack();
+          }
+        });
   }
 
   @Override

@@ -1,15 +1,19 @@
 package io.barnabas.adapter.kafka;
 
-import static io.barnabas.adapter.kafka.Conversions.asKafka;
+import static io.barnabas.adapter.kafka.KafkaExceptions.asKafka;
 
-import io.barnabas.client.Barnabas;
-import io.barnabas.client.ClientException;
+import io.barnabas.client.ClientConfig;
+import io.barnabas.client.ClientProperties;
+import io.barnabas.client.group.Committer;
 import io.barnabas.client.metadata.TopicView;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Properties;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Future;
+import java.util.concurrent.atomic.LongAdder;
 import org.apache.kafka.clients.consumer.ConsumerGroupMetadata;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.clients.producer.Callback;
@@ -25,19 +29,20 @@ import org.apache.kafka.common.PartitionInfo;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.errors.ApiException;
+import org.apache.kafka.common.errors.SerializationException;
 import org.apache.kafka.common.metrics.KafkaMetric;
 import org.apache.kafka.common.serialization.Serializer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Our producer as one of Kafka's. It has no metrics. Any thread.
+ * Our producer as one of Kafka's. Any thread.
  *
  * <pre>{@code
  * Producer<String, String> producer = new AdaptedProducer<>(configs);
  * }</pre>
  */
 public final class AdaptedProducer<K, V> implements Producer<K, V> {
-  private final Barnabas barnabas;
+  private final io.barnabas.client.Cluster cluster;
   private final io.barnabas.client.produce.Producer<byte[], byte[]> producer;
   private final Plugins plugins;
   private final Serializer<K> keys;
@@ -45,6 +50,12 @@ public final class AdaptedProducer<K, V> implements Producer<K, V> {
   private final List<ProducerInterceptor<K, V>> interceptors;
   private final List<Partitioner> partitioners;
   private final Map<String, Described> described = new ConcurrentHashMap<>();
+
+  private final ProducerTransactions transactions;
+  private final Receipt.Audience audience;
+  private final ClientMetrics metrics;
+  private final LongAdder errors = new LongAdder();
+  private volatile boolean isClosed;
 
   /** A topic in our classes and in Kafka's. */
   private record Described(TopicView ours, Cluster kafkas) {}
@@ -54,58 +65,111 @@ public final class AdaptedProducer<K, V> implements Producer<K, V> {
     this(configs, null, null);
   }
 
+  /** With serializers that the settings name. */
+  public AdaptedProducer(Properties properties) {
+    this(Settings.of(properties), null, null);
+  }
+
+  /** With these serializers; null stands for the one that the settings name. */
+  public AdaptedProducer(
+      Properties properties, @Nullable Serializer<K> keys, @Nullable Serializer<V> values) {
+    this(Settings.of(properties), keys, values);
+  }
+
   /** With these serializers; null stands for the one that the settings name. */
   public AdaptedProducer(
       Map<String, ?> configs, @Nullable Serializer<K> keys, @Nullable Serializer<V> values) {
-    this.plugins = new Plugins(configs);
-    this.keys = plugins.one(keys, "key.serializer", Serializer.class);
-    this.values = plugins.one(values, "value.serializer", Serializer.class);
-    this.interceptors = plugins.all(Plugins.INTERCEPTORS, ProducerInterceptor.class);
-    this.partitioners = plugins.all(Plugins.PARTITIONER, Partitioner.class);
-    this.barnabas = asKafka(() -> Barnabas.connect(Conversions.settings(configs)));
+    Map<String, Object> all = Settings.completed(configs, "producer");
+    ClientProperties settings = Settings.forLibrary(all);
+    this.plugins = new Plugins(all);
     try {
-      this.producer = barnabas.producer(bytes -> bytes, bytes -> bytes);
-    } catch (ClientException e) {
-      barnabas.close();
-      throw Conversions.exception(e);
+      this.keys = plugins.one(keys, "key.serializer", Serializer.class);
+      this.values = plugins.one(values, "value.serializer", Serializer.class);
+      this.interceptors = plugins.all(Plugins.INTERCEPTORS, ProducerInterceptor.class);
+      this.partitioners = plugins.all(Plugins.PARTITIONER, Partitioner.class);
+      this.metrics = plugins.own(new ClientMetrics(all, "producer"));
+      // Kafka's producer gives its transactional calls max.block.ms.
+      Map<String, String> patience =
+          Map.of(
+              "default.api.timeout.ms", Integer.toString(settings.number("max.block.ms", 60_000)));
+      this.cluster =
+          plugins.own(
+              new io.barnabas.client.Cluster(
+                  ClientConfig.forApplication(settings.overriddenBy(patience))));
+      this.producer =
+          io.barnabas.client.produce.Producer.open(
+              cluster, settings, bytes -> bytes, bytes -> bytes);
+    } catch (RuntimeException e) {
+      plugins.close();
+      throw KafkaExceptions.ofConstructor(e);
+    }
+    this.transactions = new ProducerTransactions(producer);
+    this.audience =
+        new Receipt.Audience(
+            cluster.loop().shard(),
+            interceptors,
+            why -> {
+              errors.increment();
+              transactions.fail(why);
+            });
+    registerMetrics(settings.number("buffer.memory", 32 << 20));
+  }
+
+  private void registerMetrics(double bufferBytes) {
+    String group = "producer-metrics";
+    metrics.counter(group, "record-send", () -> producer.metrics().sentRecords());
+    metrics.counter(group, "record-error", errors::sum);
+    metrics.counter(group, "record-retry", () -> producer.metrics().retriedRecords());
+    metrics.counter(group, "batch-split", () -> producer.metrics().splitBatches());
+    metrics.counter(group, "request", () -> producer.metrics().requests());
+    metrics.counter(group, "outgoing-byte", () -> producer.metrics().sentBytes());
+    metrics.gauge(group, "buffer-total-bytes", () -> bufferBytes);
+    metrics.gauge(
+        group, "buffer-available-bytes", () -> bufferBytes - producer.metrics().bufferedBytes());
+  }
+
+  private void requireOpen() {
+    if (isClosed) {
+      throw new IllegalStateException("the producer is closed");
     }
   }
 
   /** Ends what another producer of the same id has left open. */
   @Override
   public void initTransactions() {
-    asKafka(
-        () -> {
-          producer.beginTransaction();
-          producer.abortTransaction();
-        });
+    beginTransaction();
+    abortTransaction();
   }
 
   @Override
   public void beginTransaction() {
-    asKafka(producer::beginTransaction);
+    requireOpen();
+    transactions.begin();
   }
 
   @Override
   public void sendOffsetsToTransaction(
       Map<TopicPartition, OffsetAndMetadata> offsets, ConsumerGroupMetadata group) {
-    asKafka(
-        () ->
-            producer.addOffsets(
-                group.groupId(),
-                new io.barnabas.client.group.Committer(
-                    group.memberId(), group.generationId(), group.groupInstanceId().orElse(null)),
-                Conversions.ours(offsets)));
+    requireOpen();
+    transactions.addOffsets(offsets, group);
+  }
+
+  /** Of kafka-clients 3. It can't fence a member that was evicted. */
+  public void sendOffsetsToTransaction(
+      Map<TopicPartition, OffsetAndMetadata> offsets, String groupId) {
+    sendOffsetsToTransaction(offsets, Conversions.kafkas(groupId, Committer.OUTSIDE));
   }
 
   @Override
   public void commitTransaction() {
-    asKafka(producer::commitTransaction);
+    requireOpen();
+    transactions.commit();
   }
 
   @Override
   public void abortTransaction() {
-    asKafka(producer::abortTransaction);
+    requireOpen();
+    transactions.abort();
   }
 
   @Override
@@ -120,26 +184,45 @@ public final class AdaptedProducer<K, V> implements Producer<K, V> {
   @Override
   public Future<RecordMetadata> send(ProducerRecord<K, V> given, @Nullable Callback callback) {
     ProducerRecord<K, V> record = Plugins.through(interceptors, given, ProducerInterceptor::onSend);
-    byte[] key = keys.serialize(record.topic(), record.headers(), record.key());
-    byte[] value = values.serialize(record.topic(), record.headers(), record.value());
-    Receipt receipt = new Receipt(record, key, value, interceptors, callback);
+    Receipt receipt = new Receipt(record, audience, callback);
     try {
-      producer.send(
-          new io.barnabas.client.produce.ProducerRecord<>(
-              record.topic(),
-              partition(record, key, value),
-              record.timestamp(),
-              key,
-              value,
-              Conversions.ours(record.headers())),
-          receipt);
-    } catch (ClientException e) {
-      if (!(Conversions.exception(e) instanceof ApiException)) {
-        throw Conversions.exception(e);
-      }
-      receipt.onCompletion(null, e);
+      asKafka(() -> enqueue(record, receipt));
+    } catch (ApiException e) {
+      receipt.fail(e);
+    } catch (RuntimeException e) {
+      receipt.reject(e);
+      throw e;
     }
-    return receipt.result();
+    return receipt;
+  }
+
+  private void enqueue(ProducerRecord<K, V> record, Receipt receipt) {
+    requireOpen();
+    producer.topicWith(record.topic(), Objects.requireNonNullElse(record.partition(), 0));
+    byte[] key = serialize(keys, record, record.key());
+    byte[] value = serialize(values, record, record.value());
+    receipt.serialized(key, value);
+
+    transactions.requireHealthy();
+    producer.send(
+        new io.barnabas.client.produce.ProducerRecord<>(
+            record.topic(),
+            partition(record, key, value),
+            record.timestamp(),
+            key,
+            value,
+            Conversions.ours(record.headers())),
+        receipt);
+  }
+
+  private static <T> byte @Nullable [] serialize(
+      Serializer<T> serializer, ProducerRecord<?, ?> record, T content) {
+    try {
+      return serializer.serialize(record.topic(), record.headers(), content);
+    } catch (ClassCastException e) {
+      throw new SerializationException(
+          serializer.getClass().getName() + " can't serialize this type", e);
+    }
   }
 
   private @Nullable Integer partition(
@@ -147,17 +230,27 @@ public final class AdaptedProducer<K, V> implements Producer<K, V> {
     if (record.partition() != null || partitioners.isEmpty()) {
       return record.partition();
     }
-    return partitioners
-        .getFirst()
-        .partition(
-            record.topic(), record.key(), key, record.value(), value, clusterWith(record.topic()));
+    int chosen =
+        partitioners
+            .getFirst()
+            .partition(
+                record.topic(),
+                record.key(),
+                key,
+                record.value(),
+                value,
+                clusterWith(record.topic()));
+    if (chosen < 0) {
+      throw new IllegalArgumentException("the partitioner chose partition " + chosen);
+    }
+    return chosen;
   }
 
   private Cluster clusterWith(String name) {
-    TopicView topic = producer.topic(name);
+    TopicView topic = producer.topicWith(name, 0);
     Described known = described.get(name);
     if (known == null || !known.ours().equals(topic)) {
-      known = new Described(topic, Conversions.kafkas(barnabas.cluster().view(), topic));
+      known = new Described(topic, Conversions.kafkas(cluster.view(), List.of(topic)));
       described.put(name, known);
     }
     return known.kafkas();
@@ -165,7 +258,9 @@ public final class AdaptedProducer<K, V> implements Producer<K, V> {
 
   @Override
   public void flush() {
-    asKafka(producer::flush);
+    if (!isClosed) {
+      asKafka(producer::flush);
+    }
   }
 
   @Override
@@ -175,7 +270,7 @@ public final class AdaptedProducer<K, V> implements Producer<K, V> {
 
   @Override
   public Map<MetricName, ? extends Metric> metrics() {
-    return Map.of();
+    return metrics.all();
   }
 
   @Override
@@ -196,8 +291,10 @@ public final class AdaptedProducer<K, V> implements Producer<K, V> {
 
   @Override
   public void close(Duration timeout) {
+    Conversions.checked(timeout);
+    isClosed = true;
     producer.close(timeout);
-    barnabas.close();
+    cluster.close();
     plugins.close();
   }
 }

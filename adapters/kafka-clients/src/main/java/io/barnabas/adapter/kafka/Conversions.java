@@ -1,16 +1,13 @@
 package io.barnabas.adapter.kafka;
 
-import io.barnabas.client.ClientException;
-import io.barnabas.client.ClientProperties;
-import io.barnabas.client.ServerErrorException;
-import io.barnabas.client.consume.WakeupException;
 import io.barnabas.client.group.CommittedOffset;
+import io.barnabas.client.group.Committer;
 import io.barnabas.client.metadata.ClusterView;
 import io.barnabas.client.metadata.PartitionView;
 import io.barnabas.client.metadata.TopicView;
-import io.barnabas.client.network.ConnectionException;
 import io.barnabas.record.RecordHeader;
 import java.nio.ByteBuffer;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -19,90 +16,22 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.function.Supplier;
 import java.util.stream.Collectors;
-import org.apache.kafka.clients.consumer.CommitFailedException;
+import org.apache.kafka.clients.consumer.ConsumerGroupMetadata;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.Cluster;
-import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.Node;
 import org.apache.kafka.common.PartitionInfo;
 import org.apache.kafka.common.TopicPartition;
-import org.apache.kafka.common.errors.InterruptException;
-import org.apache.kafka.common.errors.TimeoutException;
 import org.apache.kafka.common.header.Header;
 import org.apache.kafka.common.header.Headers;
 import org.apache.kafka.common.header.internals.RecordHeaders;
-import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.utils.Utils;
 import org.jspecify.annotations.Nullable;
 
 /** Says the same in Kafka's classes and in ours. */
 final class Conversions {
   private Conversions() {}
-
-  static ClientProperties settings(Map<String, ?> configs) {
-    Map<String, String> values = new HashMap<>();
-    configs.forEach(
-        (name, value) -> {
-          if (value instanceof Collection<?> several) {
-            values.put(
-                name, several.stream().map(Conversions::text).collect(Collectors.joining(",")));
-          } else if (value != null) {
-            values.put(name, text(value));
-          }
-        });
-    values.keySet().removeAll(Plugins.SETTINGS);
-    return new ClientProperties(values);
-  }
-
-  private static String text(Object value) {
-    return value instanceof Class<?> type ? type.getName() : value.toString();
-  }
-
-  /** Does some work, and throws what Kafka's clients would. */
-  static <R> R asKafka(Supplier<R> work) {
-    try {
-      return work.get();
-    } catch (ClientException e) {
-      throw exception(e);
-    }
-  }
-
-  static void asKafka(Runnable work) {
-    try {
-      work.run();
-    } catch (ClientException e) {
-      throw exception(e);
-    }
-  }
-
-  /** The exception that Kafka's clients would throw. */
-  static KafkaException exception(Throwable failure) {
-    return switch (ClientException.causeOf(failure)) {
-      case KafkaException known -> known;
-      case WakeupException ignored -> new org.apache.kafka.common.errors.WakeupException();
-      case ClientException other when other.getCause() instanceof InterruptedException ->
-          new InterruptException(other.getMessage());
-      case Throwable other -> byCause(other);
-    };
-  }
-
-  private static KafkaException byCause(Throwable failure) {
-    for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
-      if (cause instanceof ServerErrorException refused) {
-        return switch (refused.code()) {
-          case ILLEGAL_GENERATION, UNKNOWN_MEMBER_ID ->
-              new CommitFailedException(failure.getMessage());
-          default -> Errors.forCode(refused.code().code()).exception(failure.getMessage());
-        };
-      }
-      if (cause instanceof ConnectionException) {
-        return new TimeoutException(failure.getMessage(), failure);
-      }
-    }
-    return new KafkaException(failure.getMessage(), failure);
-  }
 
   static io.barnabas.client.TopicPartition ours(TopicPartition partition) {
     return new io.barnabas.client.TopicPartition(partition.topic(), partition.partition());
@@ -179,10 +108,31 @@ final class Conversions {
         .toList();
   }
 
-  /** The cluster with one topic, as partitioners see it. */
-  static Cluster kafkas(ClusterView cluster, TopicView topic) {
+  /** The cluster with some topics, as partitioners and assignors see it. */
+  static Cluster kafkas(ClusterView cluster, Collection<TopicView> topics) {
     List<Node> nodes = cluster.nodes().keySet().stream().map(id -> node(cluster, id)).toList();
-    return new Cluster(cluster.clusterId(), nodes, partitions(cluster, topic), Set.of(), Set.of());
+    return new Cluster(
+        cluster.clusterId(),
+        nodes,
+        topics.stream().flatMap(topic -> partitions(cluster, topic).stream()).toList(),
+        Set.of(),
+        Set.of());
+  }
+
+  @SuppressWarnings("removal") // there is no other constructor yet
+  static ConsumerGroupMetadata kafkas(String group, Committer member) {
+    return new ConsumerGroupMetadata(
+        group,
+        member.generationOrEpoch(),
+        member.memberId(),
+        Optional.ofNullable(member.instanceId()));
+  }
+
+  static Duration checked(Duration timeout) {
+    if (timeout.isNegative()) {
+      throw new IllegalArgumentException("the timeout is negative: " + timeout);
+    }
+    return timeout;
   }
 
   private static @Nullable Node node(ClusterView cluster, PartitionView partition) {

@@ -2,12 +2,15 @@ package io.barnabas.adapter.kafka;
 
 import io.barnabas.client.consume.Consumer;
 import io.barnabas.client.consume.ConsumerRecord;
+import io.barnabas.client.consume.StartPosition;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import org.apache.kafka.clients.consumer.ConsumerRecords;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
@@ -42,21 +45,43 @@ record Decoding<K, V>(Deserializer<K> keys, Deserializer<V> values) {
             .add(record);
       }
     } catch (RecordDeserializationException e) {
-      polled.stream()
-          .skip(done)
-          .collect(Collectors.toMap(ConsumerRecord::partition, ConsumerRecord::offset, Math::min))
-          .forEach(consumer::seek);
+      rewind(polled.subList(done, polled.size()), consumer);
       if (done == 0) {
         throw e;
       }
+    } catch (Error e) {
+      rewind(polled, consumer);
+      throw e;
     }
+    return KafkaRelease.HAS_NEXT_OFFSETS ? withNextOffsets(records, consumer) : plain(records);
+  }
+
+  private static void rewind(List<ConsumerRecord<byte[], byte[]>> unread, Consumer<?, ?> consumer) {
+    unread.stream()
+        .collect(Collectors.toMap(ConsumerRecord::partition, ConsumerRecord::offset, Math::min))
+        .forEach(
+            (partition, offset) ->
+                consumer.seekLater(Set.of(partition), new StartPosition.AtOffset(offset)));
+  }
+
+  @SuppressWarnings({"deprecation", "removal"}) // the only constructor of kafka-clients 3
+  private ConsumerRecords<K, V> plain(
+      Map<TopicPartition, List<org.apache.kafka.clients.consumer.ConsumerRecord<K, V>>> records) {
+    return new ConsumerRecords<>(records);
+  }
+
+  private ConsumerRecords<K, V> withNextOffsets(
+      Map<TopicPartition, List<org.apache.kafka.clients.consumer.ConsumerRecord<K, V>>> records,
+      Consumer<?, ?> consumer) {
     Map<TopicPartition, OffsetAndMetadata> next = new HashMap<>();
     records.forEach(
         (partition, read) ->
             next.put(
                 partition,
                 new OffsetAndMetadata(
-                    read.getLast().offset() + 1, read.getLast().leaderEpoch(), "")));
+                    consumer.position(Conversions.ours(partition)),
+                    read.getLast().leaderEpoch(),
+                    "")));
     return new ConsumerRecords<>(records, next);
   }
 
@@ -84,7 +109,9 @@ record Decoding<K, V>(Deserializer<K> keys, Deserializer<V> values) {
       Headers headers) {
     byte[] bytes = part == DeserializationExceptionOrigin.KEY ? record.key() : record.value();
     try {
-      return bytes == null ? null : deserializer.deserialize(record.topic(), headers, bytes);
+      return bytes == null
+          ? null
+          : deserializer.deserialize(record.topic(), headers, ByteBuffer.wrap(bytes));
     } catch (RuntimeException e) {
       throw new RecordDeserializationException(
           part,

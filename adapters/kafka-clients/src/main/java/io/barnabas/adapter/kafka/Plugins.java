@@ -29,14 +29,23 @@ final class Plugins implements AutoCloseable {
   static final String INTERCEPTORS = "interceptor.classes";
   static final String PARTITIONER = "partitioner.class";
 
+  static final String ASSIGNORS = "partition.assignment.strategy";
+
   /** These are served here, and kept from the library. */
-  static final Set<String> SETTINGS = Set.of(INTERCEPTORS, PARTITIONER);
+  static final Set<String> SETTINGS =
+      Set.of(INTERCEPTORS, PARTITIONER, ASSIGNORS, "config.providers");
 
   private final Map<String, ?> configs;
   private final Queue<AutoCloseable> open = new ConcurrentLinkedQueue<>();
 
   Plugins(Map<String, ?> configs) {
     this.configs = configs;
+  }
+
+  /** Closes something else along with the plugins. */
+  <T extends AutoCloseable> T own(T resource) {
+    open.add(resource);
+    return resource;
   }
 
   /** The one that is given, else the one that a setting names. */
@@ -66,7 +75,7 @@ final class Plugins implements AutoCloseable {
     return made;
   }
 
-  private Object make(String setting, Object name, Class<?> type) {
+  Object make(String setting, Object name, Class<?> type) {
     Object made =
         Utils.newInstance((Class<?>) ConfigDef.parseType(setting, name, ConfigDef.Type.CLASS));
     if (!type.isInstance(made)) {

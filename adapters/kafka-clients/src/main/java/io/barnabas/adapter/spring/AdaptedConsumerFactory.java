@@ -13,12 +13,28 @@ import org.springframework.kafka.core.DefaultKafkaConsumerFactory;
  * }</pre>
  */
 public class AdaptedConsumerFactory<K, V> extends DefaultKafkaConsumerFactory<K, V> {
+  private String beanName = "not.managed.by.Spring";
+
   public AdaptedConsumerFactory(Map<String, Object> configs) {
     super(configs);
   }
 
   @Override
+  public void setBeanName(String name) {
+    super.setBeanName(name);
+    beanName = name;
+  }
+
+  @Override
   protected Consumer<K, V> createRawConsumer(Map<String, Object> configs) {
-    return new AdaptedConsumer<>(configs, getKeyDeserializer(), getValueDeserializer());
+    AdaptedConsumer<K, V> consumer =
+        new AdaptedConsumer<>(configs, getKeyDeserializer(), getValueDeserializer());
+    String id =
+        beanName + "." + consumer.metrics().keySet().iterator().next().tags().get("client-id");
+    for (var listener : getListeners()) {
+      listener.consumerAdded(id, consumer);
+      consumer.onClose(() -> listener.consumerRemoved(id, consumer));
+    }
+    return consumer;
   }
 }

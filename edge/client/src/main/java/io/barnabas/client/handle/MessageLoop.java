@@ -42,8 +42,11 @@ public final class MessageLoop {
   private static final long COMMIT_MS = 1_000;
   private static final Duration LAST_COMMIT = Duration.ofSeconds(5);
 
-  /** Reading pauses above this, and goes on at half of it. */
+  /** Reading pauses above this. */
   private static final long MAX_HELD_BYTES = 32 << 20;
+
+  /** Close to the limit, or one slow key's backlog would stop all other keys for long. */
+  private static final long RESUME_BELOW_BYTES = MAX_HELD_BYTES * 7 / 8;
 
   private final Consumer<ByteBuffer, ByteBuffer> consumer;
   private final Handling how;
@@ -148,7 +151,7 @@ public final class MessageLoop {
 
   private void applyBackpressure() {
     boolean wasPaused = isPaused;
-    isPaused = heldBytes.get() >= (wasPaused ? MAX_HELD_BYTES / 2 : MAX_HELD_BYTES);
+    isPaused = heldBytes.get() >= (wasPaused ? RESUME_BELOW_BYTES : MAX_HELD_BYTES);
     boolean hasRoom =
         crowded
             .entrySet()
@@ -238,7 +241,7 @@ public final class MessageLoop {
 
   private void release(long bytes) {
     long left = heldBytes.addAndGet(-bytes);
-    if (left < MAX_HELD_BYTES / 2 && left + bytes >= MAX_HELD_BYTES / 2) {
+    if (left < RESUME_BELOW_BYTES && left + bytes >= RESUME_BELOW_BYTES) {
       consumer.wakeUp();
     }
   }

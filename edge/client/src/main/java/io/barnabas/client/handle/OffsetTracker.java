@@ -57,7 +57,7 @@ final class OffsetTracker {
   synchronized boolean hasRoomAgain(long offset) {
     return open.isEmpty()
         || OpenOffsets.bits(open.size() + 1, offset + 1 - open.first())
-            < OpenOffsets.MAX_BITS * 3 / 4;
+            < OpenOffsets.MAX_BITS * 7 / 8;
   }
 
   /** Whether a handler may start; if so, {@link #finish} has to follow. */

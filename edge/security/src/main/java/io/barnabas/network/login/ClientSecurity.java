@@ -6,6 +6,7 @@ import io.barnabas.network.tls.TlsSettings;
 import io.barnabas.protocol.login.ClientLogins;
 import io.barnabas.protocol.login.JaasText;
 import io.barnabas.protocol.login.LoginTransport;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -27,7 +28,7 @@ public record ClientSecurity(Optional<TlsSettings> tls, Optional<ClientLogins> c
    */
   public static ClientSecurity from(Function<String, @Nullable String> values) {
     String protocol = values.apply("security.protocol");
-    return switch (protocol == null ? "PLAINTEXT" : protocol) {
+    return switch (protocol == null ? "PLAINTEXT" : protocol.toUpperCase(Locale.ROOT)) {
       case "PLAINTEXT" -> NONE;
       case "SSL" -> new ClientSecurity(Optional.of(TlsSettings.from(values)), Optional.empty());
       case "SASL_PLAINTEXT" ->

@@ -40,7 +40,7 @@ final class TokenProvider {
     server.createContext("/keys", this::publish);
     server.createContext("/token", this::issue);
     Thread.ofPlatform().daemon().start(server::start); // so that its thread is a daemon too
-    System.setProperty(ALLOWED, url("/token"));
+    System.setProperty(ALLOWED, url("/token") + "," + url("/keys"));
   }
 
   String url(String path) {
