@@ -1,7 +1,9 @@
 package io.barnabas.broker.fetch;
 
+import io.barnabas.broker.partition.Failure;
 import io.barnabas.environment.Lane;
 import io.barnabas.environment.Shard;
+import io.barnabas.protocol.ErrorCode;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -25,6 +27,10 @@ final class FetchData {
     boolean isFirst = true;
     for (FetchTarget target : targets) {
       long keptBytes = target.cutTo(isFirst ? Long.MAX_VALUE : remainingBytes);
+      if (!format.isAsStored() && keptBytes > format.maxBatchBytes()) {
+        target.fail(new Failure(ErrorCode.MESSAGE_TOO_LARGE, null));
+        keptBytes = 0;
+      }
       remainingBytes = Math.max(0, remainingBytes - keptBytes);
       isFirst &= keptBytes == 0;
     }

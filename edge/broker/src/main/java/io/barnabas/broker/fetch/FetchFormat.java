@@ -27,6 +27,7 @@ final class FetchFormat {
   private final byte magic;
   private final ResourceBudget budget;
   private final boolean namesRack;
+  private long convertedBytes;
 
   FetchFormat(short version, ResourceBudget budget) {
     this.budget = budget;
@@ -53,6 +54,11 @@ final class FetchFormat {
     return isAsStored() ? maxBytes : Math.min(maxBytes, converted);
   }
 
+  /** The largest batch that is converted, as stored and decompressed. */
+  int maxBatchBytes() {
+    return Math.clamp(budget.perShard(Share.DECOMPRESSION), 1, MAX_EXPANDED_BYTES);
+  }
+
   static Outbound nothing() {
     return NOTHING;
   }
@@ -67,12 +73,14 @@ final class FetchFormat {
     if (isAsStored()) {
       return new Outbound(List.of(batches));
     }
+    if (convertedBytes > limit(Integer.MAX_VALUE)) {
+      // Records grow as they are converted; the other partitions wait for the next fetch.
+      return NOTHING;
+    }
     ByteBuffer stored = new Outbound(List.of(batches)).bytes();
-    DownConversion conversion =
-        new DownConversion(
-            magic,
-            stored.remaining(),
-            Math.clamp(budget.perShard(Share.DECOMPRESSION), 1, MAX_EXPANDED_BYTES));
-    return Outbound.of(conversion.convert(stored, fromOffset).messages());
+    DownConversion conversion = new DownConversion(magic, stored.remaining(), maxBatchBytes());
+    ByteBuffer messages = conversion.convert(stored, fromOffset).messages();
+    convertedBytes += messages.remaining();
+    return Outbound.of(messages);
   }
 }
