@@ -37,7 +37,7 @@ class ManualTest {
           .startsWith("NodeId")
           .contains("kafka_log_log_size{topic=\"greetings\"");
       assertThat(type(terminal, commands("docs/operations/troubleshooting.md")))
-          .contains("greetings-2", "TransactionalId", "Dumping");
+          .contains("greetings-2", "TransactionalId", "payload: hello, castle");
 
       type(terminal, commands("docs/operations/recovery.md"));
       terminal.awaitInFile(LOG, "is ready");
