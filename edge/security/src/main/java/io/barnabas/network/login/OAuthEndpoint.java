@@ -12,7 +12,6 @@ import java.net.HttpURLConnection;
 import java.net.URI;
 import java.net.URL;
 import java.security.cert.CertificateException;
-import java.util.Arrays;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
@@ -27,7 +26,6 @@ import org.jspecify.annotations.Nullable;
  * only. Blocks.
  */
 public final class OAuthEndpoint {
-  private static final String ALLOWED_URLS = "org.apache.kafka.sasl.oauthbearer.allowed.urls";
   private static final int MAX_BYTES = 1 << 20;
   private static final int TIMEOUT_MS = 10_000;
   private static final int TOO_MANY_REQUESTS = 429;
@@ -63,11 +61,6 @@ public final class OAuthEndpoint {
     if (!text.matches("(?i)(https?|file):/\\S+")) {
       throw new InvalidLoginException(
           "OAUTHBEARER needs " + setting + ", with https:, http: or file:");
-    }
-    String allowed = System.getProperty(ALLOWED_URLS);
-    if (allowed != null
-        && Arrays.stream(allowed.split(",")).map(String::strip).noneMatch(text::equals)) {
-      throw new InvalidLoginException(setting + " is not in the system property " + ALLOWED_URLS);
     }
     try {
       return URI.create(text).toURL();
