@@ -81,11 +81,27 @@ public final class RecordInput implements AutoCloseable {
   }
 
   int readVarint() {
-    return (int) readZigzag(Integer.SIZE);
+    int raw = readShortVarint();
+    return raw < 0 ? (int) readZigzag(Integer.SIZE) : (raw >>> 1) ^ -(raw & 1);
   }
 
   long readVarlong() {
-    return readZigzag(Long.SIZE);
+    int raw = readShortVarint();
+    return raw < 0 ? readZigzag(Long.SIZE) : (raw >>> 1) ^ -(raw & 1);
+  }
+
+  /** Nearly all take one or two bytes; -1, with nothing consumed, for the others. */
+  private int readShortVarint() {
+    int both = limit - index < Short.BYTES ? -1 : window.getShort(index);
+    if (both >= 0) {
+      index++;
+      return both >> 8;
+    }
+    if ((byte) both < 0) {
+      return -1;
+    }
+    index += Short.BYTES;
+    return ((both >> 8) & 0x7f) | ((both & 0x7f) << 7);
   }
 
   private long readZigzag(int bits) {
@@ -100,6 +116,14 @@ public final class RecordInput implements AutoCloseable {
   }
 
   public void skip(long bytes) {
+    if (bytes <= limit - index) {
+      index += (int) bytes;
+    } else {
+      skipBeyondWindow(bytes);
+    }
+  }
+
+  private void skipBeyondWindow(long bytes) {
     long left = bytes;
     while (left > limit - index) {
       left -= limit - index;

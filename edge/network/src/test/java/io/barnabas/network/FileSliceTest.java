@@ -1,6 +1,5 @@
 package io.barnabas.network;
 
-import java.util.ArrayList;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -17,6 +16,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Queue;
@@ -78,21 +78,25 @@ class FileSliceTest {
 
   @Test
   void aResponseMayNameMoreFilesThanThereAreDescriptors() throws IOException {
-NioVolume volume = new NioVolume(4);
-int sliceBytes = FILE_BYTES / 2000;
-List<Outbound.Piece> slices = new ArrayList<>();
-for (int position = 0; position < FILE_BYTES; position += sliceBytes) {
-slices.add(new Outbound.FileBytes(new FileSlice(volume.open(file.path(), OpenMode.READ), position, sliceBytes)));
-}
-try (TestNetwork network = TestNetwork.open(exchange -> exchange.respond(new Outbound(slices)));
- TestClient client = network.connect()) {
-client.send(TestClient.numberFrame(1));
-assertThat(Arrays.mismatch(client.receive(), content)).isEqualTo(-1);
-awaitGivenBack();
-}}
+    NioVolume volume = new NioVolume(4);
+    int sliceBytes = FILE_BYTES / 2000;
+    List<Outbound.Piece> slices = new ArrayList<>();
+    for (int position = 0; position < FILE_BYTES; position += sliceBytes) {
+      slices.add(
+          new Outbound.FileBytes(
+              new FileSlice(volume.open(file.path(), OpenMode.READ), position, sliceBytes)));
+    }
+    try (TestNetwork network =
+            TestNetwork.open(exchange -> exchange.respond(new Outbound(slices)));
+        TestClient client = network.connect()) {
+      client.send(TestClient.numberFrame(1));
+      assertThat(Arrays.mismatch(client.receive(), content)).isEqualTo(-1);
+      awaitGivenBack();
+    }
+  }
 
-@Test
-void anEmptySliceIsNothing() throws IOException {
+  @Test
+  void anEmptySliceIsNothing() throws IOException {
     try (TestNetwork network = TestNetwork.open(exchange -> exchange.respond(answer(0)));
         TestClient client = network.connect()) {
       client.send(TestClient.numberFrame(1));

@@ -231,7 +231,7 @@ class StorageLimitsTest {
       error = produce(flooded, 1, 1000, i -> firstBatchOf(first + i)).getLast().errorCode();
     }
     assertThat(error).isEqualTo(ErrorCode.POLICY_VIOLATION.code());
-    
+
     try (OfficialAdmin admin = Clients.newest(broker.broker()).admin()) {
       assertThatThrownBy(() -> admin.producerIds(flooded, 0)).hasStackTraceContaining("Policy");
     }
