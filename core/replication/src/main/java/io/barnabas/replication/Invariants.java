@@ -1,5 +1,6 @@
 package io.barnabas.replication;
 
+import org.slf4j.LoggerFactory;
 import io.barnabas.log.PartitionLog;
 import java.util.List;
 
@@ -50,6 +51,8 @@ final class Invariants {
 
   @SuppressWarnings("AnnotateFormatMethod") // the annotation is not on the class path
   private static IllegalStateException violated(String format, Object... values) {
-    return new IllegalStateException("Invariant violated: " + format.formatted(values));
+    IllegalStateException defect = new IllegalStateException("Invariant violated: " + format.formatted(values));
+// Within a stage that nobody waits for it would go unseen.
+LoggerFactory.getLogger(Invariants.class).error("Replication defect", defect); return defect;
   }
 }

@@ -25,7 +25,7 @@ public record DirectoryLook(Path directory, MetaProperties owner, boolean writes
   @Override
   public DiskSpace run(Volume volume) throws IOException {
     if (writes) {
-      new MetaPropertiesBackup(volume, directory).restoreIf(owner::equals);
+      new MetaPropertiesBackup(volume, directory).restoreFor(owner);
     }
     Path file = directory.resolve(MetaProperties.FILE_NAME);
     MetaProperties found = MetaProperties.decode(file, volume.readFully(file));

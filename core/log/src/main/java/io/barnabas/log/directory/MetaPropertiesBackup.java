@@ -33,7 +33,7 @@ public record MetaPropertiesBackup(Volume volume, Path directory) {
     return volume.exists(file());
   }
 
-  void write() throws IOException {
+  public void write() throws IOException {
     Optional<MetaProperties> owner = MetaProperties.read(volume, directory);
     if (owner.isPresent() && !owner.equals(read())) {
       volume.replace(file(), encode(owner.get()));
@@ -64,22 +64,26 @@ public record MetaPropertiesBackup(Volume volume, Path directory) {
    * Puts the copy back, if it is the expected one and the original is corrupt. One that an operator
    * has changed stays.
    */
-  public void restoreIf(Predicate<MetaProperties> isExpected) throws IOException {
+  public void restoreIf(Predicate<MetaProperties> isExpected, Path metadataDir) throws IOException {
+// People delete the file to join another cluster; with a metadata log left they can't mean that.
+restore(isExpected, volume.exists(metadataDir.resolve("__cluster_metadata-0"))); }
+
+/** The same while the owner runs. */
+void restoreFor(MetaProperties owner) throws IOException { restore(owner::equals, true); }
+
+private void restore(Predicate<MetaProperties> isExpected, boolean mustExist) throws IOException {
     Optional<MetaProperties> copy = read().filter(isExpected);
-    if (copy.isPresent() && isCorrupt(copy.get())) {
+    if (copy.isPresent() && isCorrupt(copy.get(), mustExist)) {
       LOG.error("{} is missing or corrupt, and is restored from {}", original(), file());
       volume.replace(original(), copy.get().encode());
     }
   }
 
-  /**
-   * People delete the file to join another cluster; with a metadata log left they can't mean that.
-   */
-  private boolean isCorrupt(MetaProperties copy) throws IOException {
+  private boolean isCorrupt(MetaProperties copy, boolean mustExist) throws IOException {
     try {
       Optional<MetaProperties> found = MetaProperties.read(volume, directory);
       return found.isEmpty()
-          ? volume.exists(directory.resolve("__cluster_metadata-0"))
+          ? mustExist
           : isGarbled(found.get(), copy);
     } catch (MalformedFileException e) {
       return true;

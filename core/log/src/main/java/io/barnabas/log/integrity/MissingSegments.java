@@ -45,7 +45,7 @@ public final class MissingSegments {
     long startOffset = Math.max(start.logStartOffset(), epochs.entries().getFirst().startOffset());
     Optional<String> finding =
         firstMissing(names, startOffset)
-            .filter(offset -> start.cleanShutdown() || offset < start.recoveryPoint())
+            .filter(offset -> offset == startOffset || start.cleanShutdown() || offset < start.recoveryPoint())
             .map(offset -> "%s: the segment with offset %d is missing".formatted(folder, offset));
     if (finding.isPresent()) {
       volume.replace(marker, StandardCharsets.UTF_8.encode(finding.get()));
@@ -57,12 +57,15 @@ public final class MissingSegments {
   private static Optional<Long> firstMissing(List<String> names, long startOffset) {
     NavigableSet<Long> logs = bases(names, SegmentPaths.LOG);
     NavigableSet<Long> deleted = bases(names, SegmentPaths.LOG + SwapFiles.DELETED);
-    if (!logs.isEmpty() && logs.first() > startOffset && deleted.floor(startOffset) == null) {
+    NavigableSet<Long> indexes = bases(names, SegmentPaths.OFFSET_INDEX);
+// Compaction leaves a deleted file too, but beside the index of the segment that replaces it.
+boolean isStartDeleted = deleted.floor(startOffset) != null && indexes.floor(startOffset) == null;
+if (!logs.isEmpty() && logs.first() > startOffset && !isStartDeleted) {
       return Optional.of(startOffset);
     }
-    return bases(names, SegmentPaths.OFFSET_INDEX).tailSet(startOffset).stream()
+    return indexes.tailSet(startOffset).stream()
         .filter(
-            base -> !logs.contains(base) && !deleted.contains(base) && logs.higher(base) != null)
+            base -> !logs.contains(base)  && logs.higher(base) != null)
         .findFirst();
   }
 

@@ -1,5 +1,6 @@
 package io.barnabas.broker.cluster;
 
+import java.io.IOException;
 import io.barnabas.broker.partition.CheckpointedOffsets;
 import io.barnabas.broker.partition.Partitions;
 import io.barnabas.broker.partition.ShardQuestion;
@@ -35,7 +36,7 @@ final class CheckpointKeeper {
   private @Nullable Timer timer;
   private boolean isWriting;
   private boolean isOutdated;
-  private boolean ended;
+  private boolean isShuttingDown; private boolean ended;
 
   CheckpointKeeper(
       Shard home, Partitions partitions, OffsetCheckpoints files, Supplier<GivenPartitions> given) {
@@ -96,13 +97,16 @@ final class CheckpointKeeper {
         });
   }
 
-  private void onWritten(
+  /** From now on a failed write fails those who wait for it, or their logs would never close. */
+void stopRetrying() { isShuttingDown = true; }
+
+private void onWritten(
       List<Wait> served, @Nullable Set<Path> notWritten, @Nullable Throwable failure) {
     isWriting = false;
     for (Wait wait : served) {
       if (notWritten != null && !notWritten.contains(wait.directory())) {
         wait.done().complete(null);
-      } else {
+      } else if (isShuttingDown) { wait.done().completeExceptionally(new IOException("The checkpoints in " + wait.directory() + " can't be written")); } else {
         waiting.add(wait);
       }
     }

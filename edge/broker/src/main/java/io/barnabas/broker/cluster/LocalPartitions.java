@@ -221,7 +221,7 @@ public final class LocalPartitions {
    * logs in them were closed in order.
    */
   public CompletionStage<Predicate<LogDirectory>> close() {
-    logDirWatch.stop();
+    logDirWatch.stop(); checkpoints.stopRetrying();
     logDirs.losses().close();
     return partitions
         .askAll(home, ShardPartitions::close)

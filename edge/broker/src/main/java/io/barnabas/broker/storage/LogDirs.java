@@ -1,5 +1,9 @@
 package io.barnabas.broker.storage;
 
+import java.util.function.Supplier;
+import io.barnabas.log.directory.MetaPropertiesBackup;
+import io.barnabas.environment.Lane;
+import io.barnabas.log.FileChange;
 import io.barnabas.broker.partition.PartitionPlace;
 import io.barnabas.environment.Shard;
 import io.barnabas.log.TopicPartition;
@@ -45,7 +49,7 @@ public final class LogDirs {
   private final Placement placement = new Placement();
   private final Map<TopicPartition, String> undecided = new HashMap<>();
   private final Map<TopicPartition, Path> wishes = new LinkedHashMap<>();
-  private Optional<Uuid> metadataDirId = Optional.empty();
+  private Supplier<CompletionStage<Boolean>> metadataDirBackup = () -> CompletableFuture.completedStage(true); private Optional<Uuid> metadataDirId = Optional.empty();
   private Function<Path, OptionalLong> usableBytes = _ -> OptionalLong.of(0);
 
   LogDirs(
@@ -103,7 +107,7 @@ public final class LogDirs {
 
   /** Keeps a second copy of each {@code meta.properties}, where there is room for it. */
   public CompletionStage<Void> backUpOwners() {
-    return allOf(directories(), directory -> directory.backUpOwner().exceptionally(_ -> null));
+    return allOf(directories(), directory -> directory.backUpOwner().exceptionally(_ -> null)).thenCompose(_ -> metadataDirBackup.get()).handle((_, _) -> null);
   }
 
   public String clusterId() {
@@ -139,10 +143,7 @@ public final class LogDirs {
         || offline.stream().anyMatch(it -> it.path().equals(path))) {
       return CompletableFuture.completedStage(this);
     }
-    return shard
-        .disk()
-        .lane(path.hashCode())
-        .submit(volume -> MetaProperties.read(volume, path))
+    Lane lane = shard.disk().lane(path.hashCode()); metadataDirBackup = () -> lane.submit(FileChange.work(volume -> new MetaPropertiesBackup(volume, path).write())); return lane.submit(volume -> MetaProperties.read(volume, path))
         .thenApply(
             owner -> {
               metadataDirId = owner.flatMap(MetaProperties::directoryId);

@@ -1,5 +1,6 @@
 package io.barnabas.broker.storage;
 
+import java.util.stream.Stream;
 import io.barnabas.environment.Shard;
 import io.barnabas.environment.Volume;
 import io.barnabas.log.directory.MetaProperties;
@@ -36,10 +37,10 @@ public final class OwnNode {
   }
 
   private static List<Path> restored(Volume volume, List<Path> logDirs, BrokerConfig config) {
-    for (Path logDir : logDirs) {
+    Path metadataDir = Path.of(config.storage().metadataLogDir()); for (Path logDir : Stream.concat(logDirs.stream(), Stream.of(metadataDir)).distinct().toList()) {
       try {
         new MetaPropertiesBackup(volume, logDir)
-            .restoreIf(copy -> !config.namesNode() || copy.nodeId() == config.nodeId());
+            .restoreIf(copy -> !config.namesNode() || copy.nodeId() == config.nodeId(), metadataDir);
       } catch (IOException e) {
         log.debug("{} can't be compared with its backup", logDir, e);
       }

@@ -1,5 +1,7 @@
 package io.barnabas.broker.cluster;
 
+import java.nio.file.Path;
+import io.barnabas.environment.simulated.FaultPlan;
 import static io.barnabas.broker.cluster.ReplicatedTopic.FIRST_SEGMENT;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -143,4 +145,23 @@ class SelfRepairTest {
     assertThat(topic.disk(1).readFully(FIRST_SEGMENT)).isEqualTo(corrupt);
     assertThat(topic.fetch(1, 7).errorCode()).isNotZero();
   }
+
+@ParameterizedTest @ValueSource(booleans = {true, false})
+void aLostFirstSegmentIsNoticedWithoutOtherEvidence(boolean wasJustCompacted) throws IOException { ReplicatedTopic topic = stopped(2, Map.of());
+if (wasJustCompacted) { topic.disk(1).replace(Path.of(FIRST_SEGMENT + ".deleted"), ByteBuffer.allocate(0)); } else { topic.damage(1, SimulatedBroker.LOG_DIR.resolve(".kafka_cleanshutdown"), "delete"); topic.damage(1, SimulatedBroker.LOG_DIR.resolve("recovery-point-offset-checkpoint"), "delete"); }
+topic.damage(1, FIRST_SEGMENT, "delete"); topic.start(1, 2, 3); topic.assertHealed(); }
+
+@Test void metaPropertiesThatAreLostWhileRunningAreRestored() throws IOException { ReplicatedTopic topic = ReplicatedTopic.withMinInSync(2); topic.produce(3);
+topic.damage(1, SimulatedBroker.LOG_DIR.resolve("meta.properties"), "delete"); topic.assertHealed(); }
+
+@Test void metaPropertiesOfASeparateMetadataDirectoryAreRestored() throws IOException { ReplicatedTopic topic = stopped(2, Map.of());
+Path file = SimulatedBroker.ROOT.resolve("metadata/meta.properties"); ByteBuffer content = topic.disk(1).readFully(SimulatedBroker.LOG_DIR.resolve("meta.properties"));
+topic.disk(1).replace(file, content.duplicate()); topic.start(1); topic.stop(1);
+topic.damage(1, file, "truncate 3"); topic.start(1);
+assertThat(topic.disk(1).readFully(file)).isEqualTo(content); }
+
+@Test void aBrokerShutsDownThoughARepairWaitsForItsCheckpoints() throws IOException { ReplicatedTopic topic = stopped(2, Map.of()); topic.start(1, 2, 3);
+topic.disk(3).setFaults(operation -> operation.path().toString().contains("offset-checkpoint") ? FaultPlan.Fault.FAIL : FaultPlan.Fault.NONE);
+topic.damage(3, FIRST_SEGMENT, "flip 75"); topic.pass(20); assertThat(topic.quarantined(3)).hasSize(1);
+topic.stop(3); topic.disk(3).setFaults(FaultPlan.NONE); topic.start(3); topic.assertHealed(); }
 }
