@@ -33,7 +33,7 @@ final class CommittedReader {
   private static final int VERSION = 12;
   private static final int MAX_BYTES = 2_000;
   private static final int MAX_PAUSE_MS = 40;
-  private static final int CLUSTER_PAUSE_MS = 300;
+  private static final int CLUSTER_PAUSE_MS = 600;
   private static final byte READ_COMMITTED = 1;
 
   private final TransactionWorld world;
