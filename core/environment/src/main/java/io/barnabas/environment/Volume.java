@@ -32,6 +32,16 @@ public interface Volume {
   /** Makes the folder and those above it; nothing happens where it is there already. */
   void createDirectories(Path folder) throws IOException;
 
+  /** As {@link #createDirectories}, and a crash undoes none of the folders that it makes. */
+  default void createDirectoriesDurably(Path folder) throws IOException {
+    Path parent = folder.getParent();
+    if (parent != null && !exists(folder)) {
+      createDirectoriesDurably(parent);
+      createDirectories(folder);
+      syncDirectory(parent);
+    }
+  }
+
   /** Renames a file or folder, replacing a file of the new name, atomically. */
   void move(Path from, Path to) throws IOException;
 

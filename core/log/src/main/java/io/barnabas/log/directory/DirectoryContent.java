@@ -38,7 +38,7 @@ record DirectoryContent(
 
   /** Takes the directory, made where there is none, for this process, and reads it. Blocking. */
   static DirectoryContent open(Volume volume, Path path) throws IOException {
-    createDurably(volume, path);
+    volume.createDirectoriesDurably(path);
     volume.createDirectories(path); // which fails where it is no folder
     Closeable lock = lock(volume, path);
     try {
@@ -46,16 +46,6 @@ record DirectoryContent(
     } catch (IOException | RuntimeException e) {
       lock.close();
       throw e;
-    }
-  }
-
-  /** Were its own name lost in a crash, all that was synced in it would be lost with it. */
-  private static void createDurably(Volume volume, Path path) throws IOException {
-    Path parent = path.getParent();
-    if (parent != null && !volume.exists(path)) {
-      createDurably(volume, parent);
-      volume.createDirectories(path);
-      volume.syncDirectory(parent);
     }
   }
 

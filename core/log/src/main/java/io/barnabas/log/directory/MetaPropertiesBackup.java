@@ -65,13 +65,17 @@ public record MetaPropertiesBackup(Volume volume, Path directory) {
    * has changed stays.
    */
   public void restoreIf(Predicate<MetaProperties> isExpected, Path metadataDir) throws IOException {
-// People delete the file to join another cluster; with a metadata log left they can't mean that.
-restore(isExpected, volume.exists(metadataDir.resolve("__cluster_metadata-0"))); }
+    // People delete the file to join another cluster; with a metadata log left they can't mean
+    // that.
+    restore(isExpected, volume.exists(metadataDir.resolve("__cluster_metadata-0")));
+  }
 
-/** The same while the owner runs. */
-void restoreFor(MetaProperties owner) throws IOException { restore(owner::equals, true); }
+  /** The same while the owner runs. */
+  void restoreFor(MetaProperties owner) throws IOException {
+    restore(owner::equals, true);
+  }
 
-private void restore(Predicate<MetaProperties> isExpected, boolean mustExist) throws IOException {
+  private void restore(Predicate<MetaProperties> isExpected, boolean mustExist) throws IOException {
     Optional<MetaProperties> copy = read().filter(isExpected);
     if (copy.isPresent() && isCorrupt(copy.get(), mustExist)) {
       LOG.error("{} is missing or corrupt, and is restored from {}", original(), file());
@@ -82,9 +86,7 @@ private void restore(Predicate<MetaProperties> isExpected, boolean mustExist) th
   private boolean isCorrupt(MetaProperties copy, boolean mustExist) throws IOException {
     try {
       Optional<MetaProperties> found = MetaProperties.read(volume, directory);
-      return found.isEmpty()
-          ? mustExist
-          : isGarbled(found.get(), copy);
+      return found.isEmpty() ? mustExist : isGarbled(found.get(), copy);
     } catch (MalformedFileException e) {
       return true;
     }

@@ -45,7 +45,11 @@ public final class MissingSegments {
     long startOffset = Math.max(start.logStartOffset(), epochs.entries().getFirst().startOffset());
     Optional<String> finding =
         firstMissing(names, startOffset)
-            .filter(offset -> offset == startOffset || start.cleanShutdown() || offset < start.recoveryPoint())
+            .filter(
+                offset ->
+                    offset == startOffset
+                        || start.cleanShutdown()
+                        || offset < start.recoveryPoint())
             .map(offset -> "%s: the segment with offset %d is missing".formatted(folder, offset));
     if (finding.isPresent()) {
       volume.replace(marker, StandardCharsets.UTF_8.encode(finding.get()));
@@ -58,14 +62,14 @@ public final class MissingSegments {
     NavigableSet<Long> logs = bases(names, SegmentPaths.LOG);
     NavigableSet<Long> deleted = bases(names, SegmentPaths.LOG + SwapFiles.DELETED);
     NavigableSet<Long> indexes = bases(names, SegmentPaths.OFFSET_INDEX);
-// Compaction leaves a deleted file too, but beside the index of the segment that replaces it.
-boolean isStartDeleted = deleted.floor(startOffset) != null && indexes.floor(startOffset) == null;
-if (!logs.isEmpty() && logs.first() > startOffset && !isStartDeleted) {
+    // Compaction leaves a deleted file too, but beside the index of the segment that replaces it.
+    boolean isStartDeleted =
+        deleted.floor(startOffset) != null && indexes.floor(startOffset) == null;
+    if (!logs.isEmpty() && logs.first() > startOffset && !isStartDeleted) {
       return Optional.of(startOffset);
     }
     return indexes.tailSet(startOffset).stream()
-        .filter(
-            base -> !logs.contains(base)  && logs.higher(base) != null)
+        .filter(base -> !logs.contains(base) && logs.higher(base) != null)
         .findFirst();
   }
 

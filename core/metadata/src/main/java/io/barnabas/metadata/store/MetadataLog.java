@@ -33,7 +33,7 @@ final class MetadataLog {
 
   /** Reads the log, deletes what was never finished, and opens it for appends. */
   LoadedMetadataLog load(Volume volume) throws IOException {
-    volume.createDirectories(folder);
+    volume.createDirectoriesDurably(folder);
     for (Volume.Entry entry : volume.list(folder)) {
       if (entry.name().endsWith(SnapshotFile.UNFINISHED)) {
         volume.delete(folder.resolve(entry.name()));

@@ -1,6 +1,5 @@
 package io.barnabas.broker.cluster;
 
-import java.io.IOException;
 import io.barnabas.broker.partition.CheckpointedOffsets;
 import io.barnabas.broker.partition.Partitions;
 import io.barnabas.broker.partition.ShardQuestion;
@@ -8,6 +7,7 @@ import io.barnabas.broker.storage.GivenPartitions;
 import io.barnabas.broker.storage.OffsetCheckpoints;
 import io.barnabas.environment.Shard;
 import io.barnabas.environment.Timers.Timer;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -36,7 +36,8 @@ final class CheckpointKeeper {
   private @Nullable Timer timer;
   private boolean isWriting;
   private boolean isOutdated;
-  private boolean isShuttingDown; private boolean ended;
+  private boolean isShuttingDown;
+  private boolean ended;
 
   CheckpointKeeper(
       Shard home, Partitions partitions, OffsetCheckpoints files, Supplier<GivenPartitions> given) {
@@ -98,15 +99,21 @@ final class CheckpointKeeper {
   }
 
   /** From now on a failed write fails those who wait for it, or their logs would never close. */
-void stopRetrying() { isShuttingDown = true; }
+  void stopRetrying() {
+    isShuttingDown = true;
+  }
 
-private void onWritten(
+  private void onWritten(
       List<Wait> served, @Nullable Set<Path> notWritten, @Nullable Throwable failure) {
     isWriting = false;
     for (Wait wait : served) {
       if (notWritten != null && !notWritten.contains(wait.directory())) {
         wait.done().complete(null);
-      } else if (isShuttingDown) { wait.done().completeExceptionally(new IOException("The checkpoints in " + wait.directory() + " can't be written")); } else {
+      } else if (isShuttingDown) {
+        wait.done()
+            .completeExceptionally(
+                new IOException("The checkpoints in " + wait.directory() + " can't be written"));
+      } else {
         waiting.add(wait);
       }
     }

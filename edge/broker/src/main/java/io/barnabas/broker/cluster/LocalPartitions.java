@@ -221,7 +221,8 @@ public final class LocalPartitions {
    * logs in them were closed in order.
    */
   public CompletionStage<Predicate<LogDirectory>> close() {
-    logDirWatch.stop(); checkpoints.stopRetrying();
+    logDirWatch.stop();
+    checkpoints.stopRetrying();
     logDirs.losses().close();
     return partitions
         .askAll(home, ShardPartitions::close)

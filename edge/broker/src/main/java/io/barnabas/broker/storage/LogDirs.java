@@ -1,14 +1,13 @@
 package io.barnabas.broker.storage;
 
-import java.util.function.Supplier;
-import io.barnabas.log.directory.MetaPropertiesBackup;
-import io.barnabas.environment.Lane;
-import io.barnabas.log.FileChange;
 import io.barnabas.broker.partition.PartitionPlace;
+import io.barnabas.environment.Lane;
 import io.barnabas.environment.Shard;
+import io.barnabas.log.FileChange;
 import io.barnabas.log.TopicPartition;
 import io.barnabas.log.directory.LogDirectory;
 import io.barnabas.log.directory.MetaProperties;
+import io.barnabas.log.directory.MetaPropertiesBackup;
 import io.barnabas.log.directory.PartitionFolder;
 import io.barnabas.log.journal.JournalTerms;
 import io.barnabas.protocol.primitive.Uuid;
@@ -24,6 +23,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -49,7 +49,9 @@ public final class LogDirs {
   private final Placement placement = new Placement();
   private final Map<TopicPartition, String> undecided = new HashMap<>();
   private final Map<TopicPartition, Path> wishes = new LinkedHashMap<>();
-  private Supplier<CompletionStage<Boolean>> metadataDirBackup = () -> CompletableFuture.completedStage(true); private Optional<Uuid> metadataDirId = Optional.empty();
+  private Supplier<CompletionStage<Boolean>> metadataDirBackup =
+      () -> CompletableFuture.completedStage(true);
+  private Optional<Uuid> metadataDirId = Optional.empty();
   private Function<Path, OptionalLong> usableBytes = _ -> OptionalLong.of(0);
 
   LogDirs(
@@ -107,7 +109,9 @@ public final class LogDirs {
 
   /** Keeps a second copy of each {@code meta.properties}, where there is room for it. */
   public CompletionStage<Void> backUpOwners() {
-    return allOf(directories(), directory -> directory.backUpOwner().exceptionally(_ -> null)).thenCompose(_ -> metadataDirBackup.get()).handle((_, _) -> null);
+    return allOf(directories(), directory -> directory.backUpOwner().exceptionally(_ -> null))
+        .thenCompose(_ -> metadataDirBackup.get())
+        .handle((_, _) -> null);
   }
 
   public String clusterId() {
@@ -143,7 +147,11 @@ public final class LogDirs {
         || offline.stream().anyMatch(it -> it.path().equals(path))) {
       return CompletableFuture.completedStage(this);
     }
-    Lane lane = shard.disk().lane(path.hashCode()); metadataDirBackup = () -> lane.submit(FileChange.work(volume -> new MetaPropertiesBackup(volume, path).write())); return lane.submit(volume -> MetaProperties.read(volume, path))
+    Lane lane = shard.disk().lane(path.hashCode());
+    metadataDirBackup =
+        () ->
+            lane.submit(FileChange.work(volume -> new MetaPropertiesBackup(volume, path).write()));
+    return lane.submit(volume -> MetaProperties.read(volume, path))
         .thenApply(
             owner -> {
               metadataDirId = owner.flatMap(MetaProperties::directoryId);

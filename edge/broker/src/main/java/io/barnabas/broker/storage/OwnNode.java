@@ -1,6 +1,5 @@
 package io.barnabas.broker.storage;
 
-import java.util.stream.Stream;
 import io.barnabas.environment.Shard;
 import io.barnabas.environment.Volume;
 import io.barnabas.log.directory.MetaProperties;
@@ -12,6 +11,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -37,10 +37,13 @@ public final class OwnNode {
   }
 
   private static List<Path> restored(Volume volume, List<Path> logDirs, BrokerConfig config) {
-    Path metadataDir = Path.of(config.storage().metadataLogDir()); for (Path logDir : Stream.concat(logDirs.stream(), Stream.of(metadataDir)).distinct().toList()) {
+    Path metadataDir = Path.of(config.storage().metadataLogDir());
+    for (Path logDir :
+        Stream.concat(logDirs.stream(), Stream.of(metadataDir)).distinct().toList()) {
       try {
         new MetaPropertiesBackup(volume, logDir)
-            .restoreIf(copy -> !config.namesNode() || copy.nodeId() == config.nodeId(), metadataDir);
+            .restoreIf(
+                copy -> !config.namesNode() || copy.nodeId() == config.nodeId(), metadataDir);
       } catch (IOException e) {
         log.debug("{} can't be compared with its backup", logDir, e);
       }

@@ -10,6 +10,7 @@ import io.barnabas.environment.Volume;
 import io.barnabas.environment.Volume.OpenMode;
 import io.barnabas.environment.VolumeFile;
 import io.barnabas.environment.simulated.SimulatedVolume;
+import io.barnabas.log.write.Flusher;
 import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.metadata.image.PartitionImage;
 import io.barnabas.protocol.ErrorCode;
@@ -23,6 +24,7 @@ import io.barnabas.record.RecordBatch;
 import io.barnabas.record.RecordBatchBuilder;
 import io.barnabas.record.RecordBatches;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -86,7 +88,22 @@ final class ReplicatedTopic {
   void stop(int... nodes) {
     for (int node : nodes) {
       cluster.await(brokers.get(node).stop().toCompletableFuture());
+      syncSnapshots(cluster.volume(node));
       kill(node);
+    }
+  }
+
+  /** A broker does not, and the power cut would leave a test nothing to damage. */
+  private static void syncSnapshots(SimulatedVolume volume) {
+    try {
+      for (Path file : volume.fileSizes().keySet()) {
+        if (file.toString().endsWith(".snapshot")) {
+          Flusher.sync(volume, file);
+          volume.syncDirectory(file.getParent());
+        }
+      }
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
     }
   }
 

@@ -1,15 +1,15 @@
 package io.barnabas.broker.cluster;
 
-import java.nio.file.Path;
-import io.barnabas.environment.simulated.FaultPlan;
 import static io.barnabas.broker.cluster.ReplicatedTopic.FIRST_SEGMENT;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.barnabas.broker.simulated.SimulatedBroker;
 import io.barnabas.broker.simulated.Warnings;
+import io.barnabas.environment.simulated.FaultPlan;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -146,22 +146,70 @@ class SelfRepairTest {
     assertThat(topic.fetch(1, 7).errorCode()).isNotZero();
   }
 
-@ParameterizedTest @ValueSource(booleans = {true, false})
-void aLostFirstSegmentIsNoticedWithoutOtherEvidence(boolean wasJustCompacted) throws IOException { ReplicatedTopic topic = stopped(2, Map.of());
-if (wasJustCompacted) { topic.disk(1).replace(Path.of(FIRST_SEGMENT + ".deleted"), ByteBuffer.allocate(0)); } else { topic.damage(1, SimulatedBroker.LOG_DIR.resolve(".kafka_cleanshutdown"), "delete"); topic.damage(1, SimulatedBroker.LOG_DIR.resolve("recovery-point-offset-checkpoint"), "delete"); }
-topic.damage(1, FIRST_SEGMENT, "delete"); topic.start(1, 2, 3); topic.assertHealed(); }
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void aLostFirstSegmentIsNoticedWithoutOtherEvidence(boolean wasJustCompacted) throws IOException {
+    ReplicatedTopic topic = stopped(2, Map.of());
+    if (wasJustCompacted) {
+      topic.disk(1).replace(Path.of(FIRST_SEGMENT + ".deleted"), ByteBuffer.allocate(0));
+    } else {
+      topic.damage(1, SimulatedBroker.LOG_DIR.resolve(".kafka_cleanshutdown"), "delete");
+      topic.damage(
+          1, SimulatedBroker.LOG_DIR.resolve("recovery-point-offset-checkpoint"), "delete");
+    }
+    topic.damage(1, FIRST_SEGMENT, "delete");
+    topic.start(1, 2, 3);
+    topic.assertHealed();
+  }
 
-@Test void metaPropertiesThatAreLostWhileRunningAreRestored() throws IOException { ReplicatedTopic topic = ReplicatedTopic.withMinInSync(2); topic.produce(3);
-topic.damage(1, SimulatedBroker.LOG_DIR.resolve("meta.properties"), "delete"); topic.assertHealed(); }
+  @Test
+  void metaPropertiesThatAreLostWhileRunningAreRestored() throws IOException {
+    ReplicatedTopic topic = ReplicatedTopic.withMinInSync(2);
+    topic.produce(3);
+    topic.damage(1, SimulatedBroker.LOG_DIR.resolve("meta.properties"), "delete");
+    topic.assertHealed();
+  }
 
-@Test void metaPropertiesOfASeparateMetadataDirectoryAreRestored() throws IOException { ReplicatedTopic topic = stopped(2, Map.of());
-Path file = SimulatedBroker.ROOT.resolve("metadata/meta.properties"); ByteBuffer content = topic.disk(1).readFully(SimulatedBroker.LOG_DIR.resolve("meta.properties"));
-topic.disk(1).replace(file, content.duplicate()); topic.start(1); topic.stop(1);
-topic.damage(1, file, "truncate 3"); topic.start(1);
-assertThat(topic.disk(1).readFully(file)).isEqualTo(content); }
+  @Test
+  void metaPropertiesOfASeparateMetadataDirectoryAreRestored() throws IOException {
+    ReplicatedTopic topic = stopped(2, Map.of());
+    Path file = SimulatedBroker.ROOT.resolve("metadata/meta.properties");
+    ByteBuffer content =
+        topic.disk(1).readFully(SimulatedBroker.LOG_DIR.resolve("meta.properties"));
+    topic.disk(1).replace(file, content.duplicate());
+    topic.start(1);
+    topic.stop(1);
+    topic.damage(1, file, "truncate 3");
+    topic.start(1);
+    assertThat(topic.disk(1).readFully(file)).isEqualTo(content);
+  }
 
-@Test void aBrokerShutsDownThoughARepairWaitsForItsCheckpoints() throws IOException { ReplicatedTopic topic = stopped(2, Map.of()); topic.start(1, 2, 3);
-topic.disk(3).setFaults(operation -> operation.path().toString().contains("offset-checkpoint") ? FaultPlan.Fault.FAIL : FaultPlan.Fault.NONE);
-topic.damage(3, FIRST_SEGMENT, "flip 75"); topic.pass(20); assertThat(topic.quarantined(3)).hasSize(1);
-topic.stop(3); topic.disk(3).setFaults(FaultPlan.NONE); topic.start(3); topic.assertHealed(); }
+  @Test
+  void aBrokerShutsDownThoughARepairWaitsForItsCheckpoints() throws IOException {
+    ReplicatedTopic topic = stopped(2, Map.of());
+    topic.start(1, 2, 3);
+    topic
+        .disk(3)
+        .setFaults(
+            operation ->
+                operation.path().toString().contains("offset-checkpoint")
+                    ? FaultPlan.Fault.FAIL
+                    : FaultPlan.Fault.NONE);
+    topic.damage(3, FIRST_SEGMENT, "flip 75");
+    topic.pass(20);
+    assertThat(topic.quarantined(3)).hasSize(1);
+    topic.stop(3);
+    topic.disk(3).setFaults(FaultPlan.NONE);
+    topic.start(3);
+    topic.assertHealed();
+  }
+
+  @Test
+  void aNewMetadataDirectorySurvivesAnyPowerCut() {
+    assertThat(
+            ReplicatedTopic.withMinInSync(2)
+                .disk(1)
+                .sureFiles(SimulatedBroker.ROOT.resolve("metadata/__cluster_metadata-0")))
+        .isNotEmpty();
+  }
 }

@@ -61,13 +61,7 @@ public final class DiskRaftLog implements RaftLog {
    * @throws io.barnabas.metadata.store.MetadataStoreException if it is damaged
    */
   public static DiskRaftLog open(Volume volume, Path folder) throws IOException {
-    if (!volume.exists(folder)) {
-      volume.createDirectories(folder);
-      Path parent = folder.getParent();
-      if (parent != null) {
-        volume.syncDirectory(parent);
-      }
-    }
+    volume.createDirectoriesDurably(folder);
     BatchIndex index = new BatchIndex();
     SnapshotFiles snapshots = SnapshotFiles.open(volume, folder);
     // Kafka keeps a week of batches that its latest snapshot stands for, two of each second.
