@@ -48,7 +48,7 @@ public record BrokerParts(
 
   @Override
   public ClientQuotas quotas() {
-    return new ClientQuotas(image, partitions.shards(), config.quotas());
+    return new ClientQuotas(image, partitions.shards(), config.quotas(), config.controllerQuotas());
   }
 
   HostedCoordinators<GroupCoordinator> groups() {

@@ -59,17 +59,19 @@ public final class BrokerConfig {
     } catch (UserTextException e) {
       throw new InvalidConfigException(String.valueOf(e.getMessage()), e);
     }
-    return parseUnresolved(resolved, host);
+    BrokerConfig config = parseUnresolved(resolved, host);
+    ConfigRules.checkFile(resolved);
+    return config;
   }
 
   /**
-   * As {@link #parse}, but placeholders stay as they are. For tools that inspect the file of
-   * another machine or user, never for a broker that is to run.
+   * As {@link #parse}, but placeholders and refused settings stay as they are. For tools that
+   * inspect the file of another machine or user, never for a broker that is to run.
    */
   public static BrokerConfig parseUnresolved(Map<String, String> properties, HostDefaults host) {
     BrokerConfig config = new BrokerConfig(host, Map.of(), ConfigLayers.ofStatics(properties));
     config.checkAgreement();
-    ConfigRules.checkFile(properties);
+
     return config;
   }
 
@@ -223,6 +225,13 @@ public final class BrokerConfig {
   public QuotaSettings quotas() {
     return new QuotaSettings(
         values.intOf("quota.window.num"), values.intOf("quota.window.size.seconds") * 1000L);
+  }
+
+  /** The same for creating and deleting partitions (KIP-599). */
+  public QuotaSettings controllerQuotas() {
+    return new QuotaSettings(
+        values.intOf("controller.quota.window.num"),
+        values.intOf("controller.quota.window.size.seconds") * 1000L);
   }
 
   public SocketConfig sockets() {

@@ -49,7 +49,7 @@ public record Listeners(
             .toList();
     Map<String, SecurityProtocol> protocols =
         new HashMap<>(Listener.parseProtocols(values.stringOf(PROTOCOL_MAP)));
-    if (layers.text(PROTOCOL_MAP) != null && anySecure(protocols.values().stream())) {
+    if (layers.text(PROTOCOL_MAP) != null && !isPlaintextByChoice(protocols, values)) {
       requireControllersInMap(values);
     }
     controllers.forEach(name -> protocols.putIfAbsent(name, SecurityProtocol.PLAINTEXT));
@@ -88,15 +88,22 @@ public record Listeners(
     return protocol;
   }
 
-  /** As in Kafka, a controller listener defaults to plaintext only where nothing is secured. */
+  /** Judges by the listeners in use, for a file may have no map. */
   void checkControllerProtocols(ConfigValues values) {
-    if (anySecure(Stream.concat(bound.stream(), controllers.stream()).map(Listener::protocol))) {
+    Map<String, SecurityProtocol> inUse = new HashMap<>();
+    Stream.concat(bound.stream(), controllers.stream())
+        .forEach(it -> inUse.put(it.name(), it.protocol()));
+    if (!isPlaintextByChoice(inUse, values)) {
       requireControllersInMap(values);
     }
   }
 
-  private static boolean anySecure(Stream<SecurityProtocol> protocols) {
-    return protocols.anyMatch(protocol -> protocol != SecurityProtocol.PLAINTEXT);
+  /** Only without any TLS, and with plaintext between brokers, may controllers default to it. */
+  private static boolean isPlaintextByChoice(
+      Map<String, SecurityProtocol> protocols, ConfigValues values) {
+    return protocols.values().stream().noneMatch(SecurityProtocol::isEncrypted)
+        && (protocols.values().stream().noneMatch(SecurityProtocol::hasLogin)
+            || protocols.get(interBrokerName(values)) == SecurityProtocol.PLAINTEXT);
   }
 
   private static void requireControllersInMap(ConfigValues values) {

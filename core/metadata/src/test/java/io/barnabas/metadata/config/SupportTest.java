@@ -102,6 +102,7 @@ class SupportTest {
         "listeners=IN://:1,C://:2\nlistener.security.protocol.map=IN:SSL",
         "listeners=C://:2\nprocess.roles=controller\nlistener.security.protocol.map=IN:SASL_SSL",
         "listeners=SSL://:1,C://:2",
+        "listeners=SASL_PLAINTEXT://:1,C://:2",
         "listeners=SASL_SSL://:1\nprocess.roles=broker\ncontroller.quorum.voters=9@c:2"
       })
   void besideSecuredListenersAControllerListenerNeedsAProtocol(String file) {

@@ -37,8 +37,18 @@ public final class ClientQuotas {
    * @param shards in the order of their indexes
    */
   public ClientQuotas(Supplier<ClusterImage> image, List<Shard> shards, QuotaSettings settings) {
+    this(image, shards, settings, settings);
+  }
+
+  /** With a window of their own for controller mutations. */
+  public ClientQuotas(
+      Supplier<ClusterImage> image,
+      List<Shard> shards,
+      QuotaSettings settings,
+      QuotaSettings mutations) {
     this.image = image;
-    this.meters = shards.stream().map(shard -> new ShardMeters(shard, settings)).toList();
+    this.meters =
+        shards.stream().map(shard -> new ShardMeters(shard, settings, mutations)).toList();
     this.settings = settings;
   }
 

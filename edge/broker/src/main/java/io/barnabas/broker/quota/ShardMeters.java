@@ -15,10 +15,12 @@ final class ShardMeters {
 
   private final Shard shard;
   private final QuotaSettings settings;
+  private final QuotaSettings mutations;
   private final RecentMeters<UsageMeter> meters;
   private final RecentMeters<TokenBucket> buckets;
 
-  ShardMeters(Shard shard, QuotaSettings settings) {
+  ShardMeters(Shard shard, QuotaSettings settings, QuotaSettings mutations) {
+    this.mutations = mutations;
     this.shard = shard;
     this.settings = settings;
     long bytes = shard.budget().perShard(Share.QUOTAS);
@@ -48,7 +50,7 @@ final class ShardMeters {
       QuotaLimit limit, List<T> changes, ToIntFunction<T> partitions, boolean isStrict) {
     long nowMs = shard.clock().monotonicNs() / 1_000_000;
     TokenBucket bucket =
-        buckets.of(limit, () -> new TokenBucket(settings.burstSeconds()), _ -> false);
+        buckets.of(limit, () -> new TokenBucket(mutations.burstSeconds()), _ -> false);
     Limited<T> limited = Limited.nothing();
     for (T change : changes) {
       int count = partitions.applyAsInt(change);

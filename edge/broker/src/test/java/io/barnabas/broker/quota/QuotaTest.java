@@ -83,6 +83,23 @@ class QuotaTest {
     assertThat(answer.throttleTimeMs()).isEqualTo(4000);
   }
 
+  @Test
+  void mutationsHaveAWindowOfTheirOwn() {
+    setQuota("user", "ANONYMOUS", "controller_mutation_rate", 1);
+    broker.stop();
+    broker
+        .set("controller.quota.window.num", "2")
+        .set("controller.quota.window.size.seconds", "3")
+        .start();
+    CreateTopicsResponse answer =
+        broker
+            .connect()
+            .ask(
+                7,
+                new CreateTopicsRequest().topics(List.of(topic("first", 15), topic("second", 1))));
+    assertThat(answer.throttleTimeMs()).isEqualTo(9000);
+  }
+
   private static CreatableTopic topic(String name, int partitions) {
     return new CreatableTopic().name(name).numPartitions(partitions).replicationFactor((short) 1);
   }

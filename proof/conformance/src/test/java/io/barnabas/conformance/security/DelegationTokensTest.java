@@ -89,9 +89,6 @@ class DelegationTokensTest {
   private AutoCloseable startHere(BrokerSettings node, String controller) {
     Map<String, String> configs =
         node.with("controller.listener.names", "CONTROLLER")
-            .with(
-                "listener.security.protocol.map",
-                "PLAINTEXT:PLAINTEXT,USERS:SASL_PLAINTEXT,CONTROLLER:PLAINTEXT")
             .with("controller.quorum.bootstrap.servers", controller)
             .configs();
     return io.barnabas.broker.BrokerProcess.start(
