@@ -93,7 +93,7 @@ public final class Console implements AutoCloseable {
   }
 
   private static Answer probe(Optional<String> problem) {
-    return problem.map(why -> Answer.refusal(503, why)).orElseGet(() -> Answer.text("ok\\n"));
+    return problem.map(why -> Answer.refusal(503, why)).orElseGet(() -> Answer.text("ok\n"));
   }
 
   private Console serve(Routes forAll) {

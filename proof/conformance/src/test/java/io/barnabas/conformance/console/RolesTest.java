@@ -287,8 +287,8 @@ class RolesTest {
 
   @Test
   void probesNeedNoLogin() {
-    assertThat(Visitor.STRANGER.does("GET /health").body()).isEqualTo("ok\\n");
-    assertThat(Visitor.STRANGER.does("GET /ready").body()).isEqualTo("ok\\n");
+    assertThat(Visitor.STRANGER.does("GET /health").body()).isEqualTo("ok\n");
+    assertThat(Visitor.STRANGER.does("GET /ready").body()).isEqualTo("ok\n");
   }
 
   @Test
