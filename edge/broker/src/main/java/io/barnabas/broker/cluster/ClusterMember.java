@@ -91,7 +91,7 @@ public final class ClusterMember {
     Path metadataDir = Path.of(config.storage().metadataLogDir());
     return new Controller(
         home,
-        new LocalMetadataStore(home, metadataDir, config.nodeId()),
+        LocalMetadataStore.checkpointed(home, metadataDir, config.nodeId()),
         config,
         logDirs.clusterId());
   }

@@ -227,7 +227,7 @@ class MetadataRepairTest {
   @ParameterizedTest
   @EnumSource
   void aLoneNodeRefusesToStartAndTruncatesNothing(Damage damage) throws IOException {
-    for (Runnable start : List.<Runnable>of(() -> cluster.start(1))) {
+    for (Runnable start : List.<Runnable>of(() -> cluster.startAlone(1), () -> cluster.start(1))) {
       cluster = SimulatedQuorum.growing(5);
       start.run();
       create(1);
