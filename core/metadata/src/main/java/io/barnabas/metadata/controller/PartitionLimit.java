@@ -19,8 +19,8 @@ import org.jspecify.annotations.Nullable;
  * their heap, so unless {@code max.broker.partitions} is set it is taken to be the controller's.
  */
 public final class PartitionLimit {
-  /** An idle replica and its metadata. */
-  private static final int REPLICA_BYTES = 2_560;
+  /** A replica that has been written to, and its metadata, as the scale benchmark measures it. */
+  private static final int REPLICA_BYTES = 5_120;
 
   /** Groups and transactions have to work on a full broker too. */
   private static final Set<String> EXEMPT = Set.of("__consumer_offsets", "__transaction_state");
@@ -37,7 +37,9 @@ public final class PartitionLimit {
 
   /** The replicas that one broker may have. */
   public static long of(BrokerConfig config, ResourceBudget budget) {
-    return config.maxBrokerPartitions() > 0 ? config.maxBrokerPartitions() : heldBy(budget);
+    // A dedicated controller is usually given less memory than its brokers.
+    long byHeap = heldBy(budget) * (config.cluster().isBroker() ? 1 : 2);
+    return config.maxBrokerPartitions() > 0 ? config.maxBrokerPartitions() : byHeap;
   }
 
   /** The replicas that a budget has room for. */
