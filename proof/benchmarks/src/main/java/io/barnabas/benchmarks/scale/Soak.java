@@ -4,9 +4,13 @@ import io.barnabas.client.Barnabas;
 import io.barnabas.client.ClientProperties;
 import io.barnabas.client.Deserializer;
 import io.barnabas.client.Serializer;
+import io.barnabas.client.TopicPartition;
 import io.barnabas.client.admin.GroupAdmin;
 import io.barnabas.client.admin.NewTopic;
 import io.barnabas.client.admin.TopicAdmin;
+import io.barnabas.client.group.CommittedOffset;
+import io.barnabas.client.group.Committer;
+import io.barnabas.client.group.GroupOffsets;
 import io.barnabas.client.produce.Producer;
 import io.barnabas.client.produce.ProducerRecord;
 import io.barnabas.client.produce.Sent;
@@ -51,6 +55,7 @@ final class Soak implements Callable<Integer> {
         node.awaitReady();
         nodes.put(node, new ArrayList<>());
       }
+      commitLastingGroups(first.address());
       System.out.println("minute, rounds; for each node: heap MB, resident MB, descriptors");
       long startNs = System.nanoTime();
       for (int sample = 1; sample <= SAMPLES; sample++) {
@@ -84,6 +89,21 @@ final class Soak implements Callable<Integer> {
             "auto.create.topics.enable=false",
             "group.initial.rebalance.delay.ms=0",
             "offsets.topic.num.partitions=5"));
+  }
+
+  /** A console opens its history at its node's first group; that step belongs to the warm-up. */
+  private static void commitLastingGroups(String address) {
+    try (Barnabas client = Barnabas.connect(address)) {
+      new TopicAdmin(client.cluster()).createIfAbsent(NewTopic.of("lasting", 1, 3));
+      client.send("lasting", null, "kept");
+      for (int i = 0; i < 5; i++) {
+        new GroupOffsets(client.cluster())
+            .commit(
+                "lasting-" + i,
+                Committer.OUTSIDE,
+                Map.of(new TopicPartition("lasting", 0), CommittedOffset.at(1)));
+      }
+    }
   }
 
   /** A new client writes to a new topic and reads it in a new group, then deletes both. */
