@@ -54,7 +54,7 @@ final class FetchFormat {
     return isAsStored() ? maxBytes : Math.min(maxBytes, converted);
   }
 
-  /** The largest batch that is converted, as stored and decompressed. */
+  /** The largest batch that is converted, as stored: decompression streams. */
   int maxBatchBytes() {
     return Math.clamp(budget.perShard(Share.DECOMPRESSION), 1, MAX_EXPANDED_BYTES);
   }
@@ -78,7 +78,7 @@ final class FetchFormat {
       return NOTHING;
     }
     ByteBuffer stored = new Outbound(List.of(batches)).bytes();
-    DownConversion conversion = new DownConversion(magic, stored.remaining(), maxBatchBytes());
+    DownConversion conversion = new DownConversion(magic, stored.remaining(), MAX_EXPANDED_BYTES);
     ByteBuffer messages = conversion.convert(stored, fromOffset).messages();
     convertedBytes += messages.remaining();
     return Outbound.of(messages);
