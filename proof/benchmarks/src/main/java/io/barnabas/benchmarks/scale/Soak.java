@@ -59,10 +59,11 @@ final class Soak implements Callable<Integer> {
       System.out.println("minute, rounds; for each node: heap MB, resident MB, descriptors");
       long startNs = System.nanoTime();
       for (int sample = 1; sample <= SAMPLES; sample++) {
-        while (System.nanoTime() - startNs < TimeUnit.MINUTES.toNanos(minutes) * sample / SAMPLES) {
+        long dueNs = TimeUnit.MINUTES.toNanos(minutes) * sample / SAMPLES;
+        do {
           churn(first.address(), "soak-" + rounds++);
           Thread.sleep(ROUND_MS);
-        }
+        } while (System.nanoTime() - startNs < dueNs);
         sample((double) minutes * sample / SAMPLES);
       }
     }
