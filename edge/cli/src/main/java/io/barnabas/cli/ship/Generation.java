@@ -82,6 +82,16 @@ record Generation(Path path, String inode, long sizeBytes, long modifiedMs, long
    * another log. Empty where the name can only come from rotation.
    */
   Optional<String> ambiguousNumber(Path log) {
+    return isNumberedArchive(log) ? Optional.empty() : number(log);
+  }
+
+  /** Like {@code worker-2.log.gz}: mostly rotated, but it may be another log, compressed. */
+  boolean isNumberedArchive(Path log) {
+    return isPacked() && number(log).filter(mark -> mark.matches("\\d+")).isPresent();
+  }
+
+  /** What stands before the log's extension, unless it is a date. */
+  Optional<String> number(Path log) {
     String own = path.getFileName().toString().replaceFirst("\\.gz$", "");
     String name = log.getFileName().toString();
     int dot = name.lastIndexOf('.');
@@ -90,7 +100,7 @@ record Generation(Path path, String inode, long sizeBytes, long modifiedMs, long
     }
     int stem = dot < 0 ? name.length() : dot;
     return Optional.of(own.substring(stem + 1, stem + own.length() - name.length()))
-        .filter(mark -> !DATED.matcher(mark).matches() && !(isPacked() && mark.matches("\\d+")));
+        .filter(mark -> !DATED.matcher(mark).matches());
   }
 
   boolean isPacked() {

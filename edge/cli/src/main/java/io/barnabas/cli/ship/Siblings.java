@@ -22,15 +22,18 @@ final class Siblings {
   /**
    * The files that belong to the log. One with an ambiguous name does if it holds the place. Else
    * it must be younger than the place, and the log must rotate by such names, or the number be too
-   * long for counting instances.
+   * long for counting instances. A numbered archive does unless the log has just rotated to another
+   * kind of name.
    */
   List<Generation> own(List<Generation> candidates, Place place) throws IOException {
     Optional<Generation> holder = holder(candidates, place);
     boolean rotatesByNumber = holder.flatMap(file -> file.ambiguousNumber(log)).isPresent();
+    boolean rotatesOtherwise =
+        candidates.stream().anyMatch(file -> isClearlyRotatedSince(file, place));
     List<Generation> own = new ArrayList<>();
     reported.retainAll(candidates.stream().map(Generation::path).toList());
     for (Generation file : candidates) {
-      Optional<String> number = file.ambiguousNumber(log);
+      Optional<String> number = rotatesOtherwise ? file.number(log) : file.ambiguousNumber(log);
       if (number.isEmpty()
           || holder.equals(Optional.of(file))
           || (isYounger(file, place)
@@ -45,6 +48,13 @@ final class Siblings {
       }
     }
     return own;
+  }
+
+  /** A place at a file's start has the time of an earlier file, which says nothing. */
+  private boolean isClearlyRotatedSince(Generation file, Place place) {
+    return place.offset() > 0
+        && file.modifiedMs() >= place.modifiedMs()
+        && file.number(log).isEmpty();
   }
 
   private static boolean isYounger(Generation file, Place place) {

@@ -3,6 +3,7 @@ package io.barnabas.cli.ship;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.Charset;
 import java.nio.file.Files;
@@ -14,6 +15,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
+import java.util.zip.GZIPOutputStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -109,6 +111,36 @@ class OrdinaryLogsTest {
     append(other, "started\nforeign\n");
     append("worker.log", "after\n");
     assertThat(ship()).containsExactly("before", "after");
+  }
+
+  private static byte[] gzip(String text) throws IOException {
+    ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+    try (GZIPOutputStream out = new GZIPOutputStream(bytes)) {
+      out.write(text.getBytes(UTF_8));
+    }
+    return bytes.toByteArray();
+  }
+
+  @Test
+  void another_log_is_left_alone_when_it_is_compressed() throws IOException {
+    append("worker.log", "started\n");
+    ship();
+    rotateTo("worker.log.1");
+    append("worker-2.log.gz", gzip("foreign\n"));
+    append("worker.log", "after\n");
+    assertThat(ship()).containsExactly("after");
+  }
+
+  @Test
+  void a_log_that_rotates_to_numbered_archives_is_followed() throws IOException {
+    append("worker.log.1", "long ago\n");
+    append("worker.log", "started\n");
+    ship();
+    append("worker-1.log.gz", gzip("started\none\n"));
+    append("worker-2.log.gz", gzip("two\n"));
+    Files.delete(folder.resolve("worker.log"));
+    append("worker.log", "live\n");
+    assertThat(ship()).containsExactly("one", "two", "live");
   }
 
   @Test
