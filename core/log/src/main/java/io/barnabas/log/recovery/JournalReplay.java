@@ -1,5 +1,7 @@
 package io.barnabas.log.recovery;
 
+import java.nio.file.NoSuchFileException;
+import io.barnabas.log.integrity.MissingSegments;
 import io.barnabas.environment.Volume;
 import io.barnabas.environment.Volume.OpenMode;
 import io.barnabas.environment.VolumeFile;
@@ -98,14 +100,13 @@ final class JournalReplay {
       paths = folder.paths(nextOffset);
       endPosition = 0;
     }
-    try (VolumeFile journal = volume.open(append.file(), OpenMode.READ)) {
+    try (VolumeFile journal = open(append)) { if (journal.size() < append.position() + append.sizeBytes()) { throw changed(); }
       BatchScanner scanner =
           new BatchScanner(journal, append.position(), append.position() + append.sizeBytes());
       long start = append.position();
       long end = start;
       long firstOffset = Long.MAX_VALUE;
-      for (RecordBatch batch = scanner.next();
-          batch != null && batch.nextOffset() <= span.nextOffset();
+      RecordBatch batch = scanner.next(); for (; batch != null && batch.nextOffset() <= span.nextOffset();
           batch = scanner.next()) {
         end = scanner.end();
         if (batch.nextOffset() <= nextOffset) {
@@ -116,13 +117,21 @@ final class JournalReplay {
           nextOffset = batch.nextOffset();
         }
       }
-      if (end > start) {
+      if (batch == null && end < append.position() + append.sizeBytes()) { throw changed(); } if (end > start) {
         copy(journal, start, end, firstOffset);
       }
     }
   }
 
-  /** A corrupt journal may have lost the entry that truncated the batch. */
+  /** The journal was verified at the start, and a log may be opened long after that. */
+private VolumeFile open(RecoveredAppend append) throws IOException { try { return volume.open(append.file(), OpenMode.READ); } catch (NoSuchFileException e) { throw MissingSegments.explain(volume, paths, e); } }
+
+/** Loading verifies what was replayed, and would take a corrupt batch for a torn end. */
+void requireLoaded(SegmentContent last) throws MalformedFileException { if (last.nextOffset() < nextOffset) { throw changed(); } }
+
+private MalformedFileException changed() { return new MalformedFileException(folder.path(), "its entries in the journal were corrupted after the broker started"); }
+
+/** A corrupt journal may have lost the entry that truncated the batch. */
   private void requireCurrent(RecordBatch batch) throws MalformedFileException {
     if (content.isDamaged()
         && batch.partitionLeaderEpoch() < epochs.epochAt(batch.baseOffset()).orElse(-1)) {

@@ -84,12 +84,12 @@ public final class LogLoader {
     List<LeaderEpochs.Entry> epochsBefore = epochs.entries();
     SegmentsLoader segments = new SegmentsLoader(volume, folder, config, epochs, rewrites);
     SegmentContent last = segments.load(start, endOffset);
-    if (new JournalReplay(
+    JournalReplay replay = new JournalReplay(
             volume, folder, journaled, epochs, segments.loaded().getLast().paths(), last)
-        .run(config.retention().compact())) {
+        ; if (replay.run(config.retention().compact())) {
       folder = LogFolder.inspect(volume, identity.folder());
       segments = new SegmentsLoader(volume, folder, config, epochs, false);
-      last = segments.load(start.afterCrash(), endOffset);
+      last = segments.load(start.afterCrash(), endOffset); replay.requireLoaded(last);
     }
     long logEndOffset = last.nextOffset();
     long logStartOffset =
