@@ -64,11 +64,11 @@ class MixedSimulationTest {
   /** The coordinator does not check markers, and passes the log's refusal on to all who wait. */
   @Test
   @Tag("long")
-  void aRefusedMarkerThatDropsOtherMarkersIsFound() throws ReflectiveOperationException {
+  void aRefusedMarkerThatFailsOtherWritesIsFound() throws ReflectiveOperationException {
     String runtime = "io.barnabas.coordinator.runtime.";
     assertFound(
         mix -> mix.has(Feature.TRANSACTIONS) && mix.has(Feature.STALE_MARKERS),
-        "waits for stable offsets|has the offset",
+        "was answered TRANSACTION_COORDINATOR_FENCED",
         Change.insteadOfCall(
             runtime + "DecisionWriter",
             "takeMarker",
@@ -81,7 +81,10 @@ class MixedSimulationTest {
             code -> constant(code.pop(), ErrorCode.class, "NOT_COORDINATOR")));
   }
 
-  /** A journal entry begins with its first batch, not at the log's end before it. */
+  @Test @Tag("long") void aRefusedMarkerThatPassesForWrittenIsFound() throws ReflectiveOperationException {
+assertFound(mix -> mix.has(Feature.TRANSACTIONS), "waits for stable offsets|has the offset", Change.insteadOfCall("io.barnabas.broker.transaction.MarkerDelivery", "onRefused", "failedStage", code -> code.pop().aconst_null().invokestatic(ClassDesc.of("java.util.concurrent.CompletableFuture"), "completedStage", MethodTypeDesc.ofDescriptor("(Ljava/lang/Object;)Ljava/util/concurrent/CompletionStage;")))); }
+
+/** A journal entry begins with its first batch, not at the log's end before it. */
   @Test
   @Tag("long")
   void aCompactionGapThatPassesForALossIsFound() throws ReflectiveOperationException {
