@@ -73,6 +73,8 @@ final class ActiveMachine<S extends StateMachine> {
 
   void end(RefusedException why) {
     ended = true;
+    // Requests may wait in what an uncommitted record has replaced, such as a converted group.
+    undoLog.undoAll();
     attempt("unloaded", StateMachine::onUnloaded);
     writer.end(why);
     releaseHeap();

@@ -275,6 +275,20 @@ class CoordinatorRuntimeTest {
   }
 
   @Test
+  void aMachineIsUnloadedWithWhatAnUncommittedRecordHadRemoved() {
+    world.await(world.ask(c -> c.raise("a")));
+    world
+        .shard()
+        .execute(
+            () -> {
+              world.runtime().ask(c -> c.remove("a"));
+              world.runtime().unload();
+            });
+    world.settle();
+    assertThat(world.machine().countsWhenUnloaded).containsKey("a");
+  }
+
+  @Test
   void unloadingFailsWhatWaitsAndWhatComesThen() {
     List<String> outcomes = new ArrayList<>();
     CompletableFuture<Long> waiting =

@@ -13,6 +13,7 @@ final class Counters implements StateMachine {
 
   final CoordinatorContext context;
   final List<String> events = new ArrayList<>();
+  Map<String, Long> countsWhenUnloaded = Map.of();
   private final TrackedMap<String, Long> counts;
 
   Counters(CoordinatorContext context) {
@@ -85,5 +86,6 @@ final class Counters implements StateMachine {
   @Override
   public void onUnloaded() {
     events.add("unloaded");
+    countsWhenUnloaded = counts();
   }
 }
