@@ -54,6 +54,10 @@ final class FetchSession {
       if (known == null) {
         entries.put(partition.key(), new Entry(partition));
       } else {
+        if (partition.currentLeaderEpoch() != known.wanted.currentLeaderEpoch()) {
+          // A follower drops the response that crosses a change of epoch.
+          known.lastTold = null;
+        }
         known.wanted = partition;
       }
     }

@@ -168,4 +168,12 @@ class FetchSessionsTest {
     assertThat(small.begin(more).error()).isEqualTo(ErrorCode.FETCH_SESSION_ID_NOT_FOUND);
     assertThat(small.begin(two).sessionId()).isPositive();
   }
+
+  @Test
+  void the_high_watermark_is_told_again_in_a_new_leader_epoch() {
+    FetchContext full = begin(0, 0, at(0, 5));
+    full.tells(key(0), NOTHING_NEW);
+    FetchContext next = begin(full.sessionId(), 1, new FetchPartition(key(0), 4, 5, -1, -1, 1024));
+    assertThat(next.tells(key(0), NOTHING_NEW)).isTrue();
+  }
 }
