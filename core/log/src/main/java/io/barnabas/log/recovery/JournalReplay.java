@@ -1,12 +1,11 @@
 package io.barnabas.log.recovery;
 
-import java.nio.file.NoSuchFileException;
-import io.barnabas.log.integrity.MissingSegments;
 import io.barnabas.environment.Volume;
 import io.barnabas.environment.Volume.OpenMode;
 import io.barnabas.environment.VolumeFile;
 import io.barnabas.log.LeaderEpochs;
 import io.barnabas.log.MalformedFileException;
+import io.barnabas.log.integrity.MissingSegments;
 import io.barnabas.log.journal.JournalSpan;
 import io.barnabas.log.journal.RecoveredAppend;
 import io.barnabas.log.journal.RecoveredLog;
@@ -17,6 +16,7 @@ import io.barnabas.log.segment.SegmentContent;
 import io.barnabas.log.segment.SegmentPaths;
 import io.barnabas.record.RecordBatch;
 import java.io.IOException;
+import java.nio.file.NoSuchFileException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -100,14 +100,17 @@ final class JournalReplay {
       paths = folder.paths(nextOffset);
       endPosition = 0;
     }
-    try (VolumeFile journal = open(append)) { if (journal.size() < append.position() + append.sizeBytes()) { throw changed(); }
+    try (VolumeFile journal = open(append)) {
+      if (journal.size() < append.position() + append.sizeBytes()) {
+        throw changed();
+      }
       BatchScanner scanner =
           new BatchScanner(journal, append.position(), append.position() + append.sizeBytes());
       long start = append.position();
       long end = start;
       long firstOffset = Long.MAX_VALUE;
-      RecordBatch batch = scanner.next(); for (; batch != null && batch.nextOffset() <= span.nextOffset();
-          batch = scanner.next()) {
+      RecordBatch batch = scanner.next();
+      for (; batch != null && batch.nextOffset() <= span.nextOffset(); batch = scanner.next()) {
         end = scanner.end();
         if (batch.nextOffset() <= nextOffset) {
           start = end;
@@ -117,21 +120,37 @@ final class JournalReplay {
           nextOffset = batch.nextOffset();
         }
       }
-      if (batch == null && end < append.position() + append.sizeBytes()) { throw changed(); } if (end > start) {
+      if (batch == null && end < append.position() + append.sizeBytes()) {
+        throw changed();
+      }
+      if (end > start) {
         copy(journal, start, end, firstOffset);
       }
     }
   }
 
   /** The journal was verified at the start, and a log may be opened long after that. */
-private VolumeFile open(RecoveredAppend append) throws IOException { try { return volume.open(append.file(), OpenMode.READ); } catch (NoSuchFileException e) { throw MissingSegments.explain(volume, paths, e); } }
+  private VolumeFile open(RecoveredAppend append) throws IOException {
+    try {
+      return volume.open(append.file(), OpenMode.READ);
+    } catch (NoSuchFileException e) {
+      throw MissingSegments.explain(volume, paths, e);
+    }
+  }
 
-/** Loading verifies what was replayed, and would take a corrupt batch for a torn end. */
-void requireLoaded(SegmentContent last) throws MalformedFileException { if (last.nextOffset() < nextOffset) { throw changed(); } }
+  /** Loading verifies what was replayed, and would take a corrupt batch for a torn end. */
+  void requireLoaded(SegmentContent last) throws MalformedFileException {
+    if (last.nextOffset() < nextOffset) {
+      throw changed();
+    }
+  }
 
-private MalformedFileException changed() { return new MalformedFileException(folder.path(), "its entries in the journal were corrupted after the broker started"); }
+  private MalformedFileException changed() {
+    return new MalformedFileException(
+        folder.path(), "its entries in the journal were corrupted after the broker started");
+  }
 
-/** A corrupt journal may have lost the entry that truncated the batch. */
+  /** A corrupt journal may have lost the entry that truncated the batch. */
   private void requireCurrent(RecordBatch batch) throws MalformedFileException {
     if (content.isDamaged()
         && batch.partitionLeaderEpoch() < epochs.epochAt(batch.baseOffset()).orElse(-1)) {

@@ -84,12 +84,18 @@ public final class LogLoader {
     List<LeaderEpochs.Entry> epochsBefore = epochs.entries();
     SegmentsLoader segments = new SegmentsLoader(volume, folder, config, epochs, rewrites);
     SegmentContent last = segments.load(start, endOffset);
-    JournalReplay replay = new JournalReplay(
-            volume, folder, journaled, epochs, segments.loaded().getLast().paths(), last)
-        ; if (replay.run(config.retention().compact())) {
+    JournalReplay replay =
+        new JournalReplay(
+            volume, folder, journaled, epochs, segments.loaded().getLast().paths(), last);
+    if (replay.run(config.retention().compact())) {
+      boolean hadLostSyncedRecords = last.nextOffset() < start.recoveryPoint();
       folder = LogFolder.inspect(volume, identity.folder());
       segments = new SegmentsLoader(volume, folder, config, epochs, false);
-      last = segments.load(start.afterCrash(), endOffset); replay.requireLoaded(last);
+      last = segments.load(start.afterCrash(), endOffset);
+      replay.requireLoaded(last);
+      if (hadLostSyncedRecords) {
+        sync(volume, segments.loaded()); // no flush goes below the recovery point
+      }
     }
     long logEndOffset = last.nextOffset();
     long logStartOffset =

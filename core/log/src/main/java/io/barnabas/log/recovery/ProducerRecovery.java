@@ -9,6 +9,7 @@ import io.barnabas.log.producer.ProducerSnapshot;
 import io.barnabas.log.producer.ProducerStates;
 import io.barnabas.log.segment.BatchLocator;
 import io.barnabas.log.segment.BatchScanner;
+import io.barnabas.log.segment.DamagedSegmentException;
 import io.barnabas.log.segment.LogFolder;
 import io.barnabas.log.segment.SegmentPaths;
 import io.barnabas.record.RecordBatch;
@@ -105,7 +106,7 @@ final class ProducerRecovery {
     return folder.segmentBytes().navigableKeySet().tailSet(floor == null ? 0 : floor, true);
   }
 
-  /** Returns whether it came to the segment's end, and all markers on the way were intact. */
+  /** Returns whether it came to the segment's end. Fails at a corrupt marker. */
   private boolean replaySegment(SegmentPaths paths, Start start, TransactionIndexRepair.Sink sink)
       throws IOException {
     try (VolumeFile log = volume.open(paths.log(), OpenMode.READ)) {
@@ -114,18 +115,20 @@ final class ProducerRecovery {
           new BatchLocator(volume, paths, log, sizeBytes)
               .startFor(start.offset(), Integer.MAX_VALUE);
       BatchScanner scanner = new BatchScanner(log, position, sizeBytes);
-      boolean isIntact = true;
+
       for (RecordBatch header = scanner.next(); header != null; header = scanner.next()) {
         if (header.baseOffset() >= start.offset()) {
           RecordBatch batch = header.isControl() ? scanner.whole() : header;
-          isIntact &= !batch.isControl() || batch.isCrcValid();
+          if (batch.isControl() && !batch.isCrcValid()) {
+            throw new DamagedSegmentException(paths.log(), scanner.position(), batch.baseOffset());
+          }
           AbortedTransaction aborted = start.states().update(batch);
           if (aborted != null) {
             sink.accept(aborted);
           }
         }
       }
-      return isIntact && scanner.end() == sizeBytes;
+      return scanner.end() == sizeBytes;
     }
   }
 }
