@@ -7,6 +7,8 @@ public interface Routes {
   /** The port of a partition's leader; one where nobody listens if it has none. */
   int leader(String topic, int partition);
 
+  int leaderEpoch(String topic, int partition);
+
   /** The ports of all its replicas. */
   List<Integer> replicas(String topic, int partition);
 

@@ -213,10 +213,28 @@ class SelfRepairTest {
         .isNotEmpty();
   }
 
-@ParameterizedTest @ValueSource(strings = {"delete", "truncate", "flip"})
-void aJournalThatIsDamagedBetweenItsScanAndItsReplayHeals(String how) throws IOException { ReplicatedTopic topic = ReplicatedTopic.withMinInSync(2); topic.produce(5); topic.kill(3, 2, 1);
-Path journal = SimulatedBroker.LOG_DIR.resolve("1.journal"); int lastValue = new String(topic.disk(1).content(journal), StandardCharsets.ISO_8859_1).lastIndexOf("value");
-topic.disk(1).setFaults(operation -> operation.path().equals(ReplicatedTopic.FOLDER) ? FaultPlan.Fault.FAIL : FaultPlan.Fault.NONE); topic.start(1);
-topic.damage(1, journal, how.equals("delete") ? how : how + " " + lastValue); topic.disk(1).setFaults(FaultPlan.NONE); topic.start(2, 3);
-topic.assertHealed(); assertThat(topic.quarantined(1)).hasSize(1); }
+  @ParameterizedTest
+  @ValueSource(strings = {"delete", "truncate", "flip"})
+  void aJournalThatIsDamagedBetweenItsScanAndItsReplayHeals(String how) throws IOException {
+    ReplicatedTopic topic = ReplicatedTopic.withMinInSync(2);
+    topic.produce(5);
+    topic.kill(3, 2, 1);
+    Path journal = SimulatedBroker.LOG_DIR.resolve("1.journal");
+    int lastValue =
+        new String(topic.disk(1).content(journal), StandardCharsets.ISO_8859_1)
+            .lastIndexOf("value");
+    topic
+        .disk(1)
+        .setFaults(
+            operation ->
+                operation.path().equals(ReplicatedTopic.FOLDER)
+                    ? FaultPlan.Fault.FAIL
+                    : FaultPlan.Fault.NONE);
+    topic.start(1);
+    topic.damage(1, journal, how.equals("delete") ? how : how + " " + lastValue);
+    topic.disk(1).setFaults(FaultPlan.NONE);
+    topic.start(2, 3);
+    topic.assertHealed();
+    assertThat(topic.quarantined(1)).hasSize(1);
+  }
 }

@@ -176,4 +176,9 @@ final class SimulatedCluster implements Routes {
   public int partitionOf(String topic, String key) {
     return Math.abs(key.hashCode() % topic(topic).partitions().size());
   }
+
+  @Override
+  public int leaderEpoch(String topic, int partition) {
+    return topic(topic).partitions().get(partition).leaderEpoch();
+  }
 }

@@ -29,6 +29,7 @@ public final class KeyedWorkload implements ClusterWorkload {
 
   private static final int VERSION = 9;
   private static final long PRODUCER_ID = 1L << 40;
+  private static final int QUIET_OFFSET = 13;
   private static final int TIMEOUT_MS = 300;
   private static final int MAX_PAUSE_NS = 150_000_000;
 
@@ -36,12 +37,16 @@ public final class KeyedWorkload implements ClusterWorkload {
   private final SeededRandomness chance;
   private final WireClient client;
   private final KeyHistory history = new KeyHistory(Long.MAX_VALUE, true);
+  private final long quietFromOffset;
+  private Runnable onCalm = () -> {};
   private boolean calm;
   private boolean finished;
 
   public KeyedWorkload(SimulatedWorld world, Watch watch, Routes routes) {
     this.world = world;
     chance = world.randomness().fork();
+    // On a quiet topic, a new replica keeps a compacted segment as its active one for long.
+    quietFromOffset = chance.chance(500) ? QUIET_OFFSET : Long.MAX_VALUE;
     client = new WireClient(world, watch, () -> routes.leader(TOPIC, 0));
   }
 
@@ -103,7 +108,9 @@ public final class KeyedWorkload implements ClusterWorkload {
     }
     history.acknowledged(offset + 1);
     finished = calm;
-    if (!finished) {
+    if (!finished && offset == quietFromOffset) {
+      onCalm = () -> write(offset + 1);
+    } else if (!finished) {
       write(offset + 1);
     }
   }
@@ -111,6 +118,7 @@ public final class KeyedWorkload implements ClusterWorkload {
   @Override
   public void calm() {
     calm = true;
+    onCalm.run();
   }
 
   @Override

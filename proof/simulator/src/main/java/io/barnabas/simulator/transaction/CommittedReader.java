@@ -91,7 +91,11 @@ final class CommittedReader {
 
   private FetchRequest request() {
     FetchPartition wanted =
-        new FetchPartition().partition(partition).fetchOffset(offset).partitionMaxBytes(MAX_BYTES);
+        new FetchPartition()
+            .partition(partition)
+            .currentLeaderEpoch(world.leaderEpoch(partition))
+            .fetchOffset(offset)
+            .partitionMaxBytes(MAX_BYTES);
     return new FetchRequest()
         .maxWaitMs(10)
         .minBytes(1)

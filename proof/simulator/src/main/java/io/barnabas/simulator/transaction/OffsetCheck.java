@@ -101,7 +101,10 @@ final class OffsetCheck {
       again(onStable);
       return;
     }
-    if (group.errorCode() != 0) { throw new Violation("Offsets can't be fetched: " + group); } OffsetFetchResponsePartitions found = group.topics().getFirst().partitions().getFirst();
+    if (group.errorCode() != 0) {
+      throw new Violation("Offsets can't be fetched: " + group);
+    }
+    OffsetFetchResponsePartitions found = group.topics().getFirst().partitions().getFirst();
     switch (WireClient.errorOf(found.errorCode())) {
       case UNSTABLE_OFFSET_COMMIT -> again(onStable);
       case NONE -> {

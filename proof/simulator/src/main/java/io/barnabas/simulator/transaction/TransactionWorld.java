@@ -47,6 +47,11 @@ final class TransactionWorld implements Population {
     return routes != null;
   }
 
+  /** Without it, a former leader would answer a fetch as the follower that it is by now. */
+  int leaderEpoch(int partition) {
+    return routes == null ? -1 : routes.leaderEpoch(TOPIC, partition);
+  }
+
   long nowMs() {
     return world.wallMs();
   }

@@ -81,16 +81,38 @@ class MixedSimulationTest {
             code -> constant(code.pop(), ErrorCode.class, "NOT_COORDINATOR")));
   }
 
-  @Test @Tag("long") void aRefusedMarkerThatPassesForWrittenIsFound() throws ReflectiveOperationException {
-assertFound(mix -> mix.has(Feature.TRANSACTIONS), "waits for stable offsets|has the offset", Change.insteadOfCall("io.barnabas.broker.transaction.MarkerDelivery", "onRefused", "failedStage", code -> code.pop().aconst_null().invokestatic(ClassDesc.of("java.util.concurrent.CompletableFuture"), "completedStage", MethodTypeDesc.ofDescriptor("(Ljava/lang/Object;)Ljava/util/concurrent/CompletionStage;")))); }
+  @Test
+  @Tag("long")
+  void aRefusedMarkerThatPassesForWrittenIsFound() throws ReflectiveOperationException {
+    assertFound(
+        mix -> mix.has(Feature.TRANSACTIONS),
+        "waits for stable offsets|has the offset",
+        Change.insteadOfCall(
+            "io.barnabas.broker.transaction.MarkerDelivery",
+            "onRefused",
+            "failedStage",
+            code ->
+                code.pop()
+                    .aconst_null()
+                    .invokestatic(
+                        ClassDesc.of("java.util.concurrent.CompletableFuture"),
+                        "completedStage",
+                        MethodTypeDesc.ofDescriptor(
+                            "(Ljava/lang/Object;)Ljava/util/concurrent/CompletionStage;"))));
+  }
 
-/** A journal entry begins with its first batch, not at the log's end before it. */
+  /** A journal entry begins with its first batch, not at the log's end before it. */
   @Test
   @Tag("long")
   void aCompactionGapThatPassesForALossIsFound() throws ReflectiveOperationException {
     ClassDesc buffer = ClassDesc.of("java.nio.ByteBuffer");
     assertFound(
-        mix -> mix.has(Feature.COMPACTION) && mix.has(Feature.REASSIGNMENT),
+        mix ->
+            mix.has(Feature.COMPACTION)
+                && mix.has(Feature.REASSIGNMENT)
+                && !mix.has(Feature.TRANSACTIONS)
+                && !mix.has(Feature.GROUPS)
+                && mix.shape().brokers() > 3,
         "has a good disk",
         Change.atStart(
             "io.barnabas.log.write.WriteQueue",
@@ -111,7 +133,7 @@ assertFound(mix -> mix.has(Feature.TRANSACTIONS), "waits for stable offsets|has 
       throws ReflectiveOperationException {
     Simulation flawed = new PlantedFault(fault).simulation(MixedSimulation.class);
     OptionalLong found =
-        LongStream.range(0, 5_000)
+        LongStream.range(0, 30_000)
             .filter(seed -> isRelevant.test(Mix.of(seed)) && shows(flawed, seed, symptom))
             .findFirst();
     assertThat(found).isPresent();
