@@ -32,9 +32,11 @@ import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Random;
 import java.util.function.IntFunction;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.ConfigEntry;
@@ -163,6 +165,27 @@ class StorageLimitsTest {
     assertThat(Requests.produced(wire, 9, capped, huge).errorMessage())
         .contains("max.decompressed.message.bytes");
     assertThat(Requests.produced(wire, 9, topic, firstBatchOf(1)).recordErrors()).hasSize(1);
+  }
+
+  @Test
+  void aJournalLargerThanTheHeapIsReplayed() throws IOException {
+    byte[] value = new byte[45_000_000];
+    new Random(1).nextBytes(value);
+    ByteBuffer batch = new RecordBatchBuilder().add(nowMs, null, ByteBuffer.wrap(value)).build();
+    start(heapOf(256).with("message.max.bytes", "50000000"));
+    List<String> topics = Stream.generate(() -> topic(1, Map.of())).limit(8).toList();
+    for (String topic : topics) {
+      append(topic, batch);
+    }
+    killAndStart();
+
+    broker.awaitOutput(Pattern.compile("from the journal"));
+    for (String topic : topics) {
+      assertThat(firstFetched(topic, 11).records(50_000_000))
+          .map(Record::value)
+          .containsExactly(ByteBuffer.wrap(value));
+      assertThat(append(topic, batch(0, "next"))).isEqualTo(1);
+    }
   }
 
   @Test
