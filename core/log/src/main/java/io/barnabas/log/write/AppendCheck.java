@@ -22,10 +22,17 @@ final class AppendCheck {
 
   private final LogConfig config;
   private final RecordLimits limits;
+private final long maxGrowthBytes;
 
   /** Checks made at a moment of wall-clock time. */
   AppendCheck(LogConfig config, long nowMs) {
-    this.config = config;
+this(config, nowMs, Integer.MAX_VALUE);
+}
+
+/** The same where a batch may grow only so much in the topic's codec, which is on the heap. */
+AppendCheck(LogConfig config, long nowMs, long maxGrowthBytes) {
+this.config = config;
+this.maxGrowthBytes = maxGrowthBytes;
     LogConfig.Messages messages = config.messages();
     boolean keepsTime = messages.timestampType() == TimestampType.CREATE_TIME;
     limits =
@@ -60,8 +67,9 @@ final class AppendCheck {
     RecordBatch batch = BatchChecker.checkProduced(bytes, messages.maxBytes());
     CompressionType codec =
         Objects.requireNonNullElse(messages.compressionType(), batch.compression());
-    return RecordValidator.validate(batch, limits)
-        .corrected(codec, messages.compressionLevel(), messages.maxBytes());
+    int maxBytes = (int) Math.min(messages.maxBytes(), batch.sizeBytes() + maxGrowthBytes);
+return RecordValidator.validate(batch, limits)
+        .corrected(codec, messages.compressionLevel(), maxBytes);
   }
 
   private static ByteBuffer join(List<ByteBuffer> parts) {

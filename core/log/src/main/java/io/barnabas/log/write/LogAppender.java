@@ -1,5 +1,6 @@
 package io.barnabas.log.write;
 
+import io.barnabas.environment.ResourceBudget.Share;
 import io.barnabas.environment.Lane;
 import io.barnabas.environment.Volume.OpenMode;
 import io.barnabas.log.AbortedTransaction;
@@ -73,7 +74,8 @@ public final class LogAppender {
   public CompletionStage<AppendResult> appendOfClient(
       ByteBuffer batches, int leaderEpoch, @Nullable Verification verification) {
     long nowMs = state.shard().clock().wallMs();
-    ByteBuffer checked = new AppendCheck(state.config(), nowMs).check(batches);
+    long maxGrowthBytes = state.shard().budget().of(Share.DECOMPRESSION);
+ByteBuffer checked = new AppendCheck(state.config(), nowMs, maxGrowthBytes).check(batches);
     RecordBatch first = RecordBatch.at(checked, checked.position());
     if (first.hasProducerId()) {
       ProducerBatch duplicate = state.producers().check(first, verification, nowMs);
