@@ -25,6 +25,7 @@ import io.barnabas.replication.fetch.FetchKey;
 import io.barnabas.replication.fetch.FetchPartition;
 import io.barnabas.replication.fetch.FetchSessions;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -52,10 +53,11 @@ public final class Fetch {
       int maxBytes) {
     List<ConversionQueue> conversions =
         partitions.shards().stream().map(ConversionQueue::new).toList();
-    return call -> {
+    List<FetchQueue> queues = partitions.shards().stream().map(FetchQueue::new).toList();
+return call -> {
       FetchSessions sessions = sessionsByShard.get(call.shard().index());
       new Fetch(call, sessions, image.get(), partitions, maxBytes)
-          .start(conversions.get(call.shard().index()));
+          .start(queues.get(call.shard().index()), conversions.get(call.shard().index()));
     };
   }
 
@@ -73,14 +75,23 @@ public final class Fetch {
   }
 
   /** Answers the call, now or when there is enough. */
-  private void start(ConversionQueue conversions) {
+  private void start(FetchQueue queue, ConversionQueue conversions) {
     FetchContext context = sessions.begin(SessionRequests.of(call.request(), call.version()));
     if (context.error() != ErrorCode.NONE) {
       call.answer(new FetchResponse().errorCode(context.error().code()));
       return;
     }
     FetchFormat format = new FetchFormat(call.version(), call.shard().budget());
-    boolean readCommitted = call.request().isolationLevel() == READ_COMMITTED;
+    int count = context.partitions().size();
+if (count <= FetchQueue.FEW_PARTITIONS || reader(call.request(), format).isFollower()) {
+execution(context, format, conversions, () -> {}).start();
+} else {
+queue.submit(count, onReady -> execution(context, format, conversions, onReady));
+}
+}
+
+private FetchExecution execution(FetchContext context, FetchFormat format, ConversionQueue conversions, Runnable onReady) {
+boolean readCommitted = call.request().isolationLevel() == READ_COMMITTED;
     Reading reading = readCommitted ? Reading.COMMITTED : Reading.AS_STORED;
     Reader reader = reader(call.request(), format);
     FetchLimits limits = limits(call.request(), format, reading, reader);
@@ -92,8 +103,8 @@ public final class Fetch {
     FetchAnswer answer = new FetchAnswer(context, format, readCommitted, call.metrics());
     Supplier<CompletionStage<FetchResponse>> response =
         () ->
-            FetchData.prepare(targets, limits.maxBytes(), format, call.shard())
-                .thenApply(_ -> answer.of(targets));
+            CompletableFuture.completedStage(null).thenCompose(_ -> FetchData.prepare(targets, limits.maxBytes(), format, call.shard()))
+                .thenApply(_ -> answer.of(targets)).whenComplete((_, _) -> onReady.run());
     FetchExecution execution =
         new FetchExecution(
             partitions,
@@ -107,7 +118,7 @@ public final class Fetch {
       // It has more partitions to fetch by now, which must not wait.
       call.onNextRequest(execution::stop);
     }
-    execution.start();
+    return execution;
   }
 
   /** More than all that may be answered is not worth waiting for. */

@@ -42,7 +42,7 @@ public final class DescribeConfigsHandler implements ApiHandler<DescribeConfigsR
             new CurrentConfig(config, current).broker(),
             current.configs(ConfigResource.ofBroker(config.nodeId())),
             current.configs(ConfigResource.ALL_BROKERS));
-    ConfigEntryAnswer form = ConfigEntryAnswer.of(call.request(), call.version());
+    DescribedConfigs form = new DescribedConfigs(call);
     List<DescribeConfigsResult> results =
         call.request().resources().stream()
             .map(
@@ -62,7 +62,7 @@ public final class DescribeConfigsHandler implements ApiHandler<DescribeConfigsR
       ClusterImage current,
       ConfigDescription description,
       DescribeConfigsResource resource,
-      ConfigEntryAnswer form) {
+      DescribedConfigs form) {
     DescribeConfigsResult result =
         new DescribeConfigsResult()
             .resourceType(resource.resourceType())

@@ -1,0 +1,100 @@
+package io.barnabas.broker;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.barnabas.broker.simulated.SimulatedBroker;
+import io.barnabas.broker.simulated.Topics;
+import io.barnabas.broker.simulated.WireClient;
+import io.barnabas.environment.ResourceBudget;
+import io.barnabas.protocol.ErrorCode;
+import io.barnabas.protocol.message.DescribeConfigsRequest;
+import io.barnabas.protocol.message.DescribeConfigsRequest.DescribeConfigsResource;
+import io.barnabas.protocol.message.DescribeConfigsResponse;
+import io.barnabas.protocol.message.FetchRequest;
+import io.barnabas.protocol.message.FetchRequest.FetchPartition;
+import io.barnabas.protocol.message.FetchRequest.FetchTopic;
+import io.barnabas.protocol.message.FetchResponse;
+import io.barnabas.record.CompressionType;
+import io.barnabas.record.RecordBatchBuilder;
+import java.nio.ByteBuffer;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** Requests that take far more heap than their size, at a broker budgeted with 1 MB. */
+class SmallHeapTest {
+  private final SimulatedBroker broker = new SimulatedBroker(1);
+  private WireClient client;
+  private Topics topics;
+
+  @BeforeEach
+  void start() {
+    broker.world().useBudget(new ResourceBudget(1 << 20, 64 << 20, 65_536, 1));
+    broker.start();
+    client = broker.connect();
+    topics = new Topics(client);
+    topics.create("orders", 50, Map.of("compression.type", "uncompressed"));
+  }
+
+  private static FetchRequest longPoll(int partitions) {
+    List<FetchPartition> wanted =
+        IntStream.range(0, partitions)
+            .mapToObj(i -> new FetchPartition().partition(i).partitionMaxBytes(1000))
+            .toList();
+    return new FetchRequest()
+        .minBytes(1)
+        .maxWaitMs(60_000)
+        .topics(List.of(new FetchTopic().topic("orders").partitions(wanted)));
+  }
+
+  @Test
+  void fetchesOfManyPartitionsTakeTurns() {
+    List<WireClient> consumers = Stream.generate(broker::connect).limit(13).toList();
+    client.send(4, longPoll(1));
+    consumers.forEach(consumer -> consumer.send(4, longPoll(50)));
+    broker.runForMs(5_000);
+    List<WireClient> polling = consumers.stream().filter(it -> !it.hasAnswer()).toList();
+    assertThat(polling).hasSizeBetween(1, 5);
+    assertThat(client.hasAnswer()).isFalse();
+
+    new Topics(broker.connect()).produce("orders", 0, Topics.batch(10));
+    for (WireClient consumer : polling) {
+      FetchResponse response = consumer.receive(4, longPoll(50));
+      assertThat(response.responses().getFirst().partitions().getFirst().highWatermark()).isOne();
+    }
+  }
+
+  @Test
+  void aRequestThatListsTooMuchClosesItsConnection() {
+    client.send(4, longPoll(2_000));
+    client.awaitClosed();
+    assertThat(client.hasAnswer()).isFalse();
+  }
+
+  @Test
+  void configsThatDoNotFitOneResponseAreRefused() {
+    var orders = new DescribeConfigsResource().resourceType((byte) 2).resourceName("orders");
+    DescribeConfigsResponse response =
+        client.ask(4, new DescribeConfigsRequest().resources(Collections.nCopies(300, orders)));
+    assertThat(response.results()).hasSize(300);
+    assertThat(response.results().stream().map(it -> ErrorCode.forCode(it.errorCode())).distinct())
+        .containsExactly(ErrorCode.NONE, ErrorCode.POLICY_VIOLATION);
+  }
+
+  @Test
+  void aBatchThatOutgrowsTheHeapInTheTopicsCodecIsRefused() {
+    assertThat(produce(CompressionType.GZIP, 900_000)).isEqualTo(ErrorCode.MESSAGE_TOO_LARGE);
+    assertThat(produce(CompressionType.GZIP, 50_000)).isEqualTo(ErrorCode.NONE);
+    assertThat(produce(CompressionType.NONE, 900_000)).isEqualTo(ErrorCode.NONE);
+  }
+
+  private ErrorCode produce(CompressionType codec, int valueBytes) {
+    ByteBuffer batch =
+        new RecordBatchBuilder(codec, 1).add(0, null, ByteBuffer.allocate(valueBytes)).build();
+    return Topics.error(topics.produce("orders", 0, batch));
+  }
+}
