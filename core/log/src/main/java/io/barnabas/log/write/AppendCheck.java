@@ -22,17 +22,17 @@ final class AppendCheck {
 
   private final LogConfig config;
   private final RecordLimits limits;
-private final long maxGrowthBytes;
+  private final long maxGrowthBytes;
 
   /** Checks made at a moment of wall-clock time. */
   AppendCheck(LogConfig config, long nowMs) {
-this(config, nowMs, Integer.MAX_VALUE);
-}
+    this(config, nowMs, Integer.MAX_VALUE);
+  }
 
-/** The same where a batch may grow only so much in the topic's codec, which is on the heap. */
-AppendCheck(LogConfig config, long nowMs, long maxGrowthBytes) {
-this.config = config;
-this.maxGrowthBytes = maxGrowthBytes;
+  /** The same where a batch may grow only so much in the topic's codec, which is on the heap. */
+  AppendCheck(LogConfig config, long nowMs, long maxGrowthBytes) {
+    this.config = config;
+    this.maxGrowthBytes = maxGrowthBytes;
     LogConfig.Messages messages = config.messages();
     boolean keepsTime = messages.timestampType() == TimestampType.CREATE_TIME;
     limits =
@@ -68,7 +68,7 @@ this.maxGrowthBytes = maxGrowthBytes;
     CompressionType codec =
         Objects.requireNonNullElse(messages.compressionType(), batch.compression());
     int maxBytes = (int) Math.min(messages.maxBytes(), batch.sizeBytes() + maxGrowthBytes);
-return RecordValidator.validate(batch, limits)
+    return RecordValidator.validate(batch, limits)
         .corrected(codec, messages.compressionLevel(), maxBytes);
   }
 

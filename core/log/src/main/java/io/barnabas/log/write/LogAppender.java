@@ -1,7 +1,7 @@
 package io.barnabas.log.write;
 
-import io.barnabas.environment.ResourceBudget.Share;
 import io.barnabas.environment.Lane;
+import io.barnabas.environment.ResourceBudget.Share;
 import io.barnabas.environment.Volume.OpenMode;
 import io.barnabas.log.AbortedTransaction;
 import io.barnabas.log.AppendOrigin;
@@ -75,7 +75,7 @@ public final class LogAppender {
       ByteBuffer batches, int leaderEpoch, @Nullable Verification verification) {
     long nowMs = state.shard().clock().wallMs();
     long maxGrowthBytes = state.shard().budget().of(Share.DECOMPRESSION);
-ByteBuffer checked = new AppendCheck(state.config(), nowMs, maxGrowthBytes).check(batches);
+    ByteBuffer checked = new AppendCheck(state.config(), nowMs, maxGrowthBytes).check(batches);
     RecordBatch first = RecordBatch.at(checked, checked.position());
     if (first.hasProducerId()) {
       ProducerBatch duplicate = state.producers().check(first, verification, nowMs);

@@ -54,7 +54,7 @@ public final class Fetch {
     List<ConversionQueue> conversions =
         partitions.shards().stream().map(ConversionQueue::new).toList();
     List<FetchQueue> queues = partitions.shards().stream().map(FetchQueue::new).toList();
-return call -> {
+    return call -> {
       FetchSessions sessions = sessionsByShard.get(call.shard().index());
       new Fetch(call, sessions, image.get(), partitions, maxBytes)
           .start(queues.get(call.shard().index()), conversions.get(call.shard().index()));
@@ -83,15 +83,16 @@ return call -> {
     }
     FetchFormat format = new FetchFormat(call.version(), call.shard().budget());
     int count = context.partitions().size();
-if (count <= FetchQueue.FEW_PARTITIONS || reader(call.request(), format).isFollower()) {
-execution(context, format, conversions, () -> {}).start();
-} else {
-queue.submit(count, onReady -> execution(context, format, conversions, onReady));
-}
-}
+    if (count <= FetchQueue.FEW_PARTITIONS || reader(call.request(), format).isFollower()) {
+      execution(context, format, conversions, () -> {}).start();
+    } else {
+      queue.submit(count, onReady -> execution(context, format, conversions, onReady));
+    }
+  }
 
-private FetchExecution execution(FetchContext context, FetchFormat format, ConversionQueue conversions, Runnable onReady) {
-boolean readCommitted = call.request().isolationLevel() == READ_COMMITTED;
+  private FetchExecution execution(
+      FetchContext context, FetchFormat format, ConversionQueue conversions, Runnable onReady) {
+    boolean readCommitted = call.request().isolationLevel() == READ_COMMITTED;
     Reading reading = readCommitted ? Reading.COMMITTED : Reading.AS_STORED;
     Reader reader = reader(call.request(), format);
     FetchLimits limits = limits(call.request(), format, reading, reader);
@@ -103,8 +104,11 @@ boolean readCommitted = call.request().isolationLevel() == READ_COMMITTED;
     FetchAnswer answer = new FetchAnswer(context, format, readCommitted, call.metrics());
     Supplier<CompletionStage<FetchResponse>> response =
         () ->
-            CompletableFuture.completedStage(null).thenCompose(_ -> FetchData.prepare(targets, limits.maxBytes(), format, call.shard()))
-                .thenApply(_ -> answer.of(targets)).whenComplete((_, _) -> onReady.run());
+            CompletableFuture.completedStage(null)
+                .thenCompose(
+                    _ -> FetchData.prepare(targets, limits.maxBytes(), format, call.shard()))
+                .thenApply(_ -> answer.of(targets))
+                .whenComplete((_, _) -> onReady.run());
     FetchExecution execution =
         new FetchExecution(
             partitions,

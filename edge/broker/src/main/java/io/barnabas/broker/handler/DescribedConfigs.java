@@ -35,7 +35,8 @@ final class DescribedConfigs {
     freeBytes -= sized.bytes();
     if (freeBytes < 0) {
       throw new RefusedException(
-          ErrorCode.POLICY_VIOLATION, "The response is too large: describe fewer resources at once.");
+          ErrorCode.POLICY_VIOLATION,
+          "The response is too large: describe fewer resources at once.");
     }
     return sized.result();
   }

@@ -24,9 +24,9 @@ public final class RequestDispatcher implements FrameHandler {
   private static final Logger log = LoggerFactory.getLogger(RequestDispatcher.class);
 
   /** Decoded and answered, a list of names or partitions takes many times its size. */
-private static final int HEAP_BYTES_PER_LIST_BYTE = 64;
+  private static final int HEAP_BYTES_PER_LIST_BYTE = 64;
 
-private final ApiTable apis;
+  private final ApiTable apis;
   private final CallContext context;
   private final Connection connection;
   private final Requester requester;
@@ -67,8 +67,10 @@ private final ApiTable apis;
     if (apiKey == null || api == null) {
       refuse(exchange, "API key " + frame.apiKeyId() + " is not served here");
     } else if (frame.body().remaining() > maxBodyBytes(apiKey)) {
-refuse(exchange, "%s exceeds the %d bytes that this heap allows".formatted(apiKey, maxBodyBytes(apiKey)));
-} else if (api.serves(frame.version())) {
+      refuse(
+          exchange,
+          "%s exceeds the %d bytes that this heap allows".formatted(apiKey, maxBodyBytes(apiKey)));
+    } else if (api.serves(frame.version())) {
       call(api, exchange, frame);
     } else if (apiKey == ApiKey.API_VERSIONS) {
       exchange.respond(apis.unsupportedApiVersions(frame.correlationId()));
@@ -78,13 +80,14 @@ refuse(exchange, "%s exceeds the %d bytes that this heap allows".formatted(apiKe
   }
 
   private long maxBodyBytes(ApiKey apiKey) {
-return switch (apiKey) {
-case FETCH, METADATA, LIST_OFFSETS, DESCRIBE_CONFIGS -> connection.shard().budget().heapBytes() / HEAP_BYTES_PER_LIST_BYTE;
-default -> Long.MAX_VALUE;
-};
-}
+    return switch (apiKey) {
+      case FETCH, METADATA, LIST_OFFSETS, DESCRIBE_CONFIGS ->
+          connection.shard().budget().heapBytes() / HEAP_BYTES_PER_LIST_BYTE;
+      default -> Long.MAX_VALUE;
+    };
+  }
 
-private <Q extends Message> void call(ServedApi<Q> api, Exchange exchange, RequestFrame frame) {
+  private <Q extends Message> void call(ServedApi<Q> api, Exchange exchange, RequestFrame frame) {
     @SuppressWarnings("unchecked") // a request's class is that of its API
     Q request = (Q) frame.readBody();
     String clientId = frame.clientId();
