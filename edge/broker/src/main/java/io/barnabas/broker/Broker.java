@@ -147,7 +147,8 @@ public final class Broker {
                             addresses(listeners, controller)
                                 .get(Network.ownClientsListener(config)),
                             network::asClient),
-                        audit),
+                        audit,
+                        network.bootstrapUsers()),
                     listeners,
                     controller))
         .exceptionallyCompose(failure -> closeAfter(failure, listeners));

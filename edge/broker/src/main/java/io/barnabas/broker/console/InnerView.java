@@ -2,6 +2,7 @@ package io.barnabas.broker.console;
 
 import io.barnabas.broker.access.AuditLog;
 import io.barnabas.broker.metrics.BrokerMetrics;
+import io.barnabas.broker.security.BootstrapUsers;
 import io.barnabas.broker.security.ConsoleAccounts;
 import io.barnabas.client.ClientConfig;
 import io.barnabas.client.ClientProperties;
@@ -42,6 +43,7 @@ public final class InnerView implements ObservedBroker {
   private final Shard shard;
   private final Reach reach;
   private final AuditLog audit;
+  private final BootstrapUsers bootstrapUsers;
 
   /**
    * How the console reaches brokers.
@@ -63,12 +65,25 @@ public final class InnerView implements ObservedBroker {
       Shard shard,
       Reach reach,
       AuditLog audit) {
+    this(config, metrics, image, shard, reach, audit, BootstrapUsers.NONE);
+  }
+
+  /** The same, whose accounts leave out deleted bootstrap users. */
+  public InnerView(
+      BrokerConfig config,
+      BrokerMetrics metrics,
+      Supplier<ClusterImage> image,
+      Shard shard,
+      Reach reach,
+      AuditLog audit,
+      BootstrapUsers bootstrapUsers) {
     this.config = config;
     this.metrics = metrics;
     this.image = image;
     this.shard = shard;
     this.reach = reach;
     this.audit = audit;
+    this.bootstrapUsers = bootstrapUsers;
   }
 
   @Override
@@ -108,7 +123,7 @@ public final class InnerView implements ObservedBroker {
 
   @Override
   public Accounts accounts() {
-    return new ConsoleAccounts(config, image);
+    return new ConsoleAccounts(config, image, bootstrapUsers);
   }
 
   @Override

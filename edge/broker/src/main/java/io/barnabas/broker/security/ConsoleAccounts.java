@@ -24,10 +24,16 @@ public final class ConsoleAccounts implements Accounts {
 
   /** Those who can log in at any of the listeners. */
   public ConsoleAccounts(BrokerConfig config, Supplier<ClusterImage> image) {
+    this(config, image, BootstrapUsers.NONE);
+  }
+
+  /** The same without bootstrap users that were deleted. */
+  public ConsoleAccounts(
+      BrokerConfig config, Supplier<ClusterImage> image, BootstrapUsers bootstrap) {
     listeners =
         config.listeners().bound().stream()
             .filter(listener -> listener.protocol().hasLogin())
-            .map(listener -> mechanisms(config, listener.name(), image))
+            .map(listener -> mechanisms(config, listener.name(), image, bootstrap))
             .toList();
     authorizer = config.authorizer();
     this.image = image;
@@ -40,14 +46,18 @@ public final class ConsoleAccounts implements Accounts {
 
   /** Nobody types a token. */
   private static CurrentMechanisms mechanisms(
-      BrokerConfig config, String listener, Supplier<ClusterImage> image) {
+      BrokerConfig config,
+      String listener,
+      Supplier<ClusterImage> image,
+      BootstrapUsers bootstrap) {
     return new CurrentMechanisms(
         config,
         listener,
         image,
         _ -> {
           throw new IllegalStateException();
-        });
+        },
+        bootstrap);
   }
 
   @Override

@@ -21,6 +21,7 @@ final class CurrentMechanisms {
   private final String listener;
   private final Supplier<ClusterImage> image;
   private final Function<String, TokenVerifier> tokens;
+  private final BootstrapUsers bootstrap;
   private Map<String, String> applied = Map.of();
   private Mechanisms mechanisms;
 
@@ -28,12 +29,14 @@ final class CurrentMechanisms {
       BrokerConfig started,
       String listener,
       Supplier<ClusterImage> image,
-      Function<String, TokenVerifier> tokens) {
+      Function<String, TokenVerifier> tokens,
+      BootstrapUsers bootstrap) {
     this.started = started;
     this.listener = listener;
     this.image = image;
     this.tokens = tokens;
-    mechanisms = new Mechanisms(started, listener, image, tokens);
+    this.bootstrap = bootstrap;
+    mechanisms = new Mechanisms(started, listener, image, tokens, bootstrap);
   }
 
   synchronized Mechanisms get() {
@@ -44,7 +47,8 @@ final class CurrentMechanisms {
       applied = dynamic;
       try {
         mechanisms =
-            new Mechanisms(started.withDynamic(dynamic, Map.of()), listener, image, tokens);
+            new Mechanisms(
+                started.withDynamic(dynamic, Map.of()), listener, image, tokens, bootstrap);
       } catch (InvalidConfigException | InvalidLoginException e) {
         log.error("Listener {} keeps its previous SASL settings: {}", listener, e.getMessage());
       }

@@ -76,7 +76,8 @@ public final class Entrance {
 
   private ConnectionAcceptor byLogin(Listener listener, Service service) {
     CurrentMechanisms mechanisms =
-        new CurrentMechanisms(config, listener.name(), image, network::tokens);
+        new CurrentMechanisms(
+            config, listener.name(), image, network::tokens, network.bootstrapUsers());
     LoginTerms terms = LoginTerms.of(config, listener.name(), mechanisms);
     return connection -> new SaslLogin(connection, terms, service);
   }

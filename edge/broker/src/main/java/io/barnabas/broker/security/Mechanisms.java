@@ -61,13 +61,22 @@ final class Mechanisms {
       String listener,
       Supplier<ClusterImage> image,
       Function<String, TokenVerifier> tokens) {
+    this(config, listener, image, tokens, BootstrapUsers.NONE);
+  }
+
+  Mechanisms(
+      BrokerConfig config,
+      String listener,
+      Supplier<ClusterImage> image,
+      Function<String, TokenVerifier> tokens,
+      BootstrapUsers bootstrap) {
     names = enabled(config, listener);
     for (String name : names) {
       byName.put(
           name,
           name.equals(BEARER)
               ? new Mechanism(() -> new BearerServer(tokens.apply(listener)), (_, _) -> false)
-              : mechanism(name, config, listener, image));
+              : mechanism(name, config, listener, image, bootstrap));
     }
   }
 
@@ -90,7 +99,11 @@ final class Mechanisms {
   }
 
   private static Mechanism mechanism(
-      String name, BrokerConfig config, String listener, Supplier<ClusterImage> image) {
+      String name,
+      BrokerConfig config,
+      String listener,
+      Supplier<ClusterImage> image,
+      BootstrapUsers bootstrap) {
     if (name.equals(KerberosService.MECHANISM)) {
       String rules = config.textOf(listener, name, "sasl.kerberos.principal.to.local.rules");
       KerberosService service =
@@ -115,7 +128,9 @@ final class Mechanisms {
     Function<String, @Nullable ScramCredential> credentials =
         user -> {
           ScramCredential known = image.get().users().find(user, scram);
-          return known != null ? known : own.find(user);
+          boolean isRevoked =
+              bootstrap.wasCreated(user, scram) && !isUsedByNodes(config, listener, image.get());
+          return known != null || isRevoked ? known : own.find(user);
         };
     return new Mechanism(
         () -> new ScramServer(scram, credentials, tokens::find, Nonces.next()),
@@ -123,6 +138,13 @@ final class Mechanisms {
           ScramCredential known = credentials.apply(user);
           return known != null && known.matches(password);
         });
+  }
+
+  /** Deleting a user must not cut nodes off from each other: nobody could create it again. */
+  private static boolean isUsedByNodes(BrokerConfig config, String listener, ClusterImage image) {
+    return listener.equalsIgnoreCase(config.interBrokerListener())
+        ? image.brokers().size() > 1
+        : ofNodes(config, listener).isPresent();
   }
 
   private static boolean matches(@Nullable String known, String given) {

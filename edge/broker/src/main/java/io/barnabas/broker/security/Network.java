@@ -70,4 +70,9 @@ public interface Network {
   default ClientSecurity asClient() {
     return ClientSecurity.NONE;
   }
+
+  /** What is remembered of the users in SCRAM JAAS lines. */
+  default BootstrapUsers bootstrapUsers() {
+    return BootstrapUsers.NONE;
+  }
 }

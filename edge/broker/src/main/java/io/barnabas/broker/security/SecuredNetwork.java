@@ -36,6 +36,7 @@ public final class SecuredNetwork implements Network, AutoCloseable {
 
   private final BrokerConfig started;
   private final NettyTransport plain;
+  private final BootstrapUsers bootstrapUsers;
   private final Map<String, Transport> encrypted = new ConcurrentHashMap<>();
   private final Map<String, ClientLogins> accounts = new ConcurrentHashMap<>();
   private final Map<String, JsonWebTokens> tokens = new HashMap<>();
@@ -46,6 +47,7 @@ public final class SecuredNetwork implements Network, AutoCloseable {
   public SecuredNetwork(BrokerConfig config, NettyTransport plain) {
     this.started = config;
     this.plain = plain;
+    bootstrapUsers = BootstrapUsers.load(config);
     current = config;
     List<Listener> all = new ArrayList<>(config.listeners().bound());
     all.addAll(config.listeners().controllers());
@@ -76,6 +78,7 @@ public final class SecuredNetwork implements Network, AutoCloseable {
    * told of each image, most of which change none.
    */
   public void follow(ClusterImage image) {
+    bootstrapUsers.follow(image);
     if (image.configs() != followed) {
       followed = image.configs();
       BrokerConfig before = current;
@@ -101,6 +104,12 @@ public final class SecuredNetwork implements Network, AutoCloseable {
   @Override
   public void close() {
     tokens.values().forEach(JsonWebTokens::close);
+    bootstrapUsers.flush();
+  }
+
+  @Override
+  public BootstrapUsers bootstrapUsers() {
+    return bootstrapUsers;
   }
 
   @Override

@@ -26,8 +26,13 @@ import javax.net.ssl.SSLSocket;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.ConfigEntry;
+import org.apache.kafka.clients.admin.ScramCredentialInfo;
+import org.apache.kafka.clients.admin.ScramMechanism;
+import org.apache.kafka.clients.admin.UserScramCredentialDeletion;
+import org.apache.kafka.clients.admin.UserScramCredentialUpsertion;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.errors.InvalidRequestException;
+import org.apache.kafka.common.errors.SaslAuthenticationException;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -191,6 +196,60 @@ class SecurityChangeTest {
           .handle((_, failure) -> failure == null)
           .toCompletableFuture()
           .join();
+    }
+  }
+
+  @Test
+  void aLoneBrokersBootstrapUserStaysDeleted() throws Exception {
+    String login =
+        "org.apache.kafka.common.security.scram.ScramLoginModule required username=node password=pw;";
+    settings.put("inter.broker.listener.name", "SASL_PLAINTEXT");
+    settings.put("sasl.enabled.mechanisms", "SCRAM-SHA-256");
+    settings.put("sasl.mechanism.inter.broker.protocol", "SCRAM-SHA-256");
+    settings.put("listener.name.sasl_plaintext.scram-sha-256.sasl.jaas.config", login);
+    stop();
+    start();
+    logInByScram(login);
+
+    ScramMechanism scram = ScramMechanism.SCRAM_SHA_256;
+    admin
+        .alterUserScramCredentials(
+            List.of(
+                new UserScramCredentialUpsertion(
+                    "node", new ScramCredentialInfo(scram, 4096), "pw")))
+        .all()
+        .get();
+    logInByScram(login);
+    admin
+        .alterUserScramCredentials(List.of(new UserScramCredentialDeletion("node", scram)))
+        .all()
+        .get();
+    assertThatThrownBy(() -> logInByScram(login))
+        .hasCauseInstanceOf(SaslAuthenticationException.class);
+    stop();
+    start();
+    assertThatThrownBy(() -> logInByScram(login))
+        .hasCauseInstanceOf(SaslAuthenticationException.class);
+
+    stop();
+    Files.delete(folder.resolve("data/created-SCRAM-SHA-256-node"));
+    start();
+    logInByScram(login);
+  }
+
+  private void logInByScram(String login) throws Exception {
+    try (Admin client =
+        Admin.create(
+            Map.of(
+                "bootstrap.servers",
+                "localhost:" + port(2),
+                "security.protocol",
+                "SASL_PLAINTEXT",
+                "sasl.mechanism",
+                "SCRAM-SHA-256",
+                "sasl.jaas.config",
+                login))) {
+      client.listTopics().names().get();
     }
   }
 }

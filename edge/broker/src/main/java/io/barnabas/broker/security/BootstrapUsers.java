@@ -1,0 +1,100 @@
+package io.barnabas.broker.security;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.barnabas.metadata.config.BrokerConfig;
+import io.barnabas.metadata.config.Listener;
+import io.barnabas.metadata.image.ClusterImage;
+import io.barnabas.protocol.login.ScramMechanism;
+import java.io.IOException;
+import java.net.URLEncoder;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Remembers which users of {@link OwnAccount} have had a credential in the cluster, so that
+ * deleting it does not bring the file's password back. The metadata keeps no trace of a deleted
+ * user, so each gets an empty marker file. Any thread may ask.
+ */
+public final class BootstrapUsers {
+  /** Remembers nobody. */
+  public static final BootstrapUsers NONE = new BootstrapUsers(Map.of());
+
+  private static final Logger log = LoggerFactory.getLogger(BootstrapUsers.class);
+
+  private final Map<User, Path> markers;
+  private final Set<User> created = ConcurrentHashMap.newKeySet();
+  private volatile CompletableFuture<Void> written = CompletableFuture.completedFuture(null);
+
+  private record User(String name, ScramMechanism mechanism) {
+    String fileName() {
+      return "created-" + mechanism.saslName() + "-" + URLEncoder.encode(name, UTF_8);
+    }
+  }
+
+  private BootstrapUsers(Map<User, Path> markers) {
+    this.markers = markers;
+    markers.keySet().stream().filter(it -> Files.exists(markers.get(it))).forEach(created::add);
+  }
+
+  /** Blocks. With ZooKeeper a broker logs in before it is registered, so none is remembered. */
+  static BootstrapUsers load(BrokerConfig config) {
+    if (config.cluster().zooKeeper().isPresent()) {
+      return NONE;
+    }
+    Path directory = Path.of(config.storage().metadataLogDir());
+    Map<User, Path> markers = new HashMap<>();
+    for (Listener listener : config.listeners().bound()) {
+      for (String enabled : Mechanisms.enabled(config, listener.name())) {
+        ScramMechanism.forName(enabled)
+            .filter(_ -> listener.protocol().hasLogin())
+            .flatMap(
+                scram ->
+                    Mechanisms.find(config, listener.name(), enabled)
+                        .map(entry -> entry.options().get("username"))
+                        .map(name -> new User(name, scram)))
+            .ifPresent(user -> markers.put(user, directory.resolve(user.fileName())));
+      }
+    }
+    return new BootstrapUsers(markers);
+  }
+
+  boolean wasCreated(String name, ScramMechanism mechanism) {
+    return created.contains(new User(name, mechanism));
+  }
+
+  /** To be told of each image, on one shard. */
+  void follow(ClusterImage image) {
+    markers.forEach(
+        (user, marker) -> {
+          if (image.users().find(user.name(), user.mechanism()) != null && created.add(user)) {
+            written = written.thenRunAsync(() -> write(marker), Thread::startVirtualThread);
+          }
+        });
+  }
+
+  /** Waits for markers that are being written. */
+  void flush() {
+    written.join();
+  }
+
+  private static void write(Path marker) {
+    try (FileChannel directory = FileChannel.open(marker.resolveSibling("."))) {
+      Files.write(marker, new byte[0]);
+      directory.force(true);
+    } catch (IOException e) {
+      log.error(
+          "Can't write {}: if that user is deleted, its JAAS password works again after a restart: {}",
+          marker,
+          e.toString());
+    }
+  }
+}
