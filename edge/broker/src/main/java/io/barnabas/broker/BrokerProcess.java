@@ -47,6 +47,7 @@ public final class BrokerProcess {
     NettyShards shards =
         NettyShards.start(
             budget, new SystemClock(), _ -> new SystemRandomness(), diskThreads::diskOf);
+    applyZooKeeperNameCheck(config);
     SecuredNetwork network = null;
     try {
       NetworkLimits limits = new NetworkLimits(fitted, shards);
@@ -84,5 +85,21 @@ public final class BrokerProcess {
     broker.stop().toCompletableFuture().join();
     diskThreads.close();
     shards.close();
+  }
+
+  /**
+   * Netty 4.2 checks the server's name whatever ZooKeeper's client is told, unless this is set
+   * before any TLS. Our own connections are not affected: they bring the JDK's engine.
+   */
+  private static void applyZooKeeperNameCheck(BrokerConfig config) {
+    config
+        .cluster()
+        .zooKeeper()
+        .map(it -> it.tls().get("endpoint.identification.algorithm"))
+        .filter(String::isEmpty)
+        .ifPresent(
+            _ ->
+                System.setProperty(
+                    "io.netty.handler.ssl.defaultEndpointVerificationAlgorithm", "NONE"));
   }
 }
