@@ -11,6 +11,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -331,7 +332,11 @@ public final class BrokerConfig {
 
   /** One line for each thing in the file that is not as it seems, for the start-up log. */
   public List<String> warnings() {
-    return ConfigWarnings.of(layers.statics());
+    return Stream.concat(
+            ConfigWarnings.of(layers.statics()).stream(),
+            ConfigWarnings.unread(layers.statics().keySet(), listeners.protocols().keySet())
+                .stream())
+        .toList();
   }
 
   /** Lines for the start-up log about settings in the file that are not needed here. */

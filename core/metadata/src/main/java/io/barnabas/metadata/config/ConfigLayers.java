@@ -46,4 +46,10 @@ public record ConfigLayers(
       case DYNAMIC_GROUP_CONFIG, DYNAMIC_TOPIC_CONFIG, DEFAULT_CONFIG -> Map.of();
     };
   }
+
+  /** Names only, for values may be passwords. */
+  @Override
+  public String toString() {
+    return "ConfigLayers" + dynamicBroker.keySet() + dynamicDefault.keySet() + statics.keySet();
+  }
 }

@@ -129,7 +129,9 @@ public final class ConfigRules {
             (name, value) -> {
               checkPlugin(name, value);
               ConfigKey key = ConfigTable.BROKER.findPrefixed(name);
-              if (key != null && key.stateOf(value) == Support.State.REFUSED) {
+              if (key != null
+                  && key.stateOf(value) == Support.State.REFUSED
+                  && !ConfigWarnings.isLeftOver(name, properties)) {
                 throw key.unsupported();
               }
             });

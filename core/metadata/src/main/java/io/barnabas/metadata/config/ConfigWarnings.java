@@ -2,6 +2,7 @@ package io.barnabas.metadata.config;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -25,9 +26,32 @@ final class ConfigWarnings {
   private static final Set<String> LISTENER_LIMITS =
       Set.of("max.connections", "max.connection.creation.rate");
 
+  private static final Pattern JAAS_WITHOUT_MECHANISM =
+      Pattern.compile("(listener\\.name\\.[^.]*\\.)?sasl\\.jaas\\.config");
   private static final Pattern SHELL_HABIT = Pattern.compile("\".*\"|'.*'|.*\\s#.*");
 
+  private static final Set<String> GONE_WITH_ZOOKEEPER =
+      Set.of(
+          "control.plane.listener.name",
+          "quota.consumer.default",
+          "quota.producer.default",
+          "zookeeper.metadata.migration.enable",
+          "zookeeper.metadata.migration.min.batch.size");
+
   private ConfigWarnings() {}
+
+  /**
+   * Whether a refused setting is only left over in a file without ZooKeeper: Kafka 4 ignores it.
+   */
+  static boolean isLeftOver(String name, Map<String, String> properties) {
+    return GONE_WITH_ZOOKEEPER.contains(name)
+        && isKraft(properties)
+        && !properties.containsKey("zookeeper.connect");
+  }
+
+  private static boolean isKraft(Map<String, String> properties) {
+    return !properties.getOrDefault("process.roles", "").isBlank();
+  }
 
   static List<String> clamped(ConfigLayers layers, Map<String, Long> ceilings) {
     List<String> warnings = new ArrayList<>();
@@ -65,11 +89,16 @@ final class ConfigWarnings {
       }
     }
     warnings.addAll(byReason(properties, Support.State.UNSUPPORTED, "Unsupported, and ignored"));
+    if (isKraft(properties)) {
+      new TreeSet<>(GONE_WITH_ZOOKEEPER)
+          .stream()
+              .filter(properties::containsKey)
+              .forEach(name -> warnings.add(name + " has no effect beside process.roles"));
+    }
     if (properties.containsKey("listeners") && properties.containsKey("port")) {
       warnings.add("port has no effect beside listeners=" + properties.get("listeners"));
     }
-    if (properties.containsKey("zookeeper.connect")
-        && !properties.getOrDefault("process.roles", "").isBlank()) {
+    if (properties.containsKey("zookeeper.connect") && isKraft(properties)) {
       warnings.add("zookeeper.connect has no effect beside process.roles");
     }
     if (!unused.isEmpty()) {
@@ -77,6 +106,25 @@ final class ConfigWarnings {
           "Known to Kafka, but without effect in this release: " + String.join(", ", unused));
     }
     return List.copyOf(warnings);
+  }
+
+  /** Lines for settings that no listener reads, as in Kafka. Most were meant to protect one. */
+  static List<String> unread(Set<String> names, Set<String> listeners) {
+    List<String> prefixes =
+        listeners.stream().map(it -> "listener.name." + it.toLowerCase(Locale.ROOT) + ".").toList();
+    List<String> warnings = new ArrayList<>();
+    for (String name : new TreeSet<>(names)) {
+      if (name.startsWith("listener.name.")
+          && names.contains("listeners")
+          && prefixes.stream().noneMatch(name::startsWith)) {
+        warnings.add(
+            name + " has no effect: its prefix needs the name of a listener, in lower case");
+      } else if (JAAS_WITHOUT_MECHANISM.matcher(name).matches()) {
+        warnings.add(
+            name + " has no effect: write listener.name.LISTENER.MECHANISM.sasl.jaas.config");
+      }
+    }
+    return warnings;
   }
 
   /** Lines for what is set but not needed here. */

@@ -150,4 +150,45 @@ class SupportTest {
   void quotesAndCommentsInAValueAreWarnedOf(String line) {
     assertThat(parse(line).warnings()).singleElement().asString().endsWith(line);
   }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "listener.name.SSL.ssl.client.auth",
+        "listener.name.typo.ssl.client.auth",
+        "listener.name.ssl.sasl.jaas.config",
+        "sasl.jaas.config"
+      })
+  void aSettingThatNoListenerReadsIsWarnedOf(String name) {
+    assertThat(
+            parse(
+                    "listeners=SSL://:1",
+                    "listener.name.ssl.ssl.keystore.type=PEM",
+                    name + "=required")
+                .warnings())
+        .singleElement()
+        .asString()
+        .startsWith(name + " has no effect");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "control.plane.listener.name=C",
+        "quota.producer.default=5",
+        "zookeeper.metadata.migration.enable=true"
+      })
+  void whatIsLeftOverFromZooKeeperDoesNotStopAKraftNode(String line) {
+    String roles = "process.roles=broker,controller";
+    assertThat(parse(roles, line).warnings()).singleElement().asString().contains("no effect");
+    assertThatThrownBy(() -> parse(roles, line, "zookeeper.connect=zk:1"))
+        .hasMessageContaining("not supported");
+  }
+
+  @Test
+  void layersPrintNoValue() {
+    assertThat(parse("ssl.key.password=hunter2").layers().toString())
+        .contains("ssl.key.password")
+        .doesNotContain("hunter2");
+  }
 }

@@ -68,4 +68,10 @@ public record AddedCluster(String name, String servers, String settings) {
       throw new BadRequestException("the settings are no properties: " + e.getMessage());
     }
   }
+
+  /** Not the settings, which have passwords. */
+  @Override
+  public String toString() {
+    return name + " at " + servers;
+  }
 }
