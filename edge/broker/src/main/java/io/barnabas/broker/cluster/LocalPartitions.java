@@ -43,6 +43,9 @@ import java.util.stream.Collectors;
  * shard, the first one.
  */
 public final class LocalPartitions {
+  /** An interval of 0 must not keep the shard and the disk busy. */
+  private static final long MIN_CHECKPOINT_INTERVAL_MS = 100;
+
   private final BrokerConfig config;
   private final Shard home;
   private final LogDirs logDirs;
@@ -159,9 +162,11 @@ public final class LocalPartitions {
 
   private void beginHousekeeping() {
     checkpoints.every(
-        Math.min(
-            config.storage().flushOffsetCheckpointIntervalMs(),
-            config.storage().highWatermarkCheckpointIntervalMs()));
+        Math.max(
+            MIN_CHECKPOINT_INTERVAL_MS,
+            Math.min(
+                config.storage().flushOffsetCheckpointIntervalMs(),
+                config.storage().highWatermarkCheckpointIntervalMs())));
     partitions.orderAll(this::watchForFaults);
     int expiryCheckMs = config.storage().producerIdExpirationCheckIntervalMs();
     partitions.orderAll(shard -> shard.expireProducersEvery(expiryCheckMs));

@@ -84,6 +84,15 @@ producer.id.expiration.ms | 1000 | sequence gap after 11 min | OUT_OF_ORDER_SEQU
     assertThat(broken).isEmpty();
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "log.flush.offset.checkpoint.interval.ms",
+    "replica.high.watermark.checkpoint.interval.ms"
+  })
+  void anIntervalOfZeroLetsTimePass(String name) {
+    assertThat(observe(started(Map.of(name, "0")), "commit")).isEqualTo("NONE");
+  }
+
   private static SimulatedBroker started(Map<String, String> settings) {
     SimulatedBroker broker =
         new SimulatedBroker(1)
