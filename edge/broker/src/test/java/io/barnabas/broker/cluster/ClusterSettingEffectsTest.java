@@ -1,0 +1,106 @@
+package io.barnabas.broker.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.barnabas.broker.simulated.SimulatedQuorum;
+import io.barnabas.broker.simulated.Topics;
+import io.barnabas.broker.simulated.WireClient;
+import io.barnabas.environment.simulated.SimulatedWorld;
+import io.barnabas.metadata.config.PropertiesText;
+import io.barnabas.protocol.message.DescribeQuorumRequest;
+import io.barnabas.protocol.message.DescribeQuorumResponse;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Settings that decide how long something takes between nodes, in simulated time. */
+class ClusterSettingEffectsTest {
+  private static final long MS_NS = 1_000_000;
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          replica.fetch.min.bytes=99999 | '' | replicate | 400
+          replica.fetch.wait.max.ms=5000 | replica.fetch.min.bytes=99999 | replicate | 4000
+          replica.fetch.max.bytes=1 | '' | replicate backlog | 3000
+          replica.fetch.response.max.bytes=1 | '' | replicate backlog | 3000
+          controller.quorum.election.timeout.ms=15000 | '' | first election | 14000
+          controller.quorum.fetch.timeout.ms=15000 | '' | fail over | 14000
+          controller.quorum.fetch.max.bytes=1 | '' | join late | 6000
+          """)
+  void aSettingMakesItTakeLonger(String line, String beside, String probe, long boundMs) {
+    assertThat(measure(probe, beside)).as("without").isLessThan(boundMs);
+    assertThat(measure(probe, beside + "\n" + line)).as("with").isGreaterThan(boundMs);
+  }
+
+  private static long measure(String probe, String file) {
+    Map<String, String> settings = PropertiesText.parse(file, List.of());
+    SimulatedQuorum quorum = SimulatedQuorum.ofVoters(7, 3);
+    return switch (probe) {
+      case "replicate" -> replicate(settings, 0, 0);
+      case "replicate backlog" -> replicate(settings, 30, 200);
+      case "first election" -> msOf(quorum.world(), () -> start(quorum, settings, 1, 2, 3));
+      case "fail over" -> failOver(quorum, settings);
+      case "join late" -> joinLate(quorum, settings);
+      default -> throw new IllegalArgumentException(probe);
+    };
+  }
+
+  private static long replicate(Map<String, String> settings, int backlog, long latencyMs) {
+    ReplicatedTopic topic = new ReplicatedTopic(Map.of(), settings);
+    topic.cluster.link(2, 1).slowBy(latencyMs * MS_NS);
+    WireClient client = topic.cluster.connect(1);
+    for (int i = 0; i < backlog; i++) {
+      client.ask(9, Topics.request(1, "t", Map.of(0, Topics.batch(10))));
+    }
+    return msOf(topic.cluster.world(), () -> topic.produce(4));
+  }
+
+  private static long failOver(SimulatedQuorum quorum, Map<String, String> settings) {
+    start(quorum, settings, 1, 2, 3);
+    int old = IntStream.of(1, 2, 3).filter(it -> leads(quorum, it)).findAny().orElseThrow();
+    quorum.vanish(old);
+    return msOf(
+        quorum.world(),
+        () ->
+            quorum.await(
+                () -> {
+                  quorum.world().runFor(500 * MS_NS);
+                  return IntStream.of(1, 2, 3).anyMatch(it -> it != old && leads(quorum, it));
+                }));
+  }
+
+  private static long joinLate(SimulatedQuorum quorum, Map<String, String> settings) {
+    start(quorum, settings, 1, 2);
+    Topics topics = new Topics(quorum.connect(1));
+    IntStream.range(0, 40).forEach(it -> topics.create("t" + it, 1));
+    var joined = quorum.begin(3, settings);
+    Stream.of(1, 2).forEach(it -> quorum.link(3, it).slowBy(150 * MS_NS));
+    return msOf(quorum.world(), () -> quorum.await(joined));
+  }
+
+  private static boolean leads(SimulatedQuorum quorum, int node) {
+    var log =
+        new DescribeQuorumRequest.TopicData()
+            .topicName("__cluster_metadata")
+            .partitions(List.of(new DescribeQuorumRequest.PartitionData()));
+    DescribeQuorumResponse response =
+        quorum.connectToController(node).ask(2, new DescribeQuorumRequest().topics(List.of(log)));
+    return response.topics().stream().anyMatch(it -> it.partitions().getFirst().leaderId() == node);
+  }
+
+  private static void start(SimulatedQuorum quorum, Map<String, String> settings, int... nodes) {
+    IntStream.of(nodes).mapToObj(it -> quorum.begin(it, settings)).toList().forEach(quorum::await);
+  }
+
+  private static long msOf(SimulatedWorld world, Runnable work) {
+    long startNs = world.nowNs();
+    work.run();
+    return (world.nowNs() - startNs) / MS_NS;
+  }
+}
