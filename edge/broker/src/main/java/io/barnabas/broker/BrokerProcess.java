@@ -35,12 +35,12 @@ public final class BrokerProcess {
    * @throws java.util.concurrent.CompletionException with what {@link Broker#start} failed with
    */
   public static BrokerProcess start(BrokerConfig config) {
-    BrokerConfig.checkStart(config);
     return start(BrokerBudget.of(config, ProcessResources.budget(1)));
   }
 
   static BrokerProcess start(BrokerBudget fitted) {
     BrokerConfig config = fitted.config();
+    BrokerConfig.checkStart(config);
     ResourceBudget budget = fitted.resources();
     DiskThreads diskThreads =
         new DiskThreads(new NioVolume(budget.of(Share.OPEN_FILES)), config.numIoThreads());

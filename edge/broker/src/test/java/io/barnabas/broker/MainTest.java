@@ -1,14 +1,21 @@
 package io.barnabas.broker;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.barnabas.broker.simulated.SimulatedBroker;
 import io.barnabas.environment.simulated.FaultPlan.Fault;
 import io.barnabas.log.LogException;
+import io.barnabas.metadata.config.BrokerConfig;
+import io.barnabas.metadata.config.HostDefaults;
 import io.barnabas.metadata.config.InvalidConfigException;
+import io.barnabas.network.ProcessResources;
 import java.net.BindException;
+import java.nio.file.Path;
+import java.util.Map;
 import java.util.concurrent.CompletionException;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Tests that what keeps a broker from starting is told in one line. */
 class MainTest {
@@ -52,5 +59,18 @@ class MainTest {
     assertThat(Main.reason(broker.failedStart()))
         .contains("/disk/data", "Input/output error")
         .doesNotContain("\n");
+  }
+
+  @Test
+  void aControllerListenerThatWouldBePlaintextBesideTlsStopsTheStart(@TempDir Path data) {
+    BrokerConfig config =
+        BrokerConfig.parse(
+            Map.of(
+                "listeners", "SSL://127.0.0.1:0,C://127.0.0.1:0", "controller.listener.names", "C"),
+            new HostDefaults(1, data.toString()));
+
+    assertThatThrownBy(
+            () -> BrokerProcess.start(BrokerBudget.of(config, ProcessResources.budget(1))).stop())
+        .hasMessageContaining("no protocol for the controller listener C");
   }
 }
