@@ -74,8 +74,16 @@ public final class Controller implements ControllerLink {
     return store
         .open(new StoreListener())
         .thenAccept(_ -> requireKnownFeatures())
-        .thenCompose(_ -> beginLeading())
+        .thenCompose(_ -> beginLeading().exceptionallyCompose(this::unlessDeposed))
         .thenApply(_ -> image);
+  }
+
+  /** A node that loses the lead while it starts goes on as a follower. */
+  private CompletionStage<Long> unlessDeposed(Throwable failure) {
+    Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
+    return cause instanceof NotLeaderException
+        ? CompletableFuture.completedStage(image.offset())
+        : CompletableFuture.failedStage(failure);
   }
 
   private void requireKnownFeatures() {

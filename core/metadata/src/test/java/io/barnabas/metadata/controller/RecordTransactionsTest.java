@@ -67,6 +67,17 @@ class RecordTransactionsTest {
             "eligible.leader.replicas.version");
   }
 
+  @Test
+  void aLeaderThatIsDeposedBeforeItsFirstCommitStillStarts() {
+    Simulation simulation = new Simulation(1);
+    MemoryMetadataStore.Kept kept = new MemoryMetadataStore.Kept();
+    Controller controller =
+        controller(simulation, new MemoryMetadataStore(simulation.shard(), 1, kept));
+    controller.addLeadershipListener(_ -> kept.endEpoch());
+
+    assertThat(simulation.await(controller::open).features()).isEmpty();
+  }
+
   private static Controller controller(Simulation simulation, MemoryMetadataStore store) {
     BrokerConfig config = BrokerConfig.parse(Map.of(), new HostDefaults(1, "data"));
     return new Controller(simulation.shard(), store, config, "cluster");

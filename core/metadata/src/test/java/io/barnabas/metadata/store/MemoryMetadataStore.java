@@ -23,6 +23,10 @@ public final class MemoryMetadataStore implements MetadataStore {
     private List<Message> snapshot = List.of();
     private final List<Message> records = new ArrayList<>();
     private int epoch;
+
+    public void endEpoch() {
+      epoch++;
+    }
   }
 
   public MemoryMetadataStore(Shard shard, int nodeId, Kept kept) {
