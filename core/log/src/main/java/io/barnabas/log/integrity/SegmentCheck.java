@@ -105,11 +105,18 @@ public record SegmentCheck(
    */
   public void requireNoGap(Volume volume, long nextOffset, long cleanedOffset) throws IOException {
     if (nextOffset < endOffset
-        && (endOffset > cleanedOffset
+        && (!wasCompacted(volume, cleanedOffset)
             || new SegmentInspection(volume, paths).lastIndexedOffset() >= nextOffset)) {
       throw new MalformedFileException(
           paths.log(),
           "offsets %d to %d are missing behind it".formatted(nextOffset, endOffset - 1));
     }
+  }
+
+  /** A follower copies a compacted log without the cleaner's checkpoint; then the batches tell. */
+  private boolean wasCompacted(Volume volume, long cleanedOffset) throws IOException {
+    return endOffset <= cleanedOffset
+        || (cleanedOffset <= paths.baseOffset()
+            && new SegmentInspection(volume, paths).skipsOffsets());
   }
 }

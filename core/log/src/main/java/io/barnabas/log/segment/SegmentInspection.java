@@ -13,6 +13,8 @@ import org.jspecify.annotations.Nullable;
 
 /** Looks at what a segment's files hold, when a log is opened. Blocking. */
 public final class SegmentInspection {
+  private static final int SAMPLE_BATCHES = 10_000;
+
   private final Volume volume;
   private final SegmentPaths paths;
 
@@ -149,6 +151,26 @@ public final class SegmentInspection {
     }
     boolean fits = header.lastOffset() - paths.baseOffset() <= Integer.MAX_VALUE;
     return fits && scanner.hasValidChecksum() ? header : null;
+  }
+
+  /** Whether offsets are left out before, between or within the segment's first batches. */
+  public boolean skipsOffsets() throws IOException {
+    try (VolumeFile log = volume.open(paths.log(), OpenMode.READ)) {
+      BatchScanner scanner = new BatchScanner(log, 0, log.size());
+      long nextOffset = paths.baseOffset();
+      for (int i = 0; i < SAMPLE_BATCHES; i++) {
+        RecordBatch batch = scanner.next();
+        if (batch == null || batch.isLegacy()) {
+          return false;
+        }
+        // A salvage leaves empty batches too.
+        if (batch.recordCount() > 0 && batch.nextOffset() > nextOffset + batch.recordCount()) {
+          return true;
+        }
+        nextOffset = batch.nextOffset();
+      }
+      return false;
+    }
   }
 
   /** Whether compaction has left a record in the segment. */
