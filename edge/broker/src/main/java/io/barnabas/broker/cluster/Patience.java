@@ -2,6 +2,7 @@ package io.barnabas.broker.cluster;
 
 import io.barnabas.environment.Shard;
 import io.barnabas.metadata.config.BrokerConfig;
+import io.barnabas.metadata.store.NotLeaderException;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.RefusedException;
 import java.io.IOException;
@@ -57,7 +58,7 @@ final class Patience {
   }
 
   private <R> CompletionStage<R> again(Supplier<CompletionStage<R>> question, Throwable failure) {
-    boolean isUnreachable = failure instanceof IOException;
+    boolean isUnreachable = failure instanceof IOException || failure instanceof NotLeaderException;
     boolean isTaken =
         failure instanceof RefusedException refusal
             && refusal.error() == ErrorCode.DUPLICATE_BROKER_REGISTRATION;
