@@ -1,5 +1,12 @@
 package io.barnabas.log;
 
+import io.barnabas.log.directory.MetaProperties;
+import org.junit.jupiter.params.ParameterizedTest;
+import io.barnabas.log.directory.MetaPropertiesBackup;
+import io.barnabas.environment.simulated.SimulatedVolume;
+import io.barnabas.protocol.primitive.Uuid;
+import java.util.Optional;
+import org.junit.jupiter.params.provider.ValueSource;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -49,7 +56,20 @@ class DamageAtRecoveryTest {
     assertThat(fixture.volume.isSynced(files(fixture, ".log").getFirst())).isTrue();
   }
 
-  private static List<Path> files(LogFixture fixture, String suffix) {
+  @ParameterizedTest @ValueSource(ints = {0, 1, 2})
+void aRaisedBaseOffsetDoesNotHideAcknowledgedAppends(int batch) throws IOException { LogFixture fixture = new LogFixture(1, true);
+PartitionLog log = fixture.open(LogFixture.CONFIG, StartPoint.UNKNOWN);
+for (String value : List.of("a", "b", "c")) { fixture.append(log, LogFixture.batch(value)); }
+fixture.await(log.flush()); fixture.append(log, LogFixture.batch("only in the journal"));
+fixture.volume.flipBit(files(fixture, ".log").getFirst(), 8L * (batch * LogFixture.batch("a").remaining() + 7) + 6);
+assertThatThrownBy(() -> fixture.crash(log)).hasRootCauseInstanceOf(DamagedSegmentException.class); }
+
+@Test void theBackupOfMetaPropertiesIsNotTakenFromACorruptFile() throws IOException { SimulatedVolume volume = new SimulatedVolume(1, LogFixture.DATA); Path file = LogFixture.DATA.resolve(MetaProperties.FILE_NAME);
+MetaProperties owner = new MetaProperties(Optional.of("cluster"), 1, Optional.of(new Uuid(7, 9))); volume.replace(file, owner.encode()); volume.flipBit(file, 0);
+MetaPropertiesBackup backup = new MetaPropertiesBackup(volume, LogFixture.DATA); backup.write(owner); backup.restoreIf(owner::equals, LogFixture.DATA);
+assertThat(MetaProperties.read(volume, LogFixture.DATA)).contains(owner); }
+
+private static List<Path> files(LogFixture fixture, String suffix) {
     return fixture.volume.fileSizes().keySet().stream()
         .filter(file -> file.toString().endsWith(suffix))
         .toList();

@@ -112,8 +112,8 @@ public final class LogDirectory {
   }
 
   /** See {@link MetaPropertiesBackup}. */
-  public CompletionStage<Void> backUpOwner() {
-    return submit(volume -> new MetaPropertiesBackup(volume, path).write());
+  public CompletionStage<Void> backUpOwner(MetaProperties owner) {
+    return submit(volume -> new MetaPropertiesBackup(volume, path).write(owner));
   }
 
   /** Writes a checkpoint file anew, durably. */

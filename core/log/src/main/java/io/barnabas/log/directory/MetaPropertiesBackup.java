@@ -33,10 +33,8 @@ public record MetaPropertiesBackup(Volume volume, Path directory) {
     return volume.exists(file());
   }
 
-  public void write() throws IOException {
-    Optional<MetaProperties> owner = MetaProperties.read(volume, directory);
-    if (owner.isPresent() && !owner.equals(read())) {
-      volume.replace(file(), encode(owner.get()));
+  /** From what the start has checked: the file may have been corrupted since. */
+public void write(MetaProperties owner) throws IOException { if (!Optional.of(owner).equals(read())) { volume.replace(file(), encode(owner));
     }
   }
 

@@ -109,7 +109,7 @@ public final class LogDirs {
 
   /** Keeps a second copy of each {@code meta.properties}, where there is room for it. */
   public CompletionStage<Void> backUpOwners() {
-    return allOf(directories(), directory -> directory.backUpOwner().exceptionally(_ -> null))
+    return CompletableFuture.allOf(owned.stream().map(it -> it.directory().backUpOwner(it.owner()).exceptionally(_ -> null).toCompletableFuture()).toArray(CompletableFuture[]::new))
         .thenCompose(_ -> metadataDirBackup.get())
         .handle((_, _) -> null);
   }
@@ -148,13 +148,11 @@ public final class LogDirs {
       return CompletableFuture.completedStage(this);
     }
     Lane lane = shard.disk().lane(path.hashCode());
-    metadataDirBackup =
-        () ->
-            lane.submit(FileChange.work(volume -> new MetaPropertiesBackup(volume, path).write()));
+    
     return lane.submit(volume -> MetaProperties.read(volume, path))
         .thenApply(
             owner -> {
-              metadataDirId = owner.flatMap(MetaProperties::directoryId);
+              metadataDirId = owner.flatMap(MetaProperties::directoryId); if (owner.isPresent()) { FileChange backup = volume -> new MetaPropertiesBackup(volume, path).write(owner.get()); metadataDirBackup = () -> lane.submit(FileChange.work(backup)); }
               return this;
             });
   }
