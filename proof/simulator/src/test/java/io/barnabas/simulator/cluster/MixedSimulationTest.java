@@ -112,7 +112,7 @@ class MixedSimulationTest {
                 && mix.has(Feature.REASSIGNMENT)
                 && !mix.has(Feature.TRANSACTIONS)
                 && !mix.has(Feature.GROUPS)
-                && mix.shape().brokers() > 3,
+                && mix.diskFaults().size() > 1 && mix.troubles().contains(Troubles.Kind.KILL),
         "has a good disk",
         Change.atStart(
             "io.barnabas.log.write.WriteQueue",
@@ -133,7 +133,7 @@ class MixedSimulationTest {
       throws ReflectiveOperationException {
     Simulation flawed = new PlantedFault(fault).simulation(MixedSimulation.class);
     OptionalLong found =
-        LongStream.range(0, 30_000)
+        LongStream.range(0, 100_000)
             .filter(seed -> isRelevant.test(Mix.of(seed)) && shows(flawed, seed, symptom))
             .findFirst();
     assertThat(found).isPresent();
