@@ -1,22 +1,22 @@
 package io.barnabas.log;
 
-import io.barnabas.log.directory.MetaProperties;
-import org.junit.jupiter.params.ParameterizedTest;
-import io.barnabas.log.directory.MetaPropertiesBackup;
-import io.barnabas.environment.simulated.SimulatedVolume;
-import io.barnabas.protocol.primitive.Uuid;
-import java.util.Optional;
-import org.junit.jupiter.params.provider.ValueSource;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.barnabas.environment.simulated.SimulatedVolume;
+import io.barnabas.log.directory.MetaProperties;
+import io.barnabas.log.directory.MetaPropertiesBackup;
 import io.barnabas.log.segment.DamagedSegmentException;
+import io.barnabas.protocol.primitive.Uuid;
 import io.barnabas.record.RecordBatch;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class DamageAtRecoveryTest {
   @Test
@@ -56,20 +56,38 @@ class DamageAtRecoveryTest {
     assertThat(fixture.volume.isSynced(files(fixture, ".log").getFirst())).isTrue();
   }
 
-  @ParameterizedTest @ValueSource(ints = {0, 1, 2})
-void aRaisedBaseOffsetDoesNotHideAcknowledgedAppends(int batch) throws IOException { LogFixture fixture = new LogFixture(1, true);
-PartitionLog log = fixture.open(LogFixture.CONFIG, StartPoint.UNKNOWN);
-for (String value : List.of("a", "b", "c")) { fixture.append(log, LogFixture.batch(value)); }
-fixture.await(log.flush()); fixture.append(log, LogFixture.batch("only in the journal"));
-fixture.volume.flipBit(files(fixture, ".log").getFirst(), 8L * (batch * LogFixture.batch("a").remaining() + 7) + 6);
-assertThatThrownBy(() -> fixture.crash(log)).hasRootCauseInstanceOf(DamagedSegmentException.class); }
+  @ParameterizedTest
+  @ValueSource(ints = {0, 1, 2})
+  void aRaisedBaseOffsetDoesNotHideAcknowledgedAppends(int batch) throws IOException {
+    LogFixture fixture = new LogFixture(1, true);
+    PartitionLog log = fixture.open(LogFixture.CONFIG, StartPoint.UNKNOWN);
+    for (String value : List.of("a", "b", "c")) {
+      fixture.append(log, LogFixture.batch(value));
+    }
+    fixture.await(log.flush());
+    fixture.append(log, LogFixture.batch("only in the journal"));
+    fixture.volume.flipBit(
+        files(fixture, ".log").getFirst(),
+        8L * (batch * LogFixture.batch("a").remaining() + 7) + 6);
+    assertThatThrownBy(() -> fixture.crash(log))
+        .hasRootCauseInstanceOf(DamagedSegmentException.class);
+  }
 
-@Test void theBackupOfMetaPropertiesIsNotTakenFromACorruptFile() throws IOException { SimulatedVolume volume = new SimulatedVolume(1, LogFixture.DATA); Path file = LogFixture.DATA.resolve(MetaProperties.FILE_NAME);
-MetaProperties owner = new MetaProperties(Optional.of("cluster"), 1, Optional.of(new Uuid(7, 9))); volume.replace(file, owner.encode()); volume.flipBit(file, 0);
-MetaPropertiesBackup backup = new MetaPropertiesBackup(volume, LogFixture.DATA); backup.write(owner); backup.restoreIf(owner::equals, LogFixture.DATA);
-assertThat(MetaProperties.read(volume, LogFixture.DATA)).contains(owner); }
+  @Test
+  void theBackupOfMetaPropertiesIsNotTakenFromACorruptFile() throws IOException {
+    SimulatedVolume volume = new SimulatedVolume(1, LogFixture.DATA);
+    Path file = LogFixture.DATA.resolve(MetaProperties.FILE_NAME);
+    MetaProperties owner =
+        new MetaProperties(Optional.of("cluster"), 1, Optional.of(new Uuid(7, 9)));
+    volume.replace(file, owner.encode());
+    volume.flipBit(file, 0);
+    MetaPropertiesBackup backup = new MetaPropertiesBackup(volume, LogFixture.DATA);
+    backup.write(owner);
+    backup.restoreIf(owner::equals, LogFixture.DATA);
+    assertThat(MetaProperties.read(volume, LogFixture.DATA)).contains(owner);
+  }
 
-private static List<Path> files(LogFixture fixture, String suffix) {
+  private static List<Path> files(LogFixture fixture, String suffix) {
     return fixture.volume.fileSizes().keySet().stream()
         .filter(file -> file.toString().endsWith(suffix))
         .toList();

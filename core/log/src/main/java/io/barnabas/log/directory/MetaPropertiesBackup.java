@@ -34,7 +34,9 @@ public record MetaPropertiesBackup(Volume volume, Path directory) {
   }
 
   /** From what the start has checked: the file may have been corrupted since. */
-public void write(MetaProperties owner) throws IOException { if (!Optional.of(owner).equals(read())) { volume.replace(file(), encode(owner));
+  public void write(MetaProperties owner) throws IOException {
+    if (!Optional.of(owner).equals(read())) {
+      volume.replace(file(), encode(owner));
     }
   }
 

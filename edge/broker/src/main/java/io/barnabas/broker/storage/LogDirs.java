@@ -109,7 +109,15 @@ public final class LogDirs {
 
   /** Keeps a second copy of each {@code meta.properties}, where there is room for it. */
   public CompletionStage<Void> backUpOwners() {
-    return CompletableFuture.allOf(owned.stream().map(it -> it.directory().backUpOwner(it.owner()).exceptionally(_ -> null).toCompletableFuture()).toArray(CompletableFuture[]::new))
+    return CompletableFuture.allOf(
+            owned.stream()
+                .map(
+                    it ->
+                        it.directory()
+                            .backUpOwner(it.owner())
+                            .exceptionally(_ -> null)
+                            .toCompletableFuture())
+                .toArray(CompletableFuture[]::new))
         .thenCompose(_ -> metadataDirBackup.get())
         .handle((_, _) -> null);
   }
@@ -148,11 +156,16 @@ public final class LogDirs {
       return CompletableFuture.completedStage(this);
     }
     Lane lane = shard.disk().lane(path.hashCode());
-    
+
     return lane.submit(volume -> MetaProperties.read(volume, path))
         .thenApply(
             owner -> {
-              metadataDirId = owner.flatMap(MetaProperties::directoryId); if (owner.isPresent()) { FileChange backup = volume -> new MetaPropertiesBackup(volume, path).write(owner.get()); metadataDirBackup = () -> lane.submit(FileChange.work(backup)); }
+              metadataDirId = owner.flatMap(MetaProperties::directoryId);
+              if (owner.isPresent()) {
+                FileChange backup =
+                    volume -> new MetaPropertiesBackup(volume, path).write(owner.get());
+                metadataDirBackup = () -> lane.submit(FileChange.work(backup));
+              }
               return this;
             });
   }
