@@ -4,6 +4,7 @@ import io.barnabas.broker.cluster.InternalTopics;
 import io.barnabas.environment.simulated.SeededRandomness;
 import io.barnabas.environment.simulated.SimulatedWorld;
 import io.barnabas.metadata.image.ClusterImage;
+import io.barnabas.metadata.image.PartitionImage;
 import io.barnabas.metadata.image.TopicImage;
 import io.barnabas.protocol.Message;
 import io.barnabas.protocol.message.CreateTopicsRequest;
@@ -33,6 +34,7 @@ final class MixedRun {
   private static final Logger LOG = LoggerFactory.getLogger(MixedRun.class);
   private static final long MS = 1_000_000;
   private static final long LIMIT_NS = 30_000 * MS;
+  private static final long REST_NS = 700 * MS;
   private static final long SCRUB_PASS_NS = 1_000 * MS;
   private static final long WINDOW_NS = 500 * MS;
   private static final int MAX_EVENTS_IN_WINDOW = 40_000;
@@ -229,9 +231,18 @@ final class MixedRun {
         .map(partition -> partition + " does not heal: " + partition.image());
   }
 
+  /** Just after an election, a replica in the ISR may have an uncommitted end to truncate. */
+  private boolean staysHealthy() {
+    List<PartitionImage> before = partitions.stream().map(SimulatedPartition::image).toList();
+    patience.waitFor(() -> false, REST_NS);
+    return unhealthy().isEmpty()
+        && before.equals(partitions.stream().map(SimulatedPartition::image).toList());
+  }
+
   private void audit() {
-    patience.resolve(this::unhealthy);
     patience.poll(quorum::seesAllVote, () -> "A controller has lost its vote");
+    patience.poll(
+        this::staysHealthy, () -> unhealthy().orElse("The partitions never come to rest"));
     cluster.stopBrokers(patience);
     requireGoodReplicasUnharmed();
     partitions.forEach(this::audit);
