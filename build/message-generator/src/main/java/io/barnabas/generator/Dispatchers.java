@@ -11,6 +11,7 @@ final class Dispatchers {
     JavaSource out = new JavaSource();
     out.line("package io.barnabas.protocol;").blank();
     out.line("import io.barnabas.protocol.message.*;");
+    out.line("import io.barnabas.protocol.primitive.MessageReader;");
     out.line("import java.nio.ByteBuffer;");
     out.line("import javax.annotation.processing.Generated;").blank();
     out.line("/** Reads requests and responses by their API. */");
@@ -29,6 +30,8 @@ final class Dispatchers {
     out.line(" * @throws MalformedMessageException if it is no such message");
     out.line(" */");
     out.open("public static Message read%s(ApiKey key, short version, ByteBuffer in)", ending);
+    out.line("return read%s(key, version, new MessageReader(in));", ending).close().blank();
+    out.open("static Message read%s(ApiKey key, short version, MessageReader in)", ending);
     out.open("return switch (key)");
     for (Api api : apis) {
       String constant = ApiKeyEnum.constantName(api.name());

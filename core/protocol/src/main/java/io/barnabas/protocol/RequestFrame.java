@@ -72,9 +72,14 @@ public record RequestFrame(
    * @throws MalformedMessageException if the body is damaged
    */
   public Message readBody() {
+    return readBody(new MessageReader(body));
+  }
+
+  /** As {@link #readBody()}, by a reader of {@link #body} that the caller has limited. */
+  public Message readBody(MessageReader reader) {
     if (apiKey == null) {
       throw new MalformedMessageException("there is no API " + apiKeyId);
     }
-    return ApiMessages.readRequest(apiKey, version, body);
+    return ApiMessages.readRequest(apiKey, version, reader);
   }
 }

@@ -30,14 +30,38 @@ public final class MessageReader {
   public static final ByteBuffer NO_BYTES = ByteBuffer.allocate(0).asReadOnlyBuffer();
 
   private static final int NULL_LENGTH = -1;
+  private static final int STRING_BYTES_PER_ELEMENT = 128;
 
   private final ByteBuffer in;
   private final StringReader strings;
+  private final long maxElements;
+  private long elements;
 
   /** Reads from the buffer's position to its limit, most significant byte first. */
   public MessageReader(ByteBuffer in) {
+    this(in, Long.MAX_VALUE);
+  }
+
+  /** The same, but refuses a message of more {@link #elements}. */
+  public MessageReader(ByteBuffer in, long maxElements) {
+    this.maxElements = maxElements;
     this.in = in;
     this.strings = new StringReader(in);
+  }
+
+  /**
+   * A measure of the heap taken so far: array elements, tagged fields, and long strings by size.
+   */
+  public long elements() {
+    return elements;
+  }
+
+  private void count(int more) {
+    elements += more;
+    if (elements > maxElements) {
+      throw malformed(
+          "the message has more than the " + maxElements + " elements that fit the heap");
+    }
   }
 
   public boolean readBoolean() {
@@ -114,6 +138,7 @@ public final class MessageReader {
       return null;
     }
     checkLength(length, MAX_STRING_BYTES);
+    count(length / STRING_BYTES_PER_ELEMENT);
     return strings.read(length);
   }
 
@@ -156,6 +181,7 @@ public final class MessageReader {
     int length = compact ? readCompactLength() : readInt();
     if (length != NULL_LENGTH) {
       checkLength(length, MAX_ARRAY_LENGTH);
+      count(length);
     }
     return length;
   }
@@ -171,6 +197,7 @@ public final class MessageReader {
     if (count < 0 || count > MAX_TAGGED_FIELDS) {
       throw malformed(Integer.toUnsignedString(count) + " tagged fields");
     }
+    count(count);
     return count;
   }
 

@@ -10,6 +10,7 @@ import io.barnabas.protocol.MalformedMessageException;
 import io.barnabas.protocol.Message;
 import io.barnabas.protocol.Principal;
 import io.barnabas.protocol.RequestFrame;
+import io.barnabas.protocol.primitive.MessageReader;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -26,6 +27,12 @@ public final class RequestDispatcher implements FrameHandler {
   /** Decoded and answered, a list of names or partitions takes many times its size. */
   private static final int HEAP_BYTES_PER_LIST_BYTE = 64;
 
+  /** Two bytes of a frame can become an object, the work on it, and its part of the response. */
+  private static final int BYTES_PER_ELEMENT = 256;
+
+  private static final int UNCHARGED_ELEMENTS = 32;
+
+  private final long maxElements;
   private final ApiTable apis;
   private final CallContext context;
   private final Connection connection;
@@ -40,6 +47,7 @@ public final class RequestDispatcher implements FrameHandler {
   public RequestDispatcher(
       ApiTable apis, Connection connection, Principal principal, ShardMetrics metrics) {
     this.apis = apis;
+    this.maxElements = connection.shard().budget().heapBytes() / 4 / BYTES_PER_ELEMENT;
     this.connection = connection;
     this.requester = Requester.of(principal, connection.remoteAddress().getAddress());
     this.context =
@@ -88,8 +96,12 @@ public final class RequestDispatcher implements FrameHandler {
   }
 
   private <Q extends Message> void call(ServedApi<Q> api, Exchange exchange, RequestFrame frame) {
+    MessageReader reader = new MessageReader(frame.body(), maxElements);
     @SuppressWarnings("unchecked") // a request's class is that of its API
-    Q request = (Q) frame.readBody();
+    Q request = (Q) frame.readBody(reader);
+    if (reader.elements() > UNCHARGED_ELEMENTS) {
+      exchange.charge(Math.clamp(reader.elements() * BYTES_PER_ELEMENT, 0, Integer.MAX_VALUE));
+    }
     String clientId = frame.clientId();
     RequestInfo info =
         new RequestInfo(

@@ -12,7 +12,9 @@ import io.barnabas.protocol.message.ApiVersionsResponse;
 import io.barnabas.protocol.message.ApiVersionsResponse.ApiVersion;
 import io.barnabas.protocol.message.MetadataRequest;
 import io.barnabas.protocol.message.MetadataResponse;
+import io.barnabas.protocol.message.OffsetFetchRequest;
 import java.nio.ByteBuffer;
+import java.util.Collections;
 import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
@@ -127,5 +129,16 @@ class RequestDispatcherTest {
     MetadataResponse answer = client.ask(1, new MetadataRequest().topics(List.of()));
 
     assertThat(answer.brokers()).hasSize(1);
+  }
+
+  @Test
+  void aRequestOfMoreElementsThanFitTheHeapClosesTheConnection() {
+    var topic =
+        new OffsetFetchRequest.OffsetFetchRequestTopic()
+            .name("t")
+            .partitionIndexes(Collections.nCopies(600_000, 0));
+    client.send(
+        WireClient.frame(5, new OffsetFetchRequest().groupId("g").topics(List.of(topic, topic))));
+    client.awaitClosed();
   }
 }
