@@ -118,6 +118,7 @@ final class DecisionWriter {
   }
 
   private void takeMarker(TransactionMarker marker, PendingAnswer<Void> answer) {
+    requireCommittedEnd();
     if (isFenced(answer, fence -> fence.check(marker))) {
       return;
     }
@@ -136,6 +137,7 @@ final class DecisionWriter {
       List<CoordinatorRecord> records,
       PendingAnswer<?> answer,
       @Nullable ProducerIdentity producer) {
+    requireCommittedEnd();
     CoordinatorLog.BatchForm form = coordinatorLog.batchForm();
     EncodedRecords encoded = EncodedRecords.of(records, form.dialect());
     int maxBytes = form.maxBytes();
@@ -203,8 +205,13 @@ final class DecisionWriter {
       throw new RefusedException(
           ErrorCode.COORDINATOR_LOAD_IN_PROGRESS, coordinatorLog.name() + " is loaded again");
     }
+  }
+
+  /**
+   * A batch that failed after its append is undone here, and may still be committed. Reads go on.
+   */
+  private void requireCommittedEnd() {
     if (last() == null && coordinatorLog.endOffset() > knownEnd) {
-      // A batch that failed after its append is undone here, and may still be committed.
       throw new RefusedException(
           ErrorCode.COORDINATOR_NOT_AVAILABLE,
           coordinatorLog.name() + " ends with uncommitted records");
