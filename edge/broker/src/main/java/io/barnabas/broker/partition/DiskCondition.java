@@ -93,4 +93,8 @@ final class DiskCondition {
     }
     return isFull ? "its disk is full" : unreadableChecks > 0 ? "its disk failed a read" : null;
   }
+
+  boolean isOnlyFull() {
+    return isFull && !isHung && failure == null;
+  }
 }

@@ -1,5 +1,6 @@
 package io.barnabas.broker.partition;
 
+import io.barnabas.environment.Shard;
 import io.barnabas.log.DataLoss;
 import io.barnabas.log.PartitionLog;
 import io.barnabas.log.integrity.LogIntegrity;
@@ -24,7 +25,11 @@ import org.slf4j.LoggerFactory;
 final class PartitionHealth {
   private static final Logger LOG = LoggerFactory.getLogger(PartitionHealth.class);
 
+  /** Longer than a follower's fetch waits by default. */
+  private static final long LAST_FETCH_MS = 550;
+
   private final HostedPartition partition;
+  private final Shard shard;
   private final int self;
   private final ReplicaFaults faults;
   private final ReplicaRepair repair;
@@ -32,11 +37,13 @@ final class PartitionHealth {
   private Assignment assignment;
   private int uncleanEpoch = -1;
   private boolean isUnopenable;
+  private boolean awaitsLastFetch;
   private Optional<ReplicaFault> published = Optional.empty();
 
   PartitionHealth(
       HostedPartition partition, ReplicaWorld world, Assignment assignment, ReplicaFaults faults) {
     this.partition = partition;
+    this.shard = world.shard();
     this.self = world.brokers().self();
     this.faults = faults;
     this.assignment = assignment;
@@ -158,6 +165,26 @@ final class PartitionHealth {
 
   /** Makes the fault known, if it has changed. */
   void publish() {
+    if (published.isPresent()
+        || repair.fault().isPresent()
+        || !disk.isOnlyFull()
+        || !partition.isElected()) {
+      publishNow();
+    } else if (!awaitsLastFetch) {
+      // Followers learn the high watermark first: with their disks full too, none could advance it.
+      awaitsLastFetch = true;
+      shard.timers().schedule(LAST_FETCH_MS, this::onLastFetch);
+    }
+  }
+
+  private void onLastFetch() {
+    if (awaitsLastFetch) {
+      publishNow();
+    }
+  }
+
+  private void publishNow() {
+    awaitsLastFetch = false;
     Optional<ReplicaFault> fault = repair.fault().or(() -> disk.fault(assignment, self));
     if (!fault.equals(published)) {
       published = fault;
@@ -173,6 +200,7 @@ final class PartitionHealth {
 
   /** The partition is deleted. */
   void forget() {
+    awaitsLastFetch = false;
     published.ifPresent(_ -> faults.set(partition.topicPartition(), Optional.empty()));
   }
 }
