@@ -24,6 +24,16 @@ public record RecoveredLog(
     boolean coversGaps) {
   public static final RecoveredLog NOTHING = new RecoveredLog(List.of(), false, 0, false, "", true);
 
+  /** From a journal of format 2. */
+  public RecoveredLog(
+      List<RecoveredAppend> appends,
+      boolean isCut,
+      long recoveryPoint,
+      boolean isDamaged,
+      String explanation) {
+    this(appends, isCut, recoveryPoint, isDamaged, explanation, false);
+  }
+
   /** Where the log ended by the last of the appends; 0 without any. */
   public long endOffset() {
     return appends.isEmpty() ? 0 : appends.getLast().span().nextOffset();

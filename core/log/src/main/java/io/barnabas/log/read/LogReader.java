@@ -37,6 +37,11 @@ public final class LogReader {
   private final LongSupplier cleanedOffset;
   private final Supplier<CompletionStage<Void>> settle;
 
+  /** A reader that takes every gap in the offsets for one of compaction. */
+  public LogReader(LogState state, Lane lane, Supplier<CompletionStage<Void>> settle) {
+    this(state, lane, settle, () -> Long.MAX_VALUE);
+  }
+
   /**
    * @param settle brings all that is written into the segments' files
    */

@@ -24,4 +24,24 @@ public record LoadedLog(
     long logEndOffset,
     LeaderEpochs epochs,
     ProducerStates producers,
-    Optional<String> corruption) {}
+    Optional<String> corruption) {
+  /** A log with intact files. */
+  public LoadedLog(
+      List<Segment> segments,
+      SegmentIndex activeIndex,
+      long firstTimestampMs,
+      long logStartOffset,
+      long logEndOffset,
+      LeaderEpochs epochs,
+      ProducerStates producers) {
+    this(
+        segments,
+        activeIndex,
+        firstTimestampMs,
+        logStartOffset,
+        logEndOffset,
+        epochs,
+        producers,
+        Optional.empty());
+  }
+}

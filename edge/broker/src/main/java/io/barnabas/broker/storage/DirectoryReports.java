@@ -65,6 +65,16 @@ public final class DirectoryReports {
 
   private record Replica(Uuid directory, Uuid topicId, int partition) {}
 
+  /** Reports directories only, and no faults of single replicas. */
+  public DirectoryReports(
+      Shard home,
+      BrokerConfig config,
+      ControllerLink controller,
+      LogDirs logDirs,
+      LogDirWatch watch) {
+    this(home, config, controller, logDirs, watch, new ReplicaFaults());
+  }
+
   public DirectoryReports(
       Shard home,
       BrokerConfig config,
