@@ -147,7 +147,7 @@ final class PartitionReader {
     }
 
     private boolean visit(RecordBatch batch, RecordScanner record) {
-      long room = (long) ConsoleBudget.MESSAGE_BYTES - record.keyBytes() - record.valueBytes();
+      long room = (long) ConsoleBudget.READ_BYTES - record.keyBytes() - record.valueBytes();
       Optional<List<RecordHeader>> headers = record.headers(MAX_HEADERS, (int) Math.max(0, room));
       if (headers.isEmpty()) {
         return oversized.test(

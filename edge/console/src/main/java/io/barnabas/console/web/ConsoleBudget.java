@@ -12,14 +12,19 @@ public final class ConsoleBudget {
   private static final long SHARE =
       new ResourceBudget(Runtime.getRuntime().maxMemory(), 1, 1, 1).of(Share.CONSOLE);
 
-  /** The largest message that is decoded; as text or as a tree it takes several times this. */
+  /** The largest message that is sent or becomes a tree, which takes many times this. */
   public static final int MESSAGE_BYTES = Math.clamp(SHARE / 32, 2 * MB, 64 * MB);
+
+  /** The largest message that is read. For the time of one lease it may exceed the share. */
+  public static final int READ_BYTES =
+      Math.max(
+          MESSAGE_BYTES, Math.clamp((Runtime.getRuntime().maxMemory() - 64 * MB) / 16, 0, 16 * MB));
 
   /** The tokens of one JSON document. */
   public static final int JSON_TOKENS = MESSAGE_BYTES / 16;
 
   /** The largest response of a broker, and so the largest stored batch. */
-  public static final int RESPONSE_BYTES = Math.clamp(SHARE / 4, 4 * MB, 256 * MB);
+  public static final int RESPONSE_BYTES = Math.clamp(SHARE / 4, READ_BYTES + 2 * MB, 256 * MB);
 
   /** The rows, or the groups, that one query keeps. */
   public static final int RESULT_BYTES = Math.clamp(SHARE / 16, 5 * MB, 64 * MB);
