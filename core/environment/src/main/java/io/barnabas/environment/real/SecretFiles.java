@@ -6,6 +6,8 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermission;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.Collections;
+import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -27,12 +29,29 @@ public final class SecretFiles {
   static void restrictIfMetadata(Path path) throws IOException {
     if (isMetadataFolder(path.getParent())) {
       restrict(path);
-    } else if (isMetadataFolder(path) && Files.isDirectory(path)) {
-      restrict(path);
-      restrict(path.resolveSibling("bootstrap.checkpoint"));
-      try (Stream<Path> files = Files.list(path)) {
-        files.forEach(SecretFiles::restrict);
+      // Kafka or an earlier release may have made the folder.
+      Path folder = Objects.requireNonNull(path.getParent());
+      if (isOpenToOthers(folder)) {
+        restrictFolder(folder);
       }
+    } else if (isMetadataFolder(path) && Files.isDirectory(path)) {
+      restrictFolder(path);
+    }
+  }
+
+  private static void restrictFolder(Path folder) throws IOException {
+    restrict(folder);
+    restrict(folder.resolveSibling("bootstrap.checkpoint"));
+    try (Stream<Path> files = Files.list(folder)) {
+      files.forEach(SecretFiles::restrict);
+    }
+  }
+
+  private static boolean isOpenToOthers(Path path) throws IOException {
+    try {
+      return !Collections.disjoint(Files.getPosixFilePermissions(path), OTHERS);
+    } catch (UnsupportedOperationException noPermissions) {
+      return false;
     }
   }
 
