@@ -38,7 +38,8 @@ public record LoneQuorumHandler(
     DescribeQuorumResponse response =
         new DescribeQuorumResponse()
             .topics(call.request().topics().stream().map(topic -> answer(topic, quorum)).toList());
-    return call.version() < 2
+    boolean isFound = response.topics().stream().anyMatch(it -> it.partitions().contains(quorum));
+    return call.version() < 2 || !isFound
         ? response
         : response.nodes(List.of(new DescribeQuorumResponse.Node().nodeId(nodeId)));
   }
