@@ -1,5 +1,7 @@
 package io.barnabas.conformance.library;
 
+import static org.assertj.core.api.Assertions.catchThrowable;
+
 import io.barnabas.test.TestCluster;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -29,6 +31,7 @@ final class ConsumerSequence implements ConsumerRebalanceListener {
 
   private final Transcript transcript = new Transcript();
   private final TestCluster cluster;
+  private final Side side;
   private final Random random;
   private final Consumer<String, String> consumer;
   private boolean isSubscribed;
@@ -36,6 +39,7 @@ final class ConsumerSequence implements ConsumerRebalanceListener {
 
   ConsumerSequence(TestCluster cluster, Side side, int seed) {
     this.cluster = cluster;
+    this.side = side;
     random = new Random(seed * 7919L);
     consumer =
         side.consumer(
@@ -69,7 +73,7 @@ final class ConsumerSequence implements ConsumerRebalanceListener {
               new OffsetAndMetadata(
                   random.nextInt(END), "m".repeat(random.nextInt(5) == 0 ? 5_000 : 1)));
       case 4, 5 -> transcript.ask("poll", this::drain);
-      case 6 -> lookUp(random.nextInt(4) == 0 ? new TopicPartition("forbidden", 0) : one);
+      case 6 -> lookUp(one);
       default -> inspect(one);
     }
   }
@@ -203,6 +207,17 @@ final class ConsumerSequence implements ConsumerRebalanceListener {
   }
 
   private void lookUp(TopicPartition one) {
+    if (random.nextInt(4) > 0) {
+      lookUp(consumer, one);
+      return;
+    }
+    // Kafka's consumer may throw the refusal once more from any later call, by timing.
+    var other = side.consumer(cluster);
+    lookUp(other, new TopicPartition("forbidden", 0));
+    var _ = catchThrowable(other::close);
+  }
+
+  private void lookUp(Consumer<String, String> consumer, TopicPartition one) {
     switch (random.nextInt(5)) {
       case 0 ->
           transcript.ask("beginningOffsets " + one, () -> consumer.beginningOffsets(List.of(one)));
