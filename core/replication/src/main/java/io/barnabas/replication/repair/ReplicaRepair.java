@@ -169,8 +169,12 @@ public final class ReplicaRepair {
         corruption != null
             ? corruption.finding()
             : refetch != null ? refetch.finding() : loss.reason();
+    ReplicaFault.Kind kind =
+        corruption == null && refetch == null && !loss.isLikely()
+            ? ReplicaFault.Kind.UNPROVEN_LOG
+            : ReplicaFault.Kind.CORRUPT_LOG;
     return Optional.of(
-        new ReplicaFault(isReplaceable() ? Standing.LOST : Standing.ONLINE, true, cause));
+        new ReplicaFault(isReplaceable() ? Standing.LOST : Standing.ONLINE, kind, cause));
   }
 
   /** Takes the next step, if one is due. */

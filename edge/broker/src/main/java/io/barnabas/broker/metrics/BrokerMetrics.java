@@ -25,6 +25,7 @@ import io.barnabas.metadata.image.TopicImage;
 import io.barnabas.replication.repair.ReplicaFault;
 import io.barnabas.replication.repair.Standing;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -117,8 +118,12 @@ public final class BrokerMetrics {
             offline.add(partition);
           }
         });
-    int corrupt = (int) all.values().stream().filter(ReplicaFault::isDamage).count();
-    ReplicaFigures replicas = new ReplicaFigures(corrupt, all.size() - corrupt, faults.incidents());
+    List<ReplicaFault.Kind> kinds = all.values().stream().map(ReplicaFault::kind).toList();
+    ReplicaFigures replicas =
+        new ReplicaFigures(
+            Collections.frequency(kinds, ReplicaFault.Kind.CORRUPT_LOG),
+            Collections.frequency(kinds, ReplicaFault.Kind.DISK),
+            faults.incidents());
     return ClusterCount.of(member.image().get(), nodeId, isController, offline.size(), replicas);
   }
 

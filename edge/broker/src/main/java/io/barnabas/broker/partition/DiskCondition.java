@@ -84,7 +84,8 @@ final class DiskCondition {
             : assignment.isr().stream()
                 .anyMatch(id -> id != self && !assignment.eligibility().isOffline(id));
     return Optional.of(
-        new ReplicaFault(stepsBack ? Standing.SUSPENDED : Standing.ONLINE, false, cause));
+        new ReplicaFault(
+            stepsBack ? Standing.SUSPENDED : Standing.ONLINE, ReplicaFault.Kind.DISK, cause));
   }
 
   private @Nullable String impairment() {

@@ -69,7 +69,10 @@ public final class OffsetCheckpoints {
           write(directory, byDirectory.getOrDefault(directory, List.of()))
               .exceptionally(
                   failure -> {
-                    log.warn("The checkpoints in {} can't be written: {}", directory, failure);
+                    log.warn(
+                        "The checkpoints in {} can't be written: {}",
+                        directory,
+                        failure.toString());
                     failed.add(directory);
                     return null;
                   })
