@@ -3,6 +3,9 @@ package io.barnabas.metadata.session;
 /** How long one registration of a broker has been silent while the controller was listening. */
 final class BrokerSession {
   private final long epoch;
+  private long ageMs;
+  private long progressAtMs;
+  private long appliedOffset = -1;
   private long silentMs;
   private int unansweredHeartbeats;
   private boolean isHeard;
@@ -48,8 +51,22 @@ final class BrokerSession {
     silentMs = 0;
   }
 
+  /** Notes how far the broker has applied the metadata log, and how far that is committed. */
+  void onMetadataOffset(long applied, long committed) {
+    if (applied != appliedOffset || applied >= committed) {
+      appliedOffset = applied;
+      progressAtMs = ageMs;
+    }
+  }
+
+  /** For how long the broker has been behind the metadata log without applying any of it. */
+  long stalledMs() {
+    return ageMs - progressAtMs;
+  }
+
   /** A broker sends no heartbeat while its last one waits for the controller's disk. */
   void pass(long ms) {
+    ageMs += ms;
     if (unansweredHeartbeats == 0) {
       silentMs += ms;
     }

@@ -40,6 +40,9 @@ public final class BrokerSessions {
    */
   private static final int PARTITIONS_PER_TICK = 1_000;
 
+  /** A broker whose disk hangs still sends heartbeats, but never learns that it was elected. */
+  private static final long MAX_METADATA_STALL_MS = 10_000;
+
   private final Shard shard;
   private final Controller controller;
   private final long timeoutMs;
@@ -134,7 +137,8 @@ public final class BrokerSessions {
   /** Takes a sign of life. */
   public CompletionStage<BrokerHeartbeatResponse> heartbeat(BrokerHeartbeatRequest request) {
     CompletionStage<BrokerHeartbeatResponse> response =
-        controller.submit(new Command.BrokerHeartbeat(request));
+        controller.submit(
+            new Command.BrokerHeartbeat(isStalled(request) ? request.wantFence(true) : request));
     BrokerRegistration broker = controller.image().brokers().get(request.brokerId());
     if (broker == null || broker.epoch() != request.brokerEpoch() || !controller.isLeading()) {
       return response.whenComplete((_, _) -> watch(request.brokerId()));
@@ -142,6 +146,27 @@ public final class BrokerSessions {
     BrokerSession session = sessionOf(broker);
     session.onHeartbeat();
     return response.whenComplete((_, _) -> session.onHeartbeatAnswered());
+  }
+
+  private boolean isStalled(BrokerHeartbeatRequest request) {
+    BrokerRegistration broker = controller.image().brokers().get(request.brokerId());
+    BrokerSession session = sessions.get(request.brokerId());
+    if (broker == null
+        || session == null
+        || session.epoch() != request.brokerEpoch()
+        || !isFast(broker)) {
+      return false;
+    }
+    session.onMetadataOffset(request.currentMetadataOffset(), controller.image().offset());
+    long overdueMs = session.stalledMs() - MAX_METADATA_STALL_MS;
+    boolean isStalled = overdueMs >= 0 && overdueMs >= partitionCount(); // a millisecond for each
+    if (isStalled && !broker.isFenced()) {
+      log.warn(
+          "Broker {} is fenced: it has applied no metadata for {} ms; its disk may hang",
+          broker.id(),
+          session.stalledMs());
+    }
+    return isStalled;
   }
 
   /** A heartbeat that came just before the election may be decided after it. */

@@ -88,6 +88,19 @@ class HandOverTest {
   }
 
   @Test
+  void whenItIsElectedWhileItsIdleDiskHangs() {
+    topic.pass(2);
+    topic.disk(2).setHung(true);
+    topic.disk(1).setCapacity(40_000_000);
+    topic.pass(20);
+    assertThat(topic.partition().leader()).isEqualTo(3);
+
+    topic.disk(2).setHung(false);
+    topic.disk(1).setCapacity(Long.MAX_VALUE);
+    topic.assertHealed();
+  }
+
+  @Test
   void withAllDisksFullOneGoesOnServingReads() {
     IntStream.rangeClosed(1, 3).forEach(node -> topic.disk(node).setCapacity(40_000_000));
     topic.pass(3);
