@@ -101,6 +101,28 @@ class MixedSimulationTest {
                             "(Ljava/lang/Object;)Ljava/util/concurrent/CompletionStage;"))));
   }
 
+  /** A journal entry begins with its first batch, not at the log's end before it. */
+  @Test
+  @Tag("long")
+  void aCompactionGapThatPassesForALossIsFound() throws ReflectiveOperationException {
+    ClassDesc buffer = ClassDesc.of("java.nio.ByteBuffer");
+    assertFound(
+        mix ->
+            mix.has(Feature.COMPACTION)
+                && mix.has(Feature.REASSIGNMENT)
+                && !mix.has(Feature.TRANSACTIONS)
+                && !mix.has(Feature.GROUPS),
+        "has a good disk",
+        Change.atStart(
+            "io.barnabas.log.write.WriteQueue",
+            "append",
+            code ->
+                code.aload(code.parameterSlot(2))
+                    .invokevirtual(buffer, "duplicate", MethodTypeDesc.of(buffer))
+                    .invokevirtual(buffer, "getLong", MethodTypeDesc.ofDescriptor("()J"))
+                    .lstore(code.parameterSlot(1))));
+  }
+
   private static void constant(CodeBuilder code, Class<?> type, String name) {
     code.getstatic(ClassDesc.of(type.getName()), name, ClassDesc.of(type.getName()));
   }
