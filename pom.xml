@@ -13,6 +13,7 @@
     <module>build/property</module>
     <module>build/message-generator</module>
     <module>core/environment</module>
+    <module>proof/simulated-environment</module>
     <module>core/protocol</module>
     <module>core/record</module>
     <module>core/log</module>
@@ -123,6 +124,7 @@
       <dependency><groupId>io.barnabas</groupId><artifactId>barnabas-zookeeper</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.barnabas</groupId><artifactId>barnabas-console</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.barnabas</groupId><artifactId>barnabas-cli</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.barnabas</groupId><artifactId>barnabas-simulated-environment</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>com.github.luben</groupId><artifactId>zstd-jni</artifactId><version>${zstd.version}</version></dependency>
       <dependency><groupId>at.yawk.lz4</groupId><artifactId>lz4-java</artifactId><version>${lz4.version}</version></dependency>
       <dependency><groupId>org.xerial.snappy</groupId><artifactId>snappy-java</artifactId><version>${snappy.version}</version></dependency>

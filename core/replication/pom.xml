@@ -14,5 +14,6 @@
   <dependencies>
     <dependency><groupId>io.barnabas</groupId><artifactId>barnabas-log</artifactId></dependency>
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId></dependency>
+    <dependency><groupId>io.barnabas</groupId><artifactId>barnabas-simulated-environment</artifactId><scope>test</scope></dependency>
   </dependencies>
 </project>

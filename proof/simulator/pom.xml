@@ -19,5 +19,6 @@
   <dependencies>
     <dependency><groupId>io.barnabas</groupId><artifactId>barnabas-broker</artifactId></dependency>
     <dependency><groupId>io.barnabas</groupId><artifactId>barnabas-client</artifactId></dependency>
+    <dependency><groupId>io.barnabas</groupId><artifactId>barnabas-simulated-environment</artifactId></dependency>
   </dependencies>
 </project>
