@@ -18,6 +18,7 @@
     <module>core/record</module>
     <module>core/log</module>
     <module>core/replication</module>
+    <module>core/config</module>
     <module>core/metadata</module>
     <module>core/coordinator</module>
     <module>edge/security</module>
@@ -125,6 +126,7 @@
       <dependency><groupId>io.barnabas</groupId><artifactId>barnabas-console</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.barnabas</groupId><artifactId>barnabas-cli</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.barnabas</groupId><artifactId>barnabas-simulated-environment</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.barnabas</groupId><artifactId>barnabas-config</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>com.github.luben</groupId><artifactId>zstd-jni</artifactId><version>${zstd.version}</version></dependency>
       <dependency><groupId>at.yawk.lz4</groupId><artifactId>lz4-java</artifactId><version>${lz4.version}</version></dependency>
       <dependency><groupId>org.xerial.snappy</groupId><artifactId>snappy-java</artifactId><version>${snappy.version}</version></dependency>

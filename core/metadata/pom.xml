@@ -15,10 +15,11 @@
     <dependency><groupId>io.barnabas</groupId><artifactId>barnabas-environment</artifactId></dependency>
     <dependency><groupId>io.barnabas</groupId><artifactId>barnabas-protocol</artifactId></dependency>
     <dependency><groupId>io.barnabas</groupId><artifactId>barnabas-record</artifactId></dependency>
+    <dependency><groupId>io.barnabas</groupId><artifactId>barnabas-config</artifactId></dependency>
     <dependency><groupId>org.pcollections</groupId><artifactId>pcollections</artifactId></dependency>
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId></dependency>
     <dependency><groupId>org.apache.kafka</groupId><artifactId>kafka-clients</artifactId><scope>test</scope></dependency>
-    <!-- The peer: its definitions of configs, and its reader of metadata records. -->
+    <!-- The peer: its reader of metadata records. -->
     <dependency><groupId>org.apache.kafka</groupId><artifactId>kafka-server</artifactId><version>${kafka.version}</version><scope>test</scope></dependency>
     <dependency><groupId>io.barnabas</groupId><artifactId>barnabas-property</artifactId><scope>test</scope></dependency>
     <dependency><groupId>io.barnabas</groupId><artifactId>barnabas-simulated-environment</artifactId><scope>test</scope></dependency>
