@@ -28,8 +28,10 @@
     <module>examples</module>
     <module>edge/quorum</module>
     <module>edge/zookeeper</module>
+    <module>edge/observability</module>
     <module>edge/console</module>
     <module>edge/broker</module>
+    <module>edge/server</module>
     <module>adapters/test-kit</module>
     <module>edge/cli</module>
     <module>examples/log-pipeline</module>
@@ -127,6 +129,8 @@
       <dependency><groupId>io.barnabas</groupId><artifactId>barnabas-cli</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.barnabas</groupId><artifactId>barnabas-simulated-environment</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.barnabas</groupId><artifactId>barnabas-config</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.barnabas</groupId><artifactId>barnabas-observability</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.barnabas</groupId><artifactId>barnabas-server</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>com.github.luben</groupId><artifactId>zstd-jni</artifactId><version>${zstd.version}</version></dependency>
       <dependency><groupId>at.yawk.lz4</groupId><artifactId>lz4-java</artifactId><version>${lz4.version}</version></dependency>
       <dependency><groupId>org.xerial.snappy</groupId><artifactId>snappy-java</artifactId><version>${snappy.version}</version></dependency>

@@ -34,8 +34,8 @@
             <phase>prepare-package</phase>
             <goals><goal>copy-dependencies</goal><goal>build-classpath</goal></goals>
             <configuration>
-              <!-- Tests, the logger and the web console. Not by scope: the BOM of Netty overrides that. -->
-              <excludeGroupIds>org.junit,org.opentest4j,org.apiguardian,org.assertj,net.bytebuddy,org.tinylog,com.h2database,org.apache.avro,com.google.protobuf,commons-net,commons-io</excludeGroupIds>
+              <!-- Tests and the logger. Not by scope: the BOM of Netty overrides that. -->
+              <excludeGroupIds>org.junit,org.opentest4j,org.apiguardian,org.assertj,net.bytebuddy,org.tinylog</excludeGroupIds>
               <outputDirectory>${server.folder}</outputDirectory>
               <outputFile>${server.folder}/class-path</outputFile>
               <prefix>server</prefix>

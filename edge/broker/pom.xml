@@ -18,11 +18,27 @@
     <dependency><groupId>io.barnabas</groupId><artifactId>barnabas-coordinator</artifactId></dependency>
     <dependency><groupId>io.barnabas</groupId><artifactId>barnabas-quorum</artifactId></dependency>
     <dependency><groupId>io.barnabas</groupId><artifactId>barnabas-zookeeper</artifactId></dependency>
-    <dependency><groupId>io.barnabas</groupId><artifactId>barnabas-console</artifactId></dependency>
+    <dependency><groupId>io.barnabas</groupId><artifactId>barnabas-observability</artifactId></dependency>
     <dependency><groupId>org.bitbucket.b_c</groupId><artifactId>jose4j</artifactId></dependency>
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId></dependency>
     <dependency><groupId>org.tinylog</groupId><artifactId>slf4j-tinylog</artifactId><scope>runtime</scope></dependency>
     <dependency><groupId>org.tinylog</groupId><artifactId>tinylog-impl</artifactId><scope>runtime</scope></dependency>
     <dependency><groupId>io.barnabas</groupId><artifactId>barnabas-simulated-environment</artifactId><scope>test</scope></dependency>
   </dependencies>
+
+  <build>
+    <plugins>
+      <plugin>
+        <artifactId>maven-jar-plugin</artifactId>
+        <executions>
+          <execution>
+            <!-- The tests of the server start the same simulated broker. -->
+            <id>tests</id>
+            <goals><goal>test-jar</goal></goals>
+            <configuration><skip>false</skip></configuration>
+          </execution>
+        </executions>
+      </plugin>
+    </plugins>
+  </build>
 </project>

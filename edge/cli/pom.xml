@@ -16,7 +16,7 @@
     <dependency><groupId>io.barnabas</groupId><artifactId>barnabas-log</artifactId></dependency>
     <dependency><groupId>io.barnabas</groupId><artifactId>barnabas-metadata</artifactId></dependency>
     <dependency><groupId>io.barnabas</groupId><artifactId>barnabas-quorum</artifactId></dependency>
-    <dependency><groupId>io.barnabas</groupId><artifactId>barnabas-broker</artifactId></dependency>
+    <dependency><groupId>io.barnabas</groupId><artifactId>barnabas-server</artifactId></dependency>
     <dependency><groupId>info.picocli</groupId><artifactId>picocli</artifactId></dependency>
     <dependency><groupId>com.google.re2j</groupId><artifactId>re2j</artifactId></dependency>
     <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>

@@ -13,6 +13,7 @@
 
   <dependencies>
     <dependency><groupId>io.barnabas</groupId><artifactId>barnabas-client</artifactId></dependency>
+    <dependency><groupId>io.barnabas</groupId><artifactId>barnabas-observability</artifactId></dependency>
     <dependency><groupId>io.barnabas</groupId><artifactId>barnabas-network</artifactId></dependency>
     <dependency><groupId>io.barnabas</groupId><artifactId>barnabas-metadata</artifactId></dependency>
     <dependency><groupId>org.hdrhistogram</groupId><artifactId>HdrHistogram</artifactId></dependency>

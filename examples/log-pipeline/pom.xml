@@ -18,7 +18,7 @@
     <dependency><groupId>org.springframework.boot</groupId><artifactId>spring-boot-starter-jdbc</artifactId><version>${spring-boot.version}</version></dependency>
     <dependency><groupId>com.h2database</groupId><artifactId>h2</artifactId><scope>runtime</scope></dependency>
     <dependency>
-      <groupId>io.barnabas</groupId><artifactId>barnabas-broker</artifactId><scope>test</scope>
+      <groupId>io.barnabas</groupId><artifactId>barnabas-server</artifactId><scope>test</scope>
       <exclusions><exclusion><groupId>org.tinylog</groupId><artifactId>*</artifactId></exclusion></exclusions>
     </dependency>
   </dependencies>

@@ -20,7 +20,7 @@
   </properties>
 
   <dependencies>
-    <dependency><groupId>io.barnabas</groupId><artifactId>barnabas-broker</artifactId></dependency>
+    <dependency><groupId>io.barnabas</groupId><artifactId>barnabas-server</artifactId></dependency>
     <dependency><groupId>io.barnabas</groupId><artifactId>barnabas-cli</artifactId></dependency>
     <dependency><groupId>org.apache.zookeeper</groupId><artifactId>zookeeper</artifactId><version>${zookeeper.version}</version><exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions></dependency>
     <dependency><groupId>org.apache.zookeeper</groupId><artifactId>zookeeper-jute</artifactId><version>${zookeeper.version}</version><exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions></dependency>

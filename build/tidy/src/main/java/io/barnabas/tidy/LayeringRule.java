@@ -16,7 +16,8 @@ final class LayeringRule implements JavaRule {
   private static final Set<String> CORE =
       Set.of("environment", "protocol", "record", "log", "replication", "coordinator", "metadata");
   private static final Set<String> EDGE =
-      Set.of("network", "broker", "client", "cli", "console", "quorum", "zookeeper");
+      Set.of(
+          "network", "broker", "client", "cli", "console", "observability", "quorum", "zookeeper");
   private static final Map<String, Set<String>> NEVER =
       Map.of(
           "metadata", Set.of("log", "replication", "coordinator"),

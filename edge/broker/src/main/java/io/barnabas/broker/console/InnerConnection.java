@@ -1,7 +1,7 @@
 package io.barnabas.broker.console;
 
 import io.barnabas.client.network.ResponseTooLargeException;
-import io.barnabas.console.web.ConsoleBudget;
+import io.barnabas.console.figures.ConsoleMemory;
 import io.barnabas.environment.Connection;
 import io.barnabas.environment.Exchange;
 import io.barnabas.environment.FileSlice;
@@ -131,9 +131,9 @@ final class InnerConnection implements OutboundConnection {
   }
 
   private void handOver(Outbound answer) {
-    if (answer.sizeBytes() > ConsoleBudget.RESPONSE_BYTES) {
+    if (answer.sizeBytes() > ConsoleMemory.RESPONSE_BYTES) {
       release(answer);
-      fail(new ResponseTooLargeException(answer.sizeBytes(), ConsoleBudget.RESPONSE_BYTES));
+      fail(new ResponseTooLargeException(answer.sizeBytes(), ConsoleMemory.RESPONSE_BYTES));
       return;
     }
     try {

@@ -13,9 +13,9 @@ import io.barnabas.console.figures.AuditEvent;
 import io.barnabas.console.figures.BrokerFigures;
 import io.barnabas.console.figures.BrokerTraffic;
 import io.barnabas.console.figures.ClusterFigures;
+import io.barnabas.console.figures.ConsoleMemory;
 import io.barnabas.console.figures.ObservedBroker;
 import io.barnabas.console.login.Accounts;
-import io.barnabas.console.web.ConsoleBudget;
 import io.barnabas.environment.Shard;
 import io.barnabas.environment.Transport;
 import io.barnabas.environment.Transport.ConnectionAcceptor;
@@ -144,7 +144,7 @@ public final class InnerView implements ObservedBroker {
                         Integer.toString(PATIENCE_MS))),
                 "console")
             .with(reach.others().get());
-    ClientLoop loop = ClientLoop.start(client, ConsoleBudget.RESPONSE_BYTES);
+    ClientLoop loop = ClientLoop.start(client, ConsoleMemory.RESPONSE_BYTES);
     Transport transport =
         new InnerTransport(loop.transport(), this::isOwn, shard, address, reach.own());
     return new Cluster(client, new ClientLoop(loop.shard(), transport, loop::close));

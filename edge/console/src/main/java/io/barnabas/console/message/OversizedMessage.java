@@ -1,6 +1,6 @@
 package io.barnabas.console.message;
 
-import io.barnabas.console.web.ConsoleBudget;
+import io.barnabas.console.figures.ConsoleMemory;
 import java.util.List;
 
 /**
@@ -11,7 +11,7 @@ import java.util.List;
 record OversizedMessage(int partition, long offset, long timeMs, int keyBytes, int valueBytes) {
   String reason() {
     return "the message at offset %d of partition %d is too large for the console, which decodes up to %d bytes and %d headers; read it with kafka-console-consumer.sh"
-        .formatted(offset, partition, ConsoleBudget.READ_BYTES, PartitionReader.MAX_HEADERS);
+        .formatted(offset, partition, ConsoleMemory.READ_BYTES, PartitionReader.MAX_HEADERS);
   }
 
   /** Its row in a list of messages. */

@@ -4,6 +4,7 @@ import io.barnabas.client.ClientException;
 import io.barnabas.client.Cluster;
 import io.barnabas.client.TopicPartition;
 import io.barnabas.client.consume.ConsumerRecord;
+import io.barnabas.console.figures.ConsoleMemory;
 import io.barnabas.console.schema.ValueDecoder;
 import io.barnabas.console.web.BadRequestException;
 import io.barnabas.console.web.ConsoleBudget;
@@ -147,7 +148,7 @@ final class PartitionReader {
     }
 
     private boolean visit(RecordBatch batch, RecordScanner record) {
-      long room = (long) ConsoleBudget.READ_BYTES - record.keyBytes() - record.valueBytes();
+      long room = (long) ConsoleMemory.READ_BYTES - record.keyBytes() - record.valueBytes();
       Optional<List<RecordHeader>> headers = record.headers(MAX_HEADERS, (int) Math.max(0, room));
       if (headers.isEmpty()) {
         return oversized.test(

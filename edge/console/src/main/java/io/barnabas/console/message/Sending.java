@@ -6,7 +6,7 @@ import io.barnabas.client.Serializer;
 import io.barnabas.client.produce.Producer;
 import io.barnabas.client.produce.ProducerRecord;
 import io.barnabas.client.produce.RecordMetadata;
-import io.barnabas.console.web.ConsoleBudget;
+import io.barnabas.console.figures.ConsoleMemory;
 import io.barnabas.record.RecordHeader;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -24,7 +24,7 @@ public final class Sending {
               "request.timeout.ms",
               "10000",
               "buffer.memory",
-              Integer.toString(ConsoleBudget.MESSAGE_BYTES),
+              Integer.toString(ConsoleMemory.MESSAGE_BYTES),
               "linger.ms",
               "0"));
 

@@ -10,8 +10,8 @@ import io.barnabas.client.produce.Producer;
 import io.barnabas.client.produce.ProducerRecord;
 import io.barnabas.client.produce.RecordMetadata;
 import io.barnabas.client.produce.Sent;
+import io.barnabas.console.figures.ConsoleMemory;
 import io.barnabas.console.web.BadRequestException;
-import io.barnabas.console.web.ConsoleBudget;
 import io.barnabas.console.web.Json;
 import io.barnabas.console.web.Request;
 import io.barnabas.environment.text.UserLines;
@@ -150,10 +150,10 @@ public final class Transfer {
     for (int at = 0; at < file.length; at++) {
       if (file[at] == '\n' || file[at] == '\r') {
         start = at + 1;
-      } else if (at - start > ConsoleBudget.MESSAGE_BYTES) {
+      } else if (at - start > ConsoleMemory.MESSAGE_BYTES) {
         throw new BadRequestException(
             "the line at byte %d is longer than %d bytes; each message needs a line of its own"
-                .formatted(start, ConsoleBudget.MESSAGE_BYTES));
+                .formatted(start, ConsoleMemory.MESSAGE_BYTES));
       }
     }
   }

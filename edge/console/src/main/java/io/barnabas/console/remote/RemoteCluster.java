@@ -14,9 +14,9 @@ import io.barnabas.console.cluster.Clients;
 import io.barnabas.console.cluster.ClusterReading;
 import io.barnabas.console.figures.BrokerTraffic;
 import io.barnabas.console.figures.ClusterFigures;
+import io.barnabas.console.figures.ConsoleMemory;
 import io.barnabas.console.figures.ObservedCluster;
 import io.barnabas.console.figures.Traffic;
-import io.barnabas.console.web.ConsoleBudget;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -64,7 +64,7 @@ public final class RemoteCluster implements ObservedCluster, AutoCloseable {
     ClientConfig config =
         ClientConfig.from(
             IMPATIENT.overriddenBy(address.settings().get().values()), "barnabas-console");
-    return new Cluster(config, ClientLoop.start(config, ConsoleBudget.RESPONSE_BYTES));
+    return new Cluster(config, ClientLoop.start(config, ConsoleMemory.RESPONSE_BYTES));
   }
 
   @Override

@@ -1,6 +1,6 @@
 package io.barnabas.console.schema;
 
-import io.barnabas.console.web.ConsoleBudget;
+import io.barnabas.console.figures.ConsoleMemory;
 
 /**
  * Adds up what a value will take as objects and as JSON, before a library builds either: a few
@@ -13,7 +13,7 @@ final class DecodedSize {
   /** Copies of a text, and its escapes. */
   private static final int BYTES_PER_CHARACTER = 8;
 
-  private long leftBytes = 5L * ConsoleBudget.MESSAGE_BYTES;
+  private long leftBytes = 5L * ConsoleMemory.MESSAGE_BYTES;
 
   void addValues(long count, int depth) throws ValueTooLargeException {
     if (depth > MAX_DEPTH) {

@@ -1,7 +1,7 @@
 package io.barnabas.console.web;
 
-import io.barnabas.environment.ResourceBudget;
-import io.barnabas.environment.ResourceBudget.Share;
+import static io.barnabas.console.figures.ConsoleMemory.MESSAGE_BYTES;
+import static io.barnabas.console.figures.ConsoleMemory.SHARE;
 
 /**
  * The console's share of the heap: how large each piece of work may be, and how many run at once.
@@ -9,22 +9,9 @@ import io.barnabas.environment.ResourceBudget.Share;
  */
 public final class ConsoleBudget {
   private static final int MB = 1 << 20;
-  private static final long SHARE =
-      new ResourceBudget(Runtime.getRuntime().maxMemory(), 1, 1, 1).of(Share.CONSOLE);
-
-  /** The largest message that is sent or becomes a tree, which takes many times this. */
-  public static final int MESSAGE_BYTES = Math.clamp(SHARE / 32, 2 * MB, 64 * MB);
-
-  /** The largest message that is read. For the time of one lease it may exceed the share. */
-  public static final int READ_BYTES =
-      Math.max(
-          MESSAGE_BYTES, Math.clamp((Runtime.getRuntime().maxMemory() - 64 * MB) / 16, 0, 16 * MB));
 
   /** The tokens of one JSON document. */
   public static final int JSON_TOKENS = MESSAGE_BYTES / 16;
-
-  /** The largest response of a broker, and so the largest stored batch. */
-  public static final int RESPONSE_BYTES = Math.clamp(SHARE / 4, READ_BYTES + 2 * MB, 256 * MB);
 
   /** The rows, or the groups, that one query keeps. */
   public static final int RESULT_BYTES = Math.clamp(SHARE / 16, 5 * MB, 64 * MB);

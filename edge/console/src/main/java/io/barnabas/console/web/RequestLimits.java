@@ -2,6 +2,7 @@ package io.barnabas.console.web;
 
 import com.sun.net.httpserver.Headers;
 import com.sun.net.httpserver.HttpExchange;
+import io.barnabas.console.figures.ConsoleMemory;
 import io.barnabas.environment.ResourceBudget;
 import io.barnabas.environment.ResourceBudget.Share;
 import io.barnabas.network.ProcessResources;
@@ -61,7 +62,7 @@ final class RequestLimits {
     int maxBytes =
         user.isEmpty()
             ? SMALL_BODY_BYTES
-            : isImport ? ConsoleBudget.BODY_BYTES : ConsoleBudget.MESSAGE_BYTES;
+            : isImport ? ConsoleBudget.BODY_BYTES : ConsoleMemory.MESSAGE_BYTES;
     long length = lengthOf(exchange);
     InputStream in = exchange.getRequestBody();
     byte[] body =
