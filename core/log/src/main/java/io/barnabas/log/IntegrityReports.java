@@ -10,12 +10,17 @@ record IntegrityReports(PartitionLog log, LogState state, LogListener listener)
     implements LogIntegrity {
   @Override
   public void report(Throwable failure) {
-    if (log.unavailable().isEmpty() && log.state() == state) {
+    if (isCurrent()) {
       LogIntegrity.corruptionIn(failure)
           .ifPresentOrElse(
               found -> listener.onCorruption(log, String.valueOf(found.getMessage())),
               () -> listener.onReadFailure(log, failure));
     }
+  }
+
+  @Override
+  public boolean isCurrent() {
+    return log.unavailable().isEmpty() && log.state() == state;
   }
 
   @Override

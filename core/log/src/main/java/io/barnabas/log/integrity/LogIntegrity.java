@@ -11,6 +11,9 @@ public interface LogIntegrity {
   /** Tells the log's owner that its files are corrupt or can't be read. */
   void report(Throwable failure);
 
+  /** False once the log was truncated, closed or deleted: then its files may rightly be gone. */
+  boolean isCurrent();
+
   /**
    * Whether another replica can serve in place of this one. If so, what is merely suspect is not
    * served.

@@ -204,6 +204,10 @@ public final class LogReader {
   }
 
   private LogException failure(@Nullable Throwable error) {
+    if (!state.integrity().isCurrent()) {
+      return new LogException.Unavailable(
+          state.identity().topicPartition() + " was truncated, closed or deleted during the read");
+    }
     LogException refusal = LogIntegrity.refusal(error, state.integrity().isReplaceable());
     if (error instanceof IOException) {
       state.integrity().report(error);
