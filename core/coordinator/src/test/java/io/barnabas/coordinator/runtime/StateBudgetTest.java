@@ -117,8 +117,14 @@ class StateBudgetTest {
     assertThat(estimated).isBetween(measured * 9 / 10, measured * 2);
   }
 
+  /** The serial collector leaves dead objects in place in three of four full collections. */
   private static long liveBytes() {
-    System.gc();
-    return Runtime.getRuntime().totalMemory() - Runtime.getRuntime().freeMemory();
+    long least = Long.MAX_VALUE;
+    for (int i = 0; i < 4; i++) {
+      System.gc();
+      least =
+          Math.min(least, Runtime.getRuntime().totalMemory() - Runtime.getRuntime().freeMemory());
+    }
+    return least;
   }
 }
