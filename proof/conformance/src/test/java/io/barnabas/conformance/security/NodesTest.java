@@ -121,7 +121,7 @@ class NodesTest {
     BrokerProcess third = startBroker(3, account, Ports.free());
     try {
       assertThatThrownBy(() -> startBroker(STRANGER, strangers, Ports.free()))
-          .rootCause()
+          .cause()
           .hasMessageContaining(refusal);
       writeForLongerThanALoginLasts(new Clients(Broker.at(port), Release.V4_4));
     } finally {
