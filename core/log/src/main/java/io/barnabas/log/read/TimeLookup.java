@@ -3,10 +3,10 @@ package io.barnabas.log.read;
 import io.barnabas.environment.Volume;
 import io.barnabas.environment.Volume.OpenMode;
 import io.barnabas.environment.VolumeFile;
-import io.barnabas.log.MalformedFileException;
 import io.barnabas.log.TimestampedOffset;
 import io.barnabas.log.segment.BatchLocator;
 import io.barnabas.log.segment.BatchScanner;
+import io.barnabas.log.segment.DamagedSegmentException;
 import io.barnabas.log.segment.IndexFile;
 import io.barnabas.log.segment.Segment;
 import io.barnabas.log.segment.SegmentIndex;
@@ -17,7 +17,6 @@ import io.barnabas.record.RecordBatch;
 import io.barnabas.record.RecordScanner;
 import io.barnabas.record.legacy.LegacyMessages;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 
@@ -33,6 +32,7 @@ public record TimeLookup(List<Candidate> candidates, long firstOffset) {
    * One segment.
    *
    * @param fileBytes how much of its log file counts
+   * @param isAllInFile false where the file may end within a batch
    * @param largestTimestampMs its largest timestamp, or {@link #ASK_FILE}
    * @param maxTimeEntries how much of its time index file counts
    * @param maxOffsetEntries how much of its offset index file counts
@@ -40,6 +40,7 @@ public record TimeLookup(List<Candidate> candidates, long firstOffset) {
   record Candidate(
       SegmentPaths paths,
       long fileBytes,
+      boolean isAllInFile,
       long largestTimestampMs,
       int maxTimeEntries,
       int maxOffsetEntries) {
@@ -47,12 +48,19 @@ public record TimeLookup(List<Candidate> candidates, long firstOffset) {
 
     static Candidate of(Segment segment) {
       SegmentIndex index = segment.index();
+      boolean isAllInFile = segment.fileBytes() == segment.sizeBytes();
       return index == null
           ? new Candidate(
-              segment.paths(), segment.fileBytes(), ASK_FILE, Integer.MAX_VALUE, Integer.MAX_VALUE)
+              segment.paths(),
+              segment.fileBytes(),
+              isAllInFile,
+              ASK_FILE,
+              Integer.MAX_VALUE,
+              Integer.MAX_VALUE)
           : new Candidate(
               segment.paths(),
               segment.fileBytes(),
+              isAllInFile,
               index.largestTimestampMs(),
               index.times().fileEntries(),
               index.offsets().fileEntries());
@@ -85,7 +93,7 @@ public record TimeLookup(List<Candidate> candidates, long firstOffset) {
   private static long largestTimestampMs(Volume volume, Candidate candidate) throws IOException {
     return candidate.largestTimestampMs() != Candidate.ASK_FILE
         ? candidate.largestTimestampMs()
-        : new SegmentInspection(volume, candidate.paths()).largestTimestampMs();
+        : new SegmentInspection(volume, candidate.paths()).checkedLargestTimestampMs();
   }
 
   private Optional<TimestampedOffset> search(Volume volume, Candidate candidate, long timestampMs)
@@ -94,34 +102,46 @@ public record TimeLookup(List<Candidate> candidates, long firstOffset) {
       long start = startPosition(volume, log, candidate, timestampMs);
       BatchScanner scanner = new BatchScanner(log, start, candidate.fileBytes());
       for (RecordBatch batch = scanner.next(); batch != null; batch = scanner.next()) {
+        if (!scanner.hasValidChecksum()) {
+          throw new DamagedSegmentException(log.path(), scanner.position(), batch.baseOffset());
+        }
         if (batch.maxTimestamp() >= timestampMs && batch.lastOffset() >= firstOffset) {
-          Optional<TimestampedOffset> found = search(log.path(), scanner.whole(), timestampMs);
+          Optional<TimestampedOffset> found = search(scanner.whole(), timestampMs);
           if (found.isPresent()) {
             return found;
           }
         }
       }
+      if (scanner.end() < candidate.fileBytes()
+          && (candidate.isAllInFile() || !scanner.isCutOff())) {
+        throw new DamagedSegmentException(
+            log.path(), scanner.end(), candidate.paths().baseOffset());
+      }
       return Optional.empty();
     }
   }
 
+  /** No checksum covers the time index, so its entry counts only if the batch confirms it. */
   private static long startPosition(
       Volume volume, VolumeFile log, Candidate candidate, long timestampMs) throws IOException {
     if (candidate.maxTimeEntries() == 0 || candidate.maxOffsetEntries() == 0) {
       return 0;
     }
     SegmentPaths paths = candidate.paths();
-    long offset = IndexFile.floorOffset(volume, paths, candidate.maxTimeEntries(), timestampMs);
-    return new BatchLocator(volume, paths, log, candidate.fileBytes())
-        .startFor(offset, candidate.maxOffsetEntries());
+    Optional<TimestampedOffset> entry =
+        IndexFile.floorEntry(volume, paths, candidate.maxTimeEntries(), timestampMs);
+    if (entry.isEmpty()) {
+      return 0;
+    }
+    BatchLocator locator = new BatchLocator(volume, paths, log, candidate.fileBytes());
+    RecordBatch named = locator.intactBatchAt(entry.get().offset(), candidate.maxOffsetEntries());
+    return named != null && named.maxTimestamp() == entry.get().timestampMs()
+        ? locator.startFor(entry.get().offset(), candidate.maxOffsetEntries())
+        : 0;
   }
 
-  private Optional<TimestampedOffset> search(Path file, RecordBatch batch, long timestampMs)
-      throws IOException {
+  private Optional<TimestampedOffset> search(RecordBatch batch, long timestampMs) {
     int epoch = batch.partitionLeaderEpoch();
-    if (!batch.isCrcValid()) {
-      throw new MalformedFileException(file, "the checksum of " + batch + " does not match");
-    }
     try (RecordScanner record = LegacyMessages.scanAnyFormat(batch, Long.MAX_VALUE)) {
       while (record.next()) {
         if (record.timestampMs() >= timestampMs && record.offset() >= firstOffset) {

@@ -116,7 +116,7 @@ public final class LogRetention {
   private static boolean isSealedOld(Volume volume, SegmentPaths sealed, long oldestMs)
       throws IOException {
     SegmentInspection inspection = new SegmentInspection(volume, sealed);
-    if (inspection.largestTimestampMs() >= Math.max(0, oldestMs)) {
+    if (inspection.checkedLargestTimestampMs() >= Math.max(0, oldestMs)) {
       return false;
     }
     long largestMs = inspection.confirmedLargestTimestampMs();

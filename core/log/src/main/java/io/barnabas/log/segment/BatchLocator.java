@@ -4,6 +4,7 @@ import io.barnabas.environment.Volume;
 import io.barnabas.environment.VolumeFile;
 import io.barnabas.record.RecordBatch;
 import java.io.IOException;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -27,6 +28,16 @@ public record BatchLocator(Volume volume, SegmentPaths paths, VolumeFile log, lo
     RecordBatch first = scanner.next();
     boolean isRight = first != null && first.baseOffset() <= offset && scanner.hasValidChecksum();
     return isRight ? position : astray(position, 0);
+  }
+
+  /** The header of the first batch that reaches an offset; null if there is none, or corrupt. */
+  public @Nullable RecordBatch intactBatchAt(long offset, int maxEntries) throws IOException {
+    BatchScanner scanner = new BatchScanner(log, startFor(offset, maxEntries), limitBytes);
+    RecordBatch batch = scanner.next();
+    while (batch != null && batch.lastOffset() < offset) {
+      batch = scanner.next();
+    }
+    return batch != null && scanner.hasValidChecksum() ? batch : null;
   }
 
   /**

@@ -3,10 +3,12 @@ package io.barnabas.log.segment;
 import io.barnabas.environment.Volume;
 import io.barnabas.environment.Volume.OpenMode;
 import io.barnabas.environment.VolumeFile;
+import io.barnabas.log.TimestampedOffset;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
+import java.util.Optional;
 import java.util.function.ToLongFunction;
 
 /**
@@ -42,10 +44,22 @@ public final class IndexFile implements Closeable {
   /** The offset of the last entry whose timestamp is not above the one given. */
   public static long floorOffset(
       Volume volume, SegmentPaths paths, int maxEntries, long timestampMs) throws IOException {
+    return floorEntry(volume, paths, maxEntries, timestampMs)
+        .map(TimestampedOffset::offset)
+        .orElse(paths.baseOffset());
+  }
+
+  /** That entry, if there is one. */
+  public static Optional<TimestampedOffset> floorEntry(
+      Volume volume, SegmentPaths paths, int maxEntries, long timestampMs) throws IOException {
     try (IndexFile index = open(volume, paths.timeIndex(), TimeIndex.ENTRY_BYTES)) {
       int floor = index.floor(timestampMs, ByteBuffer::getLong, maxEntries);
-      int relative = floor < 0 ? 0 : index.entry(floor).getInt(Long.BYTES);
-      return paths.baseOffset() + relative;
+      if (floor < 0) {
+        return Optional.empty();
+      }
+      ByteBuffer found = index.entry(floor);
+      return Optional.of(
+          new TimestampedOffset(found.getLong(), paths.baseOffset() + found.getInt(), -1));
     }
   }
 

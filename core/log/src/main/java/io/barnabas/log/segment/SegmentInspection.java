@@ -75,29 +75,51 @@ public final class SegmentInspection {
   }
 
   /**
-   * As {@link #largestTimestampMs}, held against the batches from the last entry on: no checksum
-   * covers the index.
+   * As {@link #largestTimestampMs}, held against the batch that it names and the last ones: no
+   * checksum covers the index. Where they disagree with it, all batches are asked.
    */
+  public long checkedLargestTimestampMs() throws IOException {
+    return largestTimestampMs(false);
+  }
+
+  /** The same, held against all batches behind the one that it names. */
   public long confirmedLargestTimestampMs() throws IOException {
+    return largestTimestampMs(true);
+  }
+
+  private long largestTimestampMs(boolean isThorough) throws IOException {
     try (IndexFile times = IndexFile.open(volume, paths.timeIndex(), TimeIndex.ENTRY_BYTES);
         VolumeFile log = volume.open(paths.log(), OpenMode.READ)) {
       TimestampedOffset indexed = largest(times);
-      long start =
-          new BatchLocator(volume, paths, log, log.size())
-              .startFor(indexed.offset(), Integer.MAX_VALUE);
-      BatchScanner scanner = new BatchScanner(log, start, log.size());
-      long largestMs = indexed.timestampMs();
-      for (RecordBatch batch = scanner.next(); batch != null; batch = scanner.next()) {
-        if (batch.maxTimestamp() > largestMs
-            && batch.recordCount() != 0
-            && scanner.hasValidChecksum()) {
-          largestMs = batch.maxTimestamp();
-        }
+      BatchLocator locator = new BatchLocator(volume, paths, log, log.size());
+      RecordBatch named =
+          times.entries() == 0 ? null : locator.intactBatchAt(indexed.offset(), Integer.MAX_VALUE);
+      if (named != null && named.maxTimestamp() != indexed.timestampMs()) {
+        BatchScanner all = new BatchScanner(log, 0, log.size());
+        long largestMs = largestIn(all, RecordBatch.NO_TIMESTAMP);
+        return all.end() == log.size() ? largestMs : Math.max(largestMs, indexed.timestampMs());
       }
-      return largestMs;
+      long start =
+          locator.startFor(isThorough ? indexed.offset() : Long.MAX_VALUE, Integer.MAX_VALUE);
+      long largestMs = largestIn(new BatchScanner(log, start, log.size()), indexed.timestampMs());
+      return largestMs == indexed.timestampMs()
+          ? largestMs
+          : largestIn(new BatchScanner(log, 0, log.size()), largestMs);
     } catch (NoSuchFileException e) {
       return Long.MAX_VALUE;
     }
+  }
+
+  private static long largestIn(BatchScanner scanner, long leastMs) throws IOException {
+    long largestMs = leastMs;
+    for (RecordBatch batch = scanner.next(); batch != null; batch = scanner.next()) {
+      if (batch.maxTimestamp() > largestMs
+          && batch.recordCount() != 0
+          && scanner.hasValidChecksum()) {
+        largestMs = batch.maxTimestamp();
+      }
+    }
+    return largestMs;
   }
 
   /** The largest offset that the indexes name, -1 without entries. */
