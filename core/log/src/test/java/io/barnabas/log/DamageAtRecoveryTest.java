@@ -73,6 +73,27 @@ class DamageAtRecoveryTest {
         .hasRootCauseInstanceOf(DamagedSegmentException.class);
   }
 
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void aRaisedLastOffsetIsNoticedWithoutTheJournal(boolean wasClosed) throws IOException {
+    LogFixture fixture = new LogFixture(1);
+    PartitionLog log = fixture.open(LogFixture.CONFIG, StartPoint.UNKNOWN);
+    fixture.append(log, LogFixture.batch("a"));
+    fixture.append(log, LogFixture.batch("b", "c"));
+    fixture.await(wasClosed ? log.close() : log.flush());
+    fixture.volume.flipBit(
+        files(fixture, ".log").getFirst(), 8L * (LogFixture.batch("a").remaining() + 7) + 6);
+
+    assertThatThrownBy(
+            () -> {
+              PartitionLog _ =
+                  wasClosed
+                      ? fixture.open(LogFixture.CONFIG, new StartPoint(0, 3, true))
+                      : fixture.crash(log);
+            })
+        .hasRootCauseInstanceOf(DamagedSegmentException.class);
+  }
+
   @Test
   void theBackupOfMetaPropertiesIsNotTakenFromACorruptFile() throws IOException {
     SimulatedVolume volume = new SimulatedVolume(1, LogFixture.DATA);

@@ -56,7 +56,6 @@ final class JournalReplay {
 
   /** Adds what belongs behind the end of the log; returns whether there was anything. */
   boolean run(boolean isCompacted) throws IOException {
-    new LastBatchCheck(volume, paths, content.appends()).run(endPosition, isCompacted);
     long firstOffset = nextOffset;
     long gapsUpTo = isCompacted ? endOfUncoveredGaps() : -1;
     for (RecoveredAppend append : content.appends()) {

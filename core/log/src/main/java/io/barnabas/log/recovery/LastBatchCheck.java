@@ -6,36 +6,74 @@ import io.barnabas.environment.VolumeFile;
 import io.barnabas.log.journal.RecoveredAppend;
 import io.barnabas.log.segment.BatchLocator;
 import io.barnabas.log.segment.BatchScanner;
-import io.barnabas.log.segment.DamagedSegmentException;
 import io.barnabas.log.segment.SegmentPaths;
 import io.barnabas.record.RecordBatch;
 import java.io.IOException;
 import java.util.List;
+import java.util.Optional;
 
 /**
- * Holds the offset of a segment's last batch against the journal. No checksum covers it, and one
- * that is too high would have the replay skip acknowledged appends. Blocking.
+ * Holds the offset of a log's last batch against the journal and the log's last known end. No
+ * checksum covers it. One that is too high would have the replay skip acknowledged appends, and
+ * followers copy the batch a second time. Blocking.
+ *
+ * @param paths of the last segment
+ * @param knownEnd the recovery point or a later snapshot's offset: where the log has ended, or
+ *     after a flush its last offset
  */
-record LastBatchCheck(Volume volume, SegmentPaths paths, List<RecoveredAppend> appends) {
-  void run(long validBytes, boolean isCompacted) throws IOException {
-    if (appends.isEmpty() || validBytes == 0) {
-      return;
+public record LastBatchCheck(
+    Volume volume, SegmentPaths paths, List<RecoveredAppend> appends, long knownEnd) {
+
+  /**
+   * A batch whose offset is too high.
+   *
+   * @param offset where the one before it ends
+   */
+  public record Misplaced(long position, long offset) {}
+
+  /** Looks at the batch that ends at a position. */
+  public Optional<Misplaced> find(long validBytes, boolean isCompacted) throws IOException {
+    if (validBytes == 0) {
+      return Optional.empty();
     }
     try (VolumeFile log = volume.open(paths.log(), OpenMode.READ)) {
-      long firstOffset = Math.max(paths.baseOffset(), appends.getFirst().span().baseOffset() - 1);
-      long start =
-          new BatchLocator(volume, paths, log, validBytes).startFor(firstOffset, Integer.MAX_VALUE);
+      long start = start(log, validBytes);
       BatchScanner scanner = new BatchScanner(log, start, validBytes);
       long expected = start == 0 ? paths.baseOffset() : Long.MAX_VALUE;
       for (RecordBatch batch = scanner.next(); batch != null; batch = scanner.next()) {
         if (scanner.end() == validBytes
             && batch.baseOffset() > expected
-            && isContradicted(batch, expected, isCompacted)) {
-          throw new DamagedSegmentException(paths.log(), scanner.position(), expected);
+            && (hasEndedWith(batch, expected, isCompacted)
+                || isContradicted(batch, expected, isCompacted))) {
+          return Optional.of(new Misplaced(scanner.position(), expected));
         }
         expected = batch.nextOffset();
       }
+      return Optional.empty();
     }
+  }
+
+  /** Before the last batch, which may have an index entry itself. */
+  private long start(VolumeFile log, long validBytes) throws IOException {
+    long offset = knownEnd > paths.baseOffset() ? knownEnd - 2 : Long.MAX_VALUE;
+    if (!appends.isEmpty()) {
+      offset = Math.min(offset, appends.getFirst().span().baseOffset() - 1);
+    }
+    return volume.exists(paths.offsetIndex())
+        ? new BatchLocator(volume, paths, log, validBytes)
+            .startFor(Math.max(paths.baseOffset(), offset), Integer.MAX_VALUE)
+        : 0;
+  }
+
+  /**
+   * A log never ends within a gap, but a compacted one may have ended where the gap begins. An old
+   * format's batch tells only its last offset.
+   */
+  private boolean hasEndedWith(RecordBatch last, long gapOffset, boolean isCompacted) {
+    long lastOffset = gapOffset + last.lastOffsetDelta();
+    return !last.isLegacy()
+        && knownEnd > (isCompacted ? gapOffset : 0)
+        && (knownEnd == lastOffset || knownEnd == lastOffset + 1);
   }
 
   /** Whether the journal has this batch within the gap before it; any, if nothing compacts. */

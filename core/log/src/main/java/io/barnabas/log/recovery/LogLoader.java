@@ -13,9 +13,11 @@ import io.barnabas.log.integrity.EpochCheckpoint;
 import io.barnabas.log.integrity.MissingSegments;
 import io.barnabas.log.journal.RecoveredLog;
 import io.barnabas.log.producer.ProducerStates;
+import io.barnabas.log.segment.DamagedSegmentException;
 import io.barnabas.log.segment.LogFolder;
 import io.barnabas.log.segment.Segment;
 import io.barnabas.log.segment.SegmentContent;
+import io.barnabas.log.segment.SegmentPaths;
 import io.barnabas.log.write.Flusher;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -84,6 +86,7 @@ public final class LogLoader {
     List<LeaderEpochs.Entry> epochsBefore = epochs.entries();
     SegmentsLoader segments = new SegmentsLoader(volume, folder, config, epochs, rewrites);
     SegmentContent last = segments.load(start, endOffset);
+    checkLastBatch(volume, folder, segments.loaded().getLast().paths(), last);
     JournalReplay replay =
         new JournalReplay(
             volume, folder, journaled, epochs, segments.loaded().getLast().paths(), last);
@@ -125,6 +128,23 @@ public final class LogLoader {
         missing.isPresent()
             ? missing
             : checkpoint.contradiction(epochs, segments.loaded(), logEndOffset));
+  }
+
+  private void checkLastBatch(
+      Volume volume, LogFolder folder, SegmentPaths paths, SegmentContent last) throws IOException {
+    long knownEnd =
+        Math.max(
+            start.recoveryPoint(), folder.snapshots().isEmpty() ? 0 : folder.snapshots().last());
+    if (journaled.appends().isEmpty()
+        && (knownEnd < paths.baseOffset() || knownEnd >= last.nextOffset())) {
+      return;
+    }
+    Optional<LastBatchCheck.Misplaced> found =
+        new LastBatchCheck(volume, paths, journaled.appends(), knownEnd)
+            .find(last.validBytes(), config.retention().compact());
+    if (found.isPresent()) {
+      throw new DamagedSegmentException(paths.log(), found.get().position(), found.get().offset());
+    }
   }
 
   /**
