@@ -1,16 +1,21 @@
 package io.barnabas.log;
 
 import io.barnabas.environment.DiskWork;
+import io.barnabas.environment.Volume;
 import io.barnabas.log.compaction.CleanerProgress;
 import io.barnabas.log.integrity.LogIntegrity;
+import io.barnabas.log.integrity.MissingSegments;
 import io.barnabas.log.journal.RecoveredLog;
 import io.barnabas.log.recovery.LoadedLog;
 import io.barnabas.log.recovery.LogLoader;
 import io.barnabas.log.retention.LogDeletion;
+import io.barnabas.log.segment.SegmentPaths;
 import io.barnabas.log.write.JournaledLog;
 import io.barnabas.log.write.ShardJournal;
 import io.barnabas.log.write.WriteQueue;
 import io.barnabas.log.write.WriteStep;
+import java.io.IOException;
+import java.nio.file.NoSuchFileException;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -180,13 +185,24 @@ final class LogLife {
         parts
             .cleaner()
             .stop()
-            .thenCompose(_ -> lanes.flush().submit(_ -> true))
+            .thenCompose(_ -> lanes.flush().submit(this::requireFolder))
             .thenCompose(_ -> parts.queue().ended())
             .thenCompose(_ -> parts.queue().settle())
             .thenCompose(_ -> reload(loader -> volume -> loader.renew(volume, endOffset)))
             .whenComplete((_, _) -> reopening = null);
     reopening = renewal;
     return renewal;
+  }
+
+  /** No retry could write into a folder that is gone. */
+  private boolean requireFolder(Volume volume) throws IOException {
+    if (!volume.exists(identity.folder())) {
+      throw MissingSegments.explain(
+          volume,
+          new SegmentPaths(identity.folder(), 0),
+          new NoSuchFileException(identity.folder().toString()));
+    }
+    return true;
   }
 
   private CompletionStage<Void> reload(Function<LogLoader, DiskWork<LoadedLog>> how) {

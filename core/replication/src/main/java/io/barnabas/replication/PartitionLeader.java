@@ -257,6 +257,17 @@ public final class PartitionLeader implements Role {
     if (reader.isFollower() && !inSync.hasReplica(reader.brokerId())) {
       return unknownReplica(wanted, reader);
     }
+    if (!reader.isFollower() || !replica.mayHaveLostStart()) {
+      return serve(wanted, reading, reader);
+    }
+    // Followers may have what was lost here, and would delete all before this log's start.
+    return wanted.fetchOffset() < log().logStartOffset()
+        ? refused(ErrorCode.CORRUPT_MESSAGE, "the first segment of the leader's log is missing")
+        : serve(wanted, reading, reader).thenApply(ReplicaRead::withoutLogStart);
+  }
+
+  private CompletionStage<ReplicaRead> serve(
+      FetchPartition wanted, Reading reading, Reader reader) {
     if (reader.isFollower()) {
       isolation.onFollowerFetch();
     } else if (wanted.fetchOffset() >= log().highWatermark() && isolation.isIsolated()) {

@@ -62,6 +62,11 @@ public final class Replica {
       return true;
     }
 
+    /** Whether the log's start offset may come from a lost segment, and not from a deletion. */
+    default boolean mayHaveLostStart() {
+      return false;
+    }
+
     /** The follower has all that its leader calls committed. */
     default void onCaughtUp() {}
   }
@@ -152,6 +157,10 @@ public final class Replica {
 
   boolean takeRoom(long bytes) {
     return owner.takeRoom(bytes);
+  }
+
+  boolean mayHaveLostStart() {
+    return owner.mayHaveLostStart();
   }
 
   void noteCaughtUp() {

@@ -23,6 +23,12 @@ public record ReplicaRead(
     int nearerReplica) {
   public static final int NONE = -1;
 
+  /** The same with a log start offset by which no follower deletes anything. */
+  ReplicaRead withoutLogStart() {
+    return new ReplicaRead(
+        data, highWatermark, lastStableOffset, 0, mark, diverging, nearerReplica);
+  }
+
   /** Whether it tells the reader something that does not get better by waiting. */
   public boolean isUrgent() {
     return diverging != null || nearerReplica != NONE;

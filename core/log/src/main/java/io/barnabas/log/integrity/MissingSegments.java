@@ -73,6 +73,11 @@ public final class MissingSegments {
         .findFirst();
   }
 
+  /** Whether a finding of corruption is one of this class. */
+  public static boolean isFinding(String finding) {
+    return finding.endsWith(" is missing");
+  }
+
   /** The base offsets of the files that have a suffix. */
   public static NavigableSet<Long> bases(List<String> names, String suffix) {
     NavigableSet<Long> bases = new TreeSet<>();

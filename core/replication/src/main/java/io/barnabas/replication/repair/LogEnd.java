@@ -1,5 +1,6 @@
 package io.barnabas.replication.repair;
 
+import io.barnabas.log.LeaderEpochs;
 import io.barnabas.log.PartitionLog;
 import java.util.Comparator;
 
@@ -13,7 +14,12 @@ public record LogEnd(int epoch, long offset) {
       Comparator.comparingInt(LogEnd::epoch).thenComparingLong(LogEnd::offset);
 
   static LogEnd of(PartitionLog log) {
-    return new LogEnd(log.leaderEpochs().latest().orElse(-1), log.writtenOffset());
+    return of(log.leaderEpochs(), log.writtenOffset());
+  }
+
+  /** An epoch in which nothing was appended does not count. */
+  public static LogEnd of(LeaderEpochs epochs, long offset) {
+    return new LogEnd(epochs.epochAt(offset - 1).orElse(-1), offset);
   }
 
   boolean covers(LogEnd other) {

@@ -2,9 +2,11 @@ package io.barnabas.replication.repair;
 
 import io.barnabas.log.DataLoss;
 import io.barnabas.log.FileChange;
+import io.barnabas.log.LeaderEpochs;
 import io.barnabas.log.LogIdentity;
 import io.barnabas.log.PartitionLog;
 import io.barnabas.log.TopicPartition;
+import io.barnabas.log.integrity.MissingSegments;
 import io.barnabas.log.integrity.Quarantine;
 import io.barnabas.replication.Assignment;
 import io.barnabas.replication.Reader;
@@ -52,7 +54,7 @@ public final class ReplicaRepair {
     boolean isSettled();
 
     /** How far the log reached, for all that checkpoints and journal tell. */
-    long knownEndOffset();
+    LogEnd knownEnd();
 
     /** Completes when the checkpoints claim no more than the log has. */
     CompletionStage<Void> onCut();
@@ -149,6 +151,11 @@ public final class ReplicaRepair {
 
   public boolean isReplaceable() {
     return assignment.hasCompleteReplicaBesides(world.brokers().self());
+  }
+
+  /** Whether the log may begin later than it should, because a file is gone. */
+  public boolean mayHaveLostStart() {
+    return corruption != null && MissingSegments.isFinding(corruption.finding());
   }
 
   /** Whether the replica may lead or fetch as the metadata say. */
@@ -272,7 +279,9 @@ public final class ReplicaRepair {
   private boolean isBetter(LogEnd other) {
     LogEnd own = ownEnd();
     if (corruption != null) {
-      return other.offset() >= own.offset()
+      // As long a log that ends in an earlier epoch has diverged, unless this epoch is the fault.
+      boolean isEpochInDoubt = corruption.finding().contains(LeaderEpochs.FILE_NAME);
+      return (isEpochInDoubt ? other.offset() >= own.offset() : other.covers(own))
           || (host.log().isEmpty() && assignment.eligibility().allowsUnclean());
     }
     return other.covers(own)
@@ -296,7 +305,7 @@ public final class ReplicaRepair {
   }
 
   private LogEnd ownEnd() {
-    return host.log().map(LogEnd::of).orElseGet(() -> new LogEnd(-1, host.knownEndOffset()));
+    return host.log().map(LogEnd::of).orElseGet(host::knownEnd);
   }
 
   private boolean isLastLeader() {

@@ -3,6 +3,7 @@ package io.barnabas.broker.partition;
 import io.barnabas.broker.cluster.InternalTopics;
 import io.barnabas.environment.Shard;
 import io.barnabas.log.FileChange;
+import io.barnabas.log.LeaderEpochs;
 import io.barnabas.log.LogException;
 import io.barnabas.log.LogIdentity;
 import io.barnabas.log.PartitionLog;
@@ -18,6 +19,7 @@ import io.barnabas.replication.Replica;
 import io.barnabas.replication.ReplicaTerms;
 import io.barnabas.replication.ReplicaWorld;
 import io.barnabas.replication.Role;
+import io.barnabas.replication.repair.LogEnd;
 import io.barnabas.replication.repair.ReplicaRepair;
 import java.io.IOException;
 import java.util.Optional;
@@ -49,6 +51,7 @@ final class HostedPartition implements Replica.Owner, ReplicaRepair.Host {
   private final Retries retries;
   private final PartitionHealth health;
   private @Nullable Quarantine quarantine;
+  private LeaderEpochs unopenedEpochs = new LeaderEpochs();
   private boolean begun;
   private boolean ended;
 
@@ -157,18 +160,22 @@ final class HostedPartition implements Replica.Owner, ReplicaRepair.Host {
                     world, identity(), start, place.highWatermark(), health.allowed(terms), this))
         .exceptionallyCompose(
             failure ->
-                spillIfStuck(failure).thenCompose(_ -> CompletableFuture.failedStage(failure)))
+                onLoadFailed(failure).thenCompose(_ -> CompletableFuture.failedStage(failure)))
         .whenComplete(this::onOpened);
   }
 
-  /** An only replica that is corrupt waits for the operator, for any length of time. */
-  private CompletionStage<Void> spillIfStuck(Throwable failure) {
+  /**
+   * A corrupt log is compared with the other replicas. An only replica waits for the operator, for
+   * any length of time.
+   */
+  private CompletionStage<Void> onLoadFailed(Throwable failure) {
+    if (LogIntegrity.corruptionIn(failure).isEmpty()) {
+      return CompletableFuture.completedStage(null);
+    }
     ShardJournal journal = journal();
-    return journal != null
-            && terms.assignment().replicas().size() == 1
-            && LogIntegrity.corruptionIn(failure).isPresent()
+    return journal != null && terms.assignment().replicas().size() == 1
         ? journal.spill(identity(), place.start())
-        : CompletableFuture.completedStage(null);
+        : place.readEpochs(shard).thenAccept(epochs -> unopenedEpochs = epochs);
   }
 
   /** The checkpoints forget a quarantined log only when it is out of the way. */
@@ -207,8 +214,8 @@ final class HostedPartition implements Replica.Owner, ReplicaRepair.Host {
   }
 
   @Override
-  public long knownEndOffset() {
-    return place.knownEndOffset(journal());
+  public LogEnd knownEnd() {
+    return LogEnd.of(unopenedEpochs, place.knownEndOffset(journal()));
   }
 
   private void onOpened(@Nullable Replica opened, @Nullable Throwable failure) {
@@ -336,6 +343,11 @@ final class HostedPartition implements Replica.Owner, ReplicaRepair.Host {
     boolean may = health.mayTruncateCommitted(offset, offsets().highWatermark());
     onHealthChanged();
     return may;
+  }
+
+  @Override
+  public boolean mayHaveLostStart() {
+    return health.repair().mayHaveLostStart();
   }
 
   @Override

@@ -2,6 +2,7 @@ package io.barnabas.broker.partition;
 
 import io.barnabas.environment.Shard;
 import io.barnabas.log.DataLoss;
+import io.barnabas.log.LeaderEpochs;
 import io.barnabas.log.PartitionLog;
 import io.barnabas.log.integrity.LogIntegrity;
 import io.barnabas.log.integrity.Quarantine;
@@ -90,7 +91,7 @@ final class PartitionHealth {
     }
     int epoch = log.leaderEpochs().latest().orElse(-1);
     if (epoch > assignment.leaderEpoch() && assignment.replicas().size() > 1) {
-      onCorruption("its log has leader epoch %d, which never began".formatted(epoch));
+      onCorruption("%s has epoch %d, which never began".formatted(LeaderEpochs.FILE_NAME, epoch));
     }
   }
 

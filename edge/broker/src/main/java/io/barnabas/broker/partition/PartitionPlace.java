@@ -2,6 +2,7 @@ package io.barnabas.broker.partition;
 
 import io.barnabas.environment.Shard;
 import io.barnabas.log.DataLoss;
+import io.barnabas.log.LeaderEpochs;
 import io.barnabas.log.LogIdentity;
 import io.barnabas.log.StartPoint;
 import io.barnabas.log.integrity.EpochCheckpoint;
@@ -39,6 +40,15 @@ public record PartitionPlace(
             .disk()
             .lane(identity.topicPartition().hashCode())
             .submit(volume -> new EpochCheckpoint(volume, identity.folder()).confirm(start));
+  }
+
+  /** The epochs of a log that does not open; none if their file can't be read either. */
+  CompletionStage<LeaderEpochs> readEpochs(Shard shard) {
+    return shard
+        .disk()
+        .lane(identity.topicPartition().hashCode())
+        .submit(volume -> new EpochCheckpoint(volume, identity.folder()).read())
+        .exceptionally(_ -> new LeaderEpochs());
   }
 
   /** How far the log reached, for all that checkpoints and journal tell. */

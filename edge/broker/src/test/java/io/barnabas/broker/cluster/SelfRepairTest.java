@@ -4,8 +4,11 @@ import static io.barnabas.broker.cluster.ReplicatedTopic.FIRST_SEGMENT;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.barnabas.broker.simulated.SimulatedBroker;
+import io.barnabas.broker.simulated.Topics;
 import io.barnabas.broker.simulated.Warnings;
+import io.barnabas.broker.simulated.WireClient;
 import io.barnabas.environment.simulated.FaultPlan;
+import io.barnabas.protocol.ErrorCode;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -45,6 +48,7 @@ class SelfRepairTest {
       t-0/00000000000000000010.log,       truncate 162
       t-0/00000000000000000010.log,       delete
       t-0/00000000000000000020.log,       flip -3
+      t-0/00000000000000000020.log,       flip -75
       t-0/00000000000000000020.log,       flip -74
       t-0/00000000000000000020.log,       flip -66
       t-0/00000000000000000020.log,       truncate -3
@@ -146,6 +150,49 @@ class SelfRepairTest {
     assertThat(topic.fetch(1, 7).errorCode()).isNotZero();
   }
 
+  /** Broker 2 was the last in sync. Broker 1 has a longer log, with other records from offset 5. */
+  private static ReplicatedTopic diverged() {
+    ReplicatedTopic topic = new ReplicatedTopic(Map.of("segment.ms", "1000"), Map.of());
+    topic.produce(5);
+    topic.pass(2);
+    topic.kill(3);
+    topic.cluster.link(2, 1).cut();
+    topic.cluster.link(1, 2).cut();
+    WireClient client = topic.cluster.connect(1);
+    for (int i = 0; i < 5; i++) {
+      client.ask(9, Topics.request(1, "t", Map.of(0, topic.nextBatch())));
+    }
+    topic.kill(1);
+    topic.cluster.link(2, 1).heal();
+    topic.cluster.link(1, 2).heal();
+    topic.pass(1);
+    topic.produce(3);
+    topic.stop(2);
+    return topic;
+  }
+
+  @Test
+  void aLongerLogThatHasDivergedCostsNoCommittedRecord() throws IOException {
+    ReplicatedTopic topic = diverged();
+    topic.damage(2, FIRST_SEGMENT, "delete");
+
+    topic.start(1, 2, 3);
+
+    topic.assertHealed();
+  }
+
+  @Test
+  void aLongerLogThatHasDivergedDoesNotReplaceALastCopyThatDoesNotOpen() throws IOException {
+    ReplicatedTopic topic = diverged();
+    topic.damage(2, ReplicatedTopic.FOLDER.resolve("00000000000000000005.log"), "flip -3");
+
+    topic.start(1, 2, 3);
+    topic.pass(40);
+
+    assertThat(topic.partition().leader()).isEqualTo(2);
+    assertThat(topic.quarantined(2)).isEmpty();
+  }
+
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
   void aLostFirstSegmentIsNoticedWithoutOtherEvidence(boolean wasJustCompacted) throws IOException {
@@ -159,6 +206,19 @@ class SelfRepairTest {
     }
     topic.damage(1, FIRST_SEGMENT, "delete");
     topic.start(1, 2, 3);
+    topic.assertHealed();
+  }
+
+  @Test
+  void aFolderThatIsDeletedUnderARunningLeaderIsFetchedAgain() throws IOException {
+    ReplicatedTopic topic = new ReplicatedTopic(Map.of("segment.ms", "1000"), Map.of());
+    topic.produce(3);
+    topic.pass(3);
+    topic.damage(1, ReplicatedTopic.FOLDER, "delete");
+    if (topic.tryProduce() == ErrorCode.NONE) {
+      topic.acknowledged.add("value-0003");
+    }
+
     topic.assertHealed();
   }
 

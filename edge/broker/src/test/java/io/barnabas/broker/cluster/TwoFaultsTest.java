@@ -1,0 +1,56 @@
+package io.barnabas.broker.cluster;
+
+import static io.barnabas.broker.cluster.ReplicatedTopic.FIRST_SEGMENT;
+
+import io.barnabas.broker.simulated.SimulatedBroker;
+import java.io.IOException;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Damage meets other damage, or replicas that are behind. */
+class TwoFaultsTest {
+  /** Broker 3 has every record, but left the ISR first and is not eligible. */
+  @ParameterizedTest
+  @CsvSource({
+    "false, t-0/00000000000000000000.log, flip -3, t-0/00000000000000000000.log, flip -3",
+    "false, t-0/00000000000000000000.log, flip 75, t-0, delete",
+    "true, 1.journal, delete, 1.journal, delete",
+    "true, 1.journal, flip 12400, 1.journal, delete"
+  })
+  void oneIntactReplicaIsEnough(
+      boolean kills, String first, String firstHow, String second, String secondHow)
+      throws IOException {
+    ReplicatedTopic topic = ReplicatedTopic.withMinInSync(2);
+    topic.produce(5);
+    if (kills) {
+      topic.kill(3, 2, 1);
+    } else {
+      topic.stop(3, 2, 1);
+    }
+    topic.damage(1, SimulatedBroker.LOG_DIR.resolve(first), firstHow);
+    topic.damage(2, SimulatedBroker.LOG_DIR.resolve(second), secondHow);
+
+    topic.start(1, 2, 3);
+
+    topic.assertHealed();
+  }
+
+  /** Broker 3 has nothing yet. It must not lead with a log that begins behind the loss. */
+  @Test
+  void aLastCopyThatLostItsFirstSegmentDoesNotHaveFollowersDeleteTheirs() throws IOException {
+    ReplicatedTopic topic = new ReplicatedTopic(Map.of("segment.ms", "1000"), Map.of());
+    topic.stop(3);
+    topic.produce(5);
+    topic.pass(2);
+    topic.stop(2);
+    topic.produce(5);
+    topic.stop(1);
+    topic.damage(1, FIRST_SEGMENT, "delete");
+
+    topic.start(1, 3, 2);
+
+    topic.assertHealed();
+  }
+}
