@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -72,14 +73,15 @@ public final class JournalInspection {
    *
    * @param loss what a start would find missing
    */
-  public record Content(Function<JournalKey, RecoveredLog> logs, DataLoss loss) {}
+  public record Content(
+      Function<JournalKey, RecoveredLog> logs, Set<JournalKey> keys, DataLoss loss) {}
 
   /** Reads all files of a directory's journal, and changes nothing. */
   public Content read(Path directory) throws IOException {
     RecoveredEntries entries = new RecoveredEntries();
     JournalScan scan = new JournalScan(volume, directory, entries);
     DataLoss missing = new JournalCheckpoint(directory).check(volume, scan.run().files());
-    return new Content(entries::of, scan.loss().or(missing));
+    return new Content(entries::of, entries.keys(), scan.loss().or(missing));
   }
 
   /** Reads a file; empty if it has no header, as one that is not used yet. */

@@ -8,8 +8,8 @@ public record SegmentPaths(Path folder, long baseOffset) {
   public static final String LOG = ".log";
   public static final String OFFSET_INDEX = ".index";
   static final String TIME_INDEX = ".timeindex";
-  static final String TRANSACTION_INDEX = ".txnindex";
-  static final String PRODUCER_SNAPSHOT = ".snapshot";
+  public static final String TRANSACTION_INDEX = ".txnindex";
+  public static final String PRODUCER_SNAPSHOT = ".snapshot";
 
   private static final int DIGITS = 20;
 

@@ -11,19 +11,23 @@ import io.barnabas.log.directory.CheckpointFile;
 import io.barnabas.log.directory.DirectorySummary;
 import io.barnabas.log.directory.OffsetCheckpoint;
 import io.barnabas.log.directory.PartitionFolder;
-import io.barnabas.log.directory.PartitionMetadata;
 import io.barnabas.log.journal.JournalInspection;
 import io.barnabas.log.journal.JournalKey;
 import io.barnabas.log.journal.JournalSpill;
 import io.barnabas.log.journal.RecoveredLog;
 import io.barnabas.log.segment.SegmentPaths;
+import io.barnabas.log.segment.SwapFiles;
+import io.barnabas.metadata.store.MetadataLogCheck;
 import io.barnabas.protocol.primitive.Uuid;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Comparator;
 import java.util.EnumMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -61,18 +65,36 @@ final class FolderVerification {
             .filter(it -> it.kind() == PartitionFolder.Kind.CURRENT)
             .filter(it -> topic == null || it.topicPartition().topic().equals(topic))
             .toList();
-    if (topic != null && folders.isEmpty()) {
+    List<TopicPartition> missing = missing(topic, journal);
+    if (topic != null && folders.isEmpty() && missing.isEmpty()) {
       throw new UsageException(directory.path() + " has no log of the topic " + topic);
     }
+    missing.forEach(
+        it -> report.problem(it + ": the folder is missing, though the checkpoints name records"));
     for (PartitionFolder folder : folders) {
       try {
-        verify(
-            stored(folder, journal),
-            salvages && !folder.topicPartition().topic().equals(METADATA_TOPIC));
+        verify(folder, journal, salvages);
       } catch (IOException e) {
         report.problem(folder.name() + ": " + e);
       }
     }
+  }
+
+  /** A folder under another name, or one that the journal can make anew, is not missing. */
+  private List<TopicPartition> missing(@Nullable String topic, JournalInspection.Content journal) {
+    Set<TopicPartition> present = new HashSet<>();
+    directory.partitionFolders().stream()
+        .filter(it -> it.kind() != PartitionFolder.Kind.STRAY)
+        .forEach(it -> present.add(it.topicPartition()));
+    journal.keys().stream()
+        .filter(it -> journal.logs().apply(it).recoveryPoint() == 0)
+        .forEach(it -> present.add(new TopicPartition(it.topic(), it.partition())));
+    return checkpoints.getOrDefault(CheckpointFile.RECOVERY_POINT, Map.of()).entrySet().stream()
+        .filter(it -> it.getValue() > 0 && !present.contains(it.getKey()))
+        .map(Map.Entry::getKey)
+        .filter(it -> topic == null || it.topic().equals(topic))
+        .sorted(Comparator.comparing(TopicPartition::toString))
+        .toList();
   }
 
   private void readCheckpoint(CheckpointFile kind) throws IOException {
@@ -90,15 +112,10 @@ final class FolderVerification {
     return checkpoints.getOrDefault(kind, Map.of()).getOrDefault(partition, 0L);
   }
 
-  private StoredLog stored(PartitionFolder folder, JournalInspection.Content journal)
+  private StoredLog stored(PartitionFolder folder, Uuid id, JournalInspection.Content journal)
       throws IOException {
     TopicPartition name = folder.topicPartition();
     Path path = directory.path().resolve(folder.name());
-    Path metadata = path.resolve(PartitionMetadata.FILE_NAME);
-    Uuid id =
-        volume.exists(metadata)
-            ? PartitionMetadata.decode(metadata, volume.readFully(metadata)).topicId()
-            : Uuid.ZERO;
     StartPoint start =
         new StartPoint(
             checkpointed(CheckpointFile.LOG_START_OFFSET, name),
@@ -118,22 +135,39 @@ final class FolderVerification {
                         journal.logs().apply(new JournalKey(id, name.topic(), name.partition()))));
   }
 
-  private void verify(StoredLog log, boolean salvages) throws IOException {
-    long totalBytes =
-        volume.list(log.identity().folder()).stream()
-            .filter(it -> it.name().endsWith(SegmentPaths.LOG))
-            .mapToLong(Volume.Entry::sizeBytes)
-            .sum();
-    Findings findings =
-        new Findings(
-            log.identity().topicPartition().toString(),
-            totalBytes,
-            salvages ? report::say : report::problem);
-    new LogWalk(volume, log, findings).run();
-    report.countLog();
-    if (findings.hasAny && salvages) {
-      report.say(findings.name + ": salvaged; the old files are in " + Salvage.run(volume, log));
+  private void verify(PartitionFolder folder, JournalInspection.Content journal, boolean salvages)
+      throws IOException {
+    Path path = directory.path().resolve(folder.name());
+    List<Volume.Entry> files = volume.list(path);
+    if (files.stream().anyMatch(it -> it.name().endsWith(SegmentPaths.LOG + SwapFiles.SWAP))) {
+      report.problem(
+          folder.name()
+              + ": not verified: a compaction was interrupted; start and stop the broker first");
+      return;
     }
+    boolean isMetadata = folder.topicPartition().topic().equals(METADATA_TOPIC);
+    boolean repairs = salvages && !isMetadata;
+    Findings findings =
+        new Findings(folder.name(), logBytes(files), repairs ? report::say : report::problem);
+    StoredTopicId topicId = StoredTopicId.read(volume, path, folder.topicPartition(), journal);
+    topicId.corruption().ifPresent(findings::onCorruption);
+    StoredLog log = stored(folder, topicId.id(), journal);
+    new LogWalk(volume, log, findings).run();
+    if (isMetadata && !findings.hasAny) {
+      MetadataLogCheck.findCorruption(volume, path).ifPresent(findings::onCorruption);
+    }
+    report.countLog();
+    if (findings.hasAny && repairs) {
+      Path old = Salvage.run(volume, log, note -> report.say(folder.name() + ": " + note));
+      report.say(folder.name() + ": salvaged; the old files are in " + old);
+    }
+  }
+
+  private static long logBytes(List<Volume.Entry> files) {
+    return files.stream()
+        .filter(it -> it.name().endsWith(SegmentPaths.LOG))
+        .mapToLong(Volume.Entry::sizeBytes)
+        .sum();
   }
 
   private final class Findings implements LogWalk.Visitor {

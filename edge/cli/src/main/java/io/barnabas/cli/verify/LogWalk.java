@@ -8,6 +8,7 @@ import io.barnabas.log.MalformedFileException;
 import io.barnabas.log.integrity.MissingSegments;
 import io.barnabas.log.integrity.SegmentCheck;
 import io.barnabas.log.journal.RecoveredAppend;
+import io.barnabas.log.recovery.LastBatchCheck;
 import io.barnabas.log.recovery.LostBatches;
 import io.barnabas.log.segment.BatchScanner;
 import io.barnabas.log.segment.DamagedSegmentException;
@@ -16,11 +17,12 @@ import io.barnabas.record.RecordBatch;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.NavigableSet;
-import java.util.Objects;
+import java.util.Optional;
 
 /**
  * Goes through a stored log in the order of its offsets, past corrupt batches too. What the
@@ -67,11 +69,23 @@ final class LogWalk {
     }
     walkMissingHead(bases);
     for (long base : bases) {
-      walk(
-          new SegmentPaths(folder, base),
-          Objects.requireNonNullElse(bases.higher(base), Long.MAX_VALUE));
+      SegmentPaths paths = new SegmentPaths(folder, base);
+      Long next = bases.higher(base);
+      walk(paths, next != null ? next : endOfLast(paths, names));
     }
     fillTo(Math.max(log.durableOffset(), log.journaled().endOffset()));
+  }
+
+  /** Before the last batch, if a broker would not believe that one's offset. */
+  private long endOfLast(SegmentPaths paths, List<String> names) throws IOException {
+    NavigableSet<Long> ends = MissingSegments.bases(names, SegmentPaths.PRODUCER_SNAPSHOT);
+    ends.addAll(List.of(log.start().recoveryPoint(), log.journaled().recoveryPoint()));
+    Optional<LastBatchCheck.Misplaced> found =
+        new LastBatchCheck(volume, paths, log.journaled().appends(), ends.last())
+            .find(Files.size(paths.log()), log.start().cleanedOffset() > 0);
+    found.ifPresent(
+        it -> visitor.onCorruption(paths.log() + ": the offset of the last batch is corrupt"));
+    return found.map(LastBatchCheck.Misplaced::offset).orElse(Long.MAX_VALUE);
   }
 
   private void readEpochs(Path file) throws IOException {

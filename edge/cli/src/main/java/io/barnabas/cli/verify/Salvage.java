@@ -15,11 +15,13 @@ import io.barnabas.record.RecordBatch;
 import io.barnabas.record.RecordBatchBuilder;
 import java.io.Closeable;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.UserPrincipal;
 import java.util.Objects;
 import java.util.UUID;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -31,9 +33,11 @@ import org.jspecify.annotations.Nullable;
 final class Salvage implements LogWalk.Visitor, Closeable {
   private final Volume volume;
   private final Path folder;
+  private final LostMarkers markers;
   private @Nullable VolumeFile segment;
 
-  private Salvage(Volume volume, Path folder) {
+  private Salvage(Volume volume, Path folder, LostMarkers markers) {
+    this.markers = markers;
     this.volume = volume;
     this.folder = folder;
   }
@@ -42,7 +46,7 @@ final class Salvage implements LogWalk.Visitor, Closeable {
    * Returns where the old files are. The new folder is named as in a move, which a start completes
    * or undoes.
    */
-  static Path run(Volume volume, StoredLog log) throws IOException {
+  static Path run(Volume volume, StoredLog log, Consumer<String> output) throws IOException {
     LogIdentity identity = log.identity();
     Path copy =
         identity
@@ -52,14 +56,15 @@ final class Salvage implements LogWalk.Visitor, Closeable {
                     .orElseThrow(
                         () -> new IOException("the topic's name is too long to make a copy")));
     volume.createDirectories(copy);
-    try (Salvage salvage = new Salvage(volume, copy)) {
+    try (Salvage salvage =
+        new Salvage(volume, copy, new LostMarkers(volume, identity.folder(), output))) {
       new LogWalk(volume, log, salvage).run();
       if (!identity.topicId().equals(Uuid.ZERO)) {
         volume.replace(
             copy.resolve(PartitionMetadata.FILE_NAME),
             new PartitionMetadata(identity.topicId()).encode());
       }
-    } catch (IOException e) {
+    } catch (IOException | RuntimeException e) {
       volume.deleteRecursively(copy);
       throw e;
     }
@@ -92,10 +97,26 @@ final class Salvage implements LogWalk.Visitor, Closeable {
   public void onIntact(VolumeFile file, long start, long end) throws IOException {
     VolumeFile target = Objects.requireNonNull(segment);
     FileCopy.copy(file, start, end, target, target.size());
+    markers.onIntact(file, start, end);
   }
 
   @Override
   public void onLost(long from, long to) throws IOException {
+    VolumeFile target = Objects.requireNonNull(segment);
+    long next = from;
+    for (ByteBuffer marker : markers.within(from, to)) {
+      long offset = RecordBatch.at(marker, 0).baseOffset();
+      skip(next, offset);
+      target.write(target.size(), marker);
+      next = offset + 1;
+    }
+    skip(next, to);
+  }
+
+  private void skip(long from, long to) throws IOException {
+    if (from >= to) {
+      return;
+    }
     VolumeFile target = Objects.requireNonNull(segment);
     target.write(
         target.size(),

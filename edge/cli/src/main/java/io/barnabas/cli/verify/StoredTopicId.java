@@ -1,0 +1,51 @@
+package io.barnabas.cli.verify;
+
+import io.barnabas.environment.Volume;
+import io.barnabas.log.MalformedFileException;
+import io.barnabas.log.TopicPartition;
+import io.barnabas.log.directory.PartitionMetadata;
+import io.barnabas.log.journal.JournalInspection;
+import io.barnabas.log.journal.JournalKey;
+import io.barnabas.protocol.primitive.Uuid;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The topic id of a partition's folder, by which its journal entries are found. A crash may take
+ * the file that has it; then the journal tells it, if it knows one topic of that name.
+ *
+ * @param id zero where nothing tells
+ * @param corruption what is wrong with the file, if a broker does not put that right
+ */
+record StoredTopicId(Uuid id, Optional<String> corruption) {
+
+  static StoredTopicId read(
+      Volume volume, Path folder, TopicPartition partition, JournalInspection.Content journal)
+      throws IOException {
+    Path file = folder.resolve(PartitionMetadata.FILE_NAME);
+    ByteBuffer content = volume.exists(file) ? volume.readFully(file) : ByteBuffer.allocate(0);
+    Uuid journaled = journaled(partition, journal);
+    PartitionMetadata expected = new PartitionMetadata(journaled);
+    if (content.limit() < expected.encode().limit() || expected.isGarbledIn(content.duplicate())) {
+      return new StoredTopicId(journaled, Optional.empty());
+    }
+    try {
+      return new StoredTopicId(PartitionMetadata.decode(file, content).topicId(), Optional.empty());
+    } catch (MalformedFileException e) {
+      return new StoredTopicId(journaled, Optional.ofNullable(e.getMessage()));
+    }
+  }
+
+  private static Uuid journaled(TopicPartition partition, JournalInspection.Content journal) {
+    List<Uuid> ids =
+        journal.keys().stream()
+            .filter(it -> new TopicPartition(it.topic(), it.partition()).equals(partition))
+            .filter(it -> !journal.logs().apply(it).appends().isEmpty())
+            .map(JournalKey::topicId)
+            .toList();
+    return ids.size() == 1 ? ids.getFirst() : Uuid.ZERO;
+  }
+}
