@@ -94,6 +94,22 @@ class DamageAtRecoveryTest {
         .hasRootCauseInstanceOf(DamagedSegmentException.class);
   }
 
+  @ParameterizedTest
+  @ValueSource(ints = {1, 2, 3})
+  void aCopiedCompactionGapBeforeTheLastBatchIsNoCorruption(int gap) {
+    LogFixture fixture = new LogFixture(1);
+    LogConfig config = LogFixture.CONFIG.withRetention(new LogConfig.Retention(-1, -1, true));
+    PartitionLog log = fixture.open(config, StartPoint.UNKNOWN);
+    for (long offset : new long[] {0, 1 + gap}) {
+      ByteBuffer batch = LogFixture.batch("a");
+      RecordBatch.at(batch, 0).assignOffset(offset);
+      fixture.await(log.append(batch, -1, AppendOrigin.REPLICATION));
+    }
+    fixture.await(log.flush());
+
+    assertThat(fixture.crash(log).logEndOffset()).isEqualTo(2 + gap);
+  }
+
   @Test
   void theBackupOfMetaPropertiesIsNotTakenFromACorruptFile() throws IOException {
     SimulatedVolume volume = new SimulatedVolume(1, LogFixture.DATA);

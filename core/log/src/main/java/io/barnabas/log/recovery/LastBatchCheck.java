@@ -66,12 +66,13 @@ public record LastBatchCheck(
   }
 
   /**
-   * A log never ends within a gap, but a compacted one may have ended where the gap begins. An old
-   * format's batch tells only its last offset.
+   * A log never ends within a gap, but a compacted one may have ended where the gap begins, or with
+   * the batch as it is. An old format's batch tells only its last offset.
    */
   private boolean hasEndedWith(RecordBatch last, long gapOffset, boolean isCompacted) {
     long lastOffset = gapOffset + last.lastOffsetDelta();
     return !last.isLegacy()
+        && !(isCompacted && knownEnd == last.lastOffset())
         && knownEnd > (isCompacted ? gapOffset : 0)
         && (knownEnd == lastOffset || knownEnd == lastOffset + 1);
   }
