@@ -303,7 +303,7 @@ public final class Producer<K, V> implements AutoCloseable {
       throw new ClientException(
           ClientException.Kind.ILLEGAL_STATE, "a transaction is open: commit or abort it first");
     }
-    call(core.batches::begin);
+    call(core.steps::begin);
     core.transaction.open();
   }
 
@@ -314,8 +314,7 @@ public final class Producer<K, V> implements AutoCloseable {
    */
   public void addOffsets(
       String groupId, Committer committer, Map<TopicPartition, CommittedOffset> offsets) {
-    core.transaction.admit(
-        () -> call(() -> core.batches.sender().addOffsets(groupId, committer, offsets)));
+    core.transaction.admit(() -> call(() -> core.steps.addOffsets(groupId, committer, offsets)));
   }
 
   /**
@@ -328,22 +327,28 @@ public final class Producer<K, V> implements AutoCloseable {
   /**
    * Returns when all that was sent is there for consumers of committed records.
    *
-   * @throws ClientException if any send has failed; then the transaction is to be aborted
+   * @throws ClientException if any send has failed; then the transaction is to be aborted. After an
+   *     interrupt or a timeout the commit may still succeed: call this again to find out
    */
   public void commitTransaction() {
     requireOpen();
     core.loop.requireOtherThread();
     core.transaction.drain();
-    call(() -> core.batches.end(true));
+    call(core.steps::commit);
     core.transaction.ended();
   }
 
-  /** Takes back all that was sent since the transaction began. */
+  /**
+   * Takes back all that was sent since the transaction began.
+   *
+   * @throws ClientException also if a commit that was interrupted or timed out has succeeded
+   */
   public void abortTransaction() {
     core.loop.requireOtherThread();
     core.transaction.drain();
+    boolean seemsOpen = core.transaction.hasTransaction();
     core.transaction.ended();
-    call(() -> core.batches.end(false));
+    call(() -> core.steps.abort(seemsOpen));
   }
 
   /** Sends what is left, and waits for it for as long as {@code delivery.timeout.ms} allows. */

@@ -16,6 +16,7 @@ final class ProducerCore {
   final ProducerConfig config;
   final Topics topics;
   final BatchProducer batches;
+  final TransactionSteps steps;
   final TransactionGate transaction = new TransactionGate(this::failTransaction);
   private final CompletableFuture<Void> life;
   private final Runnable deregister;
@@ -26,6 +27,7 @@ final class ProducerCore {
     this.config = config;
     this.topics = topics;
     this.batches = batches;
+    this.steps = new TransactionSteps(batches.sender());
     this.life = loop.promise();
     this.deregister = cluster.beforeClose(this::closeWithClient);
     var ignored = life.whenComplete((ignored2, ignored3) -> end());
@@ -83,7 +85,7 @@ final class ProducerCore {
                       .thenCompose(
                           ignored2 ->
                               transaction.hasTransaction()
-                                  ? batches.end(false)
+                                  ? steps.abort(false)
                                   : CompletableFuture.completedStage(null))
                       .whenComplete((ignored2, ignored3) -> abandon()));
     }

@@ -94,8 +94,8 @@ final class Transactions {
                 || refused.code() == ErrorCode.INVALID_PRODUCER_EPOCH);
     return isFenced
         ? new ClientException(
-            "another producer with transactional.id=%s has begun since; this one has to be closed"
-                .formatted(id),
+            "another producer with transactional.id=%s has begun since, or the transaction has exceeded transaction.timeout.ms=%d; this producer has to be closed"
+                .formatted(id, timeoutMs),
             cause)
         : cause;
   }
