@@ -33,6 +33,9 @@ public record Handling(
     @Nullable Once once) {
   private static final int REMEMBERED_IDS = 100_000;
 
+  /** People write "for ever" as more than nanoseconds can count. */
+  private static final Duration FOREVER = Duration.ofDays(36_500);
+
   /**
    * Recognizes messages that were done before.
    *
@@ -89,7 +92,7 @@ public record Handling(
 
   /** Waits so long before the first retry. */
   public Handling pause(Duration beforeRetry) {
-    return new Handling(order, atOnce, retries, beforeRetry, deadLetter, deadline, once);
+    return new Handling(order, atOnce, retries, countable(beforeRetry), deadLetter, deadline, once);
   }
 
   /**
@@ -102,7 +105,11 @@ public record Handling(
 
   /** Lets closing wait so long for messages that are being dealt with. */
   public Handling deadline(Duration longest) {
-    return new Handling(order, atOnce, retries, pause, deadLetter, longest, once);
+    return new Handling(order, atOnce, retries, pause, deadLetter, countable(longest), once);
+  }
+
+  private static Duration countable(Duration time) {
+    return time.compareTo(FOREVER) > 0 ? FOREVER : time;
   }
 
   /**

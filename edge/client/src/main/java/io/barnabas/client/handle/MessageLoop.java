@@ -126,6 +126,7 @@ public final class MessageLoop {
   private void turn() {
     try {
       consumer.poll(crowded.isEmpty() ? POLL : POLL.dividedBy(20)).forEach(this::begin);
+      consumer.positions().forEach(this::reached);
     } catch (WakeupException e) {
       // There is room for more messages again, or it is the end.
     } catch (ClientException e) {
@@ -217,6 +218,13 @@ public final class MessageLoop {
         consumer.seekLater(Set.of(record.partition()), new StartPosition.AtOffset(record.offset()));
       }
       case DONE_BEFORE -> {}
+    }
+  }
+
+  private void reached(TopicPartition partition, CommittedOffset position) {
+    OffsetTracker tracker = trackers.get(partition);
+    if (tracker != null) {
+      tracker.reached(position.offset());
     }
   }
 

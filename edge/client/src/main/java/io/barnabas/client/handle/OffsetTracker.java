@@ -53,6 +53,15 @@ final class OffsetTracker {
     return open.contains(offset) ? Admission.HANDLE : Admission.DONE_BEFORE;
   }
 
+  /** All messages below the position have been admitted; markers and the like are in between. */
+  synchronized void reached(long position) {
+    if (open.isEmpty() && position >= end) {
+      end = position;
+      nextToRead = position;
+      hasRead = true;
+    }
+  }
+
   /** Whether it is worth reading on at an offset that found no room. */
   synchronized boolean hasRoomAgain(long offset) {
     return open.isEmpty()
@@ -75,7 +84,7 @@ final class OffsetTracker {
     }
   }
 
-  /** Empty until a message was read. */
+  /** Empty until reading has begun. */
   synchronized Optional<CommittedOffset> committable() {
     return hasRead ? Optional.of(new OpenOffsets(open, end).encode()) : Optional.empty();
   }
