@@ -157,7 +157,8 @@ public final class AdaptedConsumer<K, V> implements Consumer<K, V> {
 
   @Override
   public void subscribe(SubscriptionPattern pattern, @Nullable ConsumerRebalanceListener listener) {
-    subscribe(Pattern.compile(pattern.pattern()), listener);
+    String regex = pattern.pattern();
+    inGroup().run(() -> subscriptions.subscribeRe2(regex, listener));
   }
 
   @Override

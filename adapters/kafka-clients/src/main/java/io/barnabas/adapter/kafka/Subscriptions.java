@@ -54,6 +54,14 @@ final class Subscriptions implements RebalanceListener {
     want(Subscription.Matching.of(pattern), kafkas);
   }
 
+  /** In the syntax of RE2, which only the brokers can judge. */
+  void subscribeRe2(@Nullable String regex, @Nullable ConsumerRebalanceListener kafkas) {
+    if (regex == null || regex.isEmpty()) {
+      throw new IllegalArgumentException("the pattern can't be null or empty");
+    }
+    want(new Subscription.Matching(regex), kafkas);
+  }
+
   private void want(Subscription subscription, @Nullable ConsumerRebalanceListener kafkas) {
     if (wanted == null && !consumer.assignment().isEmpty()) {
       clear();
@@ -100,11 +108,7 @@ final class Subscriptions implements RebalanceListener {
       throw new IllegalStateException("the consumer reads nothing: call subscribe or assign first");
     }
     if (wanted != null && !wanted.equals(joined)) {
-      switch (wanted) {
-        case Subscription.Topics(Set<String> names) -> consumer.subscribe(names, this);
-        case Subscription.Matching(String regex) ->
-            consumer.subscribe(Pattern.compile(regex), this);
-      }
+      consumer.subscribe(wanted, this);
       joined = wanted;
     }
   }

@@ -124,7 +124,7 @@ public final class Consumer<K, V> implements AutoCloseable {
 
   /** The same, and tells which partitions come and go. */
   public void subscribe(Collection<String> topics, RebalanceListener rebalanceListener) {
-    join(new Subscription.Topics(Set.copyOf(topics)), rebalanceListener);
+    subscribe(new Subscription.Topics(Set.copyOf(topics)), rebalanceListener);
   }
 
   /**
@@ -132,15 +132,16 @@ public final class Consumer<K, V> implements AutoCloseable {
    * group.protocol=consumer} the brokers match, by the rules of RE2.
    */
   public void subscribe(Pattern topics, RebalanceListener rebalanceListener) {
-    join(Subscription.Matching.of(topics), rebalanceListener);
+    subscribe(Subscription.Matching.of(topics), rebalanceListener);
   }
 
   /** Reads what a subscription means. */
   public void subscribe(Subscription subscription) {
-    join(subscription, new RebalanceListener() {});
+    subscribe(subscription, new RebalanceListener() {});
   }
 
-  private void join(Subscription subscription, RebalanceListener rebalanceListener) {
+  /** The same, and tells which partitions come and go. */
+  public void subscribe(Subscription subscription, RebalanceListener rebalanceListener) {
     GroupConfig mine = group;
     if (mine == null) {
       throw new ClientException("group.id is missing: members of a group share its topics");
@@ -282,9 +283,10 @@ public final class Consumer<K, V> implements AutoCloseable {
     }
   }
 
+  /** Also unchanged offsets: those of a group without members expire. */
   private void commitIfDue() {
     if (!progress.isCommitting() && autoCommit.tick()) {
-      var ignored = commitLater(progress.uncommitted());
+      var ignored = commitLater();
     }
   }
 

@@ -51,6 +51,10 @@ public final class Reader implements GroupReader, Fetcher.Listener {
   private final List<Step> rebalancing = new ArrayList<>();
   private Set<String> subscribed = Set.of();
   private @Nullable GroupMember member;
+
+  /** Who this was before it left. Brokers fence that, but not somebody outside the group. */
+  private Committer former = Committer.OUTSIDE;
+
   private Runnable join = () -> {};
   private @Nullable ClientException refusal;
   private @Nullable CompletableFuture<Void> handover;
@@ -211,6 +215,7 @@ public final class Reader implements GroupReader, Fetcher.Listener {
       failure = refusal; // joining again would fence the successor
     } else if (refusal != null && member != null) {
       refusal = null;
+      former = committer();
       member.leave();
       join.run();
     }
@@ -318,12 +323,14 @@ public final class Reader implements GroupReader, Fetcher.Listener {
     others.removeAll(partitions);
     positions.remove(others);
     failure = null;
+    former = partitions.isEmpty() ? former : Committer.OUTSIDE;
     read(partitions);
   }
 
   /** The same, for partitions that are sought next. */
   void assignUnread(Set<TopicPartition> partitions) {
     assign(Set.of());
+    former = Committer.OUTSIDE;
     fetcher.add(partitions);
   }
 
@@ -343,6 +350,7 @@ public final class Reader implements GroupReader, Fetcher.Listener {
   /** Leaves the group, and reads nothing. */
   CompletionStage<Void> leave(Function<GroupMember, CompletionStage<Void>> how) {
     GroupMember leaving = member;
+    former = committer();
     member = null;
     refusal = null;
     handover = null;
@@ -421,7 +429,9 @@ public final class Reader implements GroupReader, Fetcher.Listener {
 
   /** Who this is to those that keep offsets. */
   Committer committer() {
-    return member == null ? Committer.OUTSIDE : member.committer();
+    return member == null || member.committer().generationOrEpoch() < 0
+        ? former
+        : member.committer();
   }
 
   /** Reads nothing more, and leaves the group. */

@@ -271,10 +271,14 @@ class DifferentialTest {
         (side, transcript) -> {
           try (var consumer =
               side.consumer(cluster, "group.protocol=consumer", "group.id=re2" + side)) {
-            consumer.subscribe(new SubscriptionPattern("fill.*"));
+            consumer.subscribe(new SubscriptionPattern("(?P<re2only>fill).*"));
             transcript.ask("poll", () -> consumer.poll(LONG).isEmpty());
             transcript.ask("assignment", consumer::assignment);
           }
+          var invalid = side.consumer(cluster, "group.protocol=consumer", "group.id=bad" + side);
+          transcript.run("subscribe", () -> invalid.subscribe(new SubscriptionPattern("(")));
+          transcript.ask("poll", () -> invalid.poll(LONG));
+          var _ = catchThrowable(invalid::close);
         });
   }
 
