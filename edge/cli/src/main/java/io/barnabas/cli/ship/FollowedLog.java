@@ -85,6 +85,7 @@ final class FollowedLog implements Closeable {
   private Lines search() throws IOException {
     try {
       Trail trail = look();
+      siblings.reportUnreadable(place);
       if (trail.equals(exhausted)) {
         return Lines.noneAt(place);
       }

@@ -21,6 +21,11 @@ record Generation(Path path, String inode, long sizeBytes, long modifiedMs, long
    */
   private static final String MARK = "[._-](\\d[\\dT._:-]*|old)";
 
+  private static final String PACKED = "\\.(gz|zip)";
+
+  /** Compression that the JDK can't read. */
+  private static final String UNREADABLE = "\\.(bz2|xz|zst|lz4|lzo|lzma|7z|Z)";
+
   /** A date, a Unix time or "old": no other log is named so. */
   private static final Pattern DATED =
       Pattern.compile(
@@ -66,14 +71,31 @@ record Generation(Path path, String inode, long sizeBytes, long modifiedMs, long
     return found;
   }
 
+  /** The rotated files that were changed since a time, and are compressed in another format. */
+  static List<Path> unreadableSince(Path log, long modifiedMs) throws IOException {
+    List<Path> found = new ArrayList<>();
+    try (DirectoryStream<Path> files =
+        Files.newDirectoryStream(log.resolveSibling(""), rotatedNames(log, UNREADABLE)::test)) {
+      for (Path file : files) {
+        at(file).filter(one -> one.modifiedMs() > modifiedMs).ifPresent(_ -> found.add(file));
+      }
+    }
+    return found;
+  }
+
   private static Predicate<Path> rotatedNames(Path log) {
+    return rotatedNames(log, "(" + PACKED + ")?");
+  }
+
+  private static Predicate<Path> rotatedNames(Path log, String suffix) {
     String name = log.getFileName().toString();
     int dot = name.contains(".") ? name.lastIndexOf('.') : name.length();
     String ending = Pattern.quote(name.substring(dot));
     Pattern names =
         Pattern.compile(
-            "%s(%s|%s)(\\.gz)?"
-                .formatted(Pattern.quote(name.substring(0, dot)), ending + MARK, MARK + ending));
+            "%s(%s|%s)%s"
+                .formatted(
+                    Pattern.quote(name.substring(0, dot)), ending + MARK, MARK + ending, suffix));
     return file -> names.matcher(file.getFileName().toString()).matches();
   }
 
@@ -92,7 +114,7 @@ record Generation(Path path, String inode, long sizeBytes, long modifiedMs, long
 
   /** What stands before the log's extension, unless it is a date. */
   Optional<String> number(Path log) {
-    String own = path.getFileName().toString().replaceFirst("\\.gz$", "");
+    String own = path.getFileName().toString().replaceFirst(PACKED + "$", "");
     String name = log.getFileName().toString();
     int dot = name.lastIndexOf('.');
     if (own.length() <= name.length() || own.startsWith(dot < 0 ? name + "." : name)) {
@@ -104,10 +126,10 @@ record Generation(Path path, String inode, long sizeBytes, long modifiedMs, long
   }
 
   boolean isPacked() {
-    return path.toString().endsWith(".gz");
+    return path.toString().endsWith(".gz") || path.toString().endsWith(".zip");
   }
 
   private boolean isBeingPacked() {
-    return isPacked() && Files.exists(Path.of(path.toString().replaceFirst("\\.gz$", "")));
+    return isPacked() && Files.exists(Path.of(path.toString().replaceFirst(PACKED + "$", "")));
   }
 }

@@ -15,6 +15,7 @@ import java.util.Optional;
 import java.util.zip.CRC32C;
 import java.util.zip.GZIPInputStream;
 import java.util.zip.ZipException;
+import java.util.zip.ZipInputStream;
 
 /** Reads lines from an open file, which stays readable when it is renamed or deleted. */
 final class LineFile implements Closeable {
@@ -35,7 +36,8 @@ final class LineFile implements Closeable {
   private static FileChannel unpacked(Path packed) throws IOException {
     Path plain = Files.createTempFile("barnabas-ship", "");
     try (InputStream raw = Files.newInputStream(packed);
-        InputStream in = new GZIPInputStream(raw);
+        InputStream in =
+            packed.toString().endsWith(".zip") ? firstEntry(raw) : new GZIPInputStream(raw);
         OutputStream out = Files.newOutputStream(plain)) {
       in.transferTo(out);
       return FileChannel.open(plain);
@@ -44,6 +46,14 @@ final class LineFile implements Closeable {
     } finally {
       Files.delete(plain);
     }
+  }
+
+  private static InputStream firstEntry(InputStream raw) throws IOException {
+    ZipInputStream zip = new ZipInputStream(raw);
+    if (zip.getNextEntry() == null) {
+      throw new EOFException("no entry");
+    }
+    return zip;
   }
 
   /** Whether the bytes before the place are those that were shipped. */

@@ -15,6 +15,8 @@ final class Siblings {
   private final Path log;
   private final Set<Path> reported = new HashSet<>();
 
+  private List<Path> unreadable = List.of();
+
   Siblings(Path log) {
     this.log = log;
   }
@@ -48,6 +50,18 @@ final class Siblings {
       }
     }
     return own;
+  }
+
+  /** Warns of files that may have unshipped lines and can't be read; returns the new ones. */
+  List<Path> reportUnreadable(Place place) throws IOException {
+    List<Path> known = unreadable;
+    unreadable = Generation.unreadableSince(log, place.modifiedMs());
+    List<Path> news = unreadable.stream().filter(file -> !known.contains(file)).toList();
+    for (Path file : news) {
+      LoggerFactory.getLogger(Siblings.class)
+          .warn("Not shipping {}, so lines may be missing: only .gz and .zip can be read", file);
+    }
+    return news;
   }
 
   /** A place at a file's start has the time of an earlier file, which says nothing. */

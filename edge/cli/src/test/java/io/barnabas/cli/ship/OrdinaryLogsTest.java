@@ -16,6 +16,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import java.util.zip.GZIPOutputStream;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipOutputStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -164,5 +166,33 @@ class OrdinaryLogsTest {
     rotateTo("worker-1.log");
     append("worker.log", "live\n");
     assertThat(ship()).containsExactly("unseen", "live");
+  }
+
+  @Test
+  void a_log_that_was_zipped_meanwhile_is_followed() throws IOException {
+    append("worker.log", "started\n");
+    ship();
+    ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+    try (ZipOutputStream out = new ZipOutputStream(bytes)) {
+      out.putNextEntry(new ZipEntry("worker.2026-12-24.log"));
+      out.write("started\nzipped\n".getBytes(UTF_8));
+    }
+    append("worker.2026-12-24.log.zip", bytes.toByteArray());
+    Files.delete(folder.resolve("worker.log"));
+    append("worker.log", "live\n");
+    assertThat(ship()).containsExactly("zipped", "live");
+  }
+
+  @Test
+  void an_archive_that_cannot_be_read_is_reported_once_if_it_is_newer_than_the_place()
+      throws IOException {
+    append("worker.log.2.xz", "old");
+    append("worker.log", "started\n");
+    ship();
+    append("worker.log.1.xz", "new");
+    Siblings siblings = new Siblings(folder.resolve("worker.log"));
+    assertThat(siblings.reportUnreadable(saved.orElseThrow()))
+        .containsExactly(folder.resolve("worker.log.1.xz"));
+    assertThat(siblings.reportUnreadable(saved.orElseThrow())).isEmpty();
   }
 }
