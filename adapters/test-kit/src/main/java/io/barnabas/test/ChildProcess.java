@@ -39,6 +39,31 @@ record ChildProcess(Path home) implements Launcher {
         "below Java 25 the test kit starts an installed Barnabas: set BARNABAS_HOME or -Dbarnabas.home, or put barnabas on the PATH");
   }
 
+  /** A checkout builds itself at its first use, which takes longer than a node may to start. */
+  ChildProcess built() {
+    if (!Files.exists(home.resolve("pom.xml"))) {
+      return this;
+    }
+    try {
+      Process tool = start("bin/barnabas", "--version");
+      String output = new String(tool.getInputStream().readAllBytes(), UTF_8);
+      if (tool.onExit().join().exitValue() != 0) {
+        throw new IllegalStateException(home + " can't be built: " + output);
+      }
+      return this;
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  private Process start(String script, String argument) throws IOException {
+    ProcessBuilder builder =
+        new ProcessBuilder(home.resolve(script).toString(), argument).redirectErrorStream(true);
+    // These are meant for the tests' JVM or for a real broker.
+    builder.environment().keySet().removeAll(Set.of("JAVA_TOOL_OPTIONS", "JMX_PORT"));
+    return builder.start();
+  }
+
   @Override
   public Launch launch(NodeSettings node) {
     Path settings = node.folder().resolve("server.properties");
@@ -48,13 +73,7 @@ record ChildProcess(Path home) implements Launcher {
         values.putAll(node.values());
         values.store(out, null);
       }
-      ProcessBuilder builder =
-          new ProcessBuilder(
-                  home.resolve("bin/kafka-server-start.sh").toString(), settings.toString())
-              .redirectErrorStream(true);
-      // These are meant for the tests' JVM or for a real broker.
-      builder.environment().keySet().removeAll(Set.of("JAVA_TOOL_OPTIONS", "JMX_PORT"));
-      Process process = builder.start();
+      Process process = start("bin/kafka-server-start.sh", settings.toString());
       CompletableFuture<Void> ready = new CompletableFuture<>();
       TestNode.inBackground(() -> follow(process, node.folder().resolve("server.log"), ready));
       return new Launch(ready, () -> stop(process));

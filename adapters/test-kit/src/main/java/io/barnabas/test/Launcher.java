@@ -15,12 +15,12 @@ sealed interface Launcher permits InProcess, ChildProcess {
 
   static Launcher choose(@Nullable Path installation) {
     if (installation != null) {
-      return new ChildProcess(installation);
+      return new ChildProcess(installation).built();
     }
     if (Runtime.version().feature() >= BROKER_JAVA) {
       return new InProcess();
     }
     String home = System.getProperty("barnabas.home", System.getenv("BARNABAS_HOME"));
-    return new ChildProcess(home == null ? ChildProcess.onPath() : Path.of(home));
+    return new ChildProcess(home == null ? ChildProcess.onPath() : Path.of(home)).built();
   }
 }

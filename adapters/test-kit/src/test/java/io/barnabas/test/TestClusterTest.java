@@ -41,6 +41,7 @@ class TestClusterTest {
     cluster.stopNode(leader);
     assertThat(send(cluster)).isEqualTo(1);
     assertThat(cluster.leaderOf("orders", 1)).isNotEqualTo(leader);
+    cluster.createTopic("meanwhile", 3);
     cluster.startNode(leader);
     assertThat(send(cluster)).isEqualTo(2);
   }
