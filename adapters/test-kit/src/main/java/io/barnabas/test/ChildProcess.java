@@ -75,7 +75,7 @@ record ChildProcess(Path home) implements Launcher {
       }
       Process process = start("bin/kafka-server-start.sh", settings.toString());
       CompletableFuture<Void> ready = new CompletableFuture<>();
-      TestNode.inBackground(() -> follow(process, node.folder().resolve("server.log"), ready));
+      TestNode.inBackground(() -> follow(process, node.log(), ready));
       return new Launch(ready, () -> stop(process));
     } catch (IOException e) {
       throw new UncheckedIOException(e);

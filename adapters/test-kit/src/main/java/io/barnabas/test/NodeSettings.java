@@ -118,6 +118,11 @@ record NodeSettings(int id, int port, Path folder, Map<String, String> values) {
     return folder.resolve("data");
   }
 
+  /** The output of a child process. */
+  Path log() {
+    return folder.resolve("server.log");
+  }
+
   String address() {
     return HOST + ":" + port;
   }

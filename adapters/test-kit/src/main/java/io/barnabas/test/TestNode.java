@@ -1,6 +1,9 @@
 package io.barnabas.test;
 
+import java.io.IOException;
+import java.nio.file.Files;
 import java.time.Duration;
+import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -44,10 +47,21 @@ final class TestNode {
     } catch (ExecutionException | TimeoutException e) {
       stop();
       Throwable cause = Objects.requireNonNullElse(e.getCause(), e);
-      throw new IllegalStateException("node " + settings.id() + " did not start: " + cause, cause);
+      throw new IllegalStateException(
+          "node " + settings.id() + " did not start: " + cause + endOfLog(), cause);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new IllegalStateException("interrupted while a node starts", e);
+    }
+  }
+
+  /** Of a child process. Its folder is deleted when a start fails. */
+  private String endOfLog() {
+    try {
+      List<String> lines = Files.readAllLines(settings.log());
+      return "\n" + String.join("\n", lines.subList(Math.max(0, lines.size() - 20), lines.size()));
+    } catch (IOException absent) {
+      return "";
     }
   }
 

@@ -3,7 +3,9 @@ package io.barnabas.test;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
@@ -53,6 +55,19 @@ class TestClusterTest {
     cluster.close();
     assertThat(cluster.folder()).doesNotExist();
     assertThatThrownBy(() -> cluster.startNode(1)).hasMessageContaining("closed");
+  }
+
+  @Test
+  void a_child_process_that_fails_is_quoted(@TempDir Path home) throws Exception {
+    Path bin = Files.createDirectory(home.resolve("bin"));
+    for (String name : List.of("barnabas", "kafka-server-start.sh")) {
+      Files.writeString(bin.resolve(name), "#!/bin/sh\necho the cause\necho the end\nexit 1\n");
+      assertThat(bin.resolve(name).toFile().setExecutable(true)).isTrue();
+    }
+    var builder = TestCluster.builder().installation(home);
+    assertThatThrownBy(builder::start).hasMessageContainingAll("did not start", "the cause");
+    Files.createFile(home.resolve("pom.xml"));
+    assertThatThrownBy(builder::start).hasMessageContainingAll("can't be built", "the cause");
   }
 
   @Test
