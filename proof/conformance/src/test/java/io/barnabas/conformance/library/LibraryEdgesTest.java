@@ -15,6 +15,8 @@ import io.barnabas.client.group.CommittedOffset;
 import io.barnabas.client.group.Committer;
 import io.barnabas.client.produce.Producer;
 import io.barnabas.client.produce.ProducerRecord;
+import io.barnabas.conformance.broker.Command;
+import io.barnabas.conformance.broker.Tools;
 import io.barnabas.test.TestCluster;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
@@ -217,5 +219,16 @@ class LibraryEdgesTest {
         inKeyOrder().deadline(forever).pause(forever));
     assertThat(consumer().committed(Set.of(first, new TopicPartition(topic, 1))).values())
         .contains(CommittedOffset.at(1));
+  }
+
+  @Test
+  void a_forbidden_topic_ends_the_console_consumer() throws Exception {
+    Command tool =
+        Tools.ofBarnabas(
+            "io.barnabas.cli.consumer.ConsoleConsumerCommand",
+            "",
+            List.of("--topic=forbidden", "--bootstrap-server=" + cluster.bootstrapServers()));
+    assertThat(tool.exitCode()).isNotZero();
+    assertThat(tool.errors()).contains("forbidden", "denied");
   }
 }

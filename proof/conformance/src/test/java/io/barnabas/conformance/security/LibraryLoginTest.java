@@ -9,10 +9,14 @@ import io.barnabas.client.Barnabas;
 import io.barnabas.client.ClientProperties;
 import io.barnabas.client.Handling;
 import io.barnabas.client.network.ConnectionException;
+import io.barnabas.conformance.broker.Command;
+import io.barnabas.conformance.broker.Tools;
 import io.barnabas.conformance.security.SecuredBroker.Protocol;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
@@ -108,5 +112,24 @@ class LibraryLoginTest {
           .isInstanceOfSatisfying(
               ConnectionException.class, e -> assertThat(e.isAuthenticationFailure()).isTrue());
     }
+  }
+
+  @Test
+  void a_wrong_password_ends_the_console_consumer() throws Exception {
+    List<String> arguments =
+        new ArrayList<>(
+            List.of(
+                "--topic=t",
+                "--bootstrap-server=" + broker.at(Protocol.SASL_PLAINTEXT).bootstrapServers()));
+    broker
+        .clientSettings(Protocol.SASL_PLAINTEXT, "PLAIN")
+        .forEach(
+            (name, value) ->
+                arguments.add(
+                    "--consumer-property=" + name + "=" + value.replace("-secret", "-guess")));
+    Command tool =
+        Tools.ofBarnabas("io.barnabas.cli.consumer.ConsoleConsumerCommand", "", arguments);
+    assertThat(tool.exitCode()).isNotZero();
+    assertThat(tool.errors()).containsIgnoringCase("password");
   }
 }
