@@ -11,6 +11,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -20,6 +21,15 @@ import org.jspecify.annotations.Nullable;
  */
 public final class BrokerConfig {
   private static final int UNASSIGNED_BROKER_ID = -1;
+
+  /** Kafka 4 starts with these left blank, as an unset variable in a Compose file leaves them. */
+  private static final Pattern BLANK_IS_UNSET =
+      Pattern.compile(
+          """
+          port | advertised.(host.name|port) | allow.everyone.if.no.acl.found
+            | log.message.timestamp.difference.max.ms | zookeeper.*[.]ms
+          """,
+          Pattern.COMMENTS);
 
   private final HostDefaults host;
   private final Map<String, Long> ceilings;
@@ -70,7 +80,10 @@ public final class BrokerConfig {
    * inspect the file of another machine or user, never for a broker that is to run.
    */
   public static BrokerConfig parseUnresolved(Map<String, String> properties, HostDefaults host) {
-    BrokerConfig config = new BrokerConfig(host, Map.of(), ConfigLayers.ofStatics(properties));
+    Map<String, String> set = new HashMap<>(properties);
+    set.entrySet()
+        .removeIf(it -> it.getValue().isBlank() && BLANK_IS_UNSET.matcher(it.getKey()).matches());
+    BrokerConfig config = new BrokerConfig(host, Map.of(), ConfigLayers.ofStatics(set));
     config.checkAgreement();
 
     return config;
@@ -79,10 +92,12 @@ public final class BrokerConfig {
   /**
    * Checks what only a start refuses, so that tools can still read and repair such a file.
    *
-   * @throws InvalidConfigException where controllers would use plaintext unasked
+   * @throws InvalidConfigException where nodes would use plaintext unasked, or a listener that is
+   *     not there
    */
   public static void checkStart(BrokerConfig config) {
     config.listeners.checkControllerProtocols(config.values);
+    new InterBrokerListener(config).check();
   }
 
   /**
@@ -332,10 +347,11 @@ public final class BrokerConfig {
 
   /** One line for each thing in the file that is not as it seems, for the start-up log. */
   public List<String> warnings() {
-    return Stream.concat(
-            ConfigWarnings.of(layers.statics()).stream(),
-            ConfigWarnings.unread(layers.statics().keySet(), listeners.protocols().keySet())
-                .stream())
+    return Stream.of(
+            ConfigWarnings.of(layers.statics()),
+            ConfigWarnings.unread(layers.statics().keySet(), listeners.protocols().keySet()),
+            new InterBrokerListener(this).warning().stream().toList())
+        .flatMap(List::stream)
         .toList();
   }
 

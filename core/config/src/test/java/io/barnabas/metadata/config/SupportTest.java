@@ -185,6 +185,70 @@ class SupportTest {
         .hasMessageContaining("not supported");
   }
 
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "security.inter.broker.protocol=SSL",
+        "security.inter.broker.protocol=SASL_PLAINTEXT",
+        "inter.broker.listener.name=TYPO"
+      })
+  void aClustersInterBrokerListenerMustExist(String line) {
+    String cluster = "listeners=PLAINTEXT://:1\nzookeeper.connect=zk:2181";
+
+    assertThatThrownBy(() -> BrokerConfig.checkStart(parse(cluster, line)))
+        .hasMessageContainingAll(line, "PLAINTEXT");
+    BrokerConfig.checkStart(parse("listeners=PLAINTEXT://:1", line));
+  }
+
+  @Test
+  void aClusterWithoutTheDefaultInterBrokerListenerIsWarnedOf() {
+    BrokerConfig config = parse("listeners=SSL://:1", "zookeeper.connect=zk:2181");
+
+    BrokerConfig.checkStart(config);
+    assertThat(config.warnings()).singleElement().asString().contains("can't replicate");
+  }
+
+  @Test
+  void twoInterBrokerSettingsMustAgree() {
+    String file =
+        "listeners=PLAINTEXT://:1,SSL://:2\nzookeeper.connect=zk:2181\nsecurity.inter.broker.protocol=SSL";
+
+    assertThatThrownBy(
+            () -> BrokerConfig.checkStart(parse(file, "inter.broker.listener.name=PLAINTEXT")))
+        .hasMessageContaining("security.inter.broker.protocol=SSL");
+    BrokerConfig.checkStart(parse(file, "inter.broker.listener.name=SSL"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "advertised.host.name",
+        "advertised.port",
+        "port",
+        "allow.everyone.if.no.acl.found",
+        "log.message.timestamp.difference.max.ms",
+        "zookeeper.session.timeout.ms"
+      })
+  void aBlankThatKafkaDoesNotParseIsUnset(String name) {
+    BrokerConfig config = parse(name + "=");
+
+    assertThat(config.sets(name)).isFalse();
+    assertThat(config.listeners().advertised().getFirst().port()).isEqualTo(9092);
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "listener.name.a.plain.sasl.jaas.config=M required user_a=\"${ADMIN_PW}\";",
+        "listener.name.a.plain.sasl.jaas.config=M required user_a='${ADMIN_PW}';",
+        "delegation.token.secret.key=${ADMIN_PW}"
+      })
+  void aShellVariableThatWasNeverReplacedIsNoPassword(String line) {
+    assertThatThrownBy(() -> parse(line)).hasMessageContaining("${env:ADMIN_PW}");
+    assertThat(parse("ssl.key.password=a${b}c").textOf("a", "ssl.key.password"))
+        .isEqualTo("a${b}c");
+  }
+
   @Test
   void layersPrintNoValue() {
     assertThat(parse("ssl.key.password=hunter2").layers().toString())

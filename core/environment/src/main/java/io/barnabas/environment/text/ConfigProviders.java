@@ -6,6 +6,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -20,6 +21,7 @@ public final class ConfigProviders {
   private static final String PROVIDERS = "config.providers";
   private static final Pattern PLACEHOLDER =
       Pattern.compile("\\$\\{([^}:]*):(?:([^}:]*):)?([^}]*)}");
+  private static final Pattern SHELL_VARIABLE = Pattern.compile("\\$\\{([\\w.]+)}");
   private static final Pattern SECRET_NAME = Pattern.compile("password|secret|jaas");
 
   private final Map<String, ConfigProvider> providers = new HashMap<>();
@@ -52,13 +54,24 @@ public final class ConfigProviders {
 
   /** Whether the value is meant for a provider, and so must not be used as it stands. */
   public static boolean hasPlaceholder(String name, String value) {
-    return PLACEHOLDER
+    return shellVariable(name, value).isPresent()
+        || PLACEHOLDER
+            .matcher(value)
+            .results()
+            .anyMatch(
+                found ->
+                    ConfigProvider.CLASS_BY_ALIAS.containsKey(found.group(1))
+                        || (SECRET_NAME.matcher(name).find() && standsAlone(found.group(), value)));
+  }
+
+  /** A secret such as {@code ${PASSWORD}}, which a template was to fill in and did not. */
+  private static Optional<String> shellVariable(String name, String value) {
+    return SHELL_VARIABLE
         .matcher(value)
         .results()
-        .anyMatch(
-            found ->
-                ConfigProvider.CLASS_BY_ALIAS.containsKey(found.group(1))
-                    || (SECRET_NAME.matcher(name).find() && standsAlone(found.group(), value)));
+        .filter(found -> SECRET_NAME.matcher(name).find() && standsAlone(found.group(), value))
+        .map(found -> found.group(1))
+        .findFirst();
   }
 
   /** A random password may contain what looks like a placeholder, but does not consist of one. */
@@ -69,6 +82,13 @@ public final class ConfigProviders {
   }
 
   private String expand(String name, String value) throws UserTextException {
+    Optional<String> variable = shellVariable(name, value);
+    if (variable.isPresent()) {
+      throw new UserTextException(
+          name,
+          "nothing replaces ${%1$s}; write ${env:%1$s} and set config.providers=env"
+              .formatted(variable.get()));
+    }
     if (providers.isEmpty() && !hasPlaceholder(name, value)) {
       return value;
     }
