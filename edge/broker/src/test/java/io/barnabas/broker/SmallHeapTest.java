@@ -14,12 +14,15 @@ import io.barnabas.protocol.message.FetchRequest;
 import io.barnabas.protocol.message.FetchRequest.FetchPartition;
 import io.barnabas.protocol.message.FetchRequest.FetchTopic;
 import io.barnabas.protocol.message.FetchResponse;
+import io.barnabas.protocol.message.ProduceRequest;
+import io.barnabas.protocol.message.ProduceResponse;
 import io.barnabas.record.CompressionType;
 import io.barnabas.record.RecordBatchBuilder;
 import java.nio.ByteBuffer;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
@@ -90,6 +93,41 @@ class SmallHeapTest {
     assertThat(produce(CompressionType.GZIP, 900_000)).isEqualTo(ErrorCode.MESSAGE_TOO_LARGE);
     assertThat(produce(CompressionType.GZIP, 50_000)).isEqualTo(ErrorCode.NONE);
     assertThat(produce(CompressionType.NONE, 900_000)).isEqualTo(ErrorCode.NONE);
+  }
+
+  @Test
+  void batchesThatGrowInTheTopicsCodecTakeTurnsAndKeepTheirOrder() {
+    topics.delete("orders");
+    topics.create(
+        "stamped",
+        20,
+        Map.of("compression.type", "uncompressed", "message.timestamp.type", "LogAppendTime"));
+    ProduceRequest growing = toEachPartition(CompressionType.GZIP, 0, 60_000);
+    ProduceRequest plain = toEachPartition(CompressionType.NONE, 1, 10);
+    client.send(9, growing);
+    client.send(9, plain);
+
+    ProduceResponse first = client.receive(9, growing);
+    ProduceResponse second = client.receive(9, plain);
+    var grown = first.responses().getFirst().partitionResponses();
+    assertThat(grown).hasSize(20).allMatch(it -> it.errorCode() == 0 && it.baseOffset() == 0);
+    // Two fit the budget; the next are appended when those are on the disk.
+    assertThat(grown.stream().map(it -> it.logAppendTimeMs()).distinct()).hasSizeGreaterThan(4);
+    assertThat(second.responses().getFirst().partitionResponses())
+        .allMatch(it -> it.errorCode() == 0 && it.baseOffset() == 1);
+  }
+
+  private static ProduceRequest toEachPartition(CompressionType codec, int sequence, int bytes) {
+    Map<Integer, ByteBuffer> batches = new TreeMap<>();
+    for (int partition = 0; partition < 20; partition++) {
+      batches.put(
+          partition,
+          new RecordBatchBuilder(codec, 1)
+              .producer(7, (short) 0, sequence)
+              .add(0, null, ByteBuffer.allocate(bytes))
+              .build());
+    }
+    return Topics.request(-1, "stamped", batches);
   }
 
   private ErrorCode produce(CompressionType codec, int valueBytes) {

@@ -7,7 +7,6 @@ import static io.barnabas.metadata.acl.ResourceType.TRANSACTIONAL_ID;
 import io.barnabas.broker.access.Rights;
 import io.barnabas.broker.cluster.InternalTopics;
 import io.barnabas.broker.partition.Failure;
-import io.barnabas.broker.partition.PartitionQuestion;
 import io.barnabas.broker.partition.Partitions;
 import io.barnabas.broker.request.ApiHandler;
 import io.barnabas.broker.request.Call;
@@ -52,7 +51,7 @@ public final class Produce {
   private final Partitions partitions;
 
   /** By the index of their shard. */
-  private final List<VerificationQueues> verifications;
+  private final List<ShardQueues> queues;
 
   private final List<TopicProduceResponse> answers;
   private boolean anyFailed;
@@ -63,25 +62,31 @@ public final class Produce {
   /** Those of them whose batches are still to be written, and one more likewise. */
   private int unwritten = 1;
 
+  private record ShardQueues(RecompressionQueue recompression, VerificationQueues verification) {}
+
   /** Answers produce requests. */
   public static ApiHandler<ProduceRequest> handler(
       Supplier<ClusterImage> image, Partitions partitions, Enrollment enrollment) {
-    List<VerificationQueues> verifications =
+    List<ShardQueues> queues =
         partitions.shards().stream()
-            .map(shard -> new VerificationQueues(shard, partitions, enrollment))
+            .map(
+                shard ->
+                    new ShardQueues(
+                        new RecompressionQueue(shard, partitions),
+                        new VerificationQueues(shard, partitions, enrollment)))
             .toList();
-    return call -> new Produce(call, image.get(), partitions, verifications).start();
+    return call -> new Produce(call, image.get(), partitions, queues).start();
   }
 
   private Produce(
       Call<ProduceRequest> call,
       ClusterImage image,
       Partitions partitions,
-      List<VerificationQueues> verifications) {
+      List<ShardQueues> queues) {
     this.call = call;
     this.image = image;
     this.partitions = partitions;
-    this.verifications = verifications;
+    this.queues = queues;
     this.answers = new ArrayList<>(call.request().topicData().size());
   }
 
@@ -153,8 +158,13 @@ public final class Produce {
       TopicPartition partition = new TopicPartition(topic.name(), data.index());
       Acknowledgement wanted =
           new Acknowledgement(acks, call.request().timeoutMs(), lent::tellWritten);
+      ShardQueues own = queues.get(partitions.shardOf(partition).index());
+      RecompressionQueue.Append append = appendOf(partition, batches, own.verification());
       return partitions.askToAppend(
-          call.shard(), partition, batches.remaining(), appendOf(partition, batches, wanted));
+          call.shard(),
+          partition,
+          batches.remaining(),
+          leader -> own.recompression().append(leader, batches, wanted, append));
     } catch (RefusedException e) {
       return CompletableFuture.failedStage(e);
     }
@@ -163,23 +173,20 @@ public final class Produce {
   /**
    * Without a transactional id there is no coordinator to ask, and the log begins no transaction.
    */
-  private PartitionQuestion<AppendResult> appendOf(
-      TopicPartition partition, ByteBuffer batches, Acknowledgement acks) {
+  private RecompressionQueue.Append appendOf(
+      TopicPartition partition, ByteBuffer batches, VerificationQueues verification) {
     RecordBatch first = RecordBatch.at(batches, batches.position());
     String id = call.request().transactionalId();
     if (id == null || !first.isTransactional()) {
-      return leader -> leader.append(batches, acks);
+      return (leader, acks) -> leader.append(batches, acks);
     }
     call.rights().require(WRITE, TRANSACTIONAL_ID, id);
-    TransactionalAppend append =
-        new TransactionalAppend(
-            partition,
-            new TransactionalProducer(id, first.producerId(), first.producerEpoch()),
-            batches,
-            acks,
-            Enrollment.Terms.ofProduce(call.version()));
-    VerificationQueues queues = verifications.get(partitions.shardOf(partition).index());
-    return leader -> queues.append(leader, append);
+    TransactionalProducer producer =
+        new TransactionalProducer(id, first.producerId(), first.producerEpoch());
+    Enrollment.Terms terms = Enrollment.Terms.ofProduce(call.version());
+    return (leader, acks) ->
+        verification.append(
+            leader, new TransactionalAppend(partition, producer, batches, acks, terms));
   }
 
   /** Notes when one partition's log needs the request's memory no more. */

@@ -5,10 +5,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.barnabas.conformance.broker.BrokerSettings;
 import io.barnabas.conformance.broker.Ports;
+import io.barnabas.conformance.client.Topics;
 import io.barnabas.conformance.group.Eventually;
 import io.barnabas.conformance.wire.Batches;
 import io.barnabas.conformance.wire.Requests;
 import io.barnabas.conformance.wire.Wire;
+import io.barnabas.environment.Outbound;
 import io.barnabas.network.tls.issue.Authority;
 import io.barnabas.network.tls.issue.Identity;
 import io.barnabas.protocol.ApiKey;
@@ -16,6 +18,8 @@ import io.barnabas.protocol.message.FetchRequest;
 import io.barnabas.protocol.message.FetchRequest.FetchPartition;
 import io.barnabas.protocol.message.IncrementalAlterConfigsRequest;
 import io.barnabas.protocol.message.IncrementalAlterConfigsResponse;
+import io.barnabas.protocol.message.ProduceRequest;
+import io.barnabas.protocol.message.ProduceResponse;
 import io.barnabas.record.CompressionType;
 import java.io.DataInputStream;
 import java.io.IOException;
@@ -28,6 +32,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -184,6 +189,36 @@ class NetworkLimitsTest {
       for (Future<Boolean> write : threads.invokeAll(writes)) {
         assertThat(write.get()).isTrue();
       }
+    }
+  }
+
+  @Test
+  @Tag("long")
+  void oneSmallRequestThatOutgrowsTheHeapInTheTopicsCodecIsWritten() throws IOException {
+    try (SmallBroker broker = new SmallBroker(BrokerSettings.in(folder));
+        Wire wire = broker.connect()) {
+      String topic =
+          Topics.create(
+              broker.process.broker(), "grows", 150, Map.of("compression.type", "uncompressed"));
+      ByteBuffer batch = SmallBroker.batch(CompressionType.GZIP, 1, new byte[900_000]);
+      ProduceRequest request = Requests.produce(topic, batch);
+      request
+          .topicData()
+          .getFirst()
+          .partitionData(
+              IntStream.range(0, 150)
+                  .mapToObj(
+                      i ->
+                          new ProduceRequest.PartitionProduceData()
+                              .index(i)
+                              .records(Outbound.of(batch.duplicate())))
+                  .toList());
+
+      ProduceResponse response = (ProduceResponse) wire.call(ApiKey.PRODUCE, 9, request);
+
+      assertThat(response.responses().getFirst().partitionResponses())
+          .hasSize(150)
+          .allMatch(it -> it.errorCode() == 0);
     }
   }
 
