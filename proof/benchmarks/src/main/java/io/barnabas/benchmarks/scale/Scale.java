@@ -36,6 +36,9 @@ public final class Scale implements Callable<Integer> {
   @Option(names = "--only", split = ",", description = "Names of cases.")
   List<String> only = new ArrayList<>();
 
+  @Option(names = "--short", description = "A tenth of each size, to try the command.")
+  boolean isShort;
+
   private record Case(String name, int usual, ObjIntConsumer<ScaleLoad> work) {}
 
   private record Cost(double cpuSeconds, double heapMb, double restartSeconds) {
@@ -68,8 +71,9 @@ public final class Scale implements Callable<Integer> {
     int status = 0;
     for (Case one : CASES) {
       if (only.isEmpty() || only.contains(one.name())) {
-        Cost usual = measure(one, one.usual());
-        if (!measure(one, 10 * one.usual()).isLinearTo(usual)) {
+        int count = isShort ? one.usual() / 10 : one.usual();
+        Cost usual = measure(one, count);
+        if (!measure(one, 10 * count).isLinearTo(usual)) {
           System.err.println(one.name() + ": the cost grows faster than the work");
           status = 1;
         }
