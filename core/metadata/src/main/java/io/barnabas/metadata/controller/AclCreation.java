@@ -29,7 +29,8 @@ final class AclCreation {
     this.randomness = randomness;
   }
 
-  ControllerResult<CreateAclsResponse> decide(ClusterImage image, CreateAclsRequest request) {
+  ControllerResult<CreateAclsResponse> decide(
+      ClusterImage image, CreateAclsRequest request, MetadataLimit limit) {
     Acls acls = image.acls();
     List<Message> records = new ArrayList<>();
     List<AclCreationResult> results = new ArrayList<>();
@@ -44,6 +45,7 @@ final class AclCreation {
               "A network as the host needs metadata.version " + MetadataVersion.V4_4_IV1);
         }
         if (!acls.contains(acl)) {
+          limit.add();
           Uuid id = newId(acls);
           acls = acls.plus(id, acl);
           records.add(acl.toRecord(id));

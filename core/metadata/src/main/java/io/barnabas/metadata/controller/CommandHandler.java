@@ -34,6 +34,11 @@ import io.barnabas.metadata.controller.node.ReplicaDirectories;
 import io.barnabas.metadata.election.Elections;
 import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.metadata.token.TokenOffice;
+import io.barnabas.protocol.ErrorCode;
+import io.barnabas.protocol.Principal;
+import io.barnabas.protocol.message.CreateDelegationTokenResponse;
+import java.util.List;
+import java.util.Map;
 
 /** Decides every command; has no state of its own and changes none. */
 final class CommandHandler {
@@ -72,11 +77,15 @@ final class CommandHandler {
       case CreateTopics c -> topicCreation.decide(image, c.request(), limit(image));
       case DeleteTopics c -> topicDeletion.decide(image, c.request());
       case CreatePartitions c -> partitionGrowth.decide(image, c.request(), limit(image));
-      case AlterConfigs c -> configReplacement.decide(image, c.request());
-      case IncrementalAlterConfigs c -> configIncrement.decide(image, c.request());
-      case CreateAcls c -> aclCreation.decide(image, c.request());
+      case AlterConfigs c -> configReplacement.decide(image, c.request(), configLimit(image));
+      case IncrementalAlterConfigs c ->
+          configIncrement.decide(image, c.request(), configLimit(image));
+      case CreateAcls c ->
+          aclCreation.decide(image, c.request(), metadataLimit("ACLs", image.acls().byId()));
       case DeleteAcls c -> AclDeletion.decide(image, c.request());
-      case AlterClientQuotas c -> QuotaAlteration.decide(image, c.request());
+      case AlterClientQuotas c ->
+          QuotaAlteration.decide(
+              image, c.request(), metadataLimit("quotas", image.quotas().byEntity()));
       case RegisterBroker c -> brokers(image).register(c.request());
       case BrokerHeartbeat c -> brokers(image).heartbeat(c.request());
       case UnregisterBroker c -> brokers(image).unregister(c.request());
@@ -92,13 +101,35 @@ final class CommandHandler {
       case AlterReassignments c ->
           new Reassignment(elections(image), image, limit(image)).decide(c.request());
       case ListReassignments c -> ReassignmentList.decide(image, c.request());
-      case AlterUserScramCredentials c -> ScramAlteration.decide(image, c.request());
-      case CreateToken c ->
-          tokens(image).create(c.request(), c.asker().principal(), randomness.nextUuid());
+      case AlterUserScramCredentials c ->
+          ScramAlteration.decide(
+              image, c.request(), metadataLimit("SCRAM users", image.users().byName()));
+      case CreateToken c -> createToken(image, c);
       case RenewToken c -> tokens(image).renew(c.request(), c.asker().principal());
       case ExpireToken c -> tokens(image).expire(c.request(), c.asker().principal());
       case AllocateProducerIds c -> ProducerIdAllocation.decide(image, c.request());
     };
+  }
+
+  /** At the limit a token is made only where ended ones go with the same records. */
+  private ControllerResult<CreateDelegationTokenResponse> createToken(
+      ClusterImage image, CreateToken command) {
+    Principal asker = command.asker().principal();
+    var created = tokens(image).create(command.request(), asker, randomness.nextUuid());
+    return created.records().size() == 1 && metadataLimit("tokens", image.tokens()).isReached()
+        ? new ControllerResult<>(
+            List.of(),
+            TokenOffice.answerTo(command.request(), asker)
+                .errorCode(ErrorCode.POLICY_VIOLATION.code()))
+        : created;
+  }
+
+  private MetadataLimit configLimit(ClusterImage image) {
+    return metadataLimit("groups and topics with configs", image.configs());
+  }
+
+  private MetadataLimit metadataLimit(String kind, Map<?, ?> entries) {
+    return new MetadataLimit(kind, entries.size(), budget);
   }
 
   private TokenOffice tokens(ClusterImage image) {

@@ -54,7 +54,7 @@ final class ConfigAlteration {
    * being changed.
    */
   ControllerResult<List<ConfigOutcome>> decide(
-      ClusterImage image, List<Asked> resources, boolean validateOnly) {
+      ClusterImage image, List<Asked> resources, boolean validateOnly, MetadataLimit limit) {
     List<Message> records = new ArrayList<>();
     List<ConfigOutcome> outcomes = new ArrayList<>();
     List<String> repeated = Repetition.in(resources.stream().map(Asked::key).toList());
@@ -67,7 +67,14 @@ final class ConfigAlteration {
               ErrorCode.INVALID_REQUEST, "Each resource must appear at most once.");
         }
         ConfigResource known = resource(image, asked.type(), asked.name());
-        records.addAll(change(image, known, asked.wanted().apply(known)));
+        List<Message> changes = change(image, known, asked.wanted().apply(known));
+        // Anybody may name a new group; topics and brokers have to exist.
+        if (known.type() == ConfigResource.Type.GROUP
+            && !changes.isEmpty()
+            && image.configs(known).isEmpty()) {
+          limit.add();
+        }
+        records.addAll(changes);
       } catch (RefusedException e) {
         code = e.error();
         message = e.getMessage();

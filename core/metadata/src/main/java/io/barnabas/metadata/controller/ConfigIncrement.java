@@ -31,7 +31,7 @@ final class ConfigIncrement {
   }
 
   ControllerResult<IncrementalAlterConfigsResponse> decide(
-      ClusterImage image, IncrementalAlterConfigsRequest request) {
+      ClusterImage image, IncrementalAlterConfigsRequest request, MetadataLimit limit) {
     ControllerResult<List<ConfigOutcome>> decided =
         alteration.decide(
             image,
@@ -43,7 +43,8 @@ final class ConfigIncrement {
                             resource.resourceName(),
                             known -> wanted(image, known, resource.configs())))
                 .toList(),
-            request.validateOnly());
+            request.validateOnly(),
+            limit);
     return new ControllerResult<>(
         decided.records(),
         new IncrementalAlterConfigsResponse()

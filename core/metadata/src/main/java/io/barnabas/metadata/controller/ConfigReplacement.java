@@ -21,7 +21,8 @@ final class ConfigReplacement {
     this.alteration = new ConfigAlteration(broker);
   }
 
-  ControllerResult<AlterConfigsResponse> decide(ClusterImage image, AlterConfigsRequest request) {
+  ControllerResult<AlterConfigsResponse> decide(
+      ClusterImage image, AlterConfigsRequest request, MetadataLimit limit) {
     ControllerResult<List<ConfigOutcome>> decided =
         alteration.decide(
             image,
@@ -33,7 +34,8 @@ final class ConfigReplacement {
                             resource.resourceName(),
                             _ -> wanted(resource)))
                 .toList(),
-            request.validateOnly());
+            request.validateOnly(),
+            limit);
     return new ControllerResult<>(
         decided.records(),
         new AlterConfigsResponse()

@@ -24,14 +24,19 @@ final class QuotaAlteration {
   private QuotaAlteration() {}
 
   static ControllerResult<AlterClientQuotasResponse> decide(
-      ClusterImage image, AlterClientQuotasRequest request) {
+      ClusterImage image, AlterClientQuotasRequest request, MetadataLimit limit) {
     List<Message> records = new ArrayList<>();
     List<AlterClientQuotasResponse.EntryData> results = new ArrayList<>();
     for (EntryData entry : request.entries()) {
       AlterClientQuotasResponse.EntryData result = answer(entry);
       results.add(result);
       try {
-        records.addAll(change(image.quotas(), entity(entry.entity()), entry.ops()));
+        QuotaEntity entity = entity(entry.entity());
+        List<Message> changes = change(image.quotas(), entity, entry.ops());
+        if (!changes.isEmpty() && image.quotas().of(entity).isEmpty()) {
+          limit.add();
+        }
+        records.addAll(changes);
       } catch (RefusedException e) {
         result.errorCode(e.error().code()).errorMessage(e.getMessage());
       }

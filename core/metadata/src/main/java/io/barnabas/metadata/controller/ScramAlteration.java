@@ -31,13 +31,13 @@ final class ScramAlteration {
   }
 
   static ControllerResult<AlterUserScramCredentialsResponse> decide(
-      ClusterImage image, AlterUserScramCredentialsRequest request) {
+      ClusterImage image, AlterUserScramCredentialsRequest request, MetadataLimit limit) {
     ScramAlteration alteration = new ScramAlteration(image);
     for (ScramCredentialDeletion deletion : request.deletions()) {
       alteration.take(deletion.name(), () -> alteration.delete(deletion));
     }
     for (ScramCredentialUpsertion upsertion : request.upsertions()) {
-      alteration.take(upsertion.name(), () -> put(upsertion));
+      alteration.take(upsertion.name(), () -> alteration.put(upsertion, limit));
     }
     return new ControllerResult<>(
         List.copyOf(alteration.records.values()),
@@ -71,13 +71,16 @@ final class ScramAlteration {
         .mechanism(deletion.mechanism());
   }
 
-  private static Message put(ScramCredentialUpsertion upsertion) {
+  private Message put(ScramCredentialUpsertion upsertion, MetadataLimit limit) {
     ScramMechanism mechanism = check(upsertion.name(), upsertion.mechanism());
     if (upsertion.iterations() < ScramMechanism.MIN_ITERATIONS) {
       throw new RefusedException(ErrorCode.UNACCEPTABLE_CREDENTIAL, "Too few iterations");
     }
     if (upsertion.iterations() > ScramMechanism.MAX_ITERATIONS) {
       throw new RefusedException(ErrorCode.UNACCEPTABLE_CREDENTIAL, "Too many iterations");
+    }
+    if (image.users().credentials(upsertion.name()).isEmpty()) {
+      limit.add();
     }
     return record(
         upsertion.name(),
