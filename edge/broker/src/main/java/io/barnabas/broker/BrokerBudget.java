@@ -82,6 +82,13 @@ record BrokerBudget(ResourceBudget resources, BrokerConfig config) {
           "max.broker.partitions=%d is more than the %d that this heap is budgeted for"
               .formatted(current.maxBrokerPartitions(), PartitionLimit.heldBy(resources)));
     }
+    int messageBytes = current.topicDefaults().maxMessageBytes();
+    int requestBytes = current.sockets().requestMaxBytes();
+    if (current.cluster().isBroker() && messageBytes > requestBytes) {
+      warnings.add(
+          "message.max.bytes=%d can't be reached: socket.request.max.bytes and the memory allow requests of %d bytes"
+              .formatted(messageBytes, requestBytes));
+    }
     return warnings;
   }
 

@@ -42,6 +42,16 @@ class BrokerBudgetTest {
   }
 
   @Test
+  void aMessageSizeThatNoRequestCanCarryIsWarnedOf() {
+    BrokerBudget budget = budget(Map.of("message.max.bytes", "52428800"));
+
+    assertThat(budget.warnings(budget.config()))
+        .singleElement()
+        .asString()
+        .contains("message.max.bytes=52428800", "8388608");
+  }
+
+  @Test
   void overridesTakeNamesAndBothKindsOfAddress() {
     String name = "max.connections.per.ip.overrides";
     assertThat(

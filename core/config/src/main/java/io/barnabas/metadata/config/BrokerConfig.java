@@ -350,6 +350,7 @@ public final class BrokerConfig {
     return Stream.of(
             ConfigWarnings.of(layers.statics()),
             ConfigWarnings.unread(layers.statics().keySet(), listeners.protocols().keySet()),
+            ConfigWarnings.unaskedCertificates(this),
             new InterBrokerListener(this).warning().stream().toList())
         .flatMap(List::stream)
         .toList();

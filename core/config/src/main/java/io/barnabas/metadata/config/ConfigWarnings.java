@@ -127,6 +127,22 @@ final class ConfigWarnings {
     return warnings;
   }
 
+  /** As in Kafka, a SASL_SSL listener reads only its own {@code ssl.client.auth} (KIP-684). */
+  static List<String> unaskedCertificates(BrokerConfig config) {
+    String name = "ssl.client.auth";
+    if (!"required".equalsIgnoreCase(config.layers().text(name))) {
+      return List.of();
+    }
+    return config.listeners().bound().stream()
+        .filter(it -> it.protocol() == Listener.SecurityProtocol.SASL_SSL)
+        .filter(it -> config.ownTextOf(it.name(), name) == null)
+        .map(
+            it ->
+                "%1$s has no effect on the SASL_SSL listener %2$s: set listener.name.%3$s.%1$s"
+                    .formatted(name, it.name(), it.name().toLowerCase(Locale.ROOT)))
+        .toList();
+  }
+
   /** Lines for what is set but not needed here. */
   static List<String> notes(Map<String, String> properties) {
     return byReason(properties, Support.State.NOT_NEEDED, "Not needed here");

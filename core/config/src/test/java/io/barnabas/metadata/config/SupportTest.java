@@ -250,6 +250,17 @@ class SupportTest {
   }
 
   @Test
+  void clientCertificatesThatASaslListenerDoesNotAskForAreWarnedOf() {
+    String file = "listeners=SASL_SSL://:1\nssl.client.auth=required";
+
+    assertThat(parse(file).warnings())
+        .singleElement()
+        .asString()
+        .contains("listener.name.sasl_ssl.ssl.client.auth");
+    assertThat(parse(file, "listener.name.sasl_ssl.ssl.client.auth=none").warnings()).isEmpty();
+  }
+
+  @Test
   void layersPrintNoValue() {
     assertThat(parse("ssl.key.password=hunter2").layers().toString())
         .contains("ssl.key.password")

@@ -7,6 +7,7 @@ import io.barnabas.broker.simulated.Topics;
 import io.barnabas.metadata.config.ConfigKey;
 import io.barnabas.metadata.config.ConfigTable;
 import io.barnabas.metadata.config.ConfigType;
+import io.barnabas.metadata.config.PropertiesText;
 import io.barnabas.metadata.config.UpdateMode;
 import io.barnabas.metadata.image.ConfigResource;
 import io.barnabas.protocol.message.IncrementalAlterConfigsRequest;
@@ -66,6 +67,26 @@ producer.id.expiration.ms | 1000 | sequence gap after 11 min | OUT_OF_ORDER_SEQU
       set(broker, name, value);
       assertThat(observe(broker, probe)).as(name + " at run time").isEqualTo(with);
     }
+  }
+
+  /** These act only together with another setting. */
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+"""
+offsets.retention.minutes=1 | offsets.retention.check.interval.ms=3600000 | offset after 11 min | -1 | 5
+producer.id.expiration.ms=1000 | producer.id.expiration.check.interval.ms=3600000 | sequence gap after 11 min | NONE | OUT_OF_ORDER_SEQUENCE_NUMBER
+transaction.remove.expired.transaction.cleanup.interval.ms=60000 | transactional.id.expiration.ms=1000 | epoch after 2 min | 1 | 0
+transactional.id.expiration.ms=1000 | transaction.remove.expired.transaction.cleanup.interval.ms=60000 | epoch after 2 min | 1 | 0
+log.cleanup.policy=compact | log.cleaner.enable=false | oldest record of one key | 1 | 0
+log.cleanup.policy=compact | log.cleaner.min.compaction.lag.ms=86400000000 | oldest record of one key | 1 | 0
+""")
+  void aSecondSettingHasItsEffect(
+      String first, String second, String probe, String without, String with) {
+    assertThat(observe(started(PropertiesText.parse(first, List.of())), probe)).isEqualTo(without);
+    assertThat(observe(started(PropertiesText.parse(first, List.of(second))), probe))
+        .isEqualTo(with);
   }
 
   /** People write the largest number for "never" and "no limit"; no deadline may overflow. */

@@ -25,6 +25,7 @@ import io.barnabas.protocol.message.OffsetFetchRequest;
 import io.barnabas.protocol.message.OffsetFetchRequest.OffsetFetchRequestTopic;
 import io.barnabas.protocol.message.OffsetFetchResponse;
 import io.barnabas.protocol.message.ProduceResponse.PartitionProduceResponse;
+import io.barnabas.record.RecordBatch;
 import io.barnabas.record.RecordBatchBuilder;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
@@ -61,7 +62,9 @@ record SettingProbe(SimulatedBroker broker, Clock clock) {
       case "offset after 11 min" -> committedAfter(660_000);
 
       case "second member" -> secondMember();
-      case "transaction of 1 min" -> initTransactions();
+      case "transaction of 1 min" -> ErrorCode.forCode(initTransactions().errorCode());
+      case "epoch after 2 min" -> epochAfter(120_000);
+      case "oldest record of one key" -> oldestOfOneKey();
       case "sequence gap after 11 min" -> gapAfter(660_000);
       default -> throw new IllegalArgumentException(probe);
     };
@@ -167,10 +170,28 @@ record SettingProbe(SimulatedBroker broker, Clock clock) {
     return ErrorCode.forCode(heartbeat("b", "uniform").errorCode());
   }
 
-  private ErrorCode initTransactions() {
-    InitProducerIdResponse response =
-        coordinator(1)
-            .ask(2, new InitProducerIdRequest().transactionalId("g").transactionTimeoutMs(60_000));
-    return ErrorCode.forCode(response.errorCode());
+  /** Each record is old enough to have a segment of its own. */
+  private long oldestOfOneKey() {
+    for (int weeks = 4; weeks >= 0; weeks -= 2) {
+      long timeMs = clock.wallMs() - weeks * 168 * HOUR_MS;
+      produce(new RecordBatchBuilder().add(timeMs, ByteBuffer.allocate(1), ByteBuffer.allocate(1)));
+    }
+    broker.runForMs(60_000);
+    FetchRequest request = fetch();
+    request.topics().getFirst().partitions().getFirst().partitionMaxBytes(1000);
+    FetchResponse response = broker.connect().ask(11, request);
+    ByteBuffer records = response.responses().getFirst().partitions().getFirst().records().bytes();
+    return RecordBatch.at(records, records.position()).baseOffset();
+  }
+
+  private int epochAfter(long waitMs) {
+    initTransactions();
+    broker.runForMs(waitMs);
+    return initTransactions().producerEpoch();
+  }
+
+  private InitProducerIdResponse initTransactions() {
+    return coordinator(1)
+        .ask(2, new InitProducerIdRequest().transactionalId("g").transactionTimeoutMs(60_000));
   }
 }

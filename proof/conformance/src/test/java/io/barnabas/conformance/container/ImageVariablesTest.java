@@ -177,6 +177,7 @@ class ImageVariablesTest {
     mount("run/secrets/pw", "one,t\"w=o\n");
     refused("KAFKA_INTER_BROKER_PASSWORD");
     set("KAFKA_INTER_BROKER_PASSWORD=b\nKAFKA_CONTROLLER_PASSWORD=c");
+    set("KAFKA_TLS_MY_CLIENTS_CLIENT_AUTH=none");
     BrokerProcess broker = start();
     try {
       assertThat(clusterId("PLAIN", "bob@x", "t\"w=o")).isEqualTo(ID);
