@@ -10,7 +10,9 @@ import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -32,6 +34,7 @@ final class SessionThread {
           new ThreadPoolExecutor.DiscardPolicy());
   private final Set<String> changed = ConcurrentHashMap.newKeySet();
   private final AtomicBoolean isReviewDue = new AtomicBoolean();
+  private final AtomicReference<@Nullable Long> probedNs = new AtomicReference<>();
   private final Participant participant;
   private final Consumer<RuntimeException> onFailure;
   private boolean isPausing;
@@ -66,6 +69,13 @@ final class SessionThread {
     }
   }
 
+  /** A review is the probe: it reads from ZooKeeper. */
+  long probeSilenceMs(long nowNs) {
+    Long sinceNs = probedNs.compareAndExchange(null, nowNs);
+    reviewSoon();
+    return sinceNs == null ? 0 : TimeUnit.NANOSECONDS.toMillis(nowNs - sinceNs);
+  }
+
   private void review() {
     isReviewDue.set(false);
     if (isPausing) {
@@ -74,7 +84,9 @@ final class SessionThread {
     List<String> paths = List.copyOf(changed);
     paths.forEach(changed::remove);
     try {
-      if (!participant.review(paths)) {
+      boolean isSettled = participant.review(paths);
+      probedNs.set(null);
+      if (!isSettled) {
         pause(RETRY_MS);
       } else if (!lastComplaint.isEmpty()) {
         lastComplaint = "";

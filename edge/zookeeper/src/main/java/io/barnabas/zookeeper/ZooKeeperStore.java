@@ -51,6 +51,7 @@ public final class ZooKeeperStore implements SharedStore {
   private @Nullable FeedReader reader;
   private long offset = -1;
   private volatile boolean isClosed;
+  private volatile int controllerId = NO_LEADER;
 
   /**
    * @param transport to the other brokers
@@ -118,6 +119,16 @@ public final class ZooKeeperStore implements SharedStore {
     return followed().map(Leader::address);
   }
 
+  /** The id of the active controller, -1 where none is known. Any thread. */
+  public int controllerId() {
+    return controllerId;
+  }
+
+  /** How long ZooKeeper has left a probe unanswered; sends one if none is open. Any thread. */
+  public long probeSilenceMs() {
+    return thread.probeSilenceMs(home.clock().monotonicNs());
+  }
+
   private Optional<Leader> followed() {
     return Optional.ofNullable(reader).map(FeedReader::leader);
   }
@@ -175,6 +186,7 @@ public final class ZooKeeperStore implements SharedStore {
   }
 
   private void tellOfLeader(int id) {
+    controllerId = followed().map(Leader::id).orElse(id);
     Objects.requireNonNull(listener).onLeaderChanged(id, EpochOffsets.epochOf(offset));
     leaderActions.forEach(Runnable::run);
   }

@@ -219,6 +219,11 @@ public final class ClusterMember {
     return heartbeats.areOverdue();
   }
 
+  /** How long ago a controller accepted this broker's last heartbeat. Any thread. */
+  public long heartbeatSilenceMs() {
+    return heartbeats.silenceMs();
+  }
+
   public Shard home() {
     return home;
   }

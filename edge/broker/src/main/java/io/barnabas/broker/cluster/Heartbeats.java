@@ -83,6 +83,11 @@ final class Heartbeats {
     return !isLocal && home.clock().monotonicNs() - takenNs > sessionNs;
   }
 
+  /** How long ago the controller took the last one. Any thread. */
+  long silenceMs() {
+    return isLocal ? 0 : TimeUnit.NANOSECONDS.toMillis(home.clock().monotonicNs() - takenNs);
+  }
+
   /** Hands over what this broker leads; completes when others lead it, or nobody can. */
   CompletionStage<Void> leave() {
     boolean isAlone = controller.image().brokers().size() < 2;

@@ -13,8 +13,10 @@ import io.barnabas.console.figures.AuditEvent;
 import io.barnabas.console.figures.BrokerFigures;
 import io.barnabas.console.figures.BrokerTraffic;
 import io.barnabas.console.figures.ClusterFigures;
+import io.barnabas.console.figures.ClusterHealth;
 import io.barnabas.console.figures.ConsoleMemory;
 import io.barnabas.console.figures.ObservedBroker;
+import io.barnabas.console.figures.ObservedNode;
 import io.barnabas.console.login.Accounts;
 import io.barnabas.environment.Shard;
 import io.barnabas.environment.Transport;
@@ -30,10 +32,11 @@ import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Supplier;
 
 /** The broker as the console sees it: asked inside the process, and the others over the network. */
-public final class InnerView implements ObservedBroker {
+public final class InnerView implements ObservedBroker, ObservedNode {
   /** How long a page may wait for a partition without a leader. */
   private static final int PATIENCE_MS = 2_000;
 
@@ -109,6 +112,31 @@ public final class InnerView implements ObservedBroker {
   @Override
   public ClusterFigures cluster() {
     return metrics.cluster();
+  }
+
+  @Override
+  public int nodeId() {
+    return config.nodeId();
+  }
+
+  @Override
+  public boolean isStandalone() {
+    return config.cluster().isAlone();
+  }
+
+  @Override
+  public int controllers() {
+    return image.get().controllers().size();
+  }
+
+  @Override
+  public boolean isBroker() {
+    return config.cluster().isBroker();
+  }
+
+  @Override
+  public ClusterHealth health(Set<Integer> unreachable) {
+    return new LocalHealth(config, metrics.health(config).member()).read(unreachable);
   }
 
   @Override

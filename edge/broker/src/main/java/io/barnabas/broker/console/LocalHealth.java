@@ -1,0 +1,86 @@
+package io.barnabas.broker.console;
+
+import static io.barnabas.console.figures.ClusterHealth.NO_CONTROLLER;
+
+import io.barnabas.broker.cluster.ActiveController;
+import io.barnabas.broker.cluster.ClusterMember;
+import io.barnabas.console.figures.ClusterHealth;
+import io.barnabas.console.figures.ClusterHealth.Quorum;
+import io.barnabas.console.figures.PartitionFaults;
+import io.barnabas.metadata.config.BrokerConfig;
+import io.barnabas.metadata.config.TopicConfig;
+import io.barnabas.metadata.controller.EffectiveConfig;
+import io.barnabas.metadata.image.BrokerRegistration;
+import io.barnabas.metadata.image.ClusterImage;
+import io.barnabas.metadata.image.ConfigResource;
+import io.barnabas.metadata.image.PartitionImage;
+import io.barnabas.metadata.image.TopicImage;
+import io.barnabas.quorum.QuorumStore;
+import io.barnabas.zookeeper.ZooKeeperStore;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeSet;
+
+/** Reads the cluster's health from this node's own state. Waits for no shard; any thread. */
+record LocalHealth(BrokerConfig config, ClusterMember member) {
+  /** Not the session timeouts, which an operator may set to minutes. */
+  private static final long MAX_SILENCE_MS = 6_000;
+
+  private static final int MISSED_HEARTBEATS = 2;
+
+  ClusterHealth read(Set<Integer> unreachable) {
+    ClusterImage image = member.image().get();
+    SortedSet<Integer> down = new TreeSet<>(unreachable);
+    image.brokers().values().stream()
+        .filter(BrokerRegistration::isFenced)
+        .forEach(broker -> down.add(broker.id()));
+    int controller = activeController();
+    return new ClusterHealth(
+        controller == NO_CONTROLLER ? Quorum.LOST : Quorum.AVAILABLE,
+        config.cluster().zooKeeper().isPresent(),
+        controller,
+        List.copyOf(down),
+        List.of(),
+        partitions(image, down));
+  }
+
+  private int activeController() {
+    if (!(member.controller() instanceof ActiveController active)) {
+      return config.nodeId();
+    }
+    // A node may go on naming a leader that is dead.
+    long limitMs =
+        Math.max(MAX_SILENCE_MS, (long) MISSED_HEARTBEATS * config.cluster().heartbeatIntervalMs());
+    if (config.cluster().isBroker() && member.heartbeatSilenceMs() > limitMs) {
+      return NO_CONTROLLER;
+    }
+    if (active.store() instanceof ZooKeeperStore store) {
+      return store.probeSilenceMs() > MAX_SILENCE_MS ? NO_CONTROLLER : store.controllerId();
+    }
+    return ((QuorumStore) active.store()).leaderId();
+  }
+
+  private PartitionFaults partitions(ClusterImage image, Set<Integer> down) {
+    Map<String, Integer> minIsr = new HashMap<>();
+    PartitionFaults.Tally tally =
+        new PartitionFaults.Tally(
+            down, topic -> minIsr.computeIfAbsent(topic, _ -> minIsr(image, topic)));
+    for (TopicImage topic : image.topics().all()) {
+      int index = 0;
+      for (PartitionImage it : topic.partitions()) {
+        tally.add(topic.name(), index++, it.leader(), it.replicas().size(), it.isr());
+      }
+    }
+    return tally.faults();
+  }
+
+  private int minIsr(ClusterImage image, String topic) {
+    return TopicConfig.resolve(
+            EffectiveConfig.of(config, image).layers(),
+            image.configs(ConfigResource.ofTopic(topic)))
+        .minInsyncReplicas();
+  }
+}
