@@ -284,6 +284,11 @@ public final class BrokerConfig {
                 consoleTls()));
   }
 
+  /** The text of {@code console.alert.channels}, which the console parses; empty if not set. */
+  public String alertChannels() {
+    return Objects.requireNonNullElse(layers.text("console.alert.channels"), "");
+  }
+
   /** Passwords that a listener keeps secret are not to cross the network openly for the console. */
   private Optional<String> consoleTls() {
     Optional<String> secured =
