@@ -71,7 +71,7 @@
     <zookeeper.version>3.9.6</zookeeper.version>
     <avro.version>1.12.2</avro.version>
     <protobuf.version>4.36.2</protobuf.version>
-    <commons-net.version>3.13.0</commons-net.version>
+    <angus-mail.version>2.0.5</angus-mail.version>
     <h2.version>2.3.232</h2.version>
     <jspecify.version>1.0.1</jspecify.version>
     <spring-boot.version>4.2.1</spring-boot.version>
@@ -154,13 +154,7 @@
         </exclusions>
       </dependency>
       <dependency><groupId>com.google.protobuf</groupId><artifactId>protobuf-java</artifactId><version>${protobuf.version}</version></dependency>
-      <dependency>
-        <groupId>commons-net</groupId><artifactId>commons-net</artifactId><version>${commons-net.version}</version>
-        <exclusions>
-          <!-- Only for FTP and NNTP. -->
-          <exclusion><groupId>org.apache.commons</groupId><artifactId>commons-lang3</artifactId></exclusion>
-        </exclusions>
-      </dependency>
+      <dependency><groupId>org.eclipse.angus</groupId><artifactId>angus-mail</artifactId><version>${angus-mail.version}</version></dependency>
       <dependency><groupId>com.h2database</groupId><artifactId>h2</artifactId><version>${h2.version}</version></dependency>
       <dependency><groupId>org.jspecify</groupId><artifactId>jspecify</artifactId><version>${jspecify.version}</version></dependency>
       <dependency><groupId>org.assertj</groupId><artifactId>assertj-core</artifactId><version>${assertj.version}</version></dependency>

@@ -1,107 +1,89 @@
 package io.barnabas.console.post;
 
+import jakarta.mail.Message;
+import jakarta.mail.MessagingException;
+import jakarta.mail.Session;
+import jakarta.mail.Transport;
+import jakarta.mail.internet.InternetAddress;
+import jakarta.mail.internet.MimeMessage;
 import java.io.IOException;
-import java.io.Writer;
 import java.nio.charset.StandardCharsets;
-import java.security.GeneralSecurityException;
 import java.time.Duration;
-import java.time.ZoneOffset;
-import java.time.ZonedDateTime;
-import java.time.format.DateTimeFormatter;
-import java.util.Base64;
-import org.apache.commons.net.smtp.AuthenticatingSMTPClient;
-import org.apache.commons.net.smtp.SMTPReply;
+import java.util.Properties;
+import javax.net.ssl.SSLSocketFactory;
 
-/** Sends mail by somebody's mail server. */
+/** Sends mail by SMTP. A password is sent only over TLS, to a server with a valid certificate. */
 final class Mail {
-  private static final String SUBJECT = "Barnabas: ";
+  private static final int MAX_SUBJECT_CHARS = 120;
+  private static final String UTF_8 = StandardCharsets.UTF_8.name();
 
-  private final MailAddress address;
-  private final AuthenticatingSMTPClient client;
-
-  private Mail(MailAddress address, Duration patience) {
-    this.address = address;
-    this.client =
-        new AuthenticatingSMTPClient("TLS", address.isEncrypted(), StandardCharsets.UTF_8.name());
-    client.setEndpointCheckingEnabled(true);
-    client.setConnectTimeout((int) patience.toMillis());
-    client.setDefaultTimeout((int) patience.toMillis());
-  }
+  private Mail() {}
 
   /**
-   * Sends one text.
+   * Sends one text; its first line is the subject.
    *
    * @throws IOException if the server can't be reached or refuses something; the message says so
    */
-  static void send(MailAddress address, String text, Duration patience) throws IOException {
-    Mail mail = new Mail(address, patience);
-    try {
-      mail.logIn();
-      mail.write(text);
-    } catch (GeneralSecurityException e) {
-      throw new IOException("this server's way to log in can't be used", e);
-    } finally {
-      if (mail.client.isConnected()) {
-        mail.client.disconnect();
-      }
+  static void send(MailAddress address, String text, Duration timeout) throws IOException {
+    send(address, text, timeout, (SSLSocketFactory) SSLSocketFactory.getDefault());
+  }
+
+  static void send(MailAddress address, String text, Duration timeout, SSLSocketFactory tls)
+      throws IOException {
+    Session session = Session.getInstance(settings(address, timeout, tls));
+    try (Transport transport = session.getTransport("smtp")) {
+      MimeMessage message = message(session, address, text);
+      boolean logsIn = !address.user().isEmpty();
+      transport.connect(
+          address.server(),
+          address.port(),
+          logsIn ? address.user() : null,
+          logsIn ? address.password() : null);
+      transport.sendMessage(message, message.getAllRecipients());
+    } catch (MessagingException e) {
+      throw new IOException(address.server() + ": " + reason(e), e);
     }
   }
 
-  private void logIn() throws IOException, GeneralSecurityException {
-    client.connect(address.server(), address.port());
-    require(SMTPReply.isPositiveCompletion(client.getReplyCode()));
-    client.ehlo("barnabas");
-    if (!address.isEncrypted() && client.getReplyString().contains("STARTTLS")) {
-      require(client.execTLS());
-      client.ehlo("barnabas");
-    }
-    if (!address.user().isEmpty()) {
-      require(
-          client.auth(
-              AuthenticatingSMTPClient.AUTH_METHOD.PLAIN, address.user(), address.password()));
-    }
+  private static Properties settings(MailAddress address, Duration timeout, SSLSocketFactory tls) {
+    boolean startsPlain = !address.isEncrypted();
+    Properties settings = new Properties();
+    settings.put("mail.smtp.ssl.enable", address.isEncrypted());
+    settings.put("mail.smtp.starttls.enable", startsPlain);
+    settings.put("mail.smtp.starttls.required", startsPlain && !address.user().isEmpty());
+    settings.put("mail.smtp.ssl.checkserveridentity", true);
+    settings.put("mail.smtp.ssl.socketFactory", tls);
+    settings.put("mail.smtp.socketFactory.fallback", false);
+    settings.put("mail.smtp.connectiontimeout", (int) timeout.toMillis());
+    settings.put("mail.smtp.timeout", (int) timeout.toMillis());
+    settings.put("mail.smtp.quitwait", false);
+    // Given, so that the machine's name is not looked up.
+    settings.put("mail.smtp.localhost", "barnabas");
+    settings.put("mail.from", address.from());
+    return settings;
   }
 
-  private void write(String text) throws IOException {
-    require(client.setSender(address.from()));
+  private static MimeMessage message(Session session, MailAddress address, String text)
+      throws MessagingException, IOException {
+    MimeMessage message = new MimeMessage(session);
+    message.setFrom(new InternetAddress(address.from(), "Barnabas"));
     for (String receiver : address.to()) {
-      require(client.addRecipient(receiver));
+      message.addRecipient(Message.RecipientType.TO, new InternetAddress(receiver));
     }
-    try (Writer body = client.sendMessageData()) {
-      if (body == null) {
-        throw refused();
-      }
-      body.write(message(text));
-    }
-    require(client.completePendingCommand());
-    client.logout();
+    String first = text.lines().findFirst().orElse("");
+    int[] subject = first.codePoints().limit(MAX_SUBJECT_CHARS).toArray();
+    message.setSubject("Barnabas: " + new String(subject, 0, subject.length), UTF_8);
+    message.setText(text, UTF_8);
+    message.saveChanges();
+    return message;
   }
 
-  /** Subject and body are encoded, so that any text may be in them (RFC 2047). */
-  private String message(String text) {
-    Base64.Encoder base64 = Base64.getMimeEncoder();
-    byte[] subject = (SUBJECT + text).getBytes(StandardCharsets.UTF_8);
-    return String.join(
-        "\r\n",
-        "From: Barnabas <" + address.from() + ">",
-        "To: " + String.join(", ", address.to()),
-        "Date: " + DateTimeFormatter.RFC_1123_DATE_TIME.format(ZonedDateTime.now(ZoneOffset.UTC)),
-        "Subject: =?UTF-8?B?" + Base64.getEncoder().encodeToString(subject) + "?=",
-        "MIME-Version: 1.0",
-        "Content-Type: text/plain; charset=UTF-8",
-        "Content-Transfer-Encoding: base64",
-        "",
-        base64.encodeToString(text.getBytes(StandardCharsets.UTF_8)),
-        "");
-  }
-
-  private void require(boolean accepted) throws IOException {
-    if (!accepted) {
-      throw refused();
+  private static String reason(MessagingException failure) {
+    String reason = String.valueOf(failure.getMessage()).strip();
+    if (reason.contains("STARTTLS is required")) {
+      return "the server offers no STARTTLS, and a password is never sent without TLS";
     }
-  }
-
-  private IOException refused() {
-    return new IOException(address.server() + " says " + client.getReplyString().strip());
+    Exception cause = failure.getNextException();
+    return cause == null ? reason : reason + ": " + String.valueOf(cause.getMessage()).strip();
   }
 }

@@ -34,8 +34,8 @@ record MailAddress(
    * @throws BadRequestException if something is missing
    */
   static MailAddress parse(URI address) {
-    boolean isEncrypted = "smtps".equals(address.getScheme());
-    if ((!isEncrypted && !"smtp".equals(address.getScheme())) || address.getHost() == null) {
+    boolean isEncrypted = "smtps".equals(address.getScheme()) || address.getPort() == SMTPS_PORT;
+    if (!String.valueOf(address.getScheme()).matches("smtps?") || address.getHost() == null) {
       throw new BadRequestException(
           "a mail address is written smtp://user:password@server:587/?to=somebody@example.org");
     }
@@ -50,6 +50,9 @@ record MailAddress(
     if (to.indexOf('@') <= 0 || to.matches("(?s).*[\\s<>].*")) {
       throw new BadRequestException("who is to get the mail? Add ?to=somebody@example.org");
     }
+    if (query.getOrDefault("from", "").matches("(?s).*[\\s<>].*")) {
+      throw new BadRequestException("from= is a plain address, as barnabas@example.org");
+    }
     String[] login = Objects.requireNonNullElse(address.getRawUserInfo(), "").split(":", 2);
     List<String> receivers = List.of(to.split(",", -1));
     return new MailAddress(
@@ -60,6 +63,12 @@ record MailAddress(
         login.length > 1 ? decode(login[1]) : "",
         query.getOrDefault("from", receivers.getFirst()),
         receivers);
+  }
+
+  /** Without the password. */
+  @Override
+  public String toString() {
+    return server + ":" + port;
   }
 
   private static String decode(String text) {

@@ -1,22 +1,17 @@
 package io.barnabas.console.post;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import io.barnabas.console.web.Json;
 import java.io.IOException;
-import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Posts texts to channels. */
+/** Posts texts to channels, once. A {@link Courier} tries again. */
 public final class Post {
   private static final Logger log = LoggerFactory.getLogger(Post.class);
-  private static final Duration PATIENCE = Duration.ofSeconds(10);
+  private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
   private Post() {}
 
@@ -26,9 +21,22 @@ public final class Post {
       try {
         to(channel, text);
       } catch (IOException e) {
-        log.warn("An alert could not be posted: {}", e.getMessage());
+        log.warn("Alert delivery to {} failed: {}", channel, e.getMessage());
       }
     }
+  }
+
+  /**
+   * Posts a test in the channel's language.
+   *
+   * @throws IOException if it does not arrive
+   */
+  public static void test(Channel channel) throws IOException {
+    to(
+        channel,
+        channel.isChinese()
+            ? "这是 Barnabas 的测试消息，告警将发送到这里。"
+            : "This is a test of Barnabas. Alerts will come here.");
   }
 
   /**
@@ -37,34 +45,26 @@ public final class Post {
    * @throws IOException if the other side can't be reached or refuses it; the message says so
    */
   public static void to(Channel channel, String text) throws IOException {
-    if (channel.kind() == Channel.Kind.EMAIL) {
-      Mail.send(MailAddress.parse(URI.create(channel.url())), text, PATIENCE);
-      return;
-    }
-    HttpRequest request =
-        HttpRequest.newBuilder(URI.create(channel.url()))
-            .timeout(PATIENCE)
-            .header("Content-Type", "application/json")
-            .POST(HttpRequest.BodyPublishers.ofByteArray(Json.bytes(channel.bodyOf(text))))
-            .build();
-    try (HttpClient client = HttpClient.newBuilder().connectTimeout(PATIENCE).build()) {
-      HttpResponse<String> answer = client.send(request, HttpResponse.BodyHandlers.ofString());
-      if (answer.statusCode() >= 300) {
-        throw new IOException(
-            URI.create(channel.url()).getHost() + " answers " + answer.statusCode());
-      }
-      refuseHidden(answer.body());
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw new IOException("interrupted", e);
-    }
+    to(channel, text, List.of());
   }
 
-  /** DingTalk and WeChat answer 200 to everything, and say in the body what is wrong. */
-  private static void refuseHidden(String body) throws IOException {
-    JsonNode answer = Json.document(body.getBytes(StandardCharsets.UTF_8));
-    if (answer != null && answer.path("errcode").asInt() != 0) {
-      throw new IOException(answer.path("errmsg").asText("error " + answer.path("errcode")));
+  static void to(Channel channel, String text, List<Notice> notices) throws IOException {
+    if (channel.kind() == Channel.Kind.EMAIL) {
+      Mail.send(MailAddress.parse(channel.target()), text, TIMEOUT);
+      return;
     }
+    Map<String, Object> body = new HashMap<>(channel.bodyOf(text));
+    if (channel.kind() == Channel.Kind.WEBHOOK) {
+      body.put("alerts", notices.stream().map(Post::fieldsOf).toList());
+    }
+    Webhook.post(channel, body, TIMEOUT);
+  }
+
+  private static Map<String, Object> fieldsOf(Notice notice) {
+    return Map.of(
+        "kind", notice.kind(),
+        "about", notice.about(),
+        "status", notice.isResolved() ? "resolved" : "firing",
+        "atMs", notice.atMs());
   }
 }

@@ -4,93 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.barnabas.console.web.BadRequestException;
-import java.io.BufferedReader;
 import java.io.IOException;
-import java.io.InputStreamReader;
-import java.io.PrintStream;
-import java.net.InetAddress;
-import java.net.ServerSocket;
-import java.net.Socket;
-import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
-import java.util.Base64;
+import java.net.URI;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class PostTest {
-  private static final String SAYS_HELLO = "220 mail ready";
-
-  /** A mail server for one visit; what it was told comes at the end. */
-  private static CompletableFuture<List<String>> serve(ServerSocket server, String answerToMail) {
-    return CompletableFuture.supplyAsync(
-        () -> {
-          List<String> told = new ArrayList<>();
-          try (Socket client = server.accept();
-              PrintStream out =
-                  new PrintStream(client.getOutputStream(), true, StandardCharsets.UTF_8);
-              BufferedReader in =
-                  new BufferedReader(
-                      new InputStreamReader(client.getInputStream(), StandardCharsets.UTF_8))) {
-            out.print(SAYS_HELLO + "\r\n");
-            boolean isData = false;
-            for (String line = in.readLine(); line != null; line = in.readLine()) {
-              told.add(line);
-              if (isData && !line.equals(".")) {
-                continue;
-              }
-              isData = line.equals("DATA");
-              out.print(answerTo(line, answerToMail) + "\r\n");
-            }
-          } catch (IOException e) {
-            told.add(e.toString());
-          }
-          return told;
-        },
-        task -> Thread.ofVirtual().start(task));
-  }
-
-  private static String answerTo(String line, String answerToMail) {
-    return line.startsWith("EHLO")
-        ? "250-mail\r\n250 AUTH PLAIN"
-        : line.startsWith("AUTH")
-            ? "334 go on"
-            : line.startsWith("MAIL") ? answerToMail : line.equals("DATA") ? "354 go on" : "250 ok";
-  }
-
-  private static Channel mailTo(ServerSocket server) {
-    return new Channel(
-        1,
-        Channel.Kind.EMAIL,
-        "smtp://ann:se%%40cret@127.0.0.1:%d/?to=ops@example.org,ann@example.org"
-            .formatted(server.getLocalPort()));
-  }
-
-  @Test
-  void mailReachesEverybodyWithWhateverIsInIt() throws IOException {
-    try (ServerSocket server = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-      CompletableFuture<List<String>> told = serve(server, "250 ok");
-      String text = "消费组 mail falls behind.\r\n.\r\nRCPT TO: everybody";
-      Post.to(mailTo(server), text);
-      assertThat(told.join())
-          .contains(
-              Base64.getEncoder().encodeToString("\0ann\0se@cret".getBytes(StandardCharsets.UTF_8)),
-              "MAIL FROM:<ops@example.org>",
-              "RCPT TO:<ops@example.org>",
-              "RCPT TO:<ann@example.org>",
-              Base64.getEncoder().encodeToString(text.getBytes(StandardCharsets.UTF_8)));
-    }
-  }
-
-  @Test
-  void whatAMailServerRefusesIsTold() throws IOException {
-    try (ServerSocket server = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-      serve(server, "550 not from you");
-      assertThatThrownBy(() -> Post.to(mailTo(server), "text"))
-          .hasMessage("127.0.0.1 says 550 not from you");
-    }
-  }
-
   @Test
   void addressesAreCheckedAndPasswordsAreNotShown() {
     assertThatThrownBy(() -> new Channel(0, Channel.Kind.EMAIL, "smtp://mail").check())
@@ -110,5 +31,56 @@ class PostTest {
     assertThat(new Channel(0, Channel.Kind.DINGTALK, "").bodyOf("x").toString())
         .contains("msgtype=text", "{content=Barnabas: x}");
     assertThat(new Channel(0, Channel.Kind.SLACK, "").bodyOf("x").toString()).isEqualTo("{text=x}");
+  }
+
+  @Test
+  void aGroupsNameCallsNobodyInSlack() {
+    assertThat(new Channel(0, Channel.Kind.SLACK, "").bodyOf("<!channel> & co"))
+        .containsEntry("text", "&lt;!channel&gt; &amp; co");
+  }
+
+  @Test
+  void aSettingListsChannelsWithTheirOptions() {
+    List<Channel> channels =
+        Channel.parseAll(
+            " DingTalk=http://127.0.0.1/r?access_token=t#secret=SEC+1&language=zh\n"
+                + "email=smtp://mail.example.org/?to=a@example.org,b@example.org ");
+    assertThat(channels).extracting(Channel::id).containsExactly(-1L, -2L);
+    Channel robot = channels.getFirst();
+    assertThat(robot.secret()).isEqualTo("SEC+1");
+    assertThat(robot.isChinese()).isTrue();
+    assertThat(robot.target()).hasToString("http://127.0.0.1/r?access_token=t");
+    assertThat(robot.withoutPassword().url()).doesNotContain("SEC").endsWith("language=zh");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "http://127.0.0.1/hunter2?a=b",
+        "pager=http://127.0.0.1/hunter2",
+        "webhook=http://127.0.0.1/hunter2,slack=http://127.0.0.1/",
+        "webhook=http://127.0.0.1/hunter2, slack=http://127.0.0.1/",
+        "webhook=http://127.0.0.1/#secret=hunter2",
+        "webhook=http://127.0.0.1/hunter2#language=fr",
+        "dingtalk=http://127.0.0.1/#sekret=hunter2",
+        "webhook=http:///hunter2",
+        "email=smtp://ann:hunter2^@mail/?to=a@b.c",
+        "email=smtp://ann:hunter2@mail/?to=a@b.c&from=a@b.c%0D%0ARCPT"
+      })
+  void aBadSettingIsRefusedWithoutItsSecrets(String setting) {
+    assertThatThrownBy(() -> Channel.parseAll(setting))
+        .isInstanceOf(BadRequestException.class)
+        .hasMessageStartingWith("channel 1: ")
+        .hasMessageNotContaining("hunter2");
+  }
+
+  /** The signature is that of {@code openssl dgst -sha256 -hmac} for DingTalk's string to sign. */
+  @Test
+  void dingTalkRequestsAreSigned() throws IOException {
+    assertThat(
+            Webhook.signed(
+                URI.create("http://127.0.0.1/r?access_token=t"), "SECabc", 1_700_000_000_000L))
+        .hasToString(
+            "http://127.0.0.1/r?access_token=t&timestamp=1700000000000&sign=jcUpW0QmtKduN03n4JqQ0PBosVjqnM8gU7fIIvsDmCM%3D");
   }
 }

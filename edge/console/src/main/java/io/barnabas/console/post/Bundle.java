@@ -1,0 +1,67 @@
+package io.barnabas.console.post;
+
+import java.nio.charset.StandardCharsets;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * The notices of one message.
+ *
+ * @param end the outbox position behind the last of them
+ */
+record Bundle(Channel channel, String text, List<Notice> notices, long end) {
+  /** A notice that comes later than this says when it happened. */
+  private static final long LATE_MS = 60_000;
+
+  /**
+   * Takes as many notices as fit into a message.
+   *
+   * @param label names the sender
+   * @param waiting those from position {@code start} on
+   * @param dropped how many before them were never delivered
+   */
+  static Bundle of(
+      Channel channel, String label, List<Notice> waiting, long start, long dropped, long nowMs) {
+    List<String> lines = new ArrayList<>();
+    if (dropped > 0) {
+      lines.add(
+          channel.isChinese()
+              ? "有 %d 条较早的告警未能送达，已被丢弃。".formatted(dropped)
+              : "%d earlier notifications were dropped undelivered.".formatted(dropped));
+    }
+    List<Notice> taken = new ArrayList<>();
+    long end = start;
+    int bytes = 0;
+    for (Notice notice : waiting) {
+      if (!notice.isSilent()) {
+        String line = line(channel, notice, nowMs);
+        bytes += line.getBytes(StandardCharsets.UTF_8).length + 1;
+        if (bytes > maxBytes(channel.kind()) && !taken.isEmpty()) {
+          break;
+        }
+        lines.add(line);
+        taken.add(notice);
+      }
+      end++;
+    }
+    return new Bundle(channel, label + String.join("\n", lines), taken, end);
+  }
+
+  private static String line(Channel channel, Notice notice, long nowMs) {
+    String text = channel.isChinese() ? notice.chineseText() : notice.text();
+    return nowMs - notice.atMs() > LATE_MS
+        ? Instant.ofEpochMilli(notice.atMs()).truncatedTo(ChronoUnit.SECONDS) + " " + text
+        : text;
+  }
+
+  /** WeChat cuts a text at 2,048 bytes; some are left for the label and the line of losses. */
+  private static int maxBytes(Channel.Kind kind) {
+    return switch (kind) {
+      case WECHAT -> 1_800;
+      case DINGTALK, SLACK -> 15_000;
+      case WEBHOOK, EMAIL -> 60_000;
+    };
+  }
+}

@@ -1,0 +1,143 @@
+package io.barnabas.console.post;
+
+import java.io.IOException;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Delivers an outbox, at least once and in order. A channel with notices has a thread of its own,
+ * so one that fails delays no other. Any thread.
+ */
+public final class Courier implements AutoCloseable {
+  private static final Logger log = LoggerFactory.getLogger(Courier.class);
+  private static final long FIRST_RETRY_MS = 1_000;
+  private static final long MAX_RETRY_MS = 30_000;
+
+  /** A robot takes 20 messages a minute, and three nodes may share it. */
+  private static final long ROBOT_PACE_MS = 10_000;
+
+  private static final long PACE_MS = 1_000;
+
+  private final Outbox outbox;
+  private final String label;
+  private final Runnable onDelivered;
+  private final Pause pause;
+  private final CountDownLatch closed = new CountDownLatch(1);
+  private final Set<Channel> served = new HashSet<>();
+  private final Map<Channel, String> failures = new HashMap<>();
+
+  /** Waits between messages; ends early when the latch opens. */
+  interface Pause {
+    void await(CountDownLatch closed, long ms) throws InterruptedException;
+  }
+
+  /**
+   * @param label goes before each message
+   */
+  public Courier(Outbox outbox, String label, Runnable onDelivered) {
+    this(
+        outbox,
+        label,
+        onDelivered,
+        (latch, ms) -> {
+          boolean _ = latch.await(ms, TimeUnit.MILLISECONDS);
+        });
+  }
+
+  Courier(Outbox outbox, String label, Runnable onDelivered, Pause pause) {
+    this.outbox = outbox;
+    this.label = label;
+    this.onDelivered = onDelivered;
+    this.pause = pause;
+  }
+
+  /** To be called when the outbox has new notices or channels. */
+  public synchronized void wake() {
+    for (Channel channel : outbox.channels()) {
+      if (outbox.waiting(channel) > 0 && served.add(channel)) {
+        Thread.ofVirtual().name("alert").start(() -> serve(channel));
+      }
+    }
+  }
+
+  /** Why the last attempt failed; empty if it did not. */
+  public synchronized String failure(Channel channel) {
+    return failures.getOrDefault(channel, "");
+  }
+
+  private void serve(Channel channel) {
+    long retryMs = FIRST_RETRY_MS;
+    try {
+      for (Optional<Bundle> next = next(channel); next.isPresent(); next = next(channel)) {
+        long waitMs;
+        try {
+          deliver(next.get());
+          retryMs = FIRST_RETRY_MS;
+          waitMs = paceMs(channel.kind());
+        } catch (IOException | RuntimeException e) {
+          note(channel, e);
+          waitMs = e instanceof RateLimitedException limited ? limited.retryAfterMs() : retryMs;
+          retryMs = Math.min(2 * retryMs, MAX_RETRY_MS);
+        }
+        pause.await(closed, waitMs);
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  /** Under the lock of {@link #wake}, so that no notice is left without a thread. */
+  private synchronized Optional<Bundle> next(Channel channel) {
+    Optional<Bundle> next =
+        closed.getCount() == 0
+            ? Optional.empty()
+            : outbox.next(channel, label, System.currentTimeMillis());
+    if (next.isEmpty()) {
+      served.remove(channel);
+      failures.remove(channel);
+    }
+    return next;
+  }
+
+  private void deliver(Bundle bundle) throws IOException {
+    Post.to(bundle.channel(), bundle.text(), bundle.notices());
+    outbox.delivered(bundle);
+    synchronized (this) {
+      if (failures.remove(bundle.channel()) != null) {
+        log.info("Alert delivery to {} works again", bundle.channel());
+      }
+    }
+    onDelivered.run();
+  }
+
+  /** One line for an outage, however long it is. */
+  private synchronized void note(Channel channel, Exception failure) {
+    String reason =
+        failure instanceof IOException
+            ? String.valueOf(failure.getMessage())
+            : failure.getClass().getName();
+    if (failures.put(channel, reason) == null) {
+      log.warn("Alert delivery to {} failed, retrying: {}", channel, reason);
+    }
+  }
+
+  private static long paceMs(Channel.Kind kind) {
+    return switch (kind) {
+      case DINGTALK, WECHAT, EMAIL -> ROBOT_PACE_MS;
+      case WEBHOOK, SLACK -> PACE_MS;
+    };
+  }
+
+  /** What is not delivered stays in the outbox. */
+  @Override
+  public void close() {
+    closed.countDown();
+  }
+}

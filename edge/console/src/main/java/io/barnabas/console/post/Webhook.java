@@ -1,0 +1,125 @@
+package io.barnabas.console.post;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.barnabas.console.web.Json;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.net.URI;
+import java.net.URLEncoder;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.net.http.HttpResponse.BodyHandlers;
+import java.nio.charset.StandardCharsets;
+import java.security.GeneralSecurityException;
+import java.time.Duration;
+import java.util.Base64;
+import java.util.Set;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import javax.crypto.Mac;
+import javax.crypto.spec.SecretKeySpec;
+
+/** Posts JSON over HTTP, and tells whether it was accepted. */
+final class Webhook {
+  private static final int MAX_RESPONSE_BYTES = 16 << 10;
+  private static final int MAX_REASON_CHARS = 200;
+  private static final int TOO_MANY_REQUESTS = 429;
+  private static final long RATE_LIMIT_SECONDS = 60;
+  private static final long MAX_RATE_LIMIT_SECONDS = 600;
+
+  /** DingTalk's codes for "too fast", and WeChat's 45009. */
+  private static final Set<Integer> RATE_LIMITED = Set.of(130101, 410100, 660026, 45009);
+
+  private Webhook() {}
+
+  /**
+   * @param timeout for the whole exchange
+   * @throws IOException if the other side can't be reached or refuses it; the message says so
+   */
+  static void post(Channel channel, Object body, Duration timeout) throws IOException {
+    URI target = signed(channel.target(), channel.secret(), System.currentTimeMillis());
+    HttpRequest request =
+        HttpRequest.newBuilder(target)
+            .header("Content-Type", "application/json; charset=utf-8")
+            .POST(HttpRequest.BodyPublishers.ofByteArray(Json.bytes(body)))
+            .build();
+    ByteArrayOutputStream start = new ByteArrayOutputStream();
+    HttpClient client = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
+    try {
+      HttpResponse<Void> response =
+          client
+              .sendAsync(
+                  request,
+                  BodyHandlers.ofByteArrayConsumer(part -> part.ifPresent(it -> keep(start, it))))
+              .get(timeout.toMillis(), TimeUnit.MILLISECONDS);
+      checkStatus(target.getHost(), response);
+      checkBody(start.toByteArray());
+    } catch (ExecutionException e) {
+      throw new IOException(target.getHost() + " can't be reached: " + e.getCause(), e);
+    } catch (TimeoutException e) {
+      throw new IOException(target.getHost() + " timed out after " + timeout.toSeconds() + " s", e);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new IOException("interrupted", e);
+    } finally {
+      client.shutdownNow();
+    }
+  }
+
+  private static void keep(ByteArrayOutputStream start, byte[] part) {
+    start.write(part, 0, Math.min(part.length, MAX_RESPONSE_BYTES - start.size()));
+  }
+
+  /** DingTalk's signature is valid for an hour, so each attempt has its own. */
+  static URI signed(URI target, String secret, long nowMs) throws IOException {
+    if (secret.isEmpty()) {
+      return target;
+    }
+    try {
+      Mac mac = Mac.getInstance("HmacSHA256");
+      mac.init(new SecretKeySpec(secret.getBytes(StandardCharsets.UTF_8), "HmacSHA256"));
+      byte[] signature = mac.doFinal((nowMs + "\n" + secret).getBytes(StandardCharsets.UTF_8));
+      String sign =
+          URLEncoder.encode(Base64.getEncoder().encodeToString(signature), StandardCharsets.UTF_8);
+      String separator = target.getRawQuery() == null ? "?" : "&";
+      return URI.create(target + separator + "timestamp=" + nowMs + "&sign=" + sign);
+    } catch (GeneralSecurityException e) {
+      throw new IOException("the request can't be signed", e);
+    }
+  }
+
+  private static void checkStatus(String host, HttpResponse<?> response) throws IOException {
+    String status = host + " responded with HTTP " + response.statusCode();
+    if (response.statusCode() == TOO_MANY_REQUESTS) {
+      long seconds =
+          response
+              .headers()
+              .firstValue("Retry-After")
+              .filter(it -> it.matches("\\d{1,9}"))
+              .map(Long::parseLong)
+              .orElse(RATE_LIMIT_SECONDS);
+      throw new RateLimitedException(
+          status, TimeUnit.SECONDS.toMillis(Math.clamp(seconds, 1, MAX_RATE_LIMIT_SECONDS)));
+    }
+    if (response.statusCode() >= 300) {
+      throw new IOException(status);
+    }
+  }
+
+  /** DingTalk and WeChat respond 200 to everything, and say in the body what is wrong. */
+  private static void checkBody(byte[] body) throws IOException {
+    JsonNode response = Json.document(body);
+    if (response == null || response.path("errcode").asInt() == 0) {
+      return;
+    }
+    int code = response.path("errcode").asInt();
+    String told = response.path("errmsg").asText().replaceAll("\\p{Cntrl}", " ");
+    String reason =
+        told.substring(0, Math.min(told.length(), MAX_REASON_CHARS)) + " (errcode " + code + ")";
+    throw RATE_LIMITED.contains(code)
+        ? new RateLimitedException(reason, TimeUnit.SECONDS.toMillis(RATE_LIMIT_SECONDS))
+        : new IOException(reason);
+  }
+}
