@@ -17,8 +17,8 @@ import java.util.function.Predicate;
 
 /**
  * Keeps how far groups were behind, for a week and up to half a million rows, in a database. What
- * is asked of it is understood by H2, PostgreSQL, MySQL and MariaDB. Any thread may call; one works
- * at a time.
+ * is asked of it is understood by H2, PostgreSQL, MySQL, MariaDB and SQLite. Any thread may call;
+ * one works at a time.
  */
 public final class History implements AutoCloseable {
   private static final long KEPT_MS = TimeUnit.DAYS.toMillis(7);
@@ -31,10 +31,14 @@ public final class History implements AutoCloseable {
   private static final int MAX_POINTS = 600;
 
   private final Connection database;
-  private int addedRows;
+  private final Tables tables;
 
-  private History(Connection database) {
+  /** The first write forgets too, or a console that restarts often never would. */
+  private int addedRows = MAX_ROWS;
+
+  private History(Connection database, Tables tables) {
     this.database = database;
+    this.tables = tables;
   }
 
   /**
@@ -44,34 +48,14 @@ public final class History implements AutoCloseable {
    */
   public static History open(HistoryAddress address) throws SQLException {
     Connection database = address.connect();
-    try (Statement statement = database.createStatement()) {
-      if (!has(database, "lag")) {
-        statement.execute(
-            "create table lag (at bigint not null, consumer varchar(500) not null,"
-                + " topic varchar(249) not null, place int not null, behind bigint not null,"
-                + " behind_ms bigint not null)");
-        statement.execute("create index lag_by_consumer on lag (consumer, at)");
-        statement.execute("create index lag_by_time on lag (at)");
-      }
-      if (!has(database, "channel")) {
-        statement.execute(
-            "create table channel (id bigint primary key, kind varchar(20) not null,"
-                + " url varchar(2000) not null)");
-      }
-      return new History(database);
+    try {
+      Tables tables = Tables.of(address);
+      tables.create(database);
+      EmbeddedImport.run(address, database);
+      return new History(database, tables);
     } catch (SQLException e) {
       database.close();
       throw e;
-    }
-  }
-
-  /** Databases differ in the case that names have in their books. */
-  private static boolean has(Connection database, String table) {
-    try (Statement statement = database.createStatement();
-        ResultSet _ = statement.executeQuery("select 1 from " + table + " where 1 = 0")) {
-      return true;
-    } catch (SQLException _) {
-      return false;
     }
   }
 
@@ -82,13 +66,32 @@ public final class History implements AutoCloseable {
 
   /** Databases have an end to their texts, and groups may have any name. */
   private static String cut(String group) {
-    return group.length() > MAX_GROUP_CHARS ? group.substring(0, MAX_GROUP_CHARS) : group;
+    return storable(group.length() > MAX_GROUP_CHARS ? group.substring(0, MAX_GROUP_CHARS) : group);
+  }
+
+  /** PostgreSQL refuses a NUL, and no database takes half a surrogate pair. */
+  static String storable(String text) {
+    return text.replaceAll("[\\x00\\p{Cs}]", "?");
   }
 
   /** Notes how far groups are behind; forgets what is too old or too much from time to time. */
   public synchronized void add(long atMs, List<GroupLag> groups) throws SQLException {
+    // One commit for all rows: a server flushes its log at each.
+    database.setAutoCommit(false);
+    try {
+      insert(atMs, groups);
+    } finally {
+      database.setAutoCommit(true);
+    }
+    if (addedRows > MAX_ROWS / 100) {
+      addedRows = 0;
+      forget(atMs - KEPT_MS);
+    }
+  }
+
+  private void insert(long atMs, List<GroupLag> groups) throws SQLException {
     try (PreparedStatement row =
-        database.prepareStatement("insert into lag values (?, ?, ?, ?, ?, ?)")) {
+        database.prepareStatement("insert into " + tables.lag() + " values (?, ?, ?, ?, ?, ?)")) {
       for (GroupLag group : groups) {
         for (PartitionLag partition : group.partitions()) {
           row.setLong(1, atMs);
@@ -103,10 +106,6 @@ public final class History implements AutoCloseable {
       }
       row.executeBatch();
     }
-    if (addedRows > MAX_ROWS / 100) {
-      addedRows = 0;
-      forget(atMs - KEPT_MS);
-    }
   }
 
   private void forget(long beforeMs) throws SQLException {
@@ -114,12 +113,16 @@ public final class History implements AutoCloseable {
     try (Statement statement = database.createStatement();
         ResultSet last =
             statement.executeQuery(
-                "select at from lag order by at desc limit 1 offset " + MAX_ROWS)) {
+                "select at from "
+                    + tables.lag()
+                    + " order by at desc limit 1 offset "
+                    + MAX_ROWS)) {
       if (last.next()) {
         firstMs = Math.max(firstMs, last.getLong(1) + 1);
       }
     }
-    try (PreparedStatement old = database.prepareStatement("delete from lag where at < ?")) {
+    try (PreparedStatement old =
+        database.prepareStatement("delete from " + tables.lag() + " where at < ?")) {
       old.setLong(1, firstMs);
       old.executeUpdate();
     }
@@ -149,12 +152,15 @@ public final class History implements AutoCloseable {
     SortedMap<Long, SortedMap<String, long[]>> byTime = new TreeMap<>();
     try (PreparedStatement rows =
         database.prepareStatement(
-            "select at, topic, place, behind, behind_ms from lag where consumer = ? and at >= ?")) {
+            "select at, topic, place, behind, behind_ms, consumer from "
+                + tables.lag()
+                + " where consumer = ? and at >= ?")) {
       rows.setString(1, cut(group));
       rows.setLong(2, sinceMs);
       ResultSet found = rows.executeQuery();
       while (found.next()) {
-        if (!topics.test(found.getString(2))) {
+        // MySQL compares without trailing spaces.
+        if (!topics.test(found.getString(2)) || !cut(group).equals(found.getString(6))) {
           continue;
         }
         byTime
@@ -201,7 +207,9 @@ public final class History implements AutoCloseable {
   public synchronized List<Channel> channels() throws SQLException {
     List<Channel> channels = new ArrayList<>();
     try (Statement statement = database.createStatement();
-        ResultSet found = statement.executeQuery("select id, kind, url from channel order by id")) {
+        ResultSet found =
+            statement.executeQuery(
+                "select id, kind, url from " + tables.channel() + " order by id")) {
       while (found.next()) {
         channels.add(
             new Channel(
@@ -214,7 +222,8 @@ public final class History implements AutoCloseable {
   public synchronized void add(Channel.Kind kind, String url) throws SQLException {
     long id = channels().stream().mapToLong(Channel::id).max().orElse(0) + 1;
     try (PreparedStatement row =
-        database.prepareStatement("insert into channel (id, kind, url) values (?, ?, ?)")) {
+        database.prepareStatement(
+            "insert into " + tables.channel() + " (id, kind, url) values (?, ?, ?)")) {
       row.setLong(1, id);
       row.setString(2, kind.name());
       row.setString(3, url);
@@ -223,7 +232,8 @@ public final class History implements AutoCloseable {
   }
 
   public synchronized void removeChannel(long id) throws SQLException {
-    try (PreparedStatement row = database.prepareStatement("delete from channel where id = ?")) {
+    try (PreparedStatement row =
+        database.prepareStatement("delete from " + tables.channel() + " where id = ?")) {
       row.setLong(1, id);
       row.executeUpdate();
     }

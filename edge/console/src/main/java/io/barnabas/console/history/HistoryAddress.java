@@ -1,21 +1,12 @@
 package io.barnabas.console.history;
 
 import io.barnabas.environment.real.SecretFiles;
-import java.io.IOException;
-import java.net.MalformedURLException;
-import java.net.URL;
-import java.net.URLClassLoader;
-import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
-import java.sql.Driver;
 import java.sql.DriverManager;
 import java.sql.SQLException;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Properties;
-import java.util.ServiceLoader;
 
 /**
  * Where the history is kept.
@@ -23,8 +14,41 @@ import java.util.ServiceLoader;
  * @param url a JDBC address, empty for an embedded database
  * @param drivers a folder with the jars of drivers, for any but the embedded one
  * @param file of the embedded database, without its ending
+ * @param cluster whose history it is, where several share the database; else empty
  */
-public record HistoryAddress(String url, Path drivers, Path file) {
+public record HistoryAddress(String url, Path drivers, Path file, Login login, String cluster) {
+  /** A database user; empty where the address names it. */
+  public record Login(String user, String password) {
+    public static final Login NONE = new Login("", "");
+
+    @Override
+    public String toString() {
+      return user;
+    }
+  }
+
+  public HistoryAddress(String url, Path drivers, Path file) {
+    this(url, drivers, file, Login.NONE, "");
+  }
+
+  /** Whether there may be something to read; opening an embedded database creates it. */
+  public boolean exists() {
+    return !url.isEmpty() || Files.exists(embeddedFile());
+  }
+
+  /** Whether the folder has a driver for the address. */
+  public boolean hasDriver() throws SQLException {
+    return url.isEmpty() || Drivers.find(drivers, url).isPresent();
+  }
+
+  HistoryAddress embedded() {
+    return new HistoryAddress("", drivers, file);
+  }
+
+  private Path embeddedFile() {
+    return Path.of(file + ".mv.db");
+  }
+
   Connection connect() throws SQLException {
     if (url.isEmpty()) {
       Connection embedded =
@@ -32,32 +56,39 @@ public record HistoryAddress(String url, Path drivers, Path file) {
               "jdbc:h2:file:%s;CACHE_SIZE=1024;DB_CLOSE_ON_EXIT=FALSE"
                   .formatted(file.toAbsolutePath()));
       // It has the addresses of webhooks and mail servers, with their passwords.
-      SecretFiles.restrict(Path.of(file + ".mv.db"));
+      SecretFiles.restrict(embeddedFile());
       return embedded;
     }
-    for (Driver driver : ServiceLoader.load(Driver.class, loader())) {
-      Connection database = driver.acceptsURL(url) ? driver.connect(url, new Properties()) : null;
-      if (database != null) {
-        return database;
-      }
+    Drivers.Match match =
+        Drivers.find(drivers, url)
+            .orElseThrow(
+                () -> new SQLException("there is no driver for it: put its jar into " + drivers));
+    try {
+      return match.driver().connect(match.url(), properties());
+    } catch (SQLException | RuntimeException e) {
+      // Drivers repeat the address, and with it a password.
+      throw new SQLException(String.valueOf(e.getMessage()).replace(match.url(), toString()));
     }
-    throw new SQLException("there is no driver for it: put its jar into " + drivers);
   }
 
-  private ClassLoader loader() throws SQLException {
-    List<URL> jars = new ArrayList<>();
-    if (Files.isDirectory(drivers)) {
-      try (DirectoryStream<Path> found = Files.newDirectoryStream(drivers, "*.jar")) {
-        for (Path jar : found) {
-          jars.add(jar.toUri().toURL());
-        }
-      } catch (MalformedURLException e) {
-        throw new IllegalStateException(e);
-      } catch (IOException e) {
-        throw new SQLException("the drivers in " + drivers + " can't be read", e);
-      }
+  /** Without timeouts, a server that vanishes holds its connection for ever. */
+  private Properties properties() {
+    Properties properties = new Properties();
+    if (!login.user().isEmpty()) {
+      properties.setProperty("user", login.user());
+      properties.setProperty("password", login.password());
     }
-    return new URLClassLoader(jars.toArray(URL[]::new), HistoryAddress.class.getClassLoader());
+    if (Tables.isMySql(url)) {
+      properties.setProperty("connectTimeout", "5000");
+      properties.setProperty("socketTimeout", "60000");
+      // Kafka Eagle creates its database, so its files may name one that is not there.
+      properties.setProperty("createDatabaseIfNotExist", Boolean.toString(!cluster.isEmpty()));
+    } else if (url.startsWith("jdbc:postgresql:")) {
+      properties.setProperty("connectTimeout", "5");
+      properties.setProperty("socketTimeout", "60");
+    }
+    properties.keySet().removeIf(name -> url.matches("(?s).*[?&]" + name + "=.*"));
+    return properties;
   }
 
   /** Without what may be a password. */

@@ -11,10 +11,35 @@ import java.nio.file.Path;
 import java.sql.SQLException;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Keeps the history in a PostgreSQL, whose driver lies in a folder of its own. */
 class HistoryOnServerTest {
   private static final Path DRIVERS = Path.of("target", "drivers");
+
+  private static void assertOldTablesStayReadable(HistoryAddress address) throws SQLException {
+    ReleasedTables.fill(address);
+    try (History history = History.open(address)) {
+      ReleasedTables.assertReadable(history);
+    }
+  }
+
+  @Test
+  void anEmbeddedHistoryOfTheLastReleaseStaysReadable(@TempDir Path folder) throws SQLException {
+    assertOldTablesStayReadable(new HistoryAddress("", folder, folder.resolve("console")));
+  }
+
+  @Test
+  void sqliteOfKafkaEaglesFileKeepsItToo(@TempDir Path folder) throws SQLException {
+    Path file = folder.resolve("console");
+    ReleasedTables.fill(new HistoryAddress("", folder, file));
+    HistoryAddress.Login login = new HistoryAddress.Login("root", "unused");
+    String url = "jdbc:sqlite:" + folder.resolve("ke.db");
+    try (History history = History.open(new HistoryAddress(url, DRIVERS, file, login, "one"))) {
+      ReleasedTables.assertReadable(history);
+      ReleasedTables.assertKeepsAnyName(history);
+    }
+  }
 
   @Test
   void aServerKeepsItAndMayBeAwayForAWhile() throws IOException, SQLException {
@@ -22,6 +47,20 @@ class HistoryOnServerTest {
     assumeTrue(programs != null, "there is no PostgreSQL (Debian: apt install postgresql)");
     try (PostgresServer server = PostgresServer.start(programs)) {
       HistoryAddress address = new HistoryAddress(server.url(), DRIVERS, Path.of("unused"));
+      server.run("create database released");
+      assertOldTablesStayReadable(
+          new HistoryAddress(
+              server.url().replace("/postgres?", "/released?"), DRIVERS, Path.of("unused")));
+      try (History history =
+          History.open(
+              new HistoryAddress(
+                  server.url(),
+                  DRIVERS,
+                  Path.of("unused"),
+                  HistoryAddress.Login.NONE,
+                  "Other-1"))) {
+        ReleasedTables.assertKeepsAnyName(history);
+      }
       try (History history = History.open(address)) {
         PartitionLag partition = new PartitionLag("orders", 0, 4, 7, 3, 1_500, null);
         history.add(

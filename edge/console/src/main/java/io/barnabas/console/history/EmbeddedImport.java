@@ -1,0 +1,74 @@
+package io.barnabas.console.history;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+
+/**
+ * Copies a cluster's embedded history into a database server, once. A console without a broker may
+ * have kept it in a file while its settings named a server that it did not use.
+ */
+final class EmbeddedImport {
+  private static final int BATCH_ROWS = 1_000;
+
+  private EmbeddedImport() {}
+
+  static void run(HistoryAddress address, Connection server) throws SQLException {
+    Path mark = Path.of(address.file() + ".imported");
+    HistoryAddress embedded = address.embedded();
+    if (address.url().isEmpty()
+        || address.cluster().isEmpty()
+        || !embedded.exists()
+        || Files.exists(mark)) {
+      return;
+    }
+    Tables from = Tables.of(embedded);
+    Tables to = Tables.of(address);
+    try (Connection file = embedded.connect()) {
+      from.create(file);
+      server.setAutoCommit(false);
+      copy(file, from.lag(), server, to.lag());
+      copy(file, from.channel(), server, to.channel());
+      server.commit();
+      server.setAutoCommit(true);
+      Files.createFile(mark);
+    } catch (IOException e) {
+      throw new SQLException(mark + " can't be created: " + e, e);
+    }
+  }
+
+  /** A table that has rows was filled by an import whose mark was not written. */
+  private static void copy(Connection file, String from, Connection server, String to)
+      throws SQLException {
+    try (Statement check = server.createStatement();
+        ResultSet any = check.executeQuery("select 1 from " + to + " limit 1")) {
+      if (any.next()) {
+        return;
+      }
+    }
+    try (Statement select = file.createStatement();
+        ResultSet rows = select.executeQuery("select * from " + from)) {
+      int columns = rows.getMetaData().getColumnCount();
+      try (PreparedStatement insert =
+          server.prepareStatement(
+              "insert into " + to + " values (?" + ", ?".repeat(columns - 1) + ")")) {
+        for (int count = 1; rows.next(); count++) {
+          for (int column = 1; column <= columns; column++) {
+            Object value = rows.getObject(column);
+            insert.setObject(column, value instanceof String text ? History.storable(text) : value);
+          }
+          insert.addBatch();
+          if (count % BATCH_ROWS == 0) {
+            insert.executeBatch();
+          }
+        }
+        insert.executeBatch();
+      }
+    }
+  }
+}

@@ -1,0 +1,59 @@
+package io.barnabas.console.history;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.barnabas.console.group.GroupLag;
+import io.barnabas.console.group.PartitionLag;
+import io.barnabas.console.post.Channel;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+
+/** The tables as the first release created them, and what every database must do with them. */
+final class ReleasedTables {
+  private ReleasedTables() {}
+
+  static void fill(HistoryAddress address) throws SQLException {
+    try (Connection database = address.connect();
+        Statement sql = database.createStatement()) {
+      sql.execute(
+          "create table lag (at bigint not null, consumer varchar(500) not null,"
+              + " topic varchar(249) not null, place int not null, behind bigint not null,"
+              + " behind_ms bigint not null)");
+      sql.execute("create index lag_by_consumer on lag (consumer, at)");
+      sql.execute("create index lag_by_time on lag (at)");
+      sql.execute(
+          "create table channel (id bigint primary key, kind varchar(20) not null,"
+              + " url varchar(2000) not null)");
+      sql.execute("insert into lag values (10000, 'old', 'orders', 0, 42, 1500)");
+      sql.execute("insert into channel values (1, 'SLACK', 'http://localhost/old')");
+    }
+  }
+
+  static void assertReadable(History history) throws SQLException {
+    assertThat(history.of("old", 0).messages()).containsExactly(42L);
+    assertThat(history.channels())
+        .containsExactly(new Channel(1, Channel.Kind.SLACK, "http://localhost/old"));
+  }
+
+  /** Names that a collation takes for the same, or a character set refuses; and old rows go. */
+  static void assertKeepsAnyName(History history) throws SQLException {
+    List<String> names =
+        List.of("mail", "Mail", "mail ", "máil", "消费组😀", "a'\\\"`;", "nul\0", "长".repeat(600));
+    long nowMs = TimeUnit.DAYS.toMillis(8);
+    history.add(nowMs, names.stream().map(name -> group(name, names.indexOf(name))).toList());
+    for (String name : names) {
+      assertThat(history.of(name, 0).messages())
+          .as(name)
+          .containsExactly((long) names.indexOf(name));
+    }
+    assertThat(history.of("old", 0).messages()).isEmpty();
+  }
+
+  private static GroupLag group(String id, long lag) {
+    PartitionLag partition = new PartitionLag("orders", 0, 0, lag, lag, 0, null);
+    return new GroupLag(id, "Stable", "classic", List.of(), List.of(partition));
+  }
+}
