@@ -4,6 +4,7 @@ import io.barnabas.client.admin.LogDir;
 import io.barnabas.console.cluster.ClusterState;
 import io.barnabas.console.cluster.PartitionState;
 import io.barnabas.console.figures.BrokerFigures;
+import io.barnabas.console.figures.ClusterHealth;
 import io.barnabas.console.figures.ObservedBroker;
 import io.barnabas.console.figures.ObservedCluster;
 import io.barnabas.console.figures.RequestFigures;
@@ -59,6 +60,14 @@ public record BrokerPage(
             rows(cluster, observed.cluster().fenced(), NOBODY), NOBODY, null, List.of());
   }
 
+  /** The same with the active controller, and with the dead brokers that nobody could fence. */
+  public static BrokerPage of(
+      ClusterState cluster, ObservedCluster observed, ClusterHealth health) {
+    BrokerPage page = of(cluster, observed);
+    List<Row> rows = rows(cluster, health.brokersDown(), health.controllerId());
+    return new BrokerPage(rows, page.self(), page.process(), page.requests());
+  }
+
   private static BrokerPage of(ClusterState cluster, BrokerFigures figures) {
     Runtime runtime = Runtime.getRuntime();
     // Clients are told of some broker as the controller; only a broker itself knows.
@@ -79,8 +88,8 @@ public record BrokerPage(
 
   private static List<Row> rows(ClusterState cluster, List<Integer> gone, int controller) {
     Map<Integer, String> addresses = new TreeMap<>();
-    gone.forEach(id -> addresses.put(id, ""));
     cluster.brokers().forEach(node -> addresses.put(node.id(), node.address().toString()));
+    gone.forEach(id -> addresses.put(id, ""));
     return addresses.entrySet().stream()
         .map(one -> rowOf(cluster, controller, one.getKey(), one.getValue()))
         .toList();
