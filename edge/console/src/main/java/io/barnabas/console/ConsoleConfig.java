@@ -1,5 +1,7 @@
 package io.barnabas.console;
 
+import io.barnabas.console.history.HistoryAddress;
+import io.barnabas.console.post.Channel;
 import io.barnabas.network.tls.TlsContext;
 import java.nio.file.Path;
 import java.util.List;
@@ -15,6 +17,7 @@ import java.util.Optional;
  * @param history a JDBC address for the history, empty for a file
  * @param drivers the folder for JDBC drivers
  * @param tls empty for plain HTTP
+ * @param alertChannels where the alerts of the broker's own cluster go, besides those of the page
  */
 public record ConsoleConfig(
     String host,
@@ -23,7 +26,20 @@ public record ConsoleConfig(
     List<Path> logDirs,
     String history,
     Path drivers,
-    Optional<TlsContext> tls) {
+    Optional<TlsContext> tls,
+    HistoryAddress.Login historyLogin,
+    List<Channel> alertChannels) {
+  public ConsoleConfig(
+      String host,
+      int port,
+      boolean anyPort,
+      List<Path> logDirs,
+      String history,
+      Path drivers,
+      Optional<TlsContext> tls) {
+    this(host, port, anyPort, logDirs, history, drivers, tls, HistoryAddress.Login.NONE, List.of());
+  }
+
   /** Where the console keeps a file. */
   Path file(String name) {
     return logDirs.getFirst().resolve(name);

@@ -22,7 +22,6 @@ import io.barnabas.console.group.GroupLag;
 import io.barnabas.console.group.GroupReading;
 import io.barnabas.console.group.OffsetReset;
 import io.barnabas.console.message.MessageRoutes;
-import io.barnabas.console.overview.Overview;
 import io.barnabas.console.overview.TrafficHistory;
 import io.barnabas.console.schema.Schemas;
 import io.barnabas.console.sql.QueryRun;
@@ -76,27 +75,26 @@ final class Pages {
     Routes routes = new Routes();
     AuditedRoutes changes = new AuditedRoutes(routes, audit);
 
-    routes.get(
-        "/api/overview",
-        request ->
-            Answer.json(
-                Overview.of(
-                    seenCluster(request),
-                    seenGroups(request),
-                    Sight.of(request).alerts(watch.alerts()),
-                    traffic)));
-    routes.get("/api/brokers", _ -> Answer.json(BrokerPage.of(cluster.get(), observed)));
+    routes.get("/api/overview", new OverviewRoute(cluster::get, groups::get, watch, traffic));
+    routes.get("/api/brokers", _ -> Answer.json(brokers(cluster.get())));
     addTopics(routes, changes);
     new MessageRoutes(clients, schemas).addTo(routes, changes);
     routes.get("/api/sql", this::sql);
     routes.get("/api/audit", _ -> Answer.json(host.audit()));
     addGroups(routes, changes);
-    addAlerts(routes, changes);
+    new AlertRoutes(watch).addTo(routes, changes);
     new UserRoutes(
             clients,
             observed instanceof ObservedBroker own ? own.accounts().superUsers() : Set.of())
         .addTo(routes, changes);
     return routes.guarded(new Permissions(audit)::guard);
+  }
+
+  private BrokerPage brokers(ClusterState state) {
+    return watch
+        .health()
+        .map(health -> BrokerPage.of(state, observed, health))
+        .orElseGet(() -> BrokerPage.of(state, observed));
   }
 
   private ClusterState seenCluster(Request request) {
@@ -206,46 +204,6 @@ final class Pages {
         "/api/groups/{group}",
         "delete group {group}",
         request -> change(client -> new GroupAdmin(client).delete(request.name("group"))));
-  }
-
-  /** What is silenced, and until when. */
-  record Silence(String about, long untilMs) {}
-
-  private void addAlerts(Routes routes, AuditedRoutes changes) {
-    routes.get("/api/alerts", request -> Answer.json(Sight.of(request).alerts(watch.state())));
-    changes.change(
-        "POST",
-        "/api/alerts/silence",
-        request -> "silence " + request.body(Silence.class).about(),
-        request -> {
-          Silence silence = request.body(Silence.class);
-          watch.silence(silence.about(), silence.untilMs());
-          return Answer.done();
-        });
-    changes.change(
-        "POST",
-        "/api/alerts/channels",
-        "add a place for alerts",
-        request -> {
-          watch.add(request.body(Watch.NewChannel.class));
-          return Answer.done();
-        });
-    changes.change(
-        "POST",
-        "/api/alerts/channels/{id}/test",
-        "test a place for alerts",
-        request -> {
-          watch.test(request.numberIn("id"));
-          return Answer.done();
-        });
-    changes.change(
-        "DELETE",
-        "/api/alerts/channels/{id}",
-        "remove a place for alerts",
-        request -> {
-          watch.removeChannel(request.numberIn("id"));
-          return Answer.done();
-        });
   }
 
   private Answer reset(Request request) {

@@ -5,6 +5,7 @@ import io.barnabas.console.audit.AuditSink;
 import io.barnabas.console.cluster.Clients;
 import io.barnabas.console.figures.ConsoleHost;
 import io.barnabas.console.figures.ObservedCluster;
+import io.barnabas.console.figures.ObservedNode;
 import io.barnabas.console.history.HistoryAddress;
 import io.barnabas.console.overview.TrafficHistory;
 import io.barnabas.console.schema.Schemas;
@@ -16,10 +17,17 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
-/** Takes samples of one cluster, on a thread of its own, and has its pages. */
+/** Takes samples of one cluster, and has its pages. */
 final class ShownCluster implements AutoCloseable {
+  private static final Logger log = LoggerFactory.getLogger(ShownCluster.class);
+  private static final int CLUSTER_SECONDS = 5;
   private static final int GROUP_SECONDS = 10;
+
+  /** One for each kind of sample: any of them may hang on a broker, a disk or a database. */
+  private static final int THREADS = 4;
 
   private final ObservedCluster observed;
   private final ConsoleHost host;
@@ -29,8 +37,8 @@ final class ShownCluster implements AutoCloseable {
   private final Clients clients;
   private final Watch watch;
   private final ScheduledExecutorService sampler =
-      Executors.newSingleThreadScheduledExecutor(
-          Thread.ofPlatform().daemon().name("console-samples").factory());
+      Executors.newScheduledThreadPool(
+          THREADS, Thread.ofPlatform().daemon().name("console-samples").factory());
   private @Nullable Routes routes;
 
   /**
@@ -44,19 +52,47 @@ final class ShownCluster implements AutoCloseable {
     this.label = isOwn ? "" : name + ": ";
     this.schemas = config.file(files + ".schemas");
     this.clients = new Clients(observed::connect);
+    // A broker's database is for its own cluster: other brokers may share it, and show others.
+    boolean usesServer = isOwn || !(host instanceof ObservedCluster);
     HistoryAddress history =
-        new HistoryAddress(isOwn ? config.history() : "", config.drivers(), config.file(files));
-    this.watch = new Watch(observed, clients, history, isOwn ? config.logDirs() : List.of(), label);
-    ScheduledFuture<?> _ =
-        sampler.scheduleWithFixedDelay(
-            this::sample, 0, TrafficHistory.STEP_SECONDS, TimeUnit.SECONDS);
-    ScheduledFuture<?> _ =
-        sampler.scheduleWithFixedDelay(
-            watch::sample, GROUP_SECONDS, GROUP_SECONDS, TimeUnit.SECONDS);
+        new HistoryAddress(
+            usesServer ? config.history() : "",
+            config.drivers(),
+            config.file(files),
+            config.historyLogin(),
+            name);
+    String sender =
+        observed instanceof ObservedNode node && !node.isStandalone()
+            ? "[node " + node.nodeId() + "] "
+            : label;
+    this.watch =
+        new Watch(
+            observed,
+            clients,
+            history,
+            isOwn ? config.logDirs() : List.of(),
+            sender,
+            isOwn ? config.alertChannels() : List.of());
+    every(0, TrafficHistory.STEP_SECONDS, new TrafficSampler(observed, clients, traffic)::sample);
+    every(0, CLUSTER_SECONDS, watch::checkCluster);
+    every(GROUP_SECONDS, GROUP_SECONDS, watch::checkBroker);
+    every(GROUP_SECONDS, GROUP_SECONDS, watch::checkGroups);
   }
 
-  private void sample() {
-    traffic.add(observed.traffic(), System.currentTimeMillis(), System.nanoTime());
+  /** An executor never runs a task again that has thrown. */
+  private void every(int firstSeconds, int seconds, Runnable sample) {
+    Runnable guarded =
+        () -> {
+          try {
+            sample.run();
+          } catch (RuntimeException | OutOfMemoryError e) {
+            if (!sampler.isShutdown()) {
+              log.warn("{}A sample of the cluster failed", label, e);
+            }
+          }
+        };
+    ScheduledFuture<?> _ =
+        sampler.scheduleWithFixedDelay(guarded, firstSeconds, seconds, TimeUnit.SECONDS);
   }
 
   Watch watch() {

@@ -39,6 +39,7 @@ public final class Main {
     try {
       CommandLine commandLine = CommandLine.parse(List.of(arguments));
       BrokerConfig config = commandLine.config(hostDefaults());
+      var _ = ConsoleStart.alertChannels(config); // refused before any log is opened
       BrokerBudget budget = BrokerBudget.of(config, ProcessResources.budget(1));
       Stream.of(
               config.warnings().stream(),

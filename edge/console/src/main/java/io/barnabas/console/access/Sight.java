@@ -10,6 +10,7 @@ import io.barnabas.console.alert.Watch;
 import io.barnabas.console.cluster.ClusterState;
 import io.barnabas.console.cluster.TopicState;
 import io.barnabas.console.group.GroupLag;
+import io.barnabas.console.post.Notice;
 import io.barnabas.console.topic.TopicPage;
 import io.barnabas.console.web.Permit;
 import io.barnabas.console.web.Request;
@@ -60,17 +61,36 @@ public record Sight(Permit permit) {
 
   /** The address of a webhook is its password. */
   public Watch.State alerts(Watch.State all) {
+    if (permit.isOfAdministrator()) {
+      return new Watch.State(
+          alerts(all.alerts()),
+          all.channels(),
+          all.deliveries(),
+          all.silences(),
+          all.thresholds(),
+          notices(all),
+          all.isCurrent());
+    }
     return new Watch.State(
-        alerts(all.alerts()), permit.isOfAdministrator() ? all.channels() : List.of());
+        alerts(all.alerts()),
+        List.of(),
+        List.of(),
+        List.of(),
+        List.of(),
+        notices(all),
+        all.isCurrent());
+  }
+
+  private List<Notice> notices(Watch.State all) {
+    return all.recent().stream().filter(it -> seesAlert(it.kind(), it.about())).toList();
   }
 
   public List<Alert> alerts(List<Alert> all) {
-    return all.stream()
-        .filter(
-            alert ->
-                !alert.kind().equals("GROUP_BEHIND")
-                    || permit.allows(DESCRIBE, GROUP, alert.about()))
-        .toList();
+    return all.stream().filter(it -> seesAlert(it.kind(), it.about())).toList();
+  }
+
+  private boolean seesAlert(String kind, String about) {
+    return !kind.equals("GROUP_BEHIND") || permit.allows(DESCRIBE, GROUP, about);
   }
 
   public boolean seesTopic(String topic) {

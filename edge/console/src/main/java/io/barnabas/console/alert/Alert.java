@@ -9,14 +9,24 @@ package io.barnabas.console.alert;
  * @param text a sentence
  * @param sinceMs when it was noticed
  * @param isSilent whether nothing is posted about it
+ * @param isCritical whether clients or data are affected now
  */
 public record Alert(
-    String name, String kind, String about, String text, long sinceMs, boolean isSilent) {
+    String name,
+    String kind,
+    String about,
+    String text,
+    long sinceMs,
+    boolean isSilent,
+    String chineseText,
+    boolean isCritical) {
+  public Alert(
+      String name, String kind, String about, String text, long sinceMs, boolean isSilent) {
+    this(name, kind, about, text, sinceMs, isSilent, text, true);
+  }
+
   /** Whether the overview has no other way to tell of it. */
   public boolean isNews() {
-    return kind.equals(Finding.Kind.GROUP_BEHIND.name())
-        || kind.equals(Finding.Kind.BROKER_GONE.name())
-        || kind.equals(Finding.Kind.REPLICA_CORRUPT.name())
-        || kind.equals(Finding.Kind.REPLICA_UNWRITABLE.name());
+    return !kind.matches("WITHOUT_LEADER|UNDER_REPLICATED|DISK_FILLS|DIRECTORY_FAILED");
   }
 }

@@ -1,63 +1,137 @@
 package io.barnabas.console.alert;
 
+import io.barnabas.console.post.Notice;
+import io.barnabas.console.web.BadRequestException;
 import java.util.ArrayList;
-import java.util.HashMap;
+import java.util.Comparator;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.function.Predicate;
 
-/** Keeps the alerts that are on, and knows what is to be posted when they begin and end. */
+/** Keeps the alerts that are on, and knows what is to be posted when they fire and resolve. */
 final class Alerts {
-  private final Map<String, Active> current = new LinkedHashMap<>();
-  private final Map<String, Long> silentUntilMs = new HashMap<>();
-  private long lastMs;
+  private static final int MAX_SILENCES = 500;
 
-  private record Active(Finding finding, long sinceMs) {}
+  private final Map<String, Active> all = new LinkedHashMap<>();
+  private final Map<String, Silence> silences = new LinkedHashMap<>();
 
-  /** Takes all that is wrong now; gives the texts that are to be posted. */
-  synchronized List<String> add(List<Finding> findings, long nowMs) {
-    lastMs = nowMs;
-    List<String> news = new ArrayList<>();
-    Map<String, Active> found = new LinkedHashMap<>();
-    for (Finding finding : findings) {
-      Active known = current.remove(finding.name());
-      found.put(finding.name(), new Active(finding, known == null ? nowMs : known.sinceMs()));
-      if (known == null && !isSilent(finding.name())) {
-        news.add(finding.text());
+  /**
+   * @param samples in how many in a row it was found, up to as many as make it fire
+   * @param wasPosted false while it has only fired under a silence
+   */
+  record Active(Finding finding, long sinceMs, int samples, boolean wasPosted) {
+    boolean fires() {
+      return samples >= finding.kind().samples;
+    }
+  }
+
+  Alerts(List<Active> firing, List<Silence> silences) {
+    firing.forEach(active -> all.put(active.finding().name(), active));
+    silences.forEach(silence -> this.silences.put(silence.about(), silence));
+  }
+
+  /**
+   * Takes a sample, and gives the news.
+   *
+   * @param wasChecked whether the sample would have shown a finding; no other is resolved
+   */
+  synchronized List<Notice> add(List<Finding> found, Predicate<Finding> wasChecked, long nowMs) {
+    silences.values().removeIf(silence -> silence.untilMs() <= nowMs);
+    List<Notice> news = new ArrayList<>();
+    Set<String> names = new HashSet<>();
+    for (Finding finding : found) {
+      if (names.add(finding.name())) {
+        all.put(finding.name(), advance(finding, nowMs, news));
       }
     }
-    current.forEach(
-        (name, ended) -> {
-          if (!isSilent(name)) {
-            news.add(ended.finding().end());
-          }
-        });
-    current.clear();
-    current.putAll(found);
+    for (Active active : List.copyOf(all.values())) {
+      Finding finding = active.finding();
+      if (!names.contains(finding.name()) && wasChecked.test(finding)) {
+        all.remove(finding.name());
+        if (active.fires()) {
+          news.add(notice(finding, true, nowMs, !active.wasPosted() || isSilent(finding, nowMs)));
+        }
+      }
+    }
     return news;
   }
 
-  private boolean isSilent(String name) {
-    return silentUntilMs.getOrDefault(name, 0L) > lastMs;
+  /** One that outlasts its silence is posted then. */
+  private Active advance(Finding finding, long nowMs, List<Notice> news) {
+    Active before = all.getOrDefault(finding.name(), new Active(finding, nowMs, 0, false));
+    int samples = Math.min(before.samples() + 1, finding.kind().samples);
+    boolean fires = samples == finding.kind().samples;
+    boolean posts = fires && !before.wasPosted() && !isSilent(finding, nowMs);
+    if (posts || (fires && !before.fires())) {
+      news.add(notice(finding, false, nowMs, !posts));
+    }
+    return new Active(finding, before.sinceMs(), samples, before.wasPosted() || posts);
   }
 
-  /** Posts nothing about an alert until then. */
-  synchronized void silence(String name, long untilMs) {
-    silentUntilMs.put(name, untilMs);
+  private static Notice notice(Finding finding, boolean isResolved, long atMs, boolean isSilent) {
+    return new Notice(
+        finding.name(),
+        finding.kind().name(),
+        finding.about(),
+        isResolved,
+        atMs,
+        AlertText.of(finding, isResolved),
+        ChineseAlertText.of(finding, isResolved),
+        isSilent);
   }
 
-  /** What goes wrong now. */
-  synchronized List<Alert> current() {
-    return current.values().stream()
-        .map(
-            active ->
-                new Alert(
-                    active.finding().name(),
-                    active.finding().kind().name(),
-                    active.finding().about(),
-                    active.finding().text(),
-                    active.sinceMs(),
-                    isSilent(active.finding().name())))
+  private boolean isSilent(Finding finding, long nowMs) {
+    String name = finding.name();
+    return silences.values().stream().anyMatch(it -> it.untilMs() > nowMs && it.covers(name));
+  }
+
+  synchronized void silence(Silence silence, long nowMs) {
+    if (silence.untilMs() <= nowMs) {
+      silences.remove(silence.about());
+    } else if (silences.size() < MAX_SILENCES || silences.containsKey(silence.about())) {
+      silences.put(silence.about(), silence);
+    } else {
+      throw new BadRequestException("there are " + MAX_SILENCES + " silences; end one first");
+    }
+  }
+
+  synchronized List<Silence> silences() {
+    return List.copyOf(silences.values());
+  }
+
+  synchronized List<Active> firing() {
+    return all.values().stream().filter(Active::fires).toList();
+  }
+
+  /** What goes wrong now, the worst first. */
+  synchronized List<Alert> current(long nowMs) {
+    return shown(firing(), nowMs);
+  }
+
+  /** The same with what was found too recently to fire. */
+  synchronized List<Alert> withPending(long nowMs) {
+    return shown(List.copyOf(all.values()), nowMs);
+  }
+
+  private List<Alert> shown(List<Active> some, long nowMs) {
+    return some.stream()
+        .sorted(Comparator.comparing(active -> active.finding().kind()))
+        .map(active -> shown(active.finding(), active.sinceMs(), nowMs))
         .toList();
+  }
+
+  private Alert shown(Finding finding, long sinceMs, long nowMs) {
+    return new Alert(
+        finding.name(),
+        finding.kind().name(),
+        finding.about(),
+        AlertText.of(finding, false),
+        sinceMs,
+        isSilent(finding, nowMs),
+        ChineseAlertText.of(finding, false),
+        finding.kind().isCritical);
   }
 }

@@ -1,21 +1,19 @@
 package io.barnabas.console.alert;
 
-import io.barnabas.console.figures.ClusterFigures;
+import io.barnabas.console.alert.Finding.Kind;
 import io.barnabas.console.figures.ReplicaFigures;
 import java.io.IOException;
 import java.nio.file.FileStore;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
-/**
- * Finds partitions without leader and brokers that are gone, in the whole cluster, and disks of
- * this broker that fill. What is over at the next sample was none: a new leader is elected at once.
- */
+/** Finds what is wrong with this broker's own replicas and disks. */
 final class BrokerCheck {
+  private static final Set<Kind> KINDS =
+      Set.of(Kind.REPLICA_CORRUPT, Kind.REPLICA_UNWRITABLE, Kind.DISK_FILLS, Kind.DIRECTORY_FAILED);
   private static final int FEW_PERCENT = 10;
   private static final int ALL_PERCENT = 100;
 
@@ -25,61 +23,28 @@ final class BrokerCheck {
   private final List<Path> logDirs;
   private long corruptions;
   private int samplesSinceCorruption = CORRUPTION_SAMPLES;
-  private Set<String> lastNames = Set.of();
 
   BrokerCheck(List<Path> logDirs) {
     this.logDirs = logDirs;
   }
 
-  /** Takes a sample. */
-  List<Finding> add(ClusterFigures cluster) {
-    List<Finding> found = new ArrayList<>();
-    if (cluster.withoutLeader() > 0) {
-      found.add(
-          new Finding(
-              Finding.Kind.WITHOUT_LEADER,
-              "",
-              "%,d partitions have no leader: nobody can write to them or read them."
-                  .formatted(cluster.withoutLeader()),
-              "Every partition has a leader again."));
-    }
-    for (int broker : cluster.fenced()) {
-      found.add(
-          new Finding(
-              Finding.Kind.BROKER_GONE,
-              Integer.toString(broker),
-              "Broker " + broker + " is gone.",
-              "Broker " + broker + " is there again."));
-    }
-    checkReplicas(cluster.replicas(), found);
-    logDirs.forEach(directory -> checkDisk(directory, found));
-    Set<String> names = new HashSet<>(found.stream().map(Finding::name).toList());
-    found.removeIf(finding -> !lastNames.contains(finding.name()));
-    lastNames = names;
-    return found;
+  static boolean checks(Finding finding) {
+    return KINDS.contains(finding.kind());
   }
 
-  private void checkReplicas(ReplicaFigures replicas, List<Finding> found) {
+  /** Takes a sample. */
+  List<Finding> add(ReplicaFigures replicas) {
+    List<Finding> found = new ArrayList<>();
     samplesSinceCorruption = replicas.corruptions() > corruptions ? 0 : samplesSinceCorruption + 1;
     corruptions = replicas.corruptions();
     if (replicas.corrupt() > 0 || samplesSinceCorruption < CORRUPTION_SAMPLES) {
-      found.add(
-          new Finding(
-              Finding.Kind.REPLICA_CORRUPT,
-              "",
-              "Corrupt or lost data was found on this broker; %,d replicas await repair. Its log names the files."
-                  .formatted(replicas.corrupt()),
-              "No replica of this broker is corrupt any more."));
+      found.add(Finding.of(Kind.REPLICA_CORRUPT, "", replicas.corrupt()));
     }
     if (replicas.unwritable() > 0) {
-      found.add(
-          new Finding(
-              Finding.Kind.REPLICA_UNWRITABLE,
-              "",
-              "%,d replicas of this broker can't be written: their disk is full, hangs or has failed."
-                  .formatted(replicas.unwritable()),
-              "All replicas of this broker can be written again."));
+      found.add(Finding.of(Kind.REPLICA_UNWRITABLE, "", replicas.unwritable()));
     }
+    logDirs.forEach(directory -> checkDisk(directory, found));
+    return found;
   }
 
   private static void checkDisk(Path directory, List<Finding> found) {
@@ -87,20 +52,10 @@ final class BrokerCheck {
       FileStore disk = Files.getFileStore(directory);
       long percent = disk.getUsableSpace() * ALL_PERCENT / Math.max(1, disk.getTotalSpace());
       if (percent < FEW_PERCENT) {
-        found.add(
-            new Finding(
-                Finding.Kind.DISK_FILLS,
-                directory.toString(),
-                "The disk of %s has %d %% left.".formatted(directory, percent),
-                "The disk of " + directory + " has room again."));
+        found.add(Finding.of(Kind.DISK_FILLS, directory.toString(), percent));
       }
     } catch (IOException e) {
-      found.add(
-          new Finding(
-              Finding.Kind.DIRECTORY_FAILED,
-              directory.toString(),
-              "The folder " + directory + " has failed.",
-              "The folder " + directory + " works again."));
+      found.add(Finding.of(Kind.DIRECTORY_FAILED, directory.toString(), 0));
     }
   }
 }

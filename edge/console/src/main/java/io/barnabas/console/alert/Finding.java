@@ -1,22 +1,47 @@
 package io.barnabas.console.alert;
 
 /**
- * Something that is wrong in a sample.
+ * Something that is wrong in a sample. {@link AlertText} has the sentences.
  *
- * @param about what it is about: a group, a broker's number, a folder; empty for the whole cluster
- * @param text a sentence
- * @param end the sentence that is told when it is over
+ * @param about what it is about: a group, a node's id, a directory; empty for the whole cluster
+ * @param count of partitions, replicas or messages; the percent that is left of a disk
+ * @param seconds the age of a group's oldest unread message
+ * @param detail the exceeded threshold, the metadata store, or a client's error
  */
-record Finding(Kind kind, String about, String text, String end) {
-  /** What can be wrong. */
+record Finding(Kind kind, String about, long count, long seconds, String detail) {
+  static final String ZOOKEEPER = "ZooKeeper";
+
+  /** What can be wrong, the worst first. The names are those of silences and of the API. */
   enum Kind {
-    GROUP_BEHIND,
-    WITHOUT_LEADER,
-    BROKER_GONE,
-    DISK_FILLS,
-    DIRECTORY_FAILED,
-    REPLICA_CORRUPT,
-    REPLICA_UNWRITABLE
+    CLUSTER_UNREACHABLE(2, true),
+    QUORUM_LOST(2, true),
+    WITHOUT_LEADER(2, true),
+    UNDER_MIN_ISR(2, true),
+    BROKER_GONE(2, true),
+    DIRECTORY_FAILED(2, true),
+    REPLICA_CORRUPT(2, true),
+    REPLICA_UNWRITABLE(2, true),
+    CONTROLLER_DOWN(2, false),
+    DISK_FILLS(2, false),
+    UNDER_REPLICATED(12, false),
+    LAG_UNKNOWN(3, false),
+    HISTORY_FAILED(2, false),
+    MORE_GROUPS_BEHIND(1, false),
+    GROUP_BEHIND(1, false);
+
+    /** In how many samples in a row it must be found. An election is over at the next one. */
+    final int samples;
+
+    final boolean isCritical;
+
+    Kind(int samples, boolean isCritical) {
+      this.samples = samples;
+      this.isCritical = isCritical;
+    }
+  }
+
+  static Finding of(Kind kind, String about, long count) {
+    return new Finding(kind, about, count, 0, "");
   }
 
   /** The same trouble has the same name as long as it lasts. */

@@ -1,42 +1,57 @@
 package io.barnabas.console.alert;
 
 import io.barnabas.client.ClientException;
+import io.barnabas.console.alert.Finding.Kind;
 import io.barnabas.console.cluster.Clients;
+import io.barnabas.console.figures.ClusterFigures;
+import io.barnabas.console.figures.ClusterHealth;
 import io.barnabas.console.figures.ObservedCluster;
+import io.barnabas.console.figures.ObservedNode;
 import io.barnabas.console.group.GroupLag;
 import io.barnabas.console.group.GroupReading;
 import io.barnabas.console.history.History;
 import io.barnabas.console.history.HistoryAddress;
+import io.barnabas.console.history.HistoryConnection;
 import io.barnabas.console.post.Channel;
+import io.barnabas.console.post.Notice;
 import io.barnabas.console.post.Post;
 import io.barnabas.console.web.BadRequestException;
 import java.io.IOException;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Looks after the cluster whether anybody visits the console or not: writes the lag of groups down,
  * and posts alerts. The database is opened when there is something to keep.
  */
 public final class Watch implements AutoCloseable {
-  private static final Logger log = LoggerFactory.getLogger(Watch.class);
+  /** Several checks were due in this time. */
+  private static final long STALE_NS = TimeUnit.SECONDS.toNanos(20);
+
+  private static final int FIRST_CHECK_SECONDS = 5;
+  private static final int SHOWN_NOTICES = 100;
 
   private final ObservedCluster cluster;
   private final Clients clients;
-  private final String label;
-  private final HistoryAddress address;
+  private final HistoryConnection history;
   private final BrokerCheck brokerCheck;
-  private final GroupCheck groupCheck = new GroupCheck();
-  private final Alerts alerts = new Alerts();
-  private @Nullable History history;
-  private volatile List<GroupLag> groups = List.of();
-  private volatile List<Channel> knownChannels = List.of();
+  private final Alerting alerting;
+  private final Channels channels;
+  private final LagSampler lag;
+  private final AtomicBoolean hasLoadedChannels = new AtomicBoolean();
+  private final CompletableFuture<Boolean> firstCheck = new CompletableFuture<>();
+  private volatile @Nullable Checked checked;
+
+  private record Checked(ClusterHealth health, long atNs) {}
 
   /**
    * @param address of the database
@@ -49,71 +64,142 @@ public final class Watch implements AutoCloseable {
       HistoryAddress address,
       List<Path> logDirs,
       String label) {
-    this.label = label;
+    this(cluster, clients, address, logDirs, label, List.of());
+  }
+
+  /**
+   * @param configured the channels of the settings
+   */
+  public Watch(
+      ObservedCluster cluster,
+      Clients clients,
+      HistoryAddress address,
+      List<Path> logDirs,
+      String label,
+      List<Channel> configured) {
     this.cluster = cluster;
     this.clients = clients;
-    this.address = address;
+    this.history = new HistoryConnection(address);
     this.brokerCheck = new BrokerCheck(logDirs);
+    this.alerting = new Alerting(Path.of(address.file() + ".alerts"), label);
+    this.channels = new Channels(configured, history, alerting.outbox);
+    this.lag = new LagSampler(this::readGroups, alerting, history, channels);
   }
 
-  /** What the page of alerts shows. */
-  public record State(List<Alert> alerts, List<Channel> channels) {}
-
-  /** A channel that is to be added. */
-  public record NewChannel(Channel.Kind kind, String url) {}
-
-  /** Takes a sample; to be called every ten seconds. */
-  public void sample() {
-    long nowMs = System.currentTimeMillis();
-    List<Finding> findings = new ArrayList<>(brokerCheck.add(cluster.cluster()));
-    try {
-      // A broker without groups needs neither a client nor a database.
-      groups =
-          cluster.hasGroups() ? clients.ask(client -> new GroupReading(client).all()) : List.of();
-      findings.addAll(groupCheck.add(groups));
-    } catch (ClientException e) {
-      log.warn("The groups could not be looked after: {}", e.getMessage());
-      return;
+  /**
+   * What the page of alerts shows.
+   *
+   * @param recent what fired and was resolved lately, the newest first
+   * @param isCurrent false if the cluster was not checked lately
+   */
+  public record State(
+      List<Alert> alerts,
+      List<Channel> channels,
+      List<Delivery> deliveries,
+      List<Silence> silences,
+      List<LagThreshold> thresholds,
+      List<Notice> recent,
+      boolean isCurrent) {
+    public State(List<Alert> alerts, List<Channel> channels) {
+      this(alerts, channels, List.of(), List.of(), List.of(), List.of(), true);
     }
-    for (String text : alerts.add(findings, nowMs)) {
-      log.warn("{}{}", label, text);
-      Thread.ofVirtual().name("alert").start(() -> Post.toAll(channels(), label + text));
-    }
-    remember(nowMs);
   }
 
-  private void remember(long nowMs) {
-    try {
-      if (!groups.isEmpty()) {
-        history().add(nowMs, groups);
+  /**
+   * How a channel keeps up.
+   *
+   * @param failure of the last attempt, empty if there was none
+   */
+  public record Delivery(long channel, int waiting, String failure) {}
+
+  /**
+   * A channel that is to be added.
+   *
+   * @param secret with which DingTalk's requests are signed
+   * @param language en or zh
+   */
+  public record NewChannel(
+      Channel.Kind kind, String url, @Nullable String secret, @Nullable String language) {
+    public NewChannel {
+      if (kind == null || url == null) {
+        throw new BadRequestException("a channel has a kind and a url");
       }
-    } catch (SQLException e) {
-      log.warn("The lag of the groups could not be written down: {}", e.getMessage());
+    }
+
+    public NewChannel(Channel.Kind kind, String url) {
+      this(kind, url, null, null);
+    }
+
+    private Channel channel() {
+      return new Channel(0, kind, with(with(url.strip(), "language", language), "secret", secret));
+    }
+
+    private static String with(String url, String option, @Nullable String value) {
+      if (value == null || value.isBlank()) {
+        return url;
+      }
+      String encoded = URLEncoder.encode(value.strip(), StandardCharsets.UTF_8);
+      return url + (url.contains("#") ? "&" : "#") + option + "=" + encoded;
     }
   }
 
-  /** Those that were known last, while the database is away. */
-  private List<Channel> channels() {
+  /** Takes a sample of everything. */
+  public void sample() {
+    checkCluster();
+    checkBroker();
+    checkGroups();
+  }
+
+  /** To be called every five seconds. Waits for no disk and no database. */
+  public void checkCluster() {
     try {
-      knownChannels = history().channels();
-    } catch (SQLException e) {
-      log.warn("The places for alerts could not be read: {}", e.getMessage());
+      ClusterHealth health = new ClusterCheck(cluster, clients).read();
+      alerting.report(ClusterCheck.findings(health), it -> ClusterCheck.checks(health, it));
+      checked = new Checked(health, System.nanoTime());
+    } catch (ClientException e) {
+      checked = null;
+      String reason = String.valueOf(e.getMessage());
+      alerting.report(List.of(new Finding(Kind.CLUSTER_UNREACHABLE, "", 0, 0, reason)), _ -> false);
+    } finally {
+      firstCheck.complete(true);
     }
-    return knownChannels;
   }
 
-  private synchronized History history() throws SQLException {
-    History known = history;
-    if (known != null && !known.isAlive()) {
-      known.close();
-      known = null;
-    }
-    if (known == null) {
-      known = History.open(address);
-      knownChannels = known.channels();
-      history = known;
-    }
-    return known;
+  /** To be called every ten seconds. */
+  public void checkBroker() {
+    alerting.report(brokerCheck.add(cluster.cluster().replicas()), BrokerCheck::checks);
+  }
+
+  /** To be called every ten seconds. */
+  public void checkGroups() {
+    lag.sample(
+        health()
+            .filter(it -> it.quorum() != ClusterHealth.Quorum.LOST)
+            .filter(it -> it.partitions().offline().count() == 0)
+            .isPresent());
+    alerting.saveSoon();
+  }
+
+  /** A lone broker without groups needs neither a client nor a database. */
+  private List<GroupLag> readGroups() {
+    boolean mayHaveGroups =
+        !(cluster instanceof ObservedNode node)
+            || (node.isBroker() && (hasOtherBrokers(cluster) || cluster.hasGroups()));
+    return mayHaveGroups ? clients.ask(client -> new GroupReading(client).all()) : List.of();
+  }
+
+  /** Whether a broker sees only a part of its cluster's groups and traffic. */
+  public static boolean hasOtherBrokers(ObservedCluster cluster) {
+    ClusterFigures figures = cluster.cluster();
+    return figures.brokers() + figures.fenced().size() > 1;
+  }
+
+  /** What the last check found; empty if it failed, or is stale. Waits for the very first. */
+  public Optional<ClusterHealth> health() {
+    firstCheck.copy().completeOnTimeout(false, FIRST_CHECK_SECONDS, TimeUnit.SECONDS).join();
+    return Optional.ofNullable(checked)
+        .filter(it -> System.nanoTime() - it.atNs() < STALE_NS)
+        .map(Checked::health);
   }
 
   /** How far a group was behind since a time. */
@@ -124,28 +210,75 @@ public final class Watch implements AutoCloseable {
   /** The same in some topics only. */
   public History.Series historyOf(String group, long sinceMs, Predicate<String> topics)
       throws IOException {
-    return withHistory(history -> history.of(group, sinceMs, topics));
+    return history.ask(it -> it.of(group, sinceMs, topics));
   }
 
   /** How far groups were behind at the last sample. */
   public List<GroupLag> groups() {
-    return groups;
+    return lag.groups();
   }
 
   /** What goes wrong now. */
   public List<Alert> alerts() {
-    return alerts.current();
+    return alerting.alerts.current(System.currentTimeMillis());
   }
 
+  /** The alerts, and what was found too recently to fire. */
+  public List<Alert> problems() {
+    return alerting.alerts.withPending(System.currentTimeMillis());
+  }
+
+  /** Works while the database is away. */
   public State state() throws IOException {
+    List<Channel> known = knownChannels();
+    List<Delivery> deliveries = new ArrayList<>();
+    for (Channel it : known) {
+      deliveries.add(
+          new Delivery(it.id(), alerting.outbox.waiting(it), alerting.courier.failure(it)));
+    }
     return new State(
-        alerts.current(),
-        withHistory(History::channels).stream().map(Channel::withoutPassword).toList());
+        alerts(),
+        known.stream().map(Channel::withoutPassword).toList(),
+        deliveries,
+        alerting.alerts.silences(),
+        alerting.groupCheck.thresholds(),
+        alerting.outbox.notices().stream().limit(SHOWN_NOTICES).toList(),
+        health().isPresent());
   }
 
-  /** Posts nothing about an alert until then. */
+  private List<Channel> knownChannels() {
+    try {
+      if (!hasLoadedChannels.getAndSet(true)) {
+        channels.reload();
+      }
+    } catch (IOException _) {
+      // The next lag sample tries again, and raises an alert.
+    }
+    return alerting.outbox.channels();
+  }
+
+  /** Posts nothing about an alert until then; see {@link Silence}. */
   public void silence(String name, long untilMs) {
-    alerts.silence(name, untilMs);
+    alerting.alerts.silence(new Silence(name, untilMs), System.currentTimeMillis());
+    save();
+  }
+
+  public void set(LagThreshold threshold) {
+    alerting.groupCheck.set(threshold);
+    save();
+  }
+
+  public void removeThreshold(String group) {
+    alerting.groupCheck.remove(group);
+    save();
+  }
+
+  private void save() {
+    try {
+      alerting.save();
+    } catch (IOException e) {
+      throw new BadRequestException("this is in effect, but could not be saved: " + e);
+    }
   }
 
   /**
@@ -154,20 +287,13 @@ public final class Watch implements AutoCloseable {
    * @throws BadRequestException if the address is none
    */
   public void add(NewChannel channel) throws IOException {
-    new Channel(0, channel.kind(), channel.url()).check();
-    withHistory(
-        history -> {
-          history.add(channel.kind(), channel.url());
-          return true;
-        });
+    channels.add(channel.channel());
+    alerting.saveSoon();
   }
 
   public void removeChannel(long id) throws IOException {
-    withHistory(
-        history -> {
-          history.removeChannel(id);
-          return true;
-        });
+    channels.remove(id);
+    alerting.saveSoon();
   }
 
   /**
@@ -176,38 +302,21 @@ public final class Watch implements AutoCloseable {
    * @throws BadRequestException with the reason if it does not arrive
    */
   public void test(long id) throws IOException {
-    for (Channel channel : withHistory(History::channels)) {
-      if (channel.id() == id) {
-        try {
-          Post.to(channel, "This is a test of Barnabas. Alerts will come here.");
-        } catch (IOException e) {
-          throw new BadRequestException("it did not arrive: " + e.getMessage());
-        }
-      }
-    }
-  }
-
-  private interface Work<R> {
-    R with(History history) throws SQLException;
-  }
-
-  private <R> R withHistory(Work<R> work) throws IOException {
+    Channel channel =
+        knownChannels().stream()
+            .filter(it -> it.id() == id)
+            .findFirst()
+            .orElseThrow(() -> new BadRequestException("there is no channel " + id));
     try {
-      return work.with(history());
-    } catch (SQLException e) {
-      throw new IOException("the console's database " + address + " can't be used", e);
+      Post.test(channel);
+    } catch (IOException e) {
+      throw new BadRequestException("it did not arrive: " + e.getMessage());
     }
   }
 
   @Override
-  public synchronized void close() {
-    History known = history;
-    if (known != null) {
-      try {
-        known.close();
-      } catch (SQLException e) {
-        log.warn("The console's database did not close", e);
-      }
-    }
+  public void close() {
+    alerting.close();
+    history.close();
   }
 }

@@ -2,8 +2,10 @@ package io.barnabas.console.overview;
 
 import io.barnabas.console.alert.Alert;
 import io.barnabas.console.cluster.ClusterState;
+import io.barnabas.console.figures.ClusterHealth.Quorum;
 import io.barnabas.console.group.GroupLag;
 import io.barnabas.console.topic.TopicRow;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -21,14 +23,65 @@ public record Overview(
     TrafficHistory.Series traffic,
     List<TopicRow> busiest,
     List<TopicRow> largest,
-    List<Behind> behind) {
+    List<Behind> behind,
+    Status status) {
   private static final int ROWS = 6;
+
+  private static final Status UNCHECKED =
+      new Status(Quorum.UNKNOWN, -1, List.of(), List.of(Status.Part.HEALTH));
+
+  /** Of a cluster whose quorum was not checked. */
+  public Overview(
+      @Nullable String clusterId,
+      int brokers,
+      int topics,
+      int partitions,
+      int groups,
+      long bytes,
+      List<Trouble> troubles,
+      List<Alert> alerts,
+      TrafficHistory.Series traffic,
+      List<TopicRow> busiest,
+      List<TopicRow> largest,
+      List<Behind> behind) {
+    this(
+        clusterId,
+        brokers,
+        topics,
+        partitions,
+        groups,
+        bytes,
+        troubles,
+        alerts,
+        traffic,
+        busiest,
+        largest,
+        behind,
+        UNCHECKED);
+  }
 
   /** A group that has something left to read. */
   public record Behind(String id, long lag, long lagMs) {}
 
   public static Overview of(
       ClusterState cluster, List<GroupLag> groups, List<Alert> alerts, TrafficHistory traffic) {
+    return of(cluster, groups, alerts, traffic, UNCHECKED);
+  }
+
+  public static Overview of(
+      ClusterState cluster,
+      List<GroupLag> groups,
+      List<Alert> alerts,
+      TrafficHistory traffic,
+      Status status) {
+    List<Trouble> troubles = new ArrayList<>(Trouble.of(cluster));
+    if (status.quorum() == Quorum.LOST) {
+      // The metadata is frozen. The alerts count the brokers that died since.
+      troubles.removeIf(
+          it ->
+              it.kind() == Trouble.Kind.WITHOUT_LEADER
+                  || it.kind() == Trouble.Kind.UNDER_REPLICATED);
+    }
     List<TopicRow> topics =
         cluster.topics().values().stream()
             .filter(topic -> !topic.internal())
@@ -36,13 +89,16 @@ public record Overview(
             .toList();
     return new Overview(
         cluster.clusterId(),
-        cluster.brokers().size(),
+        (int)
+            cluster.brokers().stream()
+                .filter(it -> !status.brokersDown().contains(it.id()))
+                .count(),
         topics.size(),
         topics.stream().mapToInt(TopicRow::partitions).sum(),
         groups.size(),
         topics.stream().mapToLong(TopicRow::bytes).sum(),
-        Trouble.of(cluster),
-        alerts.stream().filter(Alert::isNews).toList(),
+        troubles,
+        alerts.stream().filter(alert -> !isAmong(alert, troubles)).toList(),
         traffic.series(),
         first(
             topics.stream().filter(topic -> topic.perSecond() > 0).toList(),
@@ -55,7 +111,12 @@ public record Overview(
                 .filter(group -> group.lag() > 0)
                 .map(group -> new Behind(group.id(), group.lag(), group.lagMs()))
                 .toList(),
-            Comparator.comparingLong(Behind::lagMs).thenComparingLong(Behind::lag)));
+            Comparator.comparingLong(Behind::lagMs).thenComparingLong(Behind::lag)),
+        status);
+  }
+
+  private static boolean isAmong(Alert alert, List<Trouble> troubles) {
+    return troubles.stream().anyMatch(trouble -> trouble.kind().name().equals(alert.kind()));
   }
 
   private static <T> List<T> first(List<T> all, Comparator<T> order) {

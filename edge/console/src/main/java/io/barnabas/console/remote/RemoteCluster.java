@@ -3,21 +3,15 @@ package io.barnabas.console.remote;
 import io.barnabas.client.ClientConfig;
 import io.barnabas.client.ClientProperties;
 import io.barnabas.client.Cluster;
-import io.barnabas.client.TopicPartition;
-import io.barnabas.client.admin.ListedOffset;
-import io.barnabas.client.admin.OffsetSpec;
 import io.barnabas.client.metadata.ClusterView;
-import io.barnabas.client.metadata.Outcome;
 import io.barnabas.client.metadata.PartitionView;
 import io.barnabas.client.network.ClientLoop;
 import io.barnabas.console.cluster.Clients;
-import io.barnabas.console.cluster.ClusterReading;
+import io.barnabas.console.cluster.OffsetGrowth;
 import io.barnabas.console.figures.BrokerTraffic;
 import io.barnabas.console.figures.ClusterFigures;
 import io.barnabas.console.figures.ConsoleMemory;
 import io.barnabas.console.figures.ObservedCluster;
-import io.barnabas.console.figures.Traffic;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -41,8 +35,7 @@ public final class RemoteCluster implements ObservedCluster, AutoCloseable {
 
   private final ClusterAddress address;
   private final Clients clients = new Clients(this::connect);
-  private Map<TopicPartition, Long> ends = Map.of();
-  private BrokerTraffic traffic = new BrokerTraffic(Map.of(), Traffic.NONE);
+  private final OffsetGrowth growth = new OffsetGrowth();
   private volatile ClusterView view = new ClusterView(null, -1, new TreeMap<>(), Map.of());
   private volatile String trouble = "";
 
@@ -68,43 +61,19 @@ public final class RemoteCluster implements ObservedCluster, AutoCloseable {
   }
 
   @Override
-  public synchronized BrokerTraffic traffic() {
+  public BrokerTraffic traffic() {
+    return sample().traffic();
+  }
+
+  /** Takes a sample that says what of it is not known. */
+  public synchronized OffsetGrowth.Sample sample() {
     try {
-      count(clients.ask(this::readEnds));
+      view = growth.sample(clients);
       trouble = "";
     } catch (RuntimeException e) {
       trouble = Objects.requireNonNullElse(e.getMessage(), e.toString());
     }
-    return traffic;
-  }
-
-  private Map<TopicPartition, Long> readEnds(Cluster client) {
-    view = client.describeAllTopics();
-    Map<TopicPartition, Long> found = new HashMap<>();
-    ClusterReading.offsets(client, view, OffsetSpec.LATEST)
-        .forEach(
-            (partition, outcome) -> {
-              if (outcome instanceof Outcome.Answered<ListedOffset>(ListedOffset end)) {
-                found.put(partition, end.offset());
-              }
-            });
-    return found;
-  }
-
-  /** What came while the cluster was out of sight is left out: it would look like one burst. */
-  private void count(Map<TopicPartition, Long> now) {
-    Map<String, Traffic> topics = new HashMap<>(traffic.topics());
-    topics.keySet().retainAll(view.topics().keySet());
-    Traffic all = traffic.allTopics();
-    for (var end : now.entrySet()) {
-      long before =
-          trouble.isEmpty() ? ends.getOrDefault(end.getKey(), end.getValue()) : end.getValue();
-      Traffic growth = new Traffic(Math.max(0, end.getValue() - before), 0, 0, 0, 0, 0, 0);
-      topics.merge(end.getKey().topic(), growth, Traffic::plus);
-      all = view.existing(end.getKey().topic()).internal() ? all : all.plus(growth);
-    }
-    ends = now;
-    traffic = new BrokerTraffic(topics, all);
+    return growth.last();
   }
 
   /** A broker is gone if it has replicas and clients are not told of it, or if nobody answers. */

@@ -3,11 +3,14 @@ package io.barnabas.console.access;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.barnabas.console.alert.Alert;
+import io.barnabas.console.alert.LagThreshold;
+import io.barnabas.console.alert.Silence;
 import io.barnabas.console.alert.Watch;
 import io.barnabas.console.group.GroupLag;
 import io.barnabas.console.group.PartitionLag;
 import io.barnabas.console.history.History;
 import io.barnabas.console.history.HistoryAddress;
+import io.barnabas.console.post.Notice;
 import io.barnabas.metadata.acl.Operation;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -30,6 +33,22 @@ class SightTest {
             .toList();
     assertThat(sight.alerts(new Watch.State(all, List.of())).alerts())
         .containsExactly(all.getFirst());
+  }
+
+  @Test
+  void pastAlertsThresholdsAndSilencesNameNoHiddenGroup() {
+    Watch.State all =
+        new Watch.State(
+            List.of(),
+            List.of(),
+            List.of(),
+            List.of(new Silence("GROUP_BEHIND secret", 1)),
+            List.of(new LagThreshold("secret", 1, 0)),
+            Stream.of("open", "secret")
+                .map(id -> new Notice(id, "GROUP_BEHIND", id, false, 0, id, id, false))
+                .toList(),
+            true);
+    assertThat(sight.alerts(all).toString()).contains("open").doesNotContain("secret");
   }
 
   @Test

@@ -3,17 +3,24 @@ package io.barnabas.broker.console;
 import io.barnabas.console.Console;
 import io.barnabas.console.ConsoleConfig;
 import io.barnabas.console.figures.ObservedBroker;
+import io.barnabas.console.history.HistoryAddress;
+import io.barnabas.console.post.Channel;
+import io.barnabas.console.web.BadRequestException;
 import io.barnabas.metadata.config.BrokerConfig;
 import io.barnabas.metadata.config.ConsoleAddress;
+import io.barnabas.metadata.config.InvalidConfigException;
 import io.barnabas.network.tls.InvalidTlsException;
 import io.barnabas.network.tls.TlsContext;
 import io.barnabas.network.tls.TlsSettings;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 
 /** Starts the web console beside a broker; a broker whose console can't be had serves without. */
 public final class ConsoleStart {
+  private static final String ALERT_CHANNELS = "console.alert.channels";
+
   private ConsoleStart() {}
 
   /**
@@ -34,13 +41,36 @@ public final class ConsoleStart {
               settings.storage().logDirs().stream().map(Path::of).toList(),
               address.historyUrl(),
               Path.of(System.getProperty("barnabas.home", "."), "drivers"),
-              tls(address, settings));
+              tls(address, settings),
+              HistoryAddress.Login.NONE,
+              alertChannels(settings));
       return Optional.of(Console.start(config, broker));
     } catch (IOException | InvalidTlsException e) {
       System.err.printf(
           "Warning: there is no web console: %s:%d can't be had (%s)%n",
           address.host(), address.port(), e.getMessage());
       return Optional.empty();
+    }
+  }
+
+  /**
+   * The channels of {@code console.alert.channels}.
+   *
+   * @throws InvalidConfigException if one is none: a node must not run with alerts that go nowhere
+   */
+  public static List<Channel> alertChannels(BrokerConfig config) {
+    String setting = config.alertChannels();
+    if (setting.isBlank()) {
+      return List.of();
+    }
+    if (config.console().isEmpty()) {
+      throw new InvalidConfigException(
+          ALERT_CHANNELS + " needs the console, which console.port=-1 turns off");
+    }
+    try {
+      return Channel.parseAll(setting);
+    } catch (BadRequestException e) {
+      throw new InvalidConfigException(ALERT_CHANNELS + ", " + e.getMessage());
     }
   }
 

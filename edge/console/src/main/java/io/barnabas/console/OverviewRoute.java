@@ -1,0 +1,65 @@
+package io.barnabas.console;
+
+import io.barnabas.console.access.Sight;
+import io.barnabas.console.alert.Watch;
+import io.barnabas.console.cluster.ClusterState;
+import io.barnabas.console.cluster.Timely;
+import io.barnabas.console.figures.ClusterHealth;
+import io.barnabas.console.group.GroupLag;
+import io.barnabas.console.overview.Overview;
+import io.barnabas.console.overview.Status;
+import io.barnabas.console.overview.TrafficHistory;
+import io.barnabas.console.web.Answer;
+import io.barnabas.console.web.Request;
+import io.barnabas.console.web.Routes;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
+
+/** Answers the first page in time, also in an outage, and says what it could not read. */
+final class OverviewRoute implements Routes.Handler {
+  private static final long TIMEOUT_MS = 3_000;
+
+  /** The first read loads its classes, and has nothing older to show. */
+  private static final long FIRST_TIMEOUT_MS = 10_000;
+
+  private static final ClusterState NOTHING =
+      new ClusterState(null, -1, List.of(), new TreeMap<>(), Map.of());
+
+  private final Timely<ClusterState> cluster;
+  private final Timely<List<GroupLag>> groups;
+  private final Watch watch;
+  private final TrafficHistory traffic;
+
+  OverviewRoute(
+      Supplier<ClusterState> cluster,
+      Supplier<List<GroupLag>> groups,
+      Watch watch,
+      TrafficHistory traffic) {
+    this.cluster = new Timely<>(cluster);
+    this.groups = new Timely<>(groups);
+    this.watch = watch;
+    this.traffic = traffic;
+  }
+
+  @Override
+  public Answer answer(Request request) {
+    boolean isFirst = cluster.isUnread() && watch.problems().isEmpty();
+    long timeoutMs = isFirst ? FIRST_TIMEOUT_MS : TIMEOUT_MS;
+    CompletableFuture<Optional<List<GroupLag>>> reading = groups.within(timeoutMs);
+    Sight sight = Sight.of(request);
+    Optional<ClusterState> state = cluster.within(timeoutMs).join().map(sight::cluster);
+    Optional<List<GroupLag>> lags = reading.join().map(sight::groups);
+    Optional<ClusterHealth> health = watch.health();
+    return Answer.json(
+        Overview.of(
+            state.orElse(NOTHING),
+            lags.orElse(List.of()),
+            sight.alerts(watch.problems()),
+            traffic,
+            Status.of(health, state, lags)));
+  }
+}

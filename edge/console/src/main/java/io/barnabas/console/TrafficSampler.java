@@ -1,0 +1,48 @@
+package io.barnabas.console;
+
+import io.barnabas.client.ClientException;
+import io.barnabas.console.alert.Watch;
+import io.barnabas.console.cluster.Clients;
+import io.barnabas.console.cluster.OffsetGrowth;
+import io.barnabas.console.figures.BrokerTraffic;
+import io.barnabas.console.figures.ObservedCluster;
+import io.barnabas.console.figures.ObservedNode;
+import io.barnabas.console.overview.TrafficHistory;
+import io.barnabas.console.remote.RemoteCluster;
+
+/** Samples a cluster's traffic. A broker's own counters do only while it is the only broker. */
+final class TrafficSampler {
+  private final ObservedCluster observed;
+  private final Clients clients;
+  private final TrafficHistory history;
+  private final OffsetGrowth growth = new OffsetGrowth();
+  private boolean countsOffsets;
+
+  TrafficSampler(ObservedCluster observed, Clients clients, TrafficHistory history) {
+    this.observed = observed;
+    this.clients = clients;
+    this.history = history;
+  }
+
+  void sample() {
+    if (observed instanceof RemoteCluster remote) {
+      history.add(remote.sample(), null, System.currentTimeMillis(), System.nanoTime());
+      return;
+    }
+    boolean isBroker = !(observed instanceof ObservedNode node) || node.isBroker();
+    countsOffsets |= !isBroker || Watch.hasOtherBrokers(observed);
+    if (countsOffsets && isBroker) {
+      try {
+        growth.sample(clients);
+      } catch (ClientException _) {
+        // The sample says that it is unknown.
+      }
+    }
+    BrokerTraffic own = observed.traffic();
+    if (countsOffsets) {
+      history.add(growth.last(), own.allTopics(), System.currentTimeMillis(), System.nanoTime());
+    } else {
+      history.add(own, System.currentTimeMillis(), System.nanoTime());
+    }
+  }
+}

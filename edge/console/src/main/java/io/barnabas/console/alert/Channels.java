@@ -1,0 +1,64 @@
+package io.barnabas.console.alert;
+
+import io.barnabas.console.history.History;
+import io.barnabas.console.history.HistoryConnection;
+import io.barnabas.console.post.Channel;
+import io.barnabas.console.post.Outbox;
+import io.barnabas.console.web.BadRequestException;
+import java.io.IOException;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * Tells the outbox which channels there are: those of the settings, and those of the database.
+ * While the database is away, the ones it had last stay. Any thread.
+ */
+final class Channels {
+  private static final int MAX_CHANNELS = 20;
+
+  private final List<Channel> configured;
+  private final HistoryConnection history;
+  private final Outbox outbox;
+
+  Channels(List<Channel> configured, HistoryConnection history, Outbox outbox) {
+    this.configured = configured;
+    this.history = history;
+    this.outbox = outbox;
+    publish(outbox.channels().stream().filter(channel -> channel.id() >= 0).toList());
+  }
+
+  private void publish(List<Channel> stored) {
+    outbox.setChannels(Stream.concat(configured.stream(), stored.stream()).toList());
+  }
+
+  /** Another node may share the database, and have changed them. */
+  synchronized void reload() throws IOException {
+    publish(history.exists() ? history.ask(History::channels) : List.of());
+  }
+
+  synchronized void add(Channel channel) throws IOException {
+    channel.check();
+    reload();
+    if (outbox.channels().size() >= MAX_CHANNELS) {
+      throw new BadRequestException("there are " + MAX_CHANNELS + " channels; remove one first");
+    }
+    history.ask(
+        it -> {
+          it.add(channel.kind(), channel.url());
+          return true;
+        });
+    reload();
+  }
+
+  synchronized void remove(long id) throws IOException {
+    if (id < 0) {
+      throw new BadRequestException("this channel is set in console.alert.channels");
+    }
+    history.ask(
+        it -> {
+          it.removeChannel(id);
+          return true;
+        });
+    reload();
+  }
+}

@@ -1,0 +1,56 @@
+package io.barnabas.console.alert;
+
+/** The sentences of {@link AlertText} in Chinese. */
+final class ChineseAlertText {
+  private ChineseAlertText() {}
+
+  static String of(Finding finding, boolean isResolved) {
+    return AlertText.fill(isResolved ? resolved(finding) : firing(finding), finding);
+  }
+
+  private static String firing(Finding finding) {
+    return switch (finding.kind()) {
+      case CLUSTER_UNREACHABLE -> "无法连接集群：%4$s";
+      case QUORUM_LOST ->
+          finding.detail().equals(Finding.ZOOKEEPER)
+              ? "ZooKeeper 失去多数派或无法连接：没有活跃的 Controller，无法选举 Leader。"
+              : "Controller 仲裁失去多数派或无法连接：没有活跃的 Controller，无法选举 Leader。";
+      case WITHOUT_LEADER -> "离线分区：%2$,d 个，无法读写。";
+      case UNDER_MIN_ISR -> "ISR 低于 min.insync.replicas 的分区：%2$,d 个，acks=all 的写入会被拒绝。";
+      case BROKER_GONE -> "Broker %1$s 已宕机。";
+      case DIRECTORY_FAILED -> "日志目录 %1$s 已离线。";
+      case REPLICA_CORRUPT -> "此 Broker 上发现数据损坏或丢失，%2$,d 个副本等待修复，文件名见日志。";
+      case REPLICA_UNWRITABLE -> "此 Broker 有 %2$,d 个副本无法写入：磁盘已满、无响应或故障。";
+      case CONTROLLER_DOWN -> "Controller %1$s 已宕机：未从活跃的 Controller 拉取元数据。";
+      case DISK_FILLS -> "磁盘空间不足：日志目录 %1$s 仅剩 %2$d%%。";
+      case UNDER_REPLICATED -> "副本不足的分区：%2$,d 个。";
+      case LAG_UNKNOWN -> "消费积压检查失败：积压告警可能已过时。";
+      case HISTORY_FAILED -> "历史数据库不可用，原因见日志。";
+      case MORE_GROUPS_BEHIND -> "另有 %2$,d 个消费组存在积压。";
+      case GROUP_BEHIND ->
+          (finding.detail().isEmpty() ? "消费组 %1$s 的积压持续增长" : "消费组 %1$s 的积压超过阈值 %4$s")
+              + "：%2$,d 条消息，最早的一条在 %3$d 秒前。";
+    };
+  }
+
+  private static String resolved(Finding finding) {
+    return "已恢复："
+        + switch (finding.kind()) {
+          case CLUSTER_UNREACHABLE -> "集群可以连接。";
+          case QUORUM_LOST -> "多数派已恢复，已有活跃的 Controller。";
+          case WITHOUT_LEADER -> "没有离线分区。";
+          case UNDER_MIN_ISR -> "有 Leader 的分区均不低于 min.insync.replicas。";
+          case BROKER_GONE -> "Broker %1$s 不再处于宕机状态。";
+          case DIRECTORY_FAILED -> "日志目录 %1$s 已上线。";
+          case REPLICA_CORRUPT -> "此 Broker 没有损坏的副本。";
+          case REPLICA_UNWRITABLE -> "此 Broker 的所有副本均可写入。";
+          case CONTROLLER_DOWN -> "Controller %1$s 不再处于宕机状态。";
+          case DISK_FILLS -> "日志目录 %1$s 空间充足。";
+          case UNDER_REPLICATED -> "有 Leader 的分区均无副本不足。";
+          case LAG_UNKNOWN -> "消费积压检查正常。";
+          case HISTORY_FAILED -> "历史数据库可用。";
+          case MORE_GROUPS_BEHIND -> "每个积压的消费组都有单独的告警。";
+          case GROUP_BEHIND -> "消费组 %1$s 的积压已回落。";
+        };
+  }
+}

@@ -1,0 +1,110 @@
+package io.barnabas.console.alert;
+
+import io.barnabas.client.ClientException;
+import io.barnabas.console.alert.Finding.Kind;
+import io.barnabas.console.group.GroupLag;
+import io.barnabas.console.history.HistoryConnection;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Reads the lag of all groups, reports on it, and writes it into the history. */
+final class LagSampler {
+  private static final Logger log = LoggerFactory.getLogger(LagSampler.class);
+
+  private final Supplier<List<GroupLag>> source;
+  private final Alerting alerting;
+  private final HistoryConnection history;
+  private final Channels channels;
+  private volatile List<GroupLag> groups = List.of();
+  private boolean isLagFailing;
+  private boolean isHistoryFailing;
+
+  LagSampler(
+      Supplier<List<GroupLag>> source,
+      Alerting alerting,
+      HistoryConnection history,
+      Channels channels) {
+    this.source = source;
+    this.alerting = alerting;
+    this.history = history;
+    this.channels = channels;
+  }
+
+  /** Of the last sample; none if that failed, rather than figures that look current. */
+  List<GroupLag> groups() {
+    return groups;
+  }
+
+  /**
+   * @param areCoordinatorsUp whether a group that is not listed is really gone
+   */
+  synchronized void sample(boolean areCoordinatorsUp) {
+    // First, so that a lag check that hangs keeps no channel from its alerts.
+    String failure = tryHistory(channels::reload);
+    check(areCoordinatorsUp);
+    if (failure.isEmpty() && !groups.isEmpty()) {
+      failure = tryHistory(this::record);
+    }
+    if (!failure.isEmpty() && !isHistoryFailing) {
+      log.warn("Lag history is not recorded: {}", failure);
+    }
+    isHistoryFailing = !failure.isEmpty();
+    alerting.report(
+        isHistoryFailing ? List.of(Finding.of(Kind.HISTORY_FAILED, "", 0)) : List.of(),
+        finding -> finding.kind() == Kind.HISTORY_FAILED);
+  }
+
+  private void check(boolean areCoordinatorsUp) {
+    try {
+      groups = source.get();
+      isLagFailing = false;
+    } catch (ClientException e) {
+      if (!isLagFailing) {
+        log.warn("Consumer lag check failed: {}", e.getMessage());
+      }
+      isLagFailing = true;
+      groups = List.of();
+      alerting.report(List.of(Finding.of(Kind.LAG_UNKNOWN, "", 0)), _ -> false);
+      return;
+    }
+    Map<String, Boolean> isKnown =
+        groups.stream()
+            .collect(Collectors.toMap(GroupCheck::about, GroupCheck::isKnown, Boolean::logicalAnd));
+    alerting.report(
+        alerting.groupCheck.add(groups),
+        finding ->
+            finding.kind() == Kind.GROUP_BEHIND
+                ? isKnown.getOrDefault(finding.about(), areCoordinatorsUp)
+                : finding.kind() == Kind.LAG_UNKNOWN || finding.kind() == Kind.MORE_GROUPS_BEHIND);
+  }
+
+  /** A lag that is not known would be drawn as none. */
+  private void record() throws IOException {
+    List<GroupLag> known = new ArrayList<>(groups);
+    known.removeIf(group -> !GroupCheck.isKnown(group));
+    history.ask(
+        it -> {
+          it.add(System.currentTimeMillis(), known);
+          return true;
+        });
+  }
+
+  private interface Step {
+    void run() throws IOException;
+  }
+
+  private static String tryHistory(Step step) {
+    try {
+      step.run();
+      return "";
+    } catch (IOException e) {
+      return String.valueOf(e.getMessage());
+    }
+  }
+}

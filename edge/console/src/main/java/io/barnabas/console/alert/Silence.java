@@ -1,0 +1,25 @@
+package io.barnabas.console.alert;
+
+import io.barnabas.console.web.BadRequestException;
+
+/**
+ * Keeps alerts from being posted for a while.
+ *
+ * @param about the name of an alert; a {@code *} at its end stands for any rest
+ * @param untilMs a time that has passed ends the silence
+ */
+public record Silence(String about, long untilMs) {
+  private static final int MAX_CHARS = 5_000;
+
+  public Silence {
+    if (about == null || about.isBlank() || about.length() > MAX_CHARS) {
+      throw new BadRequestException("a silence names an alert, or * for all");
+    }
+  }
+
+  boolean covers(String name) {
+    return about.endsWith("*")
+        ? name.startsWith(about.substring(0, about.length() - 1))
+        : about.equals(name) || (about + " ").equals(name);
+  }
+}

@@ -1,0 +1,118 @@
+package io.barnabas.console.cluster;
+
+import static io.barnabas.console.figures.ClusterHealth.NO_CONTROLLER;
+
+import io.barnabas.client.ClientException;
+import io.barnabas.client.Cluster;
+import io.barnabas.client.admin.ConfigAdmin;
+import io.barnabas.client.admin.ConfigEntry;
+import io.barnabas.client.metadata.ClusterView;
+import io.barnabas.client.metadata.PartitionView;
+import io.barnabas.client.metadata.TopicView;
+import io.barnabas.console.figures.ClusterHealth;
+import io.barnabas.console.figures.ClusterHealth.Quorum;
+import io.barnabas.console.figures.PartitionFaults;
+import io.barnabas.protocol.message.DescribeClusterRequest;
+import io.barnabas.protocol.message.DescribeClusterResponse;
+import io.barnabas.protocol.message.DescribeClusterResponse.DescribeClusterBroker;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+
+/**
+ * A cluster's faults as any client can find them.
+ *
+ * @param unreachable brokers that the metadata lists and that do not respond
+ * @param knowsMinIsr false where {@code min.insync.replicas} of a topic could not be read
+ */
+public record HealthReading(ClusterHealth health, Set<Integer> unreachable, boolean knowsMinIsr) {
+  /**
+   * Reads them.
+   *
+   * @param timeoutMs after which a broker or the quorum counts as not responding
+   * @throws ClientException if no broker gives its metadata
+   */
+  public static HealthReading of(Cluster cluster, int timeoutMs) {
+    ClusterView view = cluster.describeAllTopics();
+    BrokerProbe probe = BrokerProbe.of(cluster, view, timeoutMs);
+    QuorumProbe quorum = QuorumProbe.of(probe);
+    SortedSet<Integer> down = fenced(view, probe);
+    if (quorum.state() == Quorum.LOST) {
+      // No controller is there to fence them.
+      down.addAll(probe.unreachable());
+    }
+    Map<String, Integer> minIsr = minIsr(cluster, view, down);
+    PartitionFaults.Tally tally =
+        new PartitionFaults.Tally(down, topic -> Math.max(1, minIsr.getOrDefault(topic, 1)));
+    for (TopicView topic : view.allTopics()) {
+      for (PartitionView it : topic.partitions()) {
+        tally.add(
+            topic.name(), it.index(), it.leaderId(), it.replicas().size(), it.inSyncReplicas());
+      }
+    }
+    ClusterHealth health =
+        new ClusterHealth(
+            quorum.state(),
+            probe.usesZooKeeper(),
+            quorum.state() == Quorum.AVAILABLE ? quorum.leaderId() : NO_CONTROLLER,
+            List.copyOf(down),
+            quorum.votersDown(),
+            tally.faults());
+    return new HealthReading(health, probe.unreachable(), !minIsr.containsValue(0));
+  }
+
+  /** Brokers before Kafka 4.0 list no fenced ones; those show as replicas on no known broker. */
+  private static SortedSet<Integer> fenced(ClusterView view, BrokerProbe probe) {
+    SortedSet<Integer> fenced = new TreeSet<>();
+    view.allTopics().stream()
+        .flatMap(topic -> topic.partitions().stream())
+        .forEach(partition -> fenced.addAll(partition.replicas()));
+    if (probe.listsFencedBrokers()) {
+      DescribeClusterRequest request = new DescribeClusterRequest().includeFencedBrokers(true);
+      probe.askSome(request, DescribeClusterResponse.class).stream()
+          .flatMap(response -> response.brokers().stream())
+          .filter(DescribeClusterBroker::isFenced)
+          .forEach(broker -> fenced.add(broker.brokerId()));
+    }
+    fenced.removeAll(view.nodes().keySet());
+    return fenced;
+  }
+
+  /** Of the topics that lack replicas; 0 for one whose configs can't be read. */
+  private static Map<String, Integer> minIsr(Cluster cluster, ClusterView view, Set<Integer> down) {
+    List<String> topics =
+        view.allTopics().stream()
+            .filter(topic -> topic.partitions().stream().anyMatch(it -> lacksReplicas(it, down)))
+            .map(TopicView::name)
+            .toList();
+    Map<String, Integer> found = new HashMap<>();
+    try {
+      if (!topics.isEmpty()) {
+        new ConfigAdmin(cluster)
+            .describeTopics(topics)
+            .forEach((topic, configs) -> found.put(topic, minIsr(configs.stream())));
+      }
+    } catch (ClientException _) {
+      topics.forEach(topic -> found.put(topic, 0));
+    }
+    return found;
+  }
+
+  private static int minIsr(Stream<ConfigEntry> configs) {
+    return configs
+        .filter(config -> config.name().equals("min.insync.replicas"))
+        .mapToInt(config -> Integer.parseInt(Objects.requireNonNullElse(config.value(), "0")))
+        .findFirst()
+        .orElse(0);
+  }
+
+  private static boolean lacksReplicas(PartitionView partition, Set<Integer> down) {
+    return partition.inSyncReplicas().size() < partition.replicas().size()
+        || partition.inSyncReplicas().stream().anyMatch(down::contains);
+  }
+}

@@ -1,0 +1,57 @@
+package io.barnabas.console.overview;
+
+import io.barnabas.console.cluster.ClusterState;
+import io.barnabas.console.figures.ClusterHealth;
+import io.barnabas.console.figures.ClusterHealth.Quorum;
+import io.barnabas.console.group.GroupLag;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The state of the quorum and the brokers, and what could not be read. All is well only if nothing
+ * is {@code unknown}.
+ *
+ * @param controllerId the active controller, -1 if there is none or it is not known
+ */
+public record Status(
+    Quorum quorum, int controllerId, List<Integer> brokersDown, List<Part> unknown) {
+  /** A part of the overview. */
+  public enum Part {
+    HEALTH,
+    QUORUM,
+    TOPICS,
+    LOG_DIRECTORIES,
+    GROUPS,
+    LAG
+  }
+
+  /** Each argument is empty where it could not be read in time. */
+  public static Status of(
+      Optional<ClusterHealth> health,
+      Optional<ClusterState> cluster,
+      Optional<List<GroupLag>> groups) {
+    Quorum quorum = health.map(ClusterHealth::quorum).orElse(Quorum.UNKNOWN);
+    List<Part> unknown = new ArrayList<>();
+    if (quorum == Quorum.UNKNOWN) {
+      unknown.add(health.isEmpty() ? Part.HEALTH : Part.QUORUM);
+    }
+    if (cluster.isEmpty()) {
+      unknown.add(Part.TOPICS);
+    } else if (cluster.get().logDirs().size() < cluster.get().brokers().size()) {
+      unknown.add(Part.LOG_DIRECTORIES);
+    }
+    if (groups.isEmpty()) {
+      unknown.add(Part.GROUPS);
+    } else if (groups.get().stream()
+        .flatMap(group -> group.partitions().stream())
+        .anyMatch(partition -> partition.end() < 0)) {
+      unknown.add(Part.LAG);
+    }
+    return new Status(
+        quorum,
+        health.map(ClusterHealth::controllerId).orElse(ClusterHealth.NO_CONTROLLER),
+        health.map(ClusterHealth::brokersDown).orElse(List.of()),
+        unknown);
+  }
+}
