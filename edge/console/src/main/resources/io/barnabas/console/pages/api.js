@@ -1,6 +1,7 @@
 // Asks the broker.
 import { useEffect, useState } from './lib/hooks.js';
 import { signal } from './lib/signals.js';
+import { t } from './text.js';
 
 /** Who the visitor is: without a name the visitor has to log in. */
 export const session = signal({ name: '', hasPassword: false });
@@ -34,6 +35,8 @@ const answerOf = async (response) => {
   return body ? JSON.parse(body) : null;
 };
 
+const noResponse = t('The console does not respond. Its broker may be down; this page keeps trying.');
+
 const reach = async (path, options) => {
   try {
     return await fetch(inCluster(path), options);
@@ -41,7 +44,7 @@ const reach = async (path, options) => {
     if (failure.name === 'AbortError') {
       throw failure;
     }
-    throw new Error('The broker does not answer. It may be starting again; this page goes on by itself.');
+    throw new Error(noResponse);
   }
 };
 
@@ -62,23 +65,37 @@ export const query = (path, values) => {
   return given.length ? `${path}?${new URLSearchParams(given)}` : path;
 };
 
-/** Data of a path, asked for again from time to time while the page is looked at. */
-export const useData = (path, everyMs = 0) => {
+/** After this, data that was asked for again counts as stale; after a minute, it is asked for anew. */
+const overdueMs = 5000;
+
+/**
+ * Data of a path, asked for again from time to time while the page is looked at.
+ * When that fails or hangs, the data stays, and `stale` says since when and why.
+ * @param {string} path
+ * @param {number} everyMs 0 for once
+ * @param {boolean} evenHidden for a page whose title tells the state
+ */
+export const useData = (path, everyMs = 0, evenHidden = false) => {
   const [state, setState] = useState({ data: null, error: null });
   const [asked, setAsked] = useState(0);
   useEffect(() => {
     const stop = new AbortController();
     let timer;
+    const fail = (error) => setState((before) => ({ ...before, data: before.path === path ? before.data : null, error, path }));
+    const warn = () => setState((before) => (before.data && before.path === path ? { ...before, error: before.error ?? new Error(noResponse) } : before));
     const ask = async () => {
-      if (!document.hidden) {
+      if (evenHidden || !document.hidden) {
+        const overdue = everyMs && setTimeout(warn, overdueMs);
         try {
-          const data = await get(path, stop.signal);
-          setState({ data, error: null, path });
+          const data = await get(path, everyMs ? AbortSignal.any([stop.signal, AbortSignal.timeout(12 * overdueMs)]) : stop.signal);
+          setState({ data, error: null, path, atMs: Date.now() });
         } catch (error) {
-          if (error.name === 'AbortError') {
+          if (stop.signal.aborted) {
             return;
           }
-          setState((before) => ({ data: before.path === path ? before.data : null, error, path }));
+          fail(error);
+        } finally {
+          clearTimeout(overdue);
         }
       }
       if (everyMs && !stop.signal.aborted) {
@@ -92,7 +109,8 @@ export const useData = (path, everyMs = 0) => {
     };
   }, [path, everyMs, asked]);
   // While another path is loading, what was there stays, so that nothing flickers.
-  return { data: state.data, error: state.data && everyMs ? null : state.error, reload: () => setAsked(asked + 1) };
+  const stale = state.data && everyMs && state.error ? { sinceMs: state.atMs, why: state.error.message } : null;
+  return { data: state.data, error: stale ? null : state.error, stale, reload: () => setAsked(asked + 1) };
 };
 
 /** Events of a path until it is closed: handlers by their names. */

@@ -87,12 +87,17 @@ export const Search = ({ value, onInput, label }) => html`
       onInput=${(event) => onInput(event.target.value)} />
   </div>`;
 
+/** @param {{sinceMs: number, why: string}} stale */
+const Stale = ({ sinceMs, why }) => html`
+  <div class="notice bad stale" role="alert"><span class="dot bad"></span>
+    <div><b>${t('Stale data from {time}.', { time: new Date(sinceMs).toLocaleTimeString() })}</b> <span class="soft">${why}</span></div></div>`;
+
 /** What a page shows until its data is there, or when it can't be had. */
 export const Loaded = ({ of, children }) => {
   if (of.error) {
     return html`<div class="notice bad" role="alert"><span class="dot bad"></span><div>${of.error.message}</div></div>`;
   }
-  return of.data ? children(of.data) : html`<div class="empty" aria-busy="true">${t('One moment…')}</div>`;
+  return of.data ? html`${of.stale && html`<${Stale} ...${of.stale} />`}${children(of.data)}` : html`<div class="empty" aria-busy="true">${t('One moment…')}</div>`;
 };
 
 export const Bar = ({ part, kind = '' }) => html`

@@ -85,7 +85,7 @@ export const Topics = ({ query: asked }) => {
                     <td class="num">${number(topic.partitions)}</td>
                     <td class="num">${brief(topic.messages)}</td>
                     <td class="num">${bytes(topic.bytes)}</td>
-                    <td class="num ${topic.perSecond ? '' : 'faint'}">${topic.perSecond ? `${brief(topic.perSecond)} /s` : '–'}</td>
+                    <td class="num ${topic.perSecond > 0 ? '' : 'faint'}">${topic.perSecond < 0 ? t('unknown') : topic.perSecond ? `${brief(topic.perSecond)} /s` : '–'}</td>
                   </tr>`;
               })}</tbody>
             </table></div>
