@@ -1,22 +1,33 @@
 import { useState } from '../lib/hooks.js';
 import { send, session, useData } from '../api.js';
-import { ago } from '../format.js';
-import { t } from '../text.js';
+import { ago, number } from '../format.js';
+import { language, t } from '../text.js';
 import { Field, Head, html, Loaded, tell } from '../ui.js';
 
 const kinds = { WEBHOOK: 'Webhook', EMAIL: 'E-mail', SLACK: 'Slack', DINGTALK: 'DingTalk', WECHAT: 'WeChat' };
 const dayMs = 86400000;
 
-// Where each kind of alert leads to.
 const places = {
-  GROUP_BEHIND: ({ about }) => `/groups/${encodeURIComponent(about)}`,
-  WITHOUT_LEADER: () => '/topics',
-  BROKER_GONE: () => '/brokers',
-  DISK_FILLS: () => '/brokers',
-  DIRECTORY_FAILED: () => '/brokers',
-  REPLICA_CORRUPT: () => '/brokers',
-  REPLICA_UNWRITABLE: () => '/brokers',
+  WITHOUT_LEADER: '/topics',
+  UNDER_MIN_ISR: '/topics',
+  UNDER_REPLICATED: '/topics',
+  LAG_UNKNOWN: '/groups',
+  MORE_GROUPS_BEHIND: '/groups',
+  HISTORY_FAILED: '/alerts',
+  CLUSTER_UNREACHABLE: '/clusters',
 };
+
+/**
+ * The page that an alert leads to.
+ * @param {{kind: string, about: string}} alert
+ */
+export const placeOf = ({ kind, about }) => (kind === 'GROUP_BEHIND' ? `/groups/${encodeURIComponent(about)}` : (places[kind] ?? '/brokers'));
+
+/** @param {{text: string, chineseText: string}} alert */
+export const textOf = (alert) => (language === 'zh' ? alert.chineseText : alert.text);
+
+/** @param {number} ms */
+const timeOf = (ms) => new Date(ms).toLocaleString(language);
 
 const mailUrl = ({ to, server, user, password }) => {
   const login = user ? `${encodeURIComponent(user)}:${encodeURIComponent(password)}@` : '';
@@ -42,11 +53,19 @@ const AddChannel = ({ onDone }) => {
   const [kind, setKind] = useState('WEBHOOK');
   const [url, setUrl] = useState('');
   const [mail, setMail] = useState(noMail);
+  const [secret, setSecret] = useState('');
+  const [written, setWritten] = useState(language);
   const isMail = kind === 'EMAIL';
   const add = async (event) => {
     event.preventDefault();
     try {
-      await send('POST', '/api/alerts/channels', { kind, url: isMail ? mailUrl(mail) : url });
+      await send('POST', '/api/alerts/channels', {
+        kind,
+        url: isMail ? mailUrl(mail) : url,
+        secret: kind === 'DINGTALK' ? secret : '',
+        language: written === 'en' ? '' : written,
+      });
+      setSecret('');
       setUrl('');
       setMail(noMail);
       onDone();
@@ -61,20 +80,83 @@ const AddChannel = ({ onDone }) => {
           ${Object.entries(kinds).map(([id, name]) => html`<option value=${id}>${name}</option>`)}</select>
         ${!isMail && html`<input class="grow" name="url" type="url" placeholder="https://…" aria-label=${t('Address')} value=${url} onInput=${(event) => setUrl(event.target.value)} />`}
         ${isMail && html`<span class="grow"></span>`}
+        ${kind === 'DINGTALK' && html`<input name="secret" type="password" autocomplete="new-password" placeholder=${t('Signing secret')} aria-label=${t('Signing secret')} value=${secret} onInput=${(event) => setSecret(event.target.value)} />`}
+        <select aria-label=${t('Language of the alerts')} value=${written} onChange=${(event) => setWritten(event.target.value)}>
+          <option value="en">English</option><option value="zh">中文</option></select>
         <button class="button" disabled=${isMail ? !mail.to || !mail.server : !url}>${t('Add')}</button>
       </div>
       ${isMail && html`<${MailFields} mail=${mail} onChange=${setMail} />`}
     </form>`;
 };
 
-const Alert = ({ alert, onSilence }) => html`
-  <div class="notice ${alert.kind === 'GROUP_BEHIND' || alert.kind === 'DISK_FILLS' ? '' : 'bad'}">
-    <span class="dot ${alert.kind === 'GROUP_BEHIND' || alert.kind === 'DISK_FILLS' ? 'warn' : 'bad'}"></span>
-    <div class="grow"><a href=${places[alert.kind](alert)}><b>${alert.text}</b></a> <span class="soft">${t('Noticed {ago}.', { ago: ago(alert.sinceMs) })}</span></div>
+/** @typedef {(method: string, path: string, body: object, said: string) => Promise<void>} Act */
+
+/**
+ * @param {Act} act
+ * @param {string} about the name of an alert, or *
+ * @param {number} ms
+ */
+const silence = (act, about, ms) => act('POST', '/api/alerts/silence', { about, untilMs: Date.now() + ms }, t('Silenced.'));
+
+const Alert = ({ alert, act }) => html`
+  <div class="notice ${alert.isCritical ? 'bad' : ''}">
+    <span class="dot ${alert.isCritical ? 'bad' : 'warn'}"></span>
+    <div class="grow"><a href=${placeOf(alert)}><b>${textOf(alert)}</b></a> <span class="soft">${t('Noticed {ago}.', { ago: ago(alert.sinceMs) })}</span></div>
     ${alert.isSilent
-      ? html`<span class="tag">${t('silent')}</span>`
-      : html`<button class="button quiet" onClick=${() => onSilence(alert)}>${t('Silence for a day')}</button>`}
+      ? html`<span class="tag">${t('silenced')}</span>`
+      : session.value.isAdministrator && html`<button class="button quiet" onClick=${() => silence(act, alert.name, dayMs)}>${t('Silence for a day')}</button>`}
   </div>`;
+
+/** @param {{channel: {id: number, kind: string, url: string}, delivery: {waiting: number, failure: string}, act: Act}} row */
+const Channel = ({ channel, delivery, act }) => html`
+  <tr><td>${kinds[channel.kind]}</td>
+    <td><div class="mono address">${channel.url}</div>
+      ${delivery.failure && html`<div class="small"><span class="tag bad">${t('{n} queued, retrying', { n: number(delivery.waiting) })}</span> ${delivery.failure}</div>`}</td>
+    <td class="num">
+      <button class="button quiet" onClick=${() => act('POST', `/api/alerts/channels/${channel.id}/test`, {}, t('It has arrived.'))}>${t('Test')}</button>
+      ${channel.id < 0
+        ? html`<span class="tag">console.alert.channels</span>`
+        : html`<button class="button quiet danger" onClick=${() => act('DELETE', `/api/alerts/channels/${channel.id}`, {}, t('Removed.'))}>${t('Remove')}</button>`}</td></tr>`;
+
+/** @param {{thresholds: {group: string, maxLag: number, maxLagSeconds: number}[], act: Act}} card */
+const Thresholds = ({ thresholds, act }) => {
+  const save = (event) => {
+    event.preventDefault();
+    const { group, maxLag, maxLagSeconds } = Object.fromEntries(new FormData(event.target));
+    act('POST', '/api/alerts/thresholds', { group, maxLag: Number(maxLag), maxLagSeconds: Number(maxLagSeconds) }, t('Threshold set.'));
+  };
+  return html`
+    <section class="card"><header><h2>${t('Lag thresholds')}</h2></header><div class="body stack">
+      <p class="soft">${t('A group without a threshold alerts when its lag has grown for a minute. A * at the end matches any rest.')}</p>
+      ${thresholds.length > 0 && html`<div class="scroll"><table><tbody>${thresholds.map(({ group, maxLag, maxLagSeconds }) => html`
+        <tr key=${group}><td class="mono">${group}</td>
+          <td class="num">${maxLag ? t('{n} messages', { n: number(maxLag) }) : '–'}</td><td class="num">${maxLagSeconds ? `${number(maxLagSeconds)} s` : '–'}</td>
+          <td class="num"><button class="button quiet danger" onClick=${() => act('DELETE', `/api/alerts/thresholds/${encodeURIComponent(group)}`, {}, t('Removed.'))}>${t('Remove')}</button></td></tr>`)}</tbody></table></div>`}
+      <form class="row" onSubmit=${save}>
+        <input class="grow" name="group" required placeholder=${t('Consumer group')} aria-label=${t('Consumer group')} />
+        <input name="maxLag" type="number" min="0" placeholder=${t('Max lag, messages')} aria-label=${t('Max lag, messages')} />
+        <input name="maxLagSeconds" type="number" min="0" placeholder=${t('Max lag, seconds')} aria-label=${t('Max lag, seconds')} />
+        <button class="button">${t('Set threshold')}</button>
+      </form>
+    </div></section>`;
+};
+
+/** @param {{silences: {about: string, untilMs: number}[], act: Act}} card */
+const Silences = ({ silences, act }) => html`
+  <section class="card"><header><h2>${t('Silences')}</h2>
+    <button class="button quiet" onClick=${() => silence(act, '*', dayMs / 24)}>${t('Silence all for an hour')}</button></header>
+    ${silences.length
+      ? html`<div class="scroll"><table><tbody>${silences.map(({ about, untilMs }) => html`
+          <tr key=${about}><td class="mono">${about}</td><td>${t('until {time}', { time: timeOf(untilMs) })}</td>
+            <td class="num"><button class="button quiet" onClick=${() => act('POST', '/api/alerts/silence', { about, untilMs: 0 }, t('Removed.'))}>${t('End silence')}</button></td></tr>`)}</tbody></table></div>`
+      : html`<div class="body soft">${t('Nothing is silenced on this node.')}</div>`}
+  </section>`;
+
+/** @param {{notices: {atMs: number, isResolved: boolean, isSilent: boolean, text: string, chineseText: string}[]}} card */
+const Recent = ({ notices }) => html`
+  <section class="card"><header><h2>${t('Recent alerts')}</h2></header><div class="scroll"><table><tbody>${notices.map((notice) => html`
+    <tr><td class="soft">${timeOf(notice.atMs)}</td>
+      <td><span class="dot ${notice.isResolved ? 'good' : 'bad'}"></span> ${textOf(notice)} ${notice.isSilent && html`<span class="tag">${t('silenced')}</span>`}</td></tr>`)}</tbody></table></div></section>`;
 
 export const Alerts = () => {
   const state = useData('/api/alerts', 5000);
@@ -87,21 +169,22 @@ export const Alerts = () => {
       tell(error.message, 'bad');
     }
   };
-  const silence = (alert) =>
-    act('POST', '/api/alerts/silence', { about: alert.name, untilMs: Date.now() + dayMs }, t('Nothing is posted about it for a day.'));
   return html`
-    <${Head} title=${t('Alerts')} note=${t('Groups that fall behind, partitions without leader, brokers that are gone and disks that fill are noticed, whether anybody looks or not.')} />
-    <${Loaded} of=${state}>${({ alerts, channels }) => html`
+    <${Head} title=${t('Alerts')} note=${t('Quorum, brokers, partitions, disks and consumer lag are checked whether this page is open or not.')} />
+    <${Loaded} of=${state}>${({ alerts, channels, deliveries, silences, thresholds, recent, isCurrent }) => html`
       <div class="stack">
-        ${alerts.length
-          ? alerts.map((alert) => html`<${Alert} key=${alert.name} alert=${alert} onSilence=${silence} />`)
-          : html`<div class="notice plain"><span class="dot good"></span><div>${t('There is no alert.')}</div></div>`}
-        <section class="card" hidden=${!session.value.isAdministrator}><header><h2>${t('Where alerts are posted')}</h2></header><div class="body stack">
-          ${channels.length > 0 && html`<div class="scroll"><table><tbody>${channels.map((channel) => html`
-            <tr key=${channel.id}><td>${kinds[channel.kind]}</td><td class="mono address">${channel.url}</td><td class="num">
-              <button class="button quiet" onClick=${() => act('POST', `/api/alerts/channels/${channel.id}/test`, {}, t('It has arrived.'))}>${t('Test')}</button>
-              <button class="button quiet danger" onClick=${() => act('DELETE', `/api/alerts/channels/${channel.id}`, {}, t('Removed.'))}>${t('Remove')}</button></td></tr>`)}</tbody></table></div>`}
-          <${AddChannel} onDone=${state.reload} />
-        </div></section>
+        ${alerts.map((alert) => html`<${Alert} key=${alert.name} alert=${alert} act=${act} />`)}
+        ${!isCurrent && html`<div class="notice"><span class="dot warn"></span><div>${t('The health of the cluster could not be checked.')}</div></div>`}
+        ${isCurrent && !state.stale && !alerts.length && html`<div class="notice plain"><span class="dot good"></span><div>${t('There is no alert.')}</div></div>`}
+        ${session.value.isAdministrator && html`
+          <section class="card"><header><h2>${t('Alert channels')}</h2></header><div class="body stack">
+            <p class="soft">${t('Each node posts its own alerts. So that any survivor can, set console.alert.channels on every node, or give them one history database.')}</p>
+            ${channels.length > 0 && html`<div class="scroll"><table><tbody>${channels.map((channel, index) => html`
+              <${Channel} key=${channel.id} channel=${channel} delivery=${deliveries[index]} act=${act} />`)}</tbody></table></div>`}
+            <${AddChannel} onDone=${state.reload} />
+          </div></section>
+          <${Thresholds} thresholds=${thresholds} act=${act} />
+          <${Silences} silences=${silences} act=${act} />`}
+        ${recent.length > 0 && html`<${Recent} notices=${recent} />`}
       </div>`}<//>`;
 };

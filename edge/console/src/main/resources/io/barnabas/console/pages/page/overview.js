@@ -3,26 +3,27 @@ import { Chart } from '../chart.js';
 import { brief, bytes, duration, number } from '../format.js';
 import { t } from '../text.js';
 import { Bar, follow, Head, html, Loaded } from '../ui.js';
+import { placeOf, textOf } from './alerts.js';
 
 // What is wrong, and what to do about it.
 const sentences = {
   WITHOUT_LEADER: {
     bad: true,
-    what: ({ count, about }) => t('{count} partitions have no leader, among them some of {about}.', { count, about }),
-    then: 'Nobody can write to them or read them. Start the broker that has them, or look into its log.',
+    what: ({ count, about }) => t('Offline partitions: {count}, some of them in {about}.', { count, about }),
+    then: 'They can be neither written nor read. Start the brokers that have their replicas.',
   },
   DIRECTORY_FAILED: {
     bad: true,
-    what: ({ about }) => t('The folder {about} has failed.', { about }),
+    what: ({ about }) => t('Log directory {about} is offline.', { about }),
     then: 'Its partitions are offline. They come back by themselves when the disk works again.',
   },
   DISK_FILLS: {
-    what: ({ count, about }) => t('The disk of {about} has {count} % left.', { count, about }),
+    what: ({ count, about }) => t('Low disk space: log directory {about} has {count}% free.', { count, about }),
     then: 'Keep messages for a shorter time, delete a topic, or give it a larger disk.',
   },
   UNDER_REPLICATED: {
-    what: ({ count, about }) => t('{count} partitions have replicas that lag, among them some of {about}.', { count, about }),
-    then: 'Look which broker is away or slow.',
+    what: ({ count, about }) => t('Under-replicated partitions: {count}, some of them in {about}.', { count, about }),
+    then: 'A broker is down, or slow to replicate.',
   },
 };
 
@@ -35,12 +36,54 @@ const Trouble = ({ trouble }) => {
     </div>`;
 };
 
-const News = ({ alert }) =>
-  alert.kind !== 'GROUP_BEHIND'
-    ? html`<a class="notice bad" href="/brokers"><span class="dot bad"></span>
-        <div><b>${alert.text}</b> <span class="soft">${alert.kind === 'BROKER_GONE' && t('Look whether it runs; its log says why it stopped.')}</span></div></a>`
-    : html`<a class="notice" href="/groups/${encodeURIComponent(alert.about)}"><span class="dot warn"></span>
-        <div><b>${alert.text}</b> <span class="soft">${t('Start more members, or make them faster.')}</span></div></a>`;
+const remedies = {
+  QUORUM_LOST: t('Start a majority of its nodes.'),
+  BROKER_GONE: t('Look whether it runs; its log says why it stopped.'),
+  GROUP_BEHIND: t('Start more members, or make them faster.'),
+};
+
+const News = ({ alert }) => html`
+  <a class="notice ${alert.isCritical ? 'bad' : ''}" href=${placeOf(alert)}><span class="dot ${alert.isCritical ? 'bad' : 'warn'}"></span>
+    <div><b>${textOf(alert)}</b> <span class="soft">${remedies[alert.kind]}</span></div></a>`;
+
+const unknowns = {
+  HEALTH: t('The health of the cluster could not be checked.'),
+  QUORUM: t('The quorum could not be checked; that needs DESCRIBE on the cluster.'),
+  TOPICS: t('Topics and partitions could not be read in time.'),
+  LOG_DIRECTORIES: t('Not every broker reported its log directories.'),
+  GROUPS: t('Consumer groups could not be read in time.'),
+  LAG: t('The lag of some groups is unknown.'),
+};
+
+/**
+ * The heading and its colour. Stale or missing data is never a reason to say that all is well.
+ * @param {{troubles: {kind: string}[], alerts: {isCritical: boolean}[], status: {unknown: string[]}}} data
+ * @param {boolean} isStale
+ * @returns {[string, string]}
+ */
+const verdict = ({ troubles, alerts, status }, isStale) => {
+  if (isStale) {
+    return [t('Cluster state unknown'), 'bad'];
+  }
+  if (troubles.some(({ kind }) => sentences[kind].bad) || alerts.some(({ isCritical }) => isCritical)) {
+    return [t('The cluster has faults'), 'bad'];
+  }
+  if (troubles.length || alerts.length) {
+    return [t('The cluster has warnings'), 'warn'];
+  }
+  return status.unknown.length ? [t('Cluster state partly unknown'), 'warn'] : [t('All is well'), 'good'];
+};
+
+/**
+ * @param {{brokers: number, status: {quorum: string, controllerId: number, brokersDown: number[], unknown: string[]}}} data
+ * @returns {string}
+ */
+const nodes = ({ brokers, status }) => {
+  const up = status.unknown.includes('TOPICS') || status.unknown.includes('HEALTH') ? '' : t('Brokers up: {n}', { n: brokers });
+  const down = status.brokersDown.length ? t('Brokers down: {n}', { n: status.brokersDown.length }) : '';
+  const active = status.controllerId >= 0 ? t('Active controller: node {id}', { id: status.controllerId }) : t('Active controller: unknown');
+  return [up, down, status.quorum === 'LOST' ? t('No active controller') : active].filter(Boolean).join(' · ');
+};
 
 const Ranking = ({ title, empty, rows, all }) => html`
   <section class="card">
@@ -62,29 +105,34 @@ const Ranking = ({ title, empty, rows, all }) => html`
 const topicPath = (name) => `/topics/${encodeURIComponent(name)}`;
 const most = (rows, value) => Math.max(1, ...rows.map(value));
 
-const Content = ({ data }) => {
+const Content = ({ data, isStale }) => {
   const { traffic } = data;
-  const last = (values) => values.at(-1) ?? 0;
-  const calm = !data.troubles.length && !data.alerts.length;
+  const [title, tone] = verdict(data, isStale);
+  const lacks = (part) => data.status.unknown.includes(part);
+  const unknown = html`<dd class="soft">${t('unknown')}</dd>`;
+  const messagesIn = traffic.messagesIn.at(-1) ?? null;
+  const news = (isCritical) => data.alerts.filter((alert) => alert.isCritical === isCritical).map((alert) => html`<${News} alert=${alert} />`);
   return html`
-    <${Head} title=${calm ? t('All is well') : t('Something needs you')}
-      above=${html`<span class="crumb"><span class="dot ${calm ? 'good' : 'warn'}"></span> ${t('Overview')}</span>`} />
+    <${Head} title=${title} note=${!isStale && nodes(data)}
+      above=${html`<span class="crumb"><span class="dot ${tone}"></span> ${t('Overview')}</span>`} />
     <div class="stack">
+      ${news(true)}
       ${data.troubles.map((trouble) => html`<${Trouble} trouble=${trouble} />`)}
-      ${data.alerts.map((alert) => html`
-        <${News} alert=${alert} />`)}
+      ${news(false)}
+      ${data.status.unknown.length > 0 && html`
+        <div class="notice plain"><span class="dot"></span><div>${data.status.unknown.map((part) => unknowns[part]).join(' ')}</div></div>`}
       <dl class="card figures">
-        <div><dt>${t('Messages in')}</dt><dd>${brief(last(traffic.messagesIn))}<small> /s</small></dd></div>
-        <div><dt>${t('Topics')}</dt><dd><a href="/topics">${number(data.topics)}</a><small> · ${t('{n} partitions', { n: number(data.partitions) })}</small></dd></div>
-        <div><dt>${t('Groups')}</dt><dd><a href="/groups">${number(data.groups)}</a>${data.behind.length ? html`<small> · ${t('{n} behind', { n: data.behind.length })}</small>` : ''}</dd></div>
-        <div><dt>${t('Kept')}</dt><dd>${bytes(data.bytes)}</dd></div>
+        <div><dt>${t('Messages in')}</dt>${messagesIn === null ? unknown : html`<dd>${brief(messagesIn)}<small> /s</small></dd>`}</div>
+        <div><dt>${t('Topics')}</dt>${lacks('TOPICS') ? unknown : html`<dd><a href="/topics">${number(data.topics)}</a><small> · ${t('{n} partitions', { n: number(data.partitions) })}</small></dd>`}</div>
+        <div><dt>${t('Groups')}</dt>${lacks('GROUPS') ? unknown : html`<dd><a href="/groups">${number(data.groups)}</a>${data.behind.length ? html`<small> · ${t('{n} behind', { n: data.behind.length })}</small>` : ''}</dd>`}</div>
+        <div><dt>${t('Kept')}</dt>${lacks('TOPICS') || lacks('LOG_DIRECTORIES') ? unknown : html`<dd>${bytes(data.bytes)}</dd>`}</div>
       </dl>
       <div class=${cluster ? '' : 'two'}>
         <section class="card"><header><h2>${t('Messages a second')}</h2></header><div class="body">
           <${Chart} times=${traffic.times} format=${brief} label=${t('Messages a second')}
             series=${[{ name: t('in'), tone: 'accent', values: traffic.messagesIn }]} />
         </div></section>
-        ${!cluster && html`<section class="card"><header><h2>${t('Bytes a second')}</h2></header><div class="body">
+        ${!cluster && html`<section class="card"><header><h2>${t('Bytes a second')} <span class="soft">${t('this broker only')}</span></h2></header><div class="body">
           <${Chart} times=${traffic.times} format=${bytes} label=${t('Bytes a second')}
             series=${[
               { name: t('in'), tone: 'accent', values: traffic.bytesIn },
@@ -93,14 +141,14 @@ const Content = ({ data }) => {
         </div></section>`}
       </div>
       <div class="three">
-        <${Ranking} title=${t('Busiest topics')} empty=${t('Nothing is being written at the moment.')} all="/topics?sort=perSecond&down=true"
+        <${Ranking} title=${t('Busiest topics')} empty=${messagesIn === null || lacks('TOPICS') ? t('unknown') : t('Nothing is being written at the moment.')} all="/topics?sort=perSecond&down=true"
           rows=${data.busiest.map((topic) => ({
             name: topic.name,
             href: topicPath(topic.name),
             part: topic.perSecond / most(data.busiest, (one) => one.perSecond),
             value: `${brief(topic.perSecond)} /s`,
           }))} />
-        <${Ranking} title=${t('Groups that are behind')} empty=${t('Every group has read everything.')} all="/groups"
+        <${Ranking} title=${t('Groups that are behind')} empty=${lacks('GROUPS') || lacks('LAG') ? t('unknown') : t('Every group has read everything.')} all="/groups"
           rows=${data.behind.map((group) => ({
             name: group.id,
             href: `/groups/${encodeURIComponent(group.id)}`,
@@ -108,7 +156,7 @@ const Content = ({ data }) => {
             kind: 'warn',
             value: duration(group.lagMs),
           }))} />
-        <${Ranking} title=${t('Largest topics')} empty=${t('There is no message yet.')} all="/topics?sort=bytes&down=true"
+        <${Ranking} title=${t('Largest topics')} empty=${lacks('TOPICS') || lacks('LOG_DIRECTORIES') ? t('unknown') : t('There is no message yet.')} all="/topics?sort=bytes&down=true"
           rows=${data.largest.map((topic) => ({
             name: topic.name,
             href: topicPath(topic.name),
@@ -120,6 +168,6 @@ const Content = ({ data }) => {
 };
 
 export const Overview = () => {
-  const overview = useData('/api/overview', 5000);
-  return html`<${Loaded} of=${overview}>${(data) => html`<${Content} data=${data} />`}<//>`;
+  const overview = useData('/api/overview', 5000, true);
+  return html`<${Loaded} of=${overview}>${(data) => html`<${Content} data=${data} isStale=${!!overview.stale} />`}<//>`;
 };
