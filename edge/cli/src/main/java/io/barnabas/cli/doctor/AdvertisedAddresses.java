@@ -15,9 +15,12 @@ import java.util.Objects;
  * Goes to every broker as a client does: to the address that the brokers tell, not to the one that
  * was typed. Most clients that "can't connect" fail there.
  */
-record AdvertisedAddresses(Cluster cluster) {
+record AdvertisedAddresses(Cluster cluster, ClusterFaults faults) {
   List<Finding> findings() {
-    return cluster.view().nodes().values().stream().map(this::check).toList();
+    return cluster.view().nodes().values().stream()
+        .filter(node -> !faults.isDown(node.id()))
+        .map(this::check)
+        .toList();
   }
 
   private Finding check(Node node) {

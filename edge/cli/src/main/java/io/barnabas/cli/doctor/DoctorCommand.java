@@ -15,8 +15,10 @@ import picocli.CommandLine.Mixin;
     name = "doctor",
     versionProvider = ToolVersion.class,
     description = {
+      "Finds a lost quorum, brokers that are down, and offline or under-replicated partitions.",
       "Says why clients can't connect: goes to each broker's advertised address as a client does.",
-      "Looks at disks, settings, limits and the clock too. Run it where the clients are."
+      "Looks at disks, settings, limits and the clock too. Run it where the clients are.",
+      "The exit status is 1 if there is a fault."
     },
     footer = {"", "Example:", "  barnabas doctor --bootstrap-server localhost:9092"})
 public final class DoctorCommand implements Callable<Integer> {
@@ -30,11 +32,13 @@ public final class DoctorCommand implements Callable<Integer> {
   @Override
   public Integer call() {
     try (Cluster cluster = connection.clusterWithOwnLogin()) {
+      ClusterFaults faults = ClusterFaults.of(cluster);
       List<Finding> findings =
           Stream.of(
-                  new AdvertisedAddresses(cluster).findings(),
-                  Settings.findings(cluster),
-                  new DiskSpace(cluster).findings(),
+                  faults.findings(),
+                  new AdvertisedAddresses(cluster, faults).findings(),
+                  Settings.findings(cluster, faults),
+                  new DiskSpace(cluster, faults).findings(),
                   ThisMachine.findings())
               .flatMap(List::stream)
               .toList();

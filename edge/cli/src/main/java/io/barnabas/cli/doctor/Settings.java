@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * Finds settings that are allowed each by itself and harm together.
@@ -17,9 +18,15 @@ import java.util.Map;
  * @param brokers how many there are
  */
 record Settings(Map<String, String> values, int brokers) {
-  /** Looks at the broker with the lowest id; at none if it can't be reached. */
-  static List<Finding> findings(Cluster cluster) {
-    String node = String.valueOf(cluster.view().nodes().firstEntry().getKey());
+  /** Looks at the first broker that responds. */
+  static List<Finding> findings(Cluster cluster, ClusterFaults faults) {
+    Optional<Integer> first =
+        cluster.view().nodes().keySet().stream().filter(faults::responds).findFirst();
+    if (first.isEmpty()) {
+      // The addresses are looked at elsewhere.
+      return List.of();
+    }
+    String node = String.valueOf(first.get());
     Map<String, String> values = new HashMap<>();
     try {
       for (ConfigEntry config :
@@ -30,10 +37,9 @@ record Settings(Map<String, String> values, int brokers) {
         }
       }
     } catch (ClientException e) {
-      // The addresses are looked at elsewhere.
-      return List.of();
+      return List.of(Finding.warning("The settings were not checked: " + e.getMessage()));
     }
-    return new Settings(values, cluster.view().nodes().size()).findings();
+    return new Settings(values, faults.brokers(cluster)).findings();
   }
 
   private List<Finding> findings() {

@@ -18,6 +18,7 @@ class DoctorTest {
     assertThat(run.exitCode()).as(run.out()).isZero();
     assertThat(run.out())
         .contains("ok       Broker 1 tells clients to come to 127.0.0.1:", "and answers there")
+        .contains("The active controller is node 1", "No partition is offline")
         .contains("settings agree", "GB left in " + folder);
   }
 

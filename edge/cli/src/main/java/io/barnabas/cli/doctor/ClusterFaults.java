@@ -1,0 +1,107 @@
+package io.barnabas.cli.doctor;
+
+import io.barnabas.client.Cluster;
+import io.barnabas.console.cluster.HealthReading;
+import io.barnabas.console.figures.ClusterHealth;
+import io.barnabas.console.figures.PartitionFaults;
+import io.barnabas.console.figures.PartitionFaults.Affected;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Tells of a lost quorum, nodes that are down, and partitions that lack a leader or replicas. */
+record ClusterFaults(HealthReading reading) {
+  /** Longer than an election takes. */
+  private static final int TIMEOUT_MS = 8_000;
+
+  static ClusterFaults of(Cluster cluster) {
+    return new ClusterFaults(HealthReading.of(cluster, TIMEOUT_MS));
+  }
+
+  /** Whether the other checks can ask this broker without waiting for a timeout. */
+  boolean responds(int broker) {
+    return !reading.unreachable().contains(broker);
+  }
+
+  boolean isDown(int broker) {
+    return reading.health().brokersDown().contains(broker);
+  }
+
+  /** Those that are down too: a setting is not wrong because a broker has failed. */
+  int brokers(Cluster cluster) {
+    return (int) cluster.view().nodes().keySet().stream().filter(id -> !isDown(id)).count()
+        + reading.health().brokersDown().size();
+  }
+
+  List<Finding> findings() {
+    ClusterHealth health = reading.health();
+    List<Finding> findings = new ArrayList<>(List.of(quorum(health)));
+    for (int id : health.brokersDown()) {
+      findings.add(
+          Finding.fault(
+              "Broker %d is down: it %s. Start it, or look at its log."
+                  .formatted(
+                      id, responds(id) ? "is fenced or not registered" : "does not respond")));
+    }
+    for (int id : health.controllersDown()) {
+      if (!isDown(id)) {
+        findings.add(
+            Finding.fault(
+                "Controller " + id + " is down: it does not fetch from the active controller."));
+      }
+    }
+    findings.addAll(partitions(health.partitions()));
+    return findings;
+  }
+
+  private static Finding quorum(ClusterHealth health) {
+    return switch (health.quorum()) {
+      case AVAILABLE ->
+          Finding.good(
+              health.controllerId() < 0
+                  ? "A controller is active."
+                  : "The active controller is node " + health.controllerId() + ".");
+      case LOST ->
+          Finding.fault(
+              health.usesZooKeeper()
+                  ? "ZooKeeper quorum lost or unreachable: no active controller responds. Start a majority of the ensemble."
+                  : "Controller quorum lost: no active controller responds. Start a majority of the controllers.");
+      case UNKNOWN ->
+          Finding.warning(
+              "The quorum was not checked: that needs a reachable broker of Kafka 2.4 or later, and DESCRIBE on the cluster.");
+    };
+  }
+
+  private List<Finding> partitions(PartitionFaults faults) {
+    List<Finding> findings = new ArrayList<>();
+    if (faults.offline().count() > 0) {
+      findings.add(
+          Finding.fault(
+              told("Offline partitions", faults.offline())
+                  + " They can be neither written nor read."));
+    }
+    if (faults.underMinIsr().count() > 0) {
+      findings.add(
+          Finding.fault(
+              told("Partitions under min ISR", faults.underMinIsr())
+                  + " They refuse writes with acks=all."));
+    }
+    if (faults.underReplicated().count() > 0) {
+      findings.add(Finding.warning(told("Under-replicated partitions", faults.underReplicated())));
+    }
+    if (!reading.knowsMinIsr()) {
+      findings.add(Finding.warning("Min ISR was not checked: topic configs could not be read."));
+    }
+    return findings.isEmpty()
+        ? List.of(Finding.good("No partition is offline or under-replicated."))
+        : findings;
+  }
+
+  private static String told(String what, Affected partitions) {
+    return "%s: %d (%s%s)."
+        .formatted(
+            what,
+            partitions.count(),
+            String.join(", ", partitions.examples()),
+            partitions.count() > partitions.examples().size() ? ", ..." : "");
+  }
+}
