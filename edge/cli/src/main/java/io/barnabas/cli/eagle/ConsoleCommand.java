@@ -46,6 +46,7 @@ public final class ConsoleCommand implements Callable<Integer> {
     if (!settings.unused().isEmpty()) {
       out.println("These settings have no effect: " + String.join(", ", settings.unused()));
     }
+    settings.notes().forEach(out::println);
     out.println("The console is at " + console.url());
     out.flush();
     Thread.currentThread().join();

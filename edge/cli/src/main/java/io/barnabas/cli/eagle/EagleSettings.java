@@ -3,8 +3,11 @@ package io.barnabas.cli.eagle;
 import io.barnabas.client.ClientException;
 import io.barnabas.client.ClientProperties;
 import io.barnabas.console.ConsoleConfig;
+import io.barnabas.console.history.HistoryAddress;
 import io.barnabas.console.remote.ClusterAddress;
 import java.nio.file.Path;
+import java.sql.SQLException;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -19,6 +22,7 @@ import java.util.function.UnaryOperator;
 final class EagleSettings {
   private final Map<String, String> values = new TreeMap<>();
   private final Set<String> used = new HashSet<>();
+  private final List<String> notes = new ArrayList<>();
 
   /** Older releases say kafka.eagle where later ones say efak. */
   EagleSettings(ClientProperties file) {
@@ -38,14 +42,52 @@ final class EagleSettings {
       throw ClientProperties.invalid("efak.webui.port", port, "a port up to 65535", null);
     }
     Path folder = home.resolve(text("efak.data.dir", "console-data"));
+    HistoryAddress database = database(home.resolve("drivers"), folder);
     return new ConsoleConfig(
         text("efak.webui.host", "localhost"),
         Integer.parseInt(port),
         false,
         List.of(folder),
-        "",
-        home.resolve("drivers"),
-        Optional.empty());
+        database.url(),
+        database.drivers(),
+        Optional.empty(),
+        database.login(),
+        List.of());
+  }
+
+  /**
+   * Eagle brings its drivers and Barnabas does not, so a file that is taken over as it is still
+   * starts. {@code efak.driver} names a class, and the address alone finds it.
+   */
+  private HistoryAddress database(Path drivers, Path folder) {
+    String url = text("efak.url", "").strip();
+    if (url.isEmpty()) {
+      return new HistoryAddress("", drivers, folder);
+    }
+    if (!url.startsWith("jdbc:")) {
+      throw new ClientException("efak.url is no JDBC address: it begins with jdbc:");
+    }
+    String driver = text("efak.driver", "a JDBC driver").strip();
+    HistoryAddress.Login login =
+        new HistoryAddress.Login(text("efak.username", "").strip(), text("efak.password", ""));
+    HistoryAddress named = new HistoryAddress(url, drivers, folder, login, "");
+    try {
+      if (named.hasDriver()) {
+        notes.add("The history is kept in " + named);
+        return named;
+      }
+    } catch (SQLException e) {
+      throw new ClientException(String.valueOf(e.getMessage()), e);
+    }
+    notes.add(
+        "The history is kept in %s: efak.url has no effect until the jar of %s is in %s"
+            .formatted(folder, driver, drivers));
+    return new HistoryAddress("", drivers, folder);
+  }
+
+  /** What the operator should know about the settings that were asked for. */
+  List<String> notes() {
+    return List.copyOf(notes);
   }
 
   /**

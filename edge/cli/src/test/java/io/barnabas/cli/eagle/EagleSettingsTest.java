@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.barnabas.client.ClientProperties;
+import io.barnabas.console.ConsoleConfig;
+import io.barnabas.console.history.HistoryAddress;
 import java.io.IOException;
 import java.io.StringReader;
 import java.nio.file.Path;
@@ -56,11 +58,40 @@ class EagleSettingsTest {
     assertThat(settings.unused()).containsExactly("efak.topic.token");
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"efak", "kafka.eagle"})
+  void the_database_is_taken_over(String prefix) throws IOException {
+    EagleSettings settings =
+        of(
+            "efak.driver=org.h2.Driver\nefak.url=jdbc:h2:mem:ke\nefak.username=ann\nefak.password=p&w"
+                .replace("efak", prefix));
+    ConsoleConfig config = settings.console(Path.of("/none"));
+    assertThat(config.history()).isEqualTo("jdbc:h2:mem:ke");
+    assertThat(config.historyLogin()).isEqualTo(new HistoryAddress.Login("ann", "p&w"));
+    assertThat(settings.unused()).isEmpty();
+  }
+
+  @Test
+  void a_database_without_its_driver_is_named_and_the_console_starts() throws IOException {
+    EagleSettings settings =
+        of(
+            "efak.driver=com.mysql.cj.jdbc.Driver\nefak.url=jdbc:mysql://127.0.0.1/ke?password=hunter2");
+    assertThat(settings.console(Path.of("/none")).history()).isEmpty();
+    assertThat(settings.notes())
+        .singleElement()
+        .asString()
+        .contains(
+            "efak.url has no effect until the jar of com.mysql.cj.jdbc.Driver is in /none/drivers")
+        .doesNotContain("hunter2");
+  }
+
   @Test
   void what_is_wrong_is_named() {
     assertThatThrownBy(() -> of("efak.zk.cluster.alias=a").clusters(it -> it))
         .hasMessageContaining("set a.bootstrap.servers");
     assertThatThrownBy(() -> of("efak.webui.port=70000").console(Path.of("/")))
         .hasMessageContaining("efak.webui.port");
+    assertThatThrownBy(() -> of("efak.url=127.0.0.1:3306").console(Path.of("/")))
+        .hasMessageContaining("efak.url");
   }
 }
