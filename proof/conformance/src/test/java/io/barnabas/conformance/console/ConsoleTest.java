@@ -67,7 +67,7 @@ class ConsoleTest {
     }
   }
 
-  private static boolean isInstalled() {
+  static boolean isInstalled() {
     try {
       return Command.run("", List.of("chromedriver", "--version")).exitCode() == 0;
     } catch (IOException e) {

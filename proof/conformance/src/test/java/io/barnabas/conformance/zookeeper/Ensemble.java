@@ -101,6 +101,10 @@ public final class Ensemble implements AutoCloseable {
             .start());
   }
 
+  public long pid(int id) {
+    return servers.get(id).pid();
+  }
+
   void kill(int id) {
     servers.get(id).destroyForcibly().onExit().join();
   }

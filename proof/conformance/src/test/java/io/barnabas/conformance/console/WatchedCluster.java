@@ -1,0 +1,200 @@
+package io.barnabas.conformance.console;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.sun.net.httpserver.HttpServer;
+import io.barnabas.conformance.broker.BrokerProcess;
+import io.barnabas.conformance.broker.BrokerSettings;
+import io.barnabas.conformance.broker.Command;
+import io.barnabas.conformance.broker.Ports;
+import io.barnabas.conformance.broker.Tools;
+import io.barnabas.conformance.group.Eventually;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.InetSocketAddress;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.NewTopic;
+
+/** Three nodes with their consoles, and the webhook that all of them post alerts to. */
+final class WatchedCluster implements AutoCloseable {
+  private static final ObjectMapper JSON = new ObjectMapper();
+
+  private final Path folder;
+  private final int consolePorts = Ports.free(3);
+  private final int controllerPorts = Ports.free(3);
+  private final Map<Integer, BrokerSettings> settings = new TreeMap<>();
+  private final Map<Integer, BrokerProcess> processes = new TreeMap<>();
+  private final HttpClient http = HttpClient.newHttpClient();
+  private final HttpServer webhook = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
+  private final List<String> posted = new CopyOnWriteArrayList<>();
+
+  WatchedCluster(Path folder) throws IOException {
+    this.folder = folder;
+    webhook.createContext(
+        "/",
+        exchange -> {
+          posted.add(JSON.readTree(exchange.getRequestBody()).path("text").asText());
+          exchange.sendResponseHeaders(204, -1);
+          exchange.close();
+        });
+    webhook.start();
+  }
+
+  /**
+   * @param zooKeeper its address; empty for KRaft
+   */
+  void start(Optional<String> zooKeeper) throws IOException {
+    for (int id = 1; id <= 3; id++) {
+      BrokerSettings node =
+          BrokerSettings.in(folder.resolve("node-" + id))
+              .forGroups()
+              .with("node.id", "" + id)
+              .with("console.port", "" + (consolePorts + id - 1))
+              .with("console.alert.channels", "webhook=" + webhookUrl());
+      settings.put(
+          id,
+          zooKeeper.isPresent()
+              ? node.with("zookeeper.connect", zooKeeper.get())
+              : voter(node, id));
+      restart(id);
+    }
+    for (BrokerProcess process : processes.values()) {
+      process.awaitOutput(Pattern.compile("Barnabas is ready"));
+    }
+  }
+
+  String webhookUrl() {
+    return "http://127.0.0.1:" + webhook.getAddress().getPort() + "/";
+  }
+
+  private BrokerSettings voter(BrokerSettings node, int id) throws IOException {
+    Files.createDirectories(node.dataFolder());
+    Files.writeString(
+        node.dataFolder().resolve("meta.properties"),
+        "version=1\ncluster.id=4L6g3nShT-eMCtK--X86sw\nnode.id=" + id + "\n");
+    String voters =
+        IntStream.rangeClosed(1, 3)
+            .mapToObj(it -> it + "@127.0.0.1:" + (controllerPorts + it - 1))
+            .collect(Collectors.joining(","));
+    String listener = ",CONTROLLER://127.0.0.1:" + (controllerPorts + id - 1);
+    return node.with("process.roles", "broker,controller")
+        .with("controller.listener.names", "CONTROLLER")
+        .with("controller.quorum.voters", voters)
+        // A busy machine must cause no outage of its own, and alerts must not wait for these.
+        .with("broker.session.timeout.ms", "60000")
+        .with("controller.quorum.fetch.timeout.ms", "8000")
+        .with("controller.quorum.election.timeout.ms", "3000")
+        .with("listeners", node.configs().get("listeners") + listener);
+  }
+
+  void restart(int id) throws IOException {
+    processes.put(id, BrokerProcess.launch(settings.get(id)));
+  }
+
+  BrokerProcess node(int id) {
+    return Optional.ofNullable(processes.get(id)).orElseThrow();
+  }
+
+  String servers(int id) {
+    return node(id).broker().bootstrapServers();
+  }
+
+  /** One partition, led by the first of its replicas. */
+  void createTopic(String name, int minIsr, Integer... replicas) throws Exception {
+    try (Admin admin = Admin.create(Map.of("bootstrap.servers", servers(1)))) {
+      NewTopic topic =
+          new NewTopic(name, Map.of(0, List.of(replicas)))
+              .configs(Map.of("min.insync.replicas", "" + minIsr));
+      admin.createTopics(List.of(topic)).all().get();
+    }
+  }
+
+  String console(int id) {
+    return "http://localhost:" + (consolePorts + id - 1);
+  }
+
+  String get(int id, String path) {
+    return send(HttpRequest.newBuilder(URI.create(console(id) + path))).body();
+  }
+
+  int post(int id, String path, Map<String, ?> body) throws IOException {
+    return send(HttpRequest.newBuilder(URI.create(console(id) + path))
+            .header("Content-Type", "application/json")
+            .POST(HttpRequest.BodyPublishers.ofByteArray(JSON.writeValueAsBytes(body))))
+        .statusCode();
+  }
+
+  private HttpResponse<String> send(HttpRequest.Builder request) {
+    return http.sendAsync(request.build(), HttpResponse.BodyHandlers.ofString()).join();
+  }
+
+  /** Asks a console until its response is as wanted. */
+  JsonNode await(int id, String path, Predicate<JsonNode> wanted) {
+    JsonNode[] last = {JSON.nullNode()};
+    Eventually.holds(
+        () -> {
+          String body = get(id, path);
+          try {
+            last[0] = body.startsWith("{") ? JSON.readTree(body) : JSON.valueToTree(body);
+          } catch (IOException e) {
+            throw new UncheckedIOException(e);
+          }
+          return wanted.test(last[0]);
+        },
+        () -> last[0]);
+    return last[0];
+  }
+
+  /** Waits until one sender has posted each text. */
+  void awaitPosted(String sender, String... texts) {
+    for (String text : texts) {
+      Eventually.holds(
+          () -> posted.stream().anyMatch(it -> it.startsWith(sender) && it.contains(text)),
+          () -> sender + " did not post " + text + ": " + posted);
+    }
+  }
+
+  List<String> posted() {
+    return List.copyOf(posted);
+  }
+
+  void forgetPosted() {
+    posted.clear();
+  }
+
+  String log(int id) throws IOException {
+    return String.join("\n", node(id).stdout()) + "\n" + String.join("\n", node(id).stderr());
+  }
+
+  Command doctor(int id) throws IOException {
+    return Tools.ofBarnabas(
+        "io.barnabas.cli.front.BarnabasCommand",
+        List.of("doctor", "--bootstrap-server", servers(id)));
+  }
+
+  /** Kills: without a quorum, a clean shutdown waits for one. */
+  @Override
+  public void close() throws IOException {
+    webhook.stop(0);
+    http.shutdownNow();
+    for (BrokerProcess process : processes.values()) {
+      process.kill();
+      process.close();
+    }
+  }
+}
