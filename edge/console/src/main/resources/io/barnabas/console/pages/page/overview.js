@@ -109,6 +109,7 @@ const Content = ({ data, isStale }) => {
   const { traffic } = data;
   const [title, tone] = verdict(data, isStale);
   const lacks = (part) => data.status.unknown.includes(part);
+  const lacksSizes = lacks('TOPICS') || lacks('LOG_DIRECTORIES') || [...data.troubles, ...data.alerts].some(({ kind }) => kind === 'WITHOUT_LEADER');
   const unknown = html`<dd class="soft">${t('unknown')}</dd>`;
   const messagesIn = traffic.messagesIn.at(-1) ?? null;
   const news = (isCritical) => data.alerts.filter((alert) => alert.isCritical === isCritical).map((alert) => html`<${News} alert=${alert} />`);
@@ -125,7 +126,7 @@ const Content = ({ data, isStale }) => {
         <div><dt>${t('Messages in')}</dt>${messagesIn === null ? unknown : html`<dd>${brief(messagesIn)}<small> /s</small></dd>`}</div>
         <div><dt>${t('Topics')}</dt>${lacks('TOPICS') ? unknown : html`<dd><a href="/topics">${number(data.topics)}</a><small> · ${t('{n} partitions', { n: number(data.partitions) })}</small></dd>`}</div>
         <div><dt>${t('Groups')}</dt>${lacks('GROUPS') ? unknown : html`<dd><a href="/groups">${number(data.groups)}</a>${data.behind.length ? html`<small> · ${t('{n} behind', { n: data.behind.length })}</small>` : ''}</dd>`}</div>
-        <div><dt>${t('Kept')}</dt>${lacks('TOPICS') || lacks('LOG_DIRECTORIES') ? unknown : html`<dd>${bytes(data.bytes)}</dd>`}</div>
+        <div><dt>${t('Kept')}</dt>${lacksSizes ? unknown : html`<dd>${bytes(data.bytes)}</dd>`}</div>
       </dl>
       <div class=${cluster ? '' : 'two'}>
         <section class="card"><header><h2>${t('Messages a second')}</h2></header><div class="body">
@@ -156,7 +157,7 @@ const Content = ({ data, isStale }) => {
             kind: 'warn',
             value: duration(group.lagMs),
           }))} />
-        <${Ranking} title=${t('Largest topics')} empty=${lacks('TOPICS') || lacks('LOG_DIRECTORIES') ? t('unknown') : t('There is no message yet.')} all="/topics?sort=bytes&down=true"
+        <${Ranking} title=${t('Largest topics')} empty=${lacksSizes ? t('unknown') : t('There is no message yet.')} all="/topics?sort=bytes&down=true"
           rows=${data.largest.map((topic) => ({
             name: topic.name,
             href: topicPath(topic.name),
