@@ -1,26 +1,32 @@
 package io.barnabas.console.schema;
 
+import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.JsonGenerator;
+import com.fasterxml.jackson.core.util.MinimalPrettyPrinter;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
 import org.apache.avro.AvroRuntimeException;
 import org.apache.avro.Schema;
-import org.apache.avro.generic.GenericData;
-import org.apache.avro.generic.GenericDatumReader;
 import org.apache.avro.io.BinaryDecoder;
 import org.apache.avro.io.DecoderFactory;
 
 /** Reads values by an Avro schema, with or without the number of a registry before them. */
-final class AvroDecoder implements ValueDecoder {
+public final class AvroDecoder implements ValueDecoder {
+  private static final JsonFactory JSON = new JsonFactory();
 
   private final Schema schema;
+
+  public AvroDecoder(Schema schema) {
+    this.schema = schema;
+  }
 
   /**
    * Reads the schema, as an {@code .avsc} file has it.
    *
    * @throws IOException if it is none
    */
-  AvroDecoder(String schema) throws IOException {
+  public AvroDecoder(String schema) throws IOException {
     try {
       this.schema = new Schema.Parser().parse(schema);
     } catch (AvroRuntimeException e) {
@@ -45,20 +51,44 @@ final class AvroDecoder implements ValueDecoder {
     return read(value);
   }
 
-  private byte[] read(ByteBuffer value) throws IOException {
+  /** As {@link #jsonOf}, of a value that is known to have no registry's header. */
+  public byte[] read(ByteBuffer value) throws IOException {
     byte[] bytes = new byte[value.remaining()];
     value.duplicate().get(bytes);
     BinaryDecoder decoder = DecoderFactory.get().binaryDecoder(bytes, null);
     try {
       new AvroSizeCheck(DecoderFactory.get().binaryDecoder(bytes, null), new DecodedSize())
           .walk(schema, 0);
-      Object datum = new GenericDatumReader<>(schema).read(null, decoder);
+      ByteArrayOutputStream json = new ByteArrayOutputStream();
+      try (JsonGenerator out = JSON.createGenerator(json).setPrettyPrinter(new Spaced())) {
+        new AvroJson(decoder, out).write(schema);
+      }
       if (!decoder.isEnd()) {
         throw new IOException("there is more in it than the schema has");
       }
-      return GenericData.get().toString(datum).getBytes(StandardCharsets.UTF_8);
+      return json.toByteArray();
     } catch (RuntimeException | StackOverflowError e) {
       throw new IOException(String.valueOf(e.getMessage()), e);
+    }
+  }
+
+  /** One line, spaced as Avro's own tools write it. */
+  private static final class Spaced extends MinimalPrettyPrinter {
+    private static final long serialVersionUID = 1;
+
+    @Override
+    public void writeObjectFieldValueSeparator(JsonGenerator out) throws IOException {
+      out.writeRaw(": ");
+    }
+
+    @Override
+    public void writeObjectEntrySeparator(JsonGenerator out) throws IOException {
+      out.writeRaw(", ");
+    }
+
+    @Override
+    public void writeArrayValueSeparator(JsonGenerator out) throws IOException {
+      out.writeRaw(", ");
     }
   }
 }

@@ -42,7 +42,8 @@ public final class Schemas {
       }
       // A Protobuf descriptor set is binary; it passes the lenient reader and is no JSON.
       String text = UserText.decodeLenient(schema, file);
-      return Json.document(text.getBytes(StandardCharsets.UTF_8)) == null
+      boolean isAvroPrimitive = text.strip().matches("\"[a-z]+\"");
+      return !isAvroPrimitive && Json.document(text.getBytes(StandardCharsets.UTF_8)) == null
           ? new ProtobufDecoder(schema, message)
           : new AvroDecoder(text);
     }
