@@ -107,6 +107,8 @@ public record Permissions(AuditSink audit) {
       case "GET /messages", "GET /messages/value", "GET /search", "GET /live", "GET /export" ->
           on(READ, TOPIC, topic);
       case "POST /messages", "POST /import" -> on(WRITE, TOPIC, topic);
+      case "POST /messages/resend" ->
+          Stream.concat(on(READ, TOPIC, topic), on(WRITE, TOPIC, topic));
       case "POST /messages/copy" ->
           Stream.concat(on(READ, TOPIC, topic), on(WRITE, TOPIC, request.body(String.class)));
       case "POST /partitions" -> on(ALTER, TOPIC, topic);

@@ -1,10 +1,8 @@
 package io.barnabas.console.message;
 
+import io.barnabas.client.ClientException;
 import io.barnabas.client.Cluster;
 import io.barnabas.client.TopicPartition;
-import io.barnabas.client.admin.ListedOffset;
-import io.barnabas.client.admin.OffsetLookup;
-import io.barnabas.client.admin.OffsetSpec;
 import io.barnabas.console.schema.ValueDecoder;
 import io.barnabas.console.web.BadRequestException;
 import io.barnabas.console.web.EventStream;
@@ -17,7 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
-import java.util.stream.Collectors;
+import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
 
 /** Tells the messages of a topic as they come. */
@@ -45,46 +43,60 @@ public final class LiveMessages {
   public static void run(
       Cluster cluster, Request request, @Nullable ValueDecoder decoder, EventStream events)
       throws IOException {
-    long only = request.number("partition", -1);
     String topic = request.name("topic");
-    Map<TopicPartition, OffsetSpec> latest =
-        cluster.topic(topic).partitions().stream()
-            .filter(it -> only < 0 || it.index() == only)
-            .collect(
-                Collectors.toMap(
-                    it -> new TopicPartition(topic, it.index()), _ -> OffsetSpec.LATEST));
-    OffsetLookup lookup = new OffsetLookup(cluster);
-    PartitionReader reader = new PartitionReader(cluster);
-    Map<TopicPartition, ListedOffset> seen = lookup.find(latest, false);
+    IntPredicate chosen = TopicOffsets.chosen(cluster, request);
+    Isolation isolation = Isolation.of(request);
+    PartitionReader reader = new PartitionReader(cluster, isolation);
+    Map<Integer, Long> seen = MessagePage.positions(request.text("next"));
+    Gaps told = null;
     while (true) {
-      events.signOfLife();
-      LockSupport.parkNanos(PAUSE_NS);
-      Map<TopicPartition, ListedOffset> ends = lookup.find(latest, false);
+      TopicOffsets offsets = new TopicOffsets(cluster, topic, chosen, isolation);
       if (!request.permit().allows(Operation.READ, ResourceType.TOPIC, topic)) {
         throw new BadRequestException(request.user() + " may not read this topic any more");
       }
-      Batch batch = between(seen, ends, reader, decoder);
-      if (!batch.messages().isEmpty()) {
+      Batch batch = advance(seen, offsets, reader, decoder);
+      if (!batch.messages().isEmpty() || batch.left() > 0) {
         events.tell("messages", batch);
       }
-      seen = ends;
+      Gaps gaps = new Gaps(offsets.unavailable(), offsets.unstable());
+      // The page that a view goes on from may have had gaps that are closed by now.
+      if (told == null ? !gaps.isEmpty() || !request.text("next").isEmpty() : !gaps.equals(told)) {
+        events.tell("gaps", gaps);
+      }
+      told = gaps;
+      events.signOfLife();
+      LockSupport.parkNanos(PAUSE_NS);
+    }
+  }
+
+  /** What can't be shown now, as in {@link MessagePage}. */
+  record Gaps(Map<Integer, String> unavailable, long unstable) {
+    private boolean isEmpty() {
+      return unavailable.isEmpty() && unstable == 0;
     }
   }
 
   /** Reads only what is shown, however busy the topic is. */
-  private static Batch between(
-      Map<TopicPartition, ListedOffset> seen,
-      Map<TopicPartition, ListedOffset> ends,
+  private static Batch advance(
+      Map<Integer, Long> seen,
+      TopicOffsets offsets,
       PartitionReader reader,
       @Nullable ValueDecoder decoder) {
     List<Message> messages = new ArrayList<>();
     long left = 0;
-    for (Map.Entry<TopicPartition, ListedOffset> end : ends.entrySet()) {
-      long to = end.getValue().offset();
-      long unseen = seen.getOrDefault(end.getKey(), end.getValue()).offset();
+    for (TopicPartition partition : offsets.available()) {
+      long to = offsets.end(partition);
+      long unseen = seen.getOrDefault(partition.partition(), to);
       long from = Math.max(unseen, to - (MAX_AT_ONCE - messages.size()));
-      left += from - unseen;
-      reader.preview(end.getKey(), from, to, decoder, messages::add);
+      try {
+        List<Message> part = new ArrayList<>();
+        reader.preview(partition, from, to, decoder, part::add);
+        messages.addAll(part);
+        left += from - unseen;
+        seen.put(partition.partition(), to);
+      } catch (ClientException e) {
+        offsets.fail(partition, e);
+      }
     }
     return new Batch(messages.reversed(), Math.clamp(left, 0, Integer.MAX_VALUE));
   }

@@ -14,13 +14,25 @@ import org.jspecify.annotations.Nullable;
  * @param time milliseconds since the epoch, -1 if it has none
  */
 public record Message(
-    int partition, long offset, long time, Payload key, Payload value, List<Header> headers) {
+    int partition,
+    long offset,
+    long time,
+    Payload key,
+    Payload value,
+    List<Header> headers,
+    TransactionStatus status) {
   /** As much as fits a line, and what it leads to when it is opened. */
   static final int PREVIEW_BYTES = 2_000;
 
   static final int WHOLE_BYTES = 1 << 20;
 
   private static final int HEADER_OVERHEAD_BYTES = 128;
+
+  /** A committed message. */
+  public Message(
+      int partition, long offset, long time, Payload key, Payload value, List<Header> headers) {
+    this(partition, offset, time, key, value, headers, TransactionStatus.COMMITTED);
+  }
 
   /** One header. */
   public record Header(String name, Payload value) {}
@@ -32,7 +44,10 @@ public record Message(
    * @param decoder of the topic's values, null if they need none
    */
   static Message of(
-      ConsumerRecord<ByteBuffer, ByteBuffer> record, int maxBytes, @Nullable ValueDecoder decoder) {
+      ConsumerRecord<ByteBuffer, ByteBuffer> record,
+      TransactionStatus status,
+      int maxBytes,
+      @Nullable ValueDecoder decoder) {
     List<Header> headers = headersOf(record, maxBytes);
     Payload value = Payload.of(record.value(), maxBytes, decoder);
     if (headers.size() < record.headers().size()) {
@@ -49,9 +64,10 @@ public record Message(
         record.partition().partition(),
         record.offset(),
         record.timestampMs(),
-        Payload.of(record.key(), Math.min(maxBytes, PREVIEW_BYTES)),
+        Payload.of(record.key(), maxBytes),
         value,
-        headers);
+        headers,
+        status);
   }
 
   private static List<Header> headersOf(
@@ -59,7 +75,7 @@ public record Message(
     List<Header> headers = new ArrayList<>();
     long room = 2L * maxBytes;
     for (RecordHeader header : record.headers()) {
-      Payload value = Payload.of(header.value(), PREVIEW_BYTES);
+      Payload value = Payload.of(header.value(), maxBytes);
       room -= HEADER_OVERHEAD_BYTES + header.key().length() + value.text().length();
       if (room < 0) {
         break;

@@ -3,9 +3,9 @@ package io.barnabas.console.message;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.barnabas.client.consume.ConsumerRecord;
 import io.barnabas.client.produce.ProducerRecord;
+import io.barnabas.console.web.BadRequestException;
 import io.barnabas.record.RecordHeader;
 import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -40,9 +40,12 @@ record MessageLine(
     }
 
     private ByteBuffer buffer() {
+      if (text != null && base64 != null) {
+        throw new BadRequestException("a key or value has text or base64, not both");
+      }
       return text == null
           ? ByteBuffer.wrap(Base64.getDecoder().decode(base64 == null ? "" : base64))
-          : ByteBuffer.wrap(text.getBytes(StandardCharsets.UTF_8));
+          : Sending.encode(text);
     }
   }
 
@@ -63,7 +66,7 @@ record MessageLine(
   }
 
   /**
-   * The message for another topic, or the same once more; its key decides on the partition.
+   * The message for another topic, or the same once more.
    *
    * @throws IllegalArgumentException if base64 is broken
    */
@@ -71,7 +74,7 @@ record MessageLine(
     List<Header> all = headers == null ? List.of() : headers;
     return new ProducerRecord<>(
         topic,
-        null,
+        partition,
         time == null || time < 0 ? nowMs : time,
         key == null ? null : key.buffer(),
         value == null ? null : value.buffer(),
@@ -81,6 +84,10 @@ record MessageLine(
                     new RecordHeader(
                         header.name(), header.value() == null ? null : header.value().buffer()))
             .toList());
+  }
+
+  MessageLine withoutPartition() {
+    return new MessageLine(null, offset, time, key, value, headers);
   }
 
   MessageLine timed(ImportTimes times, long nowMs) {

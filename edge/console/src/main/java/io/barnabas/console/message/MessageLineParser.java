@@ -41,23 +41,27 @@ record MessageLineParser(String line, JsonParser parser) {
   }
 
   private MessageLine message() throws IOException {
+    Integer partition = null;
     Long time = null;
     Bytes key = null;
     Bytes value = null;
     List<Header> headers = null;
     for (String field = nextField(); field != null; field = nextField()) {
       switch (field) {
-        case "topic", "partition", "offset" -> parser.skipChildren();
+        case "topic", "offset" -> parser.skipChildren();
+        case "partition" -> partition = partition();
         case "time", "timestamp" -> time = time();
         case "key" -> key = bytes();
         case "value" -> value = bytes();
         case "headers" -> headers = headers();
         default ->
             throw new BadRequestException(
-                "unknown field '" + field + "'; a message has key, value, headers and time");
+                "unknown field '"
+                    + field
+                    + "'; a message has key, value, headers, time and partition");
       }
     }
-    return new MessageLine(null, null, time, key, value, headers);
+    return new MessageLine(partition, null, time, key, value, headers);
   }
 
   /** Moves to the value of the object's next field; null at its end. */
@@ -67,6 +71,15 @@ record MessageLineParser(String line, JsonParser parser) {
       parser.nextToken();
     }
     return name;
+  }
+
+  private @Nullable Integer partition() throws IOException {
+    String text = parser.getText().strip();
+    if (parser.hasToken(JsonToken.VALUE_NULL) || text.equals("-1")) {
+      return null;
+    }
+    require(text.matches("\\d{1,9}"), "the partition is a number from 0 on");
+    return Integer.valueOf(text);
   }
 
   private @Nullable Long time() throws IOException {

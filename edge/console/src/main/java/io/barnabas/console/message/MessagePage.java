@@ -1,10 +1,8 @@
 package io.barnabas.console.message;
 
+import io.barnabas.client.ClientException;
 import io.barnabas.client.Cluster;
 import io.barnabas.client.TopicPartition;
-import io.barnabas.client.admin.ListedOffset;
-import io.barnabas.client.admin.OffsetLookup;
-import io.barnabas.client.admin.OffsetSpec;
 import io.barnabas.console.schema.ValueDecoder;
 import io.barnabas.console.web.BadRequestException;
 import io.barnabas.console.web.Request;
@@ -15,6 +13,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,100 +21,132 @@ import org.jspecify.annotations.Nullable;
  *
  * @param next where reading goes on, by partition; partitions that are read to their end are left
  *     out
+ * @param ends the end offsets when the page was read, where a live view goes on
+ * @param unavailable why partitions are missing from the page
+ * @param unstable how many offsets open transactions hold back
  */
-public record MessagePage(List<Message> messages, Map<Integer, Long> next) {
+public record MessagePage(
+    List<Message> messages,
+    Map<Integer, Long> next,
+    Map<Integer, Long> ends,
+    Map<Integer, String> unavailable,
+    long unstable) {
   private static final int DEFAULT_ROWS = 50;
   private static final int MAX_ROWS = 500;
 
   private static final Comparator<Message> BY_TIME = Comparator.comparingLong(Message::time);
+
+  /** A page of a topic that is all readable. */
+  public MessagePage(List<Message> messages, Map<Integer, Long> next) {
+    this(messages, next, Map.of(), Map.of(), 0);
+  }
 
   /**
    * Reads what is asked for: the newest messages, newest first; or from an offset or a time on,
    * oldest first.
    */
   public static MessagePage of(Cluster cluster, Request request, @Nullable ValueDecoder decoder) {
-    Reading reading = new Reading(cluster, request.name("topic"), request, decoder);
+    Reading reading = new Reading(cluster, request, decoder);
     return switch (request.text("from")) {
       case "", "newest" -> reading.newest();
-      case "oldest" -> reading.onwards(_ -> 0L);
-      case "offset" -> {
-        long offset = request.number("at", 0);
-        yield reading.onwards(_ -> offset);
-      }
+      case "oldest" -> reading.onwards(0);
+      case "offset" -> reading.onwards(request.number("at", 0));
       case "time" -> reading.fromTime(request.number("at", 0));
       default ->
           throw new BadRequestException("messages can't be read from " + request.text("from"));
     };
   }
 
-  /** Where reading begins in a partition. */
-  private interface Start {
-    long in(TopicPartition partition);
-  }
-
   /** One request at work. */
   private static final class Reading {
     private final PartitionReader reader;
-    private final OffsetLookup lookup;
-    private final List<TopicPartition> partitions;
+    private final TopicOffsets offsets;
     private final Map<Integer, Long> given;
     private final int rows;
     private final @Nullable ValueDecoder decoder;
+    private final Deque<Message> found = new ArrayDeque<>();
+    private final Map<Integer, Long> next = new TreeMap<>();
 
-    Reading(Cluster cluster, String topic, Request request, @Nullable ValueDecoder decoder) {
+    /** How many messages are left in the partitions that have less than a page of them. */
+    private final Map<Integer, Integer> left = new HashMap<>();
+
+    Reading(Cluster cluster, Request request, @Nullable ValueDecoder decoder) {
       this.decoder = decoder;
-      long only = request.number("partition", -1);
-      this.reader = new PartitionReader(cluster);
-      this.lookup = new OffsetLookup(cluster);
+      this.reader = new PartitionReader(cluster, Isolation.of(request));
       this.given = positions(request.text("next"));
-      this.partitions =
-          cluster.topic(topic).partitions().stream()
-              .filter(partition -> only < 0 || partition.index() == only)
-              .filter(partition -> given.isEmpty() || given.containsKey(partition.index()))
-              .map(partition -> new TopicPartition(topic, partition.index()))
-              .toList();
+      this.offsets =
+          new TopicOffsets(
+              cluster,
+              request.name("topic"),
+              TopicOffsets.chosen(cluster, request)
+                  .and(it -> given.isEmpty() || given.containsKey(it)),
+              Isolation.of(request));
       this.rows = Math.clamp(request.number("rows", DEFAULT_ROWS), 1, MAX_ROWS);
-    }
-
-    private Map<TopicPartition, Long> offsets(OffsetSpec specification) {
-      Map<TopicPartition, OffsetSpec> wanted = new HashMap<>();
-      partitions.forEach(partition -> wanted.put(partition, specification));
-      Map<TopicPartition, Long> offsets = new HashMap<>();
-      Map<TopicPartition, ListedOffset> found = lookup.find(wanted, false);
-      found.forEach((partition, offset) -> offsets.put(partition, offset.offset()));
-      return offsets;
     }
 
     /** The newest of all partitions are among the newest of each. */
     MessagePage newest() {
-      Map<TopicPartition, Long> starts = offsets(OffsetSpec.EARLIEST);
-      Map<TopicPartition, Long> ends = offsets(OffsetSpec.LATEST);
-      Map<Integer, Long> next = new TreeMap<>();
-      Deque<Message> found = new ArrayDeque<>();
-      ends.forEach(
-          (partition, end) -> {
-            long before = Math.min(end, given.getOrDefault(partition.partition(), end));
-            long start = starts.getOrDefault(partition, 0L);
-            next.put(partition.partition(), before);
-            merge(found, last(partition, start, before), BY_TIME.reversed());
-          });
-      List<Message> newest = List.copyOf(found);
-      newest.forEach(message -> next.merge(message.partition(), message.offset(), Math::min));
-      ends.keySet()
-          .forEach(
-              partition -> {
-                long start = starts.getOrDefault(partition, 0L);
-                next.computeIfPresent(
-                    partition.partition(), (_, before) -> before <= start ? null : before);
-              });
-      return new MessagePage(newest, next);
+      for (TopicPartition partition : offsets.available()) {
+        long end = offsets.end(partition);
+        long before = Math.min(end, given.getOrDefault(partition.partition(), end));
+        add(
+            partition,
+            before,
+            () -> last(partition, offsets.start(partition), before),
+            BY_TIME.reversed());
+      }
+      found.forEach(message -> next.merge(message.partition(), message.offset(), Math::min));
+      offsets.available().forEach(it -> next.remove(it.partition(), offsets.start(it)));
+      return page();
+    }
+
+    MessagePage fromTime(long timeMs) {
+      offsets.skipTo(Math.max(0, timeMs));
+      return onwards(0);
+    }
+
+    MessagePage onwards(long offset) {
+      for (TopicPartition partition : offsets.available()) {
+        long from =
+            Math.max(offsets.start(partition), given.getOrDefault(partition.partition(), offset));
+        add(partition, from, () -> first(partition, from), BY_TIME);
+      }
+      found.forEach(message -> next.merge(message.partition(), message.offset() + 1, Math::max));
+      offsets.available().forEach(it -> next.remove(it.partition(), offsets.end(it)));
+      return page();
+    }
+
+    private void add(
+        TopicPartition partition,
+        long position,
+        Supplier<Deque<Message>> read,
+        Comparator<Message> order) {
+      try {
+        Deque<Message> part = read.get();
+        next.put(partition.partition(), position);
+        if (part.size() < rows) {
+          left.put(partition.partition(), part.size());
+        }
+        merge(part, order);
+      } catch (ClientException e) {
+        offsets.fail(partition, e);
+      }
+    }
+
+    private MessagePage page() {
+      found.forEach(message -> left.computeIfPresent(message.partition(), (_, count) -> count - 1));
+      next.keySet().removeIf(partition -> left.getOrDefault(partition, 1) == 0);
+      Map<Integer, Long> ends = new TreeMap<>();
+      offsets.available().forEach(it -> ends.put(it.partition(), offsets.end(it)));
+      return new MessagePage(
+          List.copyOf(found), next, ends, offsets.unavailable(), offsets.unstable());
     }
 
     /**
      * Adds a partition to those found, and keeps a page of them. Each partition stays in its own
      * order, so that reading can go on behind the last one taken of it.
      */
-    private void merge(Deque<Message> found, Deque<Message> part, Comparator<Message> order) {
+    private void merge(Deque<Message> part, Comparator<Message> order) {
       Deque<Message> before = new ArrayDeque<>(found);
       found.clear();
       while (found.size() < rows && !(before.isEmpty() && part.isEmpty())) {
@@ -153,46 +184,20 @@ public record MessagePage(List<Message> messages, Map<Integer, Long> next) {
       return messages;
     }
 
-    MessagePage fromTime(long time) {
-      Map<TopicPartition, Long> ends = offsets(OffsetSpec.LATEST);
-      Map<TopicPartition, Long> found = offsets(OffsetSpec.ofTime(time));
-      return onwards(
-          partition -> {
-            long offset = found.getOrDefault(partition, -1L);
-            return offset >= 0 ? offset : ends.getOrDefault(partition, 0L);
-          });
-    }
-
-    MessagePage onwards(Start start) {
-      Map<TopicPartition, Long> starts = offsets(OffsetSpec.EARLIEST);
-      Map<TopicPartition, Long> ends = offsets(OffsetSpec.LATEST);
-      Map<Integer, Long> next = new TreeMap<>();
-      Deque<Message> found = new ArrayDeque<>();
-      for (TopicPartition partition : partitions) {
-        Long known = given.get(partition.partition());
-        long from = known == null ? start.in(partition) : known;
-        from = Math.max(from, starts.getOrDefault(partition, 0L));
-        next.put(partition.partition(), from);
-        Deque<Message> part = new ArrayDeque<>();
-        reader.preview(
-            partition,
-            from,
-            ends.getOrDefault(partition, 0L),
-            decoder,
-            message -> part.add(message) && part.size() < rows);
-        merge(found, part, BY_TIME);
-      }
-      List<Message> oldest = List.copyOf(found);
-      oldest.forEach(message -> next.merge(message.partition(), message.offset() + 1, Math::max));
-      ends.forEach(
-          (partition, end) ->
-              next.computeIfPresent(partition.partition(), (_, at) -> at >= end ? null : at));
-      return new MessagePage(oldest, next);
+    private Deque<Message> first(TopicPartition partition, long from) {
+      Deque<Message> part = new ArrayDeque<>();
+      reader.preview(
+          partition,
+          from,
+          offsets.end(partition),
+          decoder,
+          message -> part.add(message) && part.size() < rows);
+      return part;
     }
   }
 
   /** Positions as the last page gave them: {@code 0:17,2:5}. */
-  private static Map<Integer, Long> positions(String text) {
+  static Map<Integer, Long> positions(String text) {
     Map<Integer, Long> positions = new HashMap<>();
     try {
       for (String pair : text.split(",", -1)) {

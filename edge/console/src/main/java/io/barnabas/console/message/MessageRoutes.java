@@ -57,6 +57,11 @@ public final class MessageRoutes {
     changes.change("POST", messages, "send a message to {topic}", this::send);
     changes.change(
         "POST", one + "/copy", "copy message {partition}/{offset} of {topic}", this::copy);
+    changes.change(
+        "POST",
+        one + "/resend",
+        "send message {partition}/{offset} of {topic} again",
+        this::resend);
     routes.get("/api/topics/{topic}/schema", this::schema);
     changes.change(
         "POST", "/api/topics/{topic}/schema", "set the schema of {topic}", this::setSchema);
@@ -79,22 +84,25 @@ public final class MessageRoutes {
   }
 
   private Answer export(Request request) {
+    TopicOffsets offsets = clients.ask(client -> Transfer.plan(client, request));
     return new Answer.Export(
         request.name("topic") + ".jsonl",
-        out ->
-            clients.ask(
-                client -> {
-                  write(client, request, out);
-                  return true;
-                }));
+        out -> write(offsets, record -> Transfer.writeLine(record, out), out));
   }
 
-  /** A file that breaks off says so in its last line, and can't be taken for the whole. */
-  private static void write(Cluster client, Request request, OutputStream out) throws IOException {
+  /** A file that breaks off says so in its last line, and its download fails. */
+  private void write(TopicOffsets offsets, Transfer.Sink sink, OutputStream out)
+      throws IOException {
     try {
-      Transfer.exportTo(client, request, out);
+      clients.ask(
+          client -> {
+            Transfer.export(client, offsets, sink);
+            return true;
+          });
     } catch (ClientException | BadRequestException e) {
       out.write(("this file breaks off: " + e.getMessage()).getBytes(StandardCharsets.UTF_8));
+      out.flush();
+      throw new IOException("the export is incomplete", e);
     }
   }
 
@@ -104,7 +112,8 @@ public final class MessageRoutes {
             client -> {
               String topic = target(client, request, request.name("topic"));
               ImportTimes times = ImportTimes.chosen(request.text("times"), client, topic);
-              return Transfer.importFrom(client, topic, request.body().array(), times);
+              return Transfer.importFrom(
+                  client, topic, request.body().array(), times, Partitioning.of(request));
             }));
   }
 
@@ -112,6 +121,11 @@ public final class MessageRoutes {
     Sending.Draft draft = request.body(Sending.Draft.class);
     return done(
         client -> Sending.send(client, target(client, request, request.name("topic")), draft));
+  }
+
+  private Answer resend(Request request) {
+    Sending.Edits edits = request.body(Sending.Edits.class);
+    return done(client -> Sending.resend(client, OneMessage.find(client, request), edits));
   }
 
   private Answer copy(Request request) {

@@ -2,12 +2,17 @@ package io.barnabas.console.message;
 
 import io.barnabas.client.Cluster;
 import io.barnabas.client.TopicPartition;
+import io.barnabas.client.admin.ListedOffset;
+import io.barnabas.client.admin.OffsetLookup;
+import io.barnabas.client.admin.OffsetSpec;
 import io.barnabas.client.consume.ConsumerRecord;
 import io.barnabas.console.schema.ValueDecoder;
 import io.barnabas.console.web.BadRequestException;
 import io.barnabas.console.web.Request;
 import java.nio.ByteBuffer;
-import java.util.concurrent.atomic.AtomicReference;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** Finds the message at one offset. */
@@ -16,7 +21,8 @@ public final class OneMessage {
 
   /** All of it, but for what is longer than a page can show. */
   public static Message whole(Cluster cluster, Request request, @Nullable ValueDecoder decoder) {
-    return Message.of(find(cluster, request), Message.WHOLE_BYTES, decoder);
+    Found found = read(cluster, request);
+    return Message.of(found.record(), found.status(), Message.WHOLE_BYTES, decoder);
   }
 
   /** The bytes of its value, however many. */
@@ -28,23 +34,31 @@ public final class OneMessage {
   }
 
   static ConsumerRecord<ByteBuffer, ByteBuffer> find(Cluster cluster, Request request) {
+    return read(cluster, request).record();
+  }
+
+  private record Found(ConsumerRecord<ByteBuffer, ByteBuffer> record, TransactionStatus status) {}
+
+  private static Found read(Cluster cluster, Request request) {
     TopicPartition partition =
-        new TopicPartition(request.name("topic"), (int) request.numberIn("partition"));
+        new TopicPartition(
+            request.name("topic"),
+            Math.clamp(request.numberIn("partition"), -1, Integer.MAX_VALUE));
     long offset = request.numberIn("offset");
-    AtomicReference<ConsumerRecord<ByteBuffer, ByteBuffer>> found = new AtomicReference<>();
-    new PartitionReader(cluster)
-        .read(
-            partition,
-            offset,
-            offset + 1,
-            record -> {
-              found.set(record);
-              return false;
-            });
-    ConsumerRecord<ByteBuffer, ByteBuffer> record = found.get();
-    if (record == null) {
+    ListedOffset end =
+        new OffsetLookup(cluster).find(Map.of(partition, OffsetSpec.LATEST), false).get(partition);
+    List<Found> found = new ArrayList<>();
+    if (end != null && offset >= 0 && offset < end.offset()) {
+      new PartitionReader(cluster, Isolation.READ_UNCOMMITTED)
+          .read(
+              partition,
+              offset,
+              offset + 1,
+              (record, status) -> !found.add(new Found(record, status)));
+    }
+    if (found.isEmpty()) {
       throw new BadRequestException(partition + " has no message at " + offset + " any more");
     }
-    return record;
+    return found.getFirst();
   }
 }

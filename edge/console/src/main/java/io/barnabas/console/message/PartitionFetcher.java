@@ -3,7 +3,6 @@ package io.barnabas.console.message;
 import io.barnabas.client.ClientException;
 import io.barnabas.client.Cluster;
 import io.barnabas.client.TopicPartition;
-import io.barnabas.client.admin.ListedOffset;
 import io.barnabas.client.admin.OffsetLookup;
 import io.barnabas.client.admin.OffsetSpec;
 import io.barnabas.client.cluster.Leaders;
@@ -26,28 +25,28 @@ final class PartitionFetcher {
   private static final int PIECE_BYTES = 1 << 20;
 
   private final Cluster cluster;
-  private final boolean committedOnly;
+
   private final Map<String, TopicView> topics = new HashMap<>();
 
-  PartitionFetcher(Cluster cluster, boolean committedOnly) {
+  PartitionFetcher(Cluster cluster) {
     this.cluster = cluster;
-    this.committedOnly = committedOnly;
   }
 
-  /** The batches from an offset on, or from the log's start if that has passed it. */
-  PartitionData fetch(TopicPartition partition, long offset) {
-    PartitionData data = ask(partition, offset);
-    if (data.errorCode() == 0) {
-      return data;
+  /**
+   * The batches from an offset on. An offset outside of the log is answered with
+   * OFFSET_OUT_OF_RANGE, and the log's start.
+   */
+  PartitionData fetch(TopicPartition partition, long offset, Isolation isolation) {
+    PartitionData data = ask(partition, offset, isolation);
+    if (data.errorCode() != 0) {
+      new OffsetLookup(cluster)
+          .find(Map.of(partition, OffsetSpec.EARLIEST), false)
+          .forEach((_, start) -> data.logStartOffset(start.offset()));
     }
-    ListedOffset start =
-        new OffsetLookup(cluster)
-            .find(Map.of(partition, OffsetSpec.EARLIEST), false)
-            .get(partition);
-    return start != null && start.offset() > offset ? fetch(partition, start.offset()) : data;
+    return data;
   }
 
-  private PartitionData ask(TopicPartition partition, long offset) {
+  private PartitionData ask(TopicPartition partition, long offset, Isolation isolation) {
     TopicView topic = topics.computeIfAbsent(partition.topic(), cluster::topic);
     FetchPartition wanted =
         new FetchPartition()
@@ -57,7 +56,7 @@ final class PartitionFetcher {
     FetchRequest request =
         new FetchRequest()
             .maxBytes(PIECE_BYTES)
-            .isolationLevel((byte) (committedOnly ? 1 : 0))
+            .isolationLevel((byte) (isolation == Isolation.READ_COMMITTED ? 1 : 0))
             .topics(
                 List.of(
                     new FetchTopic()

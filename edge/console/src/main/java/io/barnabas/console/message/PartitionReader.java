@@ -19,10 +19,12 @@ import io.barnabas.record.RecordHeader;
 import io.barnabas.record.RecordScanner;
 import io.barnabas.record.legacy.LegacyMessages;
 import java.nio.ByteBuffer;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -31,27 +33,35 @@ import org.jspecify.annotations.Nullable;
 final class PartitionReader {
   static final int MAX_HEADERS = 10_000;
 
-  private final PartitionFetcher fetcher;
+  /** A new leader's high watermark can be behind the old one's for a moment. */
+  private static final int MAX_EMPTY_FETCHES = 20;
 
-  PartitionReader(Cluster cluster) {
-    this(new PartitionFetcher(cluster, false));
+  private final Source source;
+  private final Isolation isolation;
+  private final Duration backoff;
+
+  /** Fetches as {@link PartitionFetcher#fetch} does. */
+  interface Source {
+    PartitionData fetch(TopicPartition partition, long offset, Isolation isolation);
   }
 
-  private PartitionReader(PartitionFetcher fetcher) {
-    this.fetcher = fetcher;
+  /** Is told of each record in order, and ends the reading with false. */
+  interface Visitor {
+    boolean visit(ConsumerRecord<ByteBuffer, ByteBuffer> record, TransactionStatus status);
   }
 
-  /** Leaves out aborted and open transactions. */
-  static PartitionReader ofCommitted(Cluster cluster) {
-    return new PartitionReader(new PartitionFetcher(cluster, true));
+  PartitionReader(Cluster cluster, Isolation isolation) {
+    this(new PartitionFetcher(cluster)::fetch, isolation, Duration.ofMillis(250));
+  }
+
+  PartitionReader(Source source, Isolation isolation, Duration backoff) {
+    this.source = source;
+    this.isolation = isolation;
+    this.backoff = backoff;
   }
 
   /** As the other {@code read}; a message that is too large is a {@link BadRequestException}. */
-  void read(
-      TopicPartition partition,
-      long from,
-      long to,
-      Predicate<ConsumerRecord<ByteBuffer, ByteBuffer>> visitor) {
+  void read(TopicPartition partition, long from, long to, Visitor visitor) {
     read(
         partition,
         from,
@@ -63,25 +73,47 @@ final class PartitionReader {
   }
 
   /**
-   * Reads from an offset on, and before another one. The visitors are told of each record in order,
-   * and end the reading with false.
+   * Reads from an offset on, and before another one that the log is known to have reached.
+   *
+   * @throws ClientException if that end can't be reached
    */
   void read(
       TopicPartition partition,
       long from,
       long to,
-      Predicate<ConsumerRecord<ByteBuffer, ByteBuffer>> visitor,
+      Visitor visitor,
       Predicate<OversizedMessage> oversized) {
     long position = from;
+    int emptyFetches = 0;
     while (position < to) {
-      try (WorkLimit.Lease _ = ConsoleBudget.FETCHES.acquire()) {
-        position =
-            new Range(partition, position, to, visitor, oversized)
-                .read(fetcher.fetch(partition, position));
-      } catch (InvalidBatchException e) {
+      long next = readPiece(new Range(partition, position, to, isolation, visitor, oversized));
+      if (next > position) {
+        position = next;
+        emptyFetches = 0;
+      } else if (++emptyFetches < MAX_EMPTY_FETCHES) {
+        LockSupport.parkNanos(backoff.toNanos());
+      } else {
         throw new ClientException(
-            "%s is corrupt after offset %d: %s".formatted(partition, position, e.getMessage()), e);
+            "the result is incomplete: the leader of %s returns no records from offset %d, before the end offset %d"
+                .formatted(partition, position, to));
       }
+    }
+  }
+
+  private long readPiece(Range range) {
+    try (WorkLimit.Lease _ = ConsoleBudget.FETCHES.acquire()) {
+      // Only a read_committed fetch names the aborted transactions.
+      PartitionData data = source.fetch(range.partition(), range.from(), Isolation.READ_COMMITTED);
+      long next = range.read(data, TransactionStatus.COMMITTED);
+      boolean isUnstable = next == range.from() && next >= data.lastStableOffset();
+      return isUnstable && isolation == Isolation.READ_UNCOMMITTED
+          ? range.read(source.fetch(range.partition(), next, isolation), TransactionStatus.UNSTABLE)
+          : next;
+    } catch (InvalidBatchException e) {
+      throw new ClientException(
+          "%s is corrupt after offset %d: %s"
+              .formatted(range.partition(), range.from(), e.getMessage()),
+          e);
     }
   }
 
@@ -96,7 +128,8 @@ final class PartitionReader {
         partition,
         from,
         to,
-        record -> visitor.test(Message.of(record, Message.PREVIEW_BYTES, decoder)),
+        (record, status) ->
+            visitor.test(Message.of(record, status, Message.PREVIEW_BYTES, decoder)),
         oversized -> visitor.test(oversized.placeholder()));
   }
 
@@ -104,13 +137,14 @@ final class PartitionReader {
       TopicPartition partition,
       long from,
       long to,
-      Predicate<ConsumerRecord<ByteBuffer, ByteBuffer>> visitor,
+      Isolation isolation,
+      Visitor visitor,
       Predicate<OversizedMessage> oversized) {
-    /** Gives the offset to go on at. No batch means the log's end, or an open transaction. */
-    long read(PartitionData data) {
+    /** Gives the offset to go on at. */
+    long read(PartitionData data, TransactionStatus unlessAborted) {
       Outbound records = data.records();
-      if (records == null) {
-        return to;
+      if (records == null || data.errorCode() != 0) {
+        return Math.max(from, data.logStartOffset());
       }
       List<AbortedTransaction> aborted =
           new ArrayList<>(Objects.requireNonNullElse(data.abortedTransactions(), List.of()));
@@ -126,20 +160,24 @@ final class PartitionReader {
                 batch.isTransactional()
                     && it.producerId() == batch.producerId()
                     && it.firstOffset() <= batch.lastOffset();
+        TransactionStatus status =
+            aborted.stream().anyMatch(covers) ? TransactionStatus.ABORTED : unlessAborted;
+        boolean isWanted =
+            status == TransactionStatus.COMMITTED || isolation == Isolation.READ_UNCOMMITTED;
         if (batch.isControl()) {
           aborted.removeIf(covers);
-        } else if (aborted.stream().noneMatch(covers) && !read(batch)) {
+        } else if (isWanted && !read(batch, status)) {
           return to;
         }
         next = batch.nextOffset();
       }
-      return next > from ? next : to;
+      return Math.max(from, next);
     }
 
-    private boolean read(RecordBatch batch) {
+    private boolean read(RecordBatch batch, TransactionStatus status) {
       try (RecordScanner record = LegacyMessages.scanAnyFormat(batch, Long.MAX_VALUE)) {
         while (record.next()) {
-          if (record.offset() >= to || (record.offset() >= from && !visit(batch, record))) {
+          if (record.offset() >= to || (record.offset() >= from && !visit(batch, record, status))) {
             return false;
           }
         }
@@ -147,7 +185,7 @@ final class PartitionReader {
       }
     }
 
-    private boolean visit(RecordBatch batch, RecordScanner record) {
+    private boolean visit(RecordBatch batch, RecordScanner record, TransactionStatus status) {
       long room = (long) ConsoleMemory.READ_BYTES - record.keyBytes() - record.valueBytes();
       Optional<List<RecordHeader>> headers = record.headers(MAX_HEADERS, (int) Math.max(0, room));
       if (headers.isEmpty()) {
@@ -157,9 +195,10 @@ final class PartitionReader {
                 record.offset(),
                 record.timestampMs(),
                 record.keyBytes(),
-                record.valueBytes()));
+                record.valueBytes(),
+                status));
       }
-      return visitor.test(
+      return visitor.visit(
           new ConsumerRecord<>(
               partition,
               record.offset(),
@@ -168,7 +207,8 @@ final class PartitionReader {
               copy(record.keyBytes(), record::copyKey),
               copy(record.valueBytes(), record::copyValue),
               headers.get(),
-              batch.partitionLeaderEpoch()));
+              batch.partitionLeaderEpoch()),
+          status);
     }
   }
 

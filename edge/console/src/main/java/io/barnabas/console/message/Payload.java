@@ -27,7 +27,9 @@ public record Payload(String kind, String text, int bytes, boolean isCut, String
 
   private static final int SCHEMA_HEADER_BYTES = 5;
 
-  /** A control character that texts have no use for. */
+  /** Control characters of texts: white space, colour codes, and separators as Hive's and FIX's. */
+  private static final String TEXT_CONTROLS = "\t\n\r\f\013\033\001\034\035\036\037";
+
   private static final char LAST_CONTROL = 0x1f;
 
   private static final Payload NONE = new Payload("none", "", 0, false, "");
@@ -79,18 +81,35 @@ public record Payload(String kind, String text, int bytes, boolean isCut, String
     if (payload == null) {
       return null;
     }
+    if (decoder != null) {
+      byte[] json = decoded(payload, decoder);
+      return json == null ? null : Json.boundedDocument(json);
+    }
+    byte[] bytes = new byte[payload.remaining()];
+    payload.duplicate().get(bytes);
+    return Json.boundedDocument(bytes);
+  }
+
+  /**
+   * The value as JSON, null if the schema does not fit it.
+   *
+   * @throws BadRequestException if it is too large to tell
+   */
+  public static byte @Nullable [] decoded(ByteBuffer payload, ValueDecoder decoder) {
     try {
-      if (decoder != null) {
-        return Json.boundedDocument(decoder.jsonOf(payload));
-      }
+      return decoder.jsonOf(payload);
     } catch (ValueTooLargeException e) {
       throw new BadRequestException(String.valueOf(e.getMessage()));
     } catch (IOException _) {
       return null;
     }
+  }
+
+  /** All of it as a text, null if it is binary. */
+  public static @Nullable String textOf(ByteBuffer payload) {
     byte[] bytes = new byte[payload.remaining()];
     payload.duplicate().get(bytes);
-    return Json.boundedDocument(bytes);
+    return textOf(bytes, false);
   }
 
   /** All of it, binary as hexadecimal digits. */
@@ -115,14 +134,16 @@ public record Payload(String kind, String text, int bytes, boolean isCut, String
     try {
       String text =
           StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(bytes, 0, end)).toString();
-      return text.chars().allMatch(Payload::isReadable) ? text : null;
+      // A separator does not come first; a binary flag or a length does.
+      boolean isFlag = !text.isEmpty() && text.charAt(0) == 1;
+      return !isFlag && text.chars().allMatch(Payload::isReadable) ? text : null;
     } catch (CharacterCodingException e) {
       return null;
     }
   }
 
   private static boolean isReadable(int character) {
-    return character > LAST_CONTROL || character == '\n' || character == '\r' || character == '\t';
+    return character > LAST_CONTROL || TEXT_CONTROLS.indexOf(character) >= 0;
   }
 
   private static String noteOf(ByteBuffer payload) {

@@ -41,8 +41,14 @@ public final class Search implements TopicScan.Visitor {
    *
    * @param total messages that are to be searched
    * @param isOver whether nothing more will come
+   * @param unstable offsets that open transactions hold back
    */
-  public record Progress(long searched, long total, long bytes, int found, boolean isOver) {}
+  public record Progress(
+      long searched, long total, long bytes, int found, boolean isOver, long unstable) {
+    public Progress(long searched, long total, long bytes, int found, boolean isOver) {
+      this(searched, total, bytes, found, isOver, 0);
+    }
+  }
 
   /**
    * Searches until all has been seen, enough has been found, or the visitor is gone.
@@ -52,19 +58,28 @@ public final class Search implements TopicScan.Visitor {
   public static void run(
       Cluster cluster, Request request, @Nullable ValueDecoder decoder, EventStream events)
       throws IOException {
-    int only = (int) request.number("partition", -1);
+    int only = Math.clamp(request.number("partition", -1), -1, Integer.MAX_VALUE);
     TopicScan.run(
         cluster,
         request.name("topic"),
-        only < 0 ? ScanRange.ALL : ScanRange.ALL.inPartitions(Set.of(only)),
+        only < 0
+            ? ScanRange.ALL
+            : ScanRange.ALL.inPartitions(
+                Set.of(cluster.topic(request.name("topic")).partition(only).index())),
+        Isolation.of(request),
         new Search(
             SearchText.of(request.text("in"), request.text("text"), decoder), decoder, events));
   }
 
   @Override
   public void visit(ConsumerRecord<ByteBuffer, ByteBuffer> message) {
+    visit(message, TransactionStatus.COMMITTED);
+  }
+
+  @Override
+  public void visit(ConsumerRecord<ByteBuffer, ByteBuffer> message, TransactionStatus status) {
     if (text.isIn(message)) {
-      inBlock.add(preview(message));
+      inBlock.add(preview(message, status));
       if (++found > MAX_FOUND) {
         inBlock.removeFirst();
       }
@@ -86,15 +101,21 @@ public final class Search implements TopicScan.Visitor {
     events.tell(
         "progress",
         new Progress(
-            progress.read(), progress.total(), progress.bytes(), found, progress.isOver()));
+            progress.read(),
+            progress.total(),
+            progress.bytes(),
+            found,
+            progress.isOver(),
+            progress.unstable()));
   }
 
   /** Most matches give way to newer ones, so those that are cheap to keep are decoded last. */
-  private Supplier<Message> preview(ConsumerRecord<ByteBuffer, ByteBuffer> message) {
+  private Supplier<Message> preview(
+      ConsumerRecord<ByteBuffer, ByteBuffer> message, TransactionStatus status) {
     if (message.headers().isEmpty() && TopicScan.sizeOf(message) <= SMALL_BYTES) {
-      return () -> Message.of(message, Message.PREVIEW_BYTES, decoder);
+      return () -> Message.of(message, status, Message.PREVIEW_BYTES, decoder);
     }
-    Message decoded = Message.of(message, Message.PREVIEW_BYTES, decoder);
+    Message decoded = Message.of(message, status, Message.PREVIEW_BYTES, decoder);
     return () -> decoded;
   }
 

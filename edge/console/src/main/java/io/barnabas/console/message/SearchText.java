@@ -1,41 +1,29 @@
 package io.barnabas.console.message;
 
-import static java.util.Locale.ROOT;
+import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.barnabas.client.consume.ConsumerRecord;
 import io.barnabas.console.schema.ValueDecoder;
 import io.barnabas.console.web.BadRequestException;
-import io.barnabas.console.web.Json;
+import io.barnabas.console.web.JsonPath;
 import io.barnabas.record.RecordHeader;
+import java.math.BigDecimal;
 import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Says whether a record has what is searched for. Latin letters match in either case. The records
- * are not decoded, but for a JSON field, and then only where its value is in the bytes at all.
- */
+/** Says whether a record has what is searched for; see {@link TextMatcher}. */
 public final class SearchText {
-  /** Where to look. */
-  private enum Place {
-    ANYWHERE,
-    KEY,
-    VALUE,
-    HEADER,
-    FIELD
-  }
+  private static final Pattern NUMBER =
+      Pattern.compile("-?\\d{1,50}(\\.\\d{1,50})?([eE][+-]?\\d{1,4})?");
 
-  private final Place place;
-  private final byte[] wanted;
-  private final String path;
-  private final @Nullable ValueDecoder decoder;
+  private final Predicate<ConsumerRecord<ByteBuffer, ByteBuffer>> test;
 
-  private SearchText(Place place, String text, String path, @Nullable ValueDecoder decoder) {
-    this.decoder = decoder;
-    this.place = place;
-    this.wanted = lowerCase(text.getBytes(StandardCharsets.UTF_8));
-    this.path = path;
+  private SearchText(Predicate<ConsumerRecord<ByteBuffer, ByteBuffer>> test) {
+    this.test = test;
   }
 
   /**
@@ -50,90 +38,64 @@ public final class SearchText {
     if (text.isBlank()) {
       throw new BadRequestException("there is nothing to search for");
     }
-    return switch (place) {
-      case "", "anywhere" -> new SearchText(Place.ANYWHERE, text, "", null);
-      case "key" -> new SearchText(Place.KEY, text, "", null);
-      case "value" -> new SearchText(Place.VALUE, text, "", null);
-      case "header" -> new SearchText(Place.HEADER, text, "", null);
-      case "field" -> ofField(text, decoder);
-      default -> throw new BadRequestException("there is no place called " + place);
-    };
-  }
-
-  private static SearchText ofField(String text, @Nullable ValueDecoder decoder) {
-    int equals = text.indexOf('=');
-    if (equals <= 0 || text.substring(equals + 1).isBlank()) {
-      throw new BadRequestException("a field is searched for like this: customer.id = 42");
-    }
+    TextMatcher wanted = new TextMatcher(text);
     return new SearchText(
-        Place.FIELD,
-        text.substring(equals + 1).strip(),
-        text.substring(0, equals).strip(),
-        decoder);
-  }
-
-  private static byte[] lowerCase(byte[] text) {
-    byte[] lower = new byte[text.length];
-    for (int i = 0; i < text.length; i++) {
-      lower[i] = lowerCase(text[i]);
-    }
-    return lower;
-  }
-
-  private static byte lowerCase(byte letter) {
-    return letter >= 'A' && letter <= 'Z' ? (byte) (letter + ('a' - 'A')) : letter;
+        switch (place) {
+          case "", "anywhere" ->
+              it ->
+                  wanted.isIn(it.key())
+                      || isInHeaders(wanted, it.headers())
+                      || isInValue(wanted, it.value(), decoder);
+          case "key" -> it -> wanted.isIn(it.key());
+          case "value" -> it -> isInValue(wanted, it.value(), decoder);
+          case "header" -> it -> isInHeaders(wanted, it.headers());
+          case "field" -> ofField(text, decoder);
+          default -> throw new BadRequestException("there is no place called " + place);
+        });
   }
 
   boolean isIn(ConsumerRecord<ByteBuffer, ByteBuffer> record) {
-    return switch (place) {
-      case KEY -> isIn(record.key());
-      case VALUE -> isIn(record.value());
-      case HEADER -> isInHeaders(record);
-      case ANYWHERE -> isIn(record.value()) || isIn(record.key()) || isInHeaders(record);
-      case FIELD -> (decoder != null || isIn(record.value())) && isInField(record.value());
-    };
+    return test.test(record);
   }
 
-  private boolean isInHeaders(ConsumerRecord<ByteBuffer, ByteBuffer> record) {
-    for (RecordHeader header : record.headers()) {
-      if (isIn(header.value())
-          || isIn(ByteBuffer.wrap(header.key().getBytes(StandardCharsets.UTF_8)))) {
-        return true;
-      }
-    }
-    return false;
+  private static boolean isInHeaders(TextMatcher wanted, List<RecordHeader> headers) {
+    return headers.stream()
+        .anyMatch(it -> wanted.isIn(it.value()) || wanted.isIn(UTF_8.encode(it.key())));
   }
 
-  private boolean isIn(@Nullable ByteBuffer payload) {
-    if (payload == null) {
-      return false;
+  private static boolean isInValue(
+      TextMatcher wanted, @Nullable ByteBuffer value, @Nullable ValueDecoder decoder) {
+    if (wanted.isIn(value)) {
+      return true;
     }
-    int last = payload.limit() - wanted.length;
-    for (int at = payload.position(); at <= last; at++) {
-      if (lowerCase(payload.get(at)) == wanted[0] && isAt(payload, at)) {
-        return true;
-      }
-    }
-    return false;
+    byte[] json = value == null || decoder == null ? null : Payload.decoded(value, decoder);
+    return json != null && wanted.isIn(ByteBuffer.wrap(json));
   }
 
-  private boolean isAt(ByteBuffer payload, int at) {
-    for (int i = 1; i < wanted.length; i++) {
-      if (lowerCase(payload.get(at + i)) != wanted[i]) {
+  private static Predicate<ConsumerRecord<ByteBuffer, ByteBuffer>> ofField(
+      String text, @Nullable ValueDecoder decoder) {
+    String[] sides = text.split("==?", 2);
+    if (sides.length < 2 || sides[0].isBlank() || sides[1].isBlank()) {
+      throw new BadRequestException("a field is searched for like this: customer.id = 42");
+    }
+    JsonPath path = JsonPath.parse(sides[0].strip());
+    String value = sides[1].strip().replaceFirst("^([\"'])(.*)\\1$", "$2");
+    TextMatcher wanted = new TextMatcher(value);
+    BigDecimal number = NUMBER.matcher(value).matches() ? new BigDecimal(value) : null;
+    // Parsing is spared where the bytes can't have the value.
+    boolean isAlwaysParsed = decoder != null || number != null || value.isEmpty();
+    return record -> {
+      JsonNode document =
+          isAlwaysParsed || wanted.isIn(record.value())
+              ? Payload.documentOf(record.value(), decoder)
+              : null;
+      JsonNode node = document == null ? null : path.in(document);
+      if (node == null || !node.isValueNode()) {
         return false;
       }
-    }
-    return true;
-  }
-
-  private boolean isInField(@Nullable ByteBuffer value) {
-    if (value == null) {
-      return false;
-    }
-    JsonNode document = Payload.documentOf(value, decoder);
-    JsonNode node = document == null ? null : Json.at(document, path);
-    return node != null
-        && node.isValueNode()
-        && node.asText().toLowerCase(ROOT).equals(new String(wanted, StandardCharsets.UTF_8));
+      return (number != null && node.isNumber())
+          ? node.decimalValue().compareTo(number) == 0
+          : wanted.isAllOf(node.asText());
+    };
   }
 }

@@ -1,22 +1,26 @@
 package io.barnabas.console.message;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.barnabas.client.ClientProperties;
 import io.barnabas.client.Cluster;
 import io.barnabas.client.Serializer;
+import io.barnabas.client.consume.ConsumerRecord;
 import io.barnabas.client.produce.Producer;
 import io.barnabas.client.produce.ProducerRecord;
 import io.barnabas.client.produce.RecordMetadata;
 import io.barnabas.console.figures.ConsoleMemory;
+import io.barnabas.console.web.BadRequestException;
 import io.barnabas.record.RecordHeader;
 import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** Sends messages that a person has written. */
 public final class Sending {
-  static final ClientProperties SOON =
+  private static final ClientProperties SOON =
       new ClientProperties(
           Map.of(
               "delivery.timeout.ms",
@@ -24,6 +28,8 @@ public final class Sending {
               "request.timeout.ms",
               "10000",
               "buffer.memory",
+              Integer.toString(ConsoleMemory.MESSAGE_BYTES),
+              "max.request.size",
               Integer.toString(ConsoleMemory.MESSAGE_BYTES),
               "linger.ms",
               "0"));
@@ -36,34 +42,105 @@ public final class Sending {
    * @param partition null to let the key decide
    * @param key null for none
    * @param value null for a tombstone
+   * @param headerList follows the headers; a name may be in it several times
    */
   public record Draft(
       @Nullable Integer partition,
       @Nullable String key,
       @Nullable String value,
-      @Nullable Map<String, String> headers) {}
-
-  /** Sends one message, and waits until it is written. */
-  public static void send(Cluster cluster, String topic, Draft draft) {
-    Map<String, String> headers = draft.headers() == null ? Map.of() : draft.headers();
-    List<RecordHeader> all =
-        headers.entrySet().stream()
-            .map(
-                header ->
-                    new RecordHeader(header.getKey(), ByteBuffer.wrap(bytes(header.getValue()))))
-            .toList();
-    try (Producer<String, String> producer =
-        Producer.open(cluster, SOON, Serializer.string(), Serializer.string())) {
-      RecordMetadata _ =
-          producer
-              .send(
-                  new ProducerRecord<>(
-                      topic, draft.partition(), null, draft.key(), draft.value(), all))
-              .await();
+      @Nullable Map<String, String> headers,
+      @Nullable List<DraftHeader> headerList) {
+    public Draft(
+        @Nullable Integer partition,
+        @Nullable String key,
+        @Nullable String value,
+        @Nullable Map<String, String> headers) {
+      this(partition, key, value, headers, null);
     }
   }
 
-  private static byte[] bytes(String text) {
-    return text.getBytes(StandardCharsets.UTF_8);
+  /**
+   * A header as it was typed.
+   *
+   * @param original instead of name and value, the index of a header of the message that is sent
+   *     again
+   */
+  public record DraftHeader(
+      @Nullable String name, @Nullable String value, @Nullable Integer original) {
+    private RecordHeader among(List<RecordHeader> originals) {
+      if (original != null && original >= 0 && original < originals.size()) {
+        return originals.get(original);
+      }
+      if (name == null) {
+        throw new BadRequestException("a header needs a name");
+      }
+      return new RecordHeader(name, encodeOrNull(value));
+    }
+  }
+
+  /** What replaces a key or value; null for none. */
+  record Edit(@Nullable String text) {}
+
+  /** What differs when a message is sent again. A part that is null keeps its bytes. */
+  record Edits(@Nullable Edit key, @Nullable Edit value, @Nullable List<DraftHeader> headers) {}
+
+  /** Sends one message, and waits until it is written. */
+  public static void send(Cluster cluster, String topic, Draft draft) {
+    List<RecordHeader> headers = new ArrayList<>();
+    if (draft.headers() != null) {
+      draft
+          .headers()
+          .forEach((name, value) -> headers.add(new RecordHeader(name, encodeOrNull(value))));
+    }
+    if (draft.headerList() != null) {
+      draft.headerList().forEach(header -> headers.add(header.among(List.of())));
+    }
+    send(
+        cluster,
+        new ProducerRecord<>(
+            topic,
+            draft.partition(),
+            null,
+            encodeOrNull(draft.key()),
+            encodeOrNull(draft.value()),
+            headers));
+  }
+
+  /** Sends a message again, with the present time. Only a new key may change its partition. */
+  static void resend(
+      Cluster cluster, ConsumerRecord<ByteBuffer, ByteBuffer> original, Edits edits) {
+    send(
+        cluster,
+        new ProducerRecord<>(
+            original.topic(),
+            edits.key() == null ? original.partition().partition() : null,
+            null,
+            edits.key() == null ? original.key() : encodeOrNull(edits.key().text()),
+            edits.value() == null ? original.value() : encodeOrNull(edits.value().text()),
+            edits.headers() == null
+                ? original.headers()
+                : edits.headers().stream().map(it -> it.among(original.headers())).toList()));
+  }
+
+  static void send(Cluster cluster, ProducerRecord<ByteBuffer, ByteBuffer> record) {
+    try (Producer<ByteBuffer, ByteBuffer> producer = open(cluster)) {
+      RecordMetadata _ = producer.send(record).await();
+    }
+  }
+
+  static Producer<ByteBuffer, ByteBuffer> open(Cluster cluster) {
+    return Producer.open(cluster, SOON, Serializer.buffers(), Serializer.buffers());
+  }
+
+  private static @Nullable ByteBuffer encodeOrNull(@Nullable String text) {
+    return text == null ? null : encode(text);
+  }
+
+  /** Half of a surrogate pair is refused; it would become a question mark. */
+  static ByteBuffer encode(String text) {
+    if (!UTF_8.newEncoder().canEncode(text)) {
+      throw new BadRequestException("a text has an unpaired surrogate, which UTF-8 can't hold");
+    }
+    return ByteBuffer.wrap(text.getBytes(UTF_8));
   }
 }

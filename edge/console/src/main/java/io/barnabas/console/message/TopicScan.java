@@ -2,9 +2,6 @@ package io.barnabas.console.message;
 
 import io.barnabas.client.Cluster;
 import io.barnabas.client.TopicPartition;
-import io.barnabas.client.admin.ListedOffset;
-import io.barnabas.client.admin.OffsetLookup;
-import io.barnabas.client.admin.OffsetSpec;
 import io.barnabas.client.consume.ConsumerRecord;
 import io.barnabas.console.web.BadRequestException;
 import io.barnabas.console.web.ConsoleBudget;
@@ -13,8 +10,6 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.util.Comparator;
-import java.util.HashMap;
-import java.util.Map;
 import java.util.PriorityQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
@@ -31,6 +26,7 @@ public final class TopicScan {
   private static final long WORK_NS = TimeUnit.MILLISECONDS.toNanos(5);
 
   private final PartitionReader reader;
+  private final TopicOffsets offsets;
   private final Visitor visitor;
 
   /** What is left of each partition; the one whose rest is the newest is next. */
@@ -45,7 +41,8 @@ public final class TopicScan {
   private long reportedNs = System.nanoTime();
   private long workSinceNs = System.nanoTime();
 
-  private TopicScan(PartitionReader reader, Visitor visitor) {
+  private TopicScan(PartitionReader reader, TopicOffsets offsets, Visitor visitor) {
+    this.offsets = offsets;
     this.reader = reader;
     this.visitor = visitor;
   }
@@ -55,12 +52,22 @@ public final class TopicScan {
    *
    * @param total messages that are to be read
    * @param isOver whether nothing more will come
+   * @param unstable offsets that open transactions hold back; they are not of the total
    */
-  public record Progress(long read, long total, long bytes, boolean isOver) {}
+  public record Progress(long read, long total, long bytes, boolean isOver, long unstable) {
+    public Progress(long read, long total, long bytes, boolean isOver) {
+      this(read, total, bytes, isOver, 0);
+    }
+  }
 
   /** Is told of the messages in blocks. Within a block the oldest come first. */
   public interface Visitor {
     void visit(ConsumerRecord<ByteBuffer, ByteBuffer> message);
+
+    /** For those who read uncommitted records too. */
+    default void visit(ConsumerRecord<ByteBuffer, ByteBuffer> message, TransactionStatus status) {
+      visit(message);
+    }
 
     /**
      * A block is over.
@@ -88,14 +95,22 @@ public final class TopicScan {
   private record Rest(TopicPartition partition, long start, long end, long newestMs, long block) {}
 
   /**
-   * Reads until the visitor has seen all, or enough.
+   * Reads committed records until the visitor has seen all, or enough.
    *
+   * @throws ClientException if a partition could not be read to its end
    * @throws IOException as the visitor does
    */
   public static void run(Cluster cluster, String topic, ScanRange range, Visitor visitor)
       throws IOException {
-    TopicScan scan = new TopicScan(new PartitionReader(cluster), visitor);
-    scan.plan(cluster, topic, range);
+    run(cluster, topic, range, Isolation.READ_COMMITTED, visitor);
+  }
+
+  static void run(
+      Cluster cluster, String topic, ScanRange range, Isolation isolation, Visitor visitor)
+      throws IOException {
+    TopicOffsets offsets = new TopicOffsets(cluster, topic, range::has, isolation);
+    TopicScan scan = new TopicScan(new PartitionReader(cluster, isolation), offsets, visitor);
+    scan.plan(range);
     try (WorkLimit.Lease _ = ConsoleBudget.SCANS.acquire()) {
       scan.read();
     } catch (UncheckedIOException e) {
@@ -103,38 +118,18 @@ public final class TopicScan {
     }
   }
 
-  private void plan(Cluster cluster, String topic, ScanRange range) {
-    Map<TopicPartition, OffsetSpec> first = new HashMap<>();
-    Map<TopicPartition, OffsetSpec> last = new HashMap<>();
-    Map<TopicPartition, OffsetSpec> inTime = new HashMap<>();
-    cluster.topic(topic).partitions().stream()
-        .filter(partition -> range.has(partition.index()))
-        .map(partition -> new TopicPartition(topic, partition.index()))
-        .forEach(
-            partition -> {
-              first.put(partition, OffsetSpec.EARLIEST);
-              last.put(partition, OffsetSpec.LATEST);
-              if (range.sinceMs() >= 0) {
-                inTime.put(partition, OffsetSpec.ofTime(range.sinceMs()));
-              }
-            });
-    OffsetLookup lookup = new OffsetLookup(cluster);
-    Map<TopicPartition, ListedOffset> ends = lookup.find(last, false);
-    Map<TopicPartition, ListedOffset> recent = lookup.find(inTime, false);
-    lookup
-        .find(first, false)
-        .forEach(
-            (partition, start) -> {
-              long end = Math.min(range.to(), ends.getOrDefault(partition, start).offset());
-              ListedOffset since = recent.get(partition);
-              // Where no record is as new as that, there is no offset for it.
-              long from = since == null ? 0 : since.offset() < 0 ? end : since.offset();
-              from = Math.max(Math.max(from, range.from()), start.offset());
-              if (from < end) {
-                total += end - from;
-                rests.add(new Rest(partition, from, end, Long.MAX_VALUE, FIRST_BLOCK_OFFSETS));
-              }
-            });
+  private void plan(ScanRange range) {
+    if (range.sinceMs() >= 0) {
+      offsets.skipTo(range.sinceMs());
+    }
+    for (TopicPartition partition : offsets.available()) {
+      long from = Math.max(range.from(), offsets.start(partition));
+      long end = Math.min(range.to(), offsets.end(partition));
+      if (from < end) {
+        total += end - from;
+        rests.add(new Rest(partition, from, end, Long.MAX_VALUE, FIRST_BLOCK_OFFSETS));
+      }
+    }
   }
 
   private void read() throws IOException {
@@ -151,7 +146,9 @@ public final class TopicScan {
       Rest next = rests.peek();
       isWanted = visitor.wantsMore(next == null ? Long.MIN_VALUE : next.newestMs());
     }
-    visitor.progress(new Progress(read, total, bytes, skipped == 0));
+    boolean isWhole = skipped == 0 && offsets.unavailable().isEmpty();
+    visitor.progress(new Progress(read, total, bytes, isWhole, offsets.unstable()));
+    offsets.requireAll();
     if (skipped > 0) {
       throw new BadRequestException(
           "the result is incomplete, %d left out: %s".formatted(skipped, firstSkipped));
@@ -160,22 +157,23 @@ public final class TopicScan {
 
   /** Gives the time of the block's first record. */
   private long readBlock(TopicPartition partition, long from, long to) {
-    long[] oldestMs = {Long.MIN_VALUE};
+    // A block of nothing but aborted records says nothing of the time before it.
+    long[] oldestMs = {Long.MAX_VALUE};
     reader.read(
         partition,
         from,
         to,
-        message -> {
-          if (oldestMs[0] == Long.MIN_VALUE) {
+        (message, status) -> {
+          if (oldestMs[0] == Long.MAX_VALUE) {
             oldestMs[0] = message.timestampMs();
           }
           bytes += sizeOf(message);
-          visitor.visit(message);
+          visitor.visit(message, status);
           rest(message.offset() - from);
           return true;
         },
         oversized -> {
-          if (oldestMs[0] == Long.MIN_VALUE) {
+          if (oldestMs[0] == Long.MAX_VALUE) {
             oldestMs[0] = oversized.timeMs();
           }
           if (skipped++ == 0) {

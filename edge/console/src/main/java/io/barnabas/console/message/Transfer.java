@@ -1,11 +1,8 @@
 package io.barnabas.console.message;
 
+import io.barnabas.client.ClientException;
 import io.barnabas.client.Cluster;
-import io.barnabas.client.Serializer;
-import io.barnabas.client.TopicPartition;
-import io.barnabas.client.admin.ListedOffset;
-import io.barnabas.client.admin.OffsetLookup;
-import io.barnabas.client.admin.OffsetSpec;
+import io.barnabas.client.consume.ConsumerRecord;
 import io.barnabas.client.produce.Producer;
 import io.barnabas.client.produce.ProducerRecord;
 import io.barnabas.client.produce.RecordMetadata;
@@ -23,10 +20,9 @@ import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
-import java.util.Comparator;
-import java.util.HashMap;
+import java.util.IntSummaryStatistics;
 import java.util.List;
-import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 
@@ -43,40 +39,50 @@ public final class Transfer {
    */
   public static void exportTo(Cluster cluster, Request request, OutputStream out)
       throws IOException {
-    PartitionReader reader = PartitionReader.ofCommitted(cluster);
-    String topic = request.name("topic");
-    long only = request.number("partition", -1);
-    Map<TopicPartition, OffsetSpec> wanted = new HashMap<>();
-    cluster.topic(topic).partitions().stream()
-        .filter(partition -> only < 0 || partition.index() == only)
-        .forEach(
-            partition ->
-                wanted.put(new TopicPartition(topic, partition.index()), OffsetSpec.LATEST));
-    Map<TopicPartition, ListedOffset> ends = new OffsetLookup(cluster).find(wanted, true);
+    export(cluster, plan(cluster, request), record -> writeLine(record, out));
+  }
+
+  /** What is to be exported; throws {@link ClientException} if a part of it is unavailable. */
+  static TopicOffsets plan(Cluster cluster, Request request) {
+    TopicOffsets offsets =
+        new TopicOffsets(
+            cluster,
+            request.name("topic"),
+            TopicOffsets.chosen(cluster, request),
+            Isolation.READ_COMMITTED);
+    offsets.requireAll();
+    return offsets;
+  }
+
+  /** Takes the records of an export. */
+  interface Sink {
+    void write(ConsumerRecord<ByteBuffer, ByteBuffer> record) throws IOException;
+  }
+
+  static void export(Cluster cluster, TopicOffsets offsets, Sink sink) throws IOException {
+    PartitionReader reader = new PartitionReader(cluster, Isolation.READ_COMMITTED);
+    PartitionReader.Visitor visitor =
+        (record, _) -> {
+          try {
+            sink.write(record);
+            return true;
+          } catch (IOException e) {
+            throw new UncheckedIOException(e);
+          }
+        };
     try {
-      ends.entrySet().stream()
-          .sorted(Comparator.comparing(end -> end.getKey().partition()))
-          .forEach(end -> write(reader, end.getKey(), end.getValue().offset(), out));
+      offsets
+          .available()
+          .forEach(it -> reader.read(it, offsets.start(it), offsets.end(it), visitor));
     } catch (UncheckedIOException e) {
       throw e.getCause();
     }
   }
 
-  private static void write(
-      PartitionReader reader, TopicPartition partition, long end, OutputStream out) {
-    reader.read(
-        partition,
-        0,
-        end,
-        message -> {
-          try {
-            out.write(Json.bytes(MessageLine.of(message)));
-            out.write('\n');
-          } catch (IOException e) {
-            throw new UncheckedIOException(e);
-          }
-          return true;
-        });
+  static void writeLine(ConsumerRecord<ByteBuffer, ByteBuffer> record, OutputStream out)
+      throws IOException {
+    out.write(Json.bytes(MessageLine.of(record)));
+    out.write('\n');
   }
 
   /**
@@ -87,30 +93,41 @@ public final class Transfer {
    * @throws BadRequestException with the line that is broken
    */
   public static int importFrom(Cluster cluster, String topic, byte[] file) throws IOException {
-    return importFrom(cluster, topic, file, ImportTimes.KEEP);
+    return importFrom(cluster, topic, file, ImportTimes.KEEP, Partitioning.KEEP_IF_POSSIBLE);
   }
 
-  static int importFrom(Cluster cluster, String topic, byte[] file, ImportTimes times)
+  static int importFrom(
+      Cluster cluster, String topic, byte[] file, ImportTimes times, Partitioning partitioning)
       throws IOException {
     // Both passes judge by one moment, or the second could refuse what the first has let through.
     long nowMs = System.currentTimeMillis();
-    forEachMessage(file, topic, times, nowMs, _ -> {});
+    IntSummaryStatistics partitions = new IntSummaryStatistics();
+    forEachLine(
+        file,
+        line ->
+            partitions.accept(
+                Objects.requireNonNullElse(
+                    line.timed(times, nowMs).to(topic, nowMs).partition(), 0)));
+    boolean keeps = partitioning.keeps(cluster, topic, partitions.getMax());
     List<Sent> unacknowledged = new ArrayList<>();
     AtomicInteger count = new AtomicInteger();
-    try (Producer<ByteBuffer, ByteBuffer> producer = open(cluster)) {
-      forEachMessage(
+    try (Producer<ByteBuffer, ByteBuffer> producer = Sending.open(cluster)) {
+      forEachLine(
           file,
-          topic,
-          times,
-          nowMs,
-          message -> {
-            unacknowledged.add(producer.send(message));
+          line -> {
+            MessageLine placed = keeps ? line : line.withoutPartition();
+            unacknowledged.add(producer.send(placed.timed(times, nowMs).to(topic, nowMs)));
             if (count.incrementAndGet() % MAX_UNACKNOWLEDGED == 0) {
               await(producer, unacknowledged);
               unacknowledged.clear();
             }
           });
       await(producer, unacknowledged);
+    } catch (ClientException e) {
+      throw new ClientException(
+          "the import is incomplete, up to %d of %d messages were written: %s"
+              .formatted(count.get(), partitions.getCount(), e.getMessage()),
+          e);
     }
     return count.get();
   }
@@ -118,23 +135,17 @@ public final class Transfer {
   static void forEachMessage(
       byte[] file, String topic, Consumer<ProducerRecord<ByteBuffer, ByteBuffer>> sink)
       throws IOException {
-    forEachMessage(file, topic, ImportTimes.KEEP, System.currentTimeMillis(), sink);
+    forEachLine(file, line -> sink.accept(line.to(topic, System.currentTimeMillis())));
   }
 
-  private static void forEachMessage(
-      byte[] file,
-      String topic,
-      ImportTimes times,
-      long nowMs,
-      Consumer<ProducerRecord<ByteBuffer, ByteBuffer>> sink)
-      throws IOException {
+  private static void forEachLine(byte[] file, Consumer<MessageLine> sink) throws IOException {
     requireShortLines(file);
     UserLines lines = new UserLines(new ByteArrayInputStream(file), "the file");
     try {
       for (String line = lines.next(); line != null; line = lines.next()) {
         String json = UserText.strip(line);
         if (!json.isEmpty()) {
-          sink.accept(MessageLineParser.parse(json).timed(times, nowMs).to(topic, nowMs));
+          sink.accept(MessageLineParser.parse(json));
         }
       }
     } catch (UserTextException e) {
@@ -161,13 +172,11 @@ public final class Transfer {
   /** Sends a message to a topic once more, with every byte of it. */
   public static void copy(Cluster cluster, Request request, String topic) {
     MessageLine message = MessageLine.of(OneMessage.find(cluster, request));
-    try (Producer<ByteBuffer, ByteBuffer> producer = open(cluster)) {
-      await(producer, List.of(producer.send(message.to(topic, System.currentTimeMillis()))));
-    }
-  }
-
-  private static Producer<ByteBuffer, ByteBuffer> open(Cluster cluster) {
-    return Producer.open(cluster, Sending.SOON, Serializer.buffers(), Serializer.buffers());
+    boolean keeps =
+        Partitioning.of(request).keeps(cluster, topic, Objects.requireNonNull(message.partition()));
+    Sending.send(
+        cluster,
+        (keeps ? message : message.withoutPartition()).to(topic, System.currentTimeMillis()));
   }
 
   /** Returns when all are written. */

@@ -27,6 +27,11 @@ final class Cursor {
     return tokens.get(next);
   }
 
+  /** Whether the next token names a function. */
+  boolean isCall() {
+    return next + 1 < tokens.size() && tokens.get(next + 1).is("(");
+  }
+
   /** The next token; behind the last one there is only the end. */
   Token take() {
     Token token = tokens.get(next);

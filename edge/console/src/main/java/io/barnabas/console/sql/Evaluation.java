@@ -1,6 +1,7 @@
 package io.barnabas.console.sql;
 
 import io.barnabas.console.sql.Expression.Operator;
+import java.time.ZoneId;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -19,7 +20,9 @@ final class Evaluation {
     return switch (expression) {
       case Expression.Literal(Object value) -> value;
       case Expression.Comparison(Operator operator, Expression left, Expression right) ->
-          compare(operator, of(left, row), of(right, row));
+          compare(operator, of(left, row), of(right, row), row);
+      case Expression.TimeAsText(Expression time, ZoneId zone, boolean hasMillis) ->
+          of(time, row) instanceof Long timeMs ? TimeText.format(timeMs, zone, hasMillis) : null;
       case Expression.In(Expression value, List<Expression> values) -> isIn(value, values, row);
       case Expression.Like(Expression value, String pattern) -> {
         Object text = of(value, row);
@@ -36,11 +39,18 @@ final class Evaluation {
   }
 
   private static @Nullable Object compare(
-      Operator operator, @Nullable Object left, @Nullable Object right) {
+      Operator operator, @Nullable Object left, @Nullable Object right, Row row) {
     if (left == null || right == null) {
       return null;
     }
-    int order = Values.compare(left, right);
+    Integer order = Values.compare(left, right);
+    if (order == null) {
+      if (operator == Operator.EQUAL || operator == Operator.NOT_EQUAL) {
+        return operator == Operator.NOT_EQUAL;
+      }
+      row.caveats().note(Caveats.Kind.NOT_A_NUMBER);
+      return null;
+    }
     return switch (operator) {
       case EQUAL -> order == 0;
       case NOT_EQUAL -> order != 0;
@@ -57,7 +67,7 @@ final class Evaluation {
     for (Expression one : values) {
       Object found = of(one, row);
       isAnyUnknown |= found == null;
-      if (wanted != null && found != null && Values.compare(wanted, found) == 0) {
+      if (Boolean.TRUE.equals(compare(Operator.EQUAL, wanted, found, row))) {
         return true;
       }
     }

@@ -1,5 +1,7 @@
 package io.barnabas.console.sql;
 
+import io.barnabas.console.web.JsonPath;
+import java.time.ZoneId;
 import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -13,6 +15,7 @@ sealed interface Expression
         Expression.Literal,
         Expression.Field,
         Expression.Header,
+        Expression.TimeAsText,
         Expression.Comparison,
         Expression.In,
         Expression.Like,
@@ -27,9 +30,12 @@ sealed interface Expression
   /**
    * A field of a JSON document.
    *
-   * @param path names and indexes, with dots between them
+   * @param isOfEach whether the document is an array, and the field is taken of each element
    */
-  record Field(Column document, String path) implements Expression {}
+  record Field(Column document, JsonPath path, boolean isOfEach) implements Expression {}
+
+  /** A time as people write it, for a pattern to be held against. */
+  record TimeAsText(Expression time, ZoneId zone, boolean hasMillis) implements Expression {}
 
   /** The first header of that name. */
   record Header(String name) implements Expression {}
@@ -77,13 +83,27 @@ sealed interface Expression
    *
    * @param value null for whole messages, which can only be counted
    */
-  record Aggregate(Function function, @Nullable Expression value) implements Expression {}
+  record Aggregate(Function function, @Nullable Expression value, boolean isDistinct)
+      implements Expression {}
+
+  /** Whether its values are milliseconds since the epoch. */
+  default boolean isTime() {
+    return this == Column.TIME
+        || (this instanceof Aggregate(Function function, Expression of, _)
+            && (function == Function.MIN || function == Function.MAX)
+            && of == Column.TIME);
+  }
+
+  default boolean hasAggregate() {
+    return withParts().anyMatch(Aggregate.class::isInstance);
+  }
 
   /** What its value follows from. */
   default Stream<Expression> parts() {
     return switch (this) {
       case Column _, Literal _, Header _ -> Stream.of();
-      case Field(Column document, _) -> Stream.of(document);
+      case Field(Column document, _, _) -> Stream.of(document);
+      case TimeAsText(Expression time, _, _) -> Stream.of(time);
       case Comparison(_, Expression left, Expression right) -> Stream.of(left, right);
       case In(Expression of, List<Expression> values) ->
           Stream.concat(Stream.of(of), values.stream());
@@ -92,7 +112,7 @@ sealed interface Expression
       case Not(Expression of) -> Stream.of(of);
       case And(Expression left, Expression right) -> Stream.of(left, right);
       case Or(Expression left, Expression right) -> Stream.of(left, right);
-      case Aggregate(_, Expression of) -> Stream.ofNullable(of);
+      case Aggregate(_, Expression of, _) -> Stream.ofNullable(of);
     };
   }
 

@@ -13,13 +13,46 @@ import org.jspecify.annotations.Nullable;
 final class ExpressionParser {
   private final Cursor cursor;
   private final ZoneId zone;
+  private final List<Query.Item> aliases;
 
   /**
    * @param zone of times that name none
    */
   ExpressionParser(Cursor cursor, ZoneId zone) {
+    this(cursor, zone, List.of());
+  }
+
+  private ExpressionParser(Cursor cursor, ZoneId zone, List<Query.Item> aliases) {
     this.cursor = cursor;
     this.zone = zone;
+    this.aliases = aliases;
+  }
+
+  /** One that knows the result's columns by their names too. */
+  ExpressionParser withAliases(List<Query.Item> items) {
+    return new ExpressionParser(cursor, zone, items);
+  }
+
+  /** A condition that chooses rows: what can't be true or false would choose none. */
+  Expression filter() {
+    int at = cursor.peek().at();
+    Expression condition = condition();
+    requireTruth(condition, at);
+    return condition;
+  }
+
+  private static void requireTruth(Expression condition, int at) {
+    switch (condition) {
+      case Expression.And _, Expression.Or _, Expression.Not _ ->
+          condition.parts().forEach(part -> requireTruth(part, at));
+      case Column _,
+          Expression.Header _,
+          Expression.Aggregate _,
+          Expression.Literal(String _),
+          Expression.Literal(Number _) ->
+          throw new BrokenQueryException("a condition is expected here, such as key = 'a'", at);
+      default -> {}
+    }
   }
 
   Expression condition() {
@@ -43,10 +76,11 @@ final class ExpressionParser {
   }
 
   private Expression comparison() {
+    Token first = cursor.peek();
     Expression left = value();
     Operator operator = operator();
     if (operator != null) {
-      return new Expression.Comparison(operator, left, comparedWith(left));
+      return compared(first, left, operator);
     }
     if (cursor.takeIf("is")) {
       boolean isNot = cursor.takeIf("not");
@@ -55,11 +89,13 @@ final class ExpressionParser {
     }
     boolean isNot = cursor.takeIf("not");
     if (cursor.takeIf("in")) {
-      return notIf(isNot, new Expression.In(left, values(left)));
+      return notIf(isNot, isDate(first, left) ? dates() : new Expression.In(left, values(left)));
     }
     if (cursor.takeIf("like")) {
       String pattern = cursor.expect(Token.Kind.TEXT, "a pattern in single quotes").text();
-      return notIf(isNot, new Expression.Like(left, pattern));
+      return notIf(
+          isNot,
+          left.isTime() ? TimeText.like(left, pattern, zone) : new Expression.Like(left, pattern));
     }
     if (cursor.takeIf("between")) {
       Expression low = comparedWith(left);
@@ -74,6 +110,36 @@ final class ExpressionParser {
       throw cursor.expected("in, like or between");
     }
     return left;
+  }
+
+  private Expression compared(Token first, Expression left, Operator operator) {
+    if (isDate(first, left)
+        && cursor.peek().kind() == Token.Kind.TEXT
+        && (operator == Operator.EQUAL || operator == Operator.NOT_EQUAL)) {
+      return notIf(operator == Operator.NOT_EQUAL, TimeText.during(cursor.take(), zone));
+    }
+    Expression right = comparedWith(left);
+    boolean isTimeText = right.isTime() && first.kind() == Token.Kind.TEXT;
+    return new Expression.Comparison(
+        operator, isTimeText ? new Expression.Literal(TimeText.parse(first, zone)) : left, right);
+  }
+
+  /** Kafka Eagle's name for the time. It equals the day or second that it lies in. */
+  private static boolean isDate(Token first, Expression value) {
+    return value == Column.TIME && first.text().equalsIgnoreCase("date");
+  }
+
+  private Expression dates() {
+    List<Expression> spans = new ArrayList<>();
+    cursor.expect("(");
+    do {
+      spans.add(
+          cursor.peek().kind() == Token.Kind.TEXT
+              ? TimeText.during(cursor.take(), zone)
+              : new Expression.Comparison(Operator.EQUAL, Column.TIME, value()));
+    } while (cursor.takeIf(","));
+    cursor.expect(")");
+    return new Expression.In(new Expression.Literal(true), spans);
   }
 
   private static Expression notIf(boolean isNot, Expression condition) {
@@ -112,7 +178,7 @@ final class ExpressionParser {
   /** A text that is compared with a time is one too. */
   private Expression comparedWith(Expression left) {
     Token first = cursor.peek();
-    return left == Column.TIME && first.kind() == Token.Kind.TEXT
+    return left.isTime() && first.kind() == Token.Kind.TEXT
         ? new Expression.Literal(TimeText.parse(cursor.take(), zone))
         : value();
   }
@@ -123,7 +189,7 @@ final class ExpressionParser {
       case TEXT -> new Expression.Literal(token.text());
       case NUMBER -> new Expression.Literal(numberOf(token));
       case NAME -> named(token);
-      case WORD -> cursor.peek().is("(") ? function(token) : word(token);
+      case WORD -> cursor.peek().is("(") ? new Functions(cursor, this).call(token) : word(token);
       case SIGN -> {
         if (!token.is("(")) {
           throw new BrokenQueryException(
@@ -139,14 +205,13 @@ final class ExpressionParser {
 
   private static Object numberOf(Token token) {
     try {
-      BigDecimal number = new BigDecimal(token.text());
-      return number.scale() <= 0 && number.precision() < 19 ? (Object) number.longValue() : number;
+      return Values.canonical(new BigDecimal(token.text()));
     } catch (NumberFormatException e) {
       throw new BrokenQueryException("this is no number", token.at());
     }
   }
 
-  private static Expression word(Token token) {
+  private Expression word(Token token) {
     return switch (token.text().toLowerCase(ROOT)) {
       case "null" -> new Expression.Literal(null);
       case "true" -> new Expression.Literal(true);
@@ -156,8 +221,13 @@ final class ExpressionParser {
   }
 
   /** A column, or a field of one: {@code value.customer.name}. */
-  private static Expression named(Token token) {
+  private Expression named(Token token) {
     String name = token.text();
+    for (Query.Item alias : aliases) {
+      if (alias.name().equalsIgnoreCase(name) && Column.named(name) == null) {
+        return alias.value();
+      }
+    }
     int dot = name.indexOf('.');
     Column column = Column.named(dot < 0 ? name : name.substring(0, dot));
     if (column == null) {
@@ -168,40 +238,6 @@ final class ExpressionParser {
               + " in 'single quotes'",
           token.at());
     }
-    return dot < 0 ? column : new Expression.Field(column, name.substring(dot + 1));
-  }
-
-  private Expression function(Token name) {
-    cursor.expect("(");
-    Expression call =
-        switch (name.text().toLowerCase(ROOT)) {
-          case "json" -> {
-            Token first = cursor.peek();
-            if (!(value() instanceof Column document)) {
-              throw new BrokenQueryException("a column is expected here, as value", first.at());
-            }
-            cursor.expect(",");
-            yield new Expression.Field(
-                document, cursor.expect(Token.Kind.TEXT, "a path in single quotes").text());
-          }
-          case "header" ->
-              new Expression.Header(
-                  cursor.expect(Token.Kind.TEXT, "a name in single quotes").text());
-          case "count" ->
-              new Expression.Aggregate(
-                  Expression.Function.COUNT, cursor.takeIf("*") ? null : value());
-          case "sum" -> new Expression.Aggregate(Expression.Function.SUM, value());
-          case "avg" -> new Expression.Aggregate(Expression.Function.AVG, value());
-          case "min" -> new Expression.Aggregate(Expression.Function.MIN, value());
-          case "max" -> new Expression.Aggregate(Expression.Function.MAX, value());
-          default ->
-              throw new BrokenQueryException(
-                  "there is no function "
-                      + name.text()
-                      + ": there are json, header, count, sum, avg, min and max",
-                  name.at());
-        };
-    cursor.expect(")");
-    return call;
+    return dot < 0 ? column : Functions.field(column, name.substring(dot + 1), token.at());
   }
 }

@@ -3,10 +3,12 @@ package io.barnabas.console.sql;
 import io.barnabas.console.web.BadRequestException;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
+import java.util.Objects;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Has a row for each group of messages that have something in common. */
@@ -14,19 +16,20 @@ final class Grouping implements Result {
   private static final int MAX_GROUPS = 10_000;
 
   private final Query query;
+  private final Shown cells;
   private final ResultSize size = new ResultSize();
   private final List<Expression> by;
   private final List<Expression.Aggregate> aggregates;
   private final Map<List<@Nullable Object>, Map<Expression, Accumulator>> groups =
       new LinkedHashMap<>();
 
-  Grouping(Query query, List<Expression> by) {
+  Grouping(Query query, List<Expression> by, Shown cells) {
+    this.cells = cells;
     this.query = query;
     this.by = by;
     this.aggregates =
-        Stream.concat(
-                query.items().stream().map(Query.Item::value),
-                query.orders().stream().map(Query.Order::by))
+        query
+            .outputs()
             .flatMap(Expression::withParts)
             .filter(Expression.Aggregate.class::isInstance)
             .map(Expression.Aggregate.class::cast)
@@ -39,14 +42,14 @@ final class Grouping implements Result {
 
   private Map<Expression, Accumulator> newGroup() {
     Map<Expression, Accumulator> group = new HashMap<>();
-    aggregates.forEach(aggregate -> group.put(aggregate, new Accumulator(aggregate.function())));
+    aggregates.forEach(aggregate -> group.put(aggregate, new Accumulator(aggregate)));
     return group;
   }
 
   @Override
   public void add(MessageRow message) {
     List<@Nullable Object> common = new ArrayList<>();
-    by.forEach(value -> common.add(Shown.cut(Evaluation.of(value, message))));
+    by.forEach(value -> common.add(Evaluation.of(value, message)));
     Map<Expression, Accumulator> group =
         groups.computeIfAbsent(
             common,
@@ -63,19 +66,21 @@ final class Grouping implements Result {
       Accumulator accumulator = group.get(aggregate);
       if (accumulator != null) {
         long before = accumulator.heldBytes();
-        accumulator.add(value == null ? true : Shown.cut(Evaluation.of(value, message)));
+        accumulator.add(value == null ? true : Evaluation.of(value, message), message.caveats());
         size.add(accumulator.heldBytes() - before);
       }
     }
   }
 
   @Override
-  public List<List<@Nullable Object>> rows() {
+  public List<List<@Nullable Object>> rows(Caveats caveats) {
     List<Query.Order> orders =
         query.orders().isEmpty()
             ? by.stream().map(value -> new Query.Order(value, false)).toList()
             : query.orders();
-    Sorting sorting = new Sorting(orders, query.limit());
+    Sorting sorting =
+        new Sorting(orders, Objects.requireNonNullElse(query.limit(), MAX_GROUPS), cells);
+    Set<List<@Nullable Object>> distinct = new HashSet<>();
     groups.forEach(
         (common, group) -> {
           Map<Expression, @Nullable Object> known = new HashMap<>();
@@ -83,12 +88,22 @@ final class Grouping implements Result {
             known.put(by.get(i), common.get(i));
           }
           group.forEach((aggregate, accumulator) -> known.put(aggregate, accumulator.result()));
-          sorting.add(new GroupRow(known), query.items());
+          Row row = new GroupRow(known, caveats);
+          if (Evaluation.holds(query.having(), row)
+              && (!query.isDistinct() || distinct.add(itemsOf(row)))) {
+            sorting.add(row, query.items());
+          }
         });
     return sorting.rows();
   }
 
-  private record GroupRow(Map<Expression, @Nullable Object> known) implements Row {
+  private List<@Nullable Object> itemsOf(Row row) {
+    List<@Nullable Object> values = new ArrayList<>();
+    query.items().forEach(item -> values.add(Evaluation.of(item.value(), row)));
+    return values;
+  }
+
+  private record GroupRow(Map<Expression, @Nullable Object> known, Caveats caveats) implements Row {
     @Override
     public boolean knows(Expression expression) {
       return known.containsKey(expression);
@@ -98,6 +113,11 @@ final class Grouping implements Result {
     public @Nullable Object valueOf(Expression expression) {
       return known.get(expression);
     }
+  }
+
+  @Override
+  public boolean isTruncated() {
+    return false;
   }
 
   /** Every message counts. */

@@ -1,6 +1,7 @@
 package io.barnabas.console.sql;
 
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** Has a row for each message; the newest ones, where no order is wanted. */
@@ -14,10 +15,15 @@ final class Listing implements Result {
   private final Query query;
   private final Sorting sorting;
 
-  Listing(Query query) {
+  private final int limit;
+
+  Listing(Query query, Shown shown) {
     this.query = query;
+    this.limit = Objects.requireNonNullElse(query.limit(), shown.defaultRows());
+    // One more row tells whether the default leaves any out.
+    int kept = query.limit() == null ? limit + 1 : limit;
     this.sorting =
-        new Sorting(query.orders().isEmpty() ? NEWEST_FIRST : query.orders(), query.limit());
+        new Sorting(query.orders().isEmpty() ? NEWEST_FIRST : query.orders(), kept, shown);
   }
 
   @Override
@@ -26,13 +32,18 @@ final class Listing implements Result {
   }
 
   @Override
-  public List<List<@Nullable Object>> rows() {
-    return sorting.rows();
+  public List<List<@Nullable Object>> rows(Caveats caveats) {
+    return sorting.rows().stream().limit(limit).toList();
+  }
+
+  @Override
+  public boolean isTruncated() {
+    return sorting.size() > limit;
   }
 
   @Override
   public boolean isComplete(long newestLeftMs) {
-    return query.limit() == 0
+    return limit == 0
         || (query.orders().isEmpty()
             && sorting.lastKey() instanceof Long oldestMs
             && oldestMs >= newestLeftMs);

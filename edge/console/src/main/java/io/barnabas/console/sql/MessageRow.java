@@ -1,13 +1,18 @@
 package io.barnabas.console.sql;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import io.barnabas.client.consume.ConsumerRecord;
 import io.barnabas.console.message.Payload;
 import io.barnabas.console.schema.ValueDecoder;
 import io.barnabas.console.web.Json;
+import io.barnabas.console.web.JsonPath;
 import io.barnabas.record.RecordHeader;
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
 import java.util.EnumMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -17,8 +22,10 @@ import org.jspecify.annotations.Nullable;
 final class MessageRow implements Row {
   private final ConsumerRecord<ByteBuffer, ByteBuffer> message;
   private final @Nullable ValueDecoder decoder;
+  private final Caveats caveats;
   private final Map<Column, Optional<Object>> columns = new EnumMap<>(Column.class);
   private final Map<Column, Optional<JsonNode>> documents = new EnumMap<>(Column.class);
+  private boolean isUndecodable;
 
   /**
    * A row of one message.
@@ -26,8 +33,21 @@ final class MessageRow implements Row {
    * @param decoder of the topic's values, null if they need none
    */
   MessageRow(ConsumerRecord<ByteBuffer, ByteBuffer> message, @Nullable ValueDecoder decoder) {
+    this(message, decoder, new Caveats());
+  }
+
+  MessageRow(
+      ConsumerRecord<ByteBuffer, ByteBuffer> message,
+      @Nullable ValueDecoder decoder,
+      Caveats caveats) {
+    this.caveats = caveats;
     this.message = message;
     this.decoder = decoder;
+  }
+
+  @Override
+  public Caveats caveats() {
+    return caveats;
   }
 
   @Override
@@ -42,7 +62,7 @@ final class MessageRow implements Row {
     return switch (expression) {
       case Column column ->
           columns.computeIfAbsent(column, _ -> Optional.ofNullable(read(column))).orElse(null);
-      case Expression.Field(Column column, String path) -> field(column, path);
+      case Expression.Field field -> field(field);
       case Expression.Header(String name) -> header(name);
       default -> throw new IllegalArgumentException(expression.toString());
     };
@@ -55,8 +75,9 @@ final class MessageRow implements Row {
       case TIME -> message.timestampMs();
       case KEY -> text(message.key());
       case VALUE -> {
-        JsonNode read = decoder == null ? null : document(Column.VALUE);
-        yield read == null ? text(message.value()) : read.toString();
+        byte[] json = decoded();
+        JsonNode read = json == null ? null : Json.boundedDocument(json);
+        yield json == null ? text(message.value()) : read == null ? scalar(json) : read.toString();
       }
       case HEADERS ->
           message.headers().stream()
@@ -74,31 +95,78 @@ final class MessageRow implements Row {
     return null;
   }
 
-  private static @Nullable String text(@Nullable ByteBuffer payload) {
-    return payload == null ? null : Payload.textOrHex(payload);
+  private @Nullable String text(@Nullable ByteBuffer payload) {
+    String text = payload == null ? null : Payload.textOf(payload);
+    if (payload == null || text != null) {
+      return text;
+    }
+    caveats.note(Caveats.Kind.BINARY);
+    return Payload.textOrHex(payload);
   }
 
-  private @Nullable Object field(Column column, String path) {
-    JsonNode node =
-        documents.computeIfAbsent(column, _ -> Optional.ofNullable(document(column))).orElse(null);
-    node = node == null ? null : Json.at(node, path);
+  private @Nullable Object field(Expression.Field field) {
+    JsonNode document =
+        documents
+            .computeIfAbsent(field.document(), it -> Optional.ofNullable(document(it)))
+            .orElse(null);
+    if (document == null) {
+      return null;
+    }
+    return field.isOfEach() ? ofEach(document, field.path()) : plain(field.path().in(document));
+  }
+
+  /** As Kafka Eagle's JSONS: the array with only that field in each element, as a text. */
+  private static @Nullable String ofEach(JsonNode array, JsonPath path) {
+    if (!array.isArray()) {
+      return null;
+    }
+    String name = String.join(".", path.steps());
+    ResultSize size = new ResultSize();
+    List<Map<String, String>> elements = new ArrayList<>();
+    for (JsonNode element : array) {
+      Object value = plain(path.in(element));
+      size.add(value == null ? 0 : name.length());
+      elements.add(value == null ? Map.of() : Map.of(name, value.toString()));
+    }
+    return new String(Json.bytes(elements), UTF_8);
+  }
+
+  /** Of a schema that is neither record, map nor array. */
+  private static @Nullable Object scalar(byte[] json) {
+    return plain(Json.read(json, JsonNode.class));
+  }
+
+  private static @Nullable Object plain(@Nullable JsonNode node) {
     if (node == null || node.isNull()) {
       return null;
     }
     if (node.isBoolean()) {
       return node.booleanValue();
     }
-    if (node.isIntegralNumber() && node.canConvertToLong()) {
-      return node.longValue();
-    }
     return node.isNumber()
-        ? node.decimalValue()
+        ? Values.canonical(node.decimalValue())
         : node.isTextual() ? node.textValue() : node.toString();
   }
 
   private @Nullable JsonNode document(Column column) {
-    return column == Column.KEY
-        ? Payload.documentOf(message.key(), null)
-        : Payload.documentOf(message.value(), decoder);
+    if (column == Column.KEY || decoder == null) {
+      return Payload.documentOf(column == Column.KEY ? message.key() : message.value(), null);
+    }
+    byte[] json = decoded();
+    return json == null ? null : Json.boundedDocument(json);
+  }
+
+  /** The value by the topic's schema; null without either, or if they do not fit. */
+  private byte @Nullable [] decoded() {
+    ByteBuffer value = message.value();
+    if (decoder == null || value == null || isUndecodable) {
+      return null;
+    }
+    byte[] json = Payload.decoded(value, decoder);
+    if (json == null) {
+      isUndecodable = true;
+      caveats.note(Caveats.Kind.UNDECODABLE);
+    }
+    return json;
   }
 }

@@ -1,6 +1,7 @@
 package io.barnabas.console.sql;
 
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -9,14 +10,27 @@ import org.jspecify.annotations.Nullable;
  * @param where null for all messages
  * @param groups what messages of a group have in common; null if nothing is grouped or counted
  * @param orders empty for the newest first
+ * @param having null for all groups
+ * @param limit null if the query names none
  */
 record Query(
     String topic,
     List<Item> items,
     @Nullable Expression where,
     @Nullable List<Expression> groups,
+    @Nullable Expression having,
+    boolean isDistinct,
     List<Order> orders,
-    int limit) {
+    @Nullable Integer limit) {
+
+  /** What is worked out for each row of the result. */
+  Stream<Expression> outputs() {
+    return Stream.of(
+            items.stream().map(Item::value),
+            orders.stream().map(Order::by),
+            Stream.ofNullable(having))
+        .flatMap(it -> it);
+  }
 
   /** A column of the result. */
   record Item(String name, Expression value) {}

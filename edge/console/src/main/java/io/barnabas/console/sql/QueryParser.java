@@ -9,13 +9,10 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Understands a query: {@code select ... from topic where ... group by ... order by ... limit ...},
- * of which only the first two parts are needed.
+ * Understands a query: {@code select ... from topic where ... group by ... having ... order by ...
+ * limit ...}, of which only the first two parts are needed.
  */
 final class QueryParser {
-  static final int MAX_ROWS = 1_000;
-  private static final int DEFAULT_ROWS = 100;
-
   private final String text;
   private final Cursor cursor;
   private final ExpressionParser expressions;
@@ -38,26 +35,53 @@ final class QueryParser {
 
   private Query query() {
     cursor.expect("select");
+    boolean isDistinct = cursor.takeIf("distinct");
     int itemsAt = cursor.peek().at();
     List<Item> items = items();
     cursor.expect("from");
     String topic = topic();
-    Expression where = cursor.takeIf("where") ? expressions.condition() : null;
-    if (where != null && isGrouped(where)) {
-      throw new BrokenQueryException("where looks at single messages, and can't count", itemsAt);
+    Expression where = cursor.takeIf("where") ? expressions.filter() : null;
+    if (where != null && where.hasAggregate()) {
+      throw new BrokenQueryException(
+          "where looks at single messages, and can't count; use having", itemsAt);
     }
     List<Expression> groups = groups(items);
+    Expression having = cursor.takeIf("having") ? expressions.withAliases(items).filter() : null;
     List<Order> orders = orders(items);
-    int limit = limit();
+    Integer limit = limit();
     cursor.takeIf(";");
     if (cursor.peek().kind() != Token.Kind.END) {
-      throw cursor.expected("where, group by, order by, limit or the end");
+      throw cursor.expected("where, group by, having, order by, limit or the end");
+    }
+    return grouped(
+        new Query(topic, items, where, groups, having, isDistinct, orders, limit), itemsAt);
+  }
+
+  /** Aggregates without group by make one group of all; distinct makes one of each row. */
+  private static Query grouped(Query query, int at) {
+    List<Expression> selected = query.items().stream().map(Item::value).toList();
+    boolean isAggregated =
+        query.having() != null || query.outputs().anyMatch(Expression::hasAggregate);
+    List<Expression> groups =
+        query.groups() != null
+            ? query.groups()
+            : isAggregated ? List.of() : query.isDistinct() ? selected : null;
+    if (query.isDistinct()
+        && !query.orders().stream().map(Order::by).allMatch(selected::contains)) {
+      throw new BrokenQueryException("with distinct, order by takes only selected columns", at);
     }
     if (groups != null) {
-      Stream.concat(items.stream().map(Item::value), orders.stream().map(Order::by))
-          .forEach(value -> requireKnown(value, groups, itemsAt));
+      query.outputs().forEach(value -> requireKnown(value, groups, at));
     }
-    return new Query(topic, items, where, groups, orders, limit);
+    return new Query(
+        query.topic(),
+        query.items(),
+        query.where(),
+        groups,
+        query.having(),
+        query.isDistinct(),
+        query.orders(),
+        query.limit());
   }
 
   private List<Item> items() {
@@ -93,12 +117,16 @@ final class QueryParser {
 
   private @Nullable List<Expression> groups(List<Item> items) {
     if (!cursor.takeIf("group")) {
-      return items.stream().anyMatch(item -> isGrouped(item.value())) ? List.of() : null;
+      return null;
     }
     cursor.expect("by");
     List<Expression> groups = new ArrayList<>();
     do {
+      int at = cursor.peek().at();
       groups.add(itemOr(items));
+      if (groups.getLast().hasAggregate()) {
+        throw new BrokenQueryException("group by takes no aggregate", at);
+      }
     } while (cursor.takeIf(","));
     return groups;
   }
@@ -128,27 +156,26 @@ final class QueryParser {
       boolean isName =
           (next.kind() == Token.Kind.WORD || next.kind() == Token.Kind.NAME)
               && next.text().equalsIgnoreCase(items.get(i).name());
-      if (isNumber || isName) {
+      if (isNumber || (isName && !cursor.isCall())) {
         cursor.take();
         return items.get(i).value();
       }
     }
-    return expressions.value();
+    if (next.kind() == Token.Kind.NUMBER) {
+      throw new BrokenQueryException("the result has no column " + next.text(), next.at());
+    }
+    return expressions.condition();
   }
 
-  private int limit() {
+  private @Nullable Integer limit() {
     if (!cursor.takeIf("limit")) {
-      return DEFAULT_ROWS;
+      return null;
     }
     Token number = cursor.expect(Token.Kind.NUMBER, "a number");
     if (!number.text().matches("\\d{1,9}")) {
       throw new BrokenQueryException("the number of rows is expected here", number.at());
     }
-    return Math.min(MAX_ROWS, Integer.parseInt(number.text()));
-  }
-
-  private static boolean isGrouped(Expression value) {
-    return value.withParts().anyMatch(Expression.Aggregate.class::isInstance);
+    return Integer.valueOf(number.text());
   }
 
   /** What is told of a group has to be the same for all its messages. */
@@ -156,10 +183,17 @@ final class QueryParser {
     if (groups.contains(value) || value instanceof Expression.Aggregate) {
       return;
     }
-    if (value instanceof Column column) {
+    String name =
+        switch (value) {
+          case Column column -> column.title();
+          case Expression.Field field ->
+              field.document().title() + "." + String.join(".", field.path().steps());
+          case Expression.Header(String header) -> "the header " + header;
+          default -> null;
+        };
+    if (name != null) {
       throw new BrokenQueryException(
-          column.title() + " differs within a group: add it to group by, or take its min or max",
-          at);
+          name + " differs within a group: add it to group by, or take its min or max", at);
     }
     value.parts().forEach(part -> requireKnown(part, groups, at));
   }

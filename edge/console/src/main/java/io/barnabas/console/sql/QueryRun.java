@@ -14,6 +14,7 @@ import java.time.DateTimeException;
 import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -22,6 +23,10 @@ public final class QueryRun implements TopicScan.Visitor {
   /** What a browser takes for the number that it is. */
   private static final long MAX_EXACT = 1L << 53;
 
+  /** Of a result that is still growing, and is sent again and again. */
+  private static final int INTERIM_ROWS = 100;
+
+  private final Caveats caveats = new Caveats();
   private final Query query;
   private final @Nullable ValueDecoder decoder;
   private final Result result;
@@ -48,8 +53,13 @@ public final class QueryRun implements TopicScan.Visitor {
    * The rows so far.
    *
    * @param progress how much has been read for them
+   * @param isTruncated whether there are more rows, though the query has no limit
    */
-  record Rows(List<List<@Nullable Object>> rows, TopicScan.Progress progress) {}
+  record Rows(
+      List<List<@Nullable Object>> rows,
+      TopicScan.Progress progress,
+      boolean isTruncated,
+      Map<Caveats.Kind, Long> caveats) {}
 
   /**
    * Answers until all has been read, or the visitor is gone.
@@ -87,18 +97,12 @@ public final class QueryRun implements TopicScan.Visitor {
   }
 
   private static Title titleOf(Query.Item item) {
-    Expression value =
-        item.value() instanceof Expression.Aggregate(Expression.Function function, Expression of)
-                && of != null
-                && function != Expression.Function.COUNT
-            ? of
-            : item.value();
-    return new Title(item.name(), value == Column.TIME);
+    return new Title(item.name(), item.value().isTime());
   }
 
   @Override
   public void visit(ConsumerRecord<ByteBuffer, ByteBuffer> message) {
-    MessageRow row = new MessageRow(message, decoder);
+    MessageRow row = new MessageRow(message, decoder, caveats);
     if (Evaluation.holds(query.where(), row)) {
       result.add(row);
     }
@@ -111,7 +115,15 @@ public final class QueryRun implements TopicScan.Visitor {
 
   @Override
   public void progress(TopicScan.Progress progress) throws IOException {
-    events.tell("rows", new Rows(result.rows().stream().map(QueryRun::exact).toList(), progress));
+    List<List<@Nullable Object>> rows = result.rows(progress.isOver() ? caveats : new Caveats());
+    int count = progress.isOver() ? rows.size() : INTERIM_ROWS;
+    events.tell(
+        "rows",
+        new Rows(
+            rows.stream().limit(count).map(QueryRun::exact).toList(),
+            progress,
+            result.isTruncated(),
+            caveats.counts()));
   }
 
   /** Numbers that a browser would round are told as texts. */
@@ -119,8 +131,9 @@ public final class QueryRun implements TopicScan.Visitor {
     List<@Nullable Object> exact = new ArrayList<>();
     for (Object value : row) {
       boolean isRounded =
-          (value instanceof Long number && Math.abs(number) > MAX_EXACT)
-              || (value instanceof BigDecimal decimal && decimal.precision() > 15);
+          (value instanceof Long number && (number > MAX_EXACT || number < -MAX_EXACT))
+              || (value instanceof BigDecimal decimal
+                  && (decimal.precision() > 15 || decimal.scale() < 0 || decimal.scale() > 300));
       exact.add(isRounded ? value.toString() : value);
     }
     return exact;

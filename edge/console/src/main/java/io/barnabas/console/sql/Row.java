@@ -9,4 +9,6 @@ interface Row {
 
   /** The value of an expression that is known. */
   @Nullable Object valueOf(Expression expression);
+
+  Caveats caveats();
 }

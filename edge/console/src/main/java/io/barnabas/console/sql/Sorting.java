@@ -10,6 +10,7 @@ import org.jspecify.annotations.Nullable;
 final class Sorting {
   private final List<Query.Order> orders;
   private final int limit;
+  private final Shown cells;
   private final ResultSize size = new ResultSize();
   private final Comparator<Sorted> order;
 
@@ -21,7 +22,8 @@ final class Sorting {
    */
   private record Sorted(List<@Nullable Object> keys, List<@Nullable Object> row) {}
 
-  Sorting(List<Query.Order> orders, int limit) {
+  Sorting(List<Query.Order> orders, int limit, Shown cells) {
+    this.cells = cells;
     this.orders = orders;
     this.limit = limit;
     this.order = this::compare;
@@ -40,14 +42,14 @@ final class Sorting {
 
   void add(Row row, List<Query.Item> items) {
     List<@Nullable Object> keys = new ArrayList<>();
-    orders.forEach(by -> keys.add(Shown.cut(Evaluation.of(by.by(), row))));
+    orders.forEach(by -> keys.add(Evaluation.of(by.by(), row)));
     Sorted last = kept.peek();
     boolean isFull = kept.size() >= limit;
     if (isFull && (last == null || compare(new Sorted(keys, List.of()), last) >= 0)) {
       return;
     }
     List<@Nullable Object> values = new ArrayList<>();
-    items.forEach(item -> values.add(Shown.cut(Evaluation.of(item.value(), row))));
+    items.forEach(item -> values.add(cells.cut(Evaluation.of(item.value(), row))));
     kept.add(new Sorted(keys, values));
     if (kept.size() > limit) {
       Sorted dropped = kept.remove();
@@ -60,6 +62,10 @@ final class Sorting {
   @Nullable Object lastKey() {
     Sorted last = kept.peek();
     return kept.size() < limit || last == null ? null : last.keys().getFirst();
+  }
+
+  int size() {
+    return kept.size();
   }
 
   List<List<@Nullable Object>> rows() {

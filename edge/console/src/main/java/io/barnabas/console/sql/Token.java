@@ -2,6 +2,8 @@ package io.barnabas.console.sql;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * The smallest part of a query that has a meaning.
@@ -22,6 +24,7 @@ record Token(Kind kind, String text, int at) {
     END
   }
 
+  private static final Pattern EXPONENT = Pattern.compile("[eE][+-]?\\d{1,4}\\b");
   private static final List<String> LONG_SIGNS = List.of("<=", ">=", "<>", "!=", "==");
 
   /** Whether it is that word, or that sign. */
@@ -72,6 +75,8 @@ record Token(Kind kind, String text, int at) {
       while (end < query.length() && (isDigit(query, end) || query.charAt(end) == '.')) {
         end++;
       }
+      Matcher exponent = EXPONENT.matcher(query).region(end, query.length());
+      end = exponent.lookingAt() ? exponent.end() : end;
     } else if (isLetter(first)) {
       // There is no arithmetic, so that topics need no quotes for their dots and dashes.
       while (end < query.length()

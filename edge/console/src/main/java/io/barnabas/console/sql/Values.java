@@ -2,27 +2,48 @@ package io.barnabas.console.sql;
 
 import java.math.BigDecimal;
 import java.util.Comparator;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** Compares values: numbers by their size, also where one of them is written as a text. */
 final class Values {
-  /** Any two values, so that there is an order; unknown ones are the least. */
-  static final Comparator<@Nullable Object> ORDER = Comparator.nullsFirst(Values::compare);
+  /** Any two values, so that there is an order: unknown, truth values, numbers, texts. */
+  static final Comparator<@Nullable Object> ORDER = Comparator.nullsFirst(Values::order);
+
+  private static final int LONG_DIGITS = 19;
 
   private Values() {}
 
-  static int compare(Object left, Object right) {
+  private static int order(Object left, Object right) {
+    int byKind = Integer.compare(rank(left), rank(right));
+    return byKind != 0 ? byKind : Objects.requireNonNull(compare(left, right));
+  }
+
+  private static int rank(Object value) {
+    return value instanceof Boolean ? 0 : value instanceof Number ? 1 : 2;
+  }
+
+  /** Null if only one of them is a number. */
+  static @Nullable Integer compare(Object left, Object right) {
     if (left instanceof Long a && right instanceof Long b) {
       return a.compareTo(b);
     }
     if (left instanceof Number || right instanceof Number) {
       BigDecimal a = number(left);
       BigDecimal b = number(right);
-      if (a != null && b != null) {
-        return a.compareTo(b);
-      }
+      return a == null || b == null ? null : a.compareTo(b);
     }
     return left.toString().compareTo(right.toString());
+  }
+
+  /** The one form of a number, so that 100 and 100.0 are equal objects. */
+  static Number canonical(BigDecimal number) {
+    BigDecimal shortest = number.stripTrailingZeros();
+    boolean isLong =
+        shortest.scale() <= 0
+            && (long) shortest.precision() - shortest.scale() <= LONG_DIGITS
+            && shortest.toBigInteger().bitLength() < Long.SIZE;
+    return isLong ? Long.valueOf(shortest.longValue()) : shortest;
   }
 
   /** The value as a number, null if it is none. */
@@ -57,7 +78,7 @@ final class Values {
         retryAt = at;
       } else if (wanted < pattern.length() && (next == '_' || next == text.charAt(at))) {
         wanted++;
-        at++;
+        at += next == '_' ? Character.charCount(text.codePointAt(at)) : 1;
       } else if (afterAny >= 0) {
         wanted = afterAny;
         at = ++retryAt;

@@ -35,6 +35,11 @@ public final class Assets {
     }
   }
 
+  /** Whether a script would lie there. A page's path can end alike: a topic may be events.js. */
+  static boolean isForScripts(String path) {
+    return path.matches("(/page|/lib)?/[^/]*\\.js[^/]*");
+  }
+
   /** The one document; its script shows what the address says. */
   static Answer page() throws IOException {
     Answer page = find("/index.html");

@@ -68,7 +68,12 @@ public final class Json {
    * @throws BadRequestException if it is too large to be read
    */
   public static @Nullable JsonNode boundedDocument(byte[] bytes) {
-    int first = 0;
+    boolean hasBom =
+        bytes.length > 2
+            && bytes[0] == (byte) 0xef
+            && bytes[1] == (byte) 0xbb
+            && bytes[2] == (byte) 0xbf;
+    int first = hasBom ? 3 : 0;
     while (first < bytes.length && Character.isWhitespace(bytes[first])) {
       first++;
     }
@@ -91,14 +96,6 @@ public final class Json {
    * @param path names, and indexes of arrays, with dots between them
    */
   public static @Nullable JsonNode at(JsonNode document, String path) {
-    JsonNode node = document;
-    for (String part : path.split("\\.", -1)) {
-      node = node == null ? null : node.isArray() ? elementOf(node, part) : node.get(part);
-    }
-    return node;
-  }
-
-  private static @Nullable JsonNode elementOf(JsonNode array, String index) {
-    return index.matches("\\d{1,9}") ? array.get(Integer.parseInt(index)) : null;
+    return JsonPath.parse(path).in(document);
   }
 }

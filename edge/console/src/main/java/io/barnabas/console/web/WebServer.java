@@ -210,7 +210,7 @@ public final class WebServer implements AutoCloseable {
     if (file != null) {
       return file;
     }
-    return method.equals("GET") && !path.startsWith("/api/") && !path.contains(".js")
+    return method.equals("GET") && !path.startsWith("/api/") && !Assets.isForScripts(path)
         ? Assets.page()
         : Answer.refusal(404, "there is nothing at " + path);
   }
@@ -238,12 +238,12 @@ public final class WebServer implements AutoCloseable {
       }
       case Answer.Download(String name, ByteBuffer body) -> {
         headers.set("Content-Type", "application/octet-stream");
-        headers.set("Content-Disposition", "attachment; filename=\"" + name + "\"");
+        headers.set("Content-Disposition", attachment(name));
         send(exchange, Answer.OK, body);
       }
       case Answer.Export(String name, Answer.Writing writing) -> {
         headers.set("Content-Type", "application/x-ndjson");
-        headers.set("Content-Disposition", "attachment; filename=\"" + name + "\"");
+        headers.set("Content-Disposition", attachment(name));
         exchange.sendResponseHeaders(Answer.OK, 0);
         OutputStream out = new BufferedOutputStream(exchange.getResponseBody(), 1 << 16);
         writing.writeTo(out);
@@ -264,6 +264,11 @@ public final class WebServer implements AutoCloseable {
         tell(source, exchange.getResponseBody());
       }
     }
+  }
+
+  /** The name comes from the visitor, and must not end the quotes or the header. */
+  private static String attachment(String name) {
+    return "attachment; filename=\"" + name.replaceAll("[^\\w.-]", "_") + "\"";
   }
 
   private static void send(HttpExchange exchange, int status, ByteBuffer body) throws IOException {

@@ -19,6 +19,11 @@ const coloured = (json) => {
 
 // Numbers too long for JavaScript would change on the way through JSON.parse, so only the space between tokens is.
 export const laidOut = (json) => {
+  try {
+    JSON.parse(json);
+  } catch {
+    return json; // such as a log line that begins with [INFO], or a document that is cut
+  }
   let depth = 0;
   let text = '';
   const line = () => `\n${'  '.repeat(depth)}`;
@@ -38,15 +43,25 @@ export const laidOut = (json) => {
   return text;
 };
 
+/** Colour codes and separators get Unicode's pictures of them; browsers would show nothing. */
+export const visible = (text) =>
+  text.replace(/[\x00-\x08\x0b\x0c\x0e-\x1f]/g, (control) => String.fromCharCode(0x2400 + control.charCodeAt(0)));
+
 const grouped = (hex) => hex.replace(/(..)(?=.)/g, '$1 ');
 
 export const Preview = ({ of }) => {
   if (of.kind === 'none') {
     return html`<span class="faint">–</span>`;
   }
-  const text = of.kind === 'binary' ? grouped(of.text.slice(0, 120)) : of.text.slice(0, 400).replace(/\s+/g, ' ');
+  const text = of.kind === 'binary' ? grouped(of.text.slice(0, 120)) : visible(of.text.slice(0, 400)).replace(/\s+/g, ' ');
   return html`<span class=${of.kind === 'binary' ? 'soft' : ''} title=${of.note}>${text || html`<span class="faint">“”</span>`}</span>`;
 };
+
+/** All of a key or a header's value, in running text. */
+export const Inline = ({ of }) =>
+  of.kind === 'none' || !of.text
+    ? html`<${Preview} of=${of} />`
+    : html`<span class="inline">${of.kind === 'binary' ? grouped(of.text) : visible(of.text)}${of.isCut && '…'}</span>`;
 
 export const Whole = ({ of }) => {
   switch (of.kind) {
@@ -57,6 +72,6 @@ export const Whole = ({ of }) => {
     case 'binary':
       return html`<pre>${grouped(of.text)}</pre>`;
     default:
-      return html`<pre>${of.text}</pre>`;
+      return html`<pre>${visible(of.text)}</pre>`;
   }
 };

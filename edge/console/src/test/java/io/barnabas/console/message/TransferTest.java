@@ -72,7 +72,7 @@ class TransferTest {
     assertThat(messages.getFirst())
         .isEqualTo(
             new ProducerRecord<>(
-                "copy", null, 5_000L, message.key(), message.value(), message.headers()));
+                "copy", 3, 5_000L, message.key(), message.value(), message.headers()));
     assertThat(messages.getLast().key()).isNull();
     assertThat(messages.getLast().value()).isNull();
     assertThat(messages.getLast().timestampMs()).isPositive();
@@ -117,6 +117,9 @@ class TransferTest {
         "{\"key\":1,\"key\":2}",
         "{\"time\":\"01/02/2026\"}",
         "{\"headers\":[{}]}",
+        "{\"partition\":1.5}",
+        "{\"value\":\"\\ud800\"}",
+        "{\"value\":{\"text\":\"a\",\"base64\":\"Yg==\"}}",
         "{\"headers\":["
       })
   void anAmbiguousLineIsRefused(String line) {

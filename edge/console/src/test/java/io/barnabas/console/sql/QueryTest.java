@@ -14,6 +14,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -88,6 +89,14 @@ class QueryTest {
         "value like '%JSON' and value not like '_x%'   | 13",
         "value.tags.1 = 'gift'                         | 12",
         "value.paid                                    | 10",
+        "JSON(msg, '$.tags[1]') = 'gift'              | 12",
+        "JSON(JSON(msg, 'customer'), 'name') = 'Artur' | 11",
+        "JSON(headers, 'shop') = 'castle-1'            | 11 13",
+        "date = '1970-01-01' and date <> '1970-01-01 00:00:01' | 10 12 13",
+        "date in ('1970-01-01 00:00:02', '1970-01-02') | 12",
+        "date like '1970-01-01T00:00:03'               | 13",
+        "'1970-01-01T08:00:02+08:00' < time            | 13",
+        "value.customer.name > 5                       | ``",
         "value.paid is not null                        | 10 11",
         "header('shop') = 'castle-1'                   | 11 13",
         "time between '1970-01-01 00:00:01' and 2000   | 11 12",
@@ -127,6 +136,14 @@ class QueryTest {
         "select upper(key) from orders          |  7 | there is no function upper",
         "select key, count(*) from orders       |  7 | add it to group by",
         "select * from orders where time > 'x'  | 34 | '2026-01-31 14:05'",
+        "select key from orders order by 2      | 32 | no column 2",
+        "select * from orders where key         | 27 | a condition is expected",
+        "select max(count(*)) from orders       | 11 | of an aggregate",
+        "select JSON(msg, '$.a[*]') from orders | 17 | no path to one field",
+        "select JSON(msg, '$..a') from orders   | 17 | no path to one field",
+        "select offset.a from orders            |  7 | only key, value and headers",
+        "select header('a'), count(*) from t    |  7 | add it to group by",
+        "select distinct key from t order by time | 16 | only selected columns",
         "select * from orders, payments         | 20 | but there is ,",
         "select * from orders where offset = .  | 36 | a value is expected",
       })
@@ -150,6 +167,63 @@ class QueryTest {
     assertThat(range("time > '1970-01-02' and key = 'a'").sinceMs()).isEqualTo(86_400_000);
     assertThat(range("partition = 1 or offset = 3")).isEqualTo(ScanRange.ALL);
     assertThat(range("not partition = 1")).isEqualTo(ScanRange.ALL);
+  }
+
+  private static Result over(String text, Caveats caveats, IntStream offsets, String value) {
+    Result result = Result.of(QueryParser.parse(text, ZoneOffset.UTC));
+    offsets.forEach(
+        offset ->
+            result.add(
+                new MessageRow(
+                    new ConsumerRecord<>(
+                        new TopicPartition("t", 0),
+                        offset,
+                        0,
+                        TimestampType.CREATE_TIME,
+                        null,
+                        bytes(value),
+                        List.of(),
+                        -1),
+                    null,
+                    caveats)));
+    return result;
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "select offset from t limit 5000, 6000, 5000, false",
+    "select count(*) from t group by offset, 500, 500, false",
+    "select offset from t, 101, 100, true",
+    "select offset from t, 100, 100, false"
+  })
+  void noRowIsLeftOutWithoutNotice(String query, int records, int rows, boolean isTruncated) {
+    Result result = over(query, new Caveats(), IntStream.range(0, records), "");
+    assertThat(result.rows()).hasSize(rows);
+    assertThat(result.isTruncated()).isEqualTo(isTruncated);
+  }
+
+  @Test
+  void whatASumLeavesOutIsCounted() {
+    Caveats caveats = new Caveats();
+    over("select sum(value.a) from t", caveats, IntStream.range(0, 3), "{\"a\":\"1,5\"}");
+    assertThat(caveats.counts()).containsEntry(Caveats.Kind.NOT_A_NUMBER, 3L);
+  }
+
+  @Test
+  void jsonsTakesAFieldOfEachElementAsInEagle() {
+    String array = "[{\"id\":1,\"x\":2},{\"x\":3},{\"id\":\"b\"}]";
+    assertThat(over("select JSONS(msg,'id') from t", new Caveats(), IntStream.of(0), array).rows())
+        .containsExactly(List.of("[{\"id\":\"1\"},{},{\"id\":\"b\"}]"));
+  }
+
+  @Test
+  void textWithAColourCodeIsText() {
+    assertThat(
+            over(
+                    "select value like '%ERROR%' from t",
+                    new Caveats(), IntStream.of(0), "\033[31mERROR")
+                .rows())
+        .containsExactly(List.of(true));
   }
 
   @Test

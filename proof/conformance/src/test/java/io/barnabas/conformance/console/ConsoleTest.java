@@ -126,7 +126,9 @@ class ConsoleTest {
     browser.see("All 3,002 messages were searched, 1 found.");
     browser.see("{\"order\":{\"id\":1234},\"by\":\"Ada\"}");
     browser.clickOn("//tr[@aria-expanded = 'false']");
-    browser.see("Download"); // its key is binary, so it can not be sent again from here
+    browser.click("Send again…");
+    browser.see("is sent byte for byte"); // its key is binary
+    browser.click("Cancel");
   }
 
   private static void query(Browser browser) throws IOException {
@@ -135,6 +137,11 @@ class ConsoleTest {
     browser.see("a value is missing at the end");
     browser.type("query", " \"partition\" in (0,1) and JSON(\"msg\",'order.id') = 1234" + RUN);
     browser.see("Rows: 1, from 3,002 of 3,002 messages");
+    browser.type("query", SELECT_ALL + "select '[INFO] a, b' as line from \"odd_na-me.1\"" + RUN);
+    browser.see("Only the first 100 rows are shown");
+    browser.clickOn("//tr[@aria-expanded = 'false']");
+    assertThat(browser.run("return document.querySelector('.detail pre').textContent"))
+        .isEqualTo("[INFO] a, b");
   }
 
   /** Reads everything as a group, and lets it begin anew. */

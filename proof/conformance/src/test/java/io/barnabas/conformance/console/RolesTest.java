@@ -183,6 +183,7 @@ class RolesTest {
     GET /api/sql?query=select+*+from+wages
     POST /api/topics {'name':'mine'}
     POST /api/topics/wages/messages
+    POST /api/topics/wages/messages/0/0/resend {}
     POST /api/topics/wages/import
     POST /api/topics/wages/settings
     POST /api/topics/wages/partitions

@@ -2,11 +2,13 @@ package io.barnabas.conformance.hostile;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.barnabas.conformance.broker.BrokerSettings;
 import io.barnabas.conformance.broker.Ports;
 import io.barnabas.record.CompressionType;
 import java.io.IOException;
+import java.io.InputStream;
 import java.net.URI;
 import java.net.URLEncoder;
 import java.net.http.HttpClient;
@@ -112,7 +114,16 @@ class ConsoleLimitsTest {
         .contains("neighbour", "\"bytes\":100000000", "too large for the console");
     assertThat(get(path + "/search?text=neigh")).contains("neighbour", "incomplete, 1 left out");
     assertThat(get(path + "/messages/0/0/value")).contains("too large for the console");
-    assertThat(get(path + "/export")).startsWith("this file breaks off: the message at offset 0");
+    try (InputStream export =
+        HTTP.sendAsync(request(path + "/export").build(), HttpResponse.BodyHandlers.ofInputStream())
+            .join()
+            .body()) {
+      assertThatThrownBy(export::readAllBytes).isInstanceOf(IOException.class);
+    }
+    try (InputStream export = request(path + "/export").build().uri().toURL().openStream()) {
+      String reason = "this file breaks off: the message at offset 0";
+      assertThat(export.readNBytes(reason.length())).asString(UTF_8).isEqualTo(reason);
+    }
   }
 
   @Test

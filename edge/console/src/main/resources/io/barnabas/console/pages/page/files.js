@@ -4,6 +4,7 @@ import { send, useData, inCluster } from '../api.js';
 import { number } from '../format.js';
 import { t } from '../text.js';
 import { Dialog, Field, html, tell } from '../ui.js';
+import { Check } from './send.js';
 
 const base64Of = async (file) => {
   const bytes = new Uint8Array(await file.arrayBuffer());
@@ -17,8 +18,9 @@ const base64Of = async (file) => {
 const ImportDialog = ({ path, onClose, onDone }) => {
   const [file, setFile] = useState(null);
   const [now, setNow] = useState(false);
+  const [byKey, setByKey] = useState(false);
   const submit = async () => {
-    const sent = await send('POST', `${path}/import${now ? '?times=now' : ''}`, file);
+    const sent = await send('POST', `${path}/import?partitions=${byKey ? 'key' : 'keep'}${now ? '&times=now' : ''}`, file);
     tell(t('{n} messages were sent.', { n: number(sent) }));
     onDone();
   };
@@ -28,6 +30,7 @@ const ImportDialog = ({ path, onClose, onDone }) => {
         <input name="file" type="file" data-first onChange=${(event) => setFile(event.target.files[0])} /><//>
       <label class="check"><input type="checkbox" name="now" checked=${now} onChange=${(event) => setNow(event.target.checked)} />
         ${t('Use the present time instead of the times in the file')}</label>
+      <${Check} name="byKey" checked=${byKey} onChange=${setByKey}>${t('Let the key choose the partition instead of keeping it')}<//>
     <//>`;
 };
 

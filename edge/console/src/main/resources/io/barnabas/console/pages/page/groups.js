@@ -34,7 +34,8 @@ export const Groups = () => {
                   <td><a class="name" href=${path}>${group.id}</a></td>
                   <td class="nowrap"><span class="dot ${stateTone(group.state)}"></span> ${t(group.state)}</td>
                   <td class="num">${number(group.members.length)}</td>
-                  <td class="num">${group.lag > 0 && html`<span class="wide-only"><${Bar} part=${group.lag / most} kind="warn" /></span>`}${brief(group.lag)}</td>
+                  <td class="num">${group.lag > 0 && html`<span class="wide-only"><${Bar} part=${group.lag / most} kind="warn" /></span>`}${brief(group.lag)}
+                    ${group.partitions.some((partition) => partition.end < 0) && html` <span class="tag bad">${t('incomplete')}</span>`}</td>
                   <td class="num">${group.lag ? duration(group.lagMs) : '–'}</td>
                 </tr>`;
               })}</tbody></table></div>`

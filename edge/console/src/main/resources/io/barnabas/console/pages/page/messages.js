@@ -1,16 +1,25 @@
 import { Fragment } from '../lib/preact.js';
 import { useEffect, useRef, useState } from '../lib/hooks.js';
-import { get, listen, query, send, inCluster } from '../api.js';
+import { get, listen, query, inCluster } from '../api.js';
 import { brief, bytes, fullTime, number, time } from '../format.js';
-import { Preview, Whole } from '../payload.js';
+import { Inline, Preview, Whole } from '../payload.js';
 import { t } from '../text.js';
-import { Dialog, Field, html, Search, tell } from '../ui.js';
+import { html, Search, tell } from '../ui.js';
+import { Gaps } from './gaps.js';
+import { CopyDialog, SendDialog } from './send.js';
 
 const maxShown = 300;
 const idOf = (message) => `${message.partition}:${message.offset}`;
 
+const listed = (positions) => Object.entries(positions).map((pair) => pair.join(':')).join();
+const isCut = (message) => [message.key, message.value, ...message.headers.map((header) => header.value)].some((part) => part.isCut);
+
+const Status = ({ of }) => html`
+  ${of.status === 'ABORTED' && html`<span class="tag bad">${t('aborted')}</span>`}
+  ${of.status === 'UNSTABLE' && html`<span class="tag warn" title=${t('After the last stable offset: it may yet be aborted.')}>${t('unstable')}</span>`}`;
+
 const Detail = ({ topic, message, columns, onResend, onCopy }) => {
-  const [whole, setWhole] = useState(message.value.isCut ? null : message);
+  const [whole, setWhole] = useState(isCut(message) ? null : message);
   const path = `/api/topics/${encodeURIComponent(topic)}/messages/${message.partition}/${message.offset}`;
   useEffect(() => {
     if (!whole) {
@@ -31,14 +40,13 @@ const Detail = ({ topic, message, columns, onResend, onCopy }) => {
           <dt>${t('Partition')}</dt><dd>${message.partition}</dd>
           <dt>${t('Offset')}</dt><dd>${message.offset}</dd>
           <dt>${t('Size')}</dt><dd>${bytes(message.value.bytes)}</dd>
-          <dt>${t('Key')}</dt><dd class="mono"><${Preview} of=${message.key} />${message.key.note && html`<br /><span class="soft">${message.key.note}</span>`}</dd>
+          <dt>${t('Key')}</dt><dd class="mono"><${Inline} of=${shown.key} />${message.key.note && html`<br /><span class="soft">${message.key.note}</span>`}</dd>
           ${shown.value.note && html`<dt>${t('Value')}</dt><dd>${shown.value.note}</dd>`}
-          ${shown.headers.map((header) => html`<dt>${header.name}</dt><dd class="mono"><${Preview} of=${header.value} /></dd>`)}
+          ${shown.headers.map((header) => html`<dt>${header.name}</dt><dd class="mono"><${Inline} of=${header.value} /></dd>`)}
           <dt></dt><dd class="row">
-            ${shown.value.kind !== 'binary' && html`<button class="button quiet" onClick=${copy}>${t('Copy')}</button>`}
+            ${shown.value.kind !== 'binary' && !shown.value.isCut && html`<button class="button quiet" onClick=${copy}>${t('Copy')}</button>`}
             <a class="button quiet" href="${inCluster(path)}/value" download>${t('Download')}</a>
-            ${shown.value.kind !== 'binary' && shown.key.kind !== 'binary' && !shown.value.isCut && !shown.value.note &&
-            html`<button class="button quiet" onClick=${() => onResend(shown)}>${t('Send again…')}</button>`}
+            ${whole && html`<button class="button quiet" onClick=${() => onResend(shown)}>${t('Send again…')}</button>`}
             <button class="button quiet" onClick=${() => onCopy(message)}>${t('Copy to a topic…')}</button>
           </dd>
         </dl>
@@ -46,45 +54,9 @@ const Detail = ({ topic, message, columns, onResend, onCopy }) => {
     </td></tr>`;
 };
 
-const SendDialog = ({ topic, draft, onClose, onSent }) => {
-  const [key, setKey] = useState(draft.key ?? '');
-  const [value, setValue] = useState(draft.value ?? '');
-  const [headers, setHeaders] = useState(draft.headers ?? '');
-  const submit = async () => {
-    const pairs = headers.split('\n').filter((line) => line.includes(':')).map((line) => {
-      const colon = line.indexOf(':');
-      return [line.slice(0, colon).trim(), line.slice(colon + 1).trim()];
-    });
-    await send('POST', `/api/topics/${encodeURIComponent(topic)}/messages`, { key: key || null, value, headers: Object.fromEntries(pairs) });
-    tell(t('Sent.'));
-    onSent();
-  };
-  return html`
-    <${Dialog} title=${t('Send a message to {topic}', { topic })} action=${t('Send')} onDo=${submit} onClose=${onClose}>
-      <${Field} name=${t('Key')} note=${t('Messages with the same key stay in order. It may be left out.')}>
-        <input name="key" value=${key} onInput=${(event) => setKey(event.target.value)} /><//>
-      <${Field} name=${t('Value')}><textarea name="value" data-first value=${value} onInput=${(event) => setValue(event.target.value)}></textarea><//>
-      <${Field} name=${t('Headers')} note=${t('One a line, as name: value.')}>
-        <textarea name="headers" rows="2" value=${headers} onInput=${(event) => setHeaders(event.target.value)}></textarea><//>
-    <//>`;
-};
-
-const CopyDialog = ({ topic, message, onClose }) => {
-  const [target, setTarget] = useState(topic);
-  const submit = async () => {
-    await send('POST', `/api/topics/${encodeURIComponent(topic)}/messages/${message.partition}/${message.offset}/copy`, target);
-    tell(t('Sent.'));
-  };
-  return html`
-    <${Dialog} title=${t('Send the message as it is')} action=${t('Send')} ready=${target} onDo=${submit} onClose=${onClose}>
-      <${Field} name=${t('To the topic')} note=${t('With its key, value, headers and time, byte by byte.')}>
-        <input name="target" data-first value=${target} onInput=${(event) => setTarget(event.target.value.trim())} /><//>
-    <//>`;
-};
-
-const Progress = ({ of, isOver, onStop }) => {
+const Progress = ({ of, isOver, hasFailed, onStop }) => {
   const part = of.total ? (of.searched / of.total) * 100 : 100;
-  const all = of.searched >= of.total;
+  const all = of.searched >= of.total && !hasFailed;
   const said = isOver
     ? all
       ? t('All {total} messages were searched, {found} found.', { total: brief(of.total), found: number(of.found) })
@@ -111,10 +83,26 @@ const useMessages = (topic, asked) => {
     source.current?.close();
     setState((now) => ({ ...now, messages: now.messages ?? [], over: true, error }));
   };
-  const add = (more) => (now) => ({ ...now, messages: [...more, ...(now.messages ?? [])].slice(0, maxShown) });
+  const [round, setRound] = useState(0);
+  const retry = useRef();
+  const again = () => setRound((last) => last + 1);
+  const lost = (error) => {
+    failed(error);
+    if (asked.live) {
+      retry.current = setTimeout(again, 3000);
+    }
+  };
+  const isolation = asked.uncommitted ? 'read_uncommitted' : '';
+  const add = (batch) => (now) => {
+    const messages = [...batch.messages, ...now.messages];
+    const next = { ...now.next };
+    // What falls off the end is read again by "More".
+    messages.slice(maxShown).forEach(({ partition, offset }) => (next[partition] = Math.max(next[partition] ?? 0, offset + 1)));
+    return { ...now, messages: messages.slice(0, maxShown), next, skipped: (now.skipped ?? 0) + batch.left };
+  };
   const search = () => {
     setState({ messages: [], progress: { searched: 0, total: 0, found: 0 } });
-    source.current = listen(query(`${path}/search`, { text: asked.text, in: asked.in, partition: asked.partition }), {
+    source.current = listen(query(`${path}/search`, { text: asked.text, in: asked.in, partition: asked.partition, isolation }), {
       found: (found) => setState((now) => ({ ...now, messages: [...now.messages, ...found].sort((a, b) => b.time - a.time) })),
       progress: (progress) => {
         setState((now) => ({ ...now, progress, over: progress.isOver }));
@@ -123,33 +111,50 @@ const useMessages = (topic, asked) => {
         }
       },
       failed,
+      error: () => failed(t('The broker does not answer.')),
     });
   };
-  const read = async () => {
+  const read = async (stopped) => {
     try {
-      const page = await get(query(`${path}/messages`, { from: asked.from, at: asked.at, partition: asked.partition }));
+      const page = await get(query(`${path}/messages`, { from: asked.from, at: asked.at, partition: asked.partition, isolation }), stopped);
       setState(page);
       if (asked.live) {
-        source.current = listen(query(`${path}/live`, { partition: asked.partition }), {
-          messages: (batch) => setState(add(batch.messages)),
+        source.current = listen(query(`${path}/live`, { partition: asked.partition, isolation, next: listed(page.ends) }), {
+          messages: (batch) => setState(add(batch)),
+          // A partition that is back has older messages too, which the page lacks.
+          gaps: (gaps) =>
+            Object.keys(page.unavailable).some((partition) => !(partition in gaps.unavailable))
+              ? (retry.current ??= setTimeout(again, 3000))
+              : setState((now) => ({ ...now, ...gaps })),
           failed,
+          error: () => lost(t('The broker does not answer.')),
         });
       }
     } catch (error) {
-      failed(error.message);
+      if (!stopped.aborted) {
+        lost(error.message);
+      }
     }
   };
-  const begin = () => {
-    asked.text ? search() : read();
-    return () => source.current?.close();
-  };
-  useEffect(begin, [topic, JSON.stringify(asked)]);
+  useEffect(() => {
+    const reading = new AbortController();
+    asked.text ? search() : read(reading.signal);
+    return () => {
+      reading.abort();
+      clearTimeout(retry.current);
+      retry.current = null;
+      source.current?.close();
+    };
+  }, [topic, JSON.stringify(asked), round]);
   const more = async () => {
-    const next = Object.entries(state.next).map((pair) => pair.join(':')).join();
-    const page = await get(query(`${path}/messages`, { from: asked.from, next }));
-    setState((now) => ({ ...now, messages: [...now.messages, ...page.messages], next: page.next }));
+    try {
+      const page = await get(query(`${path}/messages`, { from: asked.from, next: listed(state.next), isolation }));
+      setState((now) => ({ ...now, messages: [...now.messages, ...page.messages], next: page.next, unavailable: { ...now.unavailable, ...page.unavailable } }));
+    } catch (error) {
+      tell(error.message, 'bad');
+    }
   };
-  return { ...state, stop, more, again: begin };
+  return { ...state, stop, more, again };
 };
 
 const places = [
@@ -188,12 +193,7 @@ export const Messages = ({ topic, partitions }) => {
   };
   const newest = !asked.from && !asked.text;
   const toggle = (message) => setOpen(open === idOf(message) ? null : idOf(message));
-  const resend = (message) =>
-    setDraft({
-      key: message.key.text,
-      value: message.value.text,
-      headers: message.headers.map((header) => `${header.name}: ${header.value.text}`).join('\n'),
-    });
+  const resend = (original) => setDraft({ original });
   return html`
     <div class="stack">
       <form class="row" onSubmit=${search}>
@@ -214,12 +214,14 @@ export const Messages = ({ topic, partitions }) => {
             <option value="">${t('All partitions')}</option>
             ${partitions.map(({ partition }) => html`<option value=${String(partition)}>${t('Partition')} ${partition}</option>`)}</select>`}
         ${newest && html`<label class="check"><input type="checkbox" checked=${asked.live} onChange=${(event) => change({ live: event.target.checked })} />${t('Live')}</label>`}
+        <label class="check" title="read_uncommitted"><input type="checkbox" name="uncommitted" checked=${!!asked.uncommitted} onChange=${(event) => change({ uncommitted: event.target.checked })} />${t('Uncommitted too')}</label>
         <span class="grow"></span>
         <button type="button" class="button" onClick=${() => setDraft({})}>${t('Send a message…')}</button>
       </form>
-      ${found.progress && html`<${Progress} of=${found.progress} isOver=${found.over} onStop=${found.stop} />`}
+      ${found.progress && html`<${Progress} of=${found.progress} isOver=${found.over} hasFailed=${found.error} onStop=${found.stop} />`}
       ${found.over && found.progress?.found > found.messages.length && html`<p class="small soft">${t('The newest {shown} matches are shown.', { shown: number(found.messages.length) })}</p>`}
       ${found.error && html`<div class="notice bad" role="alert"><div>${found.error}</div></div>`}
+      <${Gaps} unavailable=${found.unavailable} unstable=${found.progress?.unstable ?? found.unstable} skipped=${found.skipped} />
       ${found.messages?.length
         ? html`
           <div class="card scroll"><table class="messages">
@@ -230,7 +232,7 @@ export const Messages = ({ topic, partitions }) => {
                 <tr class="link ${isOpen ? 'open' : ''}" tabindex="0" aria-expanded=${isOpen}
                   onClick=${() => toggle(message)}
                   onKeyDown=${(event) => event.target === event.currentTarget && ['Enter', ' '].includes(event.key) && (event.preventDefault(), toggle(message))}>
-                  <td class="nowrap soft">${time(message.time)}</td>
+                  <td class="nowrap soft">${time(message.time)} <${Status} of=${message} /></td>
                   <td class="wide-only num soft">${message.partition}</td>
                   <td class="wide-only num soft">${message.offset}</td>
                   <td class="wide-only mono nowrap"><${Preview} of=${{ ...message.key, text: message.key.text.slice(0, 40) }} /></td>
@@ -240,10 +242,10 @@ export const Messages = ({ topic, partitions }) => {
             })}</tbody>
           </table></div>
           ${Object.keys(found.next ?? {}).length > 0 && html`<div><button class="button" onClick=${found.more}>${t('More')}</button></div>`}`
-        : found.messages && !(found.progress && !found.over) && html`
+        : found.messages && !found.error && !(found.progress && !found.over) && html`
           <div class="card empty">${found.progress ? t('Nothing was found.') : t('There is no message here.')}
             ${!found.progress && asked.live && html` ${t('New ones appear by themselves.')}`}</div>`}
     </div>
     ${copied && html`<${CopyDialog} topic=${topic} message=${copied} onClose=${() => setCopied(null)} />`}
-    ${draft && html`<${SendDialog} topic=${topic} draft=${draft} onClose=${() => setDraft(null)} onSent=${() => !asked.live && found.again()} />`}`;
+    ${draft && html`<${SendDialog} topic=${topic} original=${draft.original} onClose=${() => setDraft(null)} onSent=${() => !asked.live && found.again()} />`}`;
 };

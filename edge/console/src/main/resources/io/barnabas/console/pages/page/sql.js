@@ -2,12 +2,14 @@ import { Fragment } from '../lib/preact.js';
 import { useEffect, useRef, useState } from '../lib/hooks.js';
 import { listen, query as path, useData } from '../api.js';
 import { brief, bytes, fullTime, number, time } from '../format.js';
-import { laidOut } from '../payload.js';
+import { laidOut, visible } from '../payload.js';
 import { t } from '../text.js';
 import { Head, html } from '../ui.js';
+import { Gaps, Note } from './gaps.js';
 
 const key = 'barnabas.queries';
 const maxKept = 30;
+const rowsAtOnce = 500;
 const zone = Intl.DateTimeFormat().resolvedOptions().timeZone;
 const kept = () => JSON.parse(localStorage.getItem(key) ?? '[]');
 
@@ -33,7 +35,7 @@ const useQuery = () => {
     setState({ query, columns: [], rows: [], progress: { read: 0, total: 0, bytes: 0 } });
     source.current = listen(path('/api/sql', { query, zone }), {
       columns: (columns) => set({ columns }),
-      rows: ({ rows, progress }) => (progress.isOver ? end({ rows, progress }) : set({ rows, progress })),
+      rows: (result) => (result.progress.isOver ? end(result) : set(result)),
       broken: (broken) => end({ broken }),
       failed: (error) => end({ broken: { message: error } }),
       error: () => end({ broken: { message: t('The broker does not answer.') } }),
@@ -54,17 +56,18 @@ const Cell = ({ value, column }) =>
     ? html`<span class="faint">–</span>`
     : column.isTime && typeof value === 'number'
       ? html`<span class="soft" title=${fullTime(value)}>${time(value)}</span>`
-      : String(value).slice(0, 400);
+      : visible(String(value).slice(0, 400));
 
 const whole = (value, column) =>
-  column.isTime && typeof value === 'number' ? fullTime(value) : /^[[{]/.test(value) ? laidOut(value) : String(value ?? '–');
+  column.isTime && typeof value === 'number' ? fullTime(value) : /^[[{]/.test(value) ? visible(laidOut(value)) : visible(String(value ?? '–'));
 
 const Rows = ({ columns, rows }) => {
   const [open, setOpen] = useState(-1);
+  const [count, setCount] = useState(rowsAtOnce);
   return html`
     <div class="card scroll"><table class="messages rows">
       <thead><tr>${columns.map((column) => html`<th>${column.name}</th>`)}</tr></thead>
-      <tbody>${rows.map((row, index) => html`
+      <tbody>${rows.slice(0, count).map((row, index) => html`
         <${Fragment} key=${index}>
           <tr class="link ${open === index ? 'open' : ''}" tabindex="0" aria-expanded=${open === index}
             onClick=${() => setOpen(open === index ? -1 : index)}
@@ -73,15 +76,25 @@ const Rows = ({ columns, rows }) => {
           ${open === index && html`
             <tr class="detail"><td colspan=${columns.length}><dl class="whole">${columns.map((column, at) => html`
               <dt>${column.name}</dt><dd><pre>${whole(row[at], column)}</pre></dd>`)}</dl></td></tr>`}<//>`)}</tbody>
-    </table></div>`;
+    </table></div>
+    ${rows.length > count && html`<div class="row"><button class="button" onClick=${() => setCount(count + rowsAtOnce)}>${t('More')}</button>
+      <span class="small soft">${t('{from}–{to} of {total}', { from: 1, to: number(count), total: number(rows.length) })}</span></div>`}`;
 };
+
+const Caveats = ({ state: { progress, over, isTruncated, rows, caveats = {} } }) => html`
+  ${over && !progress.isOver && rows.length > 0 && html`<${Note}>${t('The result is incomplete: these rows are of the messages read so far.')}<//>`}
+  ${progress.isOver && isTruncated && html`<${Note}>${t('Only the first {n} rows are shown. Add a limit to get more.', { n: number(rows.length) })}<//>`}
+  ${caveats.BINARY > 0 && html`<${Note}>${t('{n} binary keys, values or headers were read as hexadecimal digits.', { n: number(caveats.BINARY) })}<//>`}
+  ${caveats.UNDECODABLE > 0 && html`<${Note}>${t('The schema does not fit {n} values; their fields are null.', { n: number(caveats.UNDECODABLE) })}<//>`}
+  ${caveats.NOT_A_NUMBER > 0 && html`<${Note}>${t('{n} values are not numbers, and were left out of sums and comparisons.', { n: number(caveats.NOT_A_NUMBER) })}<//>`}
+  <${Gaps} unstable=${progress.unstable} />`;
 
 const Progress = ({ of, rows, over, onStop }) => html`
   <div role="status">
     <div class="row spread small soft">
       <span>${t('Rows: {rows}, from {read} of {total} messages, {size}', { rows: number(rows), read: brief(of.read), total: brief(of.total), size: bytes(of.bytes) })}</span>
       ${!over && html`<button class="button quiet" onClick=${onStop}>${t('Stop')}</button>`}</div>
-    <div class="progress"><i style=${{ width: `${over || !of.total ? 100 : (of.read / of.total) * 100}%` }}></i></div>
+    <div class="progress"><i style=${{ width: `${of.isOver || !of.total ? 100 : (of.read / of.total) * 100}%` }}></i></div>
   </div>`;
 
 const Past = ({ onChoose }) => {
@@ -95,7 +108,7 @@ const Help = () => html`
   <details class="soft small"><summary>${t('What can be asked')}</summary>
     <p>${t('Columns are partition, offset, time, key, value and headers.')} <code>value.customer.name</code> ${t('or')} <code>JSON("msg",'customer.name')</code> ${t('is a field of a JSON message, and')} <code>header('name')</code> ${t('a header.')}</p>
     <p><code>select value.article, count(*) n, sum(value.cents) from "orders" where time > '2026-01-31 14:00' group by value.article order by n desc</code></p>
-    <p>${t('There are and, or, not, in, like, between, is null; count, sum, avg, min, max. Without an order the newest messages come first.')}</p>
+    <p>${t('There are and, or, not, in, like, between, is null; distinct, having; count, sum, avg, min, max. Without an order the newest messages come first.')}</p>
   </details>`;
 
 export const Sql = ({ query: asked }) => {
@@ -123,8 +136,9 @@ export const Sql = ({ query: asked }) => {
       </form>
       ${state?.broken && html`<${Broken} query=${state.query} broken=${state.broken} />`}
       ${state && !state.broken && html`<${Progress} of=${state.progress} rows=${state.rows.length} over=${state.over} onStop=${stop} />`}
+      ${state && html`<${Caveats} state=${state} />`}
       ${state?.rows.length > 0 && html`<${Rows} columns=${state.columns} rows=${state.rows} />`}
-      ${state?.over && !state.broken && !state.rows.length && html`<div class="card empty">${t('No message is like that.')}</div>`}
+      ${state?.progress.isOver && !state.rows.length && html`<div class="card empty">${t('No message is like that.')}</div>`}
       <${Past} onChoose=${start} />
     </div>`;
 };

@@ -1,0 +1,20 @@
+// Says what is missing from the messages that a page shows.
+import { number } from '../format.js';
+import { t } from '../text.js';
+import { html } from '../ui.js';
+
+/** @param {{ children: unknown }} props */
+export const Note = ({ children }) => html`<div class="notice" role="status"><span class="dot warn"></span><div>${children}</div></div>`;
+
+/** @param {{ unavailable?: Record<string, string>, unstable?: number, skipped?: number }} gaps */
+export const Gaps = ({ unavailable = {}, unstable = 0, skipped = 0 }) => {
+  const partitions = Object.keys(unavailable);
+  return html`
+    ${partitions.length > 0 && html`
+      <div class="notice bad" role="alert"><span class="dot bad"></span><div>
+        <b>${t('Partitions {partitions} are unavailable; their messages are missing here.', { partitions: partitions.join(', ') })}</b>
+        ${[...new Set(Object.values(unavailable))].slice(0, 3).map((reason) => html`<div class="small">${reason === 'it has no leader' ? t('no leader') : reason}</div>`)}
+      </div></div>`}
+    ${unstable > 0 && html`<${Note}>${t('{n} offsets are held back by open transactions (read_committed).', { n: number(unstable) })}<//>`}
+    ${skipped > 0 && html`<${Note}>${t('The live view skipped {n} offsets to keep up. Turn it off to see every message.', { n: number(skipped) })}<//>`}`;
+};

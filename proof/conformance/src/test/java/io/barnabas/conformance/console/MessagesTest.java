@@ -1,0 +1,200 @@
+package io.barnabas.conformance.console;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.barnabas.broker.BrokerProcess;
+import io.barnabas.broker.console.ConsoleStart;
+import io.barnabas.console.Console;
+import io.barnabas.metadata.config.BrokerConfig;
+import io.barnabas.metadata.config.HostDefaults;
+import java.net.http.HttpResponse;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.clients.consumer.KafkaConsumer;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.serialization.ByteArrayDeserializer;
+import org.apache.kafka.common.serialization.ByteArraySerializer;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** What the console shows and sends, held against what Kafka's own clients write and read. */
+class MessagesTest {
+  private static BrokerProcess broker;
+  private static Console console;
+  private static ConsoleApi api;
+  private static String servers;
+
+  @BeforeAll
+  static void start(@TempDir Path folder) {
+    BrokerConfig config =
+        BrokerConfig.parse(
+            Map.of(
+                "listeners",
+                "PLAINTEXT://127.0.0.1:0",
+                "console.port",
+                "0",
+                "transaction.state.log.num.partitions",
+                "1",
+                "offsets.topic.num.partitions",
+                "1"),
+            new HostDefaults(1, folder.toString()));
+    broker = BrokerProcess.start(config);
+    console = ConsoleStart.beside(broker.observed(), config).orElseThrow();
+    api = new ConsoleApi(console.url());
+    servers = "127.0.0.1:" + broker.addresses().getFirst().getPort();
+  }
+
+  @AfterAll
+  static void stop() {
+    console.close();
+    broker.stop();
+  }
+
+  private static String create(String topic, int partitions) {
+    assertThat(
+            api.post("/api/topics", "{'name':'%s','partitions':%d}".formatted(topic, partitions)))
+        .contains("done");
+    return "/api/topics/" + topic;
+  }
+
+  private static KafkaProducer<byte[], byte[]> producer(Map<String, Object> more) {
+    Map<String, Object> settings = new HashMap<>(more);
+    settings.put("bootstrap.servers", servers);
+    return new KafkaProducer<>(settings, new ByteArraySerializer(), new ByteArraySerializer());
+  }
+
+  @Test
+  void abortedAndOpenTransactionsAreLeftOutOrMarked() throws Exception {
+    String path = create("paid", 1);
+    try (var producer = producer(Map.of("transactional.id", "till"))) {
+      producer.initTransactions();
+      for (int cents : List.of(1, 20, 300, 4000)) {
+        producer.beginTransaction();
+        producer
+            .send(new ProducerRecord<>("paid", ("{\"cents\":" + cents + "}").getBytes(UTF_8)))
+            .get();
+        if (cents == 20) {
+          producer.commitTransaction();
+        } else if (cents != 4000) {
+          producer.abortTransaction();
+        }
+      }
+      JsonNode page = api.json(path + "/messages");
+      assertThat(page.findValuesAsText("offset")).containsExactly("2");
+      assertThat(page.get("unstable").asInt()).isEqualTo(1);
+      assertThat(page.get("next")).isEmpty();
+      assertThat(api.json(path + "/messages?from=oldest").get("next")).isEmpty();
+      assertThat(
+              api.json(path + "/messages?from=oldest&isolation=read_uncommitted")
+                  .findValuesAsText("status"))
+          .containsExactly("ABORTED", "COMMITTED", "ABORTED", "UNSTABLE");
+      assertThat(api.json(path + "/messages/0/4").get("status").asText()).isEqualTo("ABORTED");
+      assertThat(api.get(path + "/messages/0/99")).contains("no message at 99");
+      assertThat(api.sql("select sum(value.cents), count(*) from paid"))
+          .contains("[[20,1]]", "\"isOver\":true", "\"unstable\":1");
+      assertThat(api.get(path + "/search?text=cents")).contains("\"found\":1,");
+      assertThat(api.get(path + "/search?text=300&isolation=read_uncommitted")).contains("ABORTED");
+      assertThat(api.get(path + "/export")).hasLineCount(1);
+    }
+  }
+
+  /** Each record of a partition, with all its bytes. */
+  private static List<String> read(String topic, int partition) {
+    TopicPartition wanted = new TopicPartition(topic, partition);
+    List<String> records = new ArrayList<>();
+    try (var consumer =
+        new KafkaConsumer<>(
+            Map.of("bootstrap.servers", servers, "fetch.max.wait.ms", 10),
+            new ByteArrayDeserializer(),
+            new ByteArrayDeserializer())) {
+      consumer.assign(List.of(wanted));
+      consumer.seek(wanted, 0);
+      long end = consumer.endOffsets(List.of(wanted)).get(wanted);
+      while (records.size() < end) {
+        consumer.poll(Duration.ofSeconds(1)).forEach(record -> records.add(bytesOf(record)));
+      }
+    }
+    return records;
+  }
+
+  private static String bytesOf(ConsumerRecord<byte[], byte[]> record) {
+    StringBuilder text =
+        new StringBuilder(Arrays.toString(record.key()) + Arrays.toString(record.value()));
+    record.headers().forEach(it -> text.append(it.key()).append(Arrays.toString(it.value())));
+    return text.toString();
+  }
+
+  @Test
+  void sendingAgainCopyExportAndImportKeepEveryByteAndThePartition() throws Exception {
+    String path = create("odd", 3);
+    List<byte[]> samples =
+        Arrays.asList(
+            null,
+            new byte[0],
+            new byte[] {-1, 0, 13, 10},
+            "k".repeat(5_000).getBytes(UTF_8),
+            "\ufeff a\r\n\u2028\u0085\ufffd😀\033[0m ".getBytes(UTF_8));
+    try (var producer = producer(Map.of())) {
+      for (byte[] bytes : samples) {
+        var record = new ProducerRecord<>("odd", 2, bytes, bytes);
+        record.headers().add("a", bytes).add("a", new byte[] {-128}).add(" b:\n", null);
+        producer.send(record).get();
+      }
+    }
+    List<String> written = read("odd", 2);
+    String export = api.get(path + "/export");
+    api.send(
+        "POST", create("imported", 3) + "/import", export, HttpResponse.BodyHandlers.discarding());
+    create("copied", 3);
+    for (int offset = 0; offset < samples.size(); offset++) {
+      api.post(path + "/messages/2/" + offset + "/copy", "'copied'");
+      api.post(path + "/messages/2/" + offset + "/resend", "{}");
+    }
+    api.post(
+        path + "/messages/2/2/resend",
+        "{'value':{'text':'A'},'headers':[{'original':1},{'name':'a','value':'B'}]}");
+
+    assertThat(read("imported", 2)).isEqualTo(written);
+    assertThat(read("copied", 2)).isEqualTo(written);
+    assertThat(read("odd", 2).subList(5, 10)).isEqualTo(written);
+    assertThat(read("odd", 2).getLast()).isEqualTo("[-1, 0, 13, 10][65]a[-128]a[66]");
+    assertThat(api.json(path + "/messages/2/3").at("/key/text").asText()).hasSize(5_000);
+  }
+
+  @Test
+  void aPartitionThatTheTopicLacksIsRefusedOrChosenByKey() {
+    String path = create("narrow", 1);
+    String file = "{'partition':0,'value':'a'}\n{'partition':5,'value':'b'}";
+    assertThat(api.post(path + "/import?partitions=keep", file))
+        .contains("no partition 5", "Nothing was sent");
+    assertThat(api.post(path + "/import", file)).isEqualTo("2");
+    assertThat(read("narrow", 0)).hasSize(2);
+    assertThat(api.get(path + "/messages?partition=5")).contains("and no 5");
+    assertThat(api.response(path + "/export?partition=5").statusCode()).isEqualTo(422);
+  }
+
+  @Test
+  void aNameIsOnlyAName() {
+    String path = create("events.json", 1);
+    for (String page : List.of("/topics/events.json", "/topics/app.js/settings", "/groups/a.js")) {
+      assertThat(api.get(page)).contains("<html");
+    }
+    assertThat(api.response("/page/missing.js").statusCode()).isEqualTo(404);
+    assertThat(api.response(path + "/export").headers().firstValue("Content-Disposition"))
+        .hasValue("attachment; filename=\"events.json.jsonl\"");
+    assertThat(api.response("/api/topics/a%22b/export").headers().firstValue("Content-Disposition"))
+        .isEmpty();
+  }
+}
