@@ -14,25 +14,32 @@ import io.barnabas.console.cluster.Clients;
 import io.barnabas.console.cluster.ClusterReading;
 import io.barnabas.console.cluster.ClusterState;
 import io.barnabas.console.cluster.Recent;
+import io.barnabas.console.connect.ConnectAddress;
+import io.barnabas.console.connect.ConnectRoutes;
 import io.barnabas.console.figures.AuditEvent;
 import io.barnabas.console.figures.ConsoleHost;
 import io.barnabas.console.figures.ObservedBroker;
 import io.barnabas.console.figures.ObservedCluster;
 import io.barnabas.console.group.GroupLag;
 import io.barnabas.console.group.GroupReading;
+import io.barnabas.console.group.LagCsv;
 import io.barnabas.console.group.OffsetReset;
 import io.barnabas.console.message.MessageRoutes;
+import io.barnabas.console.operations.OperationRoutes;
 import io.barnabas.console.overview.TrafficHistory;
 import io.barnabas.console.schema.Schemas;
+import io.barnabas.console.sql.QueryCsv;
 import io.barnabas.console.sql.QueryRun;
 import io.barnabas.console.topic.TopicChanges;
 import io.barnabas.console.topic.TopicList;
 import io.barnabas.console.topic.TopicPage;
 import io.barnabas.console.web.Answer;
+import io.barnabas.console.web.Csv;
 import io.barnabas.console.web.Request;
 import io.barnabas.console.web.Routes;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -71,7 +78,7 @@ final class Pages {
         new Recent<>(KEPT_MS, () -> clients.ask(client -> new GroupReading(client).all()));
   }
 
-  Routes routes() {
+  Routes routes(Optional<ConnectAddress> connect) {
     Routes routes = new Routes();
     AuditedRoutes changes = new AuditedRoutes(routes, audit);
 
@@ -80,6 +87,8 @@ final class Pages {
     addTopics(routes, changes);
     new MessageRoutes(clients, schemas).addTo(routes, changes);
     routes.get("/api/sql", this::sql);
+    new OperationRoutes(clients, cluster).addTo(routes, changes);
+    new ConnectRoutes(connect).addTo(routes, changes);
     routes.get("/api/audit", _ -> Answer.json(host.audit()));
     addGroups(routes, changes);
     new AlertRoutes(watch).addTo(routes, changes);
@@ -106,6 +115,9 @@ final class Pages {
   }
 
   private Answer sql(Request request) {
+    if (Csv.isWanted(request)) {
+      return QueryCsv.of(clients, request, schemas);
+    }
     return new Answer.Events(
         events ->
             clients.ask(
@@ -119,7 +131,10 @@ final class Pages {
     routes.get(
         "/api/topics",
         request ->
-            Answer.json(TopicList.of(seenCluster(request), traffic::messagesPerSecond, request)));
+            Csv.isWanted(request)
+                ? TopicList.csv(seenCluster(request), traffic::messagesPerSecond, request)
+                : Answer.json(
+                    TopicList.of(seenCluster(request), traffic::messagesPerSecond, request)));
     routes.get("/api/topics/{topic}", this::topic);
     changes.change(
         "POST",
@@ -189,7 +204,12 @@ final class Pages {
   }
 
   private void addGroups(Routes routes, AuditedRoutes changes) {
-    routes.get("/api/groups", request -> Answer.json(seenGroups(request)));
+    routes.get(
+        "/api/groups",
+        request ->
+            Csv.isWanted(request)
+                ? LagCsv.of(seenGroups(request))
+                : Answer.json(seenGroups(request)));
     routes.get(
         "/api/groups/{group}/history",
         request ->
@@ -216,7 +236,11 @@ final class Pages {
           AuditEvent.Kind.CHANGED,
           request.user(),
           request.visitor().address(),
-          "set the offsets of group " + request.name("group"));
+          "set the offsets of group %s in %s%s"
+              .formatted(
+                  request.name("group"),
+                  wish.topic(),
+                  wish.partition() == null ? "" : "-" + wish.partition()));
     }
     return Answer.json(changes);
   }

@@ -12,6 +12,7 @@ import io.barnabas.console.schema.Schemas;
 import io.barnabas.console.web.Routes;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledFuture;
@@ -104,7 +105,8 @@ final class ShownCluster implements AutoCloseable {
     if (routes == null) {
       AuditSink audit = (kind, user, from, what) -> host.note(kind, user, from, label + what);
       routes =
-          new Pages(host, audit, observed, clients, traffic, watch, new Schemas(schemas)).routes();
+          new Pages(host, audit, observed, clients, traffic, watch, new Schemas(schemas))
+              .routes(Optional.empty());
     }
     return routes;
   }

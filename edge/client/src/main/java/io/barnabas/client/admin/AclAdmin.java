@@ -45,6 +45,20 @@ public final class AclAdmin {
         .forEach(result -> ServerErrorException.check(result.errorCode(), result.errorMessage()));
   }
 
+  /** Every ACL, by what it is about. */
+  public List<DescribeAclsResource> listAll() {
+    byte any = 1;
+    return list(
+        new DescribeAclsRequest()
+            .resourceTypeFilter(any)
+            .patternTypeFilter(any)
+            .operation(any)
+            .permissionType(any)
+            .resourceNameFilter(null)
+            .principalFilter(null)
+            .hostFilter(null));
+  }
+
   /** The ACLs that a request chooses, by what they are about. */
   public List<DescribeAclsResource> list(DescribeAclsRequest wanted) {
     DescribeAclsResponse answer = cluster.askAny(wanted, DescribeAclsResponse.class);

@@ -5,6 +5,7 @@ import static io.barnabas.metadata.acl.Operation.ALTER_CONFIGS;
 import static io.barnabas.metadata.acl.Operation.CREATE;
 import static io.barnabas.metadata.acl.Operation.DELETE;
 import static io.barnabas.metadata.acl.Operation.DESCRIBE;
+import static io.barnabas.metadata.acl.Operation.DESCRIBE_CONFIGS;
 import static io.barnabas.metadata.acl.Operation.READ;
 import static io.barnabas.metadata.acl.Operation.WRITE;
 import static io.barnabas.metadata.acl.ResourceType.CLUSTER;
@@ -18,6 +19,7 @@ import io.barnabas.console.group.OffsetReset;
 import io.barnabas.console.sql.QueryRun;
 import io.barnabas.console.topic.TopicChanges;
 import io.barnabas.console.web.Answer;
+import io.barnabas.console.web.Csv;
 import io.barnabas.console.web.Request;
 import io.barnabas.console.web.Routes;
 import io.barnabas.metadata.acl.Operation;
@@ -68,7 +70,7 @@ public record Permissions(AuditSink audit) {
         lacking + " (the web console)");
     String why = request.user() + " lacks the permission " + lacking;
     // A browser does not show a page why a stream of events was refused.
-    return route.matches(".*/(sql|search|live)")
+    return route.matches(".*/(sql|search|live)") && !Csv.isWanted(request)
         ? new Answer.Events(events -> events.tell("failed", why))
         : Answer.refusal(403, why);
   }
@@ -80,10 +82,15 @@ public record Permissions(AuditSink audit) {
     return switch (route) {
       case "GET /api/overview",
           "GET /api/brokers",
+          "GET /api/quorum",
+          "GET /api/reassignments",
+          "GET /api/transactions",
           "GET /api/topics",
           "GET /api/groups",
           "GET /api/alerts" ->
           Stream.of();
+      case "GET /api/brokers/{broker}/settings" -> onCluster(DESCRIBE_CONFIGS);
+      case "POST /api/brokers/{broker}/settings" -> onCluster(ALTER_CONFIGS);
       case "GET /api/sql" ->
           QueryRun.topicOf(request).stream().flatMap(topic -> on(READ, TOPIC, topic));
       case "POST /api/topics" ->

@@ -1,8 +1,6 @@
 package io.barnabas.console.access;
 
 import io.barnabas.client.admin.AclAdmin;
-import io.barnabas.metadata.acl.AclFilter;
-import io.barnabas.protocol.message.DescribeAclsRequest;
 import io.barnabas.protocol.message.DescribeAclsResponse.AclDescription;
 import io.barnabas.protocol.message.DescribeAclsResponse.DescribeAclsResource;
 import java.util.Arrays;
@@ -25,16 +23,7 @@ final class Roles {
   /** Reads all ACLs; good for one change. */
   Roles(AclAdmin admin) {
     this.admin = admin;
-    DescribeAclsRequest all =
-        new DescribeAclsRequest()
-            .resourceTypeFilter(AclFilter.ANY)
-            .patternTypeFilter(AclFilter.ANY)
-            .operation(AclFilter.ANY)
-            .permissionType(AclFilter.ANY)
-            .resourceNameFilter(null)
-            .principalFilter(null)
-            .hostFilter(null);
-    for (DescribeAclsResource resource : admin.list(all)) {
+    for (DescribeAclsResource resource : admin.listAll()) {
       for (AclDescription acl : resource.acls()) {
         aclCounts.merge(acl.principal(), 1, Integer::sum);
         Rule.of(resource, acl)

@@ -8,11 +8,13 @@ import io.barnabas.client.admin.OffsetSpec;
 import io.barnabas.client.group.CommittedOffset;
 import io.barnabas.client.group.Committer;
 import io.barnabas.client.group.GroupOffsets;
+import io.barnabas.client.metadata.TopicView;
 import io.barnabas.console.web.BadRequestException;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /** Lets a group go on from somewhere else in a topic, or shows what that would come to. */
 public final class OffsetReset {
@@ -32,8 +34,14 @@ public final class OffsetReset {
    * @param to earliest, latest, time, offset or shift
    * @param value milliseconds since the epoch, an offset, or how far to shift
    * @param apply false to see only what would come of it
+   * @param partition null for all of the topic
    */
-  public record Wish(String topic, String to, long value, boolean apply) {}
+  public record Wish(
+      String topic, String to, long value, boolean apply, @Nullable Integer partition) {
+    public Wish(String topic, String to, long value, boolean apply) {
+      this(topic, to, value, apply, null);
+    }
+  }
 
   /**
    * What becomes of one partition.
@@ -47,15 +55,19 @@ public final class OffsetReset {
    * Works out the new offsets, none outside of what is there, and commits them if that is asked.
    */
   public List<Change> of(String group, Wish wish) {
+    TopicView topic = cluster.topic(wish.topic());
     List<TopicPartition> partitions =
-        cluster.topic(wish.topic()).partitions().stream()
-            .map(partition -> new TopicPartition(wish.topic(), partition.index()))
-            .toList();
+        (wish.partition() == null ? topic.partitions() : List.of(topic.partition(wish.partition())))
+            .stream()
+                .map(partition -> new TopicPartition(wish.topic(), partition.index()))
+                .toList();
     Map<TopicPartition, CommittedOffset> committed = offsets.fetchAll(group);
     Map<TopicPartition, Long> starts = find(partitions, OffsetSpec.EARLIEST);
     Map<TopicPartition, Long> ends = find(partitions, OffsetSpec.LATEST);
     Map<TopicPartition, Long> atTime =
-        wish.to().equals("time") ? find(partitions, OffsetSpec.ofTime(wish.value())) : Map.of();
+        wish.to().equals("time")
+            ? find(partitions, OffsetSpec.ofTime(Math.max(0, wish.value())))
+            : Map.of();
     List<Change> changes = new ArrayList<>();
     Map<TopicPartition, CommittedOffset> renewed = new HashMap<>();
     for (TopicPartition partition : partitions) {
@@ -68,7 +80,7 @@ public final class OffsetReset {
             case "earliest" -> start;
             case "latest" -> end;
             case "offset" -> wish.value();
-            case "shift" -> (before < 0 ? end : before) + wish.value();
+            case "shift" -> (before < 0 ? end : before) + Math.min(wish.value(), end);
             case "time" -> {
               long found = atTime.getOrDefault(partition, -1L);
               yield found < 0 ? end : found;

@@ -1,21 +1,18 @@
 package io.barnabas.console.message;
 
-import io.barnabas.client.ClientException;
 import io.barnabas.client.Cluster;
 import io.barnabas.console.audit.AuditedRoutes;
 import io.barnabas.console.cluster.Clients;
 import io.barnabas.console.schema.Schemas;
 import io.barnabas.console.schema.ValueDecoder;
 import io.barnabas.console.web.Answer;
-import io.barnabas.console.web.BadRequestException;
+import io.barnabas.console.web.Csv;
 import io.barnabas.console.web.EventStream;
 import io.barnabas.console.web.Request;
 import io.barnabas.console.web.Routes;
 import io.barnabas.metadata.acl.Operation;
 import io.barnabas.metadata.acl.ResourceType;
 import java.io.IOException;
-import java.io.OutputStream;
-import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
 
 /** Answers what the pages ask about the messages of a topic. */
@@ -85,25 +82,20 @@ public final class MessageRoutes {
 
   private Answer export(Request request) {
     TopicOffsets offsets = clients.ask(client -> Transfer.plan(client, request));
-    return new Answer.Export(
-        request.name("topic") + ".jsonl",
-        out -> write(offsets, record -> Transfer.writeLine(record, out), out));
-  }
-
-  /** A file that breaks off says so in its last line, and its download fails. */
-  private void write(TopicOffsets offsets, Transfer.Sink sink, OutputStream out)
-      throws IOException {
-    try {
-      clients.ask(
-          client -> {
-            Transfer.export(client, offsets, sink);
-            return true;
-          });
-    } catch (ClientException | BadRequestException e) {
-      out.write(("this file breaks off: " + e.getMessage()).getBytes(StandardCharsets.UTF_8));
-      out.flush();
-      throw new IOException("the export is incomplete", e);
-    }
+    boolean isCsv = Csv.isWanted(request);
+    return Answer.export(
+        request.name("topic") + (isCsv ? ".csv" : ".jsonl"),
+        out -> {
+          Transfer.Sink sink =
+              isCsv
+                  ? MessageCsv.begin(out, decoder(request))
+                  : record -> Transfer.writeLine(record, out);
+          clients.ask(
+              client -> {
+                Transfer.export(client, offsets, sink);
+                return true;
+              });
+        });
   }
 
   private Answer importFile(Request request) throws IOException {

@@ -69,7 +69,7 @@ public final class QueryRun implements TopicScan.Visitor {
   public static void run(Cluster cluster, Request request, Schemas schemas, EventStream events)
       throws IOException {
     try {
-      Query query = QueryParser.parse(request.text("query"), zone(request.text("zone")));
+      Query query = queryOf(request);
       QueryRun run = new QueryRun(query, schemas.of(query.topic()), events);
       events.tell("columns", query.items().stream().map(QueryRun::titleOf).toList());
       TopicScan.run(cluster, query.topic(), Bounds.of(query.where()), run);
@@ -81,11 +81,14 @@ public final class QueryRun implements TopicScan.Visitor {
   /** The topic that a request's query reads; empty for a broken one, which reads none. */
   public static Optional<String> topicOf(Request request) {
     try {
-      return Optional.of(
-          QueryParser.parse(request.text("query"), zone(request.text("zone"))).topic());
+      return Optional.of(queryOf(request).topic());
     } catch (BrokenQueryException e) {
       return Optional.empty();
     }
+  }
+
+  static Query queryOf(Request request) {
+    return QueryParser.parse(request.text("query"), zone(request.text("zone")));
   }
 
   private static ZoneId zone(String name) {

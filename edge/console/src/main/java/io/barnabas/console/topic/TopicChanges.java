@@ -8,6 +8,7 @@ import io.barnabas.client.admin.ConfigResource;
 import io.barnabas.client.admin.NewTopic;
 import io.barnabas.client.admin.RecordDeletion;
 import io.barnabas.client.admin.TopicAdmin;
+import io.barnabas.console.web.BadRequestException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -39,6 +40,9 @@ public final class TopicChanges {
     Integer partitions = wish.partitions();
     Integer replicas = wish.replicas();
     Map<String, String> settings = wish.settings();
+    if (replicas != null && replicas != replicas.shortValue()) {
+      throw new BadRequestException("the replication factor " + replicas + " is out of range");
+    }
     new TopicAdmin(cluster)
         .create(
             new NewTopic(

@@ -3,11 +3,14 @@ package io.barnabas.console.topic;
 import static java.util.Locale.ROOT;
 
 import io.barnabas.console.cluster.ClusterState;
+import io.barnabas.console.web.Answer;
 import io.barnabas.console.web.BadRequestException;
+import io.barnabas.console.web.Csv;
 import io.barnabas.console.web.Request;
 import java.util.Comparator;
 import java.util.List;
 import java.util.function.ToDoubleFunction;
+import java.util.stream.Stream;
 
 /**
  * One page of the topics that were searched for.
@@ -25,18 +28,45 @@ public record TopicList(long total, List<TopicRow> rows) {
    */
   public static TopicList of(
       ClusterState cluster, ToDoubleFunction<String> perSecond, Request request) {
-    String search = request.text("search").strip().toLowerCase(ROOT);
-    boolean internal = request.flag("internal");
-    List<TopicRow> found =
-        cluster.topics().values().stream()
-            .filter(topic -> internal || !topic.internal())
-            .filter(topic -> topic.name().toLowerCase(ROOT).contains(search))
-            .map(topic -> TopicRow.of(topic, perSecond.applyAsDouble(topic.name())))
-            .sorted(order(request))
-            .toList();
+    List<TopicRow> found = matching(cluster, perSecond, request).toList();
     int rows = Math.clamp(request.number("rows", 50), 1, MAX_ROWS);
     long skipped = Math.max(0, request.number("page", 0)) * rows;
     return new TopicList(found.size(), found.stream().skip(skipped).limit(rows).toList());
+  }
+
+  /** The topics of all pages. */
+  public static Answer csv(
+      ClusterState cluster, ToDoubleFunction<String> perSecond, Request request) {
+    return Csv.of(
+        "topics",
+        List.of(
+            "topic",
+            "partitions",
+            "messages",
+            "bytes",
+            "under-replicated partitions",
+            "offline partitions"),
+        matching(cluster, perSecond, request)
+            .map(
+                it ->
+                    List.of(
+                        it.name(),
+                        it.partitions(),
+                        it.messages(),
+                        it.bytes(),
+                        it.underReplicated(),
+                        it.withoutLeader())));
+  }
+
+  private static Stream<TopicRow> matching(
+      ClusterState cluster, ToDoubleFunction<String> perSecond, Request request) {
+    String search = request.text("search").strip().toLowerCase(ROOT);
+    boolean internal = request.flag("internal");
+    return cluster.topics().values().stream()
+        .filter(topic -> internal || !topic.internal())
+        .filter(topic -> topic.name().toLowerCase(ROOT).contains(search))
+        .map(topic -> TopicRow.of(topic, perSecond.applyAsDouble(topic.name())))
+        .sorted(order(request));
   }
 
   private static Comparator<TopicRow> order(Request request) {

@@ -1,5 +1,6 @@
 package io.barnabas.console.web;
 
+import io.barnabas.client.ClientException;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -89,6 +90,24 @@ public sealed interface Answer {
   /** Any record, list or map, as JSON. */
   static Answer json(Object data) {
     return new Content(OK, "application/json", ByteBuffer.wrap(Json.bytes(data)));
+  }
+
+  /** A file that, if it breaks off, says why in its last line; its download then fails. */
+  static Answer export(String name, Writing writing) {
+    return new Export(
+        name,
+        out -> {
+          try {
+            writing.writeTo(out);
+          } catch (ClientException | BadRequestException e) {
+            String reason =
+                String.valueOf(e.getMessage())
+                    .replaceAll(name.endsWith(".csv") ? "[\\p{Cntrl},;\"]" : "\\p{Cntrl}", " ");
+            out.write(("this file breaks off: " + reason).getBytes(StandardCharsets.UTF_8));
+            out.flush();
+            throw new IOException(name + " is incomplete", e);
+          }
+        });
   }
 
   /** Done, and there is nothing to tell. */

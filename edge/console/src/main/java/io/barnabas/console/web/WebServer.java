@@ -242,7 +242,9 @@ public final class WebServer implements AutoCloseable {
         send(exchange, Answer.OK, body);
       }
       case Answer.Export(String name, Answer.Writing writing) -> {
-        headers.set("Content-Type", "application/x-ndjson");
+        headers.set(
+            "Content-Type",
+            name.endsWith(".csv") ? "text/csv; charset=utf-8" : "application/x-ndjson");
         headers.set("Content-Disposition", attachment(name));
         exchange.sendResponseHeaders(Answer.OK, 0);
         OutputStream out = new BufferedOutputStream(exchange.getResponseBody(), 1 << 16);

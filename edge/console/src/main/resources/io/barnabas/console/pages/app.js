@@ -12,6 +12,12 @@ import { Topic } from './page/topic.js';
 import { Groups } from './page/groups.js';
 import { Group } from './page/group.js';
 import { Brokers } from './page/brokers.js';
+import { BrokerSettings } from './page/broker.js';
+import { Quorum } from './page/quorum.js';
+import { Reassignments } from './page/reassignments.js';
+import { Transactions } from './page/transactions.js';
+import { Connectors } from './page/connectors.js';
+import { Acls } from './page/acls.js';
 import { Sql } from './page/sql.js';
 import { Alerts } from './page/alerts.js';
 import { Users } from './page/users.js';
@@ -26,9 +32,14 @@ const allPages = [
   { path: '/topics', icon: 'topics', name: 'Topics', page: Topics, one: Topic },
   { path: '/sql', icon: 'sql', name: 'SQL', page: Sql },
   { path: '/groups', icon: 'groups', name: 'Groups', page: Groups, one: Group },
-  { path: '/brokers', icon: 'brokers', name: 'Brokers', page: Brokers },
+  { path: '/brokers', icon: 'brokers', name: 'Brokers', page: Brokers, one: BrokerSettings },
+  { path: '/quorum', icon: 'quorum', name: 'Quorum', page: Quorum },
+  { path: '/reassignments', icon: 'reassignments', name: 'Reassignments', page: Reassignments },
+  { path: '/transactions', icon: 'transactions', name: 'Transactions', page: Transactions },
+  { path: '/connectors', icon: 'connectors', name: 'Connectors', page: Connectors, isForAdministrators: true },
   { path: '/alerts', icon: 'alerts', name: 'Alerts', page: Alerts },
   { path: '/users', icon: 'users', name: 'Users', page: Users, isForAdministrators: true },
+  { path: '/acls', icon: 'acls', name: 'ACLs', page: Acls, isForAdministrators: true },
   { path: '/audit', icon: 'audit', name: 'Audit', page: Audit, isForAdministrators: true },
   clustersPage,
 ];

@@ -24,15 +24,20 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The console of node 1, while the leader of a partition is paused, and then killed. */
+/**
+ * The console of node 1, during a reassignment, and while the leader of a partition is paused, and
+ * then killed.
+ */
 @Tag("long")
 class ConsoleOutageTest {
   private static final Pattern PAGE = Pattern.compile("See (http://localhost:\\d+) ");
   private static final int RECORDS = 40_000;
 
   @Test
+  @Timeout(400)
   void aResultIsWholeOrSaysThatItIsNot(@TempDir Path folder) throws Exception {
     try (ThreeNodes nodes = ThreeNodes.start(folder, Map.of("console.port", "0"));
         Admin admin =
@@ -47,9 +52,58 @@ class ConsoleOutageTest {
           .get();
       write(nodes.broker(1).bootstrapServers());
 
+      showsTheQuorumAndOtherBrokers(api);
+      reassigns(admin, api);
       whilePaused(nodes, api);
       whileDead(nodes, api);
+      nodes.process(3).kill();
+      Eventually.holds(
+          () -> !api.json("/api/quorum").get("problem").asText().isEmpty(),
+          () -> api.get("/api/quorum"));
     }
+  }
+
+  private static void showsTheQuorumAndOtherBrokers(ConsoleApi api) {
+    assertThat(api.json("/api/quorum").findValuesAsText("role"))
+        .containsExactlyInAnyOrder("Leader", "Follower", "Follower");
+    assertThat(api.get("/api/brokers/3/settings")).contains("\"name\":\"node.id\",\"value\":\"3\"");
+    assertThat(api.post("/api/topics", "{'name':'thrice','partitions':1,'replicas':3}"))
+        .contains("done");
+    Eventually.holds(
+        () -> api.get("/api/topics/thrice").matches(".*\"replicas\":\\[\\d,\\d,\\d].*"),
+        () -> api.get("/api/topics/thrice"));
+  }
+
+  /** A throttle keeps it from ending. */
+  private static void reassigns(Admin admin, ConsoleApi api) throws Exception {
+    api.post(
+        "/api/topics/split/settings",
+        "{'values':{'leader.replication.throttled.replicas':'*','follower.replication.throttled.replicas':'*'}}");
+    for (int broker : List.of(2, 3)) {
+      assertThat(
+              api.post(
+                  "/api/brokers/" + broker + "/settings",
+                  "{'values':{'leader.replication.throttled.rate':'100000','follower.replication.throttled.rate':'100000'}}"))
+          .contains("done");
+    }
+    assertThat(api.post("/api/reassignments/split/1", "{'replicas':[9]}")).doesNotContain("done");
+    assertThat(api.post("/api/reassignments/split/1", "{'replicas':[3]}")).contains("done");
+    Eventually.holds(
+        () -> api.json("/api/reassignments").at("/0/adding/0/bytes").asLong() > 0,
+        () -> api.get("/api/reassignments"));
+    JsonNode ongoing = api.json("/api/reassignments").get(0);
+    assertThat(ongoing.toString()).contains("\"from\":[2],\"to\":[3]", "\"isInSync\":false");
+    assertThat(ongoing.at("/adding/0/bytes").asLong())
+        .isLessThan(ongoing.get("leaderBytes").asLong());
+    assertThat(
+            api.send(
+                    "DELETE",
+                    "/api/reassignments/split/1",
+                    "",
+                    HttpResponse.BodyHandlers.ofString())
+                .body())
+        .contains("done");
+    assertThat(admin.listPartitionReassignments().reassignments().get()).isEmpty();
   }
 
   private static void write(String servers) {
@@ -106,6 +160,9 @@ class ConsoleOutageTest {
     assertThat(api.get("/api/topics/split/search?text=x"))
         .contains("\"found\":10", "incomplete")
         .doesNotContain("\"isOver\":true");
+    assertThatThrownBy(
+            () -> api.get(ConsoleApi.sqlPath("select count(*) from split") + "&format=csv"))
+        .hasCauseInstanceOf(IOException.class);
     assertThat(api.response("/api/topics/split/export").statusCode()).isEqualTo(422);
   }
 }

@@ -92,6 +92,7 @@ class ConsoleTest {
     browser.click("Create a topic");
     browser.type("name", "odd_na-me.1");
     browser.type("partitions", "2");
+    browser.type("replicas", "1");
     browser.click("Create");
     browser.see("There is no message here");
   }
@@ -197,7 +198,20 @@ class ConsoleTest {
   private static void lookAround(Browser browser) throws IOException {
     browser.resize(500, 800);
     for (String page :
-        List.of("Overview", "Topics", "SQL", "Groups", "Brokers", "Alerts", "Users", "Audit")) {
+        List.of(
+            "Overview",
+            "Topics",
+            "SQL",
+            "Groups",
+            "Brokers",
+            "Quorum",
+            "Reassignments",
+            "Transactions",
+            "Connectors",
+            "Alerts",
+            "Users",
+            "ACLs",
+            "Audit")) {
       browser.click(page);
       browser.see(page.equals("Overview") ? "Messages a second" : page);
       assertThat(browser.run("return document.documentElement.scrollWidth <= innerWidth"))
@@ -205,6 +219,9 @@ class ConsoleTest {
           .isEqualTo("true");
     }
     browser.resize(1280, 860);
+    browser.click("Brokers");
+    browser.click("Settings");
+    browser.see("console.port");
   }
 
   private static void deleteTopic(Browser browser) throws IOException {

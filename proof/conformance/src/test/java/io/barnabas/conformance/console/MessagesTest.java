@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.barnabas.broker.BrokerProcess;
 import io.barnabas.broker.console.ConsoleStart;
+import io.barnabas.conformance.group.Eventually;
 import io.barnabas.console.Console;
 import io.barnabas.metadata.config.BrokerConfig;
 import io.barnabas.metadata.config.HostDefaults;
@@ -107,6 +108,13 @@ class MessagesTest {
       assertThat(api.get(path + "/search?text=cents")).contains("\"found\":1,");
       assertThat(api.get(path + "/search?text=300&isolation=read_uncommitted")).contains("ABORTED");
       assertThat(api.get(path + "/export")).hasLineCount(1);
+      JsonNode open = api.json("/api/transactions").get("rows");
+      assertThat(open).hasSize(1);
+      assertThat(open.toString()).contains("\"till\"", "Ongoing", "paid-0");
+      producer.commitTransaction();
+      Eventually.holds(
+          () -> api.json("/api/transactions").get("rows").isEmpty(),
+          () -> api.get("/api/transactions"));
     }
   }
 
@@ -183,6 +191,52 @@ class MessagesTest {
     assertThat(read("narrow", 0)).hasSize(2);
     assertThat(api.get(path + "/messages?partition=5")).contains("and no 5");
     assertThat(api.response(path + "/export?partition=5").statusCode()).isEqualTo(422);
+  }
+
+  @Test
+  void csvHasWholeTextsThatStayText() {
+    String path = create("sheet", 1);
+    String value = "=" + "x".repeat(3_000);
+    api.post(path + "/import", "{'key':'007','value':'%s'}\n".formatted(value).repeat(150));
+    String cells = "\"'007\",\"'" + value + "\"";
+    assertThat(
+            api.get(ConsoleApi.sqlPath("select key, value from sheet") + "&format=csv")
+                .lines()
+                .skip(1))
+        .hasSize(150)
+        .containsOnly(cells);
+    assertThat(api.get(path + "/export?format=csv").lines().skip(1))
+        .hasSize(150)
+        .allMatch(line -> line.contains(cells));
+    assertThat(api.get("/api/topics?format=csv&search=sheet"))
+        .hasLineCount(2)
+        .contains("\"sheet\",1,150,");
+    assertThat(api.response(ConsoleApi.sqlPath("select") + "&format=csv").statusCode())
+        .isEqualTo(400);
+  }
+
+  @Test
+  void onePartitionIsResetAndTheOthersStay() {
+    api.post(create("reset", 2) + "/import", "{'partition':0}\n{'partition':1}\n".repeat(3));
+    String offsets = "/api/groups/=g/offsets";
+    String toLatest = "{'topic':'reset','to':'latest','apply':true}";
+    Eventually.holds(
+        () -> api.post(offsets, toLatest).contains("after"), () -> api.post(offsets, toLatest));
+    api.post(offsets, "{'topic':'reset','partition':1,'to':'offset','value':1,'apply':true}");
+    assertThat(api.post(offsets, "{'topic':'reset','partition':2,'to':'earliest','apply':true}"))
+        .contains("and no 2");
+    assertThat(api.get("/api/groups?format=csv"))
+        .contains("\"'=g\"", "\"reset\",0,3,3,0", "\"reset\",1,1,3,2");
+  }
+
+  @Test
+  void aNodeByItselfHasAQuorumOfOneAndNothingElseToShow() {
+    assertThat(api.json("/api/quorum").findValuesAsText("role")).containsExactly("Leader");
+    assertThat(api.get("/api/reassignments")).isEqualTo("[]");
+    assertThat(api.json("/api/connectors").get("url").asText()).isEmpty();
+    assertThat(api.post("/api/connectors/a/restart", "")).contains("console.connect.url");
+    assertThat(api.post("/api/topics", "{'name':'wrapped','replicas':65537}"))
+        .contains("out of range");
   }
 
   @Test

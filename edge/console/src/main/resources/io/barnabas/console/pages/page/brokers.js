@@ -21,7 +21,8 @@ const Broker = ({ broker, process }) => html`
   <section class="card">
     <header><h2>${t('Broker {id}', { id: broker.id })} <span class="soft">${broker.address}</span></h2>
       <span class="row">${!broker.address && html`<span class="tag bad">${t('gone')}</span>`}${broker.isController && html`<span class="tag accent">${t('controller')}</span>`}
-        ${broker.lags > 0 && html`<span class="tag warn">${t('{n} replicas lag', { n: broker.lags })}</span>`}</span></header>
+        ${broker.lags > 0 && html`<span class="tag warn">${t('{n} replicas lag', { n: broker.lags })}</span>`}
+        ${broker.address && html`<a class="button quiet" href="/brokers/${broker.id}">${t('Settings')}</a>`}</span></header>
     <div class="body stack">
       <p class="soft">${t('Leads {leads} partitions and keeps {replicas}.', { leads: number(broker.leads), replicas: number(broker.replicas) })}
         ${process && html` ${t('Started {ago}, with {heap} of {max} heap in use.', { ago: ago(process.startedMs), heap: bytes(process.heapBytes), max: bytes(process.maxHeapBytes) })}`}</p>

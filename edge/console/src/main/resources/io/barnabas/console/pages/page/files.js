@@ -4,6 +4,7 @@ import { send, useData, inCluster } from '../api.js';
 import { number } from '../format.js';
 import { t } from '../text.js';
 import { Dialog, Field, html, tell } from '../ui.js';
+import { CsvLink } from './csv.js';
 import { Check } from './send.js';
 
 const base64Of = async (file) => {
@@ -70,6 +71,7 @@ export const Files = ({ topic, onChange }) => {
   return html`
     <div class="row">
       <a class="button quiet" href="${inCluster(path)}/export" download>${t('Export')}</a>
+      <${CsvLink} path="${path}/export" />
       <button class="button quiet" onClick=${() => setOpen('import')}>${t('Import…')}</button>
       <button class="button quiet" onClick=${() => setOpen('schema')}>${schema.data ? t('Schema: {name}', { name: schema.data }) : t('Schema…')}</button>
     </div>

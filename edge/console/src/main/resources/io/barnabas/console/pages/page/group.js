@@ -18,6 +18,7 @@ const localTime = (ms) => new Date(ms - new Date(ms).getTimezoneOffset() * 60000
 
 const Reset = ({ group, topics, onClose, onDone }) => {
   const [topic, setTopic] = useState(topics[0]);
+  const [partition, setPartition] = useState('');
   const [to, setTo] = useState('earliest');
   const [value, setValue] = useState(0);
   const [preview, setPreview] = useState(null);
@@ -25,7 +26,7 @@ const Reset = ({ group, topics, onClose, onDone }) => {
     set(changed);
     setPreview(null);
   };
-  const ask = (apply) => send('POST', `/api/groups/${encodeURIComponent(group.id)}/offsets`, { topic, to, value: Number(value), apply });
+  const ask = (apply) => send('POST', `/api/groups/${encodeURIComponent(group.id)}/offsets`, { topic, partition: partition === '' ? null : Number(partition), to, value: Number(value), apply });
   const submit = async () => {
     if (!preview) {
       setPreview(await ask(false));
@@ -38,7 +39,10 @@ const Reset = ({ group, topics, onClose, onDone }) => {
   return html`
     <${Dialog} title=${t('Let the group go on from somewhere else')} action=${preview ? t('Set the offsets') : t('Preview')} onDo=${submit} onClose=${onClose}>
       ${group.members.length > 0 && html`<div class="notice"><div>${t('The group has members. They have to be stopped first.')}</div></div>`}
-      <${Field} name=${t('Topic')}><select value=${topic} onChange=${(event) => change(setTopic)(event.target.value)}>${topics.map((name) => html`<option>${name}</option>`)}</select><//>
+      <${Field} name=${t('Topic')}><select value=${topic} onChange=${(event) => (change(setTopic)(event.target.value), setPartition(''))}>${topics.map((name) => html`<option>${name}</option>`)}</select><//>
+      <${Field} name=${t('Partition')}><select name="partition" value=${partition} onChange=${(event) => change(setPartition)(event.target.value)}>
+        <option value="">${t('All partitions')}</option>
+        ${group.partitions.filter((one) => one.topic === topic).map((one) => html`<option value=${String(one.partition)}>${one.partition}</option>`)}</select><//>
       <${Field} name=${t('Go on from')}><select name="to" value=${to} onChange=${(event) => {
         change(setTo)(event.target.value);
         setValue(event.target.value === 'time' ? Date.now() - 3600000 : 0);

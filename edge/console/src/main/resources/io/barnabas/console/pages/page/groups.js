@@ -3,6 +3,7 @@ import { useData } from '../api.js';
 import { brief, duration, number } from '../format.js';
 import { t } from '../text.js';
 import { Bar, follow, Head, html, Loaded, Search, Sorted } from '../ui.js';
+import { CsvLink } from './csv.js';
 
 export const stateTone = (state) => ({ Stable: 'good', Empty: '', Dead: '' })[state] ?? 'warn';
 
@@ -11,7 +12,7 @@ export const Groups = () => {
   const [order, setOrder] = useState({ by: 'lag', down: true });
   const groups = useData('/api/groups', 5000);
   return html`
-    <${Head} title=${t('Groups')} note=${t('Who reads what, and how far behind.')} />
+    <${Head} title=${t('Groups')} note=${t('Who reads what, and how far behind.')}><${CsvLink} path="/api/groups" /><//>
     <div class="stack">
       <div class="row"><${Search} value=${search} label=${t('Search groups')} onInput=${setSearch} /></div>
       <${Loaded} of=${groups}>${(all) => {

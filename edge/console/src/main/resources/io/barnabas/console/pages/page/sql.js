@@ -5,6 +5,7 @@ import { brief, bytes, fullTime, number, time } from '../format.js';
 import { laidOut, visible } from '../payload.js';
 import { t } from '../text.js';
 import { Head, html } from '../ui.js';
+import { CsvLink } from './csv.js';
 import { Gaps, Note } from './gaps.js';
 
 const key = 'barnabas.queries';
@@ -89,11 +90,12 @@ const Caveats = ({ state: { progress, over, isTruncated, rows, caveats = {} } })
   ${caveats.NOT_A_NUMBER > 0 && html`<${Note}>${t('{n} values are not numbers, and were left out of sums and comparisons.', { n: number(caveats.NOT_A_NUMBER) })}<//>`}
   <${Gaps} unstable=${progress.unstable} />`;
 
-const Progress = ({ of, rows, over, onStop }) => html`
+const Progress = ({ of, query, rows, over, onStop }) => html`
   <div role="status">
     <div class="row spread small soft">
       <span>${t('Rows: {rows}, from {read} of {total} messages, {size}', { rows: number(rows), read: brief(of.read), total: brief(of.total), size: bytes(of.bytes) })}</span>
-      ${!over && html`<button class="button quiet" onClick=${onStop}>${t('Stop')}</button>`}</div>
+      ${!over && html`<button class="button quiet" onClick=${onStop}>${t('Stop')}</button>`}
+      ${of.isOver && html`<${CsvLink} path="/api/sql" values=${{ query, zone }} />`}</div>
     <div class="progress"><i style=${{ width: `${of.isOver || !of.total ? 100 : (of.read / of.total) * 100}%` }}></i></div>
   </div>`;
 
@@ -135,7 +137,7 @@ export const Sql = ({ query: asked }) => {
         <div class="row spread"><${Help} /><button class="button main" disabled=${!shown.trim()}>${t('Run')}</button></div>
       </form>
       ${state?.broken && html`<${Broken} query=${state.query} broken=${state.broken} />`}
-      ${state && !state.broken && html`<${Progress} of=${state.progress} rows=${state.rows.length} over=${state.over} onStop=${stop} />`}
+      ${state && !state.broken && html`<${Progress} of=${state.progress} query=${state.query} rows=${state.rows.length} over=${state.over} onStop=${stop} />`}
       ${state && html`<${Caveats} state=${state} />`}
       ${state?.rows.length > 0 && html`<${Rows} columns=${state.columns} rows=${state.rows} />`}
       ${state?.progress.isOver && !state.rows.length && html`<div class="card empty">${t('No message is like that.')}</div>`}

@@ -1,15 +1,16 @@
 import { useState } from '../lib/hooks.js';
-import { send, useData } from '../api.js';
+import { send, session, useData } from '../api.js';
 import { brief, bytes, duration, number } from '../format.js';
 import { t } from '../text.js';
 import { Dialog, Field, follow, go, Head, html, Loaded, tell } from '../ui.js';
 import { Files } from './files.js';
 import { Messages } from './messages.js';
+import { ReassignDialog } from './reassignments.js';
 
-const Partitions = ({ partitions }) => html`
+const Partitions = ({ partitions, onReassign }) => html`
   <div class="card scroll"><table>
     <thead><tr><th>${t('Partition')}</th><th>${t('Leader')}</th><th>${t('Replicas')}</th><th>${t('In sync')}</th>
-      <th class="num">${t('First offset')}</th><th class="num">${t('Next offset')}</th><th class="num">${t('Size')}</th></tr></thead>
+      <th class="num">${t('First offset')}</th><th class="num">${t('Next offset')}</th><th class="num">${t('Size')}</th><th></th></tr></thead>
     <tbody>${partitions.map((partition) => html`
       <tr>
         <td>${partition.partition}</td>
@@ -19,6 +20,7 @@ const Partitions = ({ partitions }) => html`
         <td class="num">${partition.start < 0 ? '–' : number(partition.start)}</td>
         <td class="num">${partition.end < 0 ? '–' : number(partition.end)}</td>
         <td class="num">${partition.bytes < 0 ? '–' : bytes(partition.bytes)}</td>
+        <td class="num">${session.value.isAdministrator && html`<button class="button quiet" onClick=${() => onReassign(partition)}>${t('Reassign…')}</button>`}</td>
       </tr>`)}</tbody>
   </table></div>`;
 
@@ -126,6 +128,7 @@ const tabs = [
 
 export const Topic = ({ parts: [name, tab = ''] }) => {
   const [version, setVersion] = useState(0);
+  const [moved, setMoved] = useState(null);
   const path = `/topics/${encodeURIComponent(name)}`;
   const topic = useData(`/api/topics/${encodeURIComponent(name)}`, 5000);
   return html`<${Loaded} of=${topic}>${(data) => html`
@@ -137,7 +140,8 @@ export const Topic = ({ parts: [name, tab = ''] }) => {
       ${tabs.map(([part, title]) => html`<a href=${part ? `${path}/${part}` : path} aria-current=${part === tab ? 'page' : undefined}>${t(title)}</a>`)}
     </nav>
     ${tab === '' && html`<${Messages} key=${version} topic=${name} partitions=${data.partitions} />`}
-    ${tab === 'partitions' && html`<${Partitions} partitions=${data.partitions} />`}
+    ${tab === 'partitions' && html`<${Partitions} partitions=${data.partitions} onReassign=${setMoved} />`}
+    ${moved && html`<${ReassignDialog} topic=${name} partition=${moved} onClose=${() => setMoved(null)} />`}
     ${tab === 'readers' && html`<${Readers} topic=${name} />`}
     ${tab === 'settings' && html`<div class="stack"><${Settings} topic=${name} settings=${data.settings} onDone=${topic.reload} />
       <${Danger} topic=${name} partitions=${data.partitions} onDone=${topic.reload} /></div>`}`}<//>`;

@@ -3,12 +3,15 @@ import { query, send, useData } from '../api.js';
 import { brief, bytes, number } from '../format.js';
 import { t } from '../text.js';
 import { Dialog, Field, follow, go, Head, html, Icon, Loaded, place, Search, Sorted, tell } from '../ui.js';
+import { CsvLink } from './csv.js';
 
 const rows = 50;
 
 const NewTopic = ({ onClose, onDone }) => {
   const [name, setName] = useState('');
   const [partitions, setPartitions] = useState('');
+  const [replicas, setReplicas] = useState('');
+  const [minInSync, setMinInSync] = useState('');
   const [days, setDays] = useState('');
   const [compacted, setCompacted] = useState(false);
   const create = async () => {
@@ -16,10 +19,13 @@ const NewTopic = ({ onClose, onDone }) => {
     if (days) {
       settings['retention.ms'] = String(Math.round(days * 86400000));
     }
+    if (minInSync) {
+      settings['min.insync.replicas'] = minInSync;
+    }
     if (compacted) {
       settings['cleanup.policy'] = 'compact';
     }
-    await send('POST', '/api/topics', { name, partitions: partitions ? Number(partitions) : null, settings });
+    await send('POST', '/api/topics', { name, partitions: partitions ? Number(partitions) : null, replicas: replicas ? Number(replicas) : null, settings });
     tell(t('The topic {name} is there.', { name }));
     onDone();
     go(`/topics/${encodeURIComponent(name)}`);
@@ -30,6 +36,12 @@ const NewTopic = ({ onClose, onDone }) => {
         <input name="name" data-first autocomplete="off" value=${name} onInput=${(event) => setName(event.target.value.trim())} /><//>
       <${Field} name=${t('Partitions')} note=${t('So many consumers of a group can share the work. Left out, it is the broker’s default.')}>
         <input name="partitions" type="number" min="1" value=${partitions} onInput=${(event) => setPartitions(event.target.value)} /><//>
+      <div class="fields">
+        <${Field} name=${t('Replication factor')} note=${t('Left out, it is the broker’s default.')}>
+          <input name="replicas" type="number" min="1" value=${replicas} onInput=${(event) => setReplicas(event.target.value)} /><//>
+        <${Field} name="min.insync.replicas" note=${t('Left out, it is the broker’s default.')}>
+          <input name="minInSync" type="number" min="1" max=${replicas} value=${minInSync} onInput=${(event) => setMinInSync(event.target.value)} /><//>
+      </div>
       <${Field} name=${t('Keep messages for so many days')} note=${t('Left out, it is the broker’s default.')}>
         <input type="number" min="0" step="any" value=${days} onInput=${(event) => setDays(event.target.value)} /><//>
       <label class="check"><input type="checkbox" checked=${compacted} onChange=${(event) => setCompacted(event.target.checked)} />
@@ -56,6 +68,7 @@ export const Topics = ({ query: asked }) => {
   const turn = (to) => go(query('/topics', { ...state, page: to || '' }));
   return html`
     <${Head} title=${t('Topics')}>
+      <${CsvLink} path="/api/topics" values=${state} />
       <button class="button main" onClick=${() => setCreating(true)}><${Icon} name="plus" />${t('Create a topic')}</button>
     <//>
     <div class="stack">

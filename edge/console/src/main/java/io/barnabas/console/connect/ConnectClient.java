@@ -1,0 +1,101 @@
+package io.barnabas.console.connect;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.barnabas.client.ClientException;
+import io.barnabas.console.figures.ConsoleMemory;
+import io.barnabas.console.web.BadRequestException;
+import io.barnabas.console.web.Json;
+import java.net.URI;
+import java.net.URLEncoder;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+
+/** Calls Connect's REST API at the configured address only: no redirect is followed. */
+record ConnectClient(ConnectAddress address) {
+  private static final int TIMEOUT_SECONDS = 10;
+
+  /** Their states, and their configs, which must not reach a visitor. */
+  JsonNode connectors() {
+    JsonNode all = Json.boundedDocument(call("GET", "/connectors?expand=status&expand=info"));
+    if (all == null || !all.isObject()) {
+      throw new ClientException(address + " does not respond as Kafka Connect 2.3 or later does");
+    }
+    return all;
+  }
+
+  void restart(String connector, boolean onlyFailed) {
+    byte[] _ =
+        call("POST", pathOf(connector) + "/restart?includeTasks=true&onlyFailed=" + onlyFailed);
+  }
+
+  void restartTask(String connector, long task) {
+    byte[] _ = call("POST", pathOf(connector) + "/tasks/" + task + "/restart");
+  }
+
+  /** The name stays one segment of the path. */
+  private static String pathOf(String connector) {
+    if (connector.matches("\\.{0,2}")) {
+      throw new BadRequestException("'" + connector + "' is no name of a connector");
+    }
+    return "/connectors/" + URLEncoder.encode(connector, UTF_8).replace("+", "%20");
+  }
+
+  private byte[] call(String method, String path) {
+    HttpRequest.Builder request =
+        HttpRequest.newBuilder(URI.create(address.url() + path))
+            .header("Content-Type", "application/json")
+            .method(method, HttpRequest.BodyPublishers.noBody());
+    if (!address.authorization().isEmpty()) {
+      request.header("Authorization", address.authorization());
+    }
+    HttpResponse<byte[]> response = send(request.build());
+    if (response.statusCode() / 100 != 2) {
+      // Its body could quote a config.
+      throw new ClientException(
+          "Kafka Connect at %s responds with HTTP %d%s"
+              .formatted(address, response.statusCode(), hintFor(response.statusCode())));
+    }
+    return response.body();
+  }
+
+  private static String hintFor(int status) {
+    return switch (status) {
+      case 401, 403 -> ": authentication failed";
+      case 404 -> ": no such connector, task or path";
+      case 409 -> ": a rebalance is in progress; try again";
+      default -> "";
+    };
+  }
+
+  private HttpResponse<byte[]> send(HttpRequest request) {
+    HttpClient http =
+        HttpClient.newBuilder()
+            .version(HttpClient.Version.HTTP_1_1)
+            .proxy(HttpClient.Builder.NO_PROXY)
+            .build();
+    try {
+      return http.sendAsync(
+              request,
+              HttpResponse.BodyHandlers.limiting(
+                  HttpResponse.BodyHandlers.ofByteArray(), ConsoleMemory.MESSAGE_BYTES))
+          .get(TIMEOUT_SECONDS, TimeUnit.SECONDS);
+    } catch (ExecutionException e) {
+      throw new ClientException(
+          "the request to Kafka Connect at " + address + " failed: " + e.getCause(), e);
+    } catch (TimeoutException e) {
+      throw new ClientException(
+          "Kafka Connect at %s did not respond in %d s".formatted(address, TIMEOUT_SECONDS), e);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new ClientException("the console is closing", e);
+    } finally {
+      http.shutdownNow();
+    }
+  }
+}

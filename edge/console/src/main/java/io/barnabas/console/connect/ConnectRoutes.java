@@ -1,0 +1,80 @@
+package io.barnabas.console.connect;
+
+import io.barnabas.client.ClientException;
+import io.barnabas.console.audit.AuditedRoutes;
+import io.barnabas.console.cluster.Recent;
+import io.barnabas.console.web.Answer;
+import io.barnabas.console.web.BadRequestException;
+import io.barnabas.console.web.Routes;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/** Shows and restarts connectors. Connect has no ACLs, so this is for administrators. */
+public final class ConnectRoutes {
+  private static final int KEPT_MS = 1_000;
+
+  private final Optional<ConnectAddress> address;
+
+  /** One response is in memory at a time, however many visitors look. */
+  private final Recent<Page> page = new Recent<>(KEPT_MS, this::read);
+
+  /**
+   * @param address empty if the operator has configured none
+   */
+  public ConnectRoutes(Optional<ConnectAddress> address) {
+    this.address = address;
+  }
+
+  /**
+   * @param url empty if none is configured
+   * @param problem why the connectors are not known, or empty
+   */
+  record Page(String url, String problem, List<Connector> connectors) {}
+
+  public void addTo(Routes routes, AuditedRoutes changes) {
+    routes.get("/api/connectors", _ -> Answer.json(page.get()));
+    changes.change(
+        "POST",
+        "/api/connectors/{connector}/restart",
+        "restart connector {connector}",
+        request ->
+            change(
+                client -> client.restart(request.name("connector"), request.flag("onlyFailed"))));
+    changes.change(
+        "POST",
+        "/api/connectors/{connector}/tasks/{task}/restart",
+        "restart task {task} of connector {connector}",
+        request ->
+            change(
+                client -> client.restartTask(request.name("connector"), request.numberIn("task"))));
+  }
+
+  private Page read() {
+    String url = address.map(ConnectAddress::url).orElse("");
+    try {
+      return new Page(
+          url,
+          "",
+          address.stream()
+              .flatMap(it -> new ConnectClient(it).connectors().properties().stream())
+              .map(it -> Connector.of(it.getKey(), it.getValue()))
+              .sorted(Comparator.comparing(Connector::name))
+              .toList());
+    } catch (ClientException | BadRequestException e) {
+      return new Page(url, String.valueOf(e.getMessage()), List.of());
+    }
+  }
+
+  private Answer change(Consumer<ConnectClient> change) {
+    change.accept(
+        new ConnectClient(
+            address.orElseThrow(
+                () ->
+                    new BadRequestException(
+                        "no Kafka Connect is configured; set console.connect.url"))));
+    page.forget();
+    return Answer.done();
+  }
+}

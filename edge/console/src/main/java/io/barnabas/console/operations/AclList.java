@@ -1,0 +1,94 @@
+package io.barnabas.console.operations;
+
+import io.barnabas.client.Cluster;
+import io.barnabas.client.ServerErrorException;
+import io.barnabas.client.admin.AclAdmin;
+import io.barnabas.console.web.Answer;
+import io.barnabas.console.web.Csv;
+import io.barnabas.metadata.acl.Acl;
+import io.barnabas.metadata.acl.Operation;
+import io.barnabas.metadata.acl.ResourcePattern;
+import io.barnabas.metadata.acl.ResourceType;
+import io.barnabas.protocol.ErrorCode;
+import io.barnabas.protocol.message.DescribeAclsResponse.AclDescription;
+import io.barnabas.protocol.message.DescribeAclsResponse.DescribeAclsResource;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+
+/**
+ * The ACLs that were searched for.
+ *
+ * @param total how many there are; a page has at most {@link #MAX_ROWS}
+ */
+record AclList(boolean hasAuthorizer, int total, List<Entry> rows) {
+  private static final int MAX_ROWS = 1_000;
+
+  record Entry(
+      String principal,
+      String permission,
+      String operation,
+      String resourceType,
+      String patternType,
+      String resourceName,
+      String host) {
+    List<String> cells() {
+      return List.of(
+          principal, permission, operation, resourceType, patternType, resourceName, host);
+    }
+  }
+
+  static AclList of(Cluster cluster, String search) {
+    String wanted = search.strip().toLowerCase(Locale.ROOT);
+    try {
+      List<Entry> found =
+          new AclAdmin(cluster)
+              .listAll().stream()
+                  .flatMap(resource -> resource.acls().stream().map(acl -> entryOf(resource, acl)))
+                  .filter(
+                      it -> String.join(" ", it.cells()).toLowerCase(Locale.ROOT).contains(wanted))
+                  .sorted(
+                      Comparator.comparing(Entry::principal)
+                          .thenComparing(Entry::resourceType)
+                          .thenComparing(Entry::resourceName)
+                          .thenComparing(Entry::operation))
+                  .toList();
+      return new AclList(true, found.size(), found);
+    } catch (ServerErrorException e) {
+      if (e.code() != ErrorCode.SECURITY_DISABLED) {
+        throw e;
+      }
+      return new AclList(false, 0, List.of());
+    }
+  }
+
+  private static Entry entryOf(DescribeAclsResource resource, AclDescription acl) {
+    return new Entry(
+        acl.principal(),
+        acl.permissionType() == Acl.ALLOW_ID ? "ALLOW" : "DENY",
+        Objects.toString(Operation.forId(acl.operation()), "UNKNOWN"),
+        Objects.toString(ResourceType.forId(resource.resourceType()), "UNKNOWN"),
+        resource.patternType() == ResourcePattern.PREFIXED_ID ? "PREFIXED" : "LITERAL",
+        resource.resourceName(),
+        acl.host());
+  }
+
+  Answer page() {
+    return Answer.json(new AclList(hasAuthorizer, total, rows.stream().limit(MAX_ROWS).toList()));
+  }
+
+  Answer csv() {
+    return Csv.of(
+        "acls",
+        List.of(
+            "principal",
+            "permission",
+            "operation",
+            "resource type",
+            "pattern type",
+            "resource name",
+            "host"),
+        rows.stream().map(Entry::cells));
+  }
+}

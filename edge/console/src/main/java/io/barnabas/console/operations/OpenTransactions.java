@@ -1,0 +1,77 @@
+package io.barnabas.console.operations;
+
+import io.barnabas.client.Cluster;
+import io.barnabas.client.TopicPartition;
+import io.barnabas.client.admin.ListedTransaction;
+import io.barnabas.client.admin.TransactionAdmin;
+import io.barnabas.client.admin.TransactionView;
+import io.barnabas.console.web.Permit;
+import io.barnabas.metadata.acl.Operation;
+import io.barnabas.metadata.acl.ResourceType;
+import io.barnabas.protocol.message.ListTransactionsRequest;
+import java.util.Comparator;
+import java.util.List;
+
+/**
+ * The transactions that have begun and not ended, the oldest first.
+ *
+ * @param undescribed how many more there are; each costs a request, so {@link #MAX_ROWS} are read
+ */
+record OpenTransactions(List<Transaction> rows, int undescribed) {
+  private static final int MAX_ROWS = 500;
+  private static final List<String> OPEN =
+      List.of("Ongoing", "PrepareCommit", "PrepareAbort", "PrepareEpochFence");
+
+  /**
+   * One of them.
+   *
+   * @param producerId as a text, which a browser does not round
+   */
+  record Transaction(
+      String transactionalId,
+      String state,
+      String producerId,
+      int coordinator,
+      long startMs,
+      int timeoutMs,
+      List<String> partitions) {}
+
+  static OpenTransactions of(Cluster cluster, Permit permit) {
+    cluster.refresh();
+    TransactionAdmin admin = new TransactionAdmin(cluster);
+    List<String> ids =
+        admin.list(new ListTransactionsRequest().stateFilters(OPEN)).values().stream()
+            .flatMap(List::stream)
+            .map(ListedTransaction::transactionalId)
+            .filter(id -> permit.allows(Operation.DESCRIBE, ResourceType.TRANSACTIONAL_ID, id))
+            .distinct()
+            .toList();
+    return new OpenTransactions(
+        ids.stream()
+            .limit(MAX_ROWS)
+            .flatMap(
+                id ->
+                    admin
+                        .describe(id)
+                        .filter(it -> OPEN.contains(it.state()))
+                        .map(it -> rowOf(id, it, permit))
+                        .stream())
+            .sorted(Comparator.comparingLong(Transaction::startMs))
+            .toList(),
+        Math.max(0, ids.size() - MAX_ROWS));
+  }
+
+  private static Transaction rowOf(String id, TransactionView view, Permit permit) {
+    return new Transaction(
+        id,
+        view.state(),
+        Long.toString(view.producerId()),
+        view.coordinatorId(),
+        view.startTimeMs(),
+        view.timeoutMs(),
+        view.partitions().stream()
+            .filter(it -> permit.allows(Operation.DESCRIBE, ResourceType.TOPIC, it.topic()))
+            .map(TopicPartition::toString)
+            .toList());
+  }
+}

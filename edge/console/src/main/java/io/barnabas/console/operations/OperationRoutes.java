@@ -1,0 +1,124 @@
+package io.barnabas.console.operations;
+
+import io.barnabas.client.Cluster;
+import io.barnabas.client.TopicPartition;
+import io.barnabas.client.admin.PartitionMove;
+import io.barnabas.client.admin.ReassignmentAdmin;
+import io.barnabas.console.access.Sight;
+import io.barnabas.console.audit.AuditedRoutes;
+import io.barnabas.console.cluster.Clients;
+import io.barnabas.console.cluster.ClusterState;
+import io.barnabas.console.cluster.Recent;
+import io.barnabas.console.web.Answer;
+import io.barnabas.console.web.BadRequestException;
+import io.barnabas.console.web.Csv;
+import io.barnabas.console.web.Request;
+import io.barnabas.console.web.Routes;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+
+/** The routes of broker settings, ACLs, the quorum, reassignments and transactions. */
+public final class OperationRoutes {
+  private static final int KEPT_MS = 1_000;
+
+  private final Clients clients;
+  private final Recent<ClusterState> cluster;
+  private final Recent<QuorumPage> quorum;
+
+  public OperationRoutes(Clients clients, Recent<ClusterState> cluster) {
+    this.clients = clients;
+    this.cluster = cluster;
+    this.quorum = new Recent<>(KEPT_MS, () -> clients.ask(QuorumPage::of));
+  }
+
+  public void addTo(Routes routes, AuditedRoutes changes) {
+    String settings = "/api/brokers/{broker}/settings";
+    routes.get(
+        settings,
+        request ->
+            Answer.json(clients.ask(client -> BrokerSettings.of(client, idIn(request, "broker")))));
+    changes.change(
+        "POST",
+        settings,
+        OperationRoutes::settingsInWords,
+        request ->
+            change(
+                client ->
+                    BrokerSettings.change(
+                        client,
+                        idIn(request, "broker"),
+                        request.body(BrokerSettings.Changes.class))));
+    routes.get("/api/acls", this::acls);
+    routes.get("/api/quorum", _ -> Answer.json(quorum.get()));
+    routes.get(
+        "/api/transactions",
+        request ->
+            Answer.json(clients.ask(client -> OpenTransactions.of(client, request.permit()))));
+    routes.get("/api/reassignments", this::reassignments);
+    String one = "/api/reassignments/{topic}/{partition}";
+    changes.change(
+        "POST",
+        one,
+        "reassign partition {partition} of {topic}",
+        request ->
+            change(
+                client ->
+                    Reassignments.start(
+                        client, partitionIn(request), request.body(Reassignments.Target.class))));
+    changes.change(
+        "DELETE",
+        one,
+        "cancel the reassignment of partition {partition} of {topic}",
+        request -> change(client -> Reassignments.cancel(client, partitionIn(request))));
+  }
+
+  private static String settingsInWords(Request request) {
+    BrokerSettings.Changes changes = request.body(BrokerSettings.Changes.class);
+    return "set %s of %s"
+        .formatted(
+            String.join(", ", changes.values().keySet()),
+            changes.isClusterWide() ? "all brokers" : "broker " + idIn(request, "broker"));
+  }
+
+  private Answer acls(Request request) {
+    AclList acls = clients.ask(client -> AclList.of(client, request.text("search")));
+    return Csv.isWanted(request) ? acls.csv() : acls.page();
+  }
+
+  private Answer reassignments(Request request) {
+    Map<TopicPartition, PartitionMove> ongoing =
+        clients.ask(
+            client -> {
+              client.refresh();
+              return new ReassignmentAdmin(client).ongoing();
+            });
+    return Answer.json(
+        ongoing.isEmpty()
+            ? List.of()
+            : Reassignments.of(ongoing, Sight.of(request).cluster(cluster.get())));
+  }
+
+  private Answer change(Consumer<Cluster> change) {
+    clients.ask(
+        client -> {
+          client.refresh();
+          change.accept(client);
+          return true;
+        });
+    cluster.forget();
+    return Answer.done();
+  }
+
+  private static TopicPartition partitionIn(Request request) {
+    return new TopicPartition(request.name("topic"), idIn(request, "partition"));
+  }
+
+  private static int idIn(Request request, String name) {
+    long id = request.numberIn(name);
+    if (id < 0 || id > Integer.MAX_VALUE) {
+      throw new BadRequestException("there is no " + name + " " + id);
+    }
+    return (int) id;
+  }
+}

@@ -1,0 +1,91 @@
+package io.barnabas.console.sql;
+
+import io.barnabas.client.consume.ConsumerRecord;
+import io.barnabas.console.cluster.Clients;
+import io.barnabas.console.message.TopicScan;
+import io.barnabas.console.schema.Schemas;
+import io.barnabas.console.schema.ValueDecoder;
+import io.barnabas.console.web.Answer;
+import io.barnabas.console.web.BadRequestException;
+import io.barnabas.console.web.Csv;
+import io.barnabas.console.web.Request;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.ByteBuffer;
+import java.time.Instant;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/** Writes the whole result of a query as CSV: no text is cut, and no limit is assumed. */
+public final class QueryCsv implements TopicScan.Visitor {
+  private final Query query;
+  private final @Nullable ValueDecoder decoder;
+  private final Result result;
+  private final OutputStream out;
+
+  private QueryCsv(Query query, @Nullable ValueDecoder decoder, OutputStream out) {
+    this.query = query;
+    this.decoder = decoder;
+    this.result = Result.of(query, Shown.WHOLE);
+    this.out = out;
+  }
+
+  /**
+   * The file of a request's query.
+   *
+   * @throws BadRequestException if the query can't be understood
+   */
+  public static Answer of(Clients clients, Request request, Schemas schemas) {
+    Query query;
+    try {
+      query = QueryRun.queryOf(request);
+    } catch (BrokenQueryException e) {
+      throw new BadRequestException(e.getMessage() + " (at character " + e.at() + ")");
+    }
+    return Answer.export(
+        query.topic() + "-query.csv",
+        out ->
+            clients.ask(
+                client -> {
+                  TopicScan.run(
+                      client,
+                      query.topic(),
+                      Bounds.of(query.where()),
+                      new QueryCsv(query, schemas.of(query.topic()), out));
+                  return true;
+                }));
+  }
+
+  @Override
+  public void visit(ConsumerRecord<ByteBuffer, ByteBuffer> message) {
+    MessageRow row = new MessageRow(message, decoder);
+    if (Evaluation.holds(query.where(), row)) {
+      result.add(row);
+    }
+  }
+
+  @Override
+  public boolean wantsMore(long newestLeftMs) {
+    return !result.isComplete(newestLeftMs);
+  }
+
+  @Override
+  public void progress(TopicScan.Progress progress) throws IOException {
+    if (progress.isOver()) {
+      Csv csv = new Csv(out, query.items().stream().map(Query.Item::name).toList());
+      for (List<@Nullable Object> row : result.rows()) {
+        csv.row(
+            IntStream.range(0, row.size())
+                .mapToObj(at -> cell(row.get(at), query.items().get(at)))
+                .toList());
+      }
+    }
+  }
+
+  private static @Nullable Object cell(@Nullable Object value, Query.Item item) {
+    return (item.value().isTime() && value instanceof Long timeMs)
+        ? Instant.ofEpochMilli(timeMs)
+        : value;
+  }
+}

@@ -1,0 +1,75 @@
+// The settings of one broker.
+import { useState } from '../lib/hooks.js';
+import { send, useData } from '../api.js';
+import { t } from '../text.js';
+import { Dialog, Field, Head, html, Loaded, Search, tell } from '../ui.js';
+import { Check } from './send.js';
+
+/** @typedef {{ name: string, value: string | null, source: string, isSecret: boolean, isReadOnly: boolean, meaning: string }} Setting */
+
+/** @type {Record<string, string>} */
+const sources = {
+  DYNAMIC_BROKER_CONFIG: t('dynamic, this broker'),
+  DYNAMIC_DEFAULT_BROKER_CONFIG: t('dynamic, cluster-wide'),
+  STATIC_BROKER_CONFIG: t('static'),
+  DEFAULT_CONFIG: t('default'),
+};
+
+/** @param {{ path: string, setting: Setting, onClose: () => void, onDone: () => void }} props */
+const SettingDialog = ({ path, setting, onClose, onDone }) => {
+  const [value, setValue] = useState(setting.value ?? '');
+  const [isClusterWide, setClusterWide] = useState(setting.source === 'DYNAMIC_DEFAULT_BROKER_CONFIG');
+  const [isRemoved, setRemoved] = useState(false);
+  const save = async () => {
+    await send('POST', path, {
+      values: { [setting.name]: isRemoved ? null : value },
+      isClusterWide: isRemoved ? setting.source === 'DYNAMIC_DEFAULT_BROKER_CONFIG' : isClusterWide,
+    });
+    tell(t('{name} is changed.', { name: setting.name }));
+    onDone();
+  };
+  return html`
+    <${Dialog} title=${setting.name} action=${t('Save')} ready=${isRemoved || value || !setting.isSecret} onDo=${save} onClose=${onClose}>
+      <p class="soft">${setting.meaning}</p>
+      ${!isRemoved && html`
+        <${Field} name=${t('Value')}><input name="value" data-first autocomplete="off" type=${setting.isSecret ? 'password' : 'text'} value=${value}
+          onInput=${(/** @type {{ target: HTMLInputElement }} */ event) => setValue(event.target.value)} /><//>
+        <${Check} name="clusterWide" checked=${isClusterWide} onChange=${setClusterWide}>${t('As the default of all brokers')}<//>`}
+      ${setting.source.startsWith('DYNAMIC') && html`<${Check} name="remove" checked=${isRemoved} onChange=${setRemoved}>${t('Remove the dynamic setting')}<//>`}
+    <//>`;
+};
+
+/** @param {{ setting: Setting, onChange: () => void }} props */
+const Row = ({ setting, onChange }) => html`
+  <tr>
+    <td class="address"><span class="mono">${setting.name}</span><div class="small soft">${setting.meaning}</div></td>
+    <td class="mono address setting">${setting.isSecret ? html`<span class="tag">${t('hidden')}</span>` : (setting.value ?? '–')}</td>
+    <td><span class="tag ${setting.source === 'DEFAULT_CONFIG' ? '' : 'accent'}">${sources[setting.source] ?? setting.source}</span></td>
+    <td class="num">${!setting.isReadOnly && html`<button class="button quiet" aria-label=${`${t('Change')} ${setting.name}`} onClick=${onChange}>${t('Change')}</button>`}</td>
+  </tr>`;
+
+/** @param {Setting} setting */
+const rank = (setting) => Number(setting.source === 'DEFAULT_CONFIG');
+
+/** @param {{ parts: string[] }} props */
+export const BrokerSettings = ({ parts: [id] }) => {
+  const path = `/api/brokers/${encodeURIComponent(id)}/settings`;
+  const settings = useData(path);
+  const [search, setSearch] = useState('');
+  const [chosen, setChosen] = useState(null);
+  // A broker applies a change a moment after the controller has accepted it.
+  const reload = () => setTimeout(settings.reload, 500);
+  return html`
+    <${Head} title=${t('Broker {id}', { id })} above=${html`<a class="crumb" href="/brokers">${t('Brokers')}</a>`}
+      note=${t('Settings without a button are read-only: change them in the file, and restart the broker.')} />
+    <div class="stack">
+      <div class="row"><${Search} value=${search} label=${t('Search')} onInput=${setSearch} /></div>
+      <${Loaded} of=${settings}>${(/** @type {Setting[]} */ all) => html`
+        <div class="card scroll"><table>
+          <thead><tr><th>${t('Setting')}</th><th>${t('Value')}</th><th>${t('From')}</th><th></th></tr></thead>
+          <tbody>${all.filter((setting) => setting.name.includes(search.trim().toLowerCase())).sort((a, b) => rank(a) - rank(b))
+            .map((setting) => html`<${Row} key=${setting.name} setting=${setting} onChange=${() => setChosen(setting)} />`)}</tbody>
+        </table></div>`}<//>
+    </div>
+    ${chosen && html`<${SettingDialog} path=${path} setting=${chosen} onClose=${() => setChosen(null)} onDone=${reload} />`}`;
+};
