@@ -1,10 +1,12 @@
 package io.barnabas.console;
 
+import io.barnabas.console.connect.ConnectAddress;
 import io.barnabas.console.history.HistoryAddress;
 import io.barnabas.console.post.Channel;
 import io.barnabas.network.tls.TlsContext;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -18,6 +20,7 @@ import java.util.Optional;
  * @param drivers the folder for JDBC drivers
  * @param tls empty for plain HTTP
  * @param alertChannels where the alerts of the broker's own cluster go, besides those of the page
+ * @param connect Kafka Connect by the name of its cluster, which is empty for the broker's own
  */
 public record ConsoleConfig(
     String host,
@@ -28,7 +31,8 @@ public record ConsoleConfig(
     Path drivers,
     Optional<TlsContext> tls,
     HistoryAddress.Login historyLogin,
-    List<Channel> alertChannels) {
+    List<Channel> alertChannels,
+    Map<String, ConnectAddress> connect) {
   public ConsoleConfig(
       String host,
       int port,
@@ -37,7 +41,31 @@ public record ConsoleConfig(
       String history,
       Path drivers,
       Optional<TlsContext> tls) {
-    this(host, port, anyPort, logDirs, history, drivers, tls, HistoryAddress.Login.NONE, List.of());
+    this(
+        host,
+        port,
+        anyPort,
+        logDirs,
+        history,
+        drivers,
+        tls,
+        HistoryAddress.Login.NONE,
+        List.of(),
+        Map.of());
+  }
+
+  public ConsoleConfig withConnect(Map<String, ConnectAddress> addresses) {
+    return new ConsoleConfig(
+        host,
+        port,
+        anyPort,
+        logDirs,
+        history,
+        drivers,
+        tls,
+        historyLogin,
+        alertChannels,
+        addresses);
   }
 
   /** Where the console keeps a file. */

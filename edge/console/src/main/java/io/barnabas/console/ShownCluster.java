@@ -3,6 +3,7 @@ package io.barnabas.console;
 import io.barnabas.console.alert.Watch;
 import io.barnabas.console.audit.AuditSink;
 import io.barnabas.console.cluster.Clients;
+import io.barnabas.console.connect.ConnectAddress;
 import io.barnabas.console.figures.ConsoleHost;
 import io.barnabas.console.figures.ObservedCluster;
 import io.barnabas.console.figures.ObservedNode;
@@ -34,6 +35,7 @@ final class ShownCluster implements AutoCloseable {
   private final ConsoleHost host;
   private final String label;
   private final Path schemas;
+  private final Optional<ConnectAddress> connect;
   private final TrafficHistory traffic = new TrafficHistory();
   private final Clients clients;
   private final Watch watch;
@@ -52,6 +54,7 @@ final class ShownCluster implements AutoCloseable {
     this.host = host;
     this.label = isOwn ? "" : name + ": ";
     this.schemas = config.file(files + ".schemas");
+    this.connect = Optional.ofNullable(config.connect().get(name));
     this.clients = new Clients(observed::connect);
     // A broker's database is for its own cluster: other brokers may share it, and show others.
     boolean usesServer = isOwn || !(host instanceof ObservedCluster);
@@ -106,7 +109,7 @@ final class ShownCluster implements AutoCloseable {
       AuditSink audit = (kind, user, from, what) -> host.note(kind, user, from, label + what);
       routes =
           new Pages(host, audit, observed, clients, traffic, watch, new Schemas(schemas))
-              .routes(Optional.empty());
+              .routes(connect);
     }
     return routes;
   }

@@ -48,6 +48,7 @@ public final class Main {
               JvmOptions.warning(System.getenv()).stream())
           .flatMap(lines -> lines)
           .forEach(warning -> System.err.println("Warning: " + warning));
+      var _ = ConsoleStart.connect(config); // refused before any log is opened
       BrokerProcess process = BrokerProcess.start(budget);
       config.notes().forEach(note -> System.err.println("Note: " + note));
       Optional<Console> console = ConsoleStart.beside(process.observed(), config);

@@ -38,10 +38,13 @@ public final class ConsoleCommand implements Callable<Integer> {
   @Override
   public Integer call() throws InterruptedException {
     EagleSettings settings = new EagleSettings(ClientProperties.load(file));
+    List<ClusterAddress> clusters = settings.clusters(ConsoleCommand::brokersAt);
     Console console =
         start(
-            settings.console(Path.of(System.getProperty("barnabas.home", "."))),
-            settings.clusters(ConsoleCommand::brokersAt));
+            settings
+                .console(Path.of(System.getProperty("barnabas.home", ".")))
+                .withConnect(settings.connect(clusters)),
+            clusters);
     Runtime.getRuntime().addShutdownHook(new Thread(console::close));
     if (!settings.unused().isEmpty()) {
       out.println("These settings have no effect: " + String.join(", ", settings.unused()));

@@ -3,6 +3,7 @@ package io.barnabas.cli.eagle;
 import io.barnabas.client.ClientException;
 import io.barnabas.client.ClientProperties;
 import io.barnabas.console.ConsoleConfig;
+import io.barnabas.console.connect.ConnectAddress;
 import io.barnabas.console.history.HistoryAddress;
 import io.barnabas.console.remote.ClusterAddress;
 import java.nio.file.Path;
@@ -52,7 +53,8 @@ final class EagleSettings {
         database.drivers(),
         Optional.empty(),
         database.login(),
-        List.of());
+        List.of(),
+        Map.of());
   }
 
   /**
@@ -99,6 +101,22 @@ final class EagleSettings {
         .filter(alias -> !alias.isEmpty())
         .map(alias -> cluster(alias, brokersAt))
         .toList();
+  }
+
+  /** The Kafka Connect of those clusters that name one. */
+  Map<String, ConnectAddress> connect(List<ClusterAddress> clusters) {
+    Map<String, ConnectAddress> addresses = new HashMap<>();
+    for (ClusterAddress cluster : clusters) {
+      String name = cluster.name() + ".connect.url";
+      try {
+        if (!text(name, "").isEmpty()) {
+          addresses.put(cluster.name(), ConnectAddress.parse(text(name, "")));
+        }
+      } catch (IllegalArgumentException e) {
+        throw new ClientException(name + ": " + e.getMessage(), e);
+      }
+    }
+    return addresses;
   }
 
   private ClusterAddress cluster(String alias, UnaryOperator<String> brokersAt) {

@@ -19,6 +19,15 @@ class EagleSettingsTest {
     return new EagleSettings(ClientProperties.read(new StringReader(text)));
   }
 
+  @Test
+  void aClusterMayNameItsKafkaConnect() throws IOException {
+    EagleSettings settings =
+        of(
+            "efak.zk.cluster.alias=one\none.bootstrap.servers=k:9092\none.connect.url=http://c:8083/");
+    assertThat(settings.connect(settings.clusters(it -> it))).hasToString("{one=http://c:8083}");
+    assertThat(settings.unused()).isEmpty();
+  }
+
   @ParameterizedTest
   @ValueSource(strings = {"efak", "kafka.eagle"})
   void clusters_and_their_logins_are_taken_over_and_the_rest_is_named(String prefix)

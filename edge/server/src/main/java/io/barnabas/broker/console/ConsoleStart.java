@@ -2,6 +2,7 @@ package io.barnabas.broker.console;
 
 import io.barnabas.console.Console;
 import io.barnabas.console.ConsoleConfig;
+import io.barnabas.console.connect.ConnectAddress;
 import io.barnabas.console.figures.ObservedBroker;
 import io.barnabas.console.history.HistoryAddress;
 import io.barnabas.console.post.Channel;
@@ -15,6 +16,7 @@ import io.barnabas.network.tls.TlsSettings;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /** Starts the web console beside a broker; a broker whose console can't be had serves without. */
@@ -30,6 +32,20 @@ public final class ConsoleStart {
     return config.console().flatMap(address -> open(broker, address, config));
   }
 
+  /**
+   * The Kafka Connect of {@code console.connect.url}, as {@link ConsoleConfig} takes it.
+   *
+   * @throws InvalidConfigException if that is no URL
+   */
+  public static Map<String, ConnectAddress> connect(BrokerConfig config) {
+    String url = config.textOf("console", "console.connect.url");
+    try {
+      return url == null || url.isBlank() ? Map.of() : Map.of("", ConnectAddress.parse(url));
+    } catch (IllegalArgumentException e) {
+      throw new InvalidConfigException("console.connect.url: " + e.getMessage());
+    }
+  }
+
   private static Optional<Console> open(
       ObservedBroker broker, ConsoleAddress address, BrokerConfig settings) {
     try {
@@ -43,7 +59,8 @@ public final class ConsoleStart {
               Path.of(System.getProperty("barnabas.home", "."), "drivers"),
               tls(address, settings),
               HistoryAddress.Login.NONE,
-              alertChannels(settings));
+              alertChannels(settings),
+              connect(settings));
       return Optional.of(Console.start(config, broker));
     } catch (IOException | InvalidTlsException e) {
       System.err.printf(
