@@ -71,6 +71,10 @@ final class Worker implements AutoCloseable {
             .start();
   }
 
+  String url() {
+    return "http://127.0.0.1:" + port;
+  }
+
   /** Has a connector run, as soon as the worker takes it. */
   void run(String connector, String configs) {
     HttpRequest request =

@@ -7,6 +7,7 @@ import io.barnabas.broker.BrokerProcess;
 import io.barnabas.broker.console.ConsoleStart;
 import io.barnabas.conformance.broker.Ports;
 import io.barnabas.conformance.broker.Tools;
+import io.barnabas.conformance.group.Eventually;
 import io.barnabas.console.Console;
 import io.barnabas.metadata.config.BrokerConfig;
 import io.barnabas.metadata.config.HostDefaults;
@@ -31,6 +32,8 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManagerFactory;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.UserScramCredentialDeletion;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.acl.AccessControlEntry;
 import org.apache.kafka.common.acl.AclBinding;
 import org.apache.kafka.common.acl.AclOperation;
@@ -39,6 +42,7 @@ import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.resource.PatternType;
 import org.apache.kafka.common.resource.ResourcePattern;
 import org.apache.kafka.common.resource.ResourceType;
+import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -61,7 +65,7 @@ class RolesTest {
     Path file =
         Files.writeString(
             folder.resolve("server.properties"),
-            "port=%d\nconsole.port=0\nconsole.tls=true\nlog.dirs=%s/data"
+            "port=%d\nconsole.port=0\nconsole.tls=true\ntransaction.state.log.num.partitions=1\nconsole.connect.url=http://a:s3cret@localhost:%1$d\nlog.dirs=%2$s/data"
                 .formatted(Ports.free(), folder));
     assertThat(
             Tools.ofBarnabas(
@@ -157,13 +161,69 @@ class RolesTest {
   }
 
   private static Admin client(String user, String password) throws IOException {
+    return Admin.create(settingsOf(user, password, Map.of()));
+  }
+
+  private static Map<String, Object> settingsOf(
+      String user, String password, Map<String, String> more) throws IOException {
     Map<String, Object> settings = new HashMap<>(read("security/client.properties"));
+    settings.putAll(more);
     settings.put("bootstrap.servers", "localhost:" + broker.addresses().getFirst().getPort());
     settings.put(
         "sasl.jaas.config",
         "org.apache.kafka.common.security.scram.ScramLoginModule required username=\"%s\" password=\"%s\";"
             .formatted(user, password));
-    return Admin.create(settings);
+    return settings;
+  }
+
+  @Test
+  void brokerSettingsAreShownWithoutSecretsAndChangedWithAnAuditLine() throws IOException {
+    String path =
+        "/api/brokers/"
+            + admin.does("GET /api/brokers").body().replaceAll(".*\"self\":(\\d+).*", "$1")
+            + "/settings";
+    admin.does(
+        "POST " + path + " {'values':{'log.retention.ms':'987654321'},'isClusterWide':true}");
+    Eventually.holds(
+        () ->
+            admin.does("GET " + path).body().contains("\"987654321\",\"source\":\"DYNAMIC_DEFAULT"),
+        () -> path);
+    assertThat(admin.does("GET " + path).body())
+        .contains(
+            "\"name\":\"console.connect.url\",\"value\":null,\"source\":\"STATIC_BROKER_CONFIG\",\"isSecret\":true")
+        .doesNotContain(adminsPassword(), "s3cret", "PRIVATE KEY");
+    assertThat(admin.does("GET /api/audit").body())
+        .contains("set log.retention.ms of all brokers")
+        .doesNotContain("987654321");
+  }
+
+  @Test
+  void aclsAreListedAndSearched() {
+    admin.does("POST /api/users/listed {'role':'GUEST','password':'%s'}".formatted(PASSWORD));
+    assertThat(admin.does("GET /api/acls?search=user:listed").body())
+        .contains("\"total\":5")
+        .doesNotContain("\"principal\":\"Role:");
+    assertThat(admin.does("GET /api/acls?format=csv").body())
+        .contains("\"User:listed\",\"ALLOW\",\"DESCRIBE\",\"TOPIC\",\"LITERAL\",\"*\",\"*\"");
+  }
+
+  @Test
+  void openTransactionsAreShownToThoseWhoMayDescribeThem() throws IOException {
+    Visitor guest = newUser("tess", "GUEST");
+    try (var producer =
+        new KafkaProducer<>(
+            settingsOf("admin", adminsPassword(), Map.of("transactional.id", "payroll")),
+            new StringSerializer(),
+            new StringSerializer())) {
+      producer.initTransactions();
+      producer.beginTransaction();
+      admin.does("POST /api/topics {'name':'pay','partitions':1}");
+      producer.send(new ProducerRecord<>("pay", "slip"));
+      producer.flush();
+      assertThat(admin.does("GET /api/transactions").body()).contains("payroll");
+      assertThat(guest.does("GET /api/transactions").body()).doesNotContain("payroll");
+      producer.abortTransaction();
+    }
   }
 
   @Test
@@ -193,6 +253,16 @@ class RolesTest {
     POST /api/groups/g/offsets {'topic':'wages'}
     DELETE /api/groups/g
     POST /api/alerts/channels
+    GET /api/topics/wages/export?format=csv
+    GET /api/sql?format=csv&query=select+*+from+wages
+    GET /api/brokers/1/settings
+    POST /api/brokers/1/settings {'values':{'log.retention.ms':'1'}}
+    GET /api/acls
+    POST /api/reassignments/wages/0 {'replicas':[1]}
+    DELETE /api/reassignments/wages/0
+    GET /api/connectors
+    POST /api/connectors/a/restart
+    POST /api/connectors/a/tasks/0/restart
     GET /api/audit
     POST /api/users/gus {'role':'ADMINISTRATOR'}
     POST /api/roles/GUEST
@@ -211,7 +281,8 @@ class RolesTest {
         "POST /api/roles/DEVELOPER [{'operation':'DESCRIBE','type':'CLUSTER','name':'kafka-cluster'},"
             + "{'operation':'READ','type':'TOPIC','name':'shop.','prefixed':true},"
             + "{'operation':'WRITE','type':'TOPIC','name':'shop.','prefixed':true}]");
-    for (String list : List.of("GET /api/topics", "GET /api/overview")) {
+    for (String list :
+        List.of("GET /api/topics", "GET /api/topics?format=csv", "GET /api/overview")) {
       assertThat(developer.does(list).body()).doesNotContain("wages");
     }
     developer.does("POST /api/topics/shop.orders/messages/0/0/copy 'shop.orders'");
