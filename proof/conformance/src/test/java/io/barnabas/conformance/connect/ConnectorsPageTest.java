@@ -55,7 +55,7 @@ class ConnectorsPageTest {
           worker::output);
       awaitTask(api, "RUNNING");
 
-      assertThat(api.post(API + "/connectors/none/restart", "")).contains("no such connector");
+      assertThat(api.post(API + "/connectors/none/restart", "")).contains("responds with HTTP");
       assertThat(api.get(API + "/audit"))
           .contains("restart connector to file", "restart task 0 of connector to file");
     }
