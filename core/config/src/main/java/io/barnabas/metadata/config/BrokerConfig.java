@@ -270,6 +270,14 @@ public final class BrokerConfig {
     return new TransactionTerms(values);
   }
 
+  public LoggingConfig logging() {
+    return new LoggingConfig(
+        values.listOf("logging.level"),
+        values.stringOf("logging.format").equalsIgnoreCase("json"),
+        values.longOf("logging.max.file.bytes"),
+        values.intOf("logging.max.files"));
+  }
+
   /** Where the web console listens, empty for none. */
   public Optional<ConsoleAddress> console() {
     int port = values.intOf("console.port");
