@@ -8,7 +8,7 @@ usage() {
 Usage: kafka-server-start.sh [-daemon] [server.properties] [--override name=value]...
 
   -daemon               run in the background, and fail if the start does;
-                        output goes to $LOG_DIR/kafkaServer.out (LOG_DIR is logs/ by default)
+                        output goes to $LOG_DIR/kafkaServer.out, the last run's to kafkaServer.out.1
   server.properties     the configuration; config/server.properties when left out
   --override name=value a configuration that wins over the file's; may be repeated
 
@@ -16,7 +16,7 @@ Example:
   bin/kafka-server-start.sh --override listeners=PLAINTEXT://:9093 --override log.dirs=/tmp/barnabas
 
 Read from the environment: KAFKA_HEAP_OPTS, KAFKA_JVM_PERFORMANCE_OPTS, KAFKA_OPTS, EXTRA_ARGS (options for the JVM),
-LOG_DIR, JMX_PORT (where Kafka's MBeans can be read) and KAFKA_JMX_OPTS.
+LOG_DIR (for server.log and audit.log; logs/ by default), JMX_PORT (where Kafka's MBeans can be read) and KAFKA_JMX_OPTS.
 TEXT
 }
 
@@ -67,6 +67,12 @@ case "$jmx ${KAFKA_OPTS:-} $extra" in
   *jmxremote* | *-javaagent:*) jmx="$jmx -Dbarnabas.jmx=true" ;;
 esac
 
+# An installation that can't be written, as in a container or under systemd, logs to its terminal alone.
+log_dir=${LOG_DIR:-}
+if [ -z "$log_dir" ] && { [ -w "$root/logs" ] || { [ ! -e "$root/logs" ] && [ -w "$root" ]; }; }; then
+  log_dir=$root/logs
+fi
+
 prepare
 # Only a broker with zookeeper.connect has ZooKeeper's classes.
 settings="$*"
@@ -85,7 +91,8 @@ size_jvm ${JAVA_TOOL_OPTIONS:-} ${JDK_JAVA_OPTIONS:-} ${KAFKA_JVM_PERFORMANCE_OP
 # A JVM that has run out of memory would go on without what it could not do. So it ends and says why; the next start
 # recovers. The heap grows only when needed, and shrinks again. What the compiler has freed goes back to the system.
 become "$daemon" -XX:+ExitOnOutOfMemoryError -XX:TrimNativeHeapInterval=2000 \
-  -XX:MinHeapFreeRatio=20 -XX:MaxHeapFreeRatio=40 $sizing ${gc_log:+"$gc_log"} $options \
+  -XX:MinHeapFreeRatio=20 -XX:MaxHeapFreeRatio=40 $sizing ${gc_log:+"$gc_log"} \
+  "-Dbarnabas.logs.dir=$log_dir" ${daemon:+-Dbarnabas.daemon=true} $options \
   "-XX:AOTCache=$cache" "-Dbarnabas.home=$root" -cp "$class_path" kafka.Kafka "$@"
 # A node of a cluster may be waiting for the one that its operator starts next.
 case $settings in

@@ -45,7 +45,7 @@ record ChildProcess(Path home) implements Launcher {
       return this;
     }
     try {
-      Process tool = start("bin/barnabas", "--version");
+      Process tool = builder("bin/barnabas", "--version").start();
       String output = new String(tool.getInputStream().readAllBytes(), UTF_8);
       if (tool.onExit().join().exitValue() != 0) {
         throw new IllegalStateException(home + " can't be built: " + output);
@@ -56,12 +56,12 @@ record ChildProcess(Path home) implements Launcher {
     }
   }
 
-  private Process start(String script, String argument) throws IOException {
+  private ProcessBuilder builder(String script, String argument) {
     ProcessBuilder builder =
         new ProcessBuilder(home.resolve(script).toString(), argument).redirectErrorStream(true);
     // These are meant for the tests' JVM or for a real broker.
     builder.environment().keySet().removeAll(Set.of("JAVA_TOOL_OPTIONS", "JMX_PORT"));
-    return builder.start();
+    return builder;
   }
 
   @Override
@@ -73,7 +73,9 @@ record ChildProcess(Path home) implements Launcher {
         values.putAll(node.values());
         values.store(out, null);
       }
-      Process process = start("bin/kafka-server-start.sh", settings.toString());
+      ProcessBuilder builder = builder("bin/kafka-server-start.sh", settings.toString());
+      builder.environment().put("LOG_DIR", node.folder().resolve("logs").toString());
+      Process process = builder.start();
       CompletableFuture<Void> ready = new CompletableFuture<>();
       TestNode.inBackground(() -> follow(process, node.log(), ready));
       return new Launch(ready, () -> stop(process));

@@ -15,7 +15,9 @@ import io.barnabas.metadata.store.MetadataStoreException;
 import io.barnabas.network.ProcessResources;
 import io.barnabas.network.login.InvalidLoginException;
 import io.barnabas.network.tls.InvalidTlsException;
+import io.barnabas.observability.logging.LogLevel;
 import io.barnabas.protocol.RefusedException;
+import io.barnabas.server.logging.BrokerLogging;
 import java.net.BindException;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
@@ -36,39 +38,56 @@ public final class Main {
 
   /** Runs a broker until the process is told to end. */
   public static void main(String[] arguments) {
+    BrokerLogging logging = BrokerLogging.install();
     try {
       CommandLine commandLine = CommandLine.parse(List.of(arguments));
       BrokerConfig config = commandLine.config(hostDefaults());
+      List<String> loggingWarnings = logging.configure(config.logging());
+      logging.keep(LogLevel.INFO, "Starting, process id " + ProcessHandle.current().pid());
       var _ = ConsoleStart.alertChannels(config); // refused before any log is opened
       BrokerBudget budget = BrokerBudget.of(config, ProcessResources.budget(1));
       Stream.of(
               config.warnings().stream(),
+              loggingWarnings.stream(),
               budget.warnings(budget.config()).stream(),
               config.openListeners().stream(),
               JvmOptions.warning(System.getenv()).stream())
           .flatMap(lines -> lines)
-          .forEach(warning -> System.err.println("Warning: " + warning));
+          .forEach(warning -> print(logging, LogLevel.WARN, "Warning: " + warning));
       var _ = ConsoleStart.connect(config); // refused before any log is opened
       BrokerProcess process = BrokerProcess.start(budget);
-      config.notes().forEach(note -> System.err.println("Note: " + note));
+      config.notes().forEach(note -> print(logging, LogLevel.WARN, "Note: " + note));
       Optional<Console> console = ConsoleStart.beside(process.observed(), config);
       Runtime.getRuntime()
-          .addShutdownHook(
-              new Thread(
-                  () -> {
-                    console.ifPresent(Console::close);
-                    process.stop();
-                  },
-                  "shutdown"));
+          .addShutdownHook(new Thread(() -> shutDown(process, console, logging), "shutdown"));
       if (Boolean.getBoolean("barnabas.jmx")) {
         KafkaBeans.start(process.observed());
       }
-      System.out.println(readyLine(config, process.addresses(), console));
-      System.out.println(budget.summary());
+      print(logging, LogLevel.INFO, readyLine(config, process.addresses(), console));
+      print(logging, LogLevel.INFO, budget.summary());
     } catch (RuntimeException | Error failure) {
-      System.err.println("Barnabas can't start: " + reason(failure));
+      print(logging, LogLevel.ERROR, "Barnabas can't start: " + reason(failure));
+      logging.close();
       // Shards and disk threads may be running already.
       Runtime.getRuntime().halt(1);
+    }
+  }
+
+  /** Scripts read these lines, so on the terminal they are plain in every log format. */
+  private static void print(BrokerLogging logging, LogLevel level, String line) {
+    logging.keep(level, line);
+    (level == LogLevel.INFO ? System.out : System.err).println(line);
+  }
+
+  private static void shutDown(
+      BrokerProcess process, Optional<Console> console, BrokerLogging logging) {
+    try {
+      logging.keep(LogLevel.INFO, "Shutting down");
+      console.ifPresent(Console::close);
+      process.stop();
+      logging.keep(LogLevel.INFO, "Shutdown complete");
+    } finally {
+      logging.close();
     }
   }
 

@@ -4,6 +4,7 @@ import io.barnabas.console.figures.AuditEvent;
 import io.barnabas.console.figures.AuditEvent.Kind;
 import io.barnabas.environment.Shard;
 import io.barnabas.metadata.acl.Requester;
+import io.barnabas.observability.logging.LogLevels;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
@@ -19,7 +20,7 @@ import org.slf4j.LoggerFactory;
  * that does not give up hides nobody else. Any thread may call.
  */
 public final class AuditLog {
-  private static final Logger log = LoggerFactory.getLogger("audit");
+  private static final Logger log = LoggerFactory.getLogger(LogLevels.AUDIT);
   private static final int KEPT = 1000;
   private static final int MAX_LENGTH = 500;
   private static final Pattern UNPRINTABLE = Pattern.compile("[\\p{Cc}\\p{Cf}\\p{Zl}\\p{Zp}]");
@@ -61,7 +62,8 @@ public final class AuditLog {
     long count = last == null ? 1 : last.count() + 1;
     entries.put(key, new Entry(nowMs, isNew || last == null ? nowMs : last.loggedMs(), count));
     if (isNew) {
-      log.info("{} {} from {}: {}", key.kind(), key.principal(), key.host(), key.what());
+      String total = count > 1 ? " (" + count + " times so far)" : "";
+      log.info("{} {} from {}: {}{}", key.kind(), key.principal(), key.host(), key.what(), total);
     }
     if (entries.size() > KEPT) {
       Iterator<Key> oldest = entries.keySet().iterator();

@@ -1,0 +1,68 @@
+package io.barnabas.server.logging;
+
+import static java.nio.file.StandardOpenOption.CREATE;
+import static java.nio.file.StandardOpenOption.WRITE;
+
+import io.barnabas.metadata.config.InvalidConfigException;
+import io.barnabas.metadata.config.LoggingConfig;
+import io.barnabas.observability.logging.LogFormat;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+
+/**
+ * The log files of one process. Brokers that share a directory never share a file: the second has
+ * server-2.log and audit-2.log, and so on.
+ *
+ * @param lock held for as long as the files are this process's
+ */
+record LogFiles(LineQueue server, LineQueue audit, FileChannel lock) {
+  private static final int MAX_PROCESSES = 1_000;
+
+  /**
+   * @throws InvalidConfigException if they can't be written
+   */
+  static LogFiles open(Path directory, LoggingConfig config, LogFormat format) {
+    try {
+      Files.createDirectories(directory);
+      for (int number = 1; number <= MAX_PROCESSES; number++) {
+        String suffix = number == 1 ? "" : "-" + number;
+        FileChannel lock =
+            FileChannel.open(directory.resolve(".server" + suffix + ".lock"), CREATE, WRITE);
+        if (lock.tryLock() != null) {
+          return new LogFiles(
+              queue(directory.resolve("server" + suffix + ".log"), config, format),
+              queue(directory.resolve("audit" + suffix + ".log"), config, format),
+              lock);
+        }
+        lock.close();
+      }
+      throw new IOException("too many brokers use it");
+    } catch (IOException e) {
+      throw new InvalidConfigException(
+          "Cannot write log files in %s (%s). Set LOG_DIR to another directory, or logging.max.files=0"
+              .formatted(directory, e));
+    }
+  }
+
+  private static LineQueue queue(Path file, LoggingConfig config, LogFormat format)
+      throws IOException {
+    // A full disk must not keep a broker from starting; wrong permissions are found here.
+    if (Files.exists(file) && (Files.isDirectory(file) || !Files.isWritable(file))) {
+      throw new IOException(file + " is not writable");
+    }
+    return LineQueue.start(new RollingFile(file, config.maxFileBytes(), config.maxFiles()), format);
+  }
+
+  void close() {
+    server.close();
+    audit.close();
+    try {
+      lock.close();
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+}

@@ -1,0 +1,93 @@
+package io.barnabas.server.logging;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.barnabas.metadata.config.LoggingConfig;
+import io.barnabas.observability.logging.LogEvent;
+import io.barnabas.observability.logging.LogFormat;
+import io.barnabas.observability.logging.LogLevel;
+import io.barnabas.observability.logging.LogLevels;
+import java.io.PrintStream;
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
+import org.jspecify.annotations.Nullable;
+
+/** Sends events to the terminal, and to server.log or audit.log. Any thread. */
+final class LogOutput implements AutoCloseable {
+  private final LogFormat format;
+  private final @Nullable LogFiles files;
+
+  /** A daemon's terminal is a file that nobody rolls. */
+  private final AtomicLong terminalBytesLeft;
+
+  private final PrintStream out;
+  private final PrintStream err;
+
+  LogOutput(
+      LogFormat format,
+      @Nullable LogFiles files,
+      long maxTerminalBytes,
+      PrintStream out,
+      PrintStream err) {
+    this.format = format;
+    this.files = files;
+    this.terminalBytesLeft = new AtomicLong(maxTerminalBytes);
+    this.out = out;
+    this.err = err;
+  }
+
+  static LogOutput terminalOnly() {
+    return new LogOutput(LogFormat.TEXT, null, Long.MAX_VALUE, System.out, System.err);
+  }
+
+  static LogOutput open(LoggingConfig config, Optional<Path> directory, boolean isDaemon) {
+    LogFormat format = config.isJson() ? LogFormat.JSON : LogFormat.TEXT;
+    LogFiles files =
+        directory
+            .filter(_ -> config.maxFiles() > 0)
+            .map(path -> LogFiles.open(path, config, format))
+            .orElse(null);
+    long maxTerminalBytes = isDaemon && files != null ? config.maxFileBytes() : Long.MAX_VALUE;
+    return new LogOutput(format, files, maxTerminalBytes, System.out, System.err);
+  }
+
+  void write(LogEvent event) {
+    byte[] line = format.line(event).getBytes(UTF_8);
+    if (files != null) {
+      (event.logger().equals(LogLevels.AUDIT) ? files.audit() : files.server()).add(line);
+    }
+    long left = terminalBytesLeft.getAndAdd(-line.length);
+    if (left >= line.length) {
+      (LogLevel.WARN.admits(event.level()) ? err : out).writeBytes(line);
+    } else if (left >= 0) {
+      out.writeBytes(
+          notice(
+              format,
+              LogLevel.INFO,
+              "This file has reached logging.max.file.bytes; the log continues in server.log and audit.log"));
+    }
+  }
+
+  /** To server.log alone, whatever the levels are. */
+  void keep(LogLevel level, String message) {
+    if (files != null) {
+      files.server().add(notice(format, level, message));
+    }
+  }
+
+  /** A line of the process itself. */
+  static byte[] notice(LogFormat format, LogLevel level, String message) {
+    String thread = Thread.currentThread().getName();
+    return format
+        .line(new LogEvent(System.currentTimeMillis(), level, thread, "Barnabas", message, null))
+        .getBytes(UTF_8);
+  }
+
+  @Override
+  public void close() {
+    if (files != null) {
+      files.close();
+    }
+  }
+}
