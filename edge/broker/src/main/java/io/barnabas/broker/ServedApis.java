@@ -185,7 +185,9 @@ public final class ServedApis {
               .needs(ALTER_CONFIGS, CLUSTER),
           both(
                   ApiKey.INCREMENTAL_ALTER_CONFIGS,
-                  it -> new IncrementalAlterConfigsHandler(it.controller(), it.securityValidator()))
+                  it ->
+                      new IncrementalAlterConfigsHandler(
+                          it.controller(), it.securityValidator(), it.config().nodeId()))
               .needs(ALTER_CONFIGS, TOPIC)
               .needs(ALTER_CONFIGS, GROUP)
               .needs(ALTER_CONFIGS, CLUSTER),

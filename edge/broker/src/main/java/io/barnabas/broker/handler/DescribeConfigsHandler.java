@@ -68,9 +68,15 @@ public final class DescribeConfigsHandler implements ApiHandler<DescribeConfigsR
             .resourceType(resource.resourceType())
             .resourceName(resource.resourceName());
     try {
+      if (BrokerLoggers.isMeant(resource.resourceType())) {
+        return result.configs(
+            BrokerLoggers.of(config.nodeId()).describe(resource.resourceName()).stream()
+                .filter(logger -> isAskedFor(resource, logger.name()))
+                .toList());
+      }
       return result.configs(
           entries(current, description, resource).stream()
-              .filter(entry -> isAskedFor(resource, entry))
+              .filter(entry -> isAskedFor(resource, entry.name()))
               .map(form::of)
               .toList());
     } catch (RefusedException e) {
@@ -87,9 +93,9 @@ public final class DescribeConfigsHandler implements ApiHandler<DescribeConfigsR
         .errorMessage(refusal.getMessage());
   }
 
-  private static boolean isAskedFor(DescribeConfigsResource resource, ConfigEntry entry) {
+  private static boolean isAskedFor(DescribeConfigsResource resource, String name) {
     List<String> names = resource.configurationKeys();
-    return names == null || names.isEmpty() || names.contains(entry.name());
+    return names == null || names.isEmpty() || names.contains(name);
   }
 
   private List<ConfigEntry> entries(

@@ -10,25 +10,40 @@ import io.barnabas.broker.request.Call;
 import io.barnabas.broker.security.SecurityValidator;
 import io.barnabas.environment.Shard;
 import io.barnabas.metadata.controller.Command;
+import io.barnabas.protocol.ErrorCode;
+import io.barnabas.protocol.RefusedException;
 import io.barnabas.protocol.message.IncrementalAlterConfigsRequest;
 import io.barnabas.protocol.message.IncrementalAlterConfigsRequest.AlterConfigsResource;
 import io.barnabas.protocol.message.IncrementalAlterConfigsResponse;
 import io.barnabas.protocol.message.IncrementalAlterConfigsResponse.AlterConfigsResourceResponse;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.stream.Collectors;
 
-/** Has the controller change single configs of topics and brokers (KIP-339). */
+/** Has the controller change single configs (KIP-339); log levels are changed here. */
 public final class IncrementalAlterConfigsHandler
     implements ApiHandler<IncrementalAlterConfigsRequest> {
   private final ControllerClient controller;
   private final SecurityValidator security;
+  private final BrokerLoggers loggers;
 
   public IncrementalAlterConfigsHandler(ControllerClient controller) {
     this(controller, SecurityValidator.NONE);
   }
 
   public IncrementalAlterConfigsHandler(ControllerClient controller, SecurityValidator security) {
+    this(controller, security, -1);
+  }
+
+  /**
+   * @param nodeId of the node whose log levels it changes
+   */
+  public IncrementalAlterConfigsHandler(
+      ControllerClient controller, SecurityValidator security, int nodeId) {
+    this.loggers = BrokerLoggers.of(nodeId);
     this.controller = controller;
     this.security = security;
   }
@@ -41,6 +56,7 @@ public final class IncrementalAlterConfigsHandler
             it ->
                 ConfigPermission.allows(
                     call.rights(), ALTER_CONFIGS, it.resourceType(), it.resourceName()));
+    List<AlterConfigsResourceResponse> answered = alterLoggers(call, resources.allowed());
     List<AlterConfigsResource> own =
         resources.allowed().stream()
             .filter(it -> security.isOwn(it.resourceType(), it.resourceName()))
@@ -55,7 +71,7 @@ public final class IncrementalAlterConfigsHandler
             .validate(call.shard(), edits, false)
             .thenCompose(
                 invalid -> {
-                  List<AlterConfigsResourceResponse> refused = new ArrayList<>();
+                  List<AlterConfigsResourceResponse> refused = new ArrayList<>(answered);
                   resources.refused().forEach(it -> refused.add(refusal(it, notAllowed(it))));
                   if (invalid.isPresent()) {
                     own.forEach(it -> refused.add(refusal(it, invalid.get())));
@@ -66,10 +82,51 @@ public final class IncrementalAlterConfigsHandler
                 }));
   }
 
+  /** Takes the loggers out of the resources and answers for them. */
+  private List<AlterConfigsResourceResponse> alterLoggers(
+      Call<IncrementalAlterConfigsRequest> call, List<AlterConfigsResource> resources) {
+    List<AlterConfigsResource> meant =
+        resources.stream().filter(it -> BrokerLoggers.isMeant(it.resourceType())).toList();
+    if (!meant.isEmpty()) {
+      resources.removeIf(it -> BrokerLoggers.isMeant(it.resourceType()));
+    }
+    Map<String, Long> mentions =
+        meant.stream()
+            .collect(
+                Collectors.groupingBy(AlterConfigsResource::resourceName, Collectors.counting()));
+    return meant.stream()
+        .map(it -> alterLogger(call, it, mentions.getOrDefault(it.resourceName(), 0L) > 1))
+        .toList();
+  }
+
+  private AlterConfigsResourceResponse alterLogger(
+      Call<IncrementalAlterConfigsRequest> call,
+      AlterConfigsResource resource,
+      boolean isRepeated) {
+    try {
+      if (isRepeated) {
+        throw new RefusedException(
+            ErrorCode.INVALID_REQUEST, "Each resource must appear at most once.");
+      }
+      loggers.alter(resource, call.request().validateOnly(), call.principal());
+      return new AlterConfigsResourceResponse()
+          .resourceType(resource.resourceType())
+          .resourceName(resource.resourceName())
+          .errorMessage(null);
+    } catch (RefusedException e) {
+      return refusal(resource, Failure.of(e));
+    }
+  }
+
   private CompletionStage<IncrementalAlterConfigsResponse> submit(
       Shard shard,
       IncrementalAlterConfigsRequest request,
       List<AlterConfigsResourceResponse> refused) {
+    // Log levels are needed most while there is no controller.
+    if (request.resources().isEmpty() && !refused.isEmpty()) {
+      return CompletableFuture.completedStage(
+          new IncrementalAlterConfigsResponse().responses(refused));
+    }
     return controller
         .submit(shard, new Command.IncrementalAlterConfigs(request))
         .exceptionally(failure -> refusal(request, Failure.of(failure)))
