@@ -234,6 +234,10 @@ public final class PartitionLog {
     return state().segments().sizeBytes();
   }
 
+  public int segmentCount() {
+    return state().segments().all().size();
+  }
+
   /** The failure that keeps the log from working, if there is one. */
   public Optional<LogException> unavailable() {
     return Optional.ofNullable(life.unavailable());
@@ -353,12 +357,12 @@ public final class PartitionLog {
           if (offset > highWatermark()) {
             return CompletableFuture.failedFuture(outOfRange(offset, highWatermark()));
           }
-          return offset <= logStartOffset() ? done() : trimTo(offset);
+          return offset <= logStartOffset() ? done() : trimTo(offset, "records were deleted");
         });
   }
 
-  private CompletionStage<Void> trimTo(long offset) {
-    CompletionStage<Void> trimmed = life.parts().trimmer().trimTo(offset);
+  private CompletionStage<Void> trimTo(long offset, String reason) {
+    CompletionStage<Void> trimmed = life.parts().trimmer().trimTo(offset, reason);
     listener.onLogStartOffset(this, offset);
     return trimmed;
   }
@@ -381,7 +385,9 @@ public final class PartitionLog {
 
   private CompletionStage<Void> deleteOldSegments(long startOffset) {
     life.parts().trimmer().rollBefore(startOffset);
-    return startOffset > logStartOffset() ? trimTo(startOffset) : done();
+    return startOffset > logStartOffset()
+        ? trimTo(startOffset, LogRetention.reason(config()))
+        : done();
   }
 
   /** Below it compaction has been; a checkpoint keeps it from one opening to the next. */

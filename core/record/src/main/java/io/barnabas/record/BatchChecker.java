@@ -2,6 +2,7 @@ package io.barnabas.record;
 
 import static io.barnabas.record.InvalidBatchException.require;
 
+import io.barnabas.record.InvalidBatchException.Defect;
 import io.barnabas.record.InvalidBatchException.Reason;
 import java.nio.ByteBuffer;
 
@@ -38,7 +39,8 @@ public final class BatchChecker {
   public static void checkCrc(RecordBatch batch) {
     if (!batch.isCrcValid()) {
       throw new InvalidBatchException(
-          Reason.CORRUPT_MESSAGE, "the checksum of " + batch + " does not match");
+              Reason.CORRUPT_MESSAGE, "the checksum of " + batch + " does not match")
+          .countedAs(Defect.CRC);
     }
   }
 
@@ -57,15 +59,21 @@ public final class BatchChecker {
     RecordBatch batch = cursor.next();
     require(cursor.position() == sent.limit(), "more bytes than one batch");
     require(
-        batch.magic() == RecordBatch.MAGIC_V2, "only batches of message format v2 are taken here");
+        batch.magic() == RecordBatch.MAGIC_V2,
+        Defect.MAGIC,
+        "only batches of message format v2 are taken here");
     return batch;
   }
 
   private static void checkOffsets(RecordBatch batch) {
-    require(batch.baseOffset() == 0, "the base offset of a produced batch is not 0");
+    require(
+        batch.baseOffset() == 0,
+        Defect.OFFSET_OR_SEQUENCE,
+        "the base offset of a produced batch is not 0");
     require(batch.recordCount() > 0, "a batch without records");
     require(
         batch.recordCount() - 1 == batch.lastOffsetDelta(),
+        Defect.OFFSET_OR_SEQUENCE,
         "the record count disagrees with the last offset");
   }
 
@@ -81,7 +89,10 @@ public final class BatchChecker {
   private static void checkProducer(RecordBatch batch) {
     if (batch.hasProducerId()) {
       require(batch.producerEpoch() >= 0, "a producer id without a producer epoch");
-      require(batch.baseSequence() >= 0, "a producer id without a sequence number");
+      require(
+          batch.baseSequence() >= 0,
+          Defect.OFFSET_OR_SEQUENCE,
+          "a producer id without a sequence number");
     } else {
       require(!batch.isTransactional(), "a transactional batch without a producer id");
     }

@@ -26,10 +26,20 @@ public final class InvalidBatchException extends RefusedException {
     UNSUPPORTED_FOR_MESSAGE_FORMAT
   }
 
+  /** The defects that Kafka counts one by one. */
+  public enum Defect {
+    CRC,
+    MAGIC,
+    OFFSET_OR_SEQUENCE,
+    NO_KEY,
+    OTHER
+  }
+
   /** One invalid record, by its index in the batch (KIP-467). */
   public record RecordError(int batchIndex, String message) {}
 
   private final Reason reason;
+  private Defect defect = Defect.OTHER;
   private transient List<RecordError> recordErrors = List.of();
 
   InvalidBatchException(Reason reason, List<RecordError> recordErrors) {
@@ -52,6 +62,22 @@ public final class InvalidBatchException extends RefusedException {
     if (!condition) {
       throw new InvalidBatchException(Reason.INVALID_RECORD, complaint);
     }
+  }
+
+  static void require(boolean condition, Defect defect, String complaint) {
+    if (!condition) {
+      throw new InvalidBatchException(Reason.INVALID_RECORD, complaint).countedAs(defect);
+    }
+  }
+
+  /** Names the defect; to be called before it is thrown. */
+  public InvalidBatchException countedAs(Defect kind) {
+    defect = kind;
+    return this;
+  }
+
+  public Defect defect() {
+    return defect;
   }
 
   /** What kind of refusal this is. */

@@ -2,6 +2,7 @@ package io.barnabas.record;
 
 import static io.barnabas.record.InvalidBatchException.require;
 
+import io.barnabas.record.InvalidBatchException.Defect;
 import io.barnabas.record.InvalidBatchException.Reason;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -17,6 +18,7 @@ public final class RecordValidator {
   private final RecordLimits limits;
   private final List<InvalidBatchException.RecordError> errors = new ArrayList<>(0);
   private Reason reason = Reason.INVALID_RECORD;
+  private Defect defect = Defect.OTHER;
   private long maxTimestampMs = RecordBatch.NO_TIMESTAMP;
   private boolean consecutive = true;
 
@@ -46,6 +48,7 @@ public final class RecordValidator {
         consecutive &= record.offset() == baseOffset + index;
         maxTimestampMs = Math.max(maxTimestampMs, record.timestampMs());
         if (limits.keyRequired() && record.keyBytes() < 0) {
+          defect = Defect.NO_KEY;
           reject(index, () -> "a compacted topic takes no null key");
         } else if (hasCreateTime && !limits.allowsTimestamp(record.timestampMs())) {
           reason = Reason.INVALID_TIMESTAMP;
@@ -54,7 +57,7 @@ public final class RecordValidator {
       }
     }
     if (!errors.isEmpty()) {
-      throw new InvalidBatchException(reason, errors);
+      throw new InvalidBatchException(reason, errors).countedAs(defect);
     }
   }
 
@@ -70,7 +73,8 @@ public final class RecordValidator {
   }
 
   void requireConsecutiveOffsets() {
-    require(consecutive, "the offsets of the records are not consecutive");
+    require(
+        consecutive, Defect.OFFSET_OR_SEQUENCE, "the offsets of the records are not consecutive");
   }
 
   /**

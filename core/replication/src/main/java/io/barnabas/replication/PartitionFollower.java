@@ -41,6 +41,7 @@ public final class PartitionFollower implements Role {
   private final CatchUp catchUp = new CatchUp();
   private long backoffMs = FIRST_BACKOFF_MS;
   private long notBeforeNs;
+  private long leadersHighWatermark;
   private boolean asked;
   private boolean ended;
 
@@ -58,6 +59,11 @@ public final class PartitionFollower implements Role {
 
   public PartitionLog log() {
     return replica.log();
+  }
+
+  /** How many committed records it lacks, by the leader's last response. */
+  public long lag() {
+    return Math.max(0, leadersHighWatermark - log().logEndOffset());
   }
 
   /** The broker to fetch from. */
@@ -129,10 +135,11 @@ public final class PartitionFollower implements Role {
     if (!isExpected()) {
       return Replica.done();
     }
+    leadersHighWatermark = answer.highWatermark();
     CompletionStage<Void> done =
         answer.divergingEpoch().epoch() >= 0
             ? cut(answer.divergingEpoch())
-            : copy(wholeBatches(answer), answer.highWatermark()).thenCompose(_ -> follow(answer));
+            : copy(wholeBatches(answer)).thenCompose(_ -> follow(answer));
     return done.exceptionally(
         failure -> {
           LOG.warn("Partition {} can't follow: {}", log().topicPartition(), failure.toString());
@@ -157,7 +164,7 @@ public final class PartitionFollower implements Role {
   }
 
   /** Followers leave the disk's reserve free too. They go on asking, to hear of deleted records. */
-  private CompletionStage<Void> copy(ByteBuffer batches, long leadersHighWatermark) {
+  private CompletionStage<Void> copy(ByteBuffer batches) {
     int sizeBytes = batches.remaining();
     if (sizeBytes == 0) {
       return Replica.done();
@@ -169,7 +176,7 @@ public final class PartitionFollower implements Role {
     long endOffset = log().logEndOffset();
     CompletionStage<Void> appended =
         endOffset == log().logStartOffset() ? appendFirst(batches) : append(batches);
-    count(sizeBytes, log().logEndOffset() - endOffset, leadersHighWatermark);
+    count(sizeBytes, log().logEndOffset() - endOffset);
     return appended;
   }
 
@@ -183,7 +190,8 @@ public final class PartitionFollower implements Role {
     pause(isArriving() ? MOVE_NO_ROOM_MS : NO_ROOM_MS);
   }
 
-  private void count(int sizeBytes, long offsets, long leadersHighWatermark) {
+  private void count(int sizeBytes, long offsets) {
+    replica.noteReplicated(sizeBytes);
     if (isThrottled()) {
       limit().count(sizeBytes, world.shard().clock().monotonicNs());
     } else if (isArriving()) {

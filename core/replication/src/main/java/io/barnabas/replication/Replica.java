@@ -69,6 +69,9 @@ public final class Replica {
 
     /** The follower has all that its leader calls committed. */
     default void onCaughtUp() {}
+
+    /** The follower has taken so much from its leader. */
+    default void onReplicated(int bytes) {}
   }
 
   private Replica(ReplicaWorld world, Owner owner, PartitionLog log, ReplicaTerms terms) {
@@ -161,6 +164,10 @@ public final class Replica {
 
   boolean mayHaveLostStart() {
     return owner.mayHaveLostStart();
+  }
+
+  void noteReplicated(int bytes) {
+    owner.onReplicated(bytes);
   }
 
   void noteCaughtUp() {

@@ -41,13 +41,16 @@ public final class Broker {
   private final ObservedBroker observed;
   private final OpenListeners listeners;
   private final ControllerEndpoint controller;
+  private final BrokerMetrics metrics;
 
   private Broker(
       ClusterMember member,
       Coordination coordination,
       ObservedBroker observed,
       OpenListeners listeners,
-      ControllerEndpoint controller) {
+      ControllerEndpoint controller,
+      BrokerMetrics metrics) {
+    this.metrics = metrics;
     this.member = member;
     this.coordination = coordination;
     this.observed = observed;
@@ -114,6 +117,7 @@ public final class Broker {
     BrokerMetrics metrics =
         new BrokerMetrics(
             config, shards, member, coordination.groups(), coordination.groupCounters());
+    metrics.countControllerRequests(controller::metricsOf);
     Entrance entrance = new Entrance(config, member.image(), network);
     Entrance.Service service = new ClientService(apis, metrics::of, audit);
     // What the console reads for itself is no traffic that anybody wants to know of.
@@ -150,7 +154,8 @@ public final class Broker {
                         audit,
                         network.bootstrapUsers()),
                     listeners,
-                    controller))
+                    controller,
+                    metrics))
         .exceptionallyCompose(failure -> closeAfter(failure, listeners));
   }
 
@@ -220,6 +225,10 @@ public final class Broker {
             });
   }
 
+  BrokerMetrics metrics() {
+    return metrics;
+  }
+
   /** The broker as the console sees it. */
   public ObservedBroker observed() {
     return observed;
@@ -228,6 +237,7 @@ public final class Broker {
   /** Lets answers that are ready out, closes logs and directories in order. To be called once. */
   public CompletionStage<Void> stop() {
     CompletableFuture<Void> stopped = new CompletableFuture<>();
+    metrics.stop();
     member
         .home()
         .execute(

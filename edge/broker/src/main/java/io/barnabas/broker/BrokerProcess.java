@@ -1,5 +1,6 @@
 package io.barnabas.broker;
 
+import io.barnabas.broker.metrics.ProcessMetrics;
 import io.barnabas.broker.security.SecuredNetwork;
 import io.barnabas.console.figures.ObservedBroker;
 import io.barnabas.environment.ResourceBudget;
@@ -58,6 +59,12 @@ public final class BrokerProcess {
               .join();
       broker.follow(network::follow);
       broker.follow(limits::follow);
+      broker
+          .metrics()
+          .monitor(
+              network.toBrokers(),
+              new ProcessMetrics(
+                  shards.all(), limits.transport()::requestMemoryBytes, fitted.requestBytes()));
       return new BrokerProcess(broker, network, shards, diskThreads);
     } catch (RuntimeException | Error e) {
       if (network != null) {

@@ -29,6 +29,7 @@ import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
@@ -44,6 +45,7 @@ final class ControllerEndpoint implements ClusterMember.Door {
   private final String hostName;
   private final AuditLog audit;
   private final OpenListeners listeners = new OpenListeners();
+  private final Map<Integer, ShardMetrics> metrics = new ConcurrentHashMap<>();
   private @Nullable LeaderBalance balance;
   private Entrance.@Nullable Service withoutListener;
   private @Nullable ControllerIdentity identity;
@@ -59,6 +61,11 @@ final class ControllerEndpoint implements ClusterMember.Door {
     this.network = network;
     this.hostName = hostName;
     this.audit = new AuditLog(home);
+  }
+
+  /** Counts the requests to the controller, to be used on that shard. */
+  ShardMetrics metricsOf(Shard shard) {
+    return metrics.computeIfAbsent(shard.index(), _ -> new ShardMetrics(shard));
   }
 
   /** The whole node's: its controller listens first. */
@@ -105,7 +112,7 @@ final class ControllerEndpoint implements ClusterMember.Door {
     Entrance entrance = new Entrance(config, image::get, network);
     Entrance.Service service =
         new WatchedService(
-            new ClientService(table, ShardMetrics::new, audit),
+            new ClientService(table, this::metricsOf, audit),
             id -> home.execute(() -> sessions.onConnectionClosed(id)));
     balance = LeaderBalance.start(home, controller, config.cluster());
     if (config.cluster().zooKeeper().isPresent()) {
@@ -143,6 +150,11 @@ final class ControllerEndpoint implements ClusterMember.Door {
     public FrameHandler serve(Connection connection, Principal principal) {
       return new WatchedConnection(
           service.serve(connection, principal), () -> onEnd.accept(connection.id()));
+    }
+
+    @Override
+    public void onExpired(Connection connection) {
+      service.onExpired(connection);
     }
 
     @Override

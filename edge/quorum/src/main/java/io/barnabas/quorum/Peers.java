@@ -58,6 +58,9 @@ final class Peers implements NetworkChannel {
 
   /** What can be told of another node by how it answers. Told on the home shard. */
   interface Signs {
+    /** A leader has responded to a fetch. */
+    default void onLeaderResponded() {}
+
     /** Whether it belongs to another quorum, so that its answers would spoil this node's log. */
     boolean isRival(InetSocketAddress address);
 
@@ -192,6 +195,7 @@ final class Peers implements NetworkChannel {
   private void noteHighWatermark(FetchResponseData.PartitionData fetched) {
     if (fetched.highWatermark() >= 0) {
       leadersHighWatermark = fetched.highWatermark();
+      signs.onLeaderResponded();
     }
   }
 

@@ -47,6 +47,7 @@ public final class QuorumStore implements SharedStore {
   private final Transport transport;
   private final QuorumSurvey survey;
   private final ClockCheck clocks;
+  private final RaftStatus status;
   private final LeaderWatch leaderWatch;
   private final Map<Long, CompletableFuture<?>> unanswered = new TreeMap<>();
   private final ArrayDeque<Appended> appended = new ArrayDeque<>();
@@ -82,6 +83,7 @@ public final class QuorumStore implements SharedStore {
     this.member = member;
     this.transport = transport;
     this.survey = new QuorumSurvey(home, transport, member);
+    this.status = new RaftStatus(home.clock());
     this.clocks = new ClockCheck(home.clock());
     this.leaderWatch = new LeaderWatch(home, this::suspectLeader);
     prepareLibrary();
@@ -125,7 +127,7 @@ public final class QuorumStore implements SharedStore {
     thread.run(
         volume -> {
           thread.startPolling(node);
-          node.open(volume);
+          node.open(volume, status);
         });
   }
 
@@ -224,6 +226,10 @@ public final class QuorumStore implements SharedStore {
     return member.settings().listener();
   }
 
+  public RaftStatus status() {
+    return status;
+  }
+
   /** The id of the active controller, -1 where none is known. Any thread. */
   public int leaderId() {
     return leaderId;
@@ -283,6 +289,11 @@ public final class QuorumStore implements SharedStore {
 
   private final class PeerSigns implements Peers.Signs {
     @Override
+    public void onLeaderResponded() {
+      status.onLeaderResponded();
+    }
+
+    @Override
     public void onFetch(int other, CompletionStage<?> response) {
       leaderWatch.onFetch(other, response);
     }
@@ -328,6 +339,7 @@ public final class QuorumStore implements SharedStore {
 
   private void onFailure(Throwable failure) {
     hasFailed = true;
+    status.onFailure();
     leader = null;
     onOtherLeader.run();
     Objects.requireNonNull(listener).onLeaderChanged(NO_LEADER, epoch);

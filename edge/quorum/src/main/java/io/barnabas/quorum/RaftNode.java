@@ -114,7 +114,7 @@ final class RaftNode implements RaftThread.Pollable {
     return peers;
   }
 
-  void open(Volume volume) throws IOException {
+  void open(Volume volume, RaftStatus status) throws IOException {
     LogRepair repair = LogRepair.check(volume, member.folder(), member.settings().isController());
     DiskRaftLog opened = DiskRaftLog.open(volume, member.folder());
     log = opened;
@@ -154,7 +154,9 @@ final class RaftNode implements RaftThread.Pollable {
             Math.min(FETCH_MAX_WAIT_MS, settings.fetchTimeoutMs() / FETCHES_PER_TIMEOUT),
             configs(settings));
     created.register(committed);
-    created.initialize(settings.voters(), guard(), new Metrics(time), _ -> {});
+    Metrics metrics = new Metrics(time);
+    created.initialize(settings.voters(), guard(), metrics, status::setIgnoresStaticVoters);
+    status.follow(metrics);
     client = created;
   }
 

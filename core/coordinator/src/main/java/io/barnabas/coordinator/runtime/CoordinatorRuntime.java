@@ -7,6 +7,7 @@ import io.barnabas.protocol.RefusedException;
 import io.barnabas.record.TransactionMarker;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
@@ -127,6 +128,18 @@ public final class CoordinatorRuntime<S extends StateMachine> {
     List<Consumer<? super S>> messages = List.copyOf(untold);
     untold.clear();
     messages.forEach(machine::tell);
+  }
+
+  /** The machine once it is loaded, for metrics: it may hold what is not committed yet. */
+  public Optional<S> loaded() {
+    return state instanceof Active<S> active
+        ? Optional.of(active.machine().machine())
+        : Optional.empty();
+  }
+
+  /** Whether the last load has failed, and the next has not begun. */
+  public boolean hasFailed() {
+    return state instanceof Failed;
   }
 
   private void onLoadFailed(Throwable failure) {

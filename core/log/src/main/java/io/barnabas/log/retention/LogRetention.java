@@ -29,6 +29,15 @@ public final class LogRetention {
     this.lane = lane;
   }
 
+  /** Names the limits, for the log. */
+  public static String reason(LogConfig config) {
+    return "retention (retention.ms="
+        + config.retention().ms()
+        + ", retention.bytes="
+        + config.retention().bytes()
+        + ")";
+  }
+
   /** Where the log is to begin; empty if nothing is to go. */
   public CompletionStage<OptionalLong> newStartOffset() {
     List<Segment> committed = committed();

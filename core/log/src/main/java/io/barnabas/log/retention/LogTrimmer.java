@@ -15,9 +15,13 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Takes segments out of the log that lie wholly below its start. */
 public final class LogTrimmer {
+  private static final Logger log = LoggerFactory.getLogger(LogTrimmer.class);
+
   private final LogState state;
   private final WriteQueue queue;
   private final LogAppender appender;
@@ -40,6 +44,17 @@ public final class LogTrimmer {
     state.raiseLogStartOffset(logStartOffset);
     appender.noteLogStart(logStartOffset);
     return removeSegments();
+  }
+
+  /** The same, and logs why. */
+  public CompletionStage<Void> trimTo(long logStartOffset, String reason) {
+    log.info(
+        "Incrementing the log start offset of {} from {} to {} and deleting the segments below it: {}",
+        state.identity().topicPartition(),
+        state.logStartOffset(),
+        logStartOffset,
+        reason);
+    return trimTo(logStartOffset);
   }
 
   /** The active segment, if it has anything, can only be deleted when another takes its place. */

@@ -12,6 +12,7 @@ import io.barnabas.metadata.store.MetadataStore;
 import io.barnabas.metadata.store.MetadataStoreException;
 import io.barnabas.metadata.store.NotLeaderException;
 import io.barnabas.protocol.Message;
+import io.barnabas.protocol.RefusedException;
 import io.barnabas.protocol.metadata.AbortTransactionRecord;
 import java.util.ArrayList;
 import java.util.List;
@@ -47,6 +48,7 @@ public final class Controller implements ControllerLink {
   private List<Waiting<?>> waiting = new ArrayList<>();
   private List<Message> bootstrap = List.of();
   private ClusterImage image;
+  private ControllerObserver observer = ControllerObserver.NONE;
   private int epoch = NOT_LEADING;
   private boolean opened;
   private boolean committing;
@@ -157,6 +159,11 @@ public final class Controller implements ControllerLink {
     leadershipListeners.add(listener);
   }
 
+  /** Replaces the observer. */
+  public void observe(ControllerObserver newObserver) {
+    observer = newObserver;
+  }
+
   /** Whether this is the active controller, and knows all that is committed. */
   public boolean isLeading() {
     return opened && epoch != NOT_LEADING;
@@ -183,7 +190,7 @@ public final class Controller implements ControllerLink {
   }
 
   private <R> CompletionStage<R> enqueue(Command<R> command) {
-    Waiting<R> asked = new Waiting<>(command);
+    Waiting<R> asked = new Waiting<>(command, shard.clock().monotonicNs());
     waiting.add(asked);
     if (!committing && waiting.size() == 1) {
       shard.execute(this::commitWaiting);
@@ -215,7 +222,10 @@ public final class Controller implements ControllerLink {
     ClusterImage seen = image;
     List<Message> records = new ArrayList<>();
     for (Waiting<?> asked : group) {
+      long startNs = shard.clock().monotonicNs();
       List<Message> own = asked.decide(handler, seen);
+      observer.onDecided(startNs - asked.queuedNs, shard.clock().monotonicNs() - startNs);
+      noteIfError(asked.fault);
       if (!own.isEmpty()) {
         ImageDelta delta = new ImageDelta(seen);
         own.forEach(delta::replay);
@@ -226,7 +236,16 @@ public final class Controller implements ControllerLink {
     return List.copyOf(records);
   }
 
+  private void noteIfError(@Nullable Throwable failure) {
+    Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
+    if (cause != null
+        && !(cause instanceof NotLeaderException || cause instanceof RefusedException)) {
+      observer.onMetadataError();
+    }
+  }
+
   private void onCommitted(List<Waiting<?>> group, @Nullable Throwable failure) {
+    noteIfError(failure);
     committing = false;
     if (failure == null) {
       group.forEach(Waiting::complete);
@@ -293,6 +312,9 @@ public final class Controller implements ControllerLink {
 
     @Override
     public void onLeaderChanged(int leaderId, int newEpoch) {
+      if (leaderId >= 0) {
+        observer.onActiveController(newEpoch);
+      }
       boolean wasLeading = epoch != NOT_LEADING;
       epoch = leaderId == nodeId ? newEpoch : NOT_LEADING;
       boolean isLeading = epoch != NOT_LEADING;
@@ -308,11 +330,13 @@ public final class Controller implements ControllerLink {
   /** A command and the answer that is waited for. */
   private static final class Waiting<R> {
     private final Command<R> command;
+    private final long queuedNs;
     private final CompletableFuture<R> response = new CompletableFuture<>();
     private @Nullable R decided;
     private @Nullable RuntimeException fault;
 
-    Waiting(Command<R> command) {
+    Waiting(Command<R> command, long queuedNs) {
+      this.queuedNs = queuedNs;
       this.command = command;
     }
 

@@ -41,6 +41,11 @@ public final class BrokerProbe {
     UNKNOWN
   }
 
+  /** Whether it responds to a request now. */
+  public CompletionStage<Boolean> responds(BrokerRegistration broker) {
+    return probe(broker).thenApply(result -> result == Result.ALIVE);
+  }
+
   CompletionStage<Result> probe(BrokerRegistration broker) {
     CompletableFuture<Result> answer = new CompletableFuture<>();
     Endpoint endpoint = broker.endpoints().getFirst();

@@ -12,6 +12,7 @@ import io.barnabas.protocol.message.BrokerRegistrationRequest;
 import io.barnabas.protocol.message.BrokerRegistrationResponse;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
@@ -50,6 +51,7 @@ public final class BrokerSessions {
   private final boolean shortensSessions;
   private final Map<Integer, BrokerSession> sessions = new HashMap<>();
   private final Map<Long, Integer> followers = new HashMap<>();
+  private final Map<Integer, Long> heartbeatNs = new HashMap<>();
   private @Nullable Timer nextTick;
   private long followedNs;
 
@@ -145,6 +147,7 @@ public final class BrokerSessions {
     }
     BrokerSession session = sessionOf(broker);
     session.onHeartbeat();
+    heartbeatNs.put(broker.id(), shard.clock().monotonicNs());
     return response.whenComplete((_, _) -> session.onHeartbeatAnswered());
   }
 
@@ -205,6 +208,7 @@ public final class BrokerSessions {
     scheduleTick();
     Map<Integer, BrokerRegistration> brokers = controller.image().brokers();
     sessions.keySet().retainAll(brokers.keySet());
+    heartbeatNs.keySet().retainAll(brokers.keySet());
     for (BrokerRegistration broker : brokers.values()) {
       BrokerSession session = sessions.get(broker.id());
       if (session != null && !broker.isFenced()) {
@@ -264,6 +268,14 @@ public final class BrokerSessions {
     followedNs = shard.clock().monotonicNs();
   }
 
+  /** By broker, of those that have sent one to this active controller. */
+  public Map<Integer, Long> msSinceHeartbeats() {
+    long nowNs = shard.clock().monotonicNs();
+    Map<Integer, Long> ages = new TreeMap<>();
+    heartbeatNs.forEach((broker, lastNs) -> ages.put(broker, (nowNs - lastNs) / MS_NS));
+    return ages;
+  }
+
   /** When another node last fetched the metadata from here. */
   public long followedNs() {
     return followedNs;
@@ -299,6 +311,7 @@ public final class BrokerSessions {
       nextTick = null;
     }
     sessions.clear();
+    heartbeatNs.clear();
     followers.clear();
   }
 }

@@ -1,5 +1,6 @@
 package io.barnabas.broker.cluster;
 
+import io.barnabas.coordinator.runtime.Decision;
 import io.barnabas.environment.Shard;
 import io.barnabas.metadata.controller.Command;
 import io.barnabas.protocol.ErrorCode;
@@ -10,9 +11,11 @@ import io.barnabas.protocol.message.AlterPartitionResponse;
 import io.barnabas.replication.InSyncChanges;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.LongAdder;
 
 /** Asks the controller for other in-sync sets, by AlterPartition. Any shard may ask. */
-record AlteredPartitions(int nodeId, Heartbeats heartbeats, ControllerClient controller)
+record AlteredPartitions(
+    int nodeId, Heartbeats heartbeats, ControllerClient controller, LongAdder failures)
     implements InSyncChanges {
   @Override
   public CompletionStage<Decision> propose(Shard asker, Proposal proposal) {
@@ -38,7 +41,8 @@ record AlteredPartitions(int nodeId, Heartbeats heartbeats, ControllerClient con
                         .partitions(List.of(partition))));
     return controller
         .submit(asker, new Command.AlterPartition(request))
-        .thenApply(AlteredPartitions::decision);
+        .thenApply(AlteredPartitions::decision)
+        .whenComplete((_, failure) -> failures.add(failure == null ? 0 : 1));
   }
 
   @Override

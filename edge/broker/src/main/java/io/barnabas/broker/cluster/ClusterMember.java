@@ -32,6 +32,7 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.LongAdder;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -50,6 +51,7 @@ public final class ClusterMember {
   private final Heartbeats heartbeats;
   private final LocalPartitions local;
   private final DirectoryReports directories;
+  private final LongAdder failedIsrUpdates = new LongAdder();
 
   /** The way by which other nodes reach this one's controller. */
   public interface Door {
@@ -72,7 +74,8 @@ public final class ClusterMember {
     this.controller = controller(config, home, network, logDirs, address);
     this.heartbeats = new Heartbeats(home, controller, config);
     InSyncChanges inSyncChanges =
-        new AlteredPartitions(config.nodeId(), heartbeats, new ControllerClient(home, controller));
+        new AlteredPartitions(
+            config.nodeId(), heartbeats, new ControllerClient(home, controller), failedIsrUpdates);
     this.local = new LocalPartitions(config, shards, network.toBrokers(), logDirs, inSyncChanges);
     this.directories =
         new DirectoryReports(
@@ -222,6 +225,11 @@ public final class ClusterMember {
   /** How long ago a controller accepted this broker's last heartbeat. Any thread. */
   public long heartbeatSilenceMs() {
     return heartbeats.silenceMs();
+  }
+
+  /** How many AlterPartition requests have failed. Any thread. */
+  public long failedIsrUpdates() {
+    return failedIsrUpdates.sum();
   }
 
   public Shard home() {

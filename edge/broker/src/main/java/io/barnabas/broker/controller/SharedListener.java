@@ -63,6 +63,11 @@ public record SharedListener(
   }
 
   @Override
+  public void onExpired(Connection connection) {
+    broker.onExpired(connection);
+  }
+
+  @Override
   public void onRefused(Connection connection, String why) {
     broker.onRefused(connection, why);
   }

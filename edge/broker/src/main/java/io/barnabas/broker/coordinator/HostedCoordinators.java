@@ -54,6 +54,11 @@ public final class HostedCoordinators<S extends StateMachine> {
     return topic;
   }
 
+  /** To be called on that shard. Unlike a question it waits for no commit. */
+  public CoordinatorCensus<S> census(Shard shard) {
+    return shards.get(shard.index()).census();
+  }
+
   /** The partition that a group or transactional id belongs to. */
   public int partitionOf(String id) {
     return topic.partitionOf(id, image.get());

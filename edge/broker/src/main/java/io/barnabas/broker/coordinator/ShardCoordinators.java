@@ -108,6 +108,13 @@ public final class ShardCoordinators<S extends StateMachine> implements Partitio
         .thenApply(_ -> answers.stream().map(CompletableFuture::join).toList());
   }
 
+  CoordinatorCensus<S> census() {
+    List<S> active = runtimes.values().stream().flatMap(it -> it.loaded().stream()).toList();
+    int failed = (int) runtimes.values().stream().filter(CoordinatorRuntime::hasFailed).count();
+    return new CoordinatorCensus<>(
+        active, unopened.size() + runtimes.size() - active.size() - failed, failed);
+  }
+
   /** Tells those that are loaded. */
   void tellAll(Consumer<S> message) {
     runtimes.values().forEach(runtime -> runtime.tell(message));

@@ -101,7 +101,8 @@ public final class Fetch {
         context.partitions().stream()
             .map(partition -> target(partition.upTo(limits.maxBytes()), isAllowed))
             .toList();
-    FetchAnswer answer = new FetchAnswer(context, format, readCommitted, call.metrics());
+    FetchAnswer answer =
+        new FetchAnswer(context, format, readCommitted, call.metrics(), reader, image);
     Supplier<CompletionStage<FetchResponse>> response =
         () ->
             CompletableFuture.completedStage(null)

@@ -6,6 +6,9 @@ import io.barnabas.environment.Outbound;
 import io.barnabas.log.LeaderEpochs.EpochEnd;
 import io.barnabas.log.TopicPartition;
 import io.barnabas.log.read.ReadResult;
+import io.barnabas.metadata.image.ClusterImage;
+import io.barnabas.metadata.image.PartitionImage;
+import io.barnabas.metadata.image.TopicImage;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.message.FetchResponse;
 import io.barnabas.protocol.message.FetchResponse.AbortedTransaction;
@@ -13,6 +16,7 @@ import io.barnabas.protocol.message.FetchResponse.EpochEndOffset;
 import io.barnabas.protocol.message.FetchResponse.FetchableTopicResponse;
 import io.barnabas.protocol.message.FetchResponse.PartitionData;
 import io.barnabas.record.InvalidBatchException;
+import io.barnabas.replication.Reader;
 import io.barnabas.replication.ReplicaRead;
 import io.barnabas.replication.fetch.FetchContext;
 import io.barnabas.replication.fetch.FetchKey;
@@ -32,9 +36,18 @@ final class FetchAnswer {
   private final FetchFormat format;
   private final boolean readCommitted;
   private final ShardMetrics metrics;
+  private final Reader reader;
+  private final ClusterImage image;
 
   FetchAnswer(
-      FetchContext context, FetchFormat format, boolean readCommitted, ShardMetrics metrics) {
+      FetchContext context,
+      FetchFormat format,
+      boolean readCommitted,
+      ShardMetrics metrics,
+      Reader reader,
+      ClusterImage image) {
+    this.reader = reader;
+    this.image = image;
     this.context = context;
     this.format = format;
     this.readCommitted = readCommitted;
@@ -63,9 +76,17 @@ final class FetchAnswer {
     }
     if (target.read() == null) {
       metrics.onReadFailed(partition.topic());
+    } else if (reader.isFollower()) {
+      metrics.onReplicated(partition.topic(), sizeBytes, sizeBytes > 0 && isReassigned(partition));
     } else {
       metrics.onRead(partition.topic(), sizeBytes);
     }
+  }
+
+  private boolean isReassigned(TopicPartition name) {
+    TopicImage topic = image.topics().find(name.topic());
+    PartitionImage partition = topic == null ? null : topic.partition(name.partition());
+    return partition != null && partition.replicaSet().adding().contains(reader.brokerId());
   }
 
   /** The answer owns the data's file from here on. */
@@ -75,7 +96,7 @@ final class FetchAnswer {
       return FetchFormat.nothing();
     }
     try {
-      return format.encode(data, target.wanted().fetchOffset());
+      return format.encode(data, target.wanted().fetchOffset(), metrics);
     } catch (InvalidBatchException e) {
       target.fail(Failure.of(e));
       return FetchFormat.nothing();

@@ -1,9 +1,11 @@
 package io.barnabas.broker.fetch;
 
+import io.barnabas.broker.metrics.ShardMetrics;
 import io.barnabas.environment.Outbound;
 import io.barnabas.environment.ResourceBudget;
 import io.barnabas.environment.ResourceBudget.Share;
 import io.barnabas.record.RecordBatch;
+import io.barnabas.record.RecordBatches;
 import io.barnabas.record.legacy.DownConversion;
 import java.nio.ByteBuffer;
 import java.util.List;
@@ -69,7 +71,7 @@ final class FetchFormat {
    * @param fromOffset where the client wants to go on reading
    * @throws io.barnabas.record.InvalidBatchException if they have no form in an old format
    */
-  Outbound encode(Outbound.Piece batches, long fromOffset) {
+  Outbound encode(Outbound.Piece batches, long fromOffset, ShardMetrics metrics) {
     if (isAsStored()) {
       return new Outbound(List.of(batches));
     }
@@ -77,10 +79,25 @@ final class FetchFormat {
       // Records grow as they are converted; the other partitions wait for the next fetch.
       return NOTHING;
     }
+    long startNs = metrics.nowNs();
     ByteBuffer stored = new Outbound(List.of(batches)).bytes();
     DownConversion conversion = new DownConversion(magic, stored.remaining(), MAX_EXPANDED_BYTES);
-    ByteBuffer messages = conversion.convert(stored, fromOffset).messages();
+    DownConversion.Converted converted = conversion.convert(stored.duplicate(), fromOffset);
+    ByteBuffer messages = converted.messages();
     convertedBytes += messages.remaining();
+    metrics.onFetchConverted(recordsIn(stored, converted.nextOffset()), startNs);
     return Outbound.of(messages);
+  }
+
+  private static long recordsIn(ByteBuffer stored, long endOffset) {
+    long records = 0;
+    for (RecordBatch batch : RecordBatches.withPartialTail(stored)) {
+      if (batch.magic() == RecordBatch.MAGIC_V2
+          && !batch.isControl()
+          && batch.baseOffset() < endOffset) {
+        records += batch.recordCount();
+      }
+    }
+    return records;
   }
 }

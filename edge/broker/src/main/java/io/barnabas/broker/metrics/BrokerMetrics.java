@@ -2,6 +2,7 @@ package io.barnabas.broker.metrics;
 
 import io.barnabas.broker.cluster.ActiveController;
 import io.barnabas.broker.cluster.ClusterMember;
+import io.barnabas.broker.coordinator.CoordinatorCensus;
 import io.barnabas.broker.coordinator.HostedCoordinators;
 import io.barnabas.broker.partition.ReplicaFaults;
 import io.barnabas.broker.partition.ShardPartitions;
@@ -9,19 +10,22 @@ import io.barnabas.console.figures.BrokerFigures;
 import io.barnabas.console.figures.BrokerTraffic;
 import io.barnabas.console.figures.ClusterFigures;
 import io.barnabas.console.figures.GroupCount;
-import io.barnabas.console.figures.PartitionFigures;
+import io.barnabas.console.figures.NodeMetrics;
 import io.barnabas.console.figures.ReplicaFigures;
-import io.barnabas.console.figures.RequestFigures;
 import io.barnabas.console.figures.Traffic;
 import io.barnabas.coordinator.group.GroupCoordinator;
 import io.barnabas.coordinator.group.GroupKind;
 import io.barnabas.environment.Shard;
-import io.barnabas.log.PartitionLog;
+import io.barnabas.environment.Transport;
 import io.barnabas.log.TopicPartition;
 import io.barnabas.metadata.config.BrokerConfig;
+import io.barnabas.metadata.controller.Controller;
 import io.barnabas.metadata.image.ClusterImage;
-import io.barnabas.metadata.image.PartitionImage;
 import io.barnabas.metadata.image.TopicImage;
+import io.barnabas.observability.metrics.MetricSource;
+import io.barnabas.observability.metrics.MetricWriter;
+import io.barnabas.quorum.QuorumStore;
+import io.barnabas.quorum.RaftStatus;
 import io.barnabas.replication.repair.ReplicaFault;
 import io.barnabas.replication.repair.Standing;
 import java.util.ArrayList;
@@ -30,18 +34,28 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /** Adds up what all shards count, when somebody asks. */
 public final class BrokerMetrics {
+  /** As in Kafka: what an open transaction may exceed transaction.max.timeout.ms by. */
+  private static final long LATE_TRANSACTION_MS = 300_000;
+
+  private final BrokerConfig config;
   private final int nodeId;
   private volatile boolean isController;
   private final ClusterMember member;
   private final HostedCoordinators<GroupCoordinator> groups;
   private final GroupCounters groupCounters;
   private final List<ShardMetrics> shards;
+  private final ClusterEvents events;
+  private final QuorumContact contact;
+  private volatile Function<Shard, ShardMetrics> connections = this::of;
+  private volatile MetricSource process = _ -> {};
 
   public BrokerMetrics(
       BrokerConfig config,
@@ -49,7 +63,14 @@ public final class BrokerMetrics {
       ClusterMember member,
       HostedCoordinators<GroupCoordinator> groups,
       GroupCounters groupCounters) {
+    this.config = config;
     this.nodeId = config.nodeId();
+    Controller own =
+        member.controller() instanceof ActiveController shared
+            ? shared.own()
+            : (Controller) member.controller();
+    this.events = ClusterEvents.of(config, own, member.home().clock());
+    this.contact = new QuorumContact(config, member);
     if (member.controller() instanceof ActiveController active) {
       isController = active.own().isLeading();
       active.own().addLeadershipListener(isLeading -> isController = isLeading);
@@ -73,42 +94,126 @@ public final class BrokerMetrics {
     return shards.get(shard.index());
   }
 
-  /** Asks all shards for what they counted, and waits for that; not to be called on a shard. */
+  /** A dedicated controller has no requests but those of its controller listener. */
+  public void countControllerRequests(Function<Shard, ShardMetrics> ofController) {
+    if (!config.cluster().isBroker()) {
+      connections = ofController;
+    }
+  }
+
+  /**
+   * Adds what a real process does beside counting. Any thread.
+   *
+   * @param toBrokers to probe them while no controller is reachable
+   */
+  public void monitor(Transport toBrokers, MetricSource ofProcess) {
+    process = ofProcess;
+    member.home().execute(() -> contact.start(toBrokers));
+  }
+
+  /** A node that shuts down does not miss the controller. Any thread. */
+  public void stop() {
+    contact.stop();
+  }
+
+  /**
+   * Asks all shards for what they counted, and waits for that; not to be called on a shard. While
+   * no controller is reachable, brokers that do not respond count as fenced.
+   */
   public BrokerFigures figures() {
-    ClusterImage image = member.image().get();
-    Set<String> topics =
-        image.topics().all().stream().map(TopicImage::name).collect(Collectors.toSet());
-    List<Part> parts =
-        member
-            .partitions()
-            .askAll(
-                member.home(),
-                owner -> CompletableFuture.completedStage(partOf(owner, image, topics)))
-            .toCompletableFuture()
-            .join();
-    Map<String, RequestFigures> requests = new HashMap<>();
-    Map<String, Traffic> byTopic = new HashMap<>();
-    Traffic allTopics = Traffic.NONE;
-    List<PartitionFigures> partitions = new ArrayList<>();
-    for (Part part : parts) {
-      part.requests().forEach((api, times) -> requests.merge(api, times, RequestFigures::plus));
-      part.topics().forEach((topic, traffic) -> byTopic.merge(topic, traffic, Traffic::plus));
-      allTopics = allTopics.plus(part.allTopics());
-      partitions.addAll(part.partitions());
+    ControllerMetrics controller =
+        CompletableFuture.supplyAsync(this::controllerMetrics, member.home()).join();
+    Set<Integer> unreachable = controller.contact().unreachable();
+    Totals totals = totals(member.image().get(), unreachable);
+    boolean isBroker = config.cluster().isBroker();
+    List<MetricSource> sources = new ArrayList<>(List.of(controller, process));
+    sources.add(out -> totals.writeTo(out, isBroker));
+    if (isBroker) {
+      sources.add(new LogDirMetrics(member.logDirWatch()));
+      sources.add(out -> writeBrokerEvents(out, controller.events()));
     }
     return new BrokerFigures(
         nodeId,
-        cluster(),
-        requests,
-        byTopic,
-        allTopics,
-        partitions,
-        groups(),
-        groupCounters.figures());
+        cluster(controller.contact()),
+        totals.requests,
+        totals.topics,
+        totals.allTopics,
+        totals.partitions,
+        totals.groups,
+        groupCounters.figures(),
+        new NodeMetrics(isBroker, totals.fetches, sources));
   }
 
-  /** What this broker knows of its cluster. */
+  private void writeBrokerEvents(MetricWriter out, ClusterEvents.Counts counts) {
+    out.meter(MetricTypes.REPLICAS, "IsrShrinksPerSec", counts.isrShrinks(), "shrinks");
+    out.meter(MetricTypes.REPLICAS, "IsrExpandsPerSec", counts.isrExpands(), "expands");
+    out.meter(
+        MetricTypes.REPLICAS, "FailedIsrUpdatesPerSec", member.failedIsrUpdates(), "failedUpdates");
+    out.attribute(
+        MetricTypes.COORDINATOR, "partition-load-time-avg", groupCounters.averageLoadMs());
+  }
+
+  private ControllerMetrics controllerMetrics() {
+    Map<Integer, Long> msSinceHeartbeats =
+        member.controller() instanceof ActiveController active
+            ? active.sessions().msSinceHeartbeats()
+            : Map.of();
+    Optional<RaftStatus> raft =
+        member.quorum().map(active -> ((QuorumStore) active.store()).status());
+    return new ControllerMetrics(
+        member.controller().image(),
+        events.counts(),
+        contact.status(),
+        contact.silentMs(),
+        msSinceHeartbeats,
+        raft);
+  }
+
+  private Totals totals(ClusterImage image, Set<Integer> unreachable) {
+    Set<String> topics =
+        image.topics().all().stream().map(TopicImage::name).collect(Collectors.toSet());
+    long lateBeforeMs =
+        member.home().clock().wallMs() - config.transactions().maxTimeoutMs() - LATE_TRANSACTION_MS;
+    ReplicaCount replicas = new ReplicaCount(image, unreachable, lateBeforeMs);
+    Totals totals = new Totals();
+    member
+        .partitions()
+        .askAll(
+            member.home(),
+            owner -> CompletableFuture.completedStage(totalsOf(owner, topics, replicas)))
+        .toCompletableFuture()
+        .join()
+        .forEach(totals::add);
+    return totals;
+  }
+
+  private Totals totalsOf(ShardPartitions owner, Set<String> topics, ReplicaCount replicas) {
+    ShardMetrics metrics = connections.apply(owner.shard());
+    metrics.keepOnly(topics);
+    Totals totals = metrics.totals();
+    replicas.addTo(totals, owner);
+    CoordinatorCensus<GroupCoordinator> census = groups.census(owner.shard());
+    totals.coordinators.putAll(
+        Map.of(
+            "active",
+            census.active().size(),
+            "loading",
+            census.loading(),
+            "failed",
+            census.failed()));
+    for (GroupCoordinator coordinator : census.active()) {
+      totals.groups.addAll(inOneList(List.of(coordinator.administration().countNow())));
+      totals.add(Sum.GROUP_OFFSETS, coordinator.administration().offsetCount());
+    }
+    return totals;
+  }
+
+  /** What this broker's metadata says of its cluster. */
   public ClusterFigures cluster() {
+    return cluster(QuorumContact.Status.IN_CONTACT);
+  }
+
+  private ClusterFigures cluster(QuorumContact.Status status) {
     ReplicaFaults faults = member.partitions().faults();
     Map<TopicPartition, ReplicaFault> all = faults.all();
     Set<TopicPartition> offline = new HashSet<>(member.partitions().offline().get());
@@ -124,7 +229,13 @@ public final class BrokerMetrics {
             Collections.frequency(kinds, ReplicaFault.Kind.CORRUPT_LOG),
             Collections.frequency(kinds, ReplicaFault.Kind.DISK),
             faults.incidents());
-    return ClusterCount.of(member.image().get(), nodeId, isController, offline.size(), replicas);
+    return ClusterCount.of(
+        member.image().get(),
+        nodeId,
+        isController && status.isInContact(),
+        offline.size(),
+        replicas,
+        status.unreachable());
   }
 
   public NodeHealth health(BrokerConfig config) {
@@ -179,36 +290,5 @@ public final class BrokerMetrics {
 
   private BrokerTraffic trafficOf(Shard shard) {
     return new BrokerTraffic(of(shard).topics(), of(shard).allTopics());
-  }
-
-  /** What one shard has counted, and the partitions it has. */
-  private record Part(
-      Map<String, RequestFigures> requests,
-      Map<String, Traffic> topics,
-      Traffic allTopics,
-      List<PartitionFigures> partitions) {}
-
-  private Part partOf(ShardPartitions owner, ClusterImage image, Set<String> topics) {
-    ShardMetrics metrics = of(owner.shard());
-    metrics.keepOnly(topics);
-    return new Part(
-        metrics.requests(),
-        metrics.topics(),
-        metrics.allTopics(),
-        owner.leaders().stream().map(leader -> figuresOf(image, leader.log())).toList());
-  }
-
-  private static PartitionFigures figuresOf(ClusterImage image, PartitionLog log) {
-    TopicImage topic = image.topics().find(log.topicPartition().topic());
-    PartitionImage partition =
-        topic == null ? null : topic.partition(log.topicPartition().partition());
-    return new PartitionFigures(
-        log.topicPartition().topic(),
-        log.topicPartition().partition(),
-        log.logStartOffset(),
-        log.logEndOffset(),
-        log.sizeBytes(),
-        partition == null ? 0 : partition.replicas().size(),
-        partition == null ? 0 : partition.isr().size());
   }
 }

@@ -7,18 +7,21 @@ import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.metadata.image.PartitionImage;
 import io.barnabas.metadata.image.TopicImage;
 import java.util.List;
+import java.util.Set;
 
 /** Counts the partitions of a cluster as one of its brokers sees them. */
 final class ClusterCount {
   private final int nodeId;
   private final List<Integer> fenced;
+  private final Set<Integer> unreachable;
   private int partitions;
   private int hosted;
   private int led;
   private int withoutLeader;
   private int underReplicated;
 
-  private ClusterCount(int nodeId, List<Integer> fenced) {
+  private ClusterCount(int nodeId, List<Integer> fenced, Set<Integer> unreachable) {
+    this.unreachable = unreachable;
     this.nodeId = nodeId;
     this.fenced = fenced;
   }
@@ -28,15 +31,21 @@ final class ClusterCount {
    *
    * @param isController whether the active controller of the cluster is in this process
    * @param offline partitions of this broker whose logs can't be had
+   * @param unreachable brokers that count as fenced although the image does not say so
    */
   static ClusterFigures of(
-      ClusterImage image, int nodeId, boolean isController, int offline, ReplicaFigures replicas) {
+      ClusterImage image,
+      int nodeId,
+      boolean isController,
+      int offline,
+      ReplicaFigures replicas,
+      Set<Integer> unreachable) {
     List<Integer> fenced =
         image.brokers().values().stream()
-            .filter(BrokerRegistration::isFenced)
+            .filter(broker -> broker.isFenced() || unreachable.contains(broker.id()))
             .map(BrokerRegistration::id)
             .toList();
-    ClusterCount count = new ClusterCount(nodeId, fenced);
+    ClusterCount count = new ClusterCount(nodeId, fenced, unreachable);
     for (TopicImage topic : image.topics().all()) {
       topic.partitions().forEach(count::add);
     }
@@ -66,9 +75,15 @@ final class ClusterCount {
     }
     if (partition.leader() == nodeId) {
       led++;
-      if (partition.isr().size() < partition.replicas().size()) {
+      if (inSync(partition, unreachable) < partition.replicas().size()) {
         underReplicated++;
       }
     }
+  }
+
+  static int inSync(PartitionImage partition, Set<Integer> unreachable) {
+    return unreachable.isEmpty()
+        ? partition.isr().size()
+        : (int) partition.isr().stream().filter(id -> !unreachable.contains(id)).count();
   }
 }

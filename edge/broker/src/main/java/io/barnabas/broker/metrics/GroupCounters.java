@@ -15,6 +15,8 @@ public final class GroupCounters implements GroupMetrics, CoordinatorMetrics {
   private final LongAdder offsetCommits = new LongAdder();
   private final LongAdder classicRebalances = new LongAdder();
   private final LongAdder consumerRebalances = new LongAdder();
+  private final LongAdder loads = new LongAdder();
+  private final LongAdder loadNs = new LongAdder();
   private final LongAdder failedLoads = new LongAdder();
   private final LongAccumulator longestLoadNs = new LongAccumulator(Math::max, 0);
 
@@ -31,6 +33,8 @@ public final class GroupCounters implements GroupMetrics, CoordinatorMetrics {
   @Override
   public void onLoaded(long records, long bytes, long durationNs) {
     longestLoadNs.accumulate(durationNs);
+    loads.increment();
+    loadNs.add(durationNs);
   }
 
   @Override
@@ -46,5 +50,9 @@ public final class GroupCounters implements GroupMetrics, CoordinatorMetrics {
         consumerRebalances.sum(),
         failedLoads.sum(),
         longestLoadNs.get());
+  }
+
+  double averageLoadMs() {
+    return loadNs.sum() / 1e6 / Math.max(1, loads.sum());
   }
 }

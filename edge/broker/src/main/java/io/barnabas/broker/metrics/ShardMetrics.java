@@ -1,12 +1,17 @@
 package io.barnabas.broker.metrics;
 
+import io.barnabas.broker.partition.ReplicatedBytes;
 import io.barnabas.console.figures.RequestFigures;
 import io.barnabas.console.figures.Traffic;
 import io.barnabas.environment.Shard;
 import io.barnabas.protocol.ApiKey;
+import io.barnabas.protocol.ErrorCode;
+import io.barnabas.protocol.RefusedException;
+import io.barnabas.record.InvalidBatchException;
 import java.util.Collection;
 import java.util.EnumMap;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
 
@@ -20,6 +25,10 @@ public final class ShardMetrics {
   private final Map<ApiKey, RequestTimes> requests = new EnumMap<>(ApiKey.class);
   private final Map<String, TopicCounters> topics = new HashMap<>();
   private final TopicCounters allTopics = new TopicCounters();
+  private final Map<RequestKind, PhaseTimes> phases = new EnumMap<>(RequestKind.class);
+  private final Map<ApiKey, RecentSamples> conversions = new EnumMap<>(ApiKey.class);
+  private final Map<Sum, Long> sums = new EnumMap<>(Sum.class);
+  private final ReplicatedBytes replicatedOut = new ReplicatedBytes();
 
   /** Counters whose topics nobody asks for: they are dropped when there are many. */
   public ShardMetrics(Shard shard) {
@@ -41,6 +50,71 @@ public final class ShardMetrics {
       requests.put(api, times);
     }
     times.add(version, nowNs - receivedNs, nowNs);
+  }
+
+  /** The shard's monotonic time. */
+  public long nowNs() {
+    return shard.clock().monotonicNs();
+  }
+
+  /** Beside {@link #onRequest}, for the requests that are measured in detail. */
+  public void onPhases(RequestKind kind, short version, RequestPhases measured) {
+    long nowNs = nowNs();
+    PhaseTimes times = phases.get(kind);
+    if (times == null) {
+      times = new PhaseTimes(kind, nowNs);
+      phases.put(kind, times);
+    }
+    times.add(version, measured, nowNs);
+  }
+
+  /** Records in message format v0 or v1 were converted for the log. */
+  public void onProduceConverted(long records, long startNs) {
+    count(Sum.PRODUCE_CONVERSIONS, records);
+    conversionsOf(ApiKey.PRODUCE).addDuration(nowNs() - startNs, nowNs());
+  }
+
+  /** Records were converted for an old consumer. */
+  public void onFetchConverted(long records, long startNs) {
+    count(Sum.FETCH_CONVERSIONS, records);
+    conversionsOf(ApiKey.FETCH).addDuration(nowNs() - startNs, nowNs());
+  }
+
+  private RecentSamples conversionsOf(ApiKey api) {
+    return conversions.computeIfAbsent(api, _ -> RecentSamples.ofDurations(nowNs()));
+  }
+
+  /** Counts why a batch was refused, where Kafka has a metric for that. */
+  public void onRejected(Throwable cause, long bytes) {
+    if (cause instanceof RefusedException refused
+        && (refused.error() == ErrorCode.MESSAGE_TOO_LARGE
+            || refused.error() == ErrorCode.RECORD_LIST_TOO_LARGE)) {
+      count(Sum.BYTES_REJECTED, bytes);
+    }
+    if (cause instanceof InvalidBatchException invalid) {
+      switch (invalid.defect()) {
+        case CRC -> count(Sum.INVALID_CRC, 1);
+        case MAGIC -> count(Sum.INVALID_MAGIC, 1);
+        case OFFSET_OR_SEQUENCE -> count(Sum.INVALID_OFFSET, 1);
+        case NO_KEY -> count(Sum.NO_KEY, 1);
+        case OTHER -> {}
+      }
+    }
+  }
+
+  /** A connection was closed because it did not re-authenticate. */
+  public void onSessionExpired() {
+    count(Sum.EXPIRED_CONNECTIONS, 1);
+  }
+
+  private void count(Sum sum, long amount) {
+    sums.merge(sum, amount, Long::sum);
+  }
+
+  /** A follower got this much of a partition. As in Kafka, that is no part of BytesOutPerSec. */
+  public void onReplicated(String topic, long bytes, boolean isReassignment) {
+    onRead(topic, 0);
+    replicatedOut.add(bytes, isReassignment);
   }
 
   /** A client's batch is in the log of a partition. */
@@ -83,6 +157,30 @@ public final class ShardMetrics {
   /** Forgets the topics that are gone. */
   void keepOnly(Collection<String> existing) {
     topics.keySet().retainAll(existing);
+  }
+
+  /** A copy of everything, for another thread. */
+  Totals totals() {
+    long nowNs = nowNs();
+    Totals totals = new Totals();
+    totals.requests.putAll(requests());
+    totals.topics.putAll(topics());
+    totals.allTopics = allTopics();
+    phases.forEach(
+        (kind, times) -> {
+          times.addTo(totals, kind.label, nowNs);
+          if (kind.api == ApiKey.FETCH) {
+            times.addTo(totals, ApiKey.FETCH.apiName(), nowNs);
+            totals.fetches.put(kind.label, times.total(nowNs));
+          }
+        });
+    for (ApiKey api : List.of(ApiKey.PRODUCE, ApiKey.FETCH)) {
+      totals.add("MessageConversionsTimeMs", api.apiName(), conversionsOf(api).snapshot(nowNs));
+    }
+    sums.forEach(totals::add);
+    totals.add(Sum.REPLICATION_OUT, replicatedOut.all());
+    totals.add(Sum.REASSIGNMENT_OUT, replicatedOut.reassigned());
+    return totals;
   }
 
   /** The requests so far, by Kafka's name for the API. */

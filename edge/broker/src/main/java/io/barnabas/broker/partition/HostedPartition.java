@@ -351,6 +351,15 @@ final class HostedPartition implements Replica.Owner, ReplicaRepair.Host {
   }
 
   @Override
+  public void onReplicated(int bytes) {
+    owner.replicated().add(bytes, terms.isArriving());
+  }
+
+  Optional<ReplicaStatus> status() {
+    return role().map(role -> new ReplicaStatus(role, terms));
+  }
+
+  @Override
   public void onCaughtUp() {
     health.repair().onCaughtUp();
   }

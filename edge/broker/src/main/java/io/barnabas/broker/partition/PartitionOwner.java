@@ -41,4 +41,6 @@ interface PartitionOwner {
   PartitionMover mover(Replica replica, PartitionMover.Host host);
 
   ReplicaFaults faults();
+
+  ReplicatedBytes replicated();
 }

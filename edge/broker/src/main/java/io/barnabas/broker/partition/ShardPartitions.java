@@ -49,6 +49,7 @@ public final class ShardPartitions {
   private final Map<TopicPartition, RefusedException> lost = new HashMap<>();
 
   private final Map<Path, ShardAllowance> roomIn = new HashMap<>();
+  private final ReplicatedBytes replicatedIn = new ReplicatedBytes();
   private final MoveQueue moves = new MoveQueue();
   private MoveListener moveListener = MoveListener.NONE;
   private ReplicaFaults faults = new ReplicaFaults();
@@ -101,6 +102,16 @@ public final class ShardPartitions {
   /** The leaders of the partitions here whose logs are open. */
   public List<PartitionLeader> leaders() {
     return partitions.values().stream().flatMap(hosted -> hosted.leader().stream()).toList();
+  }
+
+  /** Leaders and followers. */
+  public List<ReplicaStatus> replicas() {
+    return partitions.values().stream().flatMap(hosted -> hosted.status().stream()).toList();
+  }
+
+  /** What the followers here have fetched. */
+  public ReplicatedBytes replicatedIn() {
+    return replicatedIn;
   }
 
   /** From time to time lets each log forget producers that have been idle for too long. */
@@ -219,6 +230,11 @@ public final class ShardPartitions {
 
   /** A partition's shard, which is told what happens to it, tells others. */
   private final class Listening implements PartitionOwner {
+    @Override
+    public ReplicatedBytes replicated() {
+      return replicatedIn;
+    }
+
     @Override
     public ReplicaFaults faults() {
       return faults;

@@ -27,6 +27,7 @@ import io.barnabas.protocol.message.ProduceResponse.TopicProduceResponse;
 import io.barnabas.protocol.primitive.Uuid;
 import io.barnabas.record.InvalidBatchException;
 import io.barnabas.record.RecordBatch;
+import io.barnabas.record.RecordBatches;
 import io.barnabas.replication.Acknowledgement;
 import io.barnabas.replication.RequiredAcks;
 import java.nio.ByteBuffer;
@@ -127,6 +128,9 @@ public final class Produce {
                 if (topic != null) {
                   count(topic.name(), sizeBytes, failure == null ? result : null);
                 }
+                if (failure != null) {
+                  call.metrics().onRejected(Failure.causeOf(failure), sizeBytes);
+                }
                 onAppended(answer, result, failure);
                 lent.onWritten();
               });
@@ -154,7 +158,7 @@ public final class Produce {
           ErrorCode.INVALID_TOPIC_EXCEPTION, "Cannot append to internal topic " + topic.name());
     }
     try {
-      ByteBuffer batches = ProducedRecords.of(data.records(), call.version());
+      ByteBuffer batches = batchesOf(data);
       TopicPartition partition = new TopicPartition(topic.name(), data.index());
       Acknowledgement wanted =
           new Acknowledgement(acks, call.request().timeoutMs(), lent::tellWritten);
@@ -168,6 +172,20 @@ public final class Produce {
     } catch (RefusedException e) {
       return CompletableFuture.failedStage(e);
     }
+  }
+
+  private ByteBuffer batchesOf(PartitionProduceData data) {
+    if (!ProducedRecords.areOld(data.records(), call.version())) {
+      return ProducedRecords.of(data.records(), call.version());
+    }
+    long startNs = call.shard().clock().monotonicNs();
+    ByteBuffer converted = ProducedRecords.of(data.records(), call.version());
+    long records = 0;
+    for (RecordBatch batch : RecordBatches.whole(converted.duplicate())) {
+      records += batch.recordCount();
+    }
+    call.metrics().onProduceConverted(records, startNs);
+    return converted;
   }
 
   /**

@@ -51,6 +51,15 @@ final class ProducedRecords {
     return bytes;
   }
 
+  /** Whether {@link #of} converts them. */
+  static boolean areOld(@Nullable Outbound records, short version) {
+    return version <= LAST_VERSION_OF_OLD_FORMATS
+        && records != null
+        && records.sizeBytes() >= RecordBatch.MIN_HEADER_BYTES
+        && RecordBatch.at(records.bytes(), records.bytes().position()).magic()
+            < RecordBatch.MAGIC_V2;
+  }
+
   /** A size that makes no sense is left to the log's own checks. */
   private static boolean hasSecondBatch(RecordBatch first, ByteBuffer bytes) {
     int sizeBytes = first.sizeBytes();
@@ -64,8 +73,10 @@ final class ProducedRecords {
 
   private static ByteBuffer ofOldFormat(ByteBuffer messages, short version) {
     if (version > LAST_VERSION_OF_OLD_FORMATS) {
-      throw new RefusedException(
-          ErrorCode.INVALID_RECORD, "message formats v0 and v1 end with version 2 of Produce");
+      throw new InvalidBatchException(
+              InvalidBatchException.Reason.INVALID_RECORD,
+              "message formats v0 and v1 end with version 2 of Produce")
+          .countedAs(InvalidBatchException.Defect.MAGIC);
     }
     try {
       return UpConversion.toV2(messages, MAX_EXPANDED_BYTES);

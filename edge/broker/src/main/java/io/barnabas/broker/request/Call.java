@@ -2,6 +2,8 @@ package io.barnabas.broker.request;
 
 import io.barnabas.broker.access.AccessControl;
 import io.barnabas.broker.access.Rights;
+import io.barnabas.broker.metrics.RequestKind;
+import io.barnabas.broker.metrics.RequestPhases;
 import io.barnabas.broker.metrics.ShardMetrics;
 import io.barnabas.broker.quota.ClientQuotas;
 import io.barnabas.broker.quota.Usage;
@@ -19,8 +21,10 @@ import io.barnabas.protocol.RequestFrame;
 import io.barnabas.protocol.ResponseFrame;
 import io.barnabas.protocol.Throttled;
 import java.util.Objects;
+import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
@@ -30,12 +34,14 @@ import org.slf4j.LoggerFactory;
 /** One decoded request and the place of its answer. To be used on the connection's shard. */
 public final class Call<Q extends Message> {
   private static final Logger log = LoggerFactory.getLogger(Call.class);
+  private static final Logger requestLog = LoggerFactory.getLogger("kafka.request.logger");
 
   private final Exchange exchange;
   private final RequestInfo info;
   private final Q request;
   private final CallContext context;
   private final int requestBytes;
+  private final @Nullable RequestKind kind;
 
   /** Takes the answer of a request that came inside another one. */
   private @Nullable Consumer<Message> envelope;
@@ -43,12 +49,33 @@ public final class Call<Q extends Message> {
   /** How long its shard was busy with it, until it has left the handler for the first time. */
   private long workNs = -1;
 
+  private final long startedNs;
+
+  /** When it left the handler for the first time, for requests whose phases are measured. */
+  private OptionalLong handledNs = OptionalLong.empty();
+
+  private int throttleTimeMs;
+
   Call(Exchange exchange, RequestInfo info, Q request, CallContext context) {
     this.exchange = exchange;
     this.info = info;
     this.request = request;
     this.context = context;
     this.requestBytes = exchange.frame().limit();
+    this.kind = kindOf(info, request);
+    this.startedNs = kind == null ? 0 : context.metrics().nowNs();
+  }
+
+  private static @Nullable RequestKind kindOf(RequestInfo info, Message request) {
+    return switch (info.apiKey()) {
+      case PRODUCE -> RequestKind.PRODUCE;
+      case METADATA -> RequestKind.METADATA;
+      case FETCH ->
+          Usages.isOfBroker(info, request)
+              ? RequestKind.FETCH_FOLLOWER
+              : RequestKind.FETCH_CONSUMER;
+      default -> null;
+    };
   }
 
   /**
@@ -155,6 +182,9 @@ public final class Call<Q extends Message> {
 
   /** Notes that the handler has done what it does at once. */
   void onHandled() {
+    if (kind != null && handledNs.isEmpty()) {
+      handledNs = OptionalLong.of(context.metrics().nowNs());
+    }
     if (workNs < 0 && quotas().isOn()) {
       workNs = shard().clock().monotonicNs() - exchange.receivedNs();
     }
@@ -171,11 +201,11 @@ public final class Call<Q extends Message> {
     }
     charge(response)
         .whenComplete(
-            (throttleTimeMs, failure) -> {
+            (quotaTimeMs, failure) -> {
               if (failure == null && response instanceof Throttled throttled) {
-                int longest = Math.max(throttled.throttleTimeMs(), throttleTimeMs);
-                throttled.throttleTimeMs(longest);
-                context.pace().pause(longest);
+                throttleTimeMs = Math.max(throttled.throttleTimeMs(), quotaTimeMs);
+                throttled.throttleTimeMs(throttleTimeMs);
+                context.pace().pause(throttleTimeMs);
               }
               send(response);
             });
@@ -238,6 +268,38 @@ public final class Call<Q extends Message> {
     context.closeActions().ended(this);
     context.nextRequestActions().ended(this);
     context.metrics().onRequest(info.apiKey(), info.version(), exchange.receivedNs());
+    if (kind != null) {
+      long nowNs = context.metrics().nowNs();
+      long localEndNs = handledNs.orElse(nowNs);
+      context
+          .metrics()
+          .onPhases(
+              kind,
+              version(),
+              new RequestPhases(
+                  startedNs - receivedNs(),
+                  localEndNs - startedNs,
+                  nowNs - localEndNs,
+                  throttleTimeMs,
+                  requestBytes));
+    }
+    if (requestLog.isDebugEnabled()) {
+      logCompleted();
+    }
+  }
+
+  /** Never the body: it may hold records or passwords. */
+  private void logCompleted() {
+    requestLog.debug(
+        "Completed request {} v{} (correlation id {}, client id {}) of {} from {}: {} bytes, {} us",
+        info.apiKey().apiName(),
+        version(),
+        info.correlationId(),
+        info.clientId(),
+        principal(),
+        connection().remoteAddress(),
+        requestBytes,
+        TimeUnit.NANOSECONDS.toMicros(context.metrics().nowNs() - receivedNs()));
   }
 
   /**

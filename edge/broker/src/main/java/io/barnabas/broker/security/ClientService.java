@@ -24,6 +24,11 @@ public record ClientService(ApiTable apis, Function<Shard, ShardMetrics> metrics
   }
 
   @Override
+  public void onExpired(Connection connection) {
+    metrics.apply(connection.shard()).onSessionExpired();
+  }
+
+  @Override
   public void onRefused(Connection connection, String why) {
     audit.add(Kind.NOT_LOGGED_IN, requester(connection, Principal.ANONYMOUS), why);
   }

@@ -39,6 +39,9 @@ public final class Entrance {
 
     /** Hears of a client that was not let in. */
     default void onRefused(Connection connection, String why) {}
+
+    /** A connection is closed because it has not re-authenticated in time. */
+    default void onExpired(Connection connection) {}
   }
 
   /**

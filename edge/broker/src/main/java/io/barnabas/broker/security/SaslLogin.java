@@ -217,6 +217,7 @@ final class SaslLogin implements FrameHandler {
     if (current.isLimited() && isHandshake(exchange.frame())) {
       shakeHands(exchange, RequestFrame.read(exchange.frame()));
     } else if (current.isOver(connection.shard().clock())) {
+      service.onExpired(connection);
       close(exchange, "its login is over (connections.max.reauth.ms)");
     } else {
       Objects.requireNonNull(served).onFrame(exchange);

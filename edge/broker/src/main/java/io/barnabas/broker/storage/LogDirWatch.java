@@ -14,6 +14,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -34,7 +35,7 @@ public final class LogDirWatch {
   private final LogDirs logDirs;
   private final Partitions partitions;
   private final DiskReserve reserve;
-  private final Set<Path> full = new HashSet<>();
+  private final Set<Path> full = ConcurrentHashMap.newKeySet();
   private final Set<Path> suspects = new HashSet<>();
   private final Set<Path> beingLookedAt = new HashSet<>();
   private volatile Map<Path, DirectoryState> states;
@@ -58,6 +59,11 @@ public final class LogDirWatch {
   /** The directories as they were when last looked at, those that work first. Any thread. */
   public Collection<DirectoryState> states() {
     return states.values();
+  }
+
+  /** Whether produce requests are refused for lack of space. Any thread. */
+  public boolean isFull(Path directory) {
+    return full.contains(directory);
   }
 
   /** Whether a directory worked when it was last looked at. */

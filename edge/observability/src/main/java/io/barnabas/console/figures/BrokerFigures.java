@@ -21,7 +21,29 @@ public record BrokerFigures(
     Traffic allTopics,
     List<PartitionFigures> partitions,
     List<GroupCount> groups,
-    GroupActivity groupActivity) {
+    GroupActivity groupActivity,
+    NodeMetrics node) {
+  /** Without further metrics. */
+  public BrokerFigures(
+      int nodeId,
+      ClusterFigures cluster,
+      Map<String, RequestFigures> requests,
+      Map<String, Traffic> topics,
+      Traffic allTopics,
+      List<PartitionFigures> partitions,
+      List<GroupCount> groups,
+      GroupActivity groupActivity) {
+    this(
+        nodeId,
+        cluster,
+        requests,
+        topics,
+        allTopics,
+        partitions,
+        groups,
+        groupActivity,
+        NodeMetrics.NONE);
+  }
 
   /**
    * How many groups of the classic protocol there are.

@@ -14,4 +14,38 @@ public record PartitionFigures(
     long endOffset,
     long sizeBytes,
     int replicas,
-    int inSync) {}
+    int inSync,
+    ReplicaMetrics replica) {
+  /** Of a leader with one segment, no open transaction and default configs. */
+  public PartitionFigures(
+      String topic,
+      int partition,
+      long startOffset,
+      long endOffset,
+      long sizeBytes,
+      int replicas,
+      int inSync) {
+    this(
+        topic,
+        partition,
+        startOffset,
+        endOffset,
+        sizeBytes,
+        replicas,
+        inSync,
+        ReplicaMetrics.PLAIN_LEADER);
+  }
+
+  /** As in Kafka, only the leader reports this and the two that follow. */
+  public boolean isUnderReplicated() {
+    return replica.isLeader() && inSync < replicas;
+  }
+
+  public boolean isUnderMinIsr() {
+    return replica.isLeader() && inSync < replica.minInSync();
+  }
+
+  public boolean isAtMinIsr() {
+    return replica.isLeader() && inSync == replica.minInSync();
+  }
+}

@@ -1,5 +1,6 @@
 package io.barnabas.console.figures;
 
+import io.barnabas.observability.metrics.Samples;
 import java.util.Map;
 import java.util.TreeMap;
 import org.HdrHistogram.Histogram;
@@ -23,5 +24,10 @@ public record RequestFigures(Map<Integer, Long> countByVersion, Histogram recent
     Histogram times = recentUs.copy();
     times.add(other.recentUs);
     return new RequestFigures(counts, times);
+  }
+
+  /** Their times, in milliseconds. */
+  public Samples times() {
+    return new Samples(count(), recentUs, 1_000);
   }
 }

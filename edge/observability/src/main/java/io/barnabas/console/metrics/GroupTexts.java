@@ -1,7 +1,6 @@
 package io.barnabas.console.metrics;
 
 import io.barnabas.console.figures.BrokerFigures;
-import io.barnabas.console.figures.GroupActivity;
 import io.barnabas.console.figures.PartitionFigures;
 import io.barnabas.console.group.GroupLag;
 import io.barnabas.console.group.PartitionLag;
@@ -11,27 +10,17 @@ import java.util.Set;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.Collectors;
 
-/**
- * Tells of groups what Kafka's MBeans do not tell one by one: their lag, with the names of
- * kafka_exporter, and what they did, with those that the usual rules of jmx_exporter make of
- * Kafka's group-coordinator-metrics.
- */
+/** Writes the lag of groups, which Kafka's MBeans do not have, with the names of kafka_exporter. */
 final class GroupTexts {
   private static final double MS_IN_SECOND = 1_000;
-  private static final double NS_IN_MS = 1_000_000;
 
   private GroupTexts() {}
 
   static void tell(BrokerFigures figures, List<GroupLag> groups, PrometheusText page) {
-    GroupActivity activity = figures.groupActivity();
-    count(page, "offset_commit_count", activity.offsetCommits());
-    count(page, "group_completed_rebalance_count", activity.classicRebalances());
-    count(page, "consumer_group_rebalance_count", activity.consumerRebalances());
-    page.begin("kafka_server_group_coordinator_metrics_partition_load_time_max");
-    page.gauge(activity.longestLoadNs() / NS_IN_MS);
     if (!groups.isEmpty()) {
       Map<String, Set<Integer>> led =
           figures.partitions().stream()
+              .filter(partition -> partition.replica().isLeader())
               .collect(
                   Collectors.groupingBy(
                       PartitionFigures::topic,
@@ -45,11 +34,6 @@ final class GroupTexts {
           led,
           partition -> partition.lagMs() / MS_IN_SECOND);
     }
-  }
-
-  private static void count(PrometheusText page, String name, long count) {
-    page.begin("kafka_server_group_coordinator_metrics_" + name);
-    page.counter(count, "");
   }
 
   private static void lag(

@@ -3,6 +3,8 @@ package io.barnabas.console.metrics;
 import io.barnabas.console.figures.ObservedBroker;
 import io.barnabas.console.figures.PartitionFigures;
 import io.barnabas.console.figures.RequestFigures;
+import io.barnabas.observability.metrics.MetricType;
+import io.barnabas.observability.metrics.Samples;
 import java.lang.management.ManagementFactory;
 import java.util.HashMap;
 import java.util.Iterator;
@@ -95,7 +97,40 @@ public final class KafkaBeans implements AutoCloseable {
 
     @Override
     public void times(RequestFigures requests, String... labels) {
-      bean(labels).times(requests);
+      bean(labels).samples(requests.times());
+    }
+
+    @Override
+    public void gauge(MetricType type, String name, Number value, String... labels) {
+      begin(type.domain(), type.type(), name);
+      bean(labels).value(value);
+    }
+
+    @Override
+    public void text(MetricType type, String name, String value) {
+      begin(type.domain(), type.type(), name);
+      bean().value(value);
+    }
+
+    @Override
+    public void histogram(MetricType type, String name, Samples samples, String... labels) {
+      begin(type.domain(), type.type(), name);
+      bean(labels).samples(samples);
+    }
+
+    @Override
+    public void attribute(MetricType type, String attribute, Object value, String... labels) {
+      unnamedBean(type, labels).attribute(attribute, value);
+    }
+
+    @Override
+    public void countAndRate(MetricType type, String stem, long count) {
+      unnamedBean(type).countAndRate(stem, count);
+    }
+
+    private MetricBean unnamedBean(MetricType type, String... labels) {
+      prefix = type.domain() + ":type=" + type.type();
+      return bean(labels);
     }
 
     private MetricBean bean(String... labels) {
@@ -149,6 +184,9 @@ public final class KafkaBeans implements AutoCloseable {
 
   @Override
   public void close() {
-    thread.shutdownNow();
+    // After a renewal that is under way, or that would register its MBeans again.
+    thread.close();
+    beans.keySet().forEach(this::unregister);
+    beans.clear();
   }
 }

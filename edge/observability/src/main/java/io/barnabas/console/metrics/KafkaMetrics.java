@@ -2,15 +2,24 @@ package io.barnabas.console.metrics;
 
 import io.barnabas.console.figures.BrokerFigures;
 import io.barnabas.console.figures.ClusterFigures;
+import io.barnabas.console.figures.GroupActivity;
+import io.barnabas.console.figures.GroupCount;
 import io.barnabas.console.figures.PartitionFigures;
 import io.barnabas.console.figures.ReplicaFigures;
+import io.barnabas.console.figures.RequestFigures;
 import io.barnabas.console.figures.Traffic;
+import io.barnabas.observability.metrics.MetricType;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
 
 /** Tells a broker's figures under the names of Kafka's MBeans. */
 final class KafkaMetrics {
   private static final String SERVER = "kafka.server";
   private static final String CONTROLLER = "kafka.controller";
+  private static final MetricType COORDINATOR = new MetricType(SERVER, "group-coordinator-metrics");
 
   /** What KafkaServer.BrokerState says of a broker that serves. */
   private static final int RUNNING = 3;
@@ -25,13 +34,17 @@ final class KafkaMetrics {
 
   static void tell(BrokerFigures figures, MetricSink sink) {
     KafkaMetrics metrics = new KafkaMetrics(figures, sink);
-    metrics.traffic();
     metrics.requests();
-    metrics.broker();
-    metrics.repairs();
     metrics.controller();
-    metrics.groups();
-    metrics.logs();
+    if (figures.node().isBroker()) {
+      metrics.traffic();
+      metrics.broker();
+      metrics.repairs();
+      metrics.groups();
+      metrics.logs();
+      metrics.partitions();
+    }
+    figures.node().sources().forEach(source -> source.writeTo(sink));
   }
 
   private void traffic() {
@@ -59,24 +72,24 @@ final class KafkaMetrics {
   }
 
   private void requests() {
+    Map<String, RequestFigures> all = new TreeMap<>(figures.requests());
+    all.putAll(figures.node().fetches());
     sink.begin("kafka.network", "RequestMetrics", "RequestsPerSec");
-    figures
-        .requests()
-        .forEach(
-            (api, requests) ->
-                requests
-                    .countByVersion()
-                    .forEach(
-                        (version, count) ->
-                            sink.counter(
-                                count,
-                                "requests",
-                                "request",
-                                api,
-                                "version",
-                                Integer.toString(version))));
+    all.forEach(
+        (api, requests) ->
+            requests
+                .countByVersion()
+                .forEach(
+                    (version, count) ->
+                        sink.counter(
+                            count,
+                            "requests",
+                            "request",
+                            api,
+                            "version",
+                            Integer.toString(version))));
     sink.begin("kafka.network", "RequestMetrics", "TotalTimeMs");
-    figures.requests().forEach((api, requests) -> sink.times(requests, "request", api));
+    all.forEach((api, requests) -> sink.times(requests, "request", api));
   }
 
   private void broker() {
@@ -86,6 +99,17 @@ final class KafkaMetrics {
     gauge(SERVER, "ReplicaManager", "LeaderCount", cluster.led());
     gauge(SERVER, "ReplicaManager", "OfflineReplicaCount", cluster.offlineHere());
     gauge(SERVER, "ReplicaManager", "UnderReplicatedPartitions", cluster.underReplicated());
+    gauge(
+        SERVER,
+        "ReplicaManager",
+        "UnderMinIsrPartitionCount",
+        count(PartitionFigures::isUnderMinIsr));
+    gauge(SERVER, "ReplicaManager", "AtMinIsrPartitionCount", count(PartitionFigures::isAtMinIsr));
+    sink.text(new MetricType(SERVER, "KafkaServer"), "ClusterId", cluster.clusterId());
+  }
+
+  private long count(Predicate<PartitionFigures> condition) {
+    return figures.partitions().stream().filter(condition).count();
   }
 
   /** Kafka has no self-repair, and so no names for it. */
@@ -121,19 +145,54 @@ final class KafkaMetrics {
         new String[] {"PreparingRebalance", "CompletingRebalance", "Stable", "Dead", "Empty"}) {
       gauge(domain, type, "NumGroups" + state, figures.classicGroups(state));
     }
+    GroupActivity activity = figures.groupActivity();
+    sink.countAndRate(COORDINATOR, "offset-commit", activity.offsetCommits());
+    sink.countAndRate(COORDINATOR, "group-completed-rebalance", activity.classicRebalances());
+    sink.countAndRate(COORDINATOR, "consumer-group-rebalance", activity.consumerRebalances());
+    sink.attribute(COORDINATOR, "partition-load-time-max", activity.longestLoadNs() / 1e6);
+    for (String protocol : List.of("classic", "consumer")) {
+      sink.attribute(
+          COORDINATOR,
+          "group-count",
+          groups(it -> it.protocol().equals(protocol)),
+          "protocol",
+          protocol);
+    }
+    for (String state : List.of("Empty", "Assigning", "Reconciling", "Stable", "Dead")) {
+      long count = groups(it -> it.protocol().equals("consumer") && it.state().equals(state));
+      sink.attribute(COORDINATOR, "consumer-group-count", count, "state", state);
+    }
+  }
+
+  private long groups(Predicate<GroupCount> kind) {
+    return figures.groups().stream().filter(kind).mapToLong(GroupCount::groups).sum();
   }
 
   private void logs() {
     partitions("kafka.log", "Log", "Size", PartitionFigures::sizeBytes);
     partitions("kafka.log", "Log", "LogStartOffset", PartitionFigures::startOffset);
     partitions("kafka.log", "Log", "LogEndOffset", PartitionFigures::endOffset);
-    partitions("kafka.cluster", "Partition", "ReplicasCount", PartitionFigures::replicas);
-    partitions("kafka.cluster", "Partition", "InSyncReplicasCount", PartitionFigures::inSync);
-    partitions(
-        "kafka.cluster",
-        "Partition",
-        "UnderReplicated",
-        partition -> partition.inSync() < partition.replicas() ? 1 : 0);
+    partitions("kafka.log", "Log", "NumLogSegments", it -> it.replica().segments());
+    partitions("kafka.log", "Log", "RetentionSizeInPercent", KafkaMetrics::retentionPercent);
+  }
+
+  private static long retentionPercent(PartitionFigures partition) {
+    long limit = partition.replica().retentionBytes();
+    return limit > 0 ? partition.sizeBytes() * 100 / limit : 0;
+  }
+
+  /** As in Kafka, a follower reports 0 of what only the leader knows. */
+  private void partitions() {
+    partitions("ReplicasCount", it -> it.replica().isLeader() ? it.replicas() : 0);
+    partitions("InSyncReplicasCount", it -> it.replica().isLeader() ? it.inSync() : 0);
+    partitions("UnderReplicated", it -> it.isUnderReplicated() ? 1 : 0);
+    partitions("UnderMinIsr", it -> it.isUnderMinIsr() ? 1 : 0);
+    partitions("AtMinIsr", it -> it.isAtMinIsr() ? 1 : 0);
+    partitions("LastStableOffsetLag", it -> it.replica().lastStableOffsetLag());
+  }
+
+  private void partitions(String name, ToLongFunction<PartitionFigures> value) {
+    partitions("kafka.cluster", "Partition", name, value);
   }
 
   private void partitions(

@@ -1,6 +1,7 @@
 package io.barnabas.console.metrics;
 
-import io.barnabas.console.figures.RequestFigures;
+import io.barnabas.observability.metrics.Samples;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
@@ -16,12 +17,12 @@ import org.jspecify.annotations.Nullable;
 
 /** One metric as an MBean. Renewed on one thread, read on any. */
 final class MetricBean implements DynamicMBean {
-  private static final double US_IN_MS = 1000;
 
   private final long startedNs = System.nanoTime();
   private final MovingRate oneMinute = new MovingRate(1);
   private final MovingRate fiveMinutes = new MovingRate(5);
   private final MovingRate fifteenMinutes = new MovingRate(15);
+  private final Map<String, MovingRate> rates = new HashMap<>();
   private long lastCount;
   private boolean isRegistered;
   private volatile Map<String, Object> attributes = Map.of();
@@ -34,8 +35,24 @@ final class MetricBean implements DynamicMBean {
     isRegistered = true;
   }
 
-  void value(long value) {
+  void value(Object value) {
     attributes = Map.of("Value", value);
+  }
+
+  /** Sets one of several attributes. */
+  void attribute(String name, Object value) {
+    Map<String, Object> renewed = new LinkedHashMap<>(attributes);
+    renewed.put(name, value instanceof Number number ? (Object) number.doubleValue() : value);
+    attributes = renewed;
+  }
+
+  void countAndRate(String stem, long count) {
+    MovingRate rate = rates.computeIfAbsent(stem, _ -> new MovingRate(1));
+    if (attributes.get(stem + "-count") instanceof Double last) {
+      rate.step(count - last.longValue());
+    }
+    attribute(stem + "-count", count);
+    attribute(stem + "-rate", rate.perSecond());
   }
 
   void count(long count, String unit) {
@@ -58,17 +75,17 @@ final class MetricBean implements DynamicMBean {
     attributes = renewed;
   }
 
-  void times(RequestFigures requests) {
-    Histogram recent = requests.recentUs();
+  void samples(Samples samples) {
+    Histogram recent = samples.recent();
     boolean none = recent.getTotalCount() == 0;
     Map<String, Object> renewed = new LinkedHashMap<>();
-    renewed.put("Count", requests.count());
-    renewed.put("Min", none ? 0 : recent.getMinValue() / US_IN_MS);
-    renewed.put("Max", recent.getMaxValue() / US_IN_MS);
-    renewed.put("Mean", none ? 0 : recent.getMean() / US_IN_MS);
-    renewed.put("StdDev", none ? 0 : recent.getStdDeviation() / US_IN_MS);
+    renewed.put("Count", samples.count());
+    renewed.put("Min", none ? 0 : recent.getMinValue() / samples.perUnit());
+    renewed.put("Max", recent.getMaxValue() / samples.perUnit());
+    renewed.put("Mean", none ? 0 : recent.getMean() / samples.perUnit());
+    renewed.put("StdDev", none ? 0 : recent.getStdDeviation() / samples.perUnit());
     for (Percentile percentile : Percentile.values()) {
-      renewed.put(percentile.attribute(), percentile.of(recent) / US_IN_MS);
+      renewed.put(percentile.attribute(), percentile.of(recent) / samples.perUnit());
     }
     attributes = renewed;
   }

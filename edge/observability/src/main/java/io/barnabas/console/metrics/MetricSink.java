@@ -2,6 +2,8 @@ package io.barnabas.console.metrics;
 
 import io.barnabas.console.figures.PartitionFigures;
 import io.barnabas.console.figures.RequestFigures;
+import io.barnabas.observability.metrics.MetricType;
+import io.barnabas.observability.metrics.MetricWriter;
 import java.util.List;
 import java.util.function.ToLongFunction;
 
@@ -9,7 +11,7 @@ import java.util.function.ToLongFunction;
  * Takes metrics as they are told, one name after the other. Labels are names and values in turn, in
  * the order that Kafka gives them in its MBeans.
  */
-interface MetricSink {
+interface MetricSink extends MetricWriter {
   /**
    * Begins a metric; what follows belongs to it.
    *
@@ -32,4 +34,10 @@ interface MetricSink {
 
   /** How long requests took. */
   void times(RequestFigures requests, String... labels);
+
+  @Override
+  default void meter(MetricType type, String name, long count, String unit) {
+    begin(type.domain(), type.type(), name);
+    counter(count, unit);
+  }
 }

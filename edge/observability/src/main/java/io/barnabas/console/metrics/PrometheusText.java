@@ -6,16 +6,16 @@ import io.barnabas.console.figures.BrokerFigures;
 import io.barnabas.console.figures.PartitionFigures;
 import io.barnabas.console.figures.RequestFigures;
 import io.barnabas.console.group.GroupLag;
+import io.barnabas.observability.metrics.MetricType;
+import io.barnabas.observability.metrics.Samples;
 import java.util.List;
 import java.util.function.ToLongFunction;
-import org.HdrHistogram.Histogram;
 
 /**
  * Writes metrics in Prometheus's text format, with the names that the usual rules of jmx_exporter
  * make of Kafka's MBeans, which is what dashboards ask for.
  */
 public final class PrometheusText implements MetricSink {
-  private static final double US_IN_MS = 1000;
 
   private final StringBuilder text;
   private String name = "";
@@ -35,7 +35,7 @@ public final class PrometheusText implements MetricSink {
    *     the brokers of a cluster tell it once together
    */
   public static String of(BrokerFigures figures, List<GroupLag> groups) {
-    PrometheusText page = new PrometheusText(16_384 + 600 * figures.partitions().size());
+    PrometheusText page = new PrometheusText(65_536 + 1_000 * figures.partitions().size());
     KafkaMetrics.tell(figures, page);
     GroupTexts.tell(figures, groups, page);
     JvmMetrics.tell(page);
@@ -49,13 +49,56 @@ public final class PrometheusText implements MetricSink {
         metric.endsWith(perSecond)
             ? metric.substring(0, metric.length() - perSecond.length()) + "_total"
             : metric;
-    begin((domain.replace('.', '_') + '_' + type + '_' + last).toLowerCase(ROOT));
+    begin(nameOf(domain, type, last));
   }
 
   /** Begins a metric that has no MBean. */
   void begin(String prometheusName) {
+    typed &= name.equals(prometheusName);
     name = prometheusName;
-    typed = false;
+  }
+
+  private static String nameOf(String domain, String type, String metric) {
+    // The usual rules make one word of raft-metrics.
+    String family = type.equals("raft-metrics") ? "raftmetrics" : type;
+    return (domain + '_' + family + '_' + metric)
+        .replace('.', '_')
+        .replace('-', '_')
+        .toLowerCase(ROOT);
+  }
+
+  @Override
+  public void gauge(MetricType type, String metric, Number value, String... labels) {
+    begin(type.domain(), type.type(), metric);
+    type(name, "gauge");
+    boolean isInfinite = Double.isInfinite(value.doubleValue());
+    sample(name, labels).append(isInfinite ? Double.NaN : value).append('\n');
+  }
+
+  /** The text is a label, and the value is 1. */
+  @Override
+  public void text(MetricType type, String metric, String value) {
+    gauge(type, metric, 1, metric.replace('-', '_').toLowerCase(ROOT), value);
+  }
+
+  @Override
+  public void attribute(MetricType type, String attribute, Object value, String... labels) {
+    if (value instanceof Number number) {
+      gauge(type, attribute, number, labels);
+    } else {
+      text(type, attribute, value.toString());
+    }
+  }
+
+  @Override
+  public void countAndRate(MetricType type, String stem, long count) {
+    meter(type, stem + "-count", count, "");
+  }
+
+  @Override
+  public void histogram(MetricType type, String metric, Samples samples, String... labels) {
+    begin(type.domain(), type.type(), metric);
+    summary(samples, labels);
   }
 
   @Override
@@ -100,16 +143,21 @@ public final class PrometheusText implements MetricSink {
 
   @Override
   public void times(RequestFigures requests, String... labels) {
+    summary(requests.times(), labels);
+  }
+
+  private void summary(Samples samples, String... labels) {
     type(name, "summary");
-    Histogram recent = requests.recentUs();
     String[] withQuantile = new String[labels.length + 2];
     System.arraycopy(labels, 0, withQuantile, 0, labels.length);
     withQuantile[labels.length] = "quantile";
     for (Percentile percentile : Percentile.values()) {
       withQuantile[labels.length + 1] = percentile.quantile();
-      sample(name, withQuantile).append(percentile.of(recent) / US_IN_MS).append('\n');
+      sample(name, withQuantile)
+          .append(percentile.of(samples.recent()) / samples.perUnit())
+          .append('\n');
     }
-    sample(name + "_count", labels).append(requests.count()).append('\n');
+    sample(name + "_count", labels).append(samples.count()).append('\n');
   }
 
   private void type(String metric, String type) {

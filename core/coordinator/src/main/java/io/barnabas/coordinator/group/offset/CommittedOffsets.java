@@ -113,4 +113,11 @@ final class CommittedOffsets {
     }
     return before;
   }
+
+  long count() {
+    return byGroup.values().stream()
+        .flatMap(group -> group.topics().stream())
+        .mapToLong(topic -> topic.partitions().size())
+        .sum();
+  }
 }

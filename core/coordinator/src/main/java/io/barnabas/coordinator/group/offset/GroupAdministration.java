@@ -30,8 +30,18 @@ public final class GroupAdministration {
 
   /** How many groups of each kind there are; kinds without groups are left out. */
   public Decision<Map<GroupKind, Long>> count() {
-    return Decision.answer(
-        groups.all().stream().collect(Collectors.groupingBy(GroupKind::of, Collectors.counting())));
+    return Decision.answer(countNow());
+  }
+
+  /** The same, with changes that are not committed yet. */
+  public Map<GroupKind, Long> countNow() {
+    return groups.all().stream()
+        .collect(Collectors.groupingBy(GroupKind::of, Collectors.counting()));
+  }
+
+  /** How many offsets all groups have committed. */
+  public long offsetCount() {
+    return offsets.count();
   }
 
   /**

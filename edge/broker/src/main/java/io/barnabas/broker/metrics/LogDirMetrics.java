@@ -1,0 +1,57 @@
+package io.barnabas.broker.metrics;
+
+import static io.barnabas.broker.metrics.MetricTypes.LOGS;
+import static io.barnabas.broker.metrics.MetricTypes.LOG_DIRECTORY;
+
+import io.barnabas.broker.storage.DirectoryState;
+import io.barnabas.broker.storage.LogDirWatch;
+import io.barnabas.log.directory.DiskSpace;
+import io.barnabas.observability.metrics.MetricSource;
+import io.barnabas.observability.metrics.MetricWriter;
+import java.util.Collection;
+import java.util.function.ToLongFunction;
+
+/** The state of the log directories, as they were last looked at. */
+record LogDirMetrics(LogDirWatch watch) implements MetricSource {
+  private static final String LABEL = "logDirectory";
+
+  @Override
+  public void writeTo(MetricWriter out) {
+    Collection<DirectoryState> states = watch.states();
+    out.gauge(
+        LOGS,
+        "OfflineLogDirectoryCount",
+        states.stream().filter(it -> it.failure() != null).count());
+    states.forEach(
+        it ->
+            out.gauge(
+                LOGS,
+                "LogDirectoryOffline",
+                it.failure() == null ? 0 : 1,
+                LABEL,
+                it.path().toString()));
+    states.forEach(
+        it ->
+            out.gauge(
+                LOG_DIRECTORY,
+                "Full",
+                watch.isFull(it.path()) ? 1 : 0,
+                LABEL,
+                it.path().toString()));
+    space(out, states, "UsableBytes", DiskSpace::usableBytes);
+    space(out, states, "TotalBytes", DiskSpace::totalBytes);
+  }
+
+  private static void space(
+      MetricWriter out,
+      Collection<DirectoryState> states,
+      String name,
+      ToLongFunction<DiskSpace> bytes) {
+    for (DirectoryState state : states) {
+      if (state.room() != null) {
+        out.gauge(
+            LOG_DIRECTORY, name, bytes.applyAsLong(state.room()), LABEL, state.path().toString());
+      }
+    }
+  }
+}

@@ -1,0 +1,26 @@
+package io.barnabas.broker.metrics;
+
+import io.barnabas.observability.metrics.MetricType;
+
+/** The domains and types of Kafka's MBeans, and of ours. */
+final class MetricTypes {
+  static final MetricType SERVER = new MetricType("kafka.server", "KafkaServer");
+  static final MetricType TOPICS = new MetricType("kafka.server", "BrokerTopicMetrics");
+  static final MetricType REPLICAS = new MetricType("kafka.server", "ReplicaManager");
+  static final MetricType FETCHERS = new MetricType("kafka.server", "ReplicaFetcherManager");
+  static final MetricType RAFT = new MetricType("kafka.server", "raft-metrics");
+  static final MetricType COORDINATOR = new MetricType("kafka.server", "group-coordinator-metrics");
+  static final MetricType GROUPS =
+      new MetricType("kafka.coordinator.group", "GroupMetadataManager");
+  static final MetricType LOGS = new MetricType("kafka.log", "LogManager");
+  static final MetricType SOCKETS = new MetricType("kafka.network", "SocketServer");
+  static final MetricType REQUESTS = new MetricType("kafka.network", "RequestMetrics");
+  static final MetricType CONTROLLER = new MetricType("kafka.controller", "KafkaController");
+  static final MetricType CONTROLLER_STATS = new MetricType("kafka.controller", "ControllerStats");
+  static final MetricType CONTROLLER_EVENTS =
+      new MetricType("kafka.controller", "ControllerEventManager");
+  static final MetricType QUORUM = new MetricType("barnabas", "Quorum");
+  static final MetricType LOG_DIRECTORY = new MetricType("barnabas", "LogDirectory");
+
+  private MetricTypes() {}
+}

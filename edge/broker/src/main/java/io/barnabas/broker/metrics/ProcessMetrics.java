@@ -1,0 +1,76 @@
+package io.barnabas.broker.metrics;
+
+import io.barnabas.environment.Shard;
+import io.barnabas.observability.metrics.MetricSource;
+import io.barnabas.observability.metrics.MetricWriter;
+import java.io.IOException;
+import java.lang.management.ManagementFactory;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
+
+/** What only a real process has: request memory, busy event loops, disk I/O. Not for a shard. */
+public final class ProcessMetrics implements MetricSource {
+  private static final Path IO = Path.of("/proc/self/io");
+  private static final long MIN_SAMPLE_NS = TimeUnit.SECONDS.toNanos(5);
+
+  private final LongSupplier usedRequestBytes;
+  private final long maxRequestBytes;
+  private final Set<Long> loopThreads = ConcurrentHashMap.newKeySet();
+  private long sampledNs = System.nanoTime();
+  private long sampledCpuNs;
+  private double idle = Double.NaN;
+
+  public ProcessMetrics(
+      List<? extends Shard> shards, LongSupplier usedRequestBytes, long maxRequestBytes) {
+    this.usedRequestBytes = usedRequestBytes;
+    this.maxRequestBytes = maxRequestBytes;
+    shards.forEach(
+        shard -> shard.execute(() -> loopThreads.add(Thread.currentThread().threadId())));
+  }
+
+  @Override
+  public void writeTo(MetricWriter out) {
+    long used = usedRequestBytes.getAsLong();
+    out.gauge(MetricTypes.SOCKETS, "MemoryPoolUsed", used);
+    out.gauge(MetricTypes.SOCKETS, "MemoryPoolAvailable", Math.max(0, maxRequestBytes - used));
+    out.gauge(MetricTypes.SOCKETS, "NetworkProcessorAvgIdlePercent", idle());
+    for (String line : diskCounters()) {
+      String[] field = line.split(": ", 2);
+      if (field[0].equals("read_bytes") || field[0].equals("write_bytes")) {
+        out.gauge(
+            MetricTypes.SERVER,
+            "linux-disk-" + field[0].replace('_', '-'),
+            Long.parseLong(field[1].strip()));
+      }
+    }
+  }
+
+  /** From 0 to 1 despite Kafka's name: the time in which the event loops used no processor. */
+  private synchronized double idle() {
+    long nowNs = System.nanoTime();
+    if (nowNs - sampledNs >= MIN_SAMPLE_NS || Double.isNaN(idle)) {
+      long cpuNs =
+          loopThreads.stream()
+              .mapToLong(ManagementFactory.getThreadMXBean()::getThreadCpuTime)
+              .sum();
+      double capacityNs = (double) Math.max(1, nowNs - sampledNs) * Math.max(1, loopThreads.size());
+      idle = Math.clamp(1 - (cpuNs - sampledCpuNs) / capacityNs, 0.0, 1.0);
+      sampledNs = nowNs;
+      sampledCpuNs = cpuNs;
+    }
+    return idle;
+  }
+
+  private static List<String> diskCounters() {
+    try {
+      return Files.readAllLines(IO);
+    } catch (IOException notLinux) {
+      return List.of();
+    }
+  }
+}

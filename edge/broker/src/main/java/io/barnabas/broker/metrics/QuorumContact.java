@@ -1,0 +1,128 @@
+package io.barnabas.broker.metrics;
+
+import io.barnabas.broker.cluster.ActiveController;
+import io.barnabas.broker.cluster.ClusterMember;
+import io.barnabas.environment.Shard;
+import io.barnabas.environment.Transport;
+import io.barnabas.metadata.config.BrokerConfig;
+import io.barnabas.metadata.session.BrokerProbe;
+import io.barnabas.quorum.QuorumStore;
+import java.util.Collections;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Notices when this node reaches no active controller. Its metadata is frozen then and still lists
+ * dead brokers as active, so it probes them itself. To be used on the home shard.
+ */
+final class QuorumContact {
+  private static final Logger log = LoggerFactory.getLogger(QuorumContact.class);
+  private static final long CHECK_MS = 1_000;
+
+  private final BrokerConfig config;
+  private final ClusterMember member;
+  private final Shard home;
+  private long leadingNs;
+  private volatile boolean isStopped;
+  private volatile Status status = Status.IN_CONTACT;
+
+  /**
+   * What is known at one moment.
+   *
+   * @param unreachable unfenced brokers that do not respond; empty while in contact
+   */
+  record Status(boolean isInContact, Set<Integer> unreachable) {
+    static final Status IN_CONTACT = new Status(true, Set.of());
+  }
+
+  QuorumContact(BrokerConfig config, ClusterMember member) {
+    this.config = config;
+    this.member = member;
+    this.home = member.home();
+    this.leadingNs = home.clock().monotonicNs();
+  }
+
+  /** Any thread. */
+  Status status() {
+    return status;
+  }
+
+  void start(Transport toBrokers) {
+    if (!config.cluster().isAlone()) {
+      check(new BrokerProbe(home, toBrokers));
+    }
+  }
+
+  /** Any thread. */
+  void stop() {
+    isStopped = true;
+  }
+
+  /** Since this node was last sure of an active controller; 0 without a quorum. */
+  long silentMs() {
+    if (!(member.controller() instanceof ActiveController active
+        && active.store() instanceof QuorumStore quorum)) {
+      return 0;
+    }
+    long nowNs = home.clock().monotonicNs();
+    // A leader resigns by itself when a majority stops fetching.
+    if (active.own().isLeading()) {
+      leadingNs = nowNs;
+    }
+    return TimeUnit.NANOSECONDS.toMillis(
+        Math.min(nowNs - leadingNs, nowNs - quorum.status().leaderRespondedNs()));
+  }
+
+  private boolean isLost() {
+    boolean isSilent = silentMs() > config.cluster().sessionTimeoutMs();
+    return config.cluster().isBroker() ? member.areHeartbeatsOverdue() : isSilent;
+  }
+
+  private void check(BrokerProbe probe) {
+    if (isStopped) {
+      return;
+    }
+    CompletionStage<Set<Integer>> unreachable =
+        isLost() ? unreachable(probe) : CompletableFuture.completedStage(Set.of());
+    unreachable.thenAccept(
+        brokers -> {
+          publish(isLost() ? new Status(false, brokers) : Status.IN_CONTACT);
+          home.timers().schedule(CHECK_MS, () -> check(probe));
+        });
+  }
+
+  private CompletionStage<Set<Integer>> unreachable(BrokerProbe probe) {
+    Set<Integer> silent = new TreeSet<>();
+    CompletableFuture<?>[] probes =
+        member.controller().image().brokers().values().stream()
+            .filter(broker -> !broker.isFenced() && broker.id() != config.nodeId())
+            .map(
+                broker ->
+                    probe
+                        .responds(broker)
+                        .thenApply(responds -> responds || silent.add(broker.id()))
+                        .toCompletableFuture())
+            .toArray(CompletableFuture<?>[]::new);
+    return CompletableFuture.allOf(probes).thenApply(_ -> Collections.unmodifiableSet(silent));
+  }
+
+  private void publish(Status next) {
+    if (isStopped || next.equals(status)) {
+      return;
+    }
+    status = next;
+    if (next.isInContact()) {
+      log.info("The active controller is reachable again");
+    } else {
+      log.error(
+          "{}: no active controller responds to this node, so leader elections and ISR changes have stopped. Unreachable brokers: {}",
+          config.cluster().isQuorum() ? "Lost the controller quorum" : "Lost the controller",
+          next.unreachable());
+    }
+  }
+}

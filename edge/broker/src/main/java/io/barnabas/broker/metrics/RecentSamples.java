@@ -1,0 +1,69 @@
+package io.barnabas.broker.metrics;
+
+import io.barnabas.observability.metrics.Samples;
+import java.util.concurrent.TimeUnit;
+import org.HdrHistogram.Histogram;
+
+/**
+ * Counts samples, and keeps those of the last one to two minutes, so that old ones do not hide what
+ * happens now. For one shard.
+ */
+final class RecentSamples {
+  private static final long WINDOW_NS = TimeUnit.MINUTES.toNanos(1);
+  private static final int SIGNIFICANT_DIGITS = 2;
+
+  /** Above any request's size, and 35 minutes in microseconds. It bounds a histogram to 26 KB. */
+  private static final long MAX_VALUE = Integer.MAX_VALUE;
+
+  private final double perUnit;
+  private long count;
+  private long windowEndsNs;
+  private Histogram current = new Histogram(SIGNIFICANT_DIGITS);
+  private Histogram previous = new Histogram(SIGNIFICANT_DIGITS);
+
+  private RecentSamples(double perUnit, long nowNs) {
+    this.perUnit = perUnit;
+    this.windowEndsNs = nowNs + WINDOW_NS;
+  }
+
+  /** For {@link #addDuration}; reported in milliseconds. */
+  static RecentSamples ofDurations(long nowNs) {
+    return new RecentSamples(1_000, nowNs);
+  }
+
+  static RecentSamples ofValues(long nowNs) {
+    return new RecentSamples(1, nowNs);
+  }
+
+  void addDuration(long durationNs, long nowNs) {
+    add(durationNs / 1_000, nowNs);
+  }
+
+  void add(long value, long nowNs) {
+    turn(nowNs);
+    count++;
+    current.recordValue(Math.clamp(value, 0, MAX_VALUE));
+  }
+
+  private void turn(long nowNs) {
+    long overdueNs = nowNs - windowEndsNs;
+    if (overdueNs < 0) {
+      return;
+    }
+    Histogram oldest = previous;
+    previous = current;
+    current = oldest;
+    current.reset();
+    if (overdueNs >= WINDOW_NS) {
+      previous.reset();
+    }
+    windowEndsNs = nowNs + WINDOW_NS;
+  }
+
+  Samples snapshot(long nowNs) {
+    turn(nowNs);
+    Histogram recent = current.copy();
+    recent.add(previous);
+    return new Samples(count, recent, perUnit);
+  }
+}

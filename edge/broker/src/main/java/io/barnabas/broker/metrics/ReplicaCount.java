@@ -1,0 +1,73 @@
+package io.barnabas.broker.metrics;
+
+import io.barnabas.broker.partition.ReplicaStatus;
+import io.barnabas.broker.partition.ShardPartitions;
+import io.barnabas.console.figures.PartitionFigures;
+import io.barnabas.console.figures.ReplicaMetrics;
+import io.barnabas.log.PartitionLog;
+import io.barnabas.metadata.image.ClusterImage;
+import io.barnabas.metadata.image.PartitionImage;
+import io.barnabas.metadata.image.ReplicaSet;
+import io.barnabas.metadata.image.TopicImage;
+import java.util.Set;
+
+/**
+ * Looks at the replicas of a shard, on it.
+ *
+ * @param unreachable brokers that are gone although the metadata does not say so
+ * @param lateBeforeMs an open transaction whose last batch is older should have been aborted
+ */
+record ReplicaCount(ClusterImage image, Set<Integer> unreachable, long lateBeforeMs) {
+  void addTo(Totals totals, ShardPartitions shard) {
+    shard.replicas().forEach(replica -> add(totals, replica));
+    totals.add(Sum.REPLICATION_IN, shard.replicatedIn().all());
+    totals.add(Sum.REASSIGNMENT_IN, shard.replicatedIn().reassigned());
+  }
+
+  private void add(Totals totals, ReplicaStatus replica) {
+    PartitionLog log = replica.log();
+    TopicImage topic = image.topics().find(log.topicPartition().topic());
+    PartitionImage partition =
+        topic == null ? null : topic.partition(log.topicPartition().partition());
+    if (partition == null) {
+      return;
+    }
+    totals.partitions.add(figuresOf(replica, partition));
+    totals.maxLag = Math.max(totals.maxLag, replica.lag());
+    totals.add(Sum.PRODUCER_IDS, log.producers().count());
+    if (hasLateTransaction(log)) {
+      totals.add(Sum.LATE_TRANSACTIONS, 1);
+    }
+    ReplicaSet replicas = partition.replicaSet();
+    if (replica.isLeader() && !(replicas.adding().isEmpty() && replicas.removing().isEmpty())) {
+      totals.add(Sum.REASSIGNING, 1);
+    }
+  }
+
+  private boolean hasLateTransaction(PartitionLog log) {
+    return log.lastStableOffset() < log.highWatermark()
+        && log.activeProducers().stream()
+            .anyMatch(
+                it ->
+                    it.currentTransactionStartOffset() >= 0 && it.lastTimestampMs() < lateBeforeMs);
+  }
+
+  private PartitionFigures figuresOf(ReplicaStatus replica, PartitionImage partition) {
+    PartitionLog log = replica.log();
+    int replicas = partition.replicas().size();
+    return new PartitionFigures(
+        log.topicPartition().topic(),
+        log.topicPartition().partition(),
+        log.logStartOffset(),
+        log.logEndOffset(),
+        log.sizeBytes(),
+        replicas,
+        ClusterCount.inSync(partition, unreachable),
+        new ReplicaMetrics(
+            replica.isLeader(),
+            Math.min(replica.terms().minInsyncReplicas(), replicas),
+            log.highWatermark() - log.lastStableOffset(),
+            log.segmentCount(),
+            log.config().retention().bytes()));
+  }
+}

@@ -1,0 +1,26 @@
+package io.barnabas.broker.partition;
+
+import io.barnabas.log.PartitionLog;
+import io.barnabas.replication.PartitionFollower;
+import io.barnabas.replication.PartitionLeader;
+import io.barnabas.replication.ReplicaTerms;
+import io.barnabas.replication.Role;
+
+/** A replica whose log is open, to be looked at on its shard. */
+public record ReplicaStatus(Role role, ReplicaTerms terms) {
+  public boolean isLeader() {
+    return role instanceof PartitionLeader;
+  }
+
+  public PartitionLog log() {
+    return switch (role) {
+      case PartitionLeader leader -> leader.log();
+      case PartitionFollower follower -> follower.log();
+    };
+  }
+
+  /** How many committed records it lacks. */
+  public long lag() {
+    return role instanceof PartitionFollower follower ? follower.lag() : 0;
+  }
+}

@@ -1,0 +1,74 @@
+package io.barnabas.quorum;
+
+import io.barnabas.environment.Clock;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.concurrent.atomic.LongAdder;
+import org.apache.kafka.common.MetricName;
+import org.apache.kafka.common.metrics.KafkaMetric;
+import org.apache.kafka.common.metrics.Metrics;
+
+/** How this node's part in the quorum is doing. Any thread. */
+public final class RaftStatus {
+  private static final String GROUP = "raft-metrics";
+
+  private final Clock clock;
+  private volatile Map<MetricName, KafkaMetric> library = Map.of();
+  private volatile boolean ignoresStaticVoters;
+  private volatile long leaderRespondedNs;
+  private final LongAdder failures = new LongAdder();
+
+  RaftStatus(Clock clock) {
+    this.clock = clock;
+    this.leaderRespondedNs = clock.monotonicNs();
+  }
+
+  /** The library is initialized; it begins anew after a failure. */
+  void follow(Metrics metrics) {
+    library = metrics.metrics();
+  }
+
+  void setIgnoresStaticVoters(boolean ignores) {
+    ignoresStaticVoters = ignores;
+  }
+
+  void onLeaderResponded() {
+    leaderRespondedNs = clock.monotonicNs();
+  }
+
+  void onFailure() {
+    failures.increment();
+    library = Map.of();
+  }
+
+  /**
+   * The attributes of Kafka's MBean raft-metrics, numbers and texts; none while the log is
+   * unusable.
+   */
+  public SortedMap<String, Object> attributes() {
+    SortedMap<String, Object> attributes = new TreeMap<>();
+    library.forEach(
+        (name, metric) -> {
+          if (name.group().equals(GROUP)) {
+            attributes.put(name.name(), metric.metricValue());
+          }
+        });
+    return attributes;
+  }
+
+  /** Whether the log names the voters, so that {@code controller.quorum.voters} does not count. */
+  public boolean ignoresStaticVoters() {
+    return ignoresStaticVoters;
+  }
+
+  /** When another node, as the leader, last responded to a fetch. */
+  public long leaderRespondedNs() {
+    return leaderRespondedNs;
+  }
+
+  /** How often the metadata log has become unusable. */
+  public long failures() {
+    return failures.sum();
+  }
+}
