@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.IntFunction;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -31,6 +32,11 @@ final class ThreeNodes implements AutoCloseable {
   }
 
   static ThreeNodes start(Path folder, Map<String, String> configs) throws IOException {
+    return start(folder, _ -> configs);
+  }
+
+  static ThreeNodes start(Path folder, IntFunction<Map<String, String>> configs)
+      throws IOException {
     ThreeNodes cluster = new ThreeNodes(folder);
     for (int id = 1; id <= 3; id++) {
       cluster.controllerPorts.put(id, Ports.free());
@@ -38,7 +44,7 @@ final class ThreeNodes implements AutoCloseable {
     try {
       for (int id = 1; id <= 3; id++) {
         BrokerSettings node = cluster.settings(id);
-        for (Map.Entry<String, String> config : configs.entrySet()) {
+        for (Map.Entry<String, String> config : configs.apply(id).entrySet()) {
           node = node.with(config.getKey(), config.getValue());
         }
         cluster.settings.put(id, cluster.format(id, node));

@@ -1,0 +1,99 @@
+# Alert rules for Prometheus: list this file under rule_files. They expect one cluster in a job, and
+# BarnabasNodeDown expects the job name barnabas. See docs/operations/monitoring.md.
+groups:
+  - name: barnabas
+    interval: 10s
+    rules:
+      - alert: BarnabasNodeDown
+        expr: up{job="barnabas"} == 0
+        for: 1m
+        labels: {severity: critical}
+        annotations:
+          summary: 'Prometheus cannot scrape {{ $labels.instance }}'
+      - alert: BarnabasQuorumLost
+        expr: barnabas_quorum_controllerreachable == 0
+        for: 10s
+        labels: {severity: critical}
+        annotations:
+          summary: '{{ $labels.instance }} reaches no active controller; leader elections and ISR changes have stopped'
+      - alert: BarnabasNoActiveController
+        expr: sum by (job) (kafka_controller_kafkacontroller_activecontrollercount) < 1
+        for: 30s
+        labels: {severity: critical}
+        annotations:
+          summary: 'No node is the active controller'
+      - alert: BarnabasOfflinePartitions
+        expr: max by (job) (kafka_controller_kafkacontroller_offlinepartitionscount) > 0
+        for: 30s
+        labels: {severity: critical}
+        annotations:
+          summary: '{{ $value }} partitions have no leader'
+      - alert: BarnabasUnderMinIsr
+        expr: kafka_server_replicamanager_underminisrpartitioncount > 0
+        for: 30s
+        labels: {severity: critical}
+        annotations:
+          summary: '{{ $value }} partitions led by {{ $labels.instance }} refuse acks=all'
+      - alert: BarnabasUncleanLeaderElection
+        expr: max by (job) (increase(kafka_controller_controllerstats_uncleanleaderelections_total[10m])) > 0
+        labels: {severity: critical}
+        annotations:
+          summary: 'An out-of-sync replica became leader; records may be lost'
+      - alert: BarnabasOfflineLogDirectory
+        expr: kafka_log_logmanager_offlinelogdirectorycount > 0
+        labels: {severity: critical}
+        annotations:
+          summary: 'A log directory of {{ $labels.instance }} has failed'
+      - alert: BarnabasLogDirectoryFull
+        expr: barnabas_logdirectory_full > 0
+        labels: {severity: critical}
+        annotations:
+          summary: '{{ $labels.logDirectory }} on {{ $labels.instance }} is full and refuses writes'
+      - alert: BarnabasLogDirectoryLowOnSpace
+        expr: barnabas_logdirectory_usablebytes / barnabas_logdirectory_totalbytes < 0.1
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: '{{ $labels.logDirectory }} on {{ $labels.instance }} has less than 10 % free'
+      - alert: BarnabasFencedBrokers
+        expr: max by (job) (kafka_controller_kafkacontroller_fencedbrokercount) > 0
+        for: 2m
+        labels: {severity: warning}
+        annotations:
+          summary: '{{ $value }} brokers are down or unreachable'
+      - alert: BarnabasUnderReplicatedPartitions
+        expr: kafka_server_replicamanager_underreplicatedpartitions > 0
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: '{{ $value }} partitions led by {{ $labels.instance }} have replicas out of sync'
+      - alert: BarnabasIsrShrinking
+        expr: increase(kafka_server_replicamanager_isrshrinks_total[5m]) > 0
+        for: 15m
+        labels: {severity: warning}
+        annotations:
+          summary: 'Followers keep leaving the ISR of partitions led by {{ $labels.instance }}'
+      - alert: BarnabasReplicaLag
+        expr: kafka_server_replicafetchermanager_maxlag > 10000
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: 'A follower on {{ $labels.instance }} is {{ $value }} records behind'
+      - alert: BarnabasCorruptReplica
+        expr: barnabas_repair_corruptreplicacount > 0
+        for: 5m
+        labels: {severity: critical}
+        annotations:
+          summary: '{{ $labels.instance }} has a corrupt replica that is not repaired'
+      - alert: BarnabasProduceFailures
+        expr: rate(kafka_server_brokertopicmetrics_failedproducerequests_total{topic=""}[5m]) > 0
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: '{{ $labels.instance }} keeps refusing produce requests'
+      - alert: BarnabasConsumerLag
+        expr: max by (job, consumergroup) (kafka_consumergroup_lag_seconds) > 600
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: 'Group {{ $labels.consumergroup }} is more than ten minutes behind'

@@ -1,0 +1,162 @@
+package io.barnabas.conformance.monitoring;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.barnabas.conformance.broker.BrokerProcess;
+import io.barnabas.conformance.broker.BrokerSettings;
+import io.barnabas.conformance.broker.Make;
+import io.barnabas.conformance.broker.Ports;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.TopicPartition;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
+
+/** Faults of single nodes, as the real Prometheus sees them with the shipped rules. */
+@Execution(ExecutionMode.CONCURRENT)
+class NodeAlertsTest {
+  private static final String FAILED_PRODUCE =
+      "kafka_server_brokertopicmetrics_failedproducerequests_total";
+
+  private final int port = Ports.free();
+
+  @TempDir Path folder;
+
+  private BrokerSettings settings() {
+    return BrokerSettings.in(folder)
+        .madeBy(Make.barnabas())
+        .forGroups()
+        .with("console.port", "" + port);
+  }
+
+  @Test
+  void aFullAndAFailedLogDirectoryFireTheirRules() throws Exception {
+    Path second = folder.resolve("second");
+    BrokerSettings settings =
+        settings()
+            .with("log.dirs", folder.resolve("data") + "," + second)
+            .with("log.disk.reserve.bytes", "" + (1L << 60));
+    try (Prometheus prometheus = Prometheus.scraping(folder, List.of(port));
+        BrokerProcess broker = BrokerProcess.start(settings);
+        Operator operator = new Operator(broker)) {
+      operator.create("orders", List.of(1), Map.of());
+      prometheus.awaitFiring("LogDirectoryFull");
+      prometheus.await(FAILED_PRODUCE + " == 0");
+      assertThat(prometheus.firing()).doesNotContain("OfflineLogDirectory", "ProduceFailures");
+
+      var _ = operator.producer().send(new ProducerRecord<>("orders", "refused"));
+      Files.move(second, folder.resolve("unmounted"));
+
+      prometheus.awaitFiring("OfflineLogDirectory", "ProduceFailures");
+      prometheus.await(
+          "kafka_log_logmanager_logdirectoryoffline{logDirectory='" + second + "'} == 1");
+      assertThat(Operator.logOf(broker))
+          .contains("Log directory " + folder.resolve("data") + " is full");
+    }
+  }
+
+  @Test
+  @Tag("long")
+  void aLaggingGroupAndACorruptReplicaFireTheirRules() throws Exception {
+    BrokerSettings settings = settings();
+    try (Prometheus prometheus = Prometheus.scraping(folder, List.of(port))) {
+      try (BrokerProcess broker = BrokerProcess.start(settings);
+          Operator operator = new Operator(broker)) {
+        operator.create("orders", List.of(1), Map.of());
+        long anHourAgo = System.currentTimeMillis() - TimeUnit.HOURS.toMillis(1);
+        operator.producer().send(new ProducerRecord<>("orders", 0, anHourAgo, "key", "old")).get();
+        operator.write("orders", 1_000);
+        operator
+            .admin()
+            .alterConsumerGroupOffsets(
+                "mail", Map.of(new TopicPartition("orders", 0), new OffsetAndMetadata(0)))
+            .all()
+            .get();
+        prometheus.awaitFiring("ConsumerLag");
+      }
+      Path segment = folder.resolve("data/orders-0/00000000000000000000.log");
+      byte[] bytes = Files.readAllBytes(segment);
+      bytes[bytes.length / 2] ^= 1;
+      Files.write(segment, bytes);
+      try (BrokerProcess _ = BrokerProcess.start(settings)) {
+        prometheus.awaitFiring("CorruptReplica");
+      }
+    }
+  }
+
+  @Test
+  @Tag("long")
+  void aDedicatedControllerReportsTheQuorumAndItsLoss() throws Exception {
+    List<Integer> ports = List.of(Ports.free(), Ports.free());
+    try (Prometheus prometheus = Prometheus.scraping(folder, List.of(port));
+        BrokerProcess first =
+            BrokerProcess.launch(controller(1, ports).with("console.port", "" + port));
+        BrokerProcess second = BrokerProcess.launch(controller(2, ports))) {
+      prometheus.await("kafka_server_raftmetrics_current_leader > 0");
+      prometheus.await("kafka_network_requestmetrics_requests_total > 0");
+      prometheus.await("barnabas_quorum_controllerreachable == 1");
+      prometheus.await("absent(kafka_server_kafkaserver_brokerstate)");
+
+      second.kill();
+
+      prometheus.awaitFiring("QuorumLost", "NoActiveController");
+      assertThat(Operator.logOf(first)).contains("Lost the controller quorum");
+    }
+  }
+
+  private BrokerSettings controller(int id, List<Integer> ports) throws IOException {
+    BrokerSettings settings =
+        BrokerSettings.in(folder.resolve("controller-" + id))
+            .madeBy(Make.barnabas())
+            .with("node.id", "" + id)
+            .with("process.roles", "controller")
+            .with("controller.listener.names", "CONTROLLER")
+            .with("listeners", "CONTROLLER://127.0.0.1:" + ports.get(id - 1))
+            .with("console.port", "-1")
+            .with(
+                "controller.quorum.voters",
+                "1@127.0.0.1:" + ports.get(0) + ",2@127.0.0.1:" + ports.get(1));
+    Files.writeString(
+        Files.createDirectories(settings.dataFolder()).resolve("meta.properties"),
+        "version=1\ncluster.id=4L6g3nShT-eMCtK--X86sw\nnode.id=" + id + "\n");
+    return settings;
+  }
+
+  /** A test can't choose how full this machine's disk is, so promtool plays the samples. */
+  @Test
+  void littleFreeSpaceFiresItsRuleAfterFiveMinutes() throws Exception {
+    Prometheus.assumeInstalled();
+    Path script =
+        Files.writeString(
+            folder.resolve("test.yml"),
+            """
+        rule_files: ['%s']
+        tests:
+          - interval: 1m
+            input_series:
+              - {series: 'barnabas_logdirectory_usablebytes{logDirectory="/d"}', values: '11 9x10'}
+              - {series: 'barnabas_logdirectory_totalbytes{logDirectory="/d"}', values: '100x11'}
+            promql_expr_test:
+              - {expr: 'count(ALERTS{alertstate="firing"})', eval_time: 4m, exp_samples: []}
+              - {expr: 'count(ALERTS{alertstate="firing"})', eval_time: 8m, exp_samples: [{value: 1}]}
+        """
+                .formatted(Prometheus.RULES));
+    Process promtool =
+        new ProcessBuilder("promtool", "test", "rules", script.toString())
+            .redirectErrorStream(true)
+            .start();
+    String output = new String(promtool.getInputStream().readAllBytes(), UTF_8);
+
+    assertThat(promtool.waitFor()).as(output).isZero();
+  }
+}
