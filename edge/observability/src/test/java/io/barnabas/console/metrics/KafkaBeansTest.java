@@ -9,6 +9,8 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 import javax.management.JMException;
 import javax.management.MBeanAttributeInfo;
 import javax.management.MBeanServer;
@@ -27,8 +29,22 @@ class KafkaBeansTest {
               .map(KafkaBeansTest::lineOf)
               .toList();
 
-      assertThat(told).hasSizeGreaterThan(35).isSubsetOf(kafkas());
+      // These have an attribute for each metric, and Kafka has further ones.
+      Predicate<String> isShared = line -> line.contains("group-coordinator-metrics");
+      assertThat(told.stream().filter(isShared.negate()))
+          .hasSizeGreaterThan(35)
+          .isSubsetOf(kafkas());
+      assertThat(attributes(told.stream().filter(isShared)))
+          .isNotEmpty()
+          .isSubsetOf(attributes(kafkas().stream()));
     }
+  }
+
+  private static List<String> attributes(Stream<String> lines) {
+    return lines
+        .map(line -> List.of(line.split(" ", -1)))
+        .flatMap(words -> words.stream().skip(1).map(name -> words.getFirst() + " " + name))
+        .toList();
   }
 
   private static List<String> kafkas() throws IOException {

@@ -18,6 +18,10 @@ record LogOptions(Properties system, Map<String, String> environment) {
   private static final String LEVEL_PROPERTY = "tinylog.level";
 
   Optional<Path> directory() {
+    return wantedDirectory().filter(RollingFile::canRollIn);
+  }
+
+  private Optional<Path> wantedDirectory() {
     return Optional.ofNullable(system.getProperty("barnabas.logs.dir"))
         .filter(name -> !name.isEmpty())
         .map(Path::of);
@@ -69,9 +73,17 @@ record LogOptions(Properties system, Map<String, String> environment) {
             .filter(name -> name.startsWith("tinylog.") && !name.startsWith(LEVEL_PROPERTY));
     Stream<String> variables =
         Stream.of("KAFKA_LOG4J_OPTS").filter(name -> !environment.getOrDefault(name, "").isBlank());
-    return Stream.concat(properties, variables)
-        .sorted()
-        .map(name -> name + " has no effect on a broker; use the logging.* settings")
-        .toList();
+    Stream<String> ignored =
+        Stream.concat(properties, variables)
+            .sorted()
+            .map(name -> name + " has no effect on a broker; use the logging.* settings");
+    Stream<String> unusable =
+        wantedDirectory()
+            .filter(path -> !RollingFile.canRollIn(path))
+            .map(
+                path ->
+                    "there are no log files: " + path + " contains % or a backslash; set LOG_DIR")
+            .stream();
+    return Stream.concat(ignored, unusable).toList();
   }
 }

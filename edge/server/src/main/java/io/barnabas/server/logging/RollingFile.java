@@ -34,6 +34,11 @@ final class RollingFile implements LineQueue.Destination {
     this.maxFiles = maxFiles;
   }
 
+  /** Logback reads the path as a pattern, in which these two characters cannot be escaped. */
+  static boolean canRollIn(Path directory) {
+    return directory.toString().chars().noneMatch(c -> c == '%' || c == '\\');
+  }
+
   @Override
   public boolean write(byte[] line) {
     failure = null;
@@ -64,7 +69,7 @@ final class RollingFile implements LineQueue.Destination {
     FixedWindowRollingPolicy window = new FixedWindowRollingPolicy();
     window.setContext(context);
     window.setParent(opened);
-    window.setFileNamePattern(file.toString().replace("%", "\\%") + ".%i");
+    window.setFileNamePattern(file + ".%i");
     window.setMaxIndex(maxFiles);
     window.start();
     opened.setRollingPolicy(window);

@@ -96,4 +96,14 @@ class LogOutputTest {
           .hasMessageStartingWith("logging.level");
     }
   }
+
+  @Test
+  void aDirectoryInWhichFilesCannotRollIsNotUsedAndSaysSo() {
+    Properties system = new Properties();
+    system.put("barnabas.logs.dir", "/opt/100%/logs");
+    LogOptions options = new LogOptions(system, Map.of());
+
+    assertThat(options.directory()).isEmpty();
+    assertThat(options.warnings()).singleElement().asString().contains("no log files");
+  }
 }

@@ -22,7 +22,7 @@ class RollingFileTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"logs", "my logs (old)", "100%d %i", "${HOME}", "a\\b"})
+  @ValueSource(strings = {"logs", "my logs (old)", "${HOME}", "a{b},c.gz"})
   void filesRollWithinTheirBoundsAcrossRestarts(String name) throws IOException {
     Path logs = Files.createDirectory(folder.resolve(name));
     for (int run = 0; run < 7; run++) {
