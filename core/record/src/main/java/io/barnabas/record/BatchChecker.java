@@ -61,7 +61,7 @@ public final class BatchChecker {
     require(
         batch.magic() == RecordBatch.MAGIC_V2,
         Defect.MAGIC,
-        "only batches of message format v2 are taken here");
+        "only batches of message format v2 are accepted");
     return batch;
   }
 

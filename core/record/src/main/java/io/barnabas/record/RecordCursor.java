@@ -75,7 +75,7 @@ public final class RecordCursor {
       readRecord();
     } catch (BufferUnderflowException | IllegalArgumentException e) {
       throw new InvalidBatchException(
-          Reason.INVALID_RECORD, "a record of " + batch + " is cut off or malformed", e);
+          Reason.INVALID_RECORD, "a record of " + batch + " is truncated or malformed", e);
     }
     return true;
   }

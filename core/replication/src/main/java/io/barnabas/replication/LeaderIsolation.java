@@ -53,7 +53,7 @@ final class LeaderIsolation {
   static RefusedException refusal() {
     return new RefusedException(
         ErrorCode.NOT_LEADER_OR_FOLLOWER,
-        "this broker hears from neither the controller nor the followers");
+        "this broker has lost contact with the controller and the followers");
   }
 
   /** Fails the waiting appends as soon as the leader is isolated. */

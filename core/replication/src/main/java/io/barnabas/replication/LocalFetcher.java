@@ -86,7 +86,7 @@ final class LocalFetcher implements LeaderFetches {
     }
     if (!room.test(batches.remaining())) {
       throw new RefusedException(
-          ErrorCode.KAFKA_STORAGE_ERROR, "there is no room beyond log.disk.reserve.bytes");
+          ErrorCode.KAFKA_STORAGE_ERROR, "the disk is full up to log.disk.reserve.bytes");
     }
     long before = copy.log().writtenOffset();
     PartitionData answer =

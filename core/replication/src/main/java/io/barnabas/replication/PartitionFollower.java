@@ -142,7 +142,7 @@ public final class PartitionFollower implements Role {
             : copy(wholeBatches(answer)).thenCompose(_ -> follow(answer));
     return done.exceptionally(
         failure -> {
-          LOG.warn("Partition {} can't follow: {}", log().topicPartition(), failure.toString());
+          LOG.warn("Replication of {} failed: {}", log().topicPartition(), failure.toString());
           pause();
           return null;
         });
@@ -183,7 +183,7 @@ public final class PartitionFollower implements Role {
   private void waitForRoom() {
     if (isArriving()) {
       LOG.warn(
-          "Partition {} waits for room in {}: make some, or cancel its move",
+          "Partition {} waits for disk space in {}: free some, or cancel its reassignment",
           log().topicPartition(),
           log().identity().directory());
     }
@@ -296,7 +296,7 @@ public final class PartitionFollower implements Role {
         .beginAt(leadersStartOffset)
         .exceptionally(
             failure -> {
-              LOG.error("Partition {} can't begin anew", log().topicPartition(), failure);
+              LOG.error("Full truncation of {} failed", log().topicPartition(), failure);
               pause();
               return null;
             });

@@ -147,7 +147,7 @@ public final class PartitionLeader implements Role {
   }
 
   private static <T> CompletionStage<T> deposed() {
-    return refused(ErrorCode.NOT_LEADER_OR_FOLLOWER, "another broker leads by now");
+    return refused(ErrorCode.NOT_LEADER_OR_FOLLOWER, "this broker is no longer the leader");
   }
 
   /**

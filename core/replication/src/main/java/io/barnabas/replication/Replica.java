@@ -216,7 +216,7 @@ public final class Replica {
             ErrorCode.NOT_LEADER_OR_FOLLOWER, "there is another leader, or another epoch"));
     role = newRole();
     LOG.info(
-        "Partition {}: broker {} leads in epoch {}, the log here ends at {}",
+        "Partition {}: leader {}, leader epoch {}, log end offset {}",
         log.topicPartition(),
         terms.assignment().leader(),
         terms.assignment().leaderEpoch(),
@@ -292,7 +292,7 @@ public final class Replica {
 
   /** Lets all of the log go and begins it anew at an offset, where its leader's begins. */
   CompletionStage<Void> beginAt(long offset) {
-    LOG.info("Partition {} begins anew at {}", log.topicPartition(), offset);
+    LOG.info("Truncating {} fully and starting at offset {}", log.topicPartition(), offset);
     StartPoint start = new StartPoint(offset, offset, false);
     return cutting(log.delete().thenCompose(_ -> openAnew(start)).thenCompose(_ -> owner.onCut()));
   }
@@ -305,7 +305,7 @@ public final class Replica {
               if (ended) {
                 return CompletableFuture.failedStage(failure);
               }
-              LOG.error("Partition {} can't begin anew", log.topicPartition(), failure);
+              LOG.error("Full truncation of {} failed", log.topicPartition(), failure);
               CompletableFuture<Void> pause = new CompletableFuture<>();
               world.shard().timers().schedule(RETRY_MS, () -> pause.complete(null));
               return pause.thenCompose(_ -> openAnew(start));

@@ -97,7 +97,7 @@ final class Listener extends ChannelInboundHandlerAdapter implements Listening {
         .addListener(
             registered -> {
               if (!registered.isSuccess()) {
-                LOG.warn("Can't take in {}", accepted.remoteAddress(), registered.cause());
+                LOG.warn("Can't accept {}", accepted.remoteAddress(), registered.cause());
                 accepted.unsafe().closeForcibly();
               }
             });
@@ -168,7 +168,7 @@ final class Listener extends ChannelInboundHandlerAdapter implements Listening {
         connection
             .shard()
             .timers()
-            .schedule(DRAIN_WITHIN_MS, () -> connection.close("it does not read its answers"));
+            .schedule(DRAIN_WITHIN_MS, () -> connection.close("it does not read its responses"));
     closing.addListener(
         _ -> {
           deadline.cancel();

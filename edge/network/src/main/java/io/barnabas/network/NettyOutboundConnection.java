@@ -193,7 +193,8 @@ final class NettyOutboundConnection extends ChannelInboundHandlerAdapter
   @Override
   public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
     if (!(cause instanceof IOException)) {
-      LOG.error("Closing a connection to {}: an answer failed", channel.remoteAddress(), cause);
+      LOG.error(
+          "Closing a connection to {}: handling a response failed", channel.remoteAddress(), cause);
     }
     if (reason == null) {
       reason = asIo(cause);

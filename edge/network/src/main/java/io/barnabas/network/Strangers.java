@@ -27,7 +27,7 @@ final class Strangers {
     while (heldBytes > maxBytes) {
       Map.Entry<Connection, Long> longest = holders.pollFirstEntry();
       heldBytes -= longest.getValue();
-      longest.getKey().close("it does not finish its login, and others need the memory");
+      longest.getKey().close("it has not finished authentication, and others need the memory");
     }
   }
 }

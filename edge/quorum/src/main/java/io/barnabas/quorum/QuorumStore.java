@@ -353,8 +353,7 @@ public final class QuorumStore implements SharedStore {
     if (!isBehind) {
       isBehind = true;
       log.error(
-          "{}; this node hears of no changes in the cluster until that is mended",
-          told(failure).getMessage());
+          "{}; this node gets no metadata updates until that is fixed", told(failure).getMessage());
     }
     log.debug("The Raft library has ended", failure);
     home.timers().schedule(REOPEN_MS, this::reopen);
@@ -464,7 +463,7 @@ public final class QuorumStore implements SharedStore {
     }
     epoch = newLeader.epoch();
     if (leaderId != NO_LEADER) {
-      log.info("Controller {} is the active one in epoch {}", leaderId, epoch);
+      log.info("Node {} is the active controller in epoch {}", leaderId, epoch);
     }
     leader = leaderId == member.nodeId() ? null : address.orElse(null);
     onOtherLeader.run();

@@ -201,7 +201,7 @@ final class QuorumSurvey {
   private void noteFailure(InetSocketAddress controller, Throwable failure) {
     if (failures.merge(controller, 1, Integer::sum) == FAILURES_TO_TELL && !closed) {
       log.warn(
-          "The controller at {} does not answer ({}): start it, or check its listeners and the way there",
+          "The controller at {} does not respond ({}): start it, or check its listeners and the network",
           text(controller),
           Objects.requireNonNullElse(failure.getCause(), failure).getMessage());
     }

@@ -93,7 +93,7 @@ final class AdminRequests {
                     id -> image.brokers().containsKey(id) || wish.plan().replicas().contains(id));
     if (!isPossible) {
       log.warn(
-          "Partition {}-{} is not moved to {}: name brokers of {}, each once",
+          "Partition {}-{} is not reassigned to {}: name brokers of {}, each once",
           wish.topic().name(),
           wish.number(),
           replicas,

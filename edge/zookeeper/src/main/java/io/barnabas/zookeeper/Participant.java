@@ -146,7 +146,7 @@ final class Participant {
     followed = null;
     term = begun;
     log.info(
-        "This broker is the controller in epoch {}; it has read {} topics from ZooKeeper in {} ms",
+        "This broker is the active controller in epoch {}; it has read {} topics from ZooKeeper in {} ms",
         won.epoch(),
         begun.image().topics().size(),
         TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNs));
@@ -210,7 +210,7 @@ final class Participant {
 
   private void resign() {
     if (term != null) {
-      log.info("This broker is the controller of epoch {} no longer", term.epoch());
+      log.info("This broker is no longer the controller of epoch {}", term.epoch());
       term = null;
       sink.onFollowing(Optional.empty());
     }

@@ -187,7 +187,7 @@ final class DecisionWriter {
     } catch (RefusedException refusal) {
       answer.fail(refusal);
     } catch (RuntimeException defect) {
-      log.error("A decision of {} can't be taken over", coordinatorLog.name(), defect);
+      log.error("Applying the records of {} failed", coordinatorLog.name(), defect);
       answer.fail(
           new RefusedException(
               ErrorCode.UNKNOWN_SERVER_ERROR, "the coordinator failed; the log says more"));

@@ -53,7 +53,7 @@ final class PendingAnswer<T> {
     try {
       message.accept(decision.outcome());
     } catch (RuntimeException defect) {
-      log.error("A coordinator failed when told what became of its decision", defect);
+      log.error("A coordinator's commit callback failed", defect);
     }
   }
 

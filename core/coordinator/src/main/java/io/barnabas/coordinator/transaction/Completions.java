@@ -101,8 +101,7 @@ final class Completions {
                 Waiting wait = waiting.remove(ending.transactionalId());
                 if (wait != null) {
                   wait.refuse(
-                      new RefusedException(
-                          error, "The end of the transaction could not be written"));
+                      new RefusedException(error, "The transaction markers could not be written"));
                 }
               }
             });

@@ -101,7 +101,9 @@ final class CommitThread<E, R> implements CommitLane<E, R>, Runnable {
       shard.execute(() -> completions.forEach(Runnable::run));
     } catch (RejectedExecutionException e) {
       LOG.warn(
-          "Shard {} has ended; {} commits are not heard of", shard.index(), completions.size());
+          "Shard {} has shut down; {} commit results are dropped",
+          shard.index(),
+          completions.size());
     }
   }
 }

@@ -221,7 +221,7 @@ public final class NioVolumeFile implements VolumeFile {
   public void truncate(long sizeBytes) throws IOException {
     if (sizeBytes < 0 || sizeBytes > size()) {
       throw new IllegalArgumentException(
-          "Can't cut " + path + " of " + size() + " bytes to " + sizeBytes);
+          "Can't truncate " + path + " of " + size() + " bytes to " + sizeBytes);
     }
     try (Lease lease = new Lease(true)) {
       lease.channel.truncate(sizeBytes);

@@ -31,7 +31,7 @@ final class ShardLane implements Lane {
     DiskTask<T> task = new DiskTask<>(this, work);
     if (!thread.submit(task)) {
       shard.execute(
-          () -> task.completeExceptionally(new IOException("The disk threads have ended")));
+          () -> task.completeExceptionally(new IOException("The disk threads have shut down")));
     }
     return task;
   }
@@ -49,7 +49,7 @@ final class ShardLane implements Lane {
     try {
       shard.execute(() -> done.forEach(DiskTask::deliver));
     } catch (RejectedExecutionException e) {
-      LOG.warn("Shard {} has ended; {} disk results are dropped", shard.index(), done.size());
+      LOG.warn("Shard {} has shut down; {} disk results are dropped", shard.index(), done.size());
     }
   }
 }

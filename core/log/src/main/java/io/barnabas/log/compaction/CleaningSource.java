@@ -89,7 +89,7 @@ final class CleaningSource {
       RecordBatch header = scanner.next();
       if (header == null || !isInOrder(header, part) || !scanner.hasValidChecksum()) {
         throw new MalformedFileException(
-            part.paths().log(), "the batch at position " + position + " is damaged");
+            part.paths().log(), "the batch at position " + position + " is corrupt");
       }
       nextOffset = header.nextOffset();
       if (!taker.take(scanner.whole())) {

@@ -36,7 +36,7 @@ public final class CheckpointFormat {
       throws MalformedFileException {
     List<String> lines = UTF_8.decode(content).toString().lines().toList();
     if (lines.size() < HEADER_LINES) {
-      throw new MalformedFileException(file, "the header is cut off");
+      throw new MalformedFileException(file, "the header is truncated");
     }
     if (!lines.get(0).equals(VERSION)) {
       throw new MalformedFileException(file, "unknown version '" + lines.get(0) + "'");

@@ -64,10 +64,10 @@ final class RecoveredEntries {
   /** A commit that was durable can't be read any more. */
   void damaged(CommitScan.Damage damage) {
     JournalEntry entry = damage.entry();
-    String where = "%s is damaged at position %d".formatted(damage.path(), damage.position());
+    String where = "%s is corrupt at position %d".formatted(damage.path(), damage.position());
     if (entry == null) {
       unknownDamages++;
-      LOG.error("{}: acknowledged records of partitions that it can't tell may be lost", where);
+      LOG.error("{}: acknowledged records of unknown partitions may be lost", where);
     } else {
       damages.put(entry.key(), where);
       LOG.error(
@@ -81,7 +81,7 @@ final class RecoveredEntries {
 
   /** What is known of a gap in a log's entries. */
   private String explanation(JournalKey key) {
-    String none = unknownDamages > 0 ? "the journal is damaged" : "the journal does not have them";
+    String none = unknownDamages > 0 ? "the journal is corrupt" : "the journal does not have them";
     return damages.getOrDefault(key, none);
   }
 }

@@ -135,7 +135,7 @@ public final class ProducerSnapshot {
   private static void checkHeader(Path file, ByteBuffer bytes, long sizeBytes)
       throws MalformedFileException {
     if (bytes.limit() < HEADER_BYTES) {
-      throw new MalformedFileException(file, "the header is cut off");
+      throw new MalformedFileException(file, "the header is truncated");
     }
     if (bytes.getShort(0) != VERSION) {
       throw new MalformedFileException(file, "unknown version " + bytes.getShort(0));

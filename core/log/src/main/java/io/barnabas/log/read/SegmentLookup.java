@@ -90,7 +90,7 @@ record SegmentLookup(
     BatchScanner scanner = new BatchScanner(log, isInside ? from : 0, fileBytes);
     RecordBatch first = scanHolding(scanner, request.offset());
     if (isFromFile && from > 0 && isInside && isAstray(first, scanner, from)) {
-      LOG.error("{} is damaged: it leads to position {}", paths.offsetIndex(), from);
+      LOG.error("{} is corrupt: it leads to position {}", paths.offsetIndex(), from);
       scanner = new BatchScanner(log, 0, fileBytes);
       first = scanHolding(scanner, request.offset());
     }

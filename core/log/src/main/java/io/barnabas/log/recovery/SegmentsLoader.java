@@ -164,7 +164,7 @@ final class SegmentsLoader {
             loaded.getLast().paths().log(), previous.validBytes(), previous.nextOffset());
       }
       LOG.warn(
-          "{} ends at offset {}: segments from {} on are deleted",
+          "Truncating {} to offset {}: deleting the segments from {} on",
           folder.path(),
           previous.nextOffset(),
           nextBase);
@@ -210,7 +210,7 @@ final class SegmentsLoader {
       throw new DamagedSegmentException(paths.log(), at, content.nextOffset());
     }
     LOG.warn(
-        "{}: cut from {} to {} bytes, at offset {}",
+        "Truncating {} from {} to {} bytes, at offset {}",
         paths.log(),
         log.size(),
         at,
@@ -222,7 +222,7 @@ final class SegmentsLoader {
           .ifPresent(
               found ->
                   LOG.error(
-                      "{}: damaged at position {}, and whole batches from {} on are cut off with"
+                      "{}: corrupt at position {}, and valid batches from {} on are truncated with"
                           + " it; if they were acknowledged as synced they are lost",
                       paths.log(),
                       at,
@@ -265,7 +265,7 @@ final class SegmentsLoader {
       recover(paths, Long.MAX_VALUE);
       content = inspection.trusting();
     }
-    return Objects.requireNonNull(content, "an index that was made anew leads to a batch");
+    return Objects.requireNonNull(content, "a rebuilt index points to a batch");
   }
 
   private static @Nullable SegmentContent tryTrusting(SegmentInspection inspection)
@@ -287,7 +287,10 @@ final class SegmentsLoader {
    */
   private SegmentContent startAnew(long offset) throws IOException {
     if (!loaded.isEmpty()) {
-      LOG.warn("{} ends before its start offset and begins anew at {}", folder.path(), offset);
+      LOG.warn(
+          "Truncating {} fully and starting at offset {}: it ended before its log start offset",
+          folder.path(),
+          offset);
       volume.open(folder.paths(offset).log(), OpenMode.WRITE).close();
       deleteFrom(0);
       loaded.clear();

@@ -56,7 +56,7 @@ public record BatchLocator(Volume volume, SegmentPaths paths, VolumeFile log, lo
   }
 
   private long astray(int position, long instead) {
-    LOG.error("{} is damaged: it leads to position {}", paths.offsetIndex(), position);
+    LOG.error("{} is corrupt: it leads to position {}", paths.offsetIndex(), position);
     return instead;
   }
 }

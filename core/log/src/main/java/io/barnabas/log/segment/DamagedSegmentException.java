@@ -9,7 +9,7 @@ public final class DamagedSegmentException extends IOException {
 
   public DamagedSegmentException(Path file, long position, long offset) {
     super(
-        "%s is damaged at position %d: corrupt batch at or after offset %d"
+        "%s is corrupt at position %d: corrupt batch at or after offset %d"
             .formatted(file, position, offset));
   }
 }

@@ -282,7 +282,7 @@ class JournalTest {
     crash();
     assertThat(found(KEY)).containsExactly("0:a");
     assertThat(found(OTHER)).containsExactly("0:sound");
-    assertThat(journal.recovered(KEY).explanation()).contains("1.journal is damaged at position");
+    assertThat(journal.recovered(KEY).explanation()).contains("1.journal is corrupt at position");
   }
 
   @Test
@@ -294,7 +294,7 @@ class JournalTest {
     crash();
     assertThat(found(KEY)).containsExactly("0:a");
     assertThat(found(OTHER)).containsExactly("0:sound");
-    assertThat(journal.recovered(KEY).explanation()).isEqualTo("the journal is damaged");
+    assertThat(journal.recovered(KEY).explanation()).isEqualTo("the journal is corrupt");
   }
 
   @Test

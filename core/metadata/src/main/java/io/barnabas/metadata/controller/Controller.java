@@ -267,7 +267,7 @@ public final class Controller implements ControllerLink {
         .whenComplete(
             (done, failure) -> {
               if (failure != null) {
-                LOG.warn("No snapshot of the metadata: {}", failure.getMessage());
+                LOG.warn("Writing a metadata snapshot failed: {}", failure.getMessage());
               }
             });
   }

@@ -299,7 +299,7 @@ public final class BrokerSessions {
                 session.onProbedAlive();
               } else if (result == BrokerProbe.Result.GONE
                   && sessions.get(broker.id()) == session) {
-                fence(broker.id(), session, "nobody listens at its address any more");
+                fence(broker.id(), session, "its listener refuses connections");
               }
             });
   }

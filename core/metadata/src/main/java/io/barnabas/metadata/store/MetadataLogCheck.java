@@ -97,7 +97,7 @@ public final class MetadataLogCheck {
     }
     if (lacksSyncedRecords()) {
       throw new MetadataStoreException(
-          "The metadata log in %s is damaged: it ends at %s, and was synced up to %s"
+          "The metadata log in %s is corrupt: it ends at %s, and was synced up to %s"
               .formatted(folder, end.isBefore(snapshot) ? snapshot : end, synced));
     }
   }
@@ -109,7 +109,7 @@ public final class MetadataLogCheck {
   private void checkSnapshot(FileNames.SnapshotId id) throws IOException {
     Path file = FileNames.checkpoint(folder, id);
     if (!isWholeSnapshot(volume.readFully(file))) {
-      throw new MetadataStoreException("The metadata snapshot " + file + " is damaged");
+      throw new MetadataStoreException("The metadata snapshot " + file + " is corrupt");
     }
     snapshot = new LogEnd(id.epoch(), id.endOffset());
   }
@@ -124,7 +124,7 @@ public final class MetadataLogCheck {
           return;
         }
         throw new MetadataStoreException(
-            "The metadata log %s is damaged at byte %d".formatted(file.path(), position));
+            "The metadata log %s is corrupt at byte %d".formatted(file.path(), position));
       }
       position += intactBytes;
     }
@@ -159,7 +159,7 @@ public final class MetadataLogCheck {
       if (batch.nextOffset() > snapshot.offset()) {
         if (!follows(batch)) {
           throw new MetadataStoreException(
-              "The metadata log %s is damaged, or a file before it is missing: offset %d of epoch %d can't follow %s"
+              "The metadata log %s is corrupt, or a file before it is missing: offset %d of epoch %d can't follow %s"
                   .formatted(
                       file.path(),
                       batch.baseOffset(),

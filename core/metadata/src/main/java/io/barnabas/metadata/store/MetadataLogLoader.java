@@ -59,7 +59,7 @@ final class MetadataLogLoader {
       }
     }
     if (isThereAny && snapshotId == null) {
-      throw new MetadataStoreException("The snapshot of the metadata in " + folder + " is damaged");
+      throw new MetadataStoreException("The snapshot of the metadata in " + folder + " is corrupt");
     }
   }
 
@@ -96,7 +96,7 @@ final class MetadataLogLoader {
     boolean isWhole = scan.validBytes() == content.limit();
     if (!isWhole && !(isLast && scan.isTorn())) {
       throw new MetadataStoreException(
-          "The metadata log " + file + " is damaged at byte " + scan.validBytes());
+          "The metadata log " + file + " is corrupt at byte " + scan.validBytes());
     }
     for (CommittedBatch batch : scan.batches()) {
       take(batch);

@@ -5,7 +5,7 @@ public final class NotLeaderException extends MetadataStoreException {
   public NotLeaderException(int epoch, int currentEpoch) {
     super(
         epoch == currentEpoch
-            ? "No controller is known to lead"
+            ? "There is no active controller"
             : "Epoch " + epoch + " has ended; the current one is " + currentEpoch);
   }
 }

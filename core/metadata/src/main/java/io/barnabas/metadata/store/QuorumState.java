@@ -40,7 +40,7 @@ record QuorumState(int leaderId, Set<Integer> voters) {
       throw new MetadataStoreException(
           "Kafka's file "
               + FILE_NAME
-              + (version < 0 ? " is damaged" : " has the unknown data version " + version));
+              + (version < 0 ? " is corrupt" : " has the unknown data version " + version));
     }
     Set<Integer> voters = new TreeSet<>();
     Matcher voter = VOTER_ID.matcher(json);

@@ -92,7 +92,7 @@ class KafkaMetadataLogTest {
     volume.replace(folder.resolve("00000000000000000000.log"), log);
     assertThatThrownBy(() -> KafkaMetadataLog.read(volume, root))
         .isInstanceOf(MetadataStoreException.class)
-        .hasMessageContaining("is damaged at byte 0");
+        .hasMessageContaining("is corrupt at byte 0");
   }
 
   @Test
@@ -122,7 +122,7 @@ class KafkaMetadataLogTest {
     kafka.quorumState("{\"leaderId\":1,\"data_version\":7}");
     assertThatThrownBy(() -> KafkaMetadataLog.read(volume, root)).hasMessageContaining("version 7");
     kafka.quorumState("");
-    assertThatThrownBy(() -> KafkaMetadataLog.read(volume, root)).hasMessageContaining("damaged");
+    assertThatThrownBy(() -> KafkaMetadataLog.read(volume, root)).hasMessageContaining("corrupt");
   }
 
   @Test

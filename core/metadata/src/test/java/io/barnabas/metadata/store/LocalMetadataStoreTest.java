@@ -69,7 +69,7 @@ class LocalMetadataStoreTest extends MetadataStoreContract {
     simulation.volume.flipBit(firstSegment, 8 * 100);
     assertThatThrownBy(this::open)
         .isInstanceOf(MetadataStoreException.class)
-        .hasMessage("The metadata log " + firstSegment + " is damaged at byte 0");
+        .hasMessage("The metadata log " + firstSegment + " is corrupt at byte 0");
   }
 
   @Test
@@ -97,7 +97,7 @@ class LocalMetadataStoreTest extends MetadataStoreContract {
         folder.resolve("00000000000000000005-0000000001.checkpoint"), 8 * 200);
     assertThatThrownBy(this::open)
         .isInstanceOf(MetadataStoreException.class)
-        .hasMessageContaining("is damaged");
+        .hasMessageContaining("is corrupt");
   }
 
   @Test

@@ -79,13 +79,13 @@ final class Conversation implements AnswerHandler {
     try {
       int answered = ResponseFrame.correlationId(frame.bytes());
       if (first == null || first.correlationId() != answered) {
-        throw new MalformedMessageException("there is no request for answer " + answered);
+        throw new MalformedMessageException("there is no request for response " + answered);
       }
       inFlight.remove();
       first.request().complete(first.version(), frame);
     } catch (MalformedMessageException e) {
       frame.release().run();
-      IOException cause = new IOException("An answer can't be read: " + e.getMessage(), e);
+      IOException cause = new IOException("Malformed response: " + e.getMessage(), e);
       if (first != null) {
         first.request().fail(cause);
       }

@@ -152,7 +152,7 @@ public final class RequestChannel {
   private void onVersions(Conversation opened, ApiVersionsResponse response) {
     ErrorCode error = ErrorCode.forCode(response.errorCode());
     if (error != ErrorCode.NONE) {
-      opened.end(new ProtocolException("The other side does not tell its versions: " + error));
+      opened.end(new ProtocolException("The ApiVersions request failed: " + error));
       return;
     }
     ServedVersions served = ServedVersions.of(response);
@@ -179,7 +179,7 @@ public final class RequestChannel {
 
   private long expire(long nowNs) {
     if (conversation != null && conversation.earliestDeadlineNs() <= nowNs) {
-      conversation.end(new RequestTimeoutException("No answer from " + address + " in time"));
+      conversation.end(new RequestTimeoutException("No response from " + address + " in time"));
     }
     List<PendingRequest<?>> late =
         waiting.stream().filter(request -> request.deadlineNs() <= nowNs).toList();

@@ -52,7 +52,7 @@ public final class BearerServer implements ServerExchange {
   private static TokenVerifier.Token check(TokenVerifier.Token given, @Nullable String actsAs)
       throws LoginRefusedException {
     if (actsAs != null && !actsAs.isEmpty() && !actsAs.equals(given.subject())) {
-      throw new LoginRefusedException("It wants to act as somebody else");
+      throw new LoginRefusedException("The authorization id differs from the token's principal");
     }
     return given;
   }

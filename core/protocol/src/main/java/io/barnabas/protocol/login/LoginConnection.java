@@ -162,7 +162,7 @@ final class LoginConnection implements OutboundConnection, AnswerHandler {
           sendToken(next);
         }
       }
-      default -> throw new LoginRefusedException("An answer is out of order");
+      default -> throw new LoginRefusedException("A response is out of order");
     }
   }
 
@@ -189,7 +189,7 @@ final class LoginConnection implements OutboundConnection, AnswerHandler {
   }
 
   private void fail(Throwable cause) {
-    onClosed(new IOException("The login failed: " + cause.getMessage(), cause));
+    onClosed(new IOException("Authentication failed: " + cause.getMessage(), cause));
   }
 
   @Override

@@ -75,7 +75,7 @@ public final class ScramClient implements ClientExchange {
   private String prove(ScramMessage challenge) throws LoginRefusedException {
     int iterations = iterations(challenge.text('i'));
     if (!challenge.text('r').startsWith(nonce)) {
-      throw new LoginRefusedException("The server answers another login");
+      throw new LoginRefusedException("The server's nonce does not match");
     }
     byte[] salted = password.salt(challenge.bytes('s'), iterations);
     String binding = ScramMessage.base64(NO_BINDING.getBytes(StandardCharsets.UTF_8));

@@ -93,14 +93,15 @@ public final class ScramServer implements ServerExchange {
     if (proofAt < 0
         || !last.text('r').endsWith(login.nonce())
         || !new String(last.bytes('c'), StandardCharsets.UTF_8).equals(login.header())) {
-      throw refused("the last message of " + login.user() + " is of another login");
+      throw refused(
+          "the last message of " + login.user() + " belongs to another authentication exchange");
     }
     String transcript = login.transcript() + "," + text.substring(0, proofAt);
     ScramCredential credential = login.account().credential();
     byte[] clientKey = mechanism.sign(credential.storedKey(), transcript);
     byte[] proof = last.bytes('p');
     if (proof.length != clientKey.length) {
-      throw refused("the proof of " + login.user() + " is damaged");
+      throw refused("the proof of " + login.user() + " is corrupt");
     }
     ScramMechanism.xor(clientKey, proof);
     if (!MessageDigest.isEqual(mechanism.hash(clientKey), credential.storedKey())) {

@@ -210,11 +210,11 @@ public final class ActiveController implements ControllerLink {
   private void tellThatItWaits() {
     if (config.cluster().zooKeeper().isPresent()) {
       log.warn(
-          "No controller leads yet: this broker waits for the one that /controller in ZooKeeper names, or for the end of its session");
+          "No active controller yet: this broker waits for the one that /controller in ZooKeeper names, or for the end of its session");
       return;
     }
     log.warn(
-        "No controller leads yet: this node waits until most of the controllers at {} reach each other",
+        "No active controller yet: this node waits for a quorum of the controllers at {}",
         Patience.controllersOf(config));
   }
 
@@ -298,7 +298,8 @@ public final class ActiveController implements ControllerLink {
   @SuppressWarnings({"unchecked", "TypeParameterUnusedInFormals"})
   private static <R> R answerOf(Message answer) {
     if (LeadersAnswer.isOfNoLeader(answer)) {
-      throw new CompletionException(new IOException("The other node leads no longer"));
+      throw new CompletionException(
+          new IOException("The other node is no longer the active controller"));
     }
     return (R) answer;
   }

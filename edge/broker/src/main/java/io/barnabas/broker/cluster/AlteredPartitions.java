@@ -63,7 +63,7 @@ record AlteredPartitions(
     if (error != ErrorCode.NONE) {
       throw new RefusedException(
           error == null ? ErrorCode.UNKNOWN_SERVER_ERROR : error,
-          "the controller keeps the replicas in sync as they are: " + error);
+          "the controller rejected the ISR change: " + error);
     }
   }
 }

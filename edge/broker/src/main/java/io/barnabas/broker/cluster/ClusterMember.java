@@ -281,7 +281,7 @@ public final class ClusterMember {
   }
 
   private static @Nullable Void warn(Throwable failure) {
-    log.warn("The broker does not end in order: {}", failure.toString());
+    log.warn("Clean shutdown failed: {}", failure.toString());
     return null;
   }
 }

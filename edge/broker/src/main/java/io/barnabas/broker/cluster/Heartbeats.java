@@ -167,7 +167,7 @@ final class Heartbeats {
   private void complain(String why) {
     if (!isFailing) {
       isFailing = true;
-      log.warn("The controller does not take this broker's heartbeats: {}", why);
+      log.warn("Broker heartbeat to the controller failed: {}", why);
     }
   }
 }

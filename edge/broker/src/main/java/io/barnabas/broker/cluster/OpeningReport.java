@@ -48,7 +48,10 @@ final class OpeningReport {
       LOG.info(message(progress, elapsedMs));
       start();
     } else if (told) {
-      LOG.info("All {} partitions are open or told of, after {} ms", progress.all(), elapsedMs);
+      LOG.info(
+          "Loaded the logs of all {} partitions, or reported them offline, in {} ms",
+          progress.all(),
+          elapsedMs);
     }
   }
 

@@ -88,7 +88,7 @@ public final class OtherBrokers {
   private static <R> CompletionStage<R> unanswered(int broker, String why) {
     return CompletableFuture.failedStage(
         new RefusedException(
-            ErrorCode.NETWORK_EXCEPTION, "Broker " + broker + " does not answer: " + why));
+            ErrorCode.NETWORK_EXCEPTION, "Broker " + broker + " does not respond: " + why));
   }
 
   /** The address may be another one since the last question. */

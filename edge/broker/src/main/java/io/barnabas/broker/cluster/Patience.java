@@ -72,7 +72,7 @@ final class Patience {
     if (!hasComplained) {
       hasComplained = true;
       log.warn(
-          "The controller at {} does not take this broker yet: {}",
+          "Broker registration with the controller at {} failed, retrying: {}",
           controller,
           failure.getMessage());
     }

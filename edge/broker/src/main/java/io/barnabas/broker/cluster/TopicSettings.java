@@ -72,7 +72,7 @@ final class TopicSettings {
     Set<String> unusable = new HashSet<>(committed.keySet());
     unusable.removeAll(table.usable(committed).keySet());
     if (!unusable.isEmpty()) {
-      LOG.warn("Ignored, as they can't be used: the configs {} of {}", unusable, resource);
+      LOG.warn("Ignoring the invalid configs {} of {}", unusable, resource);
     }
   }
 }

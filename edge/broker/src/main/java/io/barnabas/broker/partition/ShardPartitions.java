@@ -163,7 +163,7 @@ public final class ShardPartitions {
     log.deleteOldSegments()
         .exceptionally(
             failure -> {
-              LOG.debug("{} could not be looked through", log.topicPartition(), failure);
+              LOG.debug("The retention check of {} failed", log.topicPartition(), failure);
               return null;
             });
   }

@@ -316,7 +316,7 @@ public final class Call<Q extends Message> {
         principal(),
         connection().remoteAddress(),
         failure);
-    exchange.connection().close("the answer to " + apiKey + " failed");
+    exchange.connection().close("the response to " + apiKey + " failed");
     exchange.complete();
   }
 }

@@ -46,7 +46,7 @@ public interface Network {
 
   /** Checks the tokens of clients that log in with one at a listener. */
   default TokenVerifier tokens(String listener) {
-    throw new InvalidConfigException("There is nobody to check tokens at " + listener);
+    throw new InvalidConfigException("No token validator is configured for " + listener);
   }
 
   /**

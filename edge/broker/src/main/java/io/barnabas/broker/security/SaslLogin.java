@@ -80,7 +80,7 @@ final class SaslLogin implements FrameHandler {
         connection
             .shard()
             .timers()
-            .schedule(WITHIN_MS, () -> connection.close("it has not logged in in time"));
+            .schedule(WITHIN_MS, () -> connection.close("SASL authentication timed out"));
   }
 
   @Override
@@ -94,7 +94,7 @@ final class SaslLogin implements FrameHandler {
         case Refused _ -> exchange.complete();
       }
     } catch (MalformedMessageException e) {
-      close(exchange, "its login can't be read: " + e.getMessage());
+      close(exchange, "malformed SASL request: " + e.getMessage());
     }
   }
 
@@ -108,7 +108,7 @@ final class SaslLogin implements FrameHandler {
       state = new Greeting(isServed ? 0 : greeting.questionsLeft() - 1);
       anonymous.onFrame(exchange);
     } else {
-      close(exchange, "it has to log in by SASL first (security.protocol)");
+      close(exchange, "SASL authentication is required (security.protocol)");
     }
   }
 
@@ -136,7 +136,7 @@ final class SaslLogin implements FrameHandler {
   private void onRequest(Exchange exchange, Answering login) {
     RequestFrame frame = RequestFrame.read(exchange.frame());
     if (frame.apiKey() != ApiKey.SASL_AUTHENTICATE) {
-      close(exchange, "it sends another request during its login");
+      close(exchange, "unexpected request during SASL authentication");
       return;
     }
     SaslAuthenticateRequest request = (SaslAuthenticateRequest) body(frame);
@@ -218,7 +218,7 @@ final class SaslLogin implements FrameHandler {
       shakeHands(exchange, RequestFrame.read(exchange.frame()));
     } else if (current.isOver(connection.shard().clock())) {
       service.onExpired(connection);
-      close(exchange, "its login is over (connections.max.reauth.ms)");
+      close(exchange, "SASL session expired (connections.max.reauth.ms)");
     } else {
       Objects.requireNonNull(served).onFrame(exchange);
     }
@@ -239,7 +239,7 @@ final class SaslLogin implements FrameHandler {
     state = new Refused();
     exchange.release();
     log.info(
-        "{} is refused at {}: {}",
+        "Authentication failed for {} at {}: {}",
         connection.remoteAddress(),
         terms.listener(),
         AuditLog.printable(why));

@@ -100,7 +100,7 @@ public final class Journals {
         .close(shard)
         .exceptionally(
             failure -> {
-              log.warn("The journal of {} is not closed in order: {}", path, failure.toString());
+              log.warn("The journal of {} was not closed cleanly: {}", path, failure.toString());
               return null;
             });
   }

@@ -122,7 +122,7 @@ public final class KafkaTakeover {
         plan.partitionCount(),
         kept);
     if (!plan.wasClosedInOrder()) {
-      log.warn("Kafka was not stopped in order: its logs are recovered from their recovery points");
+      log.warn("Kafka had no clean shutdown: its logs are recovered from their recovery points");
     }
     plan.findings(Finding.Weight.KEPT).forEach(text -> log.warn("Kept: {}", text));
     plan.findings(Finding.Weight.LEFT_BEHIND)

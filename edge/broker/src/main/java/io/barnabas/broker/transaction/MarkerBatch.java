@@ -88,7 +88,8 @@ final class MarkerBatch {
     Throwable why =
         failure != null
             ? failure
-            : new RefusedException(ErrorCode.UNKNOWN_SERVER_ERROR, "the answer leaves it out");
+            : new RefusedException(
+                ErrorCode.UNKNOWN_SERVER_ERROR, "it is missing from the response");
     unanswered.values().forEach(written -> written.completeExceptionally(why));
   }
 

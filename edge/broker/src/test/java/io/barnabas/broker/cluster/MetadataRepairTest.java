@@ -235,7 +235,7 @@ class MetadataRepairTest {
       damage(1, FIRST_SEGMENT, damage, new Random(1));
       var files = cluster.volume(1).sureFiles(FOLDER);
 
-      assertThatThrownBy(start::run).hasMessageContainingAll("is damaged", "restore " + FOLDER);
+      assertThatThrownBy(start::run).hasMessageContainingAll("is corrupt", "restore " + FOLDER);
       assertThat(cluster.volume(1).sureFiles(FOLDER)).containsExactlyEntriesOf(files);
     }
   }

@@ -64,7 +64,7 @@ class QuorumMishapsTest {
     cluster.volume(full).setCapacity(Long.MAX_VALUE);
     create(full, "after");
     cluster.await(() -> topics(full).equals(List.of("after", "meanwhile")));
-    assertThat(warnings.with("hears of no changes"))
+    assertThat(warnings.with("gets no metadata updates"))
         .singleElement()
         .asString()
         .contains("No space left");
@@ -85,7 +85,7 @@ class QuorumMishapsTest {
     cluster.start(1, 2);
     pass(40);
     create(1, "a");
-    assertThat(warnings.with("The controller at 127.0.0.1:20003 does not answer")).hasSize(2);
+    assertThat(warnings.with("The controller at 127.0.0.1:20003 does not respond")).hasSize(2);
   }
 
   @Test

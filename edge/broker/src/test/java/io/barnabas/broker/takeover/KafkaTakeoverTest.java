@@ -157,7 +157,7 @@ class KafkaTakeoverTest {
     ByteBuffer content = volume.readFully(log);
     content.put(70, (byte) ~content.get(70));
     volume.replace(log, content);
-    assertRefused("Kafka's metadata in " + DATA, log + " is damaged at byte 0");
+    assertRefused("Kafka's metadata in " + DATA, log + " is corrupt at byte 0");
   }
 
   @Test

@@ -102,12 +102,12 @@ class BrokerConnectionTest {
 
   @Test
   void an_answer_to_another_request_is_an_error() throws IOException {
-    assertThatOpeningFails("\0\0\0\6\0\0\0\7\0\0", "there is no request for answer 7");
+    assertThatOpeningFails("\0\0\0\6\0\0\0\7\0\0", "there is no request for response 7");
   }
 
   @Test
   void an_answer_that_is_no_message_is_an_error() throws IOException {
-    assertThatOpeningFails("\0\0\0\7\0\0\0\0\0\0\0", "An answer can't be read");
+    assertThatOpeningFails("\0\0\0\7\0\0\0\0\0\0\0", "Malformed response");
   }
 
   private void assertThatOpeningFails(String answer, String message) throws IOException {

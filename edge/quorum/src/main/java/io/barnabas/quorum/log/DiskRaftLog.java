@@ -260,7 +260,7 @@ public final class DiskRaftLog implements RaftLog {
   public void truncateTo(long offset) {
     if (offset < highWatermark) {
       throw new IllegalArgumentException(
-          "What is committed up to %d can't be cut to %d".formatted(highWatermark, offset));
+          "What is committed up to %d can't be truncated to %d".formatted(highWatermark, offset));
     }
     List<Entry> cut = index.from(offset);
     if (!cut.isEmpty()) {

@@ -65,7 +65,7 @@ public final class ElectionFile implements QuorumStateStore {
                 ? ". Move it away to have it restored from " + backup.name()
                 : "";
         throw new MetadataStoreException(
-            "%s is damaged: without it, this controller might vote twice%s"
+            "%s is corrupt: without it, this controller might vote twice%s"
                 .formatted(file, advice));
       }
       return state;

@@ -148,11 +148,11 @@ final class Segments {
   private void cutDamage(long baseOffset, Segment segment, long lostBytes) throws IOException {
     if (baseOffset != segments.lastKey()) {
       throw new MetadataStoreException(
-          "The metadata log %s is damaged at byte %d"
+          "The metadata log %s is corrupt at byte %d"
               .formatted(path(baseOffset), segment.sizeBytes));
     }
     log.warn(
-        "The metadata log {} ends with {} bytes that a crash has left; they are cut off",
+        "The metadata log {} ends with {} bytes that a crash has left; truncating them",
         path(baseOffset),
         lostBytes);
     segment.file.truncate(segment.sizeBytes);

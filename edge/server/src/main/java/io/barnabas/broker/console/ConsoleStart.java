@@ -64,7 +64,7 @@ public final class ConsoleStart {
       return Optional.of(Console.start(config, broker));
     } catch (IOException | InvalidTlsException e) {
       System.err.printf(
-          "Warning: there is no web console: %s:%d can't be had (%s)%n",
+          "Warning: there is no web console: %s:%d is not available (%s)%n",
           address.host(), address.port(), e.getMessage());
       return Optional.empty();
     }

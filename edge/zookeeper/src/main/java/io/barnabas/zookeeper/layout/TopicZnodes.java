@@ -102,7 +102,7 @@ public final class TopicZnodes {
     } catch (MetadataStoreException e) {
       if (isKnown) {
         log.warn(
-            "The znode of topic {} is gone or damaged, and is written anew. To delete a topic, use kafka-topics.sh --delete",
+            "The znode of topic {} is missing or corrupt, and is rewritten. To delete a topic, use kafka-topics.sh --delete",
             name);
       } else if (mirror.find(path(name) + PARTITIONS).isEmpty()) {
         log.warn("No topic is created. {}", e.getMessage());

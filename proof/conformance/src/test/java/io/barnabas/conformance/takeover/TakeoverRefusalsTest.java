@@ -143,8 +143,7 @@ class TakeoverRefusalsTest {
     assertThat(check(killed).output()).contains("not stopped in order");
     try (BrokerProcess barnabas = BrokerProcess.start(on(killed.toString()));
         KafkaLife life = new KafkaLife(barnabas.broker())) {
-      assertThat(barnabas.stderr())
-          .anyMatch(line -> line.contains("Kafka was not stopped in order"));
+      assertThat(barnabas.stderr()).anyMatch(line -> line.contains("Kafka had no clean shutdown"));
       assertThat(life.readAll(List.of(ORDERS))).hasSize(2 * RECORDS);
     }
   }
@@ -168,8 +167,8 @@ class TakeoverRefusalsTest {
     byte[] content = Files.readAllBytes(log);
     content[300] ^= 1;
     Files.write(log, content);
-    assertThat(lineOfFailure(damaged)).contains("Kafka's metadata in", log + " is damaged at byte");
-    assertThat(check(damaged).errors()).contains(log + " is damaged at byte");
+    assertThat(lineOfFailure(damaged)).contains("Kafka's metadata in", log + " is corrupt at byte");
+    assertThat(check(damaged).errors()).contains(log + " is corrupt at byte");
   }
 
   @Test

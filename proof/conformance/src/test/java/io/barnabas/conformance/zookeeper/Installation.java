@@ -153,7 +153,7 @@ final class Installation implements AutoCloseable {
       for (BrokerProcess process : processes.values()) {
         lines.add("--- " + process.broker().bootstrapServers());
         process.stdout().stream()
-            .filter(it -> !it.contains(" leads in epoch ") && !it.contains("AuditLog"))
+            .filter(it -> !it.contains(", leader epoch ") && !it.contains(" audit: "))
             .forEach(lines::add);
         lines.addAll(process.stderr());
       }

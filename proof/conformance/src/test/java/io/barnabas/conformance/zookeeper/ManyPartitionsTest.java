@@ -62,7 +62,7 @@ class ManyPartitionsTest {
       cluster
           .said()
           .lines()
-          .filter(it -> it.contains("is the controller"))
+          .filter(it -> it.contains("is the active controller"))
           .forEach(System.out::println);
     }
   }

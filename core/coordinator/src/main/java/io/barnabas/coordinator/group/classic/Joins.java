@@ -140,7 +140,7 @@ final class Joins {
       case PreparingRebalance _ -> "joins again";
       case CompletingRebalance _ -> changed ? "has changed" : null;
       // A leader asks for a rebalance when it has seen what members can't see, such as partitions.
-      case Stable _ when group.roster().isLeader(member) -> "leads, and joins again";
+      case Stable _ when group.roster().isLeader(member) -> "is the group leader and rejoined";
       case Stable _ -> changed ? "has changed" : null;
       case Empty _, Dead _ -> throw new IllegalStateException(group.groupId() + " has no members");
     };

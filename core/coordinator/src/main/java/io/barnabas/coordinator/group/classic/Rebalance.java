@@ -44,7 +44,7 @@ final class Rebalance {
 
   private List<CoordinatorRecord> begin(ClassicGroup group, String reason) {
     log.info(
-        "Group {} begins a rebalance from generation {}: {}",
+        "Preparing to rebalance group {} from generation {}: {}",
         group.groupId(),
         group.generation(),
         reason);
@@ -101,7 +101,7 @@ final class Rebalance {
     group.phaseEnd().cancel();
     group.beginGeneration();
     log.info(
-        "Group {} has generation {} with {} members, {} did not join again",
+        "Stabilized group {} at generation {} with {} members; {} did not rejoin",
         group.groupId(),
         group.generation(),
         roster.size(),
@@ -206,7 +206,7 @@ final class Rebalance {
             .filter(member -> yetToSync.contains(member.memberId()))
             .toList();
     unsynced.forEach(member -> dismiss(group, member));
-    return changed(group, unsynced.size() + " members did not ask for their assignment");
+    return changed(group, unsynced.size() + " members sent no SyncGroup request");
   }
 
   /** What time decides, unless the group is gone: deleted, converted or unloaded. */

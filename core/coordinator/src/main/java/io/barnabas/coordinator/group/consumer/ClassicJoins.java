@@ -45,7 +45,8 @@ final class ClassicJoins {
   Decision<JoinGroupResponse> join(
       ConsumerGroup group, JoinGroupRequest request, Requester requester) {
     if (settings.migrationPolicy() == MigrationPolicy.DISABLED) {
-      throw inconsistent("group " + group.groupId() + " takes no members of the classic protocol");
+      throw inconsistent(
+          "group " + group.groupId() + " accepts no members of the classic protocol");
     }
     ConsumerProtocolSubscription subscription = subscription(group, request);
     boolean isFirst = request.memberId().isEmpty();

@@ -41,7 +41,7 @@ final class HeartbeatRules {
 
   private static void checkJoin(ConsumerGroupHeartbeatRequest request) {
     if (request.rebalanceTimeoutMs() == -1) {
-      throw invalid("who joins must give its rebalance timeout");
+      throw invalid("a joining member must set its rebalance timeout");
     }
     if (request.topicPartitions() == null || !request.topicPartitions().isEmpty()) {
       throw invalid("who joins must own no partitions, and say so");

@@ -140,7 +140,7 @@ final class MemberAdmission {
               + epoch
               + " is not the member's "
               + current.memberEpoch()
-              + "; it must give up its partitions and join anew");
+              + "; it must give up its partitions and rejoin");
     }
   }
 }

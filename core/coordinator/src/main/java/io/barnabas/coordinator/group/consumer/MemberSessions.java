@@ -94,7 +94,7 @@ final class MemberSessions {
     if (member == null || !(groups.find(groupId) instanceof ConsumerGroup group)) {
       return Decision.unasked(List.of());
     }
-    log.info("Member {} is put out of group {}: {}", member.memberId(), groupId, why);
+    log.info("Removing member {} from group {}: {}", member.memberId(), groupId, why);
     return guarded(groupId, departures.putOut(group, member));
   }
 

@@ -59,7 +59,7 @@ record Reconciliation(
     if (owned == null || !owned.isEmpty()) {
       throw new RefusedException(
           ErrorCode.FENCED_MEMBER_EPOCH,
-          "the member's state is unknown; it must give up its partitions and join anew");
+          "the member's state is unknown; it must give up its partitions and rejoin");
     }
     return towardsTarget(memberId, now, targetEpoch);
   }
