@@ -63,6 +63,7 @@ public record Checkout(Path root) {
     @Override
     public FileVisitResult preVisitDirectory(Path folder, BasicFileAttributes attributes) {
       return NOT_OURS.contains(String.valueOf(folder.getFileName()))
+              && !Files.exists(folder.resolve("mvnw"))
           ? FileVisitResult.SKIP_SUBTREE
           : FileVisitResult.CONTINUE;
     }
