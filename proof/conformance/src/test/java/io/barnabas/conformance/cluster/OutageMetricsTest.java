@@ -14,17 +14,22 @@ import org.apache.kafka.clients.admin.NewPartitionReassignment;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.config.ConfigResource;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** One of three nodes dies, then another: the metrics, the shipped rules and the log say so. */
 class OutageMetricsTest {
   @Test
+  @Timeout(300)
   void eachFaultMovesItsMetricFiresItsRuleAndIsLogged(@TempDir Path folder) throws Exception {
     List<Integer> ports = List.of(Ports.free(), Ports.free(), Ports.free());
     try (Prometheus prometheus = Prometheus.scraping(folder, ports);
         ThreeNodes nodes =
             ThreeNodes.start(folder, id -> Map.of("console.port", "" + ports.get(id - 1)));
         Operator operator = new Operator(nodes.process(2))) {
+      for (int id = 1; id <= 3; id++) {
+        Operator.consolePort(nodes.process(id));
+      }
       String onTwo = "{instance='" + ports.get(1) + "'}";
       prometheus.await("count(kafka_controller_kafkacontroller_activebrokercount == 3) == 3");
       operator.create("everywhere", List.of(2, 1, 3), Map.of("min.insync.replicas", "3"));
