@@ -17,7 +17,15 @@ final class LayeringRule implements JavaRule {
       Set.of("environment", "protocol", "record", "log", "replication", "coordinator", "metadata");
   private static final Set<String> EDGE =
       Set.of(
-          "network", "broker", "client", "cli", "console", "observability", "quorum", "zookeeper");
+          "network",
+          "broker",
+          "client",
+          "cli",
+          "console",
+          "observability",
+          "quorum",
+          "server",
+          "zookeeper");
   private static final Map<String, Set<String>> NEVER =
       Map.of(
           "metadata", Set.of("log", "replication", "coordinator"),
