@@ -50,7 +50,8 @@ public final class RaftStatus {
     SortedMap<String, Object> attributes = new TreeMap<>();
     library.forEach(
         (name, metric) -> {
-          if (name.group().equals(GROUP)) {
+          // The library is polled only when it has work, so it would never call itself idle.
+          if (name.group().equals(GROUP) && !name.name().equals("poll-idle-ratio-avg")) {
             attributes.put(name.name(), metric.metricValue());
           }
         });
