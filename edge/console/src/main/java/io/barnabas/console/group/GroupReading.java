@@ -2,6 +2,7 @@ package io.barnabas.console.group;
 
 import io.barnabas.client.ClientException;
 import io.barnabas.client.Cluster;
+import io.barnabas.client.ServerErrorException;
 import io.barnabas.client.TopicPartition;
 import io.barnabas.client.admin.GroupAdmin;
 import io.barnabas.client.admin.GroupDescriber;
@@ -16,6 +17,7 @@ import io.barnabas.client.group.GroupOffsets;
 import io.barnabas.client.group.UnreadAges;
 import io.barnabas.client.group.UnreadAges.Unread;
 import io.barnabas.client.metadata.Outcome;
+import io.barnabas.protocol.ErrorCode;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -42,15 +44,21 @@ public final class GroupReading {
     this.lookup = new OffsetLookup(cluster);
   }
 
-  /** All groups of consumers; one that goes away meanwhile is left out. */
+  /**
+   * All groups of consumers; one that goes away meanwhile is left out.
+   *
+   * @throws ClientException if one can't be read: a shorter list would pass for all
+   */
   public List<GroupLag> all() {
     List<GroupLag> groups = new ArrayList<>();
     for (ListedGroup listed : new GroupAdmin(cluster).list(List.of(), List.of())) {
       if (listed.isOfConsumers()) {
         try {
           groups.add(read(describer.describe(listed.id()), listed.type()));
-        } catch (ClientException _) {
-          // It was there a moment ago.
+        } catch (ServerErrorException e) {
+          if (e.code() != ErrorCode.GROUP_ID_NOT_FOUND) {
+            throw e;
+          }
         }
       }
     }
