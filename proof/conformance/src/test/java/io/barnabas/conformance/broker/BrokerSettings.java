@@ -2,6 +2,7 @@ package io.barnabas.conformance.broker;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -64,6 +65,17 @@ public record BrokerSettings(
         configs,
         List.of("-Xmx" + megabytes + "m", "-XX:MaxDirectMemorySize=" + megabytes + "m"),
         make);
+  }
+
+  /** The same with server.log and audit.log in {@link #logFolder}. */
+  public BrokerSettings withLogFiles() {
+    List<String> options = new ArrayList<>(jvmOptions);
+    options.add("-Dbarnabas.logs.dir=" + logFolder());
+    return new BrokerSettings(folder, configs, options, make);
+  }
+
+  public Path logFolder() {
+    return folder.resolve("logs");
   }
 
   /** Where the data is; with several folders, the first. */

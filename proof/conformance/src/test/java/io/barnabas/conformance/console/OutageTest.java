@@ -107,8 +107,13 @@ class OutageTest {
     assertThat(metrics(cluster))
         .containsEntry("kafka_controller_kafkacontroller_fencedbrokercount", 1.0)
         .containsEntry("kafka_controller_kafkacontroller_activebrokercount", 2.0)
-        .containsEntry("kafka_controller_kafkacontroller_offlinepartitionscount", 1.0);
-    assertThat(cluster.log(survivor)).contains("Alert BROKER_GONE", down, "Offline partitions: 1.");
+        .containsEntry("kafka_controller_kafkacontroller_offlinepartitionscount", 1.0)
+        .hasEntrySatisfying(
+            "kafka_server_replicamanager_underreplicatedpartitions",
+            it -> assertThat(it).isPositive());
+    assertThat(cluster.log(survivor))
+        .contains(
+            "Alert BROKER_GONE", "Broker " + first + " is fenced", down, "Offline partitions: 1.");
     assertThat(cluster.posted()).noneMatch(text -> text.contains("quorum lost"));
     pictures(browser, "one-dead");
   }
@@ -129,8 +134,13 @@ class OutageTest {
     browser.see("Offline partitions: 2");
     browser.see("Brokers down: 2 · No active controller");
     assertThat(metrics(cluster))
-        .containsEntry("kafka_controller_kafkacontroller_activecontrollercount", 0.0);
-    assertThat(cluster.log(survivor)).contains("Alert QUORUM_LOST", "Controller quorum lost", down);
+        .containsEntry("kafka_controller_kafkacontroller_activecontrollercount", 0.0)
+        .containsEntry("barnabas_quorum_controllerreachable", 0.0)
+        .containsEntry("kafka_controller_kafkacontroller_activebrokercount", 1.0)
+        .containsEntry("kafka_server_replicamanager_underminisrpartitioncount", 1.0);
+    assertThat(cluster.log(survivor))
+        .contains(
+            "Alert QUORUM_LOST", "Lost the controller quorum", "Controller quorum lost", down);
     pictures(browser, "two-dead");
   }
 

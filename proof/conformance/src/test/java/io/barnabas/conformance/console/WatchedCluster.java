@@ -63,6 +63,7 @@ final class WatchedCluster implements AutoCloseable {
       BrokerSettings node =
           BrokerSettings.in(folder.resolve("node-" + id))
               .forGroups()
+              .withLogFiles()
               .with("node.id", "" + id)
               .with("console.port", "" + (consolePorts + id - 1))
               .with("console.alert.channels", "webhook=" + webhookUrl());
@@ -178,7 +179,7 @@ final class WatchedCluster implements AutoCloseable {
   }
 
   String log(int id) throws IOException {
-    return String.join("\n", node(id).stdout()) + "\n" + String.join("\n", node(id).stderr());
+    return Files.readString(settings.get(id).logFolder().resolve("server.log"));
   }
 
   Command doctor(int id) throws IOException {
