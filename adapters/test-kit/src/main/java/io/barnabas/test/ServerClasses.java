@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * application, so their versions of Netty and kafka-clients never meet.
  */
 final class ServerClasses extends URLClassLoader {
-  static final String ENTRY = "io.barnabas.broker.cluster.EmbeddedNode";
+  static final String ENTRY = "io.barnabas.broker.EmbeddedNode";
 
   private static final ClassLoader APPLICATION = ServerClasses.class.getClassLoader();
 

@@ -3,6 +3,7 @@ package io.barnabas.console;
 import io.barnabas.console.connect.ConnectAddress;
 import io.barnabas.console.history.HistoryAddress;
 import io.barnabas.console.post.Channel;
+import io.barnabas.console.web.Endpoint;
 import io.barnabas.network.tls.TlsContext;
 import java.nio.file.Path;
 import java.util.List;
@@ -32,7 +33,8 @@ public record ConsoleConfig(
     Optional<TlsContext> tls,
     HistoryAddress.Login historyLogin,
     List<Channel> alertChannels,
-    Map<String, ConnectAddress> connect) {
+    Map<String, ConnectAddress> connect)
+    implements Endpoint {
   public ConsoleConfig(
       String host,
       int port,

@@ -1,6 +1,5 @@
 package io.barnabas.broker.cluster;
 
-import io.barnabas.broker.security.Network;
 import io.barnabas.broker.storage.LogDirs;
 import io.barnabas.environment.Shard;
 import io.barnabas.environment.Timers.Timer;
@@ -86,7 +85,7 @@ public final class ActiveController implements ControllerLink {
   static ActiveController of(
       BrokerConfig config,
       Shard home,
-      Network network,
+      NodeTransports network,
       LogDirs logDirs,
       InetSocketAddress address) {
     SharedStore store = storeOf(config, home, network, logDirs, address);
@@ -104,7 +103,7 @@ public final class ActiveController implements ControllerLink {
   private static SharedStore storeOf(
       BrokerConfig config,
       Shard home,
-      Network network,
+      NodeTransports network,
       LogDirs logDirs,
       InetSocketAddress address) {
     if (config.cluster().zooKeeper().isPresent()) {

@@ -1,7 +1,6 @@
 package io.barnabas.broker.cluster;
 
 import io.barnabas.broker.partition.Partitions;
-import io.barnabas.broker.security.Network;
 import io.barnabas.broker.storage.DirectoryReports;
 import io.barnabas.broker.storage.GivenPartitions;
 import io.barnabas.broker.storage.LogDirMoves;
@@ -65,7 +64,7 @@ public final class ClusterMember {
   private ClusterMember(
       BrokerConfig config,
       List<? extends Shard> shards,
-      Network network,
+      NodeTransports network,
       LogDirs logDirs,
       InetSocketAddress address) {
     this.config = config;
@@ -85,7 +84,7 @@ public final class ClusterMember {
   private static ControllerLink controller(
       BrokerConfig config,
       Shard home,
-      Network network,
+      NodeTransports network,
       LogDirs logDirs,
       InetSocketAddress address) {
     if (!config.cluster().isAlone()) {
@@ -107,7 +106,7 @@ public final class ClusterMember {
    * @param door opened for a quorum's controller before it looks for the others
    */
   public static CompletionStage<ClusterMember> start(
-      BrokerConfig config, List<? extends Shard> shards, Network network, Door door) {
+      BrokerConfig config, List<? extends Shard> shards, NodeTransports network, Door door) {
     List<Path> paths = config.storage().logDirs().stream().map(Path::of).toList();
     Shard home = shards.getFirst();
     int version =

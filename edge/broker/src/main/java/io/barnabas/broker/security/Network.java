@@ -1,5 +1,6 @@
 package io.barnabas.broker.security;
 
+import io.barnabas.broker.cluster.NodeTransports;
 import io.barnabas.environment.Transport;
 import io.barnabas.metadata.config.BrokerConfig;
 import io.barnabas.metadata.config.InvalidConfigException;
@@ -11,7 +12,7 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 /** Gives each listener, and the way to other nodes, a transport that speaks its protocol. */
-public interface Network {
+public interface Network extends NodeTransports {
   /** All of it in plaintext, as in a simulation. */
   static Network plain(Transport transport) {
     return new Network() {
@@ -34,12 +35,6 @@ public interface Network {
 
   /** For accepting at a listener. */
   Transport at(Listener listener);
-
-  /** For connections to other brokers. */
-  Transport toBrokers();
-
-  /** For connections to controllers. */
-  Transport toControllers();
 
   /** Applies the TLS settings that were changed at run time, before a listener opens. Blocks. */
   default void catchUp(ClusterImage image) {}

@@ -8,7 +8,6 @@ import com.sun.net.httpserver.HttpsExchange;
 import com.sun.net.httpserver.HttpsParameters;
 import com.sun.net.httpserver.HttpsServer;
 import io.barnabas.client.ClientException;
-import io.barnabas.console.ConsoleConfig;
 import io.barnabas.network.tls.TlsContext;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
@@ -58,7 +57,7 @@ public final class WebServer implements AutoCloseable {
    *
    * @throws IOException if it can't be had
    */
-  public static WebServer open(ConsoleConfig config) throws IOException {
+  public static WebServer open(Endpoint config) throws IOException {
     RequestLimits.configureServer();
     InetAddress host = InetAddress.getByName(config.host());
     SiteGuard guard = new SiteGuard(host);

@@ -1,6 +1,5 @@
-package io.barnabas.broker.cluster;
+package io.barnabas.broker;
 
-import io.barnabas.broker.BrokerProcess;
 import io.barnabas.metadata.config.BrokerConfig;
 import io.barnabas.metadata.config.HostDefaults;
 import java.util.Map;
