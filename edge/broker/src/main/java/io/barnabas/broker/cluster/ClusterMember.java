@@ -43,6 +43,11 @@ import org.slf4j.LoggerFactory;
 public final class ClusterMember {
   private static final Logger log = LoggerFactory.getLogger(ClusterMember.class);
 
+  /** After this a controller counts as lost. Not the session timeout, which may be minutes. */
+  public static final long MAX_SILENCE_MS = 6_000;
+
+  private static final int MISSED_HEARTBEATS = 2;
+
   private final BrokerConfig config;
   private final Shard home;
   private final LogDirs logDirs;
@@ -221,9 +226,10 @@ public final class ClusterMember {
     return heartbeats.areOverdue();
   }
 
-  /** How long ago a controller accepted this broker's last heartbeat. Any thread. */
-  public long heartbeatSilenceMs() {
-    return heartbeats.silenceMs();
+  /** Whether no controller has accepted this broker's last few heartbeats. Any thread. */
+  public boolean isControllerSilent() {
+    long missedMs = (long) MISSED_HEARTBEATS * config.cluster().heartbeatIntervalMs();
+    return heartbeats.silenceMs() > Math.max(MAX_SILENCE_MS, missedMs);
   }
 
   /** How many AlterPartition requests have failed. Any thread. */

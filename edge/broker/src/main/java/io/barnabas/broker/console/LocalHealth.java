@@ -1,5 +1,6 @@
 package io.barnabas.broker.console;
 
+import static io.barnabas.broker.cluster.ClusterMember.MAX_SILENCE_MS;
 import static io.barnabas.console.figures.ClusterHealth.NO_CONTROLLER;
 
 import io.barnabas.broker.cluster.ActiveController;
@@ -26,11 +27,6 @@ import java.util.TreeSet;
 
 /** Reads the cluster's health from this node's own state. Waits for no shard; any thread. */
 record LocalHealth(BrokerConfig config, ClusterMember member) {
-  /** Not the session timeouts, which an operator may set to minutes. */
-  private static final long MAX_SILENCE_MS = 6_000;
-
-  private static final int MISSED_HEARTBEATS = 2;
-
   ClusterHealth read(Set<Integer> unreachable) {
     ClusterImage image = member.image().get();
     SortedSet<Integer> down = new TreeSet<>(unreachable);
@@ -52,9 +48,7 @@ record LocalHealth(BrokerConfig config, ClusterMember member) {
       return config.nodeId();
     }
     // A node may go on naming a leader that is dead.
-    long limitMs =
-        Math.max(MAX_SILENCE_MS, (long) MISSED_HEARTBEATS * config.cluster().heartbeatIntervalMs());
-    if (config.cluster().isBroker() && member.heartbeatSilenceMs() > limitMs) {
+    if (config.cluster().isBroker() && member.isControllerSilent()) {
       return NO_CONTROLLER;
     }
     if (active.store() instanceof ZooKeeperStore store) {

@@ -79,8 +79,9 @@ final class QuorumContact {
   }
 
   private boolean isLost() {
-    boolean isSilent = silentMs() > config.cluster().sessionTimeoutMs();
-    return config.cluster().isBroker() ? member.areHeartbeatsOverdue() : isSilent;
+    return config.cluster().isBroker()
+        ? member.isControllerSilent() || member.areHeartbeatsOverdue()
+        : silentMs() > ClusterMember.MAX_SILENCE_MS;
   }
 
   private void check(BrokerProbe probe) {

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.barnabas.conformance.broker.Command;
+import io.barnabas.conformance.group.Eventually;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -133,9 +134,11 @@ class OutageTest {
     browser.see("Controller quorum lost");
     browser.see("Offline partitions: 2");
     browser.see("Brokers down: 2 · No active controller");
+    Eventually.holds(
+        () -> metrics(cluster).get("barnabas_quorum_controllerreachable") == 0,
+        () -> "the metrics report a reachable controller");
     assertThat(metrics(cluster))
         .containsEntry("kafka_controller_kafkacontroller_activecontrollercount", 0.0)
-        .containsEntry("barnabas_quorum_controllerreachable", 0.0)
         .containsEntry("kafka_controller_kafkacontroller_activebrokercount", 1.0)
         .containsEntry("kafka_server_replicamanager_underminisrpartitioncount", 1.0);
     assertThat(cluster.log(survivor))
