@@ -80,6 +80,7 @@
 
     <junit.version>5.14.4</junit.version>
     <assertj.version>3.27.7</assertj.version>
+    <archunit.version>1.5.1</archunit.version>
     <jmh.version>1.37</jmh.version>
 
     <error-prone.version>2.49.0</error-prone.version>
