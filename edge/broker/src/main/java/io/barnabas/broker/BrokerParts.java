@@ -4,6 +4,7 @@ import io.barnabas.broker.access.AccessControl;
 import io.barnabas.broker.cluster.ActiveController;
 import io.barnabas.broker.cluster.ControllerClient;
 import io.barnabas.broker.coordinator.HostedCoordinators;
+import io.barnabas.broker.group.ProtocolGate;
 import io.barnabas.broker.handler.AlterReplicaLogDirsHandler.LogDirChange;
 import io.barnabas.broker.handler.ListenerNames;
 import io.barnabas.broker.handler.LogDirReport;
@@ -67,6 +68,14 @@ public record BrokerParts(
   BooleanSupplier offersConsumerGroups() {
     boolean isWanted = config.coordinator().rebalanceProtocols().contains("consumer");
     return () -> isWanted && KnownFeature.GROUP_VERSION.levelIn(image.get()) > 0;
+  }
+
+  ProtocolGate shareGate() {
+    return ProtocolGate.ofShareGroups(image);
+  }
+
+  ProtocolGate streamsGate() {
+    return ProtocolGate.ofStreamsGroups(config, image);
   }
 
   /** New sessions of each shard, by its index. */

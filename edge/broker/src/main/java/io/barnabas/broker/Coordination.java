@@ -5,6 +5,7 @@ import io.barnabas.broker.cluster.ControllerClient;
 import io.barnabas.broker.cluster.OtherBrokers;
 import io.barnabas.broker.coordinator.HostedCoordinators;
 import io.barnabas.broker.group.HostedGroups;
+import io.barnabas.broker.group.NoShareStates;
 import io.barnabas.broker.handler.CoordinatorType;
 import io.barnabas.broker.metrics.GroupCounters;
 import io.barnabas.broker.transaction.CoordinatedEnrollment;
@@ -14,6 +15,7 @@ import io.barnabas.broker.transaction.Markers;
 import io.barnabas.broker.transaction.ProducerIds;
 import io.barnabas.broker.transaction.TransactionParticipants;
 import io.barnabas.coordinator.group.GroupCoordinator;
+import io.barnabas.coordinator.share.state.ShareStateAdmin;
 import io.barnabas.coordinator.transaction.TransactionCoordinator;
 import io.barnabas.environment.Shard;
 import io.barnabas.environment.Transport;
@@ -21,6 +23,7 @@ import io.barnabas.metadata.config.BrokerConfig;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
 
 /**
  * The coordinators on this broker.
@@ -30,6 +33,7 @@ import java.util.concurrent.CompletionStage;
  * @param participants of transactions that are coordinated on any broker
  * @param others the connections to other brokers
  * @param groupCounters what groups have done here
+ * @param shareStates gives each shard its way to the share coordinators
  */
 public record Coordination(
     HostedCoordinators<GroupCoordinator> groups,
@@ -38,7 +42,28 @@ public record Coordination(
     List<ProducerIds> producerIds,
     TransactionParticipants participants,
     List<OtherBrokers> others,
-    GroupCounters groupCounters) {
+    GroupCounters groupCounters,
+    Function<Shard, ShareStateAdmin> shareStates) {
+
+  /** Without share coordinators. */
+  public Coordination(
+      HostedCoordinators<GroupCoordinator> groups,
+      HostedCoordinators<TransactionCoordinator> transactions,
+      Markers markers,
+      List<ProducerIds> producerIds,
+      TransactionParticipants participants,
+      List<OtherBrokers> others,
+      GroupCounters groupCounters) {
+    this(
+        groups,
+        transactions,
+        markers,
+        producerIds,
+        participants,
+        others,
+        groupCounters,
+        _ -> new NoShareStates());
+  }
 
   /** Has transactions know of the partitions that their producers write to. */
   Enrollment enrollment() {
@@ -54,8 +79,9 @@ public record Coordination(
   static Coordination start(
       BrokerConfig config, List<Shard> shards, ClusterMember member, Transport transport) {
     GroupCounters counters = new GroupCounters();
+    Function<Shard, ShareStateAdmin> shareStates = _ -> new NoShareStates();
     HostedCoordinators<GroupCoordinator> groups =
-        HostedGroups.start(config, shards, member, counters);
+        HostedGroups.start(config, shards, member, counters, shareStates);
     ControllerClient controller = new ControllerClient(member.home(), member.controller());
     List<ProducerIds> producerIds =
         shards.stream()
@@ -81,7 +107,8 @@ public record Coordination(
         producerIds,
         new TransactionParticipants(transactions, forQuestions),
         List.of(forMarkers, forQuestions),
-        counters);
+        counters,
+        shareStates);
   }
 
   /** Ends all coordinators; completes on the asking shard when all who waited are answered. */

@@ -383,7 +383,9 @@ public final class ServedApis {
 
   /** All APIs that clients are served, each with the permissions that it needs. */
   public static List<ApiRow<?>> ofBrokers() {
-    return ROWS.stream().filter(row -> row.server().isAssignableFrom(BrokerParts.class)).toList();
+    return Stream.concat(ROWS.stream(), GroupApis.ROWS.stream())
+        .filter(row -> row.server().isAssignableFrom(BrokerParts.class))
+        .toList();
   }
 
   /** The APIs that only controllers serve. */
@@ -394,7 +396,8 @@ public final class ServedApis {
   /** Makes the handlers of all that a broker's or a controller's listeners serve. */
   public static ApiTable of(NodeParts node) {
     return new ApiTable(
-        Stream.concat(ROWS.stream(), ControllerApis.ROWS.stream())
+        Stream.of(ROWS, GroupApis.ROWS, ControllerApis.ROWS)
+            .flatMap(List::stream)
             .filter(row -> row.isServedBy(node))
             .map(row -> row.serve(node))
             .toList(),

@@ -1,6 +1,7 @@
 package io.barnabas.metadata.config;
 
 import java.util.List;
+import java.util.Map;
 
 /** Holds the settings of the groups' coordinators. */
 public final class CoordinatorConfig {
@@ -13,21 +14,32 @@ public final class CoordinatorConfig {
   }
 
   /**
-   * Checks that what counts for consumer groups lies within its own bounds.
+   * Checks that what counts for each type of groups lies within its own bounds.
    *
    * @throws InvalidConfigException where it does not
    */
   void checkAgreement() {
+    for (String type : GroupValues.TYPES) {
+      checkAgreement("group." + type + ".");
+    }
+    checkOrder("group.streams.num.standby.replicas", "group.streams.max.standby.replicas");
+    checkOrder(
+        "group.streams.min.task.offset.interval.ms", "group.streams.task.offset.interval.ms");
+  }
+
+  private void checkAgreement(String prefix) {
     for (String name :
         List.of("session.timeout.ms", "heartbeat.interval.ms", "assignment.interval.ms")) {
-      checkOrder("group.consumer.min." + name, "group.consumer.max." + name);
-      checkOrder("group.consumer.min." + name, "group.consumer." + name);
-      checkOrder("group.consumer." + name, "group.consumer.max." + name);
+      checkOrder(prefix + "min." + name, prefix + "max." + name);
+      checkOrder(prefix + "min." + name, prefix + name);
+      checkOrder(prefix + name, prefix + "max." + name);
     }
-    if (consumerGroupHeartbeatIntervalMs() >= consumerGroupSessionTimeoutMs()) {
+    int heartbeatMs = values.intOf(prefix + "heartbeat.interval.ms");
+    int sessionMs = values.intOf(prefix + "session.timeout.ms");
+    if (heartbeatMs >= sessionMs) {
       throw new InvalidConfigException(
-          "group.consumer.heartbeat.interval.ms (%d) must be below group.consumer.session.timeout.ms (%d)"
-              .formatted(consumerGroupHeartbeatIntervalMs(), consumerGroupSessionTimeoutMs()));
+          "%sheartbeat.interval.ms (%d) must be below %ssession.timeout.ms (%d)"
+              .formatted(prefix, heartbeatMs, prefix, sessionMs));
     }
   }
 
@@ -37,6 +49,19 @@ public final class CoordinatorConfig {
           "%s (%d) must not be above %s (%d)"
               .formatted(less, values.intOf(less), more, values.intOf(more)));
     }
+  }
+
+  /** What counts for a group, given what is set for it. */
+  public GroupValues ofGroup(Map<String, String> overrides) {
+    return new GroupValues(values, overrides);
+  }
+
+  public List<String> shareGroupAssignors() {
+    return values.listOf("group.share.assignors");
+  }
+
+  public List<String> streamsGroupAssignors() {
+    return values.listOf("group.streams.assignors");
   }
 
   /** Partitions of the offsets topic when it is made. */

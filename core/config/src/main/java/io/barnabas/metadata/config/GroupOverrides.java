@@ -6,9 +6,6 @@ import java.util.Map;
  * Holds what is set for one group, within the bounds that the broker's configs put on all groups.
  */
 record GroupOverrides(Map<String, String> values, BrokerConfig broker) {
-  private static final String SESSION_TIMEOUT = "consumer.session.timeout.ms";
-  private static final String HEARTBEAT_INTERVAL = "consumer.heartbeat.interval.ms";
-  private static final String ASSIGNMENT_INTERVAL = "consumer.assignment.interval.ms";
 
   static void check(Map<String, String> values, BrokerConfig broker) {
     new GroupOverrides(values, broker).check();
@@ -21,25 +18,17 @@ record GroupOverrides(Map<String, String> values, BrokerConfig broker) {
 
   private void check() {
     values.forEach(GroupOverrides::checkAlone);
-    CoordinatorConfig bounds = broker.coordinator();
-    checkBounds(
-        SESSION_TIMEOUT,
-        bounds.consumerGroupMinSessionTimeoutMs(),
-        bounds.consumerGroupMaxSessionTimeoutMs());
-    checkBounds(
-        HEARTBEAT_INTERVAL,
-        bounds.consumerGroupMinHeartbeatIntervalMs(),
-        bounds.consumerGroupMaxHeartbeatIntervalMs());
-    checkBounds(
-        ASSIGNMENT_INTERVAL,
-        bounds.consumerGroupMinAssignmentIntervalMs(),
-        bounds.consumerGroupMaxAssignmentIntervalMs());
-    int sessionMs = valueOf(SESSION_TIMEOUT, bounds.consumerGroupSessionTimeoutMs());
-    int heartbeatMs = valueOf(HEARTBEAT_INTERVAL, bounds.consumerGroupHeartbeatIntervalMs());
-    if (sessionMs <= heartbeatMs) {
-      throw new InvalidConfigException(
-          "%s (%d) must be above %s (%d)"
-              .formatted(SESSION_TIMEOUT, sessionMs, HEARTBEAT_INTERVAL, heartbeatMs));
+    GroupValues defaults = broker.coordinator().ofGroup(Map.of());
+    values.forEach((name, value) -> checkBounds(name, value, defaults));
+    for (String type : GroupValues.TYPES) {
+      String session = type + ".session.timeout.ms";
+      String heartbeat = type + ".heartbeat.interval.ms";
+      int sessionMs = valueOf(session, defaults.intOf(session));
+      int heartbeatMs = valueOf(heartbeat, defaults.intOf(heartbeat));
+      if (sessionMs <= heartbeatMs) {
+        throw new InvalidConfigException(
+            "%s (%d) must be above %s (%d)".formatted(session, sessionMs, heartbeat, heartbeatMs));
+      }
     }
   }
 
@@ -52,11 +41,15 @@ record GroupOverrides(Map<String, String> values, BrokerConfig broker) {
     key.parse(value);
   }
 
-  private void checkBounds(String name, int min, int max) {
-    int value = valueOf(name, min);
+  private static void checkBounds(String name, String text, GroupValues bounds) {
+    if (!(ConfigTable.GROUP.require(name).parse(text) instanceof Integer value)) {
+      return;
+    }
+    int min = bounds.min(name);
+    int max = bounds.max(name);
     if (value < min || value > max) {
       throw new InvalidConfigException(
-          "%s is %d, but the broker allows %d to %d".formatted(name, value, min, max));
+          "%s is %d, but the broker allows %d to %d".formatted(name, value, Math.max(0, min), max));
     }
   }
 

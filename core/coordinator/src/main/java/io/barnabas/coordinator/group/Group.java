@@ -24,6 +24,16 @@ public interface Group {
   /** Nobody is in it. */
   boolean isEmpty();
 
+  /** Whether a member of another type of group may replace it without a conversion. */
+  default boolean givesWayTo(GroupType type) {
+    return isEmpty();
+  }
+
+  /** Whether it is removed once it has neither members nor offsets. */
+  default boolean expires() {
+    return true;
+  }
+
   /** Its line in the answer to ListGroups. */
   ListedGroup listed();
 

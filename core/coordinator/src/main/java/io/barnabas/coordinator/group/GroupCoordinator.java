@@ -30,6 +30,8 @@ import io.barnabas.protocol.message.LeaveGroupResponse;
 import io.barnabas.protocol.message.SyncGroupRequest;
 import io.barnabas.protocol.message.SyncGroupResponse;
 import io.barnabas.protocol.primitive.Uuid;
+import java.util.List;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -43,6 +45,7 @@ public final class GroupCoordinator implements StateMachine {
   private final ClassicGroups classic;
   private final Offsets offsets;
   private final ConsumerGroups consumer;
+  private final List<GroupProtocol> protocols;
 
   /**
    * An empty coordinator.
@@ -54,6 +57,16 @@ public final class GroupCoordinator implements StateMachine {
       Supplier<TopicCatalog> topics,
       GroupConfig config,
       GroupMetrics metrics) {
+    this(context, topics, config, metrics, _ -> List.of());
+  }
+
+  /** An empty coordinator that serves further types of groups. */
+  public GroupCoordinator(
+      CoordinatorContext context,
+      Supplier<TopicCatalog> topics,
+      GroupConfig config,
+      GroupMetrics metrics,
+      Function<GroupProtocol.Host, List<GroupProtocol>> protocols) {
     this.groups = new Groups(context.undoLog(), context.heap());
     this.classic = new ClassicGroups(context, groups, config.classic(), metrics);
     this.offsets = new Offsets(context, groups, topics, config.offsets(), metrics);
@@ -68,6 +81,14 @@ public final class GroupCoordinator implements StateMachine {
     this.consumer =
         new ConsumerGroups(
             context, groups, topics, config.consumer(), patterns, conversions, metrics);
+    this.protocols =
+        protocols.apply(
+            new GroupProtocol.Host(context, groups, topics, offsets::hasOffsets, metrics));
+  }
+
+  /** One of the further protocols that it was made with. */
+  public <P extends GroupProtocol> P protocol(Class<P> type) {
+    return protocols.stream().filter(type::isInstance).map(type::cast).findFirst().orElseThrow();
   }
 
   public Groups groups() {
@@ -127,6 +148,7 @@ public final class GroupCoordinator implements StateMachine {
   /** A topic is gone, and with it what groups have committed for it. */
   public void onTopicDeleted(String name, Uuid id) {
     offsets.onTopicDeleted(name, id);
+    protocols.forEach(protocol -> protocol.onTopicDeleted(id));
   }
 
   @Override
@@ -137,7 +159,8 @@ public final class GroupCoordinator implements StateMachine {
       case LegacyOffsetCommitKey key ->
           offsets.replay(key, (LegacyOffsetCommitValue) record.value(), origin);
       default -> {
-        if (!consumer.replay(record, origin)) {
+        if (!consumer.replay(record, origin)
+            && protocols.stream().noneMatch(protocol -> protocol.replay(record, origin))) {
           log.debug("Skipped a record that nothing here reads: {}", record.key());
         }
       }
@@ -153,6 +176,7 @@ public final class GroupCoordinator implements StateMachine {
   public void onLoaded() {
     classic.onLoaded();
     consumer.onLoaded();
+    protocols.forEach(GroupProtocol::onLoaded);
     offsets.onLoaded();
   }
 
@@ -160,6 +184,7 @@ public final class GroupCoordinator implements StateMachine {
   public void onUnloaded() {
     classic.onUnloaded();
     consumer.onUnloaded();
+    protocols.forEach(GroupProtocol::onUnloaded);
     offsets.onUnloaded();
   }
 }

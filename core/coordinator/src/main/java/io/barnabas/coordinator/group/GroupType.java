@@ -3,7 +3,9 @@ package io.barnabas.coordinator.group;
 /** The kinds of groups, under the names that ListGroups knows. */
 public enum GroupType {
   CLASSIC("classic"),
-  CONSUMER("consumer");
+  CONSUMER("consumer"),
+  SHARE("share"),
+  STREAMS("streams");
 
   private final String wireName;
 

@@ -4,6 +4,7 @@ import io.barnabas.protocol.ErrorCode;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Consumer;
 import java.util.function.Function;
 
 /**
@@ -29,6 +30,33 @@ public record Decision<T>(
 
     /** They could not be written, and their replay is undone. */
     default void failed(ErrorCode error) {}
+
+    static Outcome of(Runnable onCommitted, Consumer<ErrorCode> onFailed) {
+      return new Outcome() {
+        @Override
+        public void committed() {
+          onCommitted.run();
+        }
+
+        @Override
+        public void failed(ErrorCode error) {
+          onFailed.accept(error);
+        }
+      };
+    }
+
+    /** Tells this one, then the other. */
+    default Outcome and(Outcome other) {
+      return of(
+          () -> {
+            committed();
+            other.committed();
+          },
+          error -> {
+            failed(error);
+            other.failed(error);
+          });
+    }
   }
 
   public Decision {

@@ -4,6 +4,7 @@ import io.barnabas.coordinator.group.consumer.ConsumerGroupSettings;
 import io.barnabas.coordinator.group.consumer.MigrationPolicy;
 import io.barnabas.metadata.config.BrokerConfig;
 import io.barnabas.metadata.config.CoordinatorConfig;
+import io.barnabas.metadata.config.GroupValues;
 import io.barnabas.metadata.controller.EffectiveConfig;
 import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.metadata.image.ConfigResource;
@@ -29,38 +30,24 @@ final class ConsumerSettings implements ConsumerGroupSettings {
     broker = EffectiveConfig.of(started, current).coordinator();
   }
 
+  /** What counts for a group of any type. */
+  GroupValues of(String groupId) {
+    return broker.ofGroup(image.get().configs(ConfigResource.ofGroup(groupId)));
+  }
+
   @Override
   public int sessionTimeoutMs(String groupId) {
-    CoordinatorConfig bounds = broker;
-    return Math.clamp(
-        ofGroup(groupId, "consumer.session.timeout.ms", bounds.consumerGroupSessionTimeoutMs()),
-        bounds.consumerGroupMinSessionTimeoutMs(),
-        bounds.consumerGroupMaxSessionTimeoutMs());
+    return of(groupId).intOf("consumer.session.timeout.ms");
   }
 
   @Override
   public int heartbeatIntervalMs(String groupId) {
-    CoordinatorConfig bounds = broker;
-    return Math.clamp(
-        ofGroup(
-            groupId, "consumer.heartbeat.interval.ms", bounds.consumerGroupHeartbeatIntervalMs()),
-        bounds.consumerGroupMinHeartbeatIntervalMs(),
-        bounds.consumerGroupMaxHeartbeatIntervalMs());
+    return of(groupId).intOf("consumer.heartbeat.interval.ms");
   }
 
   @Override
   public int assignmentIntervalMs(String groupId) {
-    CoordinatorConfig bounds = broker;
-    return Math.clamp(
-        ofGroup(
-            groupId, "consumer.assignment.interval.ms", bounds.consumerGroupAssignmentIntervalMs()),
-        bounds.consumerGroupMinAssignmentIntervalMs(),
-        bounds.consumerGroupMaxAssignmentIntervalMs());
-  }
-
-  private int ofGroup(String groupId, String name, int fallback) {
-    String own = image.get().configs(ConfigResource.ofGroup(groupId)).get(name);
-    return own == null ? fallback : Integer.parseInt(own.trim());
+    return of(groupId).intOf("consumer.assignment.interval.ms");
   }
 
   @Override

@@ -3,6 +3,7 @@ package io.barnabas.broker.group;
 import io.barnabas.coordinator.group.GroupConfig;
 import io.barnabas.coordinator.group.GroupCoordinator;
 import io.barnabas.coordinator.group.GroupMetrics;
+import io.barnabas.coordinator.group.GroupProtocol;
 import io.barnabas.coordinator.group.assignor.PartitionAssignor;
 import io.barnabas.coordinator.group.assignor.RangeAssignor;
 import io.barnabas.coordinator.group.assignor.UniformAssignor;
@@ -13,6 +14,8 @@ import io.barnabas.coordinator.runtime.CoordinatorContext;
 import io.barnabas.metadata.config.CoordinatorConfig;
 import io.barnabas.metadata.config.InvalidConfigException;
 import io.barnabas.metadata.image.ClusterImage;
+import java.util.List;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /** Holds the settings of a broker's group coordinators. Immutable; any shard. */
@@ -77,7 +80,9 @@ final class GroupSettings {
   }
 
   /** An empty coordinator. */
-  GroupCoordinator coordinator(CoordinatorContext context) {
-    return new GroupCoordinator(context, () -> new ImageTopics(image.get()), config, metrics);
+  GroupCoordinator coordinator(
+      CoordinatorContext context, Function<GroupProtocol.Host, List<GroupProtocol>> protocols) {
+    return new GroupCoordinator(
+        context, () -> new ImageTopics(image.get()), config, metrics, protocols);
   }
 }

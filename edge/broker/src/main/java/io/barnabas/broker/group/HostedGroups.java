@@ -10,6 +10,7 @@ import io.barnabas.coordinator.group.GroupCoordinator;
 import io.barnabas.coordinator.group.GroupRecordTypes;
 import io.barnabas.coordinator.runtime.CoordinatorRuntime;
 import io.barnabas.coordinator.runtime.StateBudget;
+import io.barnabas.coordinator.share.state.ShareStateAdmin;
 import io.barnabas.environment.ResourceBudget;
 import io.barnabas.environment.Shard;
 import io.barnabas.metadata.config.BrokerConfig;
@@ -22,6 +23,7 @@ import io.barnabas.metadata.image.TopicImage;
 import io.barnabas.record.CompressionType;
 import io.barnabas.replication.PartitionLeader;
 import java.util.List;
+import java.util.function.Function;
 
 /** Has this broker coordinate groups, which go by the cluster's topics and configs. */
 public final class HostedGroups {
@@ -29,28 +31,50 @@ public final class HostedGroups {
   private final ConsumerSettings consumer;
   private final GroupSettings settings;
   private final GroupCounters counters;
+  private final GroupProtocols protocols;
+  private final Function<Shard, ShareStateAdmin> shareStates;
   private final ClusterConfig cluster;
   private final StateBudget budget;
 
-  private HostedGroups(BrokerConfig config, ClusterMember member, GroupCounters counters) {
+  private HostedGroups(
+      BrokerConfig config,
+      ClusterMember member,
+      GroupCounters counters,
+      Function<Shard, ShareStateAdmin> shareStates) {
     this.config = config.coordinator();
+    this.shareStates = shareStates;
     this.consumer = new ConsumerSettings(config, member.image());
     consumer.onBrokerConfigs(member.image().get());
     this.settings = GroupSettings.of(this.config, consumer, member.image(), counters);
     this.counters = counters;
+    this.protocols = new GroupProtocols(this.config, consumer);
     this.budget =
         new StateBudget(
             "groups, members and offsets", member.home().budget().of(ResourceBudget.Share.GROUPS));
     this.cluster = config.cluster();
   }
 
-  /** Begins to coordinate the groups of the partitions that the member leads and will lead. */
+  /** As the other {@code start}, on a broker without a share coordinator. */
   public static HostedCoordinators<GroupCoordinator> start(
       BrokerConfig config,
       List<? extends Shard> shards,
       ClusterMember member,
       GroupCounters counters) {
-    HostedGroups groups = new HostedGroups(config, member, counters);
+    return start(config, shards, member, counters, _ -> new NoShareStates());
+  }
+
+  /**
+   * Begins to coordinate the groups of the partitions that the member leads and will lead.
+   *
+   * @param shareStates gives each shard its way to the share coordinators
+   */
+  public static HostedCoordinators<GroupCoordinator> start(
+      BrokerConfig config,
+      List<? extends Shard> shards,
+      ClusterMember member,
+      GroupCounters counters,
+      Function<Shard, ShareStateAdmin> shareStates) {
+    HostedGroups groups = new HostedGroups(config, member, counters, shareStates);
     CoordinatorTopic topic = CoordinatorTopic.ofGroups(groups.config);
     HostedCoordinators<GroupCoordinator> hosted =
         new HostedCoordinators<>(
@@ -76,7 +100,8 @@ public final class HostedGroups {
             config.offsetsCommitTimeoutMs(),
             cluster),
         new GroupRecordTypes(),
-        settings::coordinator,
+        context ->
+            settings.coordinator(context, host -> protocols.on(host, shareStates.apply(shard))),
         counters,
         budget);
   }

@@ -15,6 +15,8 @@ public final class GroupCounters implements GroupMetrics, CoordinatorMetrics {
   private final LongAdder offsetCommits = new LongAdder();
   private final LongAdder classicRebalances = new LongAdder();
   private final LongAdder consumerRebalances = new LongAdder();
+  private final LongAdder shareRebalances = new LongAdder();
+  private final LongAdder streamsRebalances = new LongAdder();
   private final LongAdder loads = new LongAdder();
   private final LongAdder loadNs = new LongAdder();
   private final LongAdder failedLoads = new LongAdder();
@@ -22,7 +24,12 @@ public final class GroupCounters implements GroupMetrics, CoordinatorMetrics {
 
   @Override
   public void onRebalanced(GroupType type) {
-    (type == GroupType.CLASSIC ? classicRebalances : consumerRebalances).increment();
+    switch (type) {
+      case CLASSIC -> classicRebalances.increment();
+      case CONSUMER -> consumerRebalances.increment();
+      case SHARE -> shareRebalances.increment();
+      case STREAMS -> streamsRebalances.increment();
+    }
   }
 
   @Override
@@ -49,7 +56,9 @@ public final class GroupCounters implements GroupMetrics, CoordinatorMetrics {
         classicRebalances.sum(),
         consumerRebalances.sum(),
         failedLoads.sum(),
-        longestLoadNs.get());
+        longestLoadNs.get(),
+        shareRebalances.sum(),
+        streamsRebalances.sum());
   }
 
   double averageLoadMs() {

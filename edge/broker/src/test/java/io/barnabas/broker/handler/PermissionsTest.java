@@ -35,15 +35,26 @@ class PermissionsTest {
   /** These leave out what may not be seen, and so have nothing to refuse. */
   private static final Map<ApiKey, ResourceType> LISTS =
       Map.of(
-          ApiKey.LIST_GROUPS, ResourceType.GROUP,
-          ApiKey.LIST_TRANSACTIONS, ResourceType.TRANSACTIONAL_ID,
-          ApiKey.DESCRIBE_CLUSTER, ResourceType.CLUSTER,
-          ApiKey.DESCRIBE_TRANSACTIONS, ResourceType.TOPIC,
-          ApiKey.CONSUMER_GROUP_DESCRIBE, ResourceType.TOPIC);
+          ApiKey.LIST_GROUPS,
+          ResourceType.GROUP,
+          ApiKey.LIST_TRANSACTIONS,
+          ResourceType.TRANSACTIONAL_ID,
+          ApiKey.DESCRIBE_CLUSTER,
+          ResourceType.CLUSTER,
+          ApiKey.DESCRIBE_TRANSACTIONS,
+          ResourceType.TOPIC,
+          ApiKey.CONSUMER_GROUP_DESCRIBE,
+          ResourceType.TOPIC,
+          ApiKey.SHARE_GROUP_DESCRIBE,
+          ResourceType.TOPIC);
 
   /** Their coordinator's answer, which this broker does not have, would tell. */
   private static final Set<ApiKey> OF_COORDINATORS =
-      Set.of(ApiKey.OFFSET_FETCH, ApiKey.OFFSET_DELETE);
+      Set.of(
+          ApiKey.OFFSET_FETCH,
+          ApiKey.OFFSET_DELETE,
+          ApiKey.ALTER_SHARE_GROUP_OFFSETS,
+          ApiKey.DELETE_SHARE_GROUP_OFFSETS);
 
   /** Served only where there is a quorum of controllers, which this broker does not have. */
   private static final Set<ApiKey> OF_QUORUM =

@@ -147,6 +147,12 @@ record SampleRequests(ResourceType type) {
           DESCRIBE_TRANSACTIONS,
           LIST_TRANSACTIONS ->
           aboutTransactions(api);
+      case SHARE_GROUP_HEARTBEAT,
+          SHARE_GROUP_DESCRIBE,
+          DESCRIBE_SHARE_GROUP_OFFSETS,
+          ALTER_SHARE_GROUP_OFFSETS,
+          DELETE_SHARE_GROUP_OFFSETS ->
+          GroupSamples.of(api);
       default -> aboutCluster(api);
     };
   }

@@ -14,4 +14,16 @@ public record GroupActivity(
     long classicRebalances,
     long consumerRebalances,
     long failedLoads,
-    long longestLoadNs) {}
+    long longestLoadNs,
+    long shareRebalances,
+    long streamsRebalances) {
+  /** Without share and streams groups. */
+  public GroupActivity(
+      long offsetCommits,
+      long classicRebalances,
+      long consumerRebalances,
+      long failedLoads,
+      long longestLoadNs) {
+    this(offsetCommits, classicRebalances, consumerRebalances, failedLoads, longestLoadNs, 0, 0);
+  }
+}

@@ -1,13 +1,18 @@
 package io.barnabas.coordinator.group.assignor;
 
 import io.barnabas.protocol.primitive.Uuid;
+import java.util.Collection;
 import java.util.Collections;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.BiFunction;
+import java.util.function.BiPredicate;
+import java.util.function.Function;
 
 /**
  * Partitions of topics. Immutable, and always iterated over in the same order, so that the same
@@ -22,6 +27,14 @@ public record Assignment(SortedMap<Uuid, SortedSet<Integer>> topics) {
   public static Assignment of(Map<Uuid, ? extends Set<Integer>> topics) {
     Builder builder = new Builder();
     topics.forEach((id, partitions) -> partitions.forEach(p -> builder.add(id, p)));
+    return builder.build();
+  }
+
+  /** Reads the topics of a message. */
+  public static <T> Assignment from(
+      Collection<T> topics, Function<T, Uuid> id, Function<T, List<Integer>> partitions) {
+    Builder builder = new Builder();
+    topics.forEach(topic -> partitions.apply(topic).forEach(p -> builder.add(id.apply(topic), p)));
     return builder.build();
   }
 
@@ -51,12 +64,41 @@ public record Assignment(SortedMap<Uuid, SortedSet<Integer>> topics) {
     return size;
   }
 
+  /** These and those. */
+  public Assignment and(Assignment others) {
+    return builder().addAll(this).addAll(others).build();
+  }
+
+  public Assignment filter(BiPredicate<Uuid, Integer> isKept) {
+    Builder kept = new Builder();
+    topics.forEach(
+        (id, all) -> all.stream().filter(p -> isKept.test(id, p)).forEach(p -> kept.add(id, p)));
+    return kept.build();
+  }
+
+  /** Makes the topics of a message. */
+  public <T> List<T> map(BiFunction<Uuid, List<Integer>, T> topic) {
+    return topics.entrySet().stream()
+        .map(it -> topic.apply(it.getKey(), List.copyOf(it.getValue())))
+        .toList();
+  }
+
+  /** An estimate of the heap that it takes. */
+  public long heapBytes() {
+    return 280L * topics.size() + 56L * size();
+  }
+
   /** Gathers partitions in any order. */
   public static final class Builder {
     private final SortedMap<Uuid, SortedSet<Integer>> topics = new TreeMap<>();
 
     public Builder add(Uuid topicId, int partition) {
       topics.computeIfAbsent(topicId, id -> new TreeSet<>()).add(partition);
+      return this;
+    }
+
+    public Builder addAll(Assignment others) {
+      others.topics.forEach((id, partitions) -> partitions.forEach(p -> add(id, p)));
       return this;
     }
 

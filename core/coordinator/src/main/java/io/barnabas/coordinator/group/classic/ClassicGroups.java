@@ -2,6 +2,7 @@ package io.barnabas.coordinator.group.classic;
 
 import io.barnabas.coordinator.group.Group;
 import io.barnabas.coordinator.group.GroupMetrics;
+import io.barnabas.coordinator.group.GroupType;
 import io.barnabas.coordinator.group.Groups;
 import io.barnabas.coordinator.group.Requester;
 import io.barnabas.coordinator.runtime.CoordinatorContext;
@@ -66,7 +67,7 @@ public final class ClassicGroups {
           StateBudget.Demand.GROWTH, joining.addedBytes(classic), ErrorCode.GROUP_MAX_SIZE_REACHED);
       return joins.join(classic, joining);
     }
-    if (group != null && !group.isEmpty()) {
+    if (group != null && !group.givesWayTo(GroupType.CLASSIC)) {
       return joining.refused(ErrorCode.INCONSISTENT_GROUP_PROTOCOL);
     }
     return joining.isFirst()

@@ -7,6 +7,7 @@ import io.barnabas.coordinator.group.OffsetsUnused;
 import io.barnabas.coordinator.group.PartitionCommitCheck;
 import io.barnabas.coordinator.group.TopicCatalog;
 import io.barnabas.coordinator.group.assignor.Assignment;
+import io.barnabas.coordinator.group.member.Tally;
 import io.barnabas.coordinator.runtime.CoordinatorRecord;
 import io.barnabas.coordinator.runtime.HeapAccount;
 import io.barnabas.coordinator.runtime.TrackedMap;
@@ -67,7 +68,7 @@ public final class ConsumerGroup implements Group {
     heap.setOwn(ConsumerHeap.ofGroup(groupId));
     members = new TrackedMap<>(undoLog, heap.weighing((_, member) -> ConsumerHeap.of(member)));
     staticMembers = new TrackedMap<>(undoLog);
-    targets = new TrackedMap<>(undoLog, heap.weighing((_, target) -> ConsumerHeap.of(target)));
+    targets = new TrackedMap<>(undoLog, heap.weighing((_, target) -> target.heapBytes()));
     stableByEpoch = new Tally<>(undoLog);
     subscriptions = new Subscriptions(undoLog, heap);
     owners = new PartitionOwners(undoLog);

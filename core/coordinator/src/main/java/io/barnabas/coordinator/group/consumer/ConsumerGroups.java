@@ -2,9 +2,11 @@ package io.barnabas.coordinator.group.consumer;
 
 import io.barnabas.coordinator.group.Group;
 import io.barnabas.coordinator.group.GroupMetrics;
+import io.barnabas.coordinator.group.GroupType;
 import io.barnabas.coordinator.group.Groups;
 import io.barnabas.coordinator.group.Requester;
 import io.barnabas.coordinator.group.TopicCatalog;
+import io.barnabas.coordinator.group.member.MemberTimers;
 import io.barnabas.coordinator.runtime.CoordinatorContext;
 import io.barnabas.coordinator.runtime.CoordinatorRecord;
 import io.barnabas.coordinator.runtime.Decision;
@@ -124,7 +126,12 @@ public final class ConsumerGroups {
     if (!joins) {
       throw notFound(groupId);
     }
-    if (found != null && !found.isEmpty()) {
+    if (found != null && !found.givesWayTo(GroupType.CONSUMER)) {
+      if (found.type() != GroupType.CLASSIC) {
+        throw new RefusedException(
+            ErrorCode.GROUP_ID_NOT_FOUND,
+            "group " + groupId + " is a " + found.type().wireName() + " group");
+      }
       return convert(found);
     }
     context.requireHeap(

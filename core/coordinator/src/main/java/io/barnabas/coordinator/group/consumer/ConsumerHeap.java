@@ -1,6 +1,5 @@
 package io.barnabas.coordinator.group.consumer;
 
-import io.barnabas.coordinator.group.assignor.Assignment;
 import io.barnabas.coordinator.runtime.HeapAccount;
 
 /** Estimates the heap of a consumer group's parts, with their indexes and timers, in bytes. */
@@ -10,7 +9,6 @@ final class ConsumerHeap {
   private static final long PROTOCOL_BYTES = 100;
   private static final long TOPIC_BYTES = 280;
   private static final long OWNED_PARTITION_BYTES = 128;
-  private static final long TARGET_PARTITION_BYTES = 56;
 
   private ConsumerHeap() {}
 
@@ -49,9 +47,5 @@ final class ConsumerHeap {
     return owned.topics().values().stream()
         .mapToLong(it -> TOPIC_BYTES + OWNED_PARTITION_BYTES * it.size())
         .sum();
-  }
-
-  static long of(Assignment target) {
-    return TOPIC_BYTES * target.topics().size() + TARGET_PARTITION_BYTES * target.size();
   }
 }

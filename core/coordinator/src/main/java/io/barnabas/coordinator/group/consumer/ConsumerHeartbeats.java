@@ -3,6 +3,7 @@ package io.barnabas.coordinator.group.consumer;
 import io.barnabas.coordinator.group.Requester;
 import io.barnabas.coordinator.group.TopicCatalog;
 import io.barnabas.coordinator.group.assignor.Assignment;
+import io.barnabas.coordinator.group.member.HeartbeatPace;
 import io.barnabas.coordinator.runtime.CoordinatorContext;
 import io.barnabas.coordinator.runtime.Decision;
 import io.barnabas.coordinator.runtime.StateBudget;
@@ -150,12 +151,22 @@ final class ConsumerHeartbeats {
             .memberId(after.memberId())
             .memberEpoch(after.epoch())
             .heartbeatIntervalMs(
-                new HeartbeatPace(settledMs, context.clock().wallMs()).of(change, after));
+                new HeartbeatPace(settledMs, context.clock().wallMs())
+                    .of(
+                        isReconciled(change, after),
+                        change.group().epoch().sinceMs(),
+                        change.memberCount()));
     boolean changed = !before.current().assigned().equals(after.current().assigned());
     if (request.memberEpoch() == 0 || saysAll(request) || changed) {
       response.assignment(HeartbeatPartitions.of(after.current().assigned()));
     }
     return response;
+  }
+
+  private static boolean isReconciled(GroupChange change, ConsumerMember member) {
+    return change.epoch() == change.group().epoch().epoch()
+        && change.targetEpoch() == change.epoch()
+        && member.current().isReconciledTo(change.targetEpoch());
   }
 
   /** A member that has lost track of the answers says all and wants to be told all. */

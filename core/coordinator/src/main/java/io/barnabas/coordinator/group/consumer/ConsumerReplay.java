@@ -1,6 +1,7 @@
 package io.barnabas.coordinator.group.consumer;
 
 import io.barnabas.coordinator.group.Group;
+import io.barnabas.coordinator.group.GroupType;
 import io.barnabas.coordinator.group.Groups;
 import io.barnabas.coordinator.group.TopicCatalog;
 import io.barnabas.coordinator.runtime.CoordinatorRecord;
@@ -172,7 +173,8 @@ public final class ConsumerReplay {
     if (found instanceof ConsumerGroup group) {
       return group;
     }
-    if (found != null && !found.isEmpty()) {
+    // Releases without share and streams groups used their ids without writing tombstones.
+    if (found != null && found.type() == GroupType.CLASSIC && !found.isEmpty()) {
       throw new IllegalStateException(
           "group " + groupId + " is " + found.type() + " and has members");
     }

@@ -2,12 +2,10 @@ package io.barnabas.coordinator.group.consumer;
 
 import io.barnabas.coordinator.group.Groups;
 import io.barnabas.coordinator.group.TopicCatalog;
+import io.barnabas.coordinator.group.member.AssignmentTimers;
 import io.barnabas.coordinator.runtime.CoordinatorContext;
 import io.barnabas.coordinator.runtime.Decision;
-import io.barnabas.environment.Timers.Timer;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.function.Supplier;
 
 /**
@@ -21,7 +19,7 @@ final class DelayedAssignments {
   private final Supplier<TopicCatalog> catalog;
   private final ConsumerGroupSettings settings;
   private final TargetAssigner assigner;
-  private final Map<String, Timer> waiting = new HashMap<>();
+  private final AssignmentTimers timers;
 
   DelayedAssignments(
       CoordinatorContext context,
@@ -34,6 +32,7 @@ final class DelayedAssignments {
     this.catalog = catalog;
     this.settings = settings;
     this.assigner = assigner;
+    this.timers = new AssignmentTimers(context, this::assign);
   }
 
   /** Computes the target that a change asks for, or sees to it that this is done later. */
@@ -45,33 +44,20 @@ final class DelayedAssignments {
     if (waitMs == 0) {
       assigner.assign(change, catalog.get(), context.clock().wallMs());
     } else {
-      later(change.group().groupId(), waitMs);
+      timers.schedule(change.group().groupId(), waitMs);
     }
   }
 
   /** Sees to it that a target that is behind is computed without another heartbeat. */
   void assignLater(GroupChange change) {
     if (change.targetEpoch() < change.epoch() && change.memberCount() > 0) {
-      later(change.group().groupId(), waitMs(change.group()));
+      timers.schedule(change.group().groupId(), waitMs(change.group()));
     }
   }
 
   private long waitMs(ConsumerGroup group) {
-    long lastMs = group.targetEpoch().computedMs();
-    long sinceMs = context.clock().wallMs() - lastMs;
-    int intervalMs = settings.assignmentIntervalMs(group.groupId());
-    // A clock that has been set back is no reason to wait longer.
-    return lastMs == 0 || sinceMs < 0 ? 0 : Math.max(0, intervalMs - sinceMs);
-  }
-
-  private void later(String groupId, long waitMs) {
-    waiting.computeIfAbsent(
-        groupId, id -> context.timers().schedule(waitMs, () -> onTime(groupId)));
-  }
-
-  private void onTime(String groupId) {
-    waiting.remove(groupId);
-    context.decide(() -> assign(groupId));
+    return timers.waitMs(
+        group.targetEpoch().computedMs(), settings.assignmentIntervalMs(group.groupId()));
   }
 
   private Decision<Void> assign(String groupId) {
@@ -84,7 +70,6 @@ final class DelayedAssignments {
   }
 
   void cancelAll() {
-    waiting.values().forEach(Timer::cancel);
-    waiting.clear();
+    timers.cancelAll();
   }
 }

@@ -1,6 +1,7 @@
 package io.barnabas.coordinator.group.consumer;
 
 import io.barnabas.coordinator.group.TopicCatalog;
+import io.barnabas.coordinator.group.member.MemberTimers;
 import io.barnabas.coordinator.runtime.CoordinatorRecord;
 import io.barnabas.coordinator.runtime.Decision;
 import io.barnabas.protocol.ErrorCode;

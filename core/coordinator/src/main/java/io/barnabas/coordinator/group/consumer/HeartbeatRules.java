@@ -1,5 +1,8 @@
 package io.barnabas.coordinator.group.consumer;
 
+import static io.barnabas.coordinator.group.member.MemberErrors.invalid;
+
+import io.barnabas.coordinator.group.member.MemberErrors;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.RefusedException;
 import io.barnabas.protocol.message.ConsumerGroupHeartbeatRequest;
@@ -27,8 +30,8 @@ final class HeartbeatRules {
     if (request.groupId().isEmpty()) {
       throw invalid("the group id must not be empty");
     }
-    notBlank(request.instanceId(), "instance");
-    notBlank(request.rackId(), "rack");
+    MemberErrors.requireNotBlank(request.instanceId(), "instance");
+    MemberErrors.requireNotBlank(request.rackId(), "rack");
     if (epoch == 0) {
       checkJoin(request);
     } else if (epoch == CurrentAssignment.STATIC_LEFT && request.instanceId() == null) {
@@ -57,15 +60,5 @@ final class HeartbeatRules {
           ErrorCode.UNSUPPORTED_ASSIGNOR,
           "there is no assignor " + name + "; there are " + String.join(", ", assigner.names()));
     }
-  }
-
-  private static void notBlank(@Nullable String id, String what) {
-    if (id != null && id.isBlank()) {
-      throw invalid("the " + what + " id must not be empty");
-    }
-  }
-
-  private static RefusedException invalid(String why) {
-    return new RefusedException(ErrorCode.INVALID_REQUEST, why);
   }
 }

@@ -1,7 +1,7 @@
 package io.barnabas.coordinator.group.consumer;
 
 import io.barnabas.coordinator.group.assignor.Assignment;
-import io.barnabas.protocol.ErrorCode;
+import io.barnabas.coordinator.group.member.MemberErrors;
 import io.barnabas.protocol.RefusedException;
 import io.barnabas.protocol.message.ConsumerGroupHeartbeatRequest;
 import org.jspecify.annotations.Nullable;
@@ -45,9 +45,7 @@ final class MemberAdmission {
   private void checkRoom(ConsumerGroup group, String memberId, @Nullable String instanceId) {
     boolean replaces = instanceId != null && group.staticMember(instanceId) != null;
     if (!replaces && group.members().size() >= maxSize && group.member(memberId) == null) {
-      throw new RefusedException(
-          ErrorCode.GROUP_MAX_SIZE_REACHED,
-          "group " + group.groupId() + " has its " + maxSize + " members already");
+      throw MemberErrors.groupFull(group.groupId(), maxSize);
     }
   }
 
@@ -59,8 +57,7 @@ final class MemberAdmission {
     if (joins) {
       return joining(memberId);
     }
-    throw new RefusedException(
-        ErrorCode.UNKNOWN_MEMBER_ID, "member " + memberId + " is not in group " + group.groupId());
+    throw MemberErrors.unknownMember(group.groupId(), memberId);
   }
 
   private static ConsumerMember joining(String memberId) {
@@ -94,9 +91,7 @@ final class MemberAdmission {
     if (before.memberId().equals(memberId)) {
       return before;
     }
-    throw new RefusedException(
-        ErrorCode.UNRELEASED_INSTANCE_ID,
-        "instance id " + instanceId + " is still in use by member " + before.memberId());
+    throw MemberErrors.unreleasedInstance(instanceId, before.memberId());
   }
 
   /**
@@ -105,18 +100,8 @@ final class MemberAdmission {
    * @throws RefusedException UNKNOWN_MEMBER_ID or FENCED_INSTANCE_ID
    */
   static ConsumerMember known(ConsumerGroup group, String memberId, String instanceId) {
-    String present = group.staticMember(instanceId);
-    ConsumerMember member = present == null ? null : group.member(present);
-    if (member == null) {
-      throw new RefusedException(
-          ErrorCode.UNKNOWN_MEMBER_ID, "instance id " + instanceId + " is not in the group");
-    }
-    if (!member.memberId().equals(memberId)) {
-      throw new RefusedException(
-          ErrorCode.FENCED_INSTANCE_ID,
-          "instance id " + instanceId + " is now member " + member.memberId());
-    }
-    return member;
+    MemberErrors.requireHolder(instanceId, group.staticMember(instanceId), memberId);
+    return dynamicMember(group, memberId, false);
   }
 
   /**
@@ -134,13 +119,7 @@ final class MemberAdmission {
             && owned != null
             && current.assigned().containsAll(owned);
     if (!answerLost) {
-      throw new RefusedException(
-          ErrorCode.FENCED_MEMBER_EPOCH,
-          "epoch "
-              + epoch
-              + " is not the member's "
-              + current.memberEpoch()
-              + "; it must give up its partitions and rejoin");
+      throw MemberErrors.fencedEpoch(epoch, current.memberEpoch());
     }
   }
 }

@@ -1,5 +1,6 @@
 package io.barnabas.coordinator.group.consumer;
 
+import io.barnabas.coordinator.group.member.Tally;
 import io.barnabas.coordinator.runtime.HeapAccount;
 import io.barnabas.coordinator.runtime.TrackedMap;
 import io.barnabas.coordinator.runtime.UndoLog;

@@ -35,6 +35,7 @@ final class ExpiryRule implements Sweep.Rule {
     if (group != null
         && collectExpired(group, piece)
         && group.isEmpty()
+        && group.expires()
         && pending.ofGroup(groupId).isEmpty()) {
       piece.addAll(group.tombstones());
     }

@@ -20,7 +20,7 @@ public final class ChangingTopics implements Supplier<TopicCatalog> {
     return catalog;
   }
 
-  Topic create(String name, int partitions) {
+  public Topic create(String name, int partitions) {
     created++;
     Topic topic = new Topic.WithoutRacks(new Uuid(0, created), name, partitions);
     topics.put(name, topic);
@@ -28,17 +28,17 @@ public final class ChangingTopics implements Supplier<TopicCatalog> {
     return topic;
   }
 
-  void grow(String name, int partitions) {
+  public void grow(String name, int partitions) {
     topics.put(name, new Topic.WithoutRacks(id(name), name, partitions));
     publish();
   }
 
-  void delete(String name) {
+  public void delete(String name) {
     topics.remove(name);
     publish();
   }
 
-  Uuid id(String name) {
+  public Uuid id(String name) {
     return Objects.requireNonNull(topics.get(name), name).id();
   }
 

@@ -9,6 +9,7 @@ import io.barnabas.broker.partition.Failure;
 import io.barnabas.broker.request.ApiHandler;
 import io.barnabas.broker.request.Call;
 import io.barnabas.coordinator.group.GroupCoordinator;
+import io.barnabas.coordinator.group.share.ShareGroups;
 import io.barnabas.environment.Shard;
 import io.barnabas.protocol.message.DeleteGroupsRequest;
 import io.barnabas.protocol.message.DeleteGroupsResponse;
@@ -38,10 +39,20 @@ public final class DeleteGroupsHandler implements ApiHandler<DeleteGroupsRequest
   private CompletionStage<DeletableGroupResult> delete(
       Call<DeleteGroupsRequest> call, String groupId) {
     return call.rights()
-        .ifAllowed(DELETE, GROUP, groupId, () -> deleteWhole(call.shard(), groupId))
+        .ifAllowed(
+            DELETE,
+            GROUP,
+            groupId,
+            () ->
+                deleteShareState(call.shard(), groupId)
+                    .thenCompose(_ -> deleteWhole(call.shard(), groupId)))
         .thenApply(complete -> new DeletableGroupResult())
         .exceptionally(DeleteGroupsHandler::refusal)
         .thenApply(result -> result.groupId(groupId));
+  }
+
+  private CompletionStage<Void> deleteShareState(Shard asker, String groupId) {
+    return coordinators.ask(asker, groupId, it -> ShareGroups.of(it).offsets().deleteAll(groupId));
   }
 
   /** A group with many offsets is deleted in pieces, each of which has to be asked for. */

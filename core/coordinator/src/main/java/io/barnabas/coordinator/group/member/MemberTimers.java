@@ -1,4 +1,4 @@
-package io.barnabas.coordinator.group.consumer;
+package io.barnabas.coordinator.group.member;
 
 import io.barnabas.environment.Clock;
 import io.barnabas.environment.Timers;
@@ -13,9 +13,9 @@ import org.jspecify.annotations.Nullable;
  * its timer looks at it when it runs, and waits on if that is needed. Soft state, to be used on one
  * shard.
  */
-final class MemberTimers {
+public final class MemberTimers {
   /** What a member may be late with. */
-  enum Kind {
+  public enum Kind {
     /** Its heartbeat. */
     SESSION,
     /** Giving partitions up. */
@@ -30,36 +30,36 @@ final class MemberTimers {
   private final Timers timers;
   private final Map<Key, Deadline> deadlines = new HashMap<>();
 
-  MemberTimers(Clock clock, Timers timers) {
+  public MemberTimers(Clock clock, Timers timers) {
     this.clock = clock;
     this.timers = timers;
   }
 
   /** Has the action run after a while, instead of whatever was to run for this. */
-  void restart(String groupId, String memberId, Kind kind, int afterMs, Runnable action) {
+  public void restart(String groupId, String memberId, Kind kind, int afterMs, Runnable action) {
     Key key = new Key(groupId, memberId, kind);
     long dueNs = clock.monotonicNs() + TimeUnit.MILLISECONDS.toNanos(afterMs);
     deadlines.computeIfAbsent(key, Deadline::new).set(dueNs, action);
   }
 
-  boolean isRunning(String groupId, String memberId, Kind kind) {
+  public boolean isRunning(String groupId, String memberId, Kind kind) {
     return deadlines.containsKey(new Key(groupId, memberId, kind));
   }
 
-  void cancel(String groupId, String memberId, Kind kind) {
+  public void cancel(String groupId, String memberId, Kind kind) {
     Deadline deadline = deadlines.remove(new Key(groupId, memberId, kind));
     if (deadline != null) {
       deadline.stop();
     }
   }
 
-  void cancelAllOf(String groupId, String memberId) {
+  public void cancelAllOf(String groupId, String memberId) {
     for (Kind kind : Kind.values()) {
       cancel(groupId, memberId, kind);
     }
   }
 
-  void cancelAll() {
+  public void cancelAll() {
     deadlines.values().forEach(Deadline::stop);
     deadlines.clear();
   }

@@ -1,0 +1,24 @@
+package io.barnabas.coordinator.group.member;
+
+/**
+ * Tells members how soon to send the next heartbeat. A group that is not settled asks for
+ * heartbeats in quick succession, since each takes the members a step on; a settled one for as few
+ * as its config says. However large, a group never asks for more than a thousand a second.
+ */
+public record HeartbeatPace(int settledMs, long nowMs) {
+  private static final int LEAST_MS = 200;
+
+  /**
+   * Those who come and go come and go together: a change is seldom the last.
+   *
+   * @param isReconciled whether the member has its target of the group's epoch
+   * @param epochSinceMs when the group got that epoch
+   */
+  public int of(boolean isReconciled, long epochSinceMs, int memberCount) {
+    long ageMs = nowMs - epochSinceMs;
+    boolean isRecent = ageMs >= 0 && ageMs < settledMs;
+    return isReconciled && !isRecent
+        ? settledMs
+        : Math.min(settledMs, Math.max(LEAST_MS, memberCount));
+  }
+}

@@ -1,0 +1,62 @@
+package io.barnabas.coordinator.group.member;
+
+import io.barnabas.protocol.ErrorCode;
+import io.barnabas.protocol.RefusedException;
+import org.jspecify.annotations.Nullable;
+
+/** The errors that heartbeats of all group types get for the same reasons. */
+public final class MemberErrors {
+  private MemberErrors() {}
+
+  public static RefusedException invalid(String why) {
+    return new RefusedException(ErrorCode.INVALID_REQUEST, why);
+  }
+
+  /** Lets null through: it stands for no id, or an unchanged one. */
+  public static void requireNotBlank(@Nullable String id, String what) {
+    if (id != null && id.isBlank()) {
+      throw invalid("the " + what + " id must not be empty");
+    }
+  }
+
+  public static RefusedException unknownMember(String groupId, String memberId) {
+    return new RefusedException(
+        ErrorCode.UNKNOWN_MEMBER_ID, "member " + memberId + " is not in group " + groupId);
+  }
+
+  public static RefusedException groupFull(String groupId, int maxSize) {
+    return new RefusedException(
+        ErrorCode.GROUP_MAX_SIZE_REACHED,
+        "group " + groupId + " has its " + maxSize + " members already");
+  }
+
+  public static RefusedException fencedEpoch(int epoch, int memberEpoch) {
+    return new RefusedException(
+        ErrorCode.FENCED_MEMBER_EPOCH,
+        "epoch %d is not the member's %d; it must give up its partitions and rejoin"
+            .formatted(epoch, memberEpoch));
+  }
+
+  public static RefusedException unreleasedInstance(String instanceId, String holderId) {
+    return new RefusedException(
+        ErrorCode.UNRELEASED_INSTANCE_ID,
+        "instance id " + instanceId + " is still in use by member " + holderId);
+  }
+
+  /**
+   * Checks that a static member is who it says.
+   *
+   * @param holderId the member that has the instance id; null when none has
+   * @throws RefusedException UNKNOWN_MEMBER_ID or FENCED_INSTANCE_ID
+   */
+  public static void requireHolder(String instanceId, @Nullable String holderId, String memberId) {
+    if (holderId == null) {
+      throw new RefusedException(
+          ErrorCode.UNKNOWN_MEMBER_ID, "instance id " + instanceId + " is not in the group");
+    }
+    if (!holderId.equals(memberId)) {
+      throw new RefusedException(
+          ErrorCode.FENCED_INSTANCE_ID, "instance id " + instanceId + " is now member " + holderId);
+    }
+  }
+}

@@ -1,0 +1,174 @@
+package io.barnabas.coordinator.group.share;
+
+import io.barnabas.coordinator.group.GroupCoordinator;
+import io.barnabas.coordinator.group.GroupProtocol;
+import io.barnabas.coordinator.group.Requester;
+import io.barnabas.coordinator.group.TopicCatalog;
+import io.barnabas.coordinator.group.member.MemberErrors;
+import io.barnabas.coordinator.group.member.MemberSettings;
+import io.barnabas.coordinator.runtime.CoordinatorRecord;
+import io.barnabas.coordinator.runtime.Decision;
+import io.barnabas.coordinator.runtime.RecordOrigin;
+import io.barnabas.coordinator.share.state.ShareStateAdmin;
+import io.barnabas.protocol.message.ShareGroupDescribeResponse;
+import io.barnabas.protocol.message.ShareGroupDescribeResponse.DescribedGroup;
+import io.barnabas.protocol.message.ShareGroupDescribeResponse.Member;
+import io.barnabas.protocol.message.ShareGroupDescribeResponse.TopicPartitions;
+import io.barnabas.protocol.message.ShareGroupHeartbeatRequest;
+import io.barnabas.protocol.message.ShareGroupHeartbeatResponse;
+import io.barnabas.protocol.primitive.Uuid;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Function;
+
+/** The share groups of one partition of {@code __consumer_offsets}. To be used on its shard. */
+public final class ShareGroups implements GroupProtocol {
+  private static final int LEAVE_EPOCH = -1;
+
+  /** Kafka takes no longer ones than a UUID with hyphens. */
+  private static final int MAX_MEMBER_ID_CHARS = 36;
+
+  private final Host host;
+  private final ShareLookup groups;
+  private final ShareReplay replay;
+  private final ShareAssignments assignments;
+  private final ShareStates states;
+  private final ShareHeartbeats heartbeats;
+  private final ShareOffsets offsets;
+
+  /**
+   * @param settings of a group by its id; may change
+   * @param maxRetryMs the longest pause before state is initialized again
+   */
+  public ShareGroups(
+      Host host, Function<String, MemberSettings> settings, ShareStateAdmin admin, int maxRetryMs) {
+    this.host = host;
+    groups = new ShareLookup(host);
+    replay = new ShareReplay(host.groups(), host.context().undoLog());
+    assignments = new ShareAssignments(host, settings);
+    states = new ShareStates(host, admin, assignments, maxRetryMs);
+    heartbeats = new ShareHeartbeats(host, settings, assignments, states);
+    offsets = new ShareOffsets(host, groups, states);
+  }
+
+  /** Those of a coordinator that has them. */
+  public static ShareGroups of(GroupCoordinator coordinator) {
+    return coordinator.protocol(ShareGroups.class);
+  }
+
+  public ShareOffsets offsets() {
+    return offsets;
+  }
+
+  /**
+   * Answers a member's heartbeat.
+   *
+   * @throws RefusedException what the member is told
+   */
+  public Decision<ShareGroupHeartbeatResponse> heartbeat(
+      ShareGroupHeartbeatRequest request, Requester requester) {
+    validate(request);
+    String groupId = request.groupId();
+    return switch (request.memberEpoch()) {
+      case LEAVE_EPOCH -> heartbeats.leave(groups.require(groupId), request);
+      case 0 -> heartbeats.heartbeat(groups.findOrNew(groupId), request, requester);
+      default -> heartbeats.heartbeat(groups.require(groupId), request, requester);
+    };
+  }
+
+  private static void validate(ShareGroupHeartbeatRequest request) {
+    MemberErrors.requireNotBlank(request.memberId(), "member");
+    MemberErrors.requireNotBlank(request.groupId(), "group");
+    MemberErrors.requireNotBlank(request.rackId(), "rack");
+    if (request.memberId().length() > MAX_MEMBER_ID_CHARS) {
+      throw MemberErrors.invalid("a member id has at most " + MAX_MEMBER_ID_CHARS + " characters");
+    }
+    List<String> topics = request.subscribedTopicNames();
+    if (request.memberEpoch() == 0 && (topics == null || topics.isEmpty())) {
+      throw MemberErrors.invalid("a joining member must subscribe to topics");
+    }
+    if (request.memberEpoch() < LEAVE_EPOCH) {
+      throw MemberErrors.invalid("there is no member epoch " + request.memberEpoch());
+    }
+  }
+
+  /**
+   * Describes a group, without topics that are gone.
+   *
+   * @throws RefusedException GROUP_ID_NOT_FOUND
+   */
+  public DescribedGroup describe(String groupId) {
+    ShareGroup group = groups.require(groupId);
+    return new DescribedGroup()
+        .groupId(groupId)
+        .groupState(group.stateName())
+        .groupEpoch(group.epoch().epoch())
+        .assignmentEpoch(group.targetEpoch().epoch())
+        .assignorName(SimpleAssignor.NAME)
+        .members(new TreeMap<>(group.members()).values().stream().map(this::describe).toList());
+  }
+
+  private Member describe(ShareMember member) {
+    List<TopicPartitions> topics = new ArrayList<>();
+    member
+        .assigned()
+        .topics()
+        .forEach(
+            (id, partitions) -> {
+              TopicCatalog.Topic topic = host.catalog().get().find(id);
+              if (topic != null) {
+                topics.add(
+                    new TopicPartitions()
+                        .topicId(id)
+                        .topicName(topic.name())
+                        .partitions(List.copyOf(partitions)));
+              }
+            });
+    ShareMember.Metadata metadata = member.metadata();
+    return new Member()
+        .memberId(member.memberId())
+        .memberEpoch(member.epoch())
+        .rackId(metadata.rackId())
+        .clientId(metadata.clientId())
+        .clientHost(metadata.clientHost())
+        .subscribedTopicNames(List.copyOf(metadata.topics()))
+        .assignment(new ShareGroupDescribeResponse.Assignment().topicPartitions(topics));
+  }
+
+  @Override
+  public boolean replay(CoordinatorRecord record, RecordOrigin origin) {
+    return replay.replay(record, origin);
+  }
+
+  @Override
+  public void onTopicDeleted(Uuid topicId) {
+    for (ShareGroup group : groups.all()) {
+      if (group.partitions().names().containsKey(topicId)) {
+        host.context().decide(() -> forget(group.groupId(), topicId));
+      }
+    }
+  }
+
+  private Decision<Void> forget(String groupId, Uuid topicId) {
+    if (!(host.groups().find(groupId) instanceof ShareGroup group)) {
+      return Decision.unasked(List.of());
+    }
+    ShareChange change = new ShareChange(group, host.catalog().get());
+    change.putPartitions(change.partitions().without(Set.of(topicId)));
+    return Decision.unasked(change.records());
+  }
+
+  @Override
+  public void onLoaded() {
+    groups.all().forEach(heartbeats::watch);
+  }
+
+  @Override
+  public void onUnloaded() {
+    heartbeats.onUnloaded();
+    assignments.cancelAll();
+    states.onUnloaded();
+  }
+}

@@ -1,0 +1,273 @@
+package io.barnabas.coordinator.group.share;
+
+import io.barnabas.coordinator.group.GroupProtocol;
+import io.barnabas.coordinator.group.GroupType;
+import io.barnabas.coordinator.group.Requester;
+import io.barnabas.coordinator.group.TopicCatalog;
+import io.barnabas.coordinator.group.assignor.Assignment;
+import io.barnabas.coordinator.group.member.HeartbeatPace;
+import io.barnabas.coordinator.group.member.MemberErrors;
+import io.barnabas.coordinator.group.member.MemberSettings;
+import io.barnabas.coordinator.group.member.Sessions;
+import io.barnabas.coordinator.runtime.Decision;
+import io.barnabas.coordinator.runtime.StateBudget;
+import io.barnabas.protocol.ErrorCode;
+import io.barnabas.protocol.message.ShareGroupHeartbeatRequest;
+import io.barnabas.protocol.message.ShareGroupHeartbeatResponse;
+import io.barnabas.protocol.message.ShareGroupHeartbeatResponse.TopicPartitions;
+import io.barnabas.protocol.primitive.Uuid;
+import java.util.List;
+import java.util.function.Function;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Decides what follows from a member's heartbeat, or from its silence. */
+final class ShareHeartbeats {
+  private static final Logger log = LoggerFactory.getLogger(ShareHeartbeats.class);
+
+  private final GroupProtocol.Host host;
+  private final Function<String, MemberSettings> settings;
+  private final ShareAssignments assignments;
+  private final ShareStates states;
+  private final Sessions sessions;
+
+  ShareHeartbeats(
+      GroupProtocol.Host host,
+      Function<String, MemberSettings> settings,
+      ShareAssignments assignments,
+      ShareStates states) {
+    this.host = host;
+    this.settings = settings;
+    this.assignments = assignments;
+    this.states = states;
+    this.sessions = new Sessions(host.context(), this::expire);
+  }
+
+  /** A member that joins hears of its partitions in the response, if their state comes in time. */
+  Decision<ShareGroupHeartbeatResponse> heartbeat(
+      ShareGroup group, ShareGroupHeartbeatRequest request, Requester requester) {
+    Decision<ShareGroupHeartbeatResponse> decision =
+        update(group, admit(group, request), request, requester);
+    if (request.memberEpoch() != 0 || !states.isBusy(group.groupId())) {
+      return decision;
+    }
+    return new Decision<>(
+        decision.records(),
+        states
+            .soonIdle(group.groupId())
+            .thenCompose(_ -> host.context().ask(() -> resume(request, requester))),
+        decision.outcome());
+  }
+
+  private Decision<ShareGroupHeartbeatResponse> resume(
+      ShareGroupHeartbeatRequest request, Requester requester) {
+    if (host.groups().find(request.groupId()) instanceof ShareGroup group) {
+      return update(group, known(group, request.memberId()), request, requester);
+    }
+    throw MemberErrors.unknownMember(request.groupId(), request.memberId());
+  }
+
+  private ShareMember admit(ShareGroup group, ShareGroupHeartbeatRequest request) {
+    int epoch = request.memberEpoch();
+    if (epoch == 0 && group.member(request.memberId()) == null) {
+      int maxSize = settings.apply(group.groupId()).maxSize();
+      if (group.members().size() >= maxSize) {
+        throw MemberErrors.groupFull(group.groupId(), maxSize);
+      }
+      return ShareMember.joining(request.memberId());
+    }
+    ShareMember member = known(group, request.memberId());
+    if (epoch != 0 && epoch != member.epoch() && epoch != member.previousEpoch()) {
+      throw MemberErrors.fencedEpoch(epoch, member.epoch());
+    }
+    return member;
+  }
+
+  private static ShareMember known(ShareGroup group, String memberId) {
+    ShareMember member = group.member(memberId);
+    if (member == null) {
+      throw MemberErrors.unknownMember(group.groupId(), memberId);
+    }
+    return member;
+  }
+
+  private Decision<ShareGroupHeartbeatResponse> update(
+      ShareGroup group,
+      ShareMember before,
+      ShareGroupHeartbeatRequest request,
+      Requester requester) {
+    ShareChange change = new ShareChange(group, host.catalog().get());
+    ShareMember updated = before.updatedBy(request, requester);
+    boolean subscribes = putMetadata(change, before, updated);
+    Assignment initializing =
+        subscribes || group.isToBeCheckedWith(change.catalog())
+            ? checkTopics(change)
+            : Assignment.EMPTY;
+    assignments.assignOrWait(change);
+    if (subscribes) {
+      assignments.assignAhead(change, updated.memberId());
+    }
+    ShareMember after = reconcile(change, updated);
+    MemberSettings terms = settings.apply(group.groupId());
+    sessions.heardOf(group.groupId(), after.memberId(), terms.sessionTimeoutMs());
+    ShareGroupHeartbeatResponse response =
+        new ShareGroupHeartbeatResponse()
+            .memberId(after.memberId())
+            .memberEpoch(after.epoch())
+            .heartbeatIntervalMs(pace(change, terms));
+    // A member with its previous epoch has lost the response with its partitions.
+    if (request.subscribedTopicNames() != null
+        || request.memberEpoch() != before.epoch()
+        || !after.assigned().equals(before.assigned())) {
+      response.assignment(
+          new ShareGroupHeartbeatResponse.Assignment()
+              .topicPartitions(
+                  after
+                      .assigned()
+                      .map((id, all) -> new TopicPartitions().topicId(id).partitions(all))));
+    }
+    Decision<ShareGroupHeartbeatResponse> decision = guarded(change, response);
+    return initializing.isEmpty()
+        ? decision
+        : decision.withOutcome(
+            decision.outcome().and(states.initializeSubscribed(change, initializing)));
+  }
+
+  /** Whether it subscribes to other topics than before. */
+  private boolean putMetadata(ShareChange change, ShareMember before, ShareMember updated) {
+    if (updated.equals(before)) {
+      return false;
+    }
+    long knownBytes = change.group().member(before.memberId()) == null ? 0 : before.heapBytes();
+    host.context()
+        .requireHeap(
+            StateBudget.Demand.GROWTH,
+            updated.heapBytes() - knownBytes,
+            ErrorCode.GROUP_MAX_SIZE_REACHED);
+    change.putMetadata(updated);
+    boolean subscribes = !updated.metadata().topics().equals(before.metadata().topics());
+    if (subscribes) {
+      change.advance();
+    }
+    return subscribes;
+  }
+
+  /** Gives the partitions whose state is to be initialized now. */
+  private Assignment checkTopics(ShareChange change) {
+    if (change.haveTopicsChanged() || hasUnassigned(change)) {
+      change.advance();
+    }
+    Assignment missing =
+        states.isBusy(change.group().groupId()) ? Assignment.EMPTY : change.uninitialized();
+    if (!missing.isEmpty()) {
+      states.prepare(change, missing);
+    }
+    change.group().checkedWith(change.catalog());
+    return missing;
+  }
+
+  /**
+   * Kafka assigns initialized partitions with the next heartbeat, which may come to this broker.
+   */
+  private static boolean hasUnassigned(ShareChange change) {
+    ShareGroup group = change.group();
+    if (change.targetEpoch() < change.epoch()) {
+      return false;
+    }
+    Assignment.Builder all = Assignment.builder();
+    group.members().keySet().forEach(memberId -> all.addAll(group.target(memberId)));
+    Assignment assigned = all.build();
+    return !group
+        .partitions()
+        .initialized()
+        .filter((id, partition) -> !assigned.contains(id, partition) && isSubscribed(change, id))
+        .isEmpty();
+  }
+
+  private static boolean isSubscribed(ShareChange change, Uuid topicId) {
+    TopicCatalog.Topic topic = change.catalog().find(topicId);
+    return topic != null && change.group().isSubscribedTo(topic.name());
+  }
+
+  /** Nothing has to be revoked first: a member has its target as soon as it is told. */
+  private static ShareMember reconcile(ShareChange change, ShareMember member) {
+    Assignment target = change.target(member.memberId());
+    if (member.epoch() == change.targetEpoch() && member.assigned().equals(target)) {
+      return member;
+    }
+    ShareMember after = member.with(change.targetEpoch(), member.epoch(), target);
+    change.putCurrent(after);
+    return after;
+  }
+
+  private int pace(ShareChange change, MemberSettings terms) {
+    ShareGroup group = change.group();
+    boolean isReconciled =
+        change.epoch() == group.epoch().epoch() && change.targetEpoch() == change.epoch();
+    return new HeartbeatPace(terms.heartbeatIntervalMs(), host.context().clock().wallMs())
+        .of(isReconciled, group.epoch().sinceMs(), group.members().size());
+  }
+
+  Decision<ShareGroupHeartbeatResponse> leave(
+      ShareGroup group, ShareGroupHeartbeatRequest request) {
+    return guarded(
+        remove(group, known(group, request.memberId())),
+        new ShareGroupHeartbeatResponse()
+            .memberId(request.memberId())
+            .memberEpoch(request.memberEpoch()));
+  }
+
+  private Decision<Void> expire(String groupId, String memberId, String why) {
+    if (!(host.groups().find(groupId) instanceof ShareGroup group)
+        || group.member(memberId) == null) {
+      return Decision.unasked(List.of());
+    }
+    log.info("Removing member {} from share group {}: {}", memberId, groupId, why);
+    ShareChange change = remove(group, known(group, memberId));
+    return Decision.unasked(change.records()).withOutcome(outcome(change));
+  }
+
+  private ShareChange remove(ShareGroup group, ShareMember member) {
+    ShareChange change = new ShareChange(group, host.catalog().get());
+    change.remove(member.memberId());
+    change.advance();
+    if (group.members().size() == 1) {
+      change.putTargetEpoch(0);
+    } else {
+      assignments.assignLater(group);
+    }
+    sessions.end(group.groupId(), member.memberId());
+    return change;
+  }
+
+  private <T> Decision<T> guarded(ShareChange change, T response) {
+    Decision<T> decision = Decision.of(change.records(), response);
+    return change.records().isEmpty() ? decision : decision.withOutcome(outcome(change));
+  }
+
+  /** If the change can't be written, timers are as they would be without it. */
+  private Decision.Outcome outcome(ShareChange change) {
+    boolean rebalances = change.epoch() != change.group().epoch().epoch();
+    return Decision.Outcome.of(
+        () -> {
+          if (rebalances) {
+            host.metrics().onRebalanced(GroupType.SHARE);
+          }
+        },
+        _ -> watch(change.group()));
+  }
+
+  /** Begins the sessions of all members, as after a load. */
+  void watch(ShareGroup group) {
+    group.forgetCheck();
+    int timeoutMs = settings.apply(group.groupId()).sessionTimeoutMs();
+    group
+        .members()
+        .keySet()
+        .forEach(memberId -> sessions.heardOf(group.groupId(), memberId, timeoutMs));
+  }
+
+  void onUnloaded() {
+    sessions.endAll();
+  }
+}

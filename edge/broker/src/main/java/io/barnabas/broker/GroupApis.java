@@ -1,0 +1,62 @@
+package io.barnabas.broker;
+
+import static io.barnabas.broker.ApiRow.broker;
+import static io.barnabas.metadata.acl.Operation.DELETE;
+import static io.barnabas.metadata.acl.Operation.DESCRIBE;
+import static io.barnabas.metadata.acl.Operation.READ;
+import static io.barnabas.metadata.acl.ResourceType.GROUP;
+import static io.barnabas.metadata.acl.ResourceType.TOPIC;
+
+import io.barnabas.broker.group.EndOffsets;
+import io.barnabas.broker.handler.group.AlterShareGroupOffsetsHandler;
+import io.barnabas.broker.handler.group.DeleteShareGroupOffsetsHandler;
+import io.barnabas.broker.handler.group.DescribeShareGroupOffsetsHandler;
+import io.barnabas.broker.handler.group.ShareGroupDescribeHandler;
+import io.barnabas.broker.handler.group.ShareGroupHeartbeatHandler;
+import io.barnabas.broker.request.ApiHandler;
+import io.barnabas.protocol.ApiKey;
+import java.util.List;
+
+/** Lists the group coordinator's APIs for share groups and streams groups. */
+final class GroupApis {
+  static final List<ApiRow<?>> ROWS =
+      List.of(
+          // Version 0 of these two was a preview, which Kafka has withdrawn.
+          broker(
+                  ApiKey.SHARE_GROUP_HEARTBEAT,
+                  it -> new ShareGroupHeartbeatHandler(it.groups(), it.shareGate()))
+              .since(1)
+              .needs(READ, GROUP)
+              .needs(DESCRIBE, TOPIC),
+          broker(
+                  ApiKey.SHARE_GROUP_DESCRIBE,
+                  it -> new ShareGroupDescribeHandler(it.groups(), it.shareGate()))
+              .since(1)
+              .needs(DESCRIBE, GROUP)
+              .needs(DESCRIBE, TOPIC),
+          broker(ApiKey.DESCRIBE_SHARE_GROUP_OFFSETS, GroupApis::describeShareOffsets)
+              .needs(DESCRIBE, GROUP)
+              .needs(DESCRIBE, TOPIC),
+          broker(
+                  ApiKey.ALTER_SHARE_GROUP_OFFSETS,
+                  it -> new AlterShareGroupOffsetsHandler(it.groups(), it.shareGate()))
+              .needs(READ, GROUP)
+              .needs(READ, TOPIC),
+          broker(
+                  ApiKey.DELETE_SHARE_GROUP_OFFSETS,
+                  it -> new DeleteShareGroupOffsetsHandler(it.groups(), it.shareGate()))
+              .needs(DELETE, GROUP)
+              .needs(READ, TOPIC));
+
+  private GroupApis() {}
+
+  private static ApiHandler<?> describeShareOffsets(BrokerParts it) {
+    Coordination coordination = it.coordination();
+    return new DescribeShareGroupOffsetsHandler(
+        it.groups(),
+        it.shareGate(),
+        it.image(),
+        coordination.shareStates(),
+        new EndOffsets(it.partitions(), coordination.participants().others()));
+  }
+}

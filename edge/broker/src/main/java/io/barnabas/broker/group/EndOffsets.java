@@ -1,0 +1,69 @@
+package io.barnabas.broker.group;
+
+import io.barnabas.broker.cluster.OtherBrokers;
+import io.barnabas.broker.partition.Partitions;
+import io.barnabas.environment.Shard;
+import io.barnabas.log.TopicPartition;
+import io.barnabas.protocol.ErrorCode;
+import io.barnabas.protocol.RefusedException;
+import io.barnabas.protocol.message.ListOffsetsRequest;
+import io.barnabas.protocol.message.ListOffsetsRequest.ListOffsetsPartition;
+import io.barnabas.protocol.message.ListOffsetsRequest.ListOffsetsTopic;
+import io.barnabas.protocol.message.ListOffsetsResponse;
+import io.barnabas.replication.PartitionLeader;
+import java.util.List;
+import java.util.Objects;
+import java.util.OptionalInt;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+
+/** Asks leaders, on this broker or another, for their high watermark. Any shard may ask. */
+public record EndOffsets(Partitions own, OtherBrokers others) {
+  private static final long LATEST = -1;
+  private static final int CONSUMER = -1;
+
+  /** Fails with a {@link RefusedException}: what the leader says, or that it can't be reached. */
+  public CompletionStage<Long> of(Shard asker, TopicPartition partition) {
+    OptionalInt leader = others.leaderOf(partition);
+    return leader.isPresent()
+        ? askOther(asker, leader.getAsInt(), partition)
+        : own.ask(asker, partition, EndOffsets::endOf);
+  }
+
+  private static CompletionStage<Long> endOf(PartitionLeader leader) {
+    return leader.knowsHighWatermark()
+        ? CompletableFuture.completedStage(leader.log().latestOffset().offset())
+        : CompletableFuture.failedStage(
+            new RefusedException(
+                ErrorCode.OFFSET_NOT_AVAILABLE, "the leader has just been elected"));
+  }
+
+  private CompletionStage<Long> askOther(Shard asker, int leader, TopicPartition partition) {
+    ListOffsetsTopic topic =
+        new ListOffsetsTopic()
+            .name(partition.topic())
+            .partitions(
+                List.of(
+                    new ListOffsetsPartition()
+                        .partitionIndex(partition.partition())
+                        .timestamp(LATEST)));
+    return others
+        .ask(
+            asker,
+            leader,
+            new ListOffsetsRequest().replicaId(CONSUMER).topics(List.of(topic)),
+            ListOffsetsResponse.class)
+        .thenApply(
+            response -> {
+              var found = response.topics().getFirst().partitions().getFirst();
+              ErrorCode error =
+                  Objects.requireNonNullElse(
+                      ErrorCode.forCode(found.errorCode()), ErrorCode.UNKNOWN_SERVER_ERROR);
+              if (error != ErrorCode.NONE) {
+                throw new RefusedException(
+                    error, "broker " + leader + " has no end offset of " + partition);
+              }
+              return found.offset();
+            });
+  }
+}

@@ -1,0 +1,51 @@
+package io.barnabas.broker.group;
+
+import io.barnabas.coordinator.group.GroupProtocol;
+import io.barnabas.coordinator.group.member.MemberSettings;
+import io.barnabas.coordinator.group.share.ShareGroups;
+import io.barnabas.coordinator.share.state.ShareStateAdmin;
+import io.barnabas.metadata.config.CoordinatorConfig;
+import io.barnabas.metadata.config.GroupValues;
+import io.barnabas.metadata.config.InvalidConfigException;
+import java.util.List;
+
+/** Makes the share and streams groups of coordinators. Any shard may ask. */
+final class GroupProtocols {
+  private final ConsumerSettings settings;
+
+  /**
+   * @throws InvalidConfigException where the broker names an assignor that there is not
+   */
+  GroupProtocols(CoordinatorConfig broker, ConsumerSettings settings) {
+    this.settings = settings;
+    requireOnly(
+        "group.share.assignors",
+        broker.shareGroupAssignors(),
+        "simple",
+        "org.apache.kafka.coordinator.group.assignor.SimpleAssignor");
+  }
+
+  private static void requireOnly(
+      String setting, List<String> names, String name, String className) {
+    if (names.isEmpty() || !List.of(name, className).containsAll(names)) {
+      throw new InvalidConfigException(setting + " names " + names + ": there is only " + name);
+    }
+  }
+
+  List<GroupProtocol> on(GroupProtocol.Host host, ShareStateAdmin shareStates) {
+    return List.of(
+        new ShareGroups(
+            host,
+            groupId -> members("share", settings.of(groupId)),
+            shareStates,
+            settings.of("").intOf("share.initialize.retry.interval.ms")));
+  }
+
+  private static MemberSettings members(String type, GroupValues values) {
+    return new MemberSettings(
+        values.intOf(type + ".session.timeout.ms"),
+        values.intOf(type + ".heartbeat.interval.ms"),
+        values.intOf(type + ".assignment.interval.ms"),
+        values.intOf(type + ".max.size"));
+  }
+}

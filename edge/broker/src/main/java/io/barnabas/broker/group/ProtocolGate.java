@@ -1,0 +1,58 @@
+package io.barnabas.broker.group;
+
+import io.barnabas.broker.request.Call;
+import io.barnabas.metadata.acl.Operation;
+import io.barnabas.metadata.acl.ResourceType;
+import io.barnabas.metadata.config.BrokerConfig;
+import io.barnabas.metadata.image.ClusterImage;
+import io.barnabas.metadata.image.KnownFeature;
+import io.barnabas.protocol.ErrorCode;
+import io.barnabas.protocol.RefusedException;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
+
+/** Says whether the cluster and this broker serve a type of groups. Any shard may ask. */
+public final class ProtocolGate {
+  private final KnownFeature feature;
+  private final boolean isConfigured;
+  private final Supplier<ClusterImage> image;
+
+  private ProtocolGate(KnownFeature feature, boolean isConfigured, Supplier<ClusterImage> image) {
+    this.feature = feature;
+    this.isConfigured = isConfigured;
+    this.image = image;
+  }
+
+  public static ProtocolGate ofShareGroups(Supplier<ClusterImage> image) {
+    return new ProtocolGate(KnownFeature.SHARE_VERSION, true, image);
+  }
+
+  public static ProtocolGate ofStreamsGroups(BrokerConfig config, Supplier<ClusterImage> image) {
+    return new ProtocolGate(
+        KnownFeature.STREAMS_VERSION,
+        config.coordinator().rebalanceProtocols().contains("streams"),
+        image);
+  }
+
+  /** Starts something for a client that may do it to a group; else fails with what it is told. */
+  public <T> CompletionStage<T> ifAllowed(
+      Call<?> call,
+      Operation operation,
+      String groupId,
+      Supplier<? extends CompletionStage<T>> action) {
+    if (!isConfigured) {
+      return unsupported("group.coordinator.rebalance.protocols does not name this protocol");
+    }
+    if (feature.levelIn(image.get()) == 0) {
+      return unsupported(
+          "%s is 0; enable it with kafka-features.sh upgrade --feature %s=%d"
+              .formatted(feature.featureName(), feature.featureName(), feature.highestLevel()));
+    }
+    return call.rights().ifAllowed(operation, ResourceType.GROUP, groupId, action);
+  }
+
+  private static <T> CompletionStage<T> unsupported(String why) {
+    return CompletableFuture.failedStage(new RefusedException(ErrorCode.UNSUPPORTED_VERSION, why));
+  }
+}

@@ -1,0 +1,168 @@
+package io.barnabas.broker.handler.group;
+
+import static io.barnabas.metadata.acl.Operation.DESCRIBE;
+import static io.barnabas.metadata.acl.ResourceType.TOPIC;
+
+import io.barnabas.broker.access.Rights;
+import io.barnabas.broker.coordinator.HostedCoordinators;
+import io.barnabas.broker.group.EndOffsets;
+import io.barnabas.broker.group.ProtocolGate;
+import io.barnabas.broker.handler.TopicLeaders;
+import io.barnabas.broker.request.ApiHandler;
+import io.barnabas.broker.request.Call;
+import io.barnabas.coordinator.group.GroupCoordinator;
+import io.barnabas.coordinator.group.share.ShareGroups;
+import io.barnabas.coordinator.runtime.Decision;
+import io.barnabas.coordinator.share.state.SharePartitionKey;
+import io.barnabas.coordinator.share.state.ShareStateAdmin;
+import io.barnabas.coordinator.share.state.ShareStateSummary;
+import io.barnabas.environment.Shard;
+import io.barnabas.log.TopicPartition;
+import io.barnabas.metadata.image.ClusterImage;
+import io.barnabas.metadata.image.TopicImage;
+import io.barnabas.protocol.message.DescribeShareGroupOffsetsRequest;
+import io.barnabas.protocol.message.DescribeShareGroupOffsetsRequest.DescribeShareGroupOffsetsRequestGroup;
+import io.barnabas.protocol.message.DescribeShareGroupOffsetsRequest.DescribeShareGroupOffsetsRequestTopic;
+import io.barnabas.protocol.message.DescribeShareGroupOffsetsResponse;
+import io.barnabas.protocol.message.DescribeShareGroupOffsetsResponse.DescribeShareGroupOffsetsResponseGroup;
+import io.barnabas.protocol.message.DescribeShareGroupOffsetsResponse.DescribeShareGroupOffsetsResponsePartition;
+import io.barnabas.protocol.message.DescribeShareGroupOffsetsResponse.DescribeShareGroupOffsetsResponseTopic;
+import io.barnabas.protocol.primitive.Uuid;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** Tells the start offsets of share groups, and how many records each has yet to finish. */
+public record DescribeShareGroupOffsetsHandler(
+    HostedCoordinators<GroupCoordinator> coordinators,
+    ProtocolGate gate,
+    Supplier<ClusterImage> image,
+    Function<Shard, ShareStateAdmin> states,
+    EndOffsets ends)
+    implements ApiHandler<DescribeShareGroupOffsetsRequest> {
+  private static final long UNKNOWN = -1;
+  private static final short FIRST_VERSION_WITH_LAG = 1;
+
+  @Override
+  public void handle(Call<DescribeShareGroupOffsetsRequest> call) {
+    call.answer(
+        TopicLeaders.all(call.request().groups().stream().map(group -> group(call, group)).toList())
+            .thenApply(groups -> new DescribeShareGroupOffsetsResponse().groups(groups)));
+  }
+
+  private CompletionStage<DescribeShareGroupOffsetsResponseGroup> group(
+      Call<?> call, DescribeShareGroupOffsetsRequestGroup asked) {
+    String groupId = asked.groupId();
+    return gate.ifAllowed(call, DESCRIBE, groupId, () -> topicsOf(call, asked))
+        .thenCompose(
+            topics ->
+                TopicLeaders.all(
+                    topics.stream().map(topic -> topic(call, groupId, topic)).toList()))
+        .thenApply(topics -> new DescribeShareGroupOffsetsResponseGroup().topics(topics))
+        .exceptionally(
+            GroupChecks.refusal(
+                (code, message) ->
+                    new DescribeShareGroupOffsetsResponseGroup()
+                        .errorCode(code)
+                        .errorMessage(message)))
+        .thenApply(group -> group.groupId(groupId));
+  }
+
+  /** Where none are named: all for which the group has state, and which the client may see. */
+  private CompletionStage<List<DescribeShareGroupOffsetsRequestTopic>> topicsOf(
+      Call<?> call, DescribeShareGroupOffsetsRequestGroup asked) {
+    if (asked.topics() != null) {
+      return CompletableFuture.completedStage(asked.topics());
+    }
+    String groupId = asked.groupId();
+    return coordinators
+        .ask(
+            call.shard(),
+            groupId,
+            it -> Decision.answer(ShareGroups.of(it).offsets().initialized(groupId)))
+        .thenApply(
+            initialized -> {
+              List<DescribeShareGroupOffsetsRequestTopic> topics = new ArrayList<>();
+              initialized
+                  .topics()
+                  .forEach(
+                      (id, partitions) -> {
+                        TopicImage topic = image.get().topics().find(id);
+                        if (topic != null && call.rights().cover(DESCRIBE, TOPIC, topic.name())) {
+                          topics.add(
+                              new DescribeShareGroupOffsetsRequestTopic()
+                                  .topicName(topic.name())
+                                  .partitions(List.copyOf(partitions)));
+                        }
+                      });
+              return topics;
+            });
+  }
+
+  private CompletionStage<DescribeShareGroupOffsetsResponseTopic> topic(
+      Call<?> call, String groupId, DescribeShareGroupOffsetsRequestTopic asked) {
+    boolean isAllowed = call.rights().allow(DESCRIBE, TOPIC, asked.topicName());
+    TopicImage topic = isAllowed ? image.get().topics().find(asked.topicName()) : null;
+    List<CompletionStage<DescribeShareGroupOffsetsResponsePartition>> partitions =
+        new ArrayList<>();
+    for (int index : new LinkedHashSet<>(asked.partitions())) {
+      CompletionStage<DescribeShareGroupOffsetsResponsePartition> found =
+          isAllowed
+              ? partition(call, groupId, topic, index)
+              : CompletableFuture.failedStage(Rights.refusal(TOPIC));
+      partitions.add(
+          found
+              .exceptionally(
+                  GroupChecks.refusal(
+                      (code, message) -> none().errorCode(code).errorMessage(message)))
+              .thenApply(it -> it.partitionIndex(index)));
+    }
+    return TopicLeaders.all(partitions)
+        .thenApply(
+            all ->
+                new DescribeShareGroupOffsetsResponseTopic()
+                    .topicName(asked.topicName())
+                    .topicId(topic == null ? Uuid.ZERO : topic.id())
+                    .partitions(all));
+  }
+
+  /** As in Kafka, a partition that is not there has no offset, which is no error. */
+  private CompletionStage<DescribeShareGroupOffsetsResponsePartition> partition(
+      Call<?> call, String groupId, @Nullable TopicImage topic, int index) {
+    if (topic == null || topic.partition(index) == null) {
+      return CompletableFuture.completedStage(none());
+    }
+    return states
+        .apply(call.shard())
+        .summarize(new SharePartitionKey(groupId, topic.id(), index))
+        .thenCompose(
+            state ->
+                lag(call, new TopicPartition(topic.name(), index), state)
+                    .thenApply(
+                        lag ->
+                            none()
+                                .startOffset(state.startOffset())
+                                .leaderEpoch(state.leaderEpoch())
+                                .lag(lag)));
+  }
+
+  private CompletionStage<Long> lag(
+      Call<?> call, TopicPartition partition, ShareStateSummary state) {
+    if (call.version() < FIRST_VERSION_WITH_LAG
+        || state.startOffset() < 0
+        || state.deliveryCompleteCount() < 0) {
+      return CompletableFuture.completedStage(UNKNOWN);
+    }
+    return ends.of(call.shard(), partition)
+        .thenApply(end -> Math.max(0, end - state.startOffset() - state.deliveryCompleteCount()));
+  }
+
+  private static DescribeShareGroupOffsetsResponsePartition none() {
+    return new DescribeShareGroupOffsetsResponsePartition().startOffset(UNKNOWN).lag(UNKNOWN);
+  }
+}

@@ -1,0 +1,66 @@
+package io.barnabas.broker.handler.group;
+
+import static io.barnabas.metadata.acl.Operation.DESCRIBE;
+import static io.barnabas.metadata.acl.ResourceType.GROUP;
+
+import io.barnabas.broker.coordinator.HostedCoordinators;
+import io.barnabas.broker.group.ProtocolGate;
+import io.barnabas.broker.handler.TopicLeaders;
+import io.barnabas.broker.request.ApiHandler;
+import io.barnabas.broker.request.Call;
+import io.barnabas.coordinator.group.GroupCoordinator;
+import io.barnabas.coordinator.group.share.ShareGroups;
+import io.barnabas.coordinator.runtime.Decision;
+import io.barnabas.protocol.message.ShareGroupDescribeRequest;
+import io.barnabas.protocol.message.ShareGroupDescribeResponse;
+import io.barnabas.protocol.message.ShareGroupDescribeResponse.DescribedGroup;
+import io.barnabas.protocol.message.ShareGroupDescribeResponse.TopicPartitions;
+import java.util.concurrent.CompletionStage;
+
+/** Has the coordinators of share groups describe them. */
+public record ShareGroupDescribeHandler(
+    HostedCoordinators<GroupCoordinator> coordinators, ProtocolGate gate)
+    implements ApiHandler<ShareGroupDescribeRequest> {
+  @Override
+  public void handle(Call<ShareGroupDescribeRequest> call) {
+    call.answer(
+        TopicLeaders.all(
+                call.request().groupIds().stream()
+                    .distinct()
+                    .map(id -> describe(call, id))
+                    .toList())
+            .thenApply(groups -> new ShareGroupDescribeResponse().groups(groups)));
+  }
+
+  private CompletionStage<DescribedGroup> describe(
+      Call<ShareGroupDescribeRequest> call, String groupId) {
+    return gate.ifAllowed(
+            call,
+            DESCRIBE,
+            groupId,
+            () -> {
+              GroupChecks.requireId(groupId);
+              return coordinators.ask(
+                  call.shard(),
+                  groupId,
+                  it -> Decision.answer(ShareGroups.of(it).describe(groupId)));
+            })
+        .thenApply(group -> checked(call, group))
+        .exceptionally(
+            GroupChecks.refusal(
+                (code, message) ->
+                    new DescribedGroup().groupId(groupId).errorCode(code).errorMessage(message)));
+  }
+
+  private static DescribedGroup checked(
+      Call<ShareGroupDescribeRequest> call, DescribedGroup group) {
+    GroupChecks.requireSeen(
+        call.rights(),
+        group.members().stream()
+            .flatMap(member -> member.assignment().topicPartitions().stream())
+            .map(TopicPartitions::topicName));
+    return call.request().includeAuthorizedOperations()
+        ? group.authorizedOperations(call.rights().operationsOn(GROUP, group.groupId()))
+        : group;
+  }
+}

@@ -1,0 +1,44 @@
+package io.barnabas.broker.handler.group;
+
+import static io.barnabas.metadata.acl.Operation.DESCRIBE;
+import static io.barnabas.metadata.acl.Operation.READ;
+import static io.barnabas.metadata.acl.ResourceType.TOPIC;
+
+import io.barnabas.broker.coordinator.HostedCoordinators;
+import io.barnabas.broker.group.ProtocolGate;
+import io.barnabas.broker.request.ApiHandler;
+import io.barnabas.broker.request.Call;
+import io.barnabas.coordinator.group.GroupCoordinator;
+import io.barnabas.coordinator.group.Requester;
+import io.barnabas.coordinator.group.share.ShareGroups;
+import io.barnabas.protocol.message.ShareGroupHeartbeatRequest;
+import io.barnabas.protocol.message.ShareGroupHeartbeatResponse;
+import java.util.List;
+import java.util.concurrent.CompletionStage;
+
+/** Passes the heartbeats of share groups (KIP-932) on to their coordinators. */
+public record ShareGroupHeartbeatHandler(
+    HostedCoordinators<GroupCoordinator> coordinators, ProtocolGate gate)
+    implements ApiHandler<ShareGroupHeartbeatRequest> {
+  @Override
+  public void handle(Call<ShareGroupHeartbeatRequest> call) {
+    call.answer(
+        gate.ifAllowed(call, READ, call.request().groupId(), () -> heartbeat(call))
+            .exceptionally(
+                GroupChecks.refusal(
+                    (code, message) ->
+                        new ShareGroupHeartbeatResponse().errorCode(code).errorMessage(message))));
+  }
+
+  private CompletionStage<ShareGroupHeartbeatResponse> heartbeat(
+      Call<ShareGroupHeartbeatRequest> call) {
+    ShareGroupHeartbeatRequest request = call.request();
+    List<String> topics = request.subscribedTopicNames();
+    if (topics != null) {
+      topics.forEach(topic -> call.rights().require(DESCRIBE, TOPIC, topic));
+    }
+    Requester requester = Requesters.of(call);
+    return coordinators.ask(
+        call.shard(), request.groupId(), it -> ShareGroups.of(it).heartbeat(request, requester));
+  }
+}
