@@ -1,7 +1,6 @@
 package io.barnabas.metadata.image;
 
 import io.barnabas.protocol.metadata.FeatureLevelRecord;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -11,26 +10,24 @@ import org.jspecify.annotations.Nullable;
  * finalized, clients may use: a feature is to be so when it works.
  */
 public enum KnownFeature {
-  METADATA_VERSION("metadata.version", MetadataVersion.NEWEST.level(), true),
-  GROUP_VERSION("group.version", 1, true),
-  SHARE_VERSION("share.version", 2, false),
-  STREAMS_VERSION("streams.version", 1, false),
-  TRANSACTION_VERSION("transaction.version", 2, true),
-  ELIGIBLE_LEADER_REPLICAS_VERSION("eligible.leader.replicas.version", 1, true);
+  METADATA_VERSION("metadata.version", MetadataVersion.NEWEST.level()),
+  GROUP_VERSION("group.version", 1),
+  SHARE_VERSION("share.version", 2),
+  STREAMS_VERSION("streams.version", 1),
+  TRANSACTION_VERSION("transaction.version", 2),
+  ELIGIBLE_LEADER_REPLICAS_VERSION("eligible.leader.replicas.version", 1);
 
   private final String featureName;
   private final short highestLevel;
-  private final boolean isFinalized;
 
-  KnownFeature(String featureName, int highestLevel, boolean isFinalized) {
+  KnownFeature(String featureName, int highestLevel) {
     this.featureName = featureName;
     this.highestLevel = (short) highestLevel;
-    this.isFinalized = isFinalized;
   }
 
   /** Those that work here, and that a new cluster has. */
   public static List<KnownFeature> finalized() {
-    return Arrays.stream(values()).filter(KnownFeature::isFinalized).toList();
+    return List.of(values());
   }
 
   /** The feature of a name, null where it is of a later release. */
@@ -60,8 +57,9 @@ public enum KnownFeature {
     return featureName;
   }
 
+  /** Whether a new cluster has it, as it has all. */
   public boolean isFinalized() {
-    return isFinalized;
+    return true;
   }
 
   /** The lowest level served: 0 is to be without the feature, which only the metadata can't be. */
@@ -78,14 +76,19 @@ public enum KnownFeature {
     return image.features().getOrDefault(featureName, (short) 0);
   }
 
-  /** The level that Kafka gives a new cluster of a release; 0 for what does not work here. */
+  /** The level that Kafka gives a new cluster of a release. */
   public short levelAt(MetadataVersion release) {
     return switch (this) {
       case METADATA_VERSION -> release.level();
       case GROUP_VERSION -> since(MetadataVersion.V4_0_IV0, release);
       case TRANSACTION_VERSION -> since(MetadataVersion.V4_0_IV2, release);
       case ELIGIBLE_LEADER_REPLICAS_VERSION -> since(MetadataVersion.V4_1_IV0, release);
-      case SHARE_VERSION, STREAMS_VERSION -> 0;
+      case SHARE_VERSION ->
+          (short)
+              Math.max(
+                  Math.min(1, since(MetadataVersion.V4_2_IV0, release)),
+                  since(MetadataVersion.V4_4_IV0, release));
+      case STREAMS_VERSION -> since(MetadataVersion.V4_2_IV1, release);
     };
   }
 

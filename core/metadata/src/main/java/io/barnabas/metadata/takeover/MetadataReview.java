@@ -10,7 +10,6 @@ import io.barnabas.protocol.primitive.Uuid;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 
@@ -21,8 +20,6 @@ import java.util.TreeSet;
 public final class MetadataReview {
   /** Directory ids below this stand for "unknown" and the like, not for a directory (KIP-858). */
   private static final long RESERVED_DIRECTORY_IDS = 100;
-
-  private static final String SHARE_GROUP_STATE = "__share_group_state";
 
   private final ClusterImage image;
   private final int nodeId;
@@ -49,7 +46,7 @@ public final class MetadataReview {
     review.reviewReplicas();
     review.reviewDirectories(directoryIds);
     review.reviewTokens();
-    review.reviewShareGroups();
+
     review.findings.addAll(ConfigReview.of(image));
     return List.copyOf(review.findings);
   }
@@ -65,24 +62,11 @@ public final class MetadataReview {
   }
 
   private void reviewFeatures() {
-    List<String> dropped = new ArrayList<>();
     image
         .features()
         .forEach(
-            (name, level) -> {
-              KnownFeature known = KnownFeature.forName(name);
-              Optional<String> obstacle = KnownFeature.obstacle(name, level);
-              if (obstacle.isPresent()) {
-                findings.add(Finding.refused(obstacle.get()));
-              } else if (known != null && !known.isFinalized()) {
-                dropped.add(name + "=" + level);
-              }
-            });
-    if (!dropped.isEmpty()) {
-      findings.add(
-          Finding.leftBehind(
-              "the feature levels " + String.join(", ", dropped) + ", which nothing here reads"));
-    }
+            (name, level) ->
+                KnownFeature.obstacle(name, level).map(Finding::refused).ifPresent(findings::add));
   }
 
   private void reviewBrokers() {
@@ -146,16 +130,6 @@ public final class MetadataReview {
           Finding.kept(
               "%d delegation tokens: they need Kafka's delegation.token.secret.key here too"
                   .formatted(image.tokens().size())));
-    }
-  }
-
-  private void reviewShareGroups() {
-    if (image.topics().find(SHARE_GROUP_STATE) != null) {
-      findings.add(
-          Finding.kept(
-              "share groups: what they have read stays in "
-                  + SHARE_GROUP_STATE
-                  + ", but their members can't go on here"));
     }
   }
 }

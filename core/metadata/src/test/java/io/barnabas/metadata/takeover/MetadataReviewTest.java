@@ -97,9 +97,7 @@ class MetadataReviewTest {
   void laterLevelsAndUnknownFeatures() {
     assertRefused(review(feature("metadata.version", 34)), "metadata.version=34", "33");
     assertRefused(review(feature("time.version", 1)), "time.version=1", "not known");
-    assertThat(review(feature("share.version", 1)))
-        .containsExactly(
-            Finding.leftBehind("the feature levels share.version=1, which nothing here reads"));
+    assertThat(review(feature("share.version", 2), feature("streams.version", 1))).isEmpty();
   }
 
   @Test
@@ -137,9 +135,8 @@ class MetadataReviewTest {
   }
 
   @Test
-  void shareGroupsAreKept() {
-    assertKept(
-        review(topic("__share_group_state"), partition(NODE, DIRECTORY)), "__share_group_state");
+  void shareGroupsAreTakenOver() {
+    assertThat(review(topic("__share_group_state"), partition(NODE, DIRECTORY))).isEmpty();
   }
 
   @Test

@@ -133,9 +133,7 @@ public final class FeatureUpdate {
               level > 0
                   && wanted.getOrDefault(METADATA, (short) 0) < MetadataVersion.V4_0_IV1.level(),
               "it needs metadata.version " + MetadataVersion.V4_0_IV1);
-      case SHARE_VERSION, STREAMS_VERSION ->
-          when(level > 0 && current(name) == 0, "this release does not serve such groups");
-      case GROUP_VERSION, TRANSACTION_VERSION -> Optional.empty();
+      case SHARE_VERSION, STREAMS_VERSION, GROUP_VERSION, TRANSACTION_VERSION -> Optional.empty();
     };
   }
 
