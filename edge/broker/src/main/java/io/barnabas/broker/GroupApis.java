@@ -13,6 +13,9 @@ import io.barnabas.broker.handler.group.DeleteShareGroupOffsetsHandler;
 import io.barnabas.broker.handler.group.DescribeShareGroupOffsetsHandler;
 import io.barnabas.broker.handler.group.ShareGroupDescribeHandler;
 import io.barnabas.broker.handler.group.ShareGroupHeartbeatHandler;
+import io.barnabas.broker.handler.group.StreamsGroupDescribeHandler;
+import io.barnabas.broker.handler.group.StreamsGroupHeartbeatHandler;
+import io.barnabas.broker.handler.group.TopologyDescriptionHandler;
 import io.barnabas.broker.request.ApiHandler;
 import io.barnabas.protocol.ApiKey;
 import java.util.List;
@@ -46,7 +49,23 @@ final class GroupApis {
                   ApiKey.DELETE_SHARE_GROUP_OFFSETS,
                   it -> new DeleteShareGroupOffsetsHandler(it.groups(), it.shareGate()))
               .needs(DELETE, GROUP)
-              .needs(READ, TOPIC));
+              .needs(READ, TOPIC),
+          broker(
+                  ApiKey.STREAMS_GROUP_HEARTBEAT,
+                  it ->
+                      new StreamsGroupHeartbeatHandler(
+                          it.groups(), it.streamsGate(), it.controller()))
+              .needs(READ, GROUP)
+              .needs(DESCRIBE, TOPIC),
+          broker(
+                  ApiKey.STREAMS_GROUP_DESCRIBE,
+                  it -> new StreamsGroupDescribeHandler(it.groups(), it.streamsGate()))
+              .needs(DESCRIBE, GROUP)
+              .needs(DESCRIBE, TOPIC),
+          broker(
+                  ApiKey.STREAMS_GROUP_TOPOLOGY_DESCRIPTION_UPDATE,
+                  it -> new TopologyDescriptionHandler(it.streamsGate()))
+              .needs(READ, GROUP));
 
   private GroupApis() {}
 

@@ -63,8 +63,11 @@ public final class ConfigDescription {
   }
 
   private ConfigEntry groupEntry(ConfigKey key, Map<String, String> overrides) {
-    ConfigEntry inherited =
-        brokerEntry(ConfigTable.BROKER.require(GroupOverrides.brokerName(key.name())));
+    ConfigKey brokerKey = ConfigTable.BROKER.find(GroupOverrides.brokerName(key.name()));
+    if (brokerKey == null) {
+      return ownEntry(key, overrides, ConfigSource.DYNAMIC_GROUP_CONFIG);
+    }
+    ConfigEntry inherited = brokerEntry(brokerKey);
     List<Synonym> synonyms = new ArrayList<>();
     String own = overrides.get(key.name());
     if (own != null) {
@@ -73,6 +76,15 @@ public final class ConfigDescription {
     synonyms.addAll(inherited.synonyms());
     String value = own != null ? own : inherited.value();
     return new ConfigEntry(key, value, sourceOf(synonyms), false, List.copyOf(synonyms));
+  }
+
+  /** Of a config that inherits nothing from the broker. */
+  static ConfigEntry ownEntry(ConfigKey key, Map<String, String> values, ConfigSource source) {
+    String own = values.get(key.name());
+    List<Synonym> synonyms =
+        own == null ? List.of() : List.of(new Synonym(key.name(), own, source));
+    return new ConfigEntry(
+        key, own != null ? own : key.defaultValue(), sourceOf(synonyms), false, synonyms);
   }
 
   /** All configs of this broker. */

@@ -1,5 +1,7 @@
 package io.barnabas.coordinator.group;
 
+import io.barnabas.protocol.ErrorCode;
+import io.barnabas.protocol.RefusedException;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -16,4 +18,27 @@ public record OffsetCommitter(
     @Nullable String groupInstanceId,
     int generationOrEpoch,
     boolean transactional,
-    short apiVersion) {}
+    short apiVersion) {
+  private static final short FIRST_VERSION_WITH_MEMBER_EPOCH = 9;
+
+  /** An administrator may commit to an empty group; a producer that names no member always may. */
+  public boolean isFromOutside(Group group) {
+    return (generationOrEpoch < 0 && group.isEmpty())
+        || (transactional
+            && generationOrEpoch == -1
+            && memberId.isEmpty()
+            && groupInstanceId == null);
+  }
+
+  /**
+   * Older versions of OffsetCommit lack the errors that a member with an epoch must understand.
+   *
+   * @throws RefusedException UNSUPPORTED_VERSION
+   */
+  public void requireMemberEpochVersion() {
+    if (!transactional && apiVersion < FIRST_VERSION_WITH_MEMBER_EPOCH) {
+      throw new RefusedException(
+          ErrorCode.UNSUPPORTED_VERSION, "a member of this group needs version 9 of OffsetCommit");
+    }
+  }
+}

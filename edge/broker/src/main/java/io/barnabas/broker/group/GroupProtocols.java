@@ -3,6 +3,9 @@ package io.barnabas.broker.group;
 import io.barnabas.coordinator.group.GroupProtocol;
 import io.barnabas.coordinator.group.member.MemberSettings;
 import io.barnabas.coordinator.group.share.ShareGroups;
+import io.barnabas.coordinator.group.streams.StreamsGroups;
+import io.barnabas.coordinator.group.streams.StreamsSettings;
+import io.barnabas.coordinator.group.streams.task.StickyAssignor;
 import io.barnabas.coordinator.share.state.ShareStateAdmin;
 import io.barnabas.metadata.config.CoordinatorConfig;
 import io.barnabas.metadata.config.GroupValues;
@@ -23,6 +26,11 @@ final class GroupProtocols {
         broker.shareGroupAssignors(),
         "simple",
         "org.apache.kafka.coordinator.group.assignor.SimpleAssignor");
+    requireOnly(
+        "group.streams.assignors",
+        broker.streamsGroupAssignors(),
+        StickyAssignor.NAME,
+        "org.apache.kafka.coordinator.group.streams.assignor.StickyTaskAssignor");
   }
 
   private static void requireOnly(
@@ -38,7 +46,19 @@ final class GroupProtocols {
             host,
             groupId -> members("share", settings.of(groupId)),
             shareStates,
-            settings.of("").intOf("share.initialize.retry.interval.ms")));
+            settings.of("").intOf("share.initialize.retry.interval.ms")),
+        new StreamsGroups(host, groupId -> streams(settings.of(groupId))));
+  }
+
+  private static StreamsSettings streams(GroupValues values) {
+    return new StreamsSettings(
+        members("streams", values),
+        values.intOf("streams.initial.rebalance.delay.ms"),
+        new StickyAssignor.Rules(
+            values.intOf("streams.num.standby.replicas"),
+            values.listOf("streams.rack.aware.assignment.tags")),
+        values.intOf("streams.task.offset.interval.ms"),
+        values.longOf("streams.acceptable.recovery.lag"));
   }
 
   private static MemberSettings members(String type, GroupValues values) {

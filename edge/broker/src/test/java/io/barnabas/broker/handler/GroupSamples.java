@@ -9,6 +9,9 @@ import io.barnabas.protocol.message.DescribeShareGroupOffsetsRequest.DescribeSha
 import io.barnabas.protocol.message.DescribeShareGroupOffsetsRequest.DescribeShareGroupOffsetsRequestTopic;
 import io.barnabas.protocol.message.ShareGroupDescribeRequest;
 import io.barnabas.protocol.message.ShareGroupHeartbeatRequest;
+import io.barnabas.protocol.message.StreamsGroupDescribeRequest;
+import io.barnabas.protocol.message.StreamsGroupHeartbeatRequest;
+import io.barnabas.protocol.message.StreamsGroupTopologyDescriptionUpdateRequest;
 import java.util.List;
 
 /** The {@link SampleRequests} of share and streams groups. */
@@ -39,6 +42,19 @@ final class GroupSamples {
                                       .partitions(List.of(99))))));
       case ALTER_SHARE_GROUP_OFFSETS -> new AlterShareGroupOffsetsRequest().groupId(GROUP);
       case DELETE_SHARE_GROUP_OFFSETS -> new DeleteShareGroupOffsetsRequest().groupId(GROUP);
+      case STREAMS_GROUP_HEARTBEAT ->
+          new StreamsGroupHeartbeatRequest()
+              .groupId(GROUP)
+              .memberId("m")
+              .topology(
+                  new StreamsGroupHeartbeatRequest.Topology()
+                      .subtopologies(
+                          List.of(
+                              new StreamsGroupHeartbeatRequest.Subtopology()
+                                  .sourceTopics(TOPICS))));
+      case STREAMS_GROUP_DESCRIBE -> new StreamsGroupDescribeRequest().groupIds(List.of(GROUP));
+      case STREAMS_GROUP_TOPOLOGY_DESCRIPTION_UPDATE ->
+          new StreamsGroupTopologyDescriptionUpdateRequest().groupId(GROUP);
       default -> throw new IllegalArgumentException(api.toString());
     };
   }

@@ -46,6 +46,8 @@ class PermissionsTest {
           ApiKey.CONSUMER_GROUP_DESCRIBE,
           ResourceType.TOPIC,
           ApiKey.SHARE_GROUP_DESCRIBE,
+          ResourceType.TOPIC,
+          ApiKey.STREAMS_GROUP_DESCRIBE,
           ResourceType.TOPIC);
 
   /** Their coordinator's answer, which this broker does not have, would tell. */

@@ -151,7 +151,10 @@ record SampleRequests(ResourceType type) {
           SHARE_GROUP_DESCRIBE,
           DESCRIBE_SHARE_GROUP_OFFSETS,
           ALTER_SHARE_GROUP_OFFSETS,
-          DELETE_SHARE_GROUP_OFFSETS ->
+          DELETE_SHARE_GROUP_OFFSETS,
+          STREAMS_GROUP_HEARTBEAT,
+          STREAMS_GROUP_DESCRIBE,
+          STREAMS_GROUP_TOPOLOGY_DESCRIPTION_UPDATE ->
           GroupSamples.of(api);
       default -> aboutCluster(api);
     };

@@ -10,20 +10,14 @@ import org.jspecify.annotations.Nullable;
 
 /** Decides who may commit and fetch a consumer group's offsets. */
 record ConsumerOffsetRules(ConsumerGroup group, TopicCatalog topics) {
-  /** The lowest version of OffsetCommit whose errors a member of this protocol understands. */
-  private static final short FIRST_VERSION = 9;
 
   PartitionCommitCheck commit(OffsetCommitter committer) {
-    if (isFromOutside(committer)) {
+    if (committer.isFromOutside(group)) {
       return PartitionCommitCheck.PASS;
     }
     ConsumerMember member = member(committer.memberId());
-    if (!committer.transactional()
-        && !member.usesClassicProtocol()
-        && committer.apiVersion() < FIRST_VERSION) {
-      throw new RefusedException(
-          ErrorCode.UNSUPPORTED_VERSION,
-          "a member of a consumer group needs version 9 of OffsetCommit");
+    if (!member.usesClassicProtocol()) {
+      committer.requireMemberEpochVersion();
     }
     int epoch = committer.generationOrEpoch();
     if (epoch == member.epoch()) {
@@ -33,17 +27,6 @@ record ConsumerOffsetRules(ConsumerGroup group, TopicCatalog topics) {
       throw refusal(member, "epoch " + epoch + " is newer than the member's " + member.epoch());
     }
     return (topic, partition) -> checkOwned(member, epoch, topic, partition);
-  }
-
-  /** An administrator may commit to an empty group; a producer that names no member always may. */
-  private boolean isFromOutside(OffsetCommitter committer) {
-    if (committer.generationOrEpoch() < 0 && group.isEmpty()) {
-      return true;
-    }
-    return committer.transactional()
-        && committer.generationOrEpoch() == -1
-        && committer.memberId().isEmpty()
-        && committer.groupInstanceId() == null;
   }
 
   /** An older epoch will do for a partition that the member has had since then (KIP-1251). */

@@ -1,0 +1,260 @@
+package io.barnabas.coordinator.group.streams;
+
+import io.barnabas.coordinator.group.Group;
+import io.barnabas.coordinator.group.GroupType;
+import io.barnabas.coordinator.group.OffsetCommitter;
+import io.barnabas.coordinator.group.OffsetsUnused;
+import io.barnabas.coordinator.group.PartitionCommitCheck;
+import io.barnabas.coordinator.group.consumer.TargetEpoch;
+import io.barnabas.coordinator.group.member.MemberErrors;
+import io.barnabas.coordinator.group.streams.task.TaskId;
+import io.barnabas.coordinator.group.streams.task.Tasks;
+import io.barnabas.coordinator.group.streams.topology.Topology;
+import io.barnabas.coordinator.runtime.CoordinatorRecord;
+import io.barnabas.coordinator.runtime.HeapAccount;
+import io.barnabas.coordinator.runtime.TrackedMap;
+import io.barnabas.coordinator.runtime.TrackedValue;
+import io.barnabas.coordinator.runtime.UndoLog;
+import io.barnabas.protocol.ErrorCode;
+import io.barnabas.protocol.RefusedException;
+import io.barnabas.protocol.message.ListGroupsResponse.ListedGroup;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A streams group as its records have it. Its epochs work as those of a consumer group. Changed by
+ * {@link StreamsReplay} only.
+ */
+final class StreamsGroup implements Group {
+  private static final long GROUP_BYTES = 1_400;
+
+  private final String groupId;
+  private final HeapAccount heap = new HeapAccount();
+  private final StreamsSoftState soft = new StreamsSoftState(heap);
+  private final TrackedValue<StreamsEpoch> epoch;
+  private final TrackedValue<TargetEpoch> targetEpoch;
+
+  /** Has one entry; a map, because that tells the account of an undo too. */
+  private final TrackedMap<String, Topology> topology;
+
+  private final TrackedMap<String, StreamsMember> members;
+  private final TrackedMap<String, String> staticMembers;
+  private final TrackedMap<String, Tasks> targets;
+  private final TrackedMap<TaskId, List<String>> holders;
+
+  StreamsGroup(String groupId, UndoLog undoLog) {
+    this.groupId = groupId;
+    heap.setOwn(GROUP_BYTES + HeapAccount.bytesOf(groupId));
+    epoch = new TrackedValue<>(undoLog, StreamsEpoch.FIRST);
+    targetEpoch = new TrackedValue<>(undoLog, new TargetEpoch(1, 0));
+    topology = new TrackedMap<>(undoLog, heap.weighing((_, it) -> it.heapBytes()));
+    members = new TrackedMap<>(undoLog, heap.weighing((_, member) -> member.heapBytes()));
+    staticMembers = new TrackedMap<>(undoLog);
+    targets = new TrackedMap<>(undoLog, heap.weighing((_, target) -> target.heapBytes()));
+    holders = new TrackedMap<>(undoLog);
+  }
+
+  @Override
+  public String groupId() {
+    return groupId;
+  }
+
+  @Override
+  public GroupType type() {
+    return GroupType.STREAMS;
+  }
+
+  @Override
+  public HeapAccount heap() {
+    return heap;
+  }
+
+  @Override
+  public String stateName() {
+    if (isEmpty()) {
+      return "Empty";
+    }
+    if (!hasTopology() || epoch().validatedTopologyEpoch() != topology().epoch()) {
+      return "NotReady";
+    }
+    int target = targetEpoch().epoch();
+    if (epoch().epoch() > target) {
+      return "Assigning";
+    }
+    return members.values().stream().allMatch(it -> it.current().isReconciledTo(target))
+        ? "Stable"
+        : "Reconciling";
+  }
+
+  @Override
+  public boolean isEmpty() {
+    return members.isEmpty();
+  }
+
+  /** A stopped application may go back to {@code group.protocol=classic}. */
+  @Override
+  public boolean givesWayTo(GroupType type) {
+    return isEmpty() && type == GroupType.CLASSIC;
+  }
+
+  @Override
+  public ListedGroup listed() {
+    return new ListedGroup()
+        .groupId(groupId)
+        .protocolType("streams")
+        .groupState(stateName())
+        .groupType(type().wireName());
+  }
+
+  @Override
+  public PartitionCommitCheck validateOffsetCommit(OffsetCommitter committer) {
+    return new StreamsOffsetRules(this).commit(committer);
+  }
+
+  @Override
+  public void validateOffsetFetch(@Nullable String memberId, int memberEpoch) {
+    new StreamsOffsetRules(this).fetch(memberId, memberEpoch);
+  }
+
+  @Override
+  public void validateDelete() {
+    if (!isEmpty()) {
+      throw new RefusedException(
+          ErrorCode.NON_EMPTY_GROUP, "streams group " + groupId + " has members");
+    }
+  }
+
+  @Override
+  public boolean isSubscribedTo(String topic) {
+    return !isEmpty() && topology().readerOf(topic) != null;
+  }
+
+  @Override
+  public OffsetsUnused offsetsUnused() {
+    return isEmpty()
+        ? new OffsetsUnused.Since(epoch().group().sinceMs())
+        : new OffsetsUnused.SinceCommitIfNotSubscribed();
+  }
+
+  @Override
+  public List<CoordinatorRecord> tombstones() {
+    return new StreamsRecords(groupId).noGroup();
+  }
+
+  StreamsSoftState soft() {
+    return soft;
+  }
+
+  StreamsEpoch epoch() {
+    return epoch.get();
+  }
+
+  TargetEpoch targetEpoch() {
+    return targetEpoch.get();
+  }
+
+  boolean hasTopology() {
+    return !topology.isEmpty();
+  }
+
+  Topology topology() {
+    return Objects.requireNonNullElse(topology.get(groupId), Topology.NONE);
+  }
+
+  @Nullable StreamsMember member(String memberId) {
+    return members.get(memberId);
+  }
+
+  /**
+   * @throws RefusedException UNKNOWN_MEMBER_ID
+   */
+  StreamsMember requireMember(String memberId) {
+    StreamsMember member = members.get(memberId);
+    if (member == null) {
+      throw MemberErrors.unknownMember(groupId, memberId);
+    }
+    return member;
+  }
+
+  /** A view, by member id. */
+  Map<String, StreamsMember> members() {
+    return members.asMap();
+  }
+
+  /** The id of the member that has an instance id; null when none has. */
+  @Nullable String staticMember(@Nullable String instanceId) {
+    return instanceId == null ? null : staticMembers.get(instanceId);
+  }
+
+  Tasks target(String memberId) {
+    return Objects.requireNonNullElse(targets.get(memberId), Tasks.NONE);
+  }
+
+  /** The ids of the members that have a task in any role, or have yet to give it up. */
+  List<String> holdersOf(TaskId task) {
+    return Objects.requireNonNullElse(holders.get(task), List.of());
+  }
+
+  void setEpoch(StreamsEpoch newEpoch) {
+    epoch.set(newEpoch);
+  }
+
+  void setTargetEpoch(TargetEpoch newEpoch) {
+    targetEpoch.set(newEpoch);
+  }
+
+  void setTopology(Topology newTopology) {
+    topology.put(groupId, newTopology);
+  }
+
+  void removeTopology() {
+    topology.remove(groupId);
+  }
+
+  void setTarget(String memberId, Tasks target) {
+    targets.put(memberId, target);
+  }
+
+  void removeTarget(String memberId) {
+    targets.remove(memberId);
+  }
+
+  void put(StreamsMember member) {
+    unindex(members.put(member.memberId(), member));
+    String instanceId = member.metadata().instanceId();
+    if (instanceId != null) {
+      staticMembers.put(instanceId, member.memberId());
+    }
+    for (TaskId task : member.current().held()) {
+      holders.put(
+          task, Stream.concat(holdersOf(task).stream(), Stream.of(member.memberId())).toList());
+    }
+  }
+
+  void remove(String memberId) {
+    unindex(members.remove(memberId));
+    soft.setOffsets(memberId, StreamsSoftState.TaskOffsets.NONE);
+  }
+
+  private void unindex(@Nullable StreamsMember member) {
+    if (member == null) {
+      return;
+    }
+    String instanceId = member.metadata().instanceId();
+    if (instanceId != null && member.memberId().equals(staticMembers.get(instanceId))) {
+      staticMembers.remove(instanceId);
+    }
+    for (TaskId task : member.current().held()) {
+      List<String> others =
+          holdersOf(task).stream().filter(it -> !it.equals(member.memberId())).toList();
+      if (others.isEmpty()) {
+        holders.remove(task);
+      } else {
+        holders.put(task, others);
+      }
+    }
+  }
+}

@@ -1,0 +1,125 @@
+package io.barnabas.coordinator.group.streams;
+
+import io.barnabas.coordinator.group.Group;
+import io.barnabas.coordinator.group.GroupCoordinator;
+import io.barnabas.coordinator.group.GroupProtocol;
+import io.barnabas.coordinator.group.GroupType;
+import io.barnabas.coordinator.group.Requester;
+import io.barnabas.coordinator.group.streams.topology.StreamsStatus;
+import io.barnabas.coordinator.group.streams.topology.Topology;
+import io.barnabas.coordinator.runtime.CoordinatorRecord;
+import io.barnabas.coordinator.runtime.Decision;
+import io.barnabas.coordinator.runtime.RecordOrigin;
+import io.barnabas.protocol.ErrorCode;
+import io.barnabas.protocol.RefusedException;
+import io.barnabas.protocol.message.StreamsGroupDescribeResponse.DescribedGroup;
+import io.barnabas.protocol.message.StreamsGroupHeartbeatRequest;
+import java.util.List;
+import java.util.function.Function;
+
+/** The streams groups of one partition of {@code __consumer_offsets}. To be used on its shard. */
+public final class StreamsGroups implements GroupProtocol {
+  private final Host host;
+  private final StreamsReplay replay;
+  private final StreamsAssignments assignments;
+  private final StreamsSessions sessions;
+  private final StreamsHeartbeats heartbeats;
+
+  /**
+   * @param settings of a group by its id; may change
+   */
+  public StreamsGroups(Host host, Function<String, StreamsSettings> settings) {
+    this.host = host;
+    replay = new StreamsReplay(host.groups(), host.context().undoLog());
+    assignments = new StreamsAssignments(host, settings);
+    sessions = new StreamsSessions(host, settings, assignments);
+    heartbeats = new StreamsHeartbeats(host, settings, assignments, sessions);
+  }
+
+  /** Those of a coordinator that has them. */
+  public static StreamsGroups of(GroupCoordinator coordinator) {
+    return coordinator.protocol(StreamsGroups.class);
+  }
+
+  /**
+   * Answers a member's heartbeat.
+   *
+   * @throws RefusedException what the member is told
+   */
+  public Decision<StreamsHeartbeat> heartbeat(
+      StreamsGroupHeartbeatRequest request, Requester requester) {
+    StreamsAdmission.validate(request);
+    String groupId = request.groupId();
+    if (request.topology() != null) {
+      Topology topology = Topology.of(request.topology());
+      return heartbeats.heartbeat(open(groupId), request, topology, requester);
+    }
+    return request.memberEpoch() < 0
+        ? sessions.leave(require(groupId), request)
+        : heartbeats.heartbeat(new StreamsChange(require(groupId)), request, null, requester);
+  }
+
+  /** A stopped application may come from {@code group.protocol=classic}, and keeps its offsets. */
+  private StreamsChange open(String groupId) {
+    Group found = host.groups().find(groupId);
+    if (found != null && !(found.type() == GroupType.CLASSIC && found.isEmpty())) {
+      return new StreamsChange(require(groupId));
+    }
+    StreamsChange change = new StreamsChange(replay.expect(groupId));
+    if (found != null) {
+      change.records().addAll(found.tombstones());
+    }
+    return change;
+  }
+
+  private StreamsGroup require(String groupId) {
+    Group found = host.groups().find(groupId);
+    if (found instanceof StreamsGroup group) {
+      return group;
+    }
+    throw new RefusedException(
+        ErrorCode.GROUP_ID_NOT_FOUND,
+        found == null
+            ? "there is no streams group " + groupId
+            : "group " + groupId + " is a " + found.type().wireName() + " group");
+  }
+
+  /**
+   * Describes a group as of what has been decided.
+   *
+   * @throws RefusedException GROUP_ID_NOT_FOUND
+   */
+  public DescribedGroup describe(String groupId) {
+    return StreamsDescription.of(require(groupId), host.catalog().get());
+  }
+
+  /** Internal topics could not be created; members are told why while they are missing. */
+  public Decision<Void> onCreationFailed(String groupId, String why) {
+    if (host.groups().find(groupId) instanceof StreamsGroup group) {
+      group
+          .soft()
+          .setCreationFailure(StreamsStatus.MISSING_INTERNAL_TOPICS.with(why).statusDetail());
+    }
+    return Decision.unasked(List.of());
+  }
+
+  @Override
+  public boolean replay(CoordinatorRecord record, RecordOrigin origin) {
+    return replay.replay(record, origin);
+  }
+
+  @Override
+  public void onLoaded() {
+    for (Group group : host.groups().all()) {
+      if (group instanceof StreamsGroup loaded) {
+        sessions.watch(loaded);
+      }
+    }
+  }
+
+  @Override
+  public void onUnloaded() {
+    sessions.onUnloaded();
+    assignments.cancelAll();
+  }
+}

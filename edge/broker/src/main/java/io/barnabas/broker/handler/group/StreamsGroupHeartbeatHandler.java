@@ -1,0 +1,159 @@
+package io.barnabas.broker.handler.group;
+
+import static io.barnabas.metadata.acl.Operation.CREATE;
+import static io.barnabas.metadata.acl.Operation.DESCRIBE;
+import static io.barnabas.metadata.acl.Operation.READ;
+import static io.barnabas.metadata.acl.ResourceType.TOPIC;
+
+import io.barnabas.broker.access.Sifted;
+import io.barnabas.broker.cluster.ControllerClient;
+import io.barnabas.broker.cluster.InternalTopics;
+import io.barnabas.broker.coordinator.HostedCoordinators;
+import io.barnabas.broker.group.ProtocolGate;
+import io.barnabas.broker.partition.Failure;
+import io.barnabas.broker.request.ApiHandler;
+import io.barnabas.broker.request.Call;
+import io.barnabas.coordinator.group.GroupCoordinator;
+import io.barnabas.coordinator.group.Requester;
+import io.barnabas.coordinator.group.streams.StreamsGroups;
+import io.barnabas.environment.Shard;
+import io.barnabas.metadata.controller.Command;
+import io.barnabas.metadata.controller.TopicNameRules;
+import io.barnabas.protocol.ErrorCode;
+import io.barnabas.protocol.RefusedException;
+import io.barnabas.protocol.message.CreateTopicsRequest;
+import io.barnabas.protocol.message.CreateTopicsRequest.CreatableTopic;
+import io.barnabas.protocol.message.StreamsGroupHeartbeatRequest;
+import io.barnabas.protocol.message.StreamsGroupHeartbeatRequest.Subtopology;
+import io.barnabas.protocol.message.StreamsGroupHeartbeatRequest.TopicInfo;
+import io.barnabas.protocol.message.StreamsGroupHeartbeatResponse;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Passes the heartbeats of streams groups (KIP-1071) on to their coordinators, and has internal
+ * topics created with the member's rights and quota.
+ */
+public record StreamsGroupHeartbeatHandler(
+    HostedCoordinators<GroupCoordinator> coordinators,
+    ProtocolGate gate,
+    ControllerClient controller)
+    implements ApiHandler<StreamsGroupHeartbeatRequest> {
+  private static final Logger log = LoggerFactory.getLogger(StreamsGroupHeartbeatHandler.class);
+
+  @Override
+  public void handle(Call<StreamsGroupHeartbeatRequest> call) {
+    call.answer(
+        gate.ifAllowed(call, READ, call.request().groupId(), () -> heartbeat(call))
+            .exceptionally(
+                GroupChecks.refusal(
+                    (code, message) ->
+                        new StreamsGroupHeartbeatResponse()
+                            .errorCode(code)
+                            .errorMessage(message))));
+  }
+
+  private CompletionStage<StreamsGroupHeartbeatResponse> heartbeat(
+      Call<StreamsGroupHeartbeatRequest> call) {
+    StreamsGroupHeartbeatRequest request = call.request();
+    if (request.topology() != null) {
+      List<String> topics =
+          request.topology().subtopologies().stream()
+              .flatMap(StreamsGroupHeartbeatHandler::topicsOf)
+              .distinct()
+              .toList();
+      topics.forEach(StreamsGroupHeartbeatHandler::requireUsable);
+      topics.forEach(topic -> call.rights().require(DESCRIBE, TOPIC, topic));
+    }
+    Requester requester = Requesters.of(call);
+    return coordinators
+        .ask(
+            call.shard(),
+            request.groupId(),
+            it -> StreamsGroups.of(it).heartbeat(request, requester))
+        .thenCompose(
+            result -> create(call, result.topicsToCreate()).thenApply(_ -> result.response()));
+  }
+
+  private static Stream<String> topicsOf(Subtopology it) {
+    return Stream.of(
+            it.sourceTopics().stream(),
+            it.repartitionSinkTopics().stream(),
+            it.repartitionSourceTopics().stream().map(TopicInfo::name),
+            it.stateChangelogTopics().stream().map(TopicInfo::name))
+        .flatMap(names -> names);
+  }
+
+  private static void requireUsable(String topic) {
+    if (InternalTopics.contains(topic) || !TopicNameRules.isLegal(topic)) {
+      throw new RefusedException(
+          ErrorCode.STREAMS_INVALID_TOPOLOGY,
+          "a topology can't use an internal topic of the cluster, or an illegal topic name: "
+              + topic.substring(0, Math.min(topic.length(), 300)));
+    }
+  }
+
+  /** Completes once the controller is asked: a slow one must not cost the member its session. */
+  private CompletionStage<Void> create(
+      Call<StreamsGroupHeartbeatRequest> call, List<CreatableTopic> missing) {
+    if (missing.isEmpty()) {
+      return CompletableFuture.completedStage(null);
+    }
+    Shard shard = call.shard();
+    String groupId = call.request().groupId();
+    Sifted<CreatableTopic> topics =
+        Sifted.of(missing, it -> call.rights().allowOnTopicOrCluster(CREATE, it.name()));
+    SortedMap<String, String> failures = new TreeMap<>();
+    topics.refused().forEach(it -> failures.put(it.name(), "not authorized to create it"));
+    return call.quotas()
+        .change(call, topics.allowed(), CreatableTopic::numPartitions, true)
+        .thenAccept(
+            limited -> {
+              limited.refused().forEach(it -> failures.put(it.name(), "the quota is exceeded"));
+              submit(shard, limited.allowed(), failures)
+                  .thenRun(() -> report(shard, groupId, failures));
+            });
+  }
+
+  private CompletionStage<Void> submit(
+      Shard shard, List<CreatableTopic> topics, Map<String, String> failures) {
+    if (topics.isEmpty()) {
+      return CompletableFuture.completedStage(null);
+    }
+    return controller
+        .submit(shard, new Command.CreateTopics(new CreateTopicsRequest().topics(topics)))
+        .thenAccept(
+            response ->
+                response.topics().stream()
+                    .filter(
+                        it ->
+                            it.errorCode() != ErrorCode.NONE.code()
+                                && it.errorCode() != ErrorCode.TOPIC_ALREADY_EXISTS.code())
+                    .forEach(it -> failures.put(it.name(), String.valueOf(it.errorMessage()))))
+        .exceptionally(
+            failure -> {
+              String why = String.valueOf(Failure.of(failure).message());
+              topics.forEach(it -> failures.put(it.name(), why));
+              return null;
+            });
+  }
+
+  private void report(Shard shard, String groupId, Map<String, String> failures) {
+    if (!failures.isEmpty()) {
+      log.warn("Creating internal topics of streams group {} failed: {}", groupId, failures);
+      coordinators.ask(
+          shard,
+          groupId,
+          it ->
+              StreamsGroups.of(it)
+                  .onCreationFailed(groupId, "Internal topics can't be created: " + failures));
+    }
+  }
+}

@@ -1,0 +1,41 @@
+package io.barnabas.broker.handler.group;
+
+import static io.barnabas.metadata.acl.Operation.READ;
+
+import io.barnabas.broker.group.ProtocolGate;
+import io.barnabas.broker.request.ApiHandler;
+import io.barnabas.broker.request.Call;
+import io.barnabas.protocol.ErrorCode;
+import io.barnabas.protocol.message.StreamsGroupTopologyDescriptionUpdateRequest;
+import io.barnabas.protocol.message.StreamsGroupTopologyDescriptionUpdateResponse;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Refuses descriptions of topologies, as Kafka does without a plugin that keeps them (KIP-1331).
+ * Members send one only when a heartbeat's response asks for it, and none does.
+ */
+public record TopologyDescriptionHandler(ProtocolGate gate)
+    implements ApiHandler<StreamsGroupTopologyDescriptionUpdateRequest> {
+  @Override
+  public void handle(Call<StreamsGroupTopologyDescriptionUpdateRequest> call) {
+    call.answer(
+        gate.ifAllowed(
+                call,
+                READ,
+                call.request().groupId(),
+                () ->
+                    CompletableFuture.completedStage(
+                        refusal(
+                            ErrorCode.UNSUPPORTED_VERSION.code(),
+                            "Descriptions of topologies are not stored.")))
+            .exceptionally(GroupChecks.refusal(TopologyDescriptionHandler::refusal)));
+  }
+
+  private static StreamsGroupTopologyDescriptionUpdateResponse refusal(
+      short code, @Nullable String message) {
+    return new StreamsGroupTopologyDescriptionUpdateResponse()
+        .errorCode(code)
+        .errorMessage(message);
+  }
+}
