@@ -33,11 +33,13 @@ class ControllerTest {
         .containsOnlyKeys(
             "metadata.version",
             "group.version",
+            "share.version",
+            "streams.version",
             "transaction.version",
             "eligible.leader.replicas.version");
     assertThat(fixture.controller.image().clusterId()).isEqualTo("cluster");
     fixture.crashAndReopen();
-    assertThat(fixture.controller.image().offset()).isEqualTo(3);
+    assertThat(fixture.controller.image().offset()).isEqualTo(5);
   }
 
   @Test

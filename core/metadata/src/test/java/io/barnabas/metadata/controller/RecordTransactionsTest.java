@@ -58,11 +58,13 @@ class RecordTransactionsTest {
     Controller controller =
         controller(simulation, new MemoryMetadataStore(simulation.shard(), 1, kept));
     simulation.await(controller::open);
-    assertThat(controller.image().offset()).isEqualTo(6);
+    assertThat(controller.image().offset()).isEqualTo(8);
     assertThat(controller.image().features())
         .containsOnlyKeys(
             "metadata.version",
             "group.version",
+            "share.version",
+            "streams.version",
             "transaction.version",
             "eligible.leader.replicas.version");
   }

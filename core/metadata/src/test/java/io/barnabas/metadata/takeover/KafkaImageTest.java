@@ -123,6 +123,8 @@ class KafkaImageTest {
         .containsOnlyKeys(
             "metadata.version",
             "group.version",
+            "share.version",
+            "streams.version",
             "transaction.version",
             "eligible.leader.replicas.version");
     assertThat(taken.features().get("metadata.version")).isEqualTo((short) 33);
