@@ -43,7 +43,11 @@ public record ConfigLayers(
       case DYNAMIC_BROKER_CONFIG -> dynamicBroker;
       case DYNAMIC_DEFAULT_BROKER_CONFIG -> dynamicDefault;
       case STATIC_BROKER_CONFIG -> statics;
-      case DYNAMIC_GROUP_CONFIG, DYNAMIC_TOPIC_CONFIG, DEFAULT_CONFIG -> Map.of();
+      case DYNAMIC_CLIENT_METRICS_CONFIG,
+          DYNAMIC_GROUP_CONFIG,
+          DYNAMIC_TOPIC_CONFIG,
+          DEFAULT_CONFIG ->
+          Map.of();
     };
   }
 

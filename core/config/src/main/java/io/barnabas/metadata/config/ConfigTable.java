@@ -27,6 +27,9 @@ public final class ConfigTable {
   /** What may be set for one group. */
   public static final ConfigTable GROUP = load("group-configs.txt");
 
+  /** What may be set for a client metrics subscription. */
+  public static final ConfigTable CLIENT_METRICS = load("client-metrics-configs.txt");
+
   private final Map<String, ConfigKey> keys;
 
   private ConfigTable(Map<String, ConfigKey> keys) {

@@ -1,6 +1,7 @@
 package io.barnabas.metadata.controller;
 
 import io.barnabas.metadata.config.BrokerConfig;
+import io.barnabas.metadata.config.ClientMetricsRules;
 import io.barnabas.metadata.config.ConfigRules;
 import io.barnabas.metadata.config.InvalidConfigException;
 import io.barnabas.metadata.election.Elections;
@@ -15,6 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -110,6 +112,8 @@ final class ConfigAlteration {
       checkBroker(image, name);
     } else if (known == ConfigResource.Type.GROUP) {
       checkGroup(name);
+    } else if (known == ConfigResource.Type.CLIENT_METRICS) {
+      checkSubscription(name);
     } else {
       throw new RefusedException(
           ErrorCode.INVALID_REQUEST,
@@ -134,6 +138,16 @@ final class ConfigAlteration {
       throw new RefusedException(
           ErrorCode.INVALID_REQUEST, "Default group resources are not allowed.");
     }
+  }
+
+  private static void checkSubscription(String name) {
+    if (name.isEmpty()) {
+      throw invalid("A client metrics subscription needs a name.");
+    }
+  }
+
+  private static RefusedException invalid(String why) {
+    return new RefusedException(ErrorCode.INVALID_REQUEST, why);
   }
 
   private static void checkBroker(ClusterImage image, String name) {
@@ -164,6 +178,11 @@ final class ConfigAlteration {
         ConfigRules.checkTopic(before, wanted, EffectiveConfig.of(broker, image).layers());
       } else if (resource.type() == ConfigResource.Type.GROUP) {
         ConfigRules.checkGroup(before, wanted, EffectiveConfig.of(broker, image));
+      } else if (resource.type() == ConfigResource.Type.CLIENT_METRICS) {
+        Optional<String> fault = ClientMetricsRules.check(wanted);
+        if (fault.isPresent()) {
+          throw invalid(fault.get());
+        }
       } else {
         ConfigRules.checkBroker(
             before, wanted, resource.name().isEmpty(), EffectiveConfig.of(broker, image));

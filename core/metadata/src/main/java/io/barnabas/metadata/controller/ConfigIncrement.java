@@ -96,7 +96,8 @@ final class ConfigIncrement {
     return switch (resource.type()) {
       case TOPIC -> ConfigTable.TOPIC;
       case GROUP -> ConfigTable.GROUP;
-      case BROKER, BROKER_LOGGER, CLIENT_METRICS -> ConfigTable.BROKER;
+      case CLIENT_METRICS -> ConfigTable.CLIENT_METRICS;
+      case BROKER, BROKER_LOGGER -> ConfigTable.BROKER;
     };
   }
 

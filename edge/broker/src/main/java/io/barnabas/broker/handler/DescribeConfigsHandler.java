@@ -5,6 +5,7 @@ import static io.barnabas.metadata.acl.Operation.DESCRIBE_CONFIGS;
 import io.barnabas.broker.request.ApiHandler;
 import io.barnabas.broker.request.Call;
 import io.barnabas.metadata.config.BrokerConfig;
+import io.barnabas.metadata.config.ClientMetricsRules;
 import io.barnabas.metadata.config.ConfigDescription;
 import io.barnabas.metadata.config.ConfigEntry;
 import io.barnabas.metadata.controller.TopicNameRules;
@@ -105,7 +106,8 @@ public final class DescribeConfigsHandler implements ApiHandler<DescribeConfigsR
       case TOPIC -> topicEntries(current, description, name);
       case BROKER -> brokerEntries(description, name);
       case GROUP -> groupEntries(current, description, name);
-      case BROKER_LOGGER, CLIENT_METRICS ->
+      case CLIENT_METRICS -> subscriptionEntries(current, name);
+      case BROKER_LOGGER ->
           throw refused("Resources of type " + resource.resourceType() + " have no configs here.");
       case null -> throw refused("Unexpected resource type " + resource.resourceType() + ".");
     };
@@ -130,6 +132,14 @@ public final class DescribeConfigsHandler implements ApiHandler<DescribeConfigsR
       throw refused("Group name must not be empty");
     }
     return description.ofGroup(current.configs(ConfigResource.ofGroup(name)));
+  }
+
+  private static List<ConfigEntry> subscriptionEntries(ClusterImage current, String name) {
+    if (name.isEmpty()) {
+      throw refused("A client metrics subscription needs a name");
+    }
+    return ClientMetricsRules.describe(
+        current.configs(new ConfigResource(ConfigResource.Type.CLIENT_METRICS, name)));
   }
 
   /** Only a broker itself knows what it was started with. */
