@@ -8,7 +8,10 @@ import org.apache.kafka.streams.kstream.Produced;
 
 /** Counts words exactly once: each that is read makes one record with its new count. */
 class WordCount {
-  /** Takes the broker, the name of the application, and the topics to read from and write to. */
+  /**
+   * Takes the broker, the name of the application, the topics to read from and write to, the state
+   * directory, and further settings as name=value.
+   */
   public static void main(String[] arguments) {
     Properties settings = new Properties();
     settings.put(StreamsConfig.BOOTSTRAP_SERVERS_CONFIG, arguments[0]);
@@ -26,6 +29,14 @@ class WordCount {
     settings.put("heartbeat.interval.ms", 200);
     settings.put("auto.offset.reset", "earliest");
     settings.put("transaction.timeout.ms", 2_000);
+    for (int i = 5; i < arguments.length; i++) {
+      String[] setting = arguments[i].split("=", 2);
+      settings.put(setting[0], setting[1]);
+    }
+    if ("streams".equals(settings.get(StreamsConfig.GROUP_PROTOCOL_CONFIG))) {
+      settings.remove("session.timeout.ms");
+      settings.remove("heartbeat.interval.ms");
+    }
     StreamsBuilder builder = new StreamsBuilder();
     builder.<String, String>stream(arguments[2])
         .flatMapValues(sentence -> List.of(sentence.split(" ")))

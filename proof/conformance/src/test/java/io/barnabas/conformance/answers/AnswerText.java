@@ -53,7 +53,8 @@ final class AnswerText {
           "transactionStartTimeMs",
           "logAppendTimeMs",
           "totalBytes",
-          "usableBytes");
+          "usableBytes",
+          "statusDetail");
 
   private final BinaryOperator<String> aliases;
   private final Collection<String> asked;

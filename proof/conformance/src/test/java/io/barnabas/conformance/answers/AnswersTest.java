@@ -122,10 +122,12 @@ class AnswersTest {
   private static void record(Path file, Path folder) throws Exception {
     Script script = Script.read(file);
     List<Script.Entry> entries = new ArrayList<>();
-    try (BrokerProcess kafka = KafkaServer.V4_3.start(settings(script, folder));
+    try (BrokerProcess kafka = script.kafka().start(settings(script, folder));
         Interview interview = new Interview(kafka.broker(), Script.read(DIFFERENCES).without())) {
       ServedVersions served = ServedVersions.of(kafka.broker());
-      Files.writeString(KAFKAS_VERSIONS, served.toString());
+      if (script.kafka() == KafkaServer.V4_3) {
+        Files.writeString(KAFKAS_VERSIONS, served.toString());
+      }
       for (Script.Entry entry : script.entries()) {
         entries.add(
             entry.isQuestion()

@@ -1,5 +1,6 @@
 package io.barnabas.conformance.answers;
 
+import io.barnabas.conformance.broker.KafkaServer;
 import io.barnabas.protocol.ApiKey;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -114,6 +115,14 @@ record Script(List<Entry> entries) {
     return lines(CONFIG)
         .map(config -> config.split("=", 2))
         .collect(Collectors.toMap(config -> config[0], config -> config[1]));
+  }
+
+  /** Whose answers are recorded: a line {@code kafka 4.4} names a later release than the usual. */
+  KafkaServer kafka() {
+    return lines("kafka ")
+        .map(it -> KafkaServer.valueOf("V" + it.replace('.', '_')))
+        .findFirst()
+        .orElse(KafkaServer.V4_3);
   }
 
   /** The names of configs and features that are to be left out of all scripts. */
