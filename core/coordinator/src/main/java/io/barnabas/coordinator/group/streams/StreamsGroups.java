@@ -51,12 +51,24 @@ public final class StreamsGroups implements GroupProtocol {
     StreamsAdmission.validate(request);
     String groupId = request.groupId();
     if (request.topology() != null) {
-      Topology topology = Topology.of(request.topology());
-      return heartbeats.heartbeat(open(groupId), request, topology, requester);
+      return join(request, Topology.of(request.topology()), requester);
     }
     return request.memberEpoch() < 0
         ? sessions.leave(require(groupId), request)
         : heartbeats.heartbeat(new StreamsChange(require(groupId)), request, null, requester);
+  }
+
+  private Decision<StreamsHeartbeat> join(
+      StreamsGroupHeartbeatRequest request, Topology topology, Requester requester) {
+    StreamsChange change = open(request.groupId());
+    Decision<StreamsHeartbeat> decision =
+        heartbeats.heartbeat(change, request, topology, requester);
+    if (host.groups().find(request.groupId()) instanceof StreamsGroup) {
+      return decision;
+    }
+    replay.expect(change.group());
+    return decision.withOutcome(
+        decision.outcome().and(Decision.Outcome.of(() -> {}, _ -> replay.expect(null))));
   }
 
   /** A stopped application may come from {@code group.protocol=classic}, and keeps its offsets. */
@@ -65,7 +77,7 @@ public final class StreamsGroups implements GroupProtocol {
     if (found != null && !(found.type() == GroupType.CLASSIC && found.isEmpty())) {
       return new StreamsChange(require(groupId));
     }
-    StreamsChange change = new StreamsChange(replay.expect(groupId));
+    StreamsChange change = new StreamsChange(new StreamsGroup(groupId, host.context().undoLog()));
     if (found != null) {
       change.records().addAll(found.tombstones());
     }

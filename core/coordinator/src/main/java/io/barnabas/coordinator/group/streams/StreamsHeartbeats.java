@@ -12,6 +12,7 @@ import io.barnabas.coordinator.runtime.Decision;
 import io.barnabas.coordinator.runtime.StateBudget;
 import io.barnabas.environment.Clock;
 import io.barnabas.protocol.ErrorCode;
+import io.barnabas.protocol.RefusedException;
 import io.barnabas.protocol.message.StreamsGroupHeartbeatRequest;
 import io.barnabas.protocol.message.StreamsGroupHeartbeatRequest.TaskOffset;
 import java.util.List;
@@ -128,13 +129,7 @@ record StreamsHeartbeats(
       StreamsChange change, StreamsGroupHeartbeatRequest request, StreamsSettings terms) {
     StreamsGroup group = change.group();
     if (request.taskOffsets() != null || request.taskEndOffsets() != null) {
-      TaskOffsets known = group.soft().offsetsOf(request.memberId());
-      TaskOffsets reported =
-          new TaskOffsets(
-              offsets(request.taskOffsets(), known.restored()),
-              offsets(request.taskEndOffsets(), known.end()));
-      requireHeap(StateBudget.Demand.IN_PROGRESS, reported.heapBytes() - known.heapBytes());
-      group.soft().setOffsets(request.memberId(), reported);
+      noteOffsets(group.soft(), request);
     }
     if (group.isEmpty()) {
       group.soft().onEmpty();
@@ -142,6 +137,21 @@ record StreamsHeartbeats(
     }
     if (request.shutdownApplication()) {
       group.soft().requestShutdown(request.memberId());
+    }
+  }
+
+  private void noteOffsets(StreamsSoftState soft, StreamsGroupHeartbeatRequest request) {
+    TaskOffsets known = soft.offsetsOf(request.memberId());
+    TaskOffsets reported =
+        new TaskOffsets(
+            offsets(request.taskOffsets(), known.restored()),
+            offsets(request.taskEndOffsets(), known.end()));
+    try {
+      requireHeap(StateBudget.Demand.GROWTH, reported.heapBytes() - known.heapBytes());
+      soft.setOffsets(request.memberId(), reported);
+    } catch (RefusedException budgetIsFull) {
+      // They are hints, and an error would end the stream thread. The budget has logged a warning.
+      soft.setOffsets(request.memberId(), TaskOffsets.NONE);
     }
   }
 

@@ -45,12 +45,9 @@ final class StreamsReplay {
     this.undoLog = undoLog;
   }
 
-  /**
-   * A group whose first records may follow at once. It keeps the soft state that it gets till then.
-   */
-  StreamsGroup expect(String groupId) {
-    expected = new StreamsGroup(groupId, undoLog);
-    return expected;
+  /** The group whose first records follow at once: it keeps its soft state. Null for none. */
+  void expect(@Nullable StreamsGroup group) {
+    expected = group;
   }
 
   boolean replay(CoordinatorRecord record, RecordOrigin origin) {
