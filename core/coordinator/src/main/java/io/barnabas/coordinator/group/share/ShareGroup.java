@@ -102,10 +102,9 @@ final class ShareGroup implements Group {
     throw hasNoOffsets();
   }
 
+  /** As for a group that is not there, there are no offsets and no error. */
   @Override
-  public void validateOffsetFetch(@Nullable String memberId, int memberEpoch) {
-    throw hasNoOffsets();
-  }
+  public void validateOffsetFetch(@Nullable String memberId, int memberEpoch) {}
 
   @Override
   public void validateOffsetDelete() {
