@@ -4,6 +4,7 @@ import io.barnabas.coordinator.ProducerIdentity;
 import io.barnabas.coordinator.group.GroupConfig;
 import io.barnabas.coordinator.group.GroupCoordinator;
 import io.barnabas.coordinator.group.GroupMetrics;
+import io.barnabas.coordinator.group.GroupProtocol;
 import io.barnabas.coordinator.group.GroupRecordTypes;
 import io.barnabas.coordinator.group.Requester;
 import io.barnabas.coordinator.group.TopicCatalog;
@@ -11,7 +12,13 @@ import io.barnabas.coordinator.group.TopicCatalog.Topic;
 import io.barnabas.coordinator.group.classic.ClassicConfig;
 import io.barnabas.coordinator.group.consumer.ConsumerProtocol;
 import io.barnabas.coordinator.group.consumer.UniformSettings;
+import io.barnabas.coordinator.group.member.MemberSettings;
 import io.barnabas.coordinator.group.offset.OffsetConfig;
+import io.barnabas.coordinator.group.share.FakeShareStates;
+import io.barnabas.coordinator.group.share.ShareGroups;
+import io.barnabas.coordinator.group.streams.StreamsGroups;
+import io.barnabas.coordinator.group.streams.StreamsSettings;
+import io.barnabas.coordinator.group.streams.task.StickyAssignor;
 import io.barnabas.coordinator.transaction.InitializationRequest;
 import io.barnabas.coordinator.transaction.TransactionConfig;
 import io.barnabas.coordinator.transaction.TransactionCoordinator;
@@ -25,6 +32,8 @@ import io.barnabas.protocol.message.JoinGroupResponse;
 import io.barnabas.protocol.message.OffsetCommitRequest;
 import io.barnabas.protocol.message.OffsetCommitRequest.OffsetCommitRequestPartition;
 import io.barnabas.protocol.message.OffsetCommitRequest.OffsetCommitRequestTopic;
+import io.barnabas.protocol.message.ShareGroupHeartbeatRequest;
+import io.barnabas.protocol.message.StreamsGroupHeartbeatRequest;
 import io.barnabas.protocol.message.SyncGroupRequest;
 import io.barnabas.protocol.message.SyncGroupRequest.SyncGroupRequestAssignment;
 import io.barnabas.protocol.primitive.Uuid;
@@ -56,6 +65,8 @@ final class BudgetedCoordinators {
     CONSUMER_GROUP(ErrorCode.GROUP_MAX_SIZE_REACHED),
     EXPECTED_MEMBER(ErrorCode.GROUP_MAX_SIZE_REACHED),
     CONSUMER_MEMBER(ErrorCode.GROUP_MAX_SIZE_REACHED),
+    SHARE_GROUP(ErrorCode.GROUP_MAX_SIZE_REACHED),
+    STREAMS_GROUP(ErrorCode.GROUP_MAX_SIZE_REACHED),
     TRANSACTIONAL_ID(ErrorCode.POLICY_VIOLATION);
 
     final ErrorCode atBound;
@@ -87,7 +98,13 @@ final class BudgetedCoordinators {
             world.shard(),
             world.log(),
             new GroupRecordTypes(),
-            context -> new GroupCoordinator(context, () -> TOPICS, GROUPS, new GroupMetrics() {}),
+            context ->
+                new GroupCoordinator(
+                    context,
+                    () -> TOPICS,
+                    GROUPS,
+                    new GroupMetrics() {},
+                    BudgetedCoordinators::protocols),
             CoordinatorMetrics.NONE,
             budget);
     transactions =
@@ -129,6 +146,8 @@ final class BudgetedCoordinators {
             case CONSUMER_GROUP -> heartbeat(name, "member-" + name);
             case EXPECTED_MEMBER -> join("shared", 9).memberId().isEmpty() ? (short) -1 : 0;
             case CONSUMER_MEMBER -> heartbeat("shared", name);
+            case SHARE_GROUP -> joinShare(name);
+            case STREAMS_GROUP -> joinStreams(name);
             case TRANSACTIONAL_ID -> {
               initialize(name, null);
               yield 0;
@@ -200,6 +219,46 @@ final class BudgetedCoordinators {
             .subscribedTopicNames(List.of("orders"))
             .topicPartitions(List.of());
     return await(() -> groups.ask(it -> it.consumer().heartbeat(request, requester(1))))
+        .errorCode();
+  }
+
+  private static List<GroupProtocol> protocols(GroupProtocol.Host host) {
+    MemberSettings members = new MemberSettings(SESSION_MS, 5_000, 1_000, Integer.MAX_VALUE);
+    StreamsSettings streams =
+        new StreamsSettings(members, 0, new StickyAssignor.Rules(0, List.of()), 1, 1);
+    return List.of(
+        new ShareGroups(host, _ -> members, FakeShareStates.forgetful(), 1_000),
+        new StreamsGroups(host, _ -> streams));
+  }
+
+  private short joinShare(String group) {
+    var request =
+        new ShareGroupHeartbeatRequest()
+            .groupId(group)
+            .memberId("member-" + group)
+            .subscribedTopicNames(List.of("orders"));
+    return await(() -> groups.ask(it -> ShareGroups.of(it).heartbeat(request, requester(1))))
+        .errorCode();
+  }
+
+  private short joinStreams(String group) {
+    var subtopology =
+        new StreamsGroupHeartbeatRequest.Subtopology()
+            .subtopologyId("0")
+            .sourceTopics(List.of("orders"));
+    var request =
+        new StreamsGroupHeartbeatRequest()
+            .groupId(group)
+            .memberId("member-" + group)
+            .processId(group)
+            .rebalanceTimeoutMs(60_000)
+            .topology(
+                new StreamsGroupHeartbeatRequest.Topology().subtopologies(List.of(subtopology)))
+            .activeTasks(List.of())
+            .standbyTasks(List.of())
+            .warmupTasks(List.of());
+    return await(() -> groups.ask(it -> StreamsGroups.of(it).heartbeat(request, requester(1))))
+        .response()
         .errorCode();
   }
 

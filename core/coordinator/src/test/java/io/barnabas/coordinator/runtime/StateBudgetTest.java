@@ -31,8 +31,9 @@ class StateBudgetTest {
     coordinators.world.world.runFor(4L * BudgetedCoordinators.RETENTION_MS * 1_000_000);
   }
 
+  /** Share groups never expire. */
   @ParameterizedTest
-  @EnumSource
+  @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "SHARE_GROUP")
   void theBoundRefusesMoreUntilSomeExpire(Item item) {
     fillWith(item);
     letAllExpire();
@@ -44,7 +45,8 @@ class StateBudgetTest {
   }
 
   @ParameterizedTest
-  @EnumSource(names = {"OFFSET", "CONSUMER_GROUP", "TRANSACTIONAL_ID"})
+  @EnumSource(
+      names = {"OFFSET", "CONSUMER_GROUP", "SHARE_GROUP", "STREAMS_GROUP", "TRANSACTIONAL_ID"})
   void whatWasAcceptedLoadsAndGoesOnWithASmallerBudget(Item item) {
     fillWith(item);
     long usedBytes = coordinators.budget.usedBytes();

@@ -138,7 +138,7 @@ class DescribeConfigsHandlerTest {
     "4,7,INVALID_REQUEST",
     "4,x,INVALID_REQUEST",
     "8,1,INVALID_REQUEST",
-    "16,m,INVALID_REQUEST",
+    "16,'',INVALID_REQUEST",
     "3,x,INVALID_REQUEST",
     "-1,x,INVALID_REQUEST"
   })

@@ -13,10 +13,19 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Predicate;
 
 /** Share coordinators whose responses a test can hold back or fail. */
-final class FakeShareStates implements ShareStateAdmin {
+public final class FakeShareStates implements ShareStateAdmin {
   final Map<SharePartitionKey, ShareStateSummary> states = new TreeMap<>();
   Predicate<SharePartitionKey> fails = _ -> false;
   CompletableFuture<Void> gate = CompletableFuture.completedFuture(null);
+
+  private boolean isForgetful;
+
+  /** Takes no heap, however many groups there are. */
+  public static ShareStateAdmin forgetful() {
+    FakeShareStates states = new FakeShareStates();
+    states.isForgetful = true;
+    return states;
+  }
 
   @Override
   public CompletionStage<Void> initialize(SharePartitionKey key, int stateEpoch, long startOffset) {
@@ -26,7 +35,9 @@ final class FakeShareStates implements ShareStateAdmin {
           if (states.getOrDefault(key, ShareStateSummary.UNINITIALIZED).stateEpoch() > stateEpoch) {
             throw new RefusedException(ErrorCode.FENCED_STATE_EPOCH, "too old");
           }
-          states.put(key, new ShareStateSummary(stateEpoch, 0, startOffset, 0));
+          if (!isForgetful) {
+            states.put(key, new ShareStateSummary(stateEpoch, 0, startOffset, 0));
+          }
         });
   }
 
