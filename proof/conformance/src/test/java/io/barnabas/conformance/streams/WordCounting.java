@@ -54,6 +54,10 @@ public final class WordCounting implements AutoCloseable {
   private final short replicas;
   private final Admin admin;
   private final KafkaConsumer<String, String> reader;
+
+  /** One for all writes: after a rollback, Kafka may give a new producer an id that is taken. */
+  private final KafkaProducer<String, String> producer;
+
   private final Map<String, Process> counters = new TreeMap<>();
   private final Map<String, Integer> written = new TreeMap<>();
   private final Map<String, Integer> counted = new TreeMap<>();
@@ -82,6 +86,9 @@ public final class WordCounting implements AutoCloseable {
                 "earliest"),
             new StringDeserializer(),
             new StringDeserializer());
+    producer =
+        new KafkaProducer<>(
+            Map.of("bootstrap.servers", servers), new StringSerializer(), new StringSerializer());
     reader.assign(List.of(new TopicPartition("counts", 0)));
   }
 
@@ -117,21 +124,16 @@ public final class WordCounting implements AutoCloseable {
   }
 
   public void write() throws Exception {
-    try (var producer =
-        new KafkaProducer<>(
-            Map.<String, Object>of("bootstrap.servers", servers),
-            new StringSerializer(),
-            new StringSerializer())) {
-      List<Future<?>> sent = new ArrayList<>();
-      for (int i = 0; i < SENTENCES; i++) {
-        List<String> words = List.of("all", "third" + i % 3, "seventh" + i % 7);
-        words.forEach(word -> written.merge(word, 1, Integer::sum));
-        sent.add(
-            producer.send(new ProducerRecord<>("sentences", i % 4, null, String.join(" ", words))));
-      }
-      for (var one : sent) {
-        one.get();
-      }
+
+    List<Future<?>> sent = new ArrayList<>();
+    for (int i = 0; i < SENTENCES; i++) {
+      List<String> words = List.of("all", "third" + i % 3, "seventh" + i % 7);
+      words.forEach(word -> written.merge(word, 1, Integer::sum));
+      sent.add(
+          producer.send(new ProducerRecord<>("sentences", i % 4, null, String.join(" ", words))));
+    }
+    for (var one : sent) {
+      one.get();
     }
   }
 
@@ -201,6 +203,7 @@ public final class WordCounting implements AutoCloseable {
   public void close() {
     List.copyOf(counters.keySet()).forEach(this::kill);
     reader.close();
+    producer.close(Duration.ZERO);
     admin.close(Duration.ZERO);
   }
 }
