@@ -122,7 +122,8 @@ final class ShareGroupsTest {
   void aTopicThatFailedInPartIsInitializedAgainAsAWhole() {
     states.fails = key -> key.partition() == 1;
     var joined = join("a");
-    world.stage.pass(1_000);
+    // The first two attempts are followed by pauses of 0.5 s and 1 s.
+    world.stage.pass(2_000);
     assertThat(partitions(joined)).isEmpty();
     states.fails = _ -> false;
     int epoch = heartbeat("a", joined.resultNow().memberEpoch()).resultNow().memberEpoch();
