@@ -149,6 +149,8 @@ final class KafkaMetrics {
     sink.countAndRate(COORDINATOR, "offset-commit", activity.offsetCommits());
     sink.countAndRate(COORDINATOR, "group-completed-rebalance", activity.classicRebalances());
     sink.countAndRate(COORDINATOR, "consumer-group-rebalance", activity.consumerRebalances());
+    sink.countAndRate(COORDINATOR, "share-group-rebalance", activity.shareRebalances());
+    sink.countAndRate(COORDINATOR, "streams-group-rebalance", activity.streamsRebalances());
     sink.attribute(COORDINATOR, "partition-load-time-max", activity.longestLoadNs() / 1e6);
     for (String protocol : List.of("classic", "consumer")) {
       sink.attribute(
