@@ -11,6 +11,22 @@ public record SharePartitionKey(String groupId, Uuid topicId, int partition)
           .thenComparing(SharePartitionKey::topicId)
           .thenComparingInt(SharePartitionKey::partition);
 
+  /** Whether a text has the form that {@link #toString} gives. The group id may have colons. */
+  public static boolean isWellFormed(String text) {
+    int second = text.lastIndexOf(':');
+    int first = text.lastIndexOf(':', second - 1);
+    if (first < 0 || text.substring(0, first).isBlank()) {
+      return false;
+    }
+    try {
+      Uuid _ = Uuid.parse(text.substring(first + 1, second));
+      int _ = Integer.parseInt(text.substring(second + 1));
+      return true;
+    } catch (IllegalArgumentException e) {
+      return false;
+    }
+  }
+
   @Override
   public int compareTo(SharePartitionKey other) {
     return ORDER.compare(this, other);

@@ -1,0 +1,64 @@
+package io.barnabas.coordinator.share.state;
+
+import io.barnabas.protocol.primitive.RawTaggedField;
+import java.nio.ByteBuffer;
+import java.util.List;
+
+/**
+ * What is stored about a range of offsets; both ends belong to it.
+ *
+ * @param state one of the constants, or what a newer broker has written
+ * @param dueMs the wall-clock time before which a released record is not delivered; 0 for none
+ */
+public record StateBatch(
+    long firstOffset, long lastOffset, byte state, short deliveryCount, long dueMs) {
+  public static final byte AVAILABLE = 0;
+  public static final byte ACKNOWLEDGED = 2;
+
+  /** Given up, and its dead letter is not written yet (KIP-1191). */
+  public static final byte ARCHIVING = 3;
+
+  public static final byte ARCHIVED = 4;
+
+  /** Far above what Kafka will number; it skips the field. */
+  private static final int DUE_TAG = 10_000;
+
+  /** Reads the fields that requests, responses and records have alike. */
+  public static StateBatch of(
+      long first, long last, byte state, short deliveryCount, List<RawTaggedField> tagged) {
+    long dueMs = 0;
+    for (RawTaggedField field : tagged) {
+      if (field.tag() == DUE_TAG && field.bytes().remaining() == Long.BYTES) {
+        dueMs = field.bytes().getLong(field.bytes().position());
+      }
+    }
+    return new StateBatch(first, last, state, deliveryCount, dueMs);
+  }
+
+  /** Carries the due time, for which Kafka's formats have no field. */
+  public List<RawTaggedField> taggedFields() {
+    return dueMs == 0
+        ? List.of()
+        : List.of(new RawTaggedField(DUE_TAG, ByteBuffer.allocate(Long.BYTES).putLong(0, dueMs)));
+  }
+
+  public StateBatch between(long first, long last) {
+    return first == firstOffset && last == lastOffset
+        ? this
+        : new StateBatch(first, last, state, deliveryCount, dueMs);
+  }
+
+  /** Adds it to a list; where it continues the last one, that one grows. */
+  public void appendTo(List<StateBatch> batches) {
+    StateBatch before = batches.isEmpty() ? null : batches.getLast();
+    if (before != null
+        && before.lastOffset + 1 == firstOffset
+        && before.state == state
+        && before.deliveryCount == deliveryCount
+        && before.dueMs == dueMs) {
+      batches.set(batches.size() - 1, between(before.firstOffset, lastOffset));
+    } else {
+      batches.add(this);
+    }
+  }
+}

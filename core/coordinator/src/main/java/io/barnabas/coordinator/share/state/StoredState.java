@@ -1,0 +1,134 @@
+package io.barnabas.coordinator.share.state;
+
+import io.barnabas.coordinator.runtime.CoordinatorRecord;
+import io.barnabas.protocol.coordinator.ShareSnapshotKey;
+import io.barnabas.protocol.coordinator.ShareSnapshotValue;
+import io.barnabas.protocol.coordinator.ShareUpdateKey;
+import io.barnabas.protocol.coordinator.ShareUpdateValue;
+import java.util.List;
+
+/**
+ * A share partition's last snapshot with the updates since, and its records in Kafka's formats.
+ *
+ * @param snapshotOffset where the snapshot is in the log; nothing before it is needed
+ * @param updates how many have followed the snapshot
+ */
+record StoredState(
+    ShareState state,
+    int snapshotEpoch,
+    long createdMs,
+    long snapshotMs,
+    long snapshotOffset,
+    int updates) {
+
+  static StoredState of(ShareSnapshotValue value, long offset) {
+    List<StateBatch> batches = value.stateBatches().stream().map(StoredState::batchOf).toList();
+    var progress = new ShareProgress(value.startOffset(), value.deliveryCompleteCount(), batches);
+    return new StoredState(
+        new ShareState(value.stateEpoch(), value.leaderEpoch(), progress),
+        value.snapshotEpoch(),
+        value.createTimestamp(),
+        value.writeTimestamp(),
+        offset,
+        0);
+  }
+
+  /** For updates whose snapshot has been pruned; a later snapshot or tombstone follows them. */
+  static StoredState missingAt(long offset) {
+    return new StoredState(new ShareState(0, 0, ShareProgress.from(-1)), 0, 0, 0, offset, 0);
+  }
+
+  StoredState after(ShareUpdateValue value) {
+    List<StateBatch> batches = value.stateBatches().stream().map(StoredState::batchOf).toList();
+    var update = new ShareProgress(value.startOffset(), value.deliveryCompleteCount(), batches);
+    int leaderEpoch = value.leaderEpoch() == -1 ? state.leaderEpoch() : value.leaderEpoch();
+    return new StoredState(
+        new ShareState(state.stateEpoch(), leaderEpoch, state.progress().after(update)),
+        snapshotEpoch,
+        createdMs,
+        snapshotMs,
+        snapshotOffset,
+        updates + 1);
+  }
+
+  static CoordinatorRecord snapshot(
+      SharePartitionKey key, ShareState state, int snapshotEpoch, long createdMs, long nowMs) {
+    ShareProgress progress = state.progress();
+    return CoordinatorRecord.of(
+        snapshotKey(key),
+        new ShareSnapshotValue()
+            .snapshotEpoch(snapshotEpoch)
+            .stateEpoch(state.stateEpoch())
+            .leaderEpoch(state.leaderEpoch())
+            .startOffset(progress.startOffset())
+            .deliveryCompleteCount(progress.deliveryCompleteCount())
+            .createTimestamp(createdMs)
+            .writeTimestamp(nowMs)
+            .stateBatches(progress.batches().stream().map(StoredState::inSnapshot).toList()));
+  }
+
+  CoordinatorRecord nextSnapshot(SharePartitionKey key, ShareState next, long nowMs) {
+    return snapshot(key, next, snapshotEpoch + 1, createdMs, nowMs);
+  }
+
+  CoordinatorRecord update(SharePartitionKey key, int leaderEpoch, ShareProgress update) {
+    return CoordinatorRecord.of(
+        new ShareUpdateKey()
+            .groupId(key.groupId())
+            .topicId(key.topicId())
+            .partition(key.partition()),
+        new ShareUpdateValue()
+            .snapshotEpoch(snapshotEpoch)
+            .leaderEpoch(leaderEpoch)
+            .startOffset(update.startOffset())
+            .deliveryCompleteCount(update.deliveryCompleteCount())
+            .stateBatches(update.batches().stream().map(StoredState::inUpdate).toList()));
+  }
+
+  static CoordinatorRecord tombstone(SharePartitionKey key) {
+    return CoordinatorRecord.tombstone(snapshotKey(key));
+  }
+
+  private static ShareSnapshotKey snapshotKey(SharePartitionKey key) {
+    return new ShareSnapshotKey()
+        .groupId(key.groupId())
+        .topicId(key.topicId())
+        .partition(key.partition());
+  }
+
+  private static StateBatch batchOf(ShareSnapshotValue.StateBatch it) {
+    return StateBatch.of(
+        it.firstOffset(),
+        it.lastOffset(),
+        it.deliveryState(),
+        it.deliveryCount(),
+        it.unknownTaggedFields());
+  }
+
+  private static StateBatch batchOf(ShareUpdateValue.StateBatch it) {
+    return StateBatch.of(
+        it.firstOffset(),
+        it.lastOffset(),
+        it.deliveryState(),
+        it.deliveryCount(),
+        it.unknownTaggedFields());
+  }
+
+  private static ShareSnapshotValue.StateBatch inSnapshot(StateBatch it) {
+    return new ShareSnapshotValue.StateBatch()
+        .firstOffset(it.firstOffset())
+        .lastOffset(it.lastOffset())
+        .deliveryState(it.state())
+        .deliveryCount(it.deliveryCount())
+        .unknownTaggedFields(it.taggedFields());
+  }
+
+  private static ShareUpdateValue.StateBatch inUpdate(StateBatch it) {
+    return new ShareUpdateValue.StateBatch()
+        .firstOffset(it.firstOffset())
+        .lastOffset(it.lastOffset())
+        .deliveryState(it.state())
+        .deliveryCount(it.deliveryCount())
+        .unknownTaggedFields(it.taggedFields());
+  }
+}
