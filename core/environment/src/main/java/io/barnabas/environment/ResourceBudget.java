@@ -38,6 +38,8 @@ public record ResourceBudget(long heapBytes, long directBytes, long descriptors,
     GROUPS(Resource.HEAP, 10),
     /** Heap: transactional ids. */
     TRANSACTIONS(Resource.HEAP, 4),
+    /** Heap: locks, sessions and stored state of share groups. */
+    SHARE_GROUPS(Resource.HEAP, 3),
     /** Heap: the cleaner's offset maps and buffers; journal replay, which ends before it begins. */
     CLEANER(Resource.HEAP, 8),
     /** Heap: batches while they are decompressed or converted. */
