@@ -1,0 +1,68 @@
+package io.barnabas.coordinator.share.delivery;
+
+import io.barnabas.protocol.ErrorCode;
+import io.barnabas.protocol.RefusedException;
+import java.util.ArrayList;
+import java.util.List;
+
+/** What a member says about a range of offsets; both ends belong to it. */
+public record AckRange(long firstOffset, long lastOffset, Type type) {
+  public enum Type {
+    /** There is no record at the offset. */
+    GAP,
+    ACCEPT,
+    RELEASE,
+    REJECT,
+    RENEW
+  }
+
+  /** As a request has it: one type for all offsets, or one for each. */
+  public record Batch(long firstOffset, long lastOffset, List<Byte> types) {}
+
+  private static final List<Type> BY_ID = List.of(Type.values());
+
+  /**
+   * Turns the batches of one partition into ranges.
+   *
+   * @param mayRenew whether the request says that it renews
+   * @throws RefusedException INVALID_REQUEST if they are malformed, out of order or overlap
+   */
+  public static List<AckRange> of(List<Batch> batches, boolean mayRenew) {
+    List<AckRange> ranges = new ArrayList<>();
+    long previousLast = -1;
+    for (Batch batch : batches) {
+      require(batch.firstOffset <= batch.lastOffset, "ends before it begins");
+      require(batch.firstOffset >= previousLast, "overlaps the one before it");
+      require(batch.lastOffset < Long.MAX_VALUE, "ends behind the last possible offset");
+      int count = batch.types.size();
+      require(
+          count == 1 || (count > 1 && batch.lastOffset - batch.firstOffset == count - 1),
+          "needs one type, or one for each offset");
+      addRuns(batch, mayRenew, ranges);
+      previousLast = batch.lastOffset;
+    }
+    return ranges;
+  }
+
+  private static void addRuns(Batch batch, boolean mayRenew, List<AckRange> ranges) {
+    long first = batch.firstOffset;
+    for (int i = 0; i < batch.types.size(); i++) {
+      byte id = batch.types.get(i);
+      require(id >= 0 && id < BY_ID.size(), "has an unknown type");
+      require(mayRenew || BY_ID.get(id) != Type.RENEW, "renews without IsRenewAck");
+      boolean isLast = i == batch.types.size() - 1;
+      if (isLast || batch.types.get(i + 1) != id) {
+        long last = isLast ? batch.lastOffset : batch.firstOffset + i;
+        ranges.add(new AckRange(first, last, BY_ID.get(id)));
+        first = last + 1;
+      }
+    }
+  }
+
+  private static void require(boolean condition, String complaint) {
+    if (!condition) {
+      throw new RefusedException(
+          ErrorCode.INVALID_REQUEST, "An acknowledgement batch " + complaint);
+    }
+  }
+}

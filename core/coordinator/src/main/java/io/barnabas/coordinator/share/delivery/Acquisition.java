@@ -1,0 +1,212 @@
+package io.barnabas.coordinator.share.delivery;
+
+import io.barnabas.record.InvalidBatchException;
+import io.barnabas.record.RecordBatch;
+import io.barnabas.record.RecordBatches;
+import io.barnabas.record.RecordScanner;
+import io.barnabas.record.legacy.LegacyMessages;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.zip.CRC32C;
+
+/**
+ * Locks records for one member, batch by batch in the order of the log. A record is locked in the
+ * turn in which its bytes are at hand. Use it once.
+ */
+final class Acquisition {
+  private static final int MAX_EXPANDED_BYTES = 1 << 30;
+
+  private final Intake intake;
+  private final RecordWindow window;
+  private final ShareSettings settings;
+  private final Demand demand;
+  private final List<ByteBuffer> batches = new ArrayList<>();
+  private final List<Acquired.Range> ranges = new ArrayList<>();
+  private int bytes;
+  private long records;
+  private boolean isFull;
+
+  /** Everything below it has been dealt with. */
+  private long cursor;
+
+  Acquisition(Intake intake, ShareSettings settings, Demand demand) {
+    this.intake = intake;
+    this.window = intake.window();
+    this.settings = settings;
+    this.demand = demand;
+  }
+
+  /** Where to read next; {@link Intake#NONE} when it is complete. */
+  long nextOffset() {
+    intake.catchUp(settings);
+    return isFull || missingRecords() <= 0 ? Intake.NONE : intake.nextOffset(cursor, settings);
+  }
+
+  long missingRecords() {
+    return demand.maxRecords() - records;
+  }
+
+  int missingBytes() {
+    return Math.max(1, demand.maxBytes() - bytes);
+  }
+
+  boolean isEmpty() {
+    return ranges.isEmpty();
+  }
+
+  /**
+   * Takes what was read from an offset on.
+   *
+   * @throws InvalidBatchException at a corrupt batch; what was acquired before it stays so
+   */
+  void take(long offset, ShareLog.Slice slice) {
+    cursor = offset;
+    for (RecordBatch batch : RecordBatches.withPartialTail(slice.batches())) {
+      if (batch.lastOffset() < cursor) {
+        continue;
+      }
+      if (!batch.isCrcValid()) {
+        throw new InvalidBatchException(
+            InvalidBatchException.Reason.CORRUPT_MESSAGE, "The checksum of " + batch + " is wrong");
+      }
+      isFull |=
+          bytes + batch.sizeBytes() > demand.maxBytes() && !(isEmpty() && demand.needsOneBatch());
+      if (isFull) {
+        return;
+      }
+      take(batch, slice.isAborted().test(batch));
+      cursor = batch.nextOffset();
+      if (isFull || missingRecords() <= 0 || cursor > window.endOffset()) {
+        return;
+      }
+    }
+  }
+
+  private void take(RecordBatch batch, boolean isAborted) {
+    if (isAborted || batch.isControl() || batch.recordCount() == 0) {
+      window.skip(cursor, batch.lastOffset());
+      passKeys(batch.lastOffset());
+      return;
+    }
+    // The wrapper of an old message format does not say where it begins.
+    long first = batch.recordCount() < 0 ? cursor : Math.max(cursor, batch.baseOffset());
+    window.skip(cursor, first - 1);
+    admit(batch);
+    long last = Math.min(batch.lastOffset(), window.endOffset() - 1);
+    long before = records;
+    if (settings.scheduling().isOrderedByKey()) {
+      readKeys(batch, last);
+      lockHeads(first, last);
+    } else {
+      long nowMs = window.nowMs();
+      window.spans().within(first, last).forEach(span -> lock(span, nowMs));
+    }
+    if (records > before) {
+      batches.add(batch.bytes());
+      bytes += batch.sizeBytes();
+    }
+  }
+
+  private void admit(RecordBatch batch) {
+    ShareSettings.Scheduling scheduling = settings.scheduling();
+    if (batch.lastOffset() < window.endOffset()
+        || !intake.delay().admits(batch, intake.log().endOffset(false), scheduling.delayMs())) {
+      return;
+    }
+    long room = intake.room(settings, !demand.isExact() && !scheduling.isOrderedByKey());
+    if (demand.isExact() && !scheduling.isOrderedByKey()) {
+      room = Math.min(room, missingRecords());
+    }
+    window.admit(Math.min(batch.lastOffset(), window.endOffset() + room - 1));
+  }
+
+  private void passKeys(long last) {
+    if (settings.scheduling().isOrderedByKey() && areEarlierKeysKnown()) {
+      window.order().advanceTo(last + 1);
+    }
+  }
+
+  private boolean areEarlierKeysKnown() {
+    return window.spans().ceiling(window.order().knownEnd(), Intake.NONE) >= cursor;
+  }
+
+  private void readKeys(RecordBatch batch, long last) {
+    KeyOrder order = window.order();
+    if (!areEarlierKeysKnown() || window.spans().ceiling(order.knownEnd(), Intake.NONE) > last) {
+      return;
+    }
+    try (RecordScanner record = LegacyMessages.scanAnyFormat(batch, MAX_EXPANDED_BYTES)) {
+      while (record.next() && record.offset() <= last) {
+        long offset = record.offset();
+        if (offset >= order.knownEnd() && window.spans().at(offset) != null) {
+          window.skip(order.knownEnd(), offset - 1);
+          order.add(offset, keyOf(record));
+        }
+      }
+    }
+    window.skip(order.knownEnd(), last);
+    order.advanceTo(last + 1);
+  }
+
+  private static long keyOf(RecordScanner record) {
+    if (record.keyBytes() < 0) {
+      return KeyOrder.NO_KEY;
+    }
+    CRC32C hash = new CRC32C();
+    record.copyKey(hash::update);
+    return hash.getValue();
+  }
+
+  private void lockHeads(long first, long last) {
+    long nowMs = window.nowMs();
+    for (long head : window.order().headsFrom(first)) {
+      if (head > last) {
+        break;
+      }
+      window.spans().within(head, head).forEach(span -> lock(span, nowMs));
+    }
+  }
+
+  /**
+   * A last attempt goes alone, so that a record which crashes its consumer takes no other along.
+   */
+  private void lock(Span span, long nowMs) {
+    if (isFull || !window.isDeliverable(span, nowMs)) {
+      return;
+    }
+    long count = demand.isExact() ? Math.min(span.count(), missingRecords()) : span.count();
+    if (span.deliveryCount() >= Math.max(2, settings.deliveryLimit() - 1)) {
+      isFull = true;
+      count = isEmpty() ? 1 : 0;
+    }
+    if (count > 0) {
+      Span locked =
+          span.within(span.first(), span.first() + count - 1)
+              .locked(
+                  demand.memberId(), span.deliveryCount() + 1, nowMs + settings.lockDurationMs());
+      window.spans().put(locked);
+      records += count;
+      addRange(locked);
+    }
+  }
+
+  private void addRange(Span span) {
+    long first = span.first();
+    Acquired.Range before = isEmpty() ? null : ranges.getLast();
+    if (before != null
+        && before.lastOffset() + 1 == first
+        && before.deliveryCount() == span.deliveryCount()
+        && (demand.isExact() || before.count() < demand.batchSize())) {
+      first = ranges.removeLast().firstOffset();
+    }
+    ranges.add(new Acquired.Range(first, span.last(), span.deliveryCount()));
+  }
+
+  /** Copies the batches, so that the response does not keep all that was read. */
+  Acquired result() {
+    ByteBuffer joined = ByteBuffer.allocate(bytes);
+    batches.forEach(joined::put);
+    return new Acquired(joined.flip(), List.copyOf(ranges));
+  }
+}

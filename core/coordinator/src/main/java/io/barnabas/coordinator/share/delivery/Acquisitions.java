@@ -1,0 +1,129 @@
+package io.barnabas.coordinator.share.delivery;
+
+import io.barnabas.protocol.RefusedException;
+import io.barnabas.record.RecordBatch;
+import io.barnabas.record.RecordBatches;
+import java.util.ArrayDeque;
+import java.util.List;
+import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** Serves the members of one share partition, one after the other, by reading the log for them. */
+final class Acquisitions {
+  /** Then the member gets what there is, and others have their turn. */
+  private static final int MAX_READS = 16;
+
+  private static final int MIN_READ_BYTES = 4 << 10;
+
+  private record Turn(Demand demand, CompletableFuture<Acquired> result) {}
+
+  private final Intake intake;
+  private final Supplier<ShareSettings> settings;
+  private final Consumer<Acquired> onAcquired;
+  private final Queue<Turn> turns = new ArrayDeque<>();
+  private boolean isReading;
+  private boolean isAdvancing;
+  private long bytesPerRecord = 256;
+
+  /**
+   * @param onAcquired hears of the end of each turn, in which the window may have changed
+   */
+  Acquisitions(Intake intake, Supplier<ShareSettings> settings, Consumer<Acquired> onAcquired) {
+    this.intake = intake;
+    this.settings = settings;
+    this.onAcquired = onAcquired;
+  }
+
+  CompletionStage<Acquired> add(Demand demand) {
+    Turn turn = new Turn(demand, new CompletableFuture<>());
+    turns.add(turn);
+    advance();
+    return turn.result();
+  }
+
+  boolean isIdle() {
+    return turns.isEmpty();
+  }
+
+  void fail(RefusedException why) {
+    List<Turn> all = List.copyOf(turns);
+    turns.clear();
+    all.forEach(turn -> turn.result().completeExceptionally(why));
+  }
+
+  /** A loop, for turns that find nothing end at once, and there may be thousands. */
+  private void advance() {
+    if (isAdvancing) {
+      return;
+    }
+    isAdvancing = true;
+    try {
+      while (!isReading && !turns.isEmpty()) {
+        isReading = true;
+        Turn turn = turns.element();
+        read(turn, new Acquisition(intake, settings.get(), turn.demand()), MAX_READS);
+      }
+    } finally {
+      isAdvancing = false;
+    }
+  }
+
+  private void read(Turn turn, Acquisition acquisition, int readsLeft) {
+    long offset = readsLeft == 0 ? Intake.NONE : acquisition.nextOffset();
+    if (offset == Intake.NONE) {
+      end(turn, acquisition, null);
+      return;
+    }
+    boolean isReadCommitted = settings.get().isReadCommitted();
+    long end = intake.log().endOffset(isReadCommitted);
+    long expectedBytes = Math.max(MIN_READ_BYTES, acquisition.missingRecords() * bytesPerRecord);
+    intake
+        .log()
+        .read(offset, (int) Math.min(expectedBytes, acquisition.missingBytes()), isReadCommitted)
+        .thenAccept(
+            slice -> {
+              if (!turn.result().isDone()) {
+                take(acquisition, offset, end, slice);
+              }
+            })
+        .whenComplete(
+            (_, failure) -> {
+              if (turn.result().isDone()) {
+                return;
+              }
+              if (failure == null || offset < intake.log().startOffset()) {
+                read(turn, acquisition, readsLeft - 1);
+              } else {
+                end(turn, acquisition, failure);
+              }
+            });
+  }
+
+  private void take(Acquisition acquisition, long offset, long end, ShareLog.Slice slice) {
+    if (!slice.batches().hasRemaining()) {
+      intake.onEmpty(offset, end);
+      return;
+    }
+    RecordBatch first = RecordBatches.withPartialTail(slice.batches()).iterator().next();
+    bytesPerRecord = first.sizeBytes() / Math.max(1, first.recordCount()) * 5L / 4;
+    acquisition.take(offset, slice);
+  }
+
+  /** What was locked before a failure is delivered; the next member meets the failure. */
+  private void end(Turn turn, Acquisition acquisition, @Nullable Throwable failure) {
+    Acquired acquired = acquisition.result();
+    turns.remove();
+    isReading = false;
+    onAcquired.accept(acquired);
+    if (failure != null && acquisition.isEmpty()) {
+      turn.result().completeExceptionally(failure);
+    } else {
+      turn.result().complete(acquired);
+    }
+    advance();
+  }
+}

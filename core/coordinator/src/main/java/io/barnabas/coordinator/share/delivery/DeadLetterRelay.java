@@ -1,0 +1,198 @@
+package io.barnabas.coordinator.share.delivery;
+
+import io.barnabas.coordinator.share.state.SharePartitionKey;
+import io.barnabas.coordinator.share.state.StateBatch;
+import io.barnabas.environment.ResourceBudget;
+import io.barnabas.environment.Shard;
+import io.barnabas.protocol.ErrorCode;
+import io.barnabas.protocol.RefusedException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Writes the dead letters of a share partition, and only then archives their records. One that
+ * can't be written is tried again for as long as it takes, while the others go on.
+ */
+final class DeadLetterRelay {
+  private static final Logger log = LoggerFactory.getLogger(DeadLetterRelay.class);
+  private static final int MAX_LETTERS = 500;
+  private static final int READ_BYTES = 256 << 10;
+  private static final long FIRST_RETRY_MS = 100;
+  private static final long MAX_RETRY_MS = 5_000;
+  private static final long WARNING_INTERVAL_MS = 60_000;
+  private static final Set<ErrorCode> OF_ONE_RECORD =
+      Set.of(
+          ErrorCode.MESSAGE_TOO_LARGE,
+          ErrorCode.RECORD_LIST_TOO_LARGE,
+          ErrorCode.INVALID_RECORD,
+          ErrorCode.CORRUPT_MESSAGE);
+
+  private final ShareWorld world;
+  private final SharePartitionKey key;
+  private final ShareLog source;
+  private final RecordWindow window;
+  private final ShareCounters counters;
+  private final Runnable onChange;
+  private boolean isBusy;
+  private boolean isClosed;
+  private int failures;
+  private long failedOffset = -1;
+  private long nextWarningMs = Long.MIN_VALUE;
+
+  /** Goes round the window, so that a letter which always fails is not always first. */
+  private long cursor;
+
+  DeadLetterRelay(
+      ShareWorld world,
+      SharePartitionKey key,
+      Intake intake,
+      ShareCounters counters,
+      Runnable onChange) {
+    this.world = world;
+    this.key = key;
+    this.source = intake.log();
+    this.window = intake.window();
+    this.counters = counters;
+    this.onChange = onChange;
+  }
+
+  /** Whether a letter has failed and is still not written. */
+  boolean isBlocked() {
+    return window.spans().at(failedOffset) != null;
+  }
+
+  void close() {
+    isClosed = true;
+  }
+
+  void run(ShareSettings settings) {
+    if (isBusy || isClosed) {
+      return;
+    }
+    List<DeadLetterBatch.Letter> letters = lettersFrom(cursor, settings);
+    if (letters.isEmpty() && cursor > 0) {
+      cursor = 0;
+      letters = lettersFrom(0, settings);
+    }
+    if (!letters.isEmpty()) {
+      isBusy = true;
+      // After a failure they go one by one, in case it was their size together.
+      send(failures > 0 ? letters.subList(0, 1) : letters, settings);
+    }
+  }
+
+  private List<DeadLetterBatch.Letter> lettersFrom(long from, ShareSettings settings) {
+    List<DeadLetterBatch.Letter> letters = new ArrayList<>();
+    for (Span span : window.spans().from(from)) {
+      if (span.isArchiving() && window.isStored(span)) {
+        boolean isRejected =
+            span.state() == Span.State.REJECTED || span.deliveryCount() < settings.deliveryLimit();
+        for (long at = Math.max(from, span.first());
+            at <= span.last() && letters.size() < MAX_LETTERS;
+            at++) {
+          letters.add(new DeadLetterBatch.Letter(at, span.deliveryCount(), isRejected));
+        }
+      }
+    }
+    return letters;
+  }
+
+  private void send(List<DeadLetterBatch.Letter> letters, ShareSettings settings) {
+    ShareSettings.DeadLetters target = settings.deadLetters();
+    CompletionStage<Integer> written =
+        target == null
+            ? CompletableFuture.completedStage(letters.size())
+            : build(letters, target).thenCompose(batch -> append(batch, target));
+    written.whenComplete(
+        (count, failure) -> world.shard().execute(() -> onOutcome(letters, count, failure)));
+  }
+
+  private void onOutcome(
+      List<DeadLetterBatch.Letter> letters, Integer count, @Nullable Throwable failure) {
+    if (isClosed) {
+      return;
+    }
+    if (failure == null) {
+      onWritten(letters.subList(0, count));
+    } else {
+      onFailure(letters.getFirst().offset(), CoordinatorCalls.causeOf(failure));
+    }
+  }
+
+  private CompletionStage<DeadLetterBatch> build(
+      List<DeadLetterBatch.Letter> letters, ShareSettings.DeadLetters target) {
+    Shard shard = world.shard();
+    int maxRecordBytes =
+        Math.clamp(shard.budget().perShard(ResourceBudget.Share.DECOMPRESSION), 1, 1 << 28);
+    var origin =
+        new DeadLetterBatch.Origin(key, source.topic(), shard.clock().wallMs(), maxRecordBytes);
+    DeadLetterBatch batch = new DeadLetterBatch(origin, letters);
+    long first = letters.getFirst().offset();
+    long copiedFrom = target.copiesRecord() ? source.startOffset() : Long.MAX_VALUE;
+    return first < copiedFrom
+        ? CompletableFuture.completedStage(batch)
+            .thenApply(it -> it.withoutRecordsBelow(copiedFrom))
+        : source.read(first, READ_BYTES, false).thenApply(slice -> batch.copying(slice.batches()));
+  }
+
+  private CompletionStage<Integer> append(DeadLetterBatch batch, ShareSettings.DeadLetters target) {
+    counters.add(ShareCounters.Event.DEAD_LETTER_REQUEST, 1);
+    int count = batch.count();
+    return world
+        .deadLetters()
+        .append(target.topic(), key.partition(), batch.build())
+        .thenApply(
+            _ -> {
+              counters.add(ShareCounters.Event.DEAD_LETTER_WRITTEN, count);
+              return count;
+            });
+  }
+
+  private void onWritten(List<DeadLetterBatch.Letter> letters) {
+    for (DeadLetterBatch.Letter letter : letters) {
+      for (Span span : window.spans().within(letter.offset(), letter.offset())) {
+        window.finish(span, StateBatch.ARCHIVED);
+      }
+    }
+    cursor = letters.getLast().offset() + 1;
+    failures = 0;
+    resume();
+  }
+
+  private void onFailure(long offset, Throwable cause) {
+    counters.add(ShareCounters.Event.DEAD_LETTER_FAILURE, 1);
+    // A leader change of the dead-letter topic is over before anybody need be told.
+    if (failures >= 2 && !isBlocked()) {
+      failedOffset = offset;
+    }
+    if (failures >= 2 && window.nowMs() >= nextWarningMs) {
+      nextWarningMs = window.nowMs() + WARNING_INTERVAL_MS;
+      log.warn(
+          "Share group {} can't write the dead letter of {}-{} at offset {}, and holds the record: {}",
+          key.groupId(),
+          source.topic(),
+          key.partition(),
+          offset,
+          cause.getMessage());
+    }
+    // Others that fail for the same reason keep their order.
+    boolean isItsOwnFault =
+        failures > 0 && cause instanceof RefusedException it && OF_ONE_RECORD.contains(it.error());
+    cursor = isItsOwnFault ? offset + 1 : offset;
+    long delayMs = Math.min(MAX_RETRY_MS, FIRST_RETRY_MS << Math.min(failures++, 8));
+    world.shard().timers().schedule(delayMs, this::resume);
+  }
+
+  private void resume() {
+    isBusy = false;
+    if (!isClosed) {
+      onChange.run();
+    }
+  }
+}

@@ -1,0 +1,157 @@
+package io.barnabas.coordinator.share.delivery;
+
+import io.barnabas.coordinator.share.state.SharePartitionKey;
+import io.barnabas.coordinator.share.state.ShareProgress;
+import io.barnabas.environment.DeadlineTimer;
+import io.barnabas.environment.Shard;
+import io.barnabas.protocol.RefusedException;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+
+/** A share partition whose state is known. Whatever changes its window ends in {@link #settle}. */
+final class LoadedPartition {
+  private final Supplier<ShareSettings> settings;
+  private final ShareCounters counters;
+  private final Runnable onSettled;
+  private final RecordWindow window;
+  private final Intake intake;
+  private final Acquisitions acquisitions;
+  private final StateWriter writer;
+  private final DeadLetterRelay relay;
+  private final DeadlineTimer timer;
+  private boolean isClosed;
+
+  /**
+   * @param onSettled hears when there may be something new to deliver
+   */
+  LoadedPartition(
+      ShareWorld world,
+      SharePartitionKey key,
+      ShareLog log,
+      ShareProgress stored,
+      CoordinatorCalls calls,
+      ShareCounters counters,
+      Runnable onSettled) {
+    Shard shard = world.shard();
+    this.settings = () -> world.settings().apply(key.groupId());
+    this.counters = counters;
+    this.onSettled = onSettled;
+    window = new RecordWindow(shard.clock(), stored, settings.get().scheduling().longestWaitMs());
+    intake = new Intake(window, log, world.memory(), shard.clock());
+    acquisitions = new Acquisitions(intake, settings, this::onAcquired);
+    writer = new StateWriter(shard, calls, window, this::settle);
+    relay = new DeadLetterRelay(world, key, intake, counters, this::settle);
+    timer = new DeadlineTimer(shard, this::onTime);
+  }
+
+  CompletionStage<Acquired> acquire(Demand demand) {
+    return acquisitions.add(demand);
+  }
+
+  private void onAcquired(Acquired acquired) {
+    for (Acquired.Range range : acquired.ranges()) {
+      counters.add(ShareCounters.Event.REDELIVERED, range.deliveryCount() > 1 ? range.count() : 0);
+    }
+    settle();
+  }
+
+  CompletionStage<Void> acknowledge(String memberId, List<AckRange> ranges) {
+    settlement().acknowledge(memberId, ranges);
+    // Locks are not stored, so a renewal works while the coordinator is away.
+    boolean onlyRenews = ranges.stream().allMatch(range -> range.type() == AckRange.Type.RENEW);
+    CompletionStage<Void> stored =
+        onlyRenews ? CompletableFuture.completedStage(null) : writer.whenStored();
+    settle();
+    return stored;
+  }
+
+  void releaseAllOf(String memberId) {
+    settlement().releaseAllOf(memberId);
+    settle();
+  }
+
+  private Settlement settlement() {
+    return new Settlement(window, settings.get(), counters);
+  }
+
+  /** Whether reading would get a member anywhere. */
+  boolean hasWork() {
+    ShareSettings current = settings.get();
+    intake.catchUp(current);
+    return intake.nextOffset(0, current) != Intake.NONE;
+  }
+
+  /** Stores, sends and times what follows from the window as it is now. */
+  void settle() {
+    if (isClosed) {
+      return;
+    }
+    ShareSettings current = settings.get();
+    intake.catchUp(current);
+    intake.charge(current);
+    writer.write(current);
+    long nowMs = window.nowMs();
+    long delayMs = intake.delay().remainingMs(current.scheduling().delayMs());
+    long nextMs = delayMs > 0 ? nowMs + delayMs : Long.MAX_VALUE;
+    boolean hasDeadLetters = false;
+    for (Span span : window.spans().all()) {
+      hasDeadLetters |= span.isArchiving();
+      if (span.state() == Span.State.ACQUIRED || span.untilMs() > nowMs) {
+        nextMs = Math.min(nextMs, span.untilMs());
+      }
+    }
+    if (nextMs != Long.MAX_VALUE) {
+      timer.watch(timer.after(nextMs - nowMs));
+    }
+    if (hasDeadLetters) {
+      relay.run(current);
+    }
+    onSettled.run();
+  }
+
+  private long onTime(long nowNs) {
+    settlement().expireLocks();
+    settle();
+    return DeadlineTimer.NONE;
+  }
+
+  long storedStartOffset() {
+    return window.storedStartOffset();
+  }
+
+  long startOffset() {
+    return window.startOffset();
+  }
+
+  /** Whether nothing would be lost or left undone if it were dropped. */
+  boolean isIdle() {
+    return acquisitions.isIdle()
+        && writer.isIdle()
+        && window.spans().all().stream().allMatch(span -> span.state() == Span.State.AVAILABLE);
+  }
+
+  ShareCounts counts() {
+    long waiting = Math.max(0, intake.log().endOffset(false) - window.endOffset());
+    long inFlight = offsets(span -> span.state() == Span.State.ACQUIRED);
+    long archiving = offsets(Span::isArchiving);
+    long undelivered = offsets(span -> span.deliveryCount() == 0 && !span.isArchiving());
+    long retrying = window.spans().offsets() - inFlight - archiving - undelivered;
+    return new ShareCounts(waiting + undelivered, inFlight, retrying, archiving, relay.isBlocked());
+  }
+
+  private long offsets(Predicate<Span> test) {
+    return window.spans().all().stream().filter(test).mapToLong(Span::count).sum();
+  }
+
+  void close(RefusedException why) {
+    isClosed = true;
+    timer.cancel();
+    relay.close();
+    intake.close();
+    acquisitions.fail(why);
+    writer.fail(why);
+  }
+}
