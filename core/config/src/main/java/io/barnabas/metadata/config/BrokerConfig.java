@@ -124,6 +124,7 @@ public final class BrokerConfig {
     authorizer();
     topicDefaults().checkAgreement();
     coordinator().checkAgreement();
+    shares().checkAgreement();
     sockets().checkAgreement();
   }
 
@@ -276,6 +277,10 @@ public final class BrokerConfig {
         values.stringOf("logging.format").equalsIgnoreCase("json"),
         values.longOf("logging.max.file.bytes"),
         values.intOf("logging.max.files"));
+  }
+
+  public ShareConfig shares() {
+    return new ShareConfig(values);
   }
 
   /** Where the web console listens, empty for none. */

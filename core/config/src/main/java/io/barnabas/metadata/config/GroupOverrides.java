@@ -18,6 +18,7 @@ record GroupOverrides(Map<String, String> values, BrokerConfig broker) {
 
   private void check() {
     values.forEach(GroupOverrides::checkAlone);
+    broker.shares().ofGroup(values).check();
     GroupValues defaults = broker.coordinator().ofGroup(Map.of());
     values.forEach((name, value) -> checkBounds(name, value, defaults));
     for (String type : GroupValues.TYPES) {
