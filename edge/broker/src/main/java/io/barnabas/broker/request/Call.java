@@ -160,6 +160,14 @@ public final class Call<Q extends Message> {
   }
 
   /**
+   * Has something done when the connection closes, also after the call has ended. It replaces what
+   * the same owner has given before.
+   */
+  public void onDisconnect(Object owner, Runnable action) {
+    context.closeActions().add(owner, action);
+  }
+
+  /**
    * Has something done when another request comes by the connection before the call has ended:
    * answers go out in order, so that one waits for this call.
    */

@@ -9,15 +9,15 @@ import java.util.Map;
  * shard.
  */
 final class CallActions {
-  private final Map<Call<?>, Runnable> actions = new LinkedHashMap<>();
+  private final Map<Object, Runnable> actions = new LinkedHashMap<>();
   private boolean closed;
 
-  /** Keeps the action until the call ends; runs it now if the connection is closed already. */
-  void add(Call<?> call, Runnable action) {
+  /** Keeps an action; a call's until the call ends. Runs it now if the connection is closed. */
+  void add(Object owner, Runnable action) {
     if (closed) {
       action.run();
     } else {
-      actions.put(call, action);
+      actions.put(owner, action);
     }
   }
 

@@ -6,6 +6,7 @@ import io.barnabas.protocol.ApiKey;
 import io.barnabas.protocol.Message;
 import io.barnabas.protocol.message.FetchRequest;
 import io.barnabas.protocol.message.FetchResponse;
+import io.barnabas.protocol.message.ShareFetchResponse;
 import java.util.EnumMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -34,6 +35,8 @@ final class Usages {
       amounts.put(QuotaKey.PRODUCED_BYTES, (double) requestBytes);
     } else if (answer instanceof FetchResponse fetched) {
       amounts.put(QuotaKey.FETCHED_BYTES, (double) sizeBytes(fetched));
+    } else if (answer instanceof ShareFetchResponse fetched) {
+      amounts.put(QuotaKey.FETCHED_BYTES, (double) sizeBytes(fetched));
     }
     return new Usage(amounts);
   }
@@ -45,9 +48,22 @@ final class Usages {
           request instanceof FetchRequest fetch
               && (fetch.replicaId() >= 0 || fetch.replicaState().replicaId() >= 0);
       case ADD_PARTITIONS_TO_TXN -> info.version() >= FIRST_VERSION_OF_BROKERS;
-      case WRITE_TXN_MARKERS -> true;
+      case WRITE_TXN_MARKERS,
+          INITIALIZE_SHARE_GROUP_STATE,
+          READ_SHARE_GROUP_STATE,
+          WRITE_SHARE_GROUP_STATE,
+          DELETE_SHARE_GROUP_STATE,
+          READ_SHARE_GROUP_STATE_SUMMARY ->
+          true;
       default -> false;
     };
+  }
+
+  private static long sizeBytes(ShareFetchResponse fetched) {
+    return fetched.responses().stream()
+        .flatMap(topic -> topic.partitions().stream())
+        .mapToLong(partition -> partition.records() == null ? 0 : partition.records().sizeBytes())
+        .sum();
   }
 
   private static long sizeBytes(FetchResponse fetched) {
