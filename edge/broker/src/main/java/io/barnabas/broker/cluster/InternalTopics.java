@@ -10,7 +10,10 @@ public final class InternalTopics {
   /** The log of the coordinators of transactions. */
   public static final String TRANSACTIONS = "__transaction_state";
 
-  private static final Set<String> NAMES = Set.of(OFFSETS, TRANSACTIONS, "__share_group_state");
+  /** The log of the share coordinators. */
+  public static final String SHARE_STATE = "__share_group_state";
+
+  private static final Set<String> NAMES = Set.of(OFFSETS, TRANSACTIONS, SHARE_STATE);
 
   private InternalTopics() {}
 

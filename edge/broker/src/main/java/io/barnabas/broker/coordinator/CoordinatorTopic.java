@@ -2,6 +2,7 @@ package io.barnabas.broker.coordinator;
 
 import io.barnabas.broker.cluster.InternalTopics;
 import io.barnabas.metadata.config.CoordinatorConfig;
+import io.barnabas.metadata.config.ShareConfig;
 import io.barnabas.metadata.config.TransactionTerms;
 import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.metadata.image.TopicImage;
@@ -49,6 +50,17 @@ public record CoordinatorTopic(
         config.topicSegmentBytes());
   }
 
+  /** The topic of share partitions' state. */
+  public static CoordinatorTopic ofShareState(ShareConfig config) {
+    return new CoordinatorTopic(
+        InternalTopics.SHARE_STATE,
+        config.topicNumPartitions(),
+        config.topicReplicationFactor(),
+        config.topicMinInSync(),
+        "producer",
+        config.topicSegmentBytes());
+  }
+
   /**
    * What to ask the controller for.
    *
@@ -58,7 +70,14 @@ public record CoordinatorTopic(
     long working = image.brokers().values().stream().filter(broker -> !broker.isFenced()).count();
     int replicas = Math.clamp(working, 1, plannedReplicas);
     List<CreatableTopicConfig> configs = new ArrayList<>();
-    configs.add(config("cleanup.policy", "compact"));
+    if (name.equals(InternalTopics.SHARE_STATE)) {
+      // Each update counts, so it can't be compacted; its coordinators prune it.
+      configs.add(config("cleanup.policy", "delete"));
+      configs.add(config("retention.ms", "-1"));
+      configs.add(config("retention.bytes", "-1"));
+    } else {
+      configs.add(config("cleanup.policy", "compact"));
+    }
     configs.add(config("compression.type", compression));
     configs.add(config("segment.bytes", Integer.toString(segmentBytes)));
     if (minInSync > 0) {

@@ -9,6 +9,8 @@ import io.barnabas.broker.coordinator.CoordinatorTopic;
 import io.barnabas.broker.coordinator.HostedCoordinators;
 import io.barnabas.broker.request.ApiHandler;
 import io.barnabas.broker.request.Call;
+import io.barnabas.coordinator.share.state.SharePartitionKey;
+import io.barnabas.metadata.acl.Operation;
 import io.barnabas.metadata.acl.ResourceType;
 import io.barnabas.metadata.controller.Command;
 import io.barnabas.metadata.image.ClusterImage;
@@ -29,14 +31,16 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Tells which broker coordinates a group or a transactional id. The first who asks has the topic
- * made that the coordinators work on.
+ * Tells which broker coordinates a group, a transactional id or a share partition. The first who
+ * asks has the topic made that the coordinators work on.
  */
 public final class FindCoordinatorHandler implements ApiHandler<FindCoordinatorRequest> {
   private static final Logger log = LoggerFactory.getLogger(FindCoordinatorHandler.class);
 
   /** Versions with several keys (KIP-699). */
   private static final short FIRST_BATCHED_VERSION = 4;
+
+  private static final short FIRST_SHARE_VERSION = 6;
 
   private final Supplier<ClusterImage> image;
   private final ListenerNames listeners;
@@ -63,14 +67,27 @@ public final class FindCoordinatorHandler implements ApiHandler<FindCoordinatorR
             call.version() >= FIRST_BATCHED_VERSION
                 ? request.coordinatorKeys()
                 : List.of(request.key()),
-            key -> call.rights().allow(DESCRIBE, resourceType(request), key));
+            key -> mayFind(call, key));
     CompletionStage<Void> ready =
         coordinators == null
-                || keys.allowed().isEmpty()
+                || keys.allowed().stream().allMatch(key -> isMalformed(call, key))
                 || image.get().topics().find(coordinators.topic().name()) != null
             ? CompletableFuture.completedStage(null)
             : createTopic(call, coordinators.topic());
     call.answer(ready.thenApply(_ -> answer(call, keys.refused())));
+  }
+
+  /** Only brokers have business with share coordinators. */
+  private static boolean mayFind(Call<FindCoordinatorRequest> call, String key) {
+    return CoordinatorType.of(call.request().keyType()) == CoordinatorType.SHARE
+        ? call.rights()
+            .allow(Operation.CLUSTER_ACTION, ResourceType.CLUSTER, ResourceType.CLUSTER_NAME)
+        : call.rights().allow(DESCRIBE, resourceType(call.request()), key);
+  }
+
+  private static boolean isMalformed(Call<FindCoordinatorRequest> call, String key) {
+    return CoordinatorType.of(call.request().keyType()) == CoordinatorType.SHARE
+        && (call.version() < FIRST_SHARE_VERSION || !SharePartitionKey.isWellFormed(key));
   }
 
   private static ResourceType resourceType(FindCoordinatorRequest request) {
@@ -120,13 +137,11 @@ public final class FindCoordinatorHandler implements ApiHandler<FindCoordinatorR
       return new FindCoordinatorResponse()
           .coordinators(
               request.coordinatorKeys().stream()
-                  .map(
-                      key ->
-                          refused.contains(key) ? refusal(request, key) : find(view, request, key))
+                  .map(key -> refused.contains(key) ? refusal(request, key) : find(view, call, key))
                   .toList());
     }
     Coordinator only =
-        refused.isEmpty() ? find(view, request, request.key()) : refusal(request, request.key());
+        refused.isEmpty() ? find(view, call, request.key()) : refusal(request, request.key());
     boolean isFound = only.errorCode() == ErrorCode.NONE.code();
     return new FindCoordinatorResponse()
         .errorCode(only.errorCode())
@@ -142,8 +157,14 @@ public final class FindCoordinatorHandler implements ApiHandler<FindCoordinatorR
     return refusal(key, refusal.error(), String.valueOf(refusal.getMessage()));
   }
 
-  private Coordinator find(ListenerView view, FindCoordinatorRequest request, String key) {
-    byte keyType = request.keyType();
+  private Coordinator find(ListenerView view, Call<FindCoordinatorRequest> call, String key) {
+    byte keyType = call.request().keyType();
+    if (isMalformed(call, key)) {
+      return refusal(
+          key,
+          ErrorCode.INVALID_REQUEST,
+          "a share key is group:topicId:partition, from version 6 on");
+    }
     HostedCoordinators<?> coordinators = coordinatorsOf(keyType);
     if (coordinators != null) {
       return coordinatorOf(view, coordinators, key);

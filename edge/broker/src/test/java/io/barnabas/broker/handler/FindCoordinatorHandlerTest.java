@@ -134,8 +134,8 @@ class FindCoordinatorHandlerTest {
   }
 
   @Test
-  void whatIsNotServedIsRefusedAndMakesNoTopic() {
-    assertThat(error(find(2, "group:topic:0").getFirst())).isEqualTo(ErrorCode.UNSUPPORTED_VERSION);
+  void aMalformedKeyOrUnknownTypeIsRefusedAndMakesNoTopic() {
+    assertThat(error(find(2, "group:topic:0").getFirst())).isEqualTo(ErrorCode.INVALID_REQUEST);
     assertThat(error(find(77, "what").getFirst())).isEqualTo(ErrorCode.INVALID_REQUEST);
     assertThat(find(77, "what").getFirst().nodeId()).isEqualTo(-1);
     assertThat(metadata().topics().getFirst().errorCode())
