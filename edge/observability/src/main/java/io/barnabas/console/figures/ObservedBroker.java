@@ -7,6 +7,11 @@ public interface ObservedBroker extends ObservedCluster, ConsoleHost {
   /** Asks all shards for what they counted, and waits for that. */
   BrokerFigures figures();
 
+  /** Likewise for share groups. */
+  default ShareFigures shares() {
+    return ShareFigures.NONE;
+  }
+
   /** Why the process should be restarted. Anybody may read it, so it names no topic or path. */
   default Optional<String> whyUnhealthy() {
     return Optional.of("this broker does not report its health");

@@ -3,6 +3,7 @@ package io.barnabas.console.metrics;
 import io.barnabas.console.figures.ObservedBroker;
 import io.barnabas.console.figures.PartitionFigures;
 import io.barnabas.console.figures.RequestFigures;
+import io.barnabas.console.figures.ShareFigures;
 import io.barnabas.observability.metrics.MetricType;
 import io.barnabas.observability.metrics.Samples;
 import java.lang.management.ManagementFactory;
@@ -57,6 +58,10 @@ public final class KafkaBeans implements AutoCloseable {
     try {
       Renewal renewal = new Renewal();
       KafkaMetrics.tell(broker.figures(), renewal);
+      ShareFigures shares = broker.shares();
+      if (!shares.equals(ShareFigures.NONE)) {
+        new ShareMetrics(shares, renewal).tell();
+      }
       renewal.removeOthers();
     } catch (RuntimeException e) {
       log.warn("The MBeans could not be renewed", e);

@@ -5,6 +5,7 @@ import static java.util.Locale.ROOT;
 import io.barnabas.console.figures.BrokerFigures;
 import io.barnabas.console.figures.PartitionFigures;
 import io.barnabas.console.figures.RequestFigures;
+import io.barnabas.console.figures.ShareFigures;
 import io.barnabas.console.group.GroupLag;
 import io.barnabas.observability.metrics.MetricType;
 import io.barnabas.observability.metrics.Samples;
@@ -39,6 +40,13 @@ public final class PrometheusText implements MetricSink {
     KafkaMetrics.tell(figures, page);
     GroupTexts.tell(figures, groups, page);
     JvmMetrics.tell(page);
+    return page.text.toString();
+  }
+
+  /** The part of that page about share groups. */
+  public static String of(ShareFigures shares) {
+    PrometheusText page = new PrometheusText(1_024);
+    new ShareMetrics(shares, page).tell();
     return page.text.toString();
   }
 
