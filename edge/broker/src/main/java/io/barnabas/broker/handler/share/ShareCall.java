@@ -1,0 +1,108 @@
+package io.barnabas.broker.handler.share;
+
+import io.barnabas.broker.access.Rights;
+import io.barnabas.broker.group.ProtocolGate;
+import io.barnabas.broker.partition.Failure;
+import io.barnabas.broker.request.Call;
+import io.barnabas.broker.share.SharePartitions;
+import io.barnabas.broker.share.SharePartitions.Target;
+import io.barnabas.coordinator.share.delivery.AckRange;
+import io.barnabas.coordinator.share.session.ShareSessions;
+import io.barnabas.coordinator.share.session.ShareSessions.Partition;
+import io.barnabas.metadata.acl.Operation;
+import io.barnabas.metadata.acl.ResourceType;
+import io.barnabas.protocol.ErrorCode;
+import io.barnabas.protocol.RefusedException;
+import io.barnabas.protocol.primitive.Uuid;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/** What ShareFetch and ShareAcknowledge have in common: who asks, and its acknowledgements. */
+record ShareCall(Call<?> call, SharePartitions partitions, ShareSessions.Member member) {
+  private static final int MAX_MEMBER_ID_LENGTH = 36;
+  static final Failure NO_ERROR = new Failure(ErrorCode.NONE, null);
+
+  /** Runs an action for a client that is served, may read for the group, and names a member. */
+  static <T> CompletionStage<T> ifValid(
+      Call<?> call,
+      ProtocolGate gate,
+      SharePartitions partitions,
+      @Nullable String groupId,
+      @Nullable String memberId,
+      Function<ShareCall, CompletionStage<T>> action) {
+    if (groupId == null) {
+      return CompletableFuture.failedStage(invalid("The group id is missing"));
+    }
+    return gate.ifAllowed(
+        call,
+        Operation.READ,
+        groupId,
+        () -> {
+          if (memberId == null || memberId.isEmpty() || memberId.length() > MAX_MEMBER_ID_LENGTH) {
+            throw invalid("A member id has 1 to " + MAX_MEMBER_ID_LENGTH + " characters");
+          }
+          return action.apply(
+              new ShareCall(call, partitions, new ShareSessions.Member(groupId, memberId)));
+        });
+  }
+
+  static RefusedException invalid(String why) {
+    return new RefusedException(ErrorCode.INVALID_REQUEST, why);
+  }
+
+  int lockDurationMs() {
+    return partitions.lockDurationMs(call.shard(), member.groupId());
+  }
+
+  /**
+   * Looks up a partition that the client may read.
+   *
+   * @throws RefusedException where it may not, or there is none
+   */
+  Target resolve(Partition partition) {
+    if (!call.rights().allowTopic(Operation.READ, null, partition.topicId())) {
+      throw Rights.refusal(ResourceType.TOPIC);
+    }
+    return partitions.resolve(member.groupId(), partition);
+  }
+
+  /** Completes with each partition's outcome, when all that succeed are committed. */
+  CompletionStage<Map<Partition, Failure>> acknowledge(
+      Map<Partition, List<AckRange.Batch>> batches, boolean mayRenew) {
+    Map<Partition, Failure> outcomes = new LinkedHashMap<>();
+    List<CompletableFuture<?>> pending = new ArrayList<>();
+    batches.forEach(
+        (partition, own) -> {
+          outcomes.put(partition, NO_ERROR);
+          pending.add(
+              CompletableFuture.completedFuture(partition)
+                  .thenApply(this::resolve)
+                  .thenCompose(target -> acknowledge(target, AckRange.of(own, mayRenew)))
+                  .handle(
+                      (_, failure) ->
+                          failure == null ? null : outcomes.put(partition, Failure.of(failure))));
+        });
+    return CompletableFuture.allOf(pending.toArray(CompletableFuture[]::new))
+        .thenApply(_ -> outcomes);
+  }
+
+  private CompletionStage<Void> acknowledge(Target target, List<AckRange> ranges) {
+    return partitions.acknowledge(call.shard(), target, member.memberId(), ranges);
+  }
+
+  /** Groups a response's partitions by their topics. */
+  static <P, T> List<T> byTopic(Map<Partition, P> results, BiFunction<Uuid, List<P>, T> topic) {
+    Map<Uuid, List<P>> topics = new LinkedHashMap<>();
+    results.forEach(
+        (partition, result) ->
+            topics.computeIfAbsent(partition.topicId(), _ -> new ArrayList<>()).add(result));
+    return topics.entrySet().stream().map(it -> topic.apply(it.getKey(), it.getValue())).toList();
+  }
+}

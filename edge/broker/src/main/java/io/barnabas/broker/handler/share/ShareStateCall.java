@@ -1,0 +1,53 @@
+package io.barnabas.broker.handler.share;
+
+import io.barnabas.broker.coordinator.HostedCoordinators;
+import io.barnabas.broker.partition.Failure;
+import io.barnabas.broker.request.Call;
+import io.barnabas.coordinator.runtime.Decision;
+import io.barnabas.coordinator.share.state.ShareCoordinator;
+import io.barnabas.coordinator.share.state.SharePartitionKey;
+import io.barnabas.metadata.acl.Operation;
+import io.barnabas.protocol.primitive.Uuid;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/** Puts each partition of another broker's request to the share coordinator of its key. */
+record ShareStateCall(
+    Call<?> call, HostedCoordinators<ShareCoordinator> coordinators, String groupId) {
+
+  /** The results of a list, in its order. Kafka has none for a request that names nothing. */
+  <Q, R> CompletionStage<List<R>> each(List<Q> parts, Function<Q, CompletionStage<R>> ask) {
+    List<CompletableFuture<R>> results =
+        groupId.isEmpty()
+            ? List.of()
+            : parts.stream().map(it -> ask.apply(it).toCompletableFuture()).toList();
+    return CompletableFuture.allOf(results.toArray(CompletableFuture[]::new))
+        .thenApply(_ -> results.stream().map(CompletableFuture::join).toList());
+  }
+
+  /**
+   * Asks about one partition.
+   *
+   * @param refused makes the result of an error code and its message
+   */
+  <R> CompletionStage<R> ask(
+      Uuid topicId,
+      int partition,
+      BiFunction<ShareCoordinator, SharePartitionKey, Decision<R>> question,
+      BiFunction<Short, @Nullable String, R> refused) {
+    SharePartitionKey key = new SharePartitionKey(groupId, topicId, partition);
+    return call.rights()
+        .ifAllowed(
+            Operation.CLUSTER_ACTION,
+            () -> coordinators.ask(call.shard(), key.toString(), it -> question.apply(it, key)))
+        .exceptionally(
+            thrown -> {
+              Failure failure = Failure.of(thrown);
+              return refused.apply(failure.error().code(), failure.message());
+            });
+  }
+}

@@ -1,0 +1,102 @@
+package io.barnabas.broker.share;
+
+import io.barnabas.broker.cluster.ControllerClient;
+import io.barnabas.broker.cluster.OtherBrokers;
+import io.barnabas.broker.coordinator.HostedCoordinators;
+import io.barnabas.broker.partition.Partitions;
+import io.barnabas.console.figures.ShareFigures;
+import io.barnabas.coordinator.share.delivery.LockMemory;
+import io.barnabas.coordinator.share.delivery.ShareCounters;
+import io.barnabas.coordinator.share.delivery.ShareWorld;
+import io.barnabas.coordinator.share.state.ShareCoordinator;
+import io.barnabas.coordinator.share.state.ShareStateAdmin;
+import io.barnabas.environment.ResourceBudget;
+import io.barnabas.environment.Shard;
+import io.barnabas.metadata.config.BrokerConfig;
+import io.barnabas.metadata.image.ClusterImage;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
+
+/** All that share groups need of this broker, but for their membership. Immutable. */
+public final class HostedShares {
+  private final Partitions hosted;
+  private final HostedCoordinators<ShareCoordinator> coordinators;
+  private final List<ShareStateClient> states = new ArrayList<>();
+  private final SharePartitions partitions;
+  private final HostedSessions sessions;
+
+  /**
+   * Begins to coordinate and to serve on the partitions that are led here and will be.
+   *
+   * @param forState reaches share coordinators on other brokers
+   * @param forDeadLetters reaches dead-letter topics; a slow one must not hold up acknowledgements
+   */
+  public HostedShares(
+      BrokerConfig config,
+      Supplier<ClusterImage> image,
+      Partitions hosted,
+      ControllerClient controller,
+      OtherBrokers forState,
+      OtherBrokers forDeadLetters) {
+    List<Shard> shards = hosted.shards();
+    long quarterBytes = shards.getFirst().budget().of(ResourceBudget.Share.SHARE_GROUPS) / 4;
+    this.hosted = hosted;
+    coordinators = ShareCoordinators.start(config, image, hosted, quarterBytes);
+    List<ShardShares> shardShares = new ArrayList<>();
+    for (Shard shard : shards) {
+      TopicCreation topics = new TopicCreation(shard, controller);
+      states.add(new ShareStateClient(shard, coordinators, forState, topics, image));
+      shardShares.add(
+          new ShardShares(
+              new ShareWorld(
+                  shard,
+                  states.getLast(),
+                  new DeadLetterProducer(shard, config, image, hosted, forDeadLetters, topics),
+                  new ShareGroupSettings(config.shares(), image),
+                  new LockMemory(2 * quarterBytes / shards.size()),
+                  new ShareCounters(null))));
+    }
+    partitions = new SharePartitions(image, hosted, shardShares);
+    sessions = new HostedSessions(shards, partitions, config.shares().maxSessions(), quarterBytes);
+  }
+
+  public HostedCoordinators<ShareCoordinator> coordinators() {
+    return coordinators;
+  }
+
+  /** A shard's way to the share coordinators of the cluster. */
+  public ShareStateAdmin states(Shard shard) {
+    return states.get(shard.index());
+  }
+
+  public SharePartitions partitions() {
+    return partitions;
+  }
+
+  public HostedSessions sessions() {
+    return sessions;
+  }
+
+  /** Asks all shards for what they count, and waits for that; not to be called on a shard. */
+  public ShareFigures figures() {
+    return ShareFigures.sum(
+        hosted
+            .askAll(
+                hosted.shards().getFirst(),
+                owner -> CompletableFuture.completedStage(owner.shard()).thenApply(this::figuresOf))
+            .toCompletableFuture()
+            .join());
+  }
+
+  private ShareFigures figuresOf(Shard shard) {
+    ShardShares own = partitions.on(shard);
+    return new ShareFigures(
+        sessions.on(shard).size(),
+        sessions.on(shard).partitionCount(),
+        own.world().memory().usedBytes(),
+        ShardShares.activityOf(own.world().counters()),
+        own.figures());
+  }
+}

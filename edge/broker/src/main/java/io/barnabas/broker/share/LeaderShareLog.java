@@ -1,0 +1,132 @@
+package io.barnabas.broker.share;
+
+import io.barnabas.coordinator.share.delivery.ShareLog;
+import io.barnabas.environment.FileSlice;
+import io.barnabas.environment.Lane;
+import io.barnabas.environment.Outbound;
+import io.barnabas.environment.Shard;
+import io.barnabas.log.AbortedTransaction;
+import io.barnabas.log.PartitionLog;
+import io.barnabas.log.TimestampedOffset;
+import io.barnabas.log.integrity.ReadCheck;
+import io.barnabas.log.read.ReadResult;
+import io.barnabas.replication.PartitionLeader;
+import io.barnabas.replication.Reader;
+import io.barnabas.replication.WaitTicket;
+import java.nio.ByteBuffer;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/** A partition as one share partition reads it, through its leader. To be used on its shard. */
+final class LeaderShareLog implements ShareLog {
+  private final Shard shard;
+  private final PartitionLeader leader;
+  private final ReadMemory memory;
+  private final WaitTicket ticket = new WaitTicket();
+  private @Nullable Runnable onGrowth;
+
+  LeaderShareLog(Shard shard, PartitionLeader leader, ReadMemory memory) {
+    this.shard = shard;
+    this.leader = leader;
+    this.memory = memory;
+  }
+
+  @Override
+  public String topic() {
+    return leader.log().topicPartition().topic();
+  }
+
+  @Override
+  public int leaderEpoch() {
+    return leader.leaderEpoch();
+  }
+
+  @Override
+  public long startOffset() {
+    return leader.log().logStartOffset();
+  }
+
+  @Override
+  public long endOffset(boolean isReadCommitted) {
+    return isReadCommitted ? leader.log().lastStableOffset() : leader.log().highWatermark();
+  }
+
+  @Override
+  public CompletionStage<Long> offsetAt(long timestampMs) {
+    long end = endOffset(false);
+    return leader
+        .log()
+        .offsetForTimestamp(timestampMs)
+        .thenApply(found -> Math.min(end, found.map(TimestampedOffset::offset).orElse(end)));
+  }
+
+  @Override
+  public CompletionStage<Slice> read(long offset, int maxBytes, boolean isReadCommitted) {
+    PartitionLog log = leader.log();
+    int bytes = Math.min(maxBytes, memory.maxReadBytes());
+    return memory.inTurn(
+        () ->
+            (isReadCommitted
+                    ? log.readStable(offset, bytes)
+                    : log.read(offset, bytes, log.highWatermark(), true))
+                .thenCompose(
+                    read -> load(read).thenApply(batches -> sliceOf(batches, read.aborted()))));
+  }
+
+  /** The check tells the log of corruption, so that the replica is repaired. */
+  private CompletionStage<ByteBuffer> load(ReadResult read) {
+    if (!(read.data() instanceof Outbound.FileBytes(FileSlice slice))) {
+      return CompletableFuture.completedStage(((Outbound.Bytes) read.data()).buffer());
+    }
+    int key = leader.log().topicPartition().partition();
+    boolean isWarm = slice.file().isInMemory(slice.position(), slice.sizeBytes());
+    Lane lane = isWarm ? shard.disk().lane(key) : shard.disk().coldLane(key);
+    ReadCheck check = read.check();
+    return (check == null ? CompletableFuture.completedStage(slice) : check.verify(lane, slice))
+        .thenCompose(intact -> lane.submit(_ -> intact.load()));
+  }
+
+  private static Slice sliceOf(ByteBuffer batches, List<AbortedTransaction> aborted) {
+    Map<Long, List<AbortedTransaction>> byProducer =
+        aborted.stream().collect(Collectors.groupingBy(AbortedTransaction::producerId));
+    return new Slice(
+        batches,
+        batch ->
+            batch.isTransactional()
+                && byProducer.getOrDefault(batch.producerId(), List.of()).stream()
+                    .anyMatch(
+                        it ->
+                            it.firstOffset() <= batch.baseOffset()
+                                && batch.baseOffset() <= it.lastOffset()));
+  }
+
+  @Override
+  public void watch(Runnable task) {
+    boolean isWatching = onGrowth != null;
+    onGrowth = task;
+    if (!isWatching) {
+      // No mark is above this one, so it waits for the next commit.
+      leader
+          .whenReadable(ticket, Long.MAX_VALUE, Reader.CONSUMER)
+          .whenCompleteAsync((_, _) -> onGrown(), shard);
+    }
+  }
+
+  private void onGrown() {
+    Runnable task = onGrowth;
+    onGrowth = null;
+    if (task != null) {
+      task.run();
+    }
+  }
+
+  @Override
+  public void stopWatching() {
+    onGrowth = null;
+    leader.forget(ticket);
+  }
+}

@@ -1,0 +1,162 @@
+package io.barnabas.broker.share;
+
+import static io.barnabas.coordinator.share.delivery.ShareCounters.Event.ACCEPTED;
+import static io.barnabas.coordinator.share.delivery.ShareCounters.Event.DEAD_LETTER_FAILURE;
+import static io.barnabas.coordinator.share.delivery.ShareCounters.Event.DEAD_LETTER_REQUEST;
+import static io.barnabas.coordinator.share.delivery.ShareCounters.Event.DEAD_LETTER_WRITTEN;
+import static io.barnabas.coordinator.share.delivery.ShareCounters.Event.GIVEN_UP;
+import static io.barnabas.coordinator.share.delivery.ShareCounters.Event.LOCK_EXPIRED;
+import static io.barnabas.coordinator.share.delivery.ShareCounters.Event.REDELIVERED;
+import static io.barnabas.coordinator.share.delivery.ShareCounters.Event.REJECTED;
+import static io.barnabas.coordinator.share.delivery.ShareCounters.Event.RELEASED;
+import static io.barnabas.coordinator.share.delivery.ShareCounters.Event.RENEWED;
+
+import io.barnabas.broker.partition.PartitionListener;
+import io.barnabas.console.figures.ShareActivity;
+import io.barnabas.console.figures.SharePartitionFigures;
+import io.barnabas.coordinator.share.delivery.ShareCounters;
+import io.barnabas.coordinator.share.delivery.ShareCounts;
+import io.barnabas.coordinator.share.delivery.SharePartition;
+import io.barnabas.coordinator.share.delivery.ShareWorld;
+import io.barnabas.coordinator.share.state.SharePartitionKey;
+import io.barnabas.log.TopicPartition;
+import io.barnabas.protocol.ErrorCode;
+import io.barnabas.protocol.RefusedException;
+import io.barnabas.replication.PartitionLeader;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** The share partitions of the partitions that are led on one shard. To be used on it. */
+final class ShardShares implements PartitionListener {
+  /** One that nobody has used between two sweeps is closed; its state is stored. */
+  private static final long SWEEP_INTERVAL_MS = 60_000;
+
+  private final ShareWorld world;
+  private final ReadMemory readMemory;
+  private final Map<TopicPartition, Map<String, SharePartition>> open = new LinkedHashMap<>();
+  private final Set<SharePartition> used = new HashSet<>();
+  private boolean isSweepScheduled;
+
+  ShardShares(ShareWorld world) {
+    this.world = world;
+    this.readMemory = new ReadMemory(world.shard());
+  }
+
+  ShareWorld world() {
+    return world;
+  }
+
+  ReadMemory readMemory() {
+    return readMemory;
+  }
+
+  @Nullable SharePartition find(TopicPartition partition, String groupId) {
+    SharePartition found = open.getOrDefault(partition, Map.of()).get(groupId);
+    if (found != null) {
+      used.add(found);
+    }
+    return found;
+  }
+
+  /** Begins to load it where it is not open. */
+  SharePartition open(PartitionLeader leader, SharePartitionKey key) {
+    TopicPartition partition = leader.log().topicPartition();
+    if (!key.topicId().equals(leader.log().identity().topicId())) {
+      throw new RefusedException(ErrorCode.UNKNOWN_TOPIC_ID, partition + " is of another topic id");
+    }
+    SharePartition found = find(partition, key.groupId());
+    if (found != null) {
+      return found;
+    }
+    LeaderShareLog log = new LeaderShareLog(world.shard(), leader, readMemory);
+    SharePartition opened =
+        new SharePartition(world, key, log, () -> remove(partition, key.groupId()));
+    open.computeIfAbsent(partition, _ -> new LinkedHashMap<>()).put(key.groupId(), opened);
+    used.add(opened);
+    scheduleSweep();
+    return opened;
+  }
+
+  private void remove(TopicPartition partition, String groupId) {
+    open.computeIfPresent(
+        partition,
+        (_, groups) -> {
+          used.remove(groups.remove(groupId));
+          return groups.isEmpty() ? null : groups;
+        });
+  }
+
+  @Override
+  public void onEnded(TopicPartition partition) {
+    var why =
+        new RefusedException(
+            ErrorCode.NOT_LEADER_OR_FOLLOWER, partition + " is not led here any more");
+    List.copyOf(open.getOrDefault(partition, Map.of()).values()).forEach(it -> it.close(why));
+  }
+
+  private void scheduleSweep() {
+    if (!isSweepScheduled && !open.isEmpty()) {
+      isSweepScheduled = true;
+      world.shard().timers().schedule(SWEEP_INTERVAL_MS, this::sweep);
+    }
+  }
+
+  private void sweep() {
+    isSweepScheduled = false;
+    var why =
+        new RefusedException(ErrorCode.NOT_LEADER_OR_FOLLOWER, "The share partition was idle");
+    open.values().stream()
+        .flatMap(groups -> groups.values().stream())
+        .filter(it -> !used.contains(it) && it.isIdle())
+        .toList()
+        .forEach(it -> it.close(why));
+    used.clear();
+    scheduleSweep();
+  }
+
+  List<SharePartitionFigures> figures() {
+    List<SharePartitionFigures> all = new ArrayList<>();
+    open.forEach(
+        (partition, groups) ->
+            groups.forEach(
+                (groupId, it) ->
+                    it.counts()
+                        .ifPresent(
+                            counts ->
+                                all.add(figuresOf(groupId, partition, counts, it.counters())))));
+    return all;
+  }
+
+  private static SharePartitionFigures figuresOf(
+      String groupId, TopicPartition partition, ShareCounts counts, ShareCounters counters) {
+    return new SharePartitionFigures(
+        groupId,
+        partition.topic(),
+        partition.partition(),
+        counts.waiting(),
+        counts.inFlight(),
+        counts.retrying(),
+        counts.archiving(),
+        counts.isBlocked(),
+        activityOf(counters));
+  }
+
+  static ShareActivity activityOf(ShareCounters counters) {
+    return new ShareActivity(
+        counters.get(ACCEPTED),
+        counters.get(RELEASED),
+        counters.get(REJECTED),
+        counters.get(RENEWED),
+        counters.get(LOCK_EXPIRED),
+        counters.get(REDELIVERED),
+        counters.get(GIVEN_UP),
+        counters.get(DEAD_LETTER_WRITTEN),
+        counters.get(DEAD_LETTER_REQUEST),
+        counters.get(DEAD_LETTER_FAILURE));
+  }
+}

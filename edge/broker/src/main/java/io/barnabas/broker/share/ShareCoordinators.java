@@ -1,0 +1,99 @@
+package io.barnabas.broker.share;
+
+import io.barnabas.broker.coordinator.CoordinatorTopic;
+import io.barnabas.broker.coordinator.HostedCoordinators;
+import io.barnabas.broker.coordinator.PartitionCoordinatorLog;
+import io.barnabas.broker.coordinator.ShardCoordinators;
+import io.barnabas.broker.partition.Failure;
+import io.barnabas.broker.partition.Partitions;
+import io.barnabas.coordinator.runtime.CoordinatorMetrics;
+import io.barnabas.coordinator.runtime.CoordinatorRuntime;
+import io.barnabas.coordinator.runtime.StateBudget;
+import io.barnabas.coordinator.share.state.ShareCoordinator;
+import io.barnabas.environment.Shard;
+import io.barnabas.metadata.config.BrokerConfig;
+import io.barnabas.metadata.config.ShareConfig;
+import io.barnabas.metadata.image.ClusterImage;
+import io.barnabas.metadata.image.TopicImage;
+import io.barnabas.protocol.primitive.Uuid;
+import io.barnabas.record.CompressionType;
+import io.barnabas.replication.PartitionLeader;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Has this broker coordinate the partitions of {@code __share_group_state} that it leads. */
+final class ShareCoordinators {
+  private static final Logger log = LoggerFactory.getLogger(ShareCoordinators.class);
+
+  private final BrokerConfig config;
+  private final Supplier<ClusterImage> image;
+  private final StateBudget budget;
+
+  private ShareCoordinators(BrokerConfig config, Supplier<ClusterImage> image, long heapBytes) {
+    this.config = config;
+    this.image = image;
+    this.budget = new StateBudget("share group state", heapBytes);
+  }
+
+  static HostedCoordinators<ShareCoordinator> start(
+      BrokerConfig config, Supplier<ClusterImage> image, Partitions partitions, long heapBytes) {
+    ShareCoordinators all = new ShareCoordinators(config, image, heapBytes);
+    CoordinatorTopic topic = CoordinatorTopic.ofShareState(config.shares());
+    return new HostedCoordinators<>(
+        topic,
+        image,
+        partitions,
+        partitions.shards().stream()
+            .map(
+                shard ->
+                    new ShardCoordinators<>(
+                        shard, topic.name(), leader -> all.runtime(shard, leader)))
+            .toList());
+  }
+
+  private CoordinatorRuntime<ShareCoordinator> runtime(Shard shard, PartitionLeader leader) {
+    ShareConfig shares = config.shares();
+    var terms =
+        new ShareCoordinator.Config(
+            shares.updatesPerSnapshot(), shares.coldSnapshotIntervalMs(), shares.pruneIntervalMs());
+    return new CoordinatorRuntime<>(
+        shard,
+        new PartitionCoordinatorLog(
+            leader,
+            CompressionType.ofId(shares.topicCompressionCodec()),
+            shares.writeTimeoutMs(),
+            config.cluster()),
+        ShareCoordinator.RECORD_TYPES,
+        context ->
+            new ShareCoordinator(context, terms, new Host(image, leader, shares.writeTimeoutMs())),
+        CoordinatorMetrics.NONE,
+        budget);
+  }
+
+  private record Host(Supplier<ClusterImage> image, PartitionLeader leader, int timeoutMs)
+      implements ShareCoordinator.Host {
+    @Override
+    public int partitionCount(Uuid topicId) {
+      TopicImage topic = image.get().topics().find(topicId);
+      return topic == null ? 0 : topic.partitions().size();
+    }
+
+    @Override
+    public void prune(long offset) {
+      if (offset > leader.log().logStartOffset()) {
+        leader
+            .deleteRecordsBefore(offset, timeoutMs)
+            .exceptionally(
+                failure -> {
+                  log.warn(
+                      "Pruning {} before offset {} failed: {}",
+                      leader.log().topicPartition(),
+                      offset,
+                      Failure.of(failure).message());
+                  return offset;
+                });
+      }
+    }
+  }
+}

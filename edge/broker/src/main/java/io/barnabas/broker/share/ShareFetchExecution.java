@@ -1,0 +1,183 @@
+package io.barnabas.broker.share;
+
+import io.barnabas.broker.partition.Failure;
+import io.barnabas.broker.share.SharePartitions.Target;
+import io.barnabas.coordinator.share.delivery.Acquired;
+import io.barnabas.coordinator.share.delivery.Demand;
+import io.barnabas.coordinator.share.delivery.SharePartition;
+import io.barnabas.environment.Shard;
+import io.barnabas.environment.Timers;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Queue;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Acquires for one ShareFetch: from one partition after the other, since a record is locked when it
+ * is read. Where all have nothing it waits for one that has. To be used on the connection's shard.
+ */
+public final class ShareFetchExecution {
+  /** What the fetch has found; a partition that is in neither map has nothing. */
+  public record Result(Map<Target, Acquired> acquired, Map<Target, Failure> failures) {}
+
+  private final SharePartitions partitions;
+  private final Shard shard;
+  private final ReadMemory memory;
+  private final Demand demand;
+  private final int maxBytes;
+  private final Result result = new Result(new LinkedHashMap<>(), new LinkedHashMap<>());
+  private final CompletableFuture<Result> done = new CompletableFuture<>();
+  private final Queue<Target> toRead = new ArrayDeque<>();
+  private final List<Target> empty = new ArrayList<>();
+  private final Set<Target> awaited = new LinkedHashSet<>();
+  private final Set<Target> unverified = new LinkedHashSet<>();
+  private Timers.@Nullable Timer timer;
+  private long records;
+  private long bytes;
+  private boolean isReading;
+  private boolean isAdvancing;
+  private boolean isStopped;
+
+  /**
+   * A fetch that has not begun.
+   *
+   * @param demand for all partitions together
+   */
+  public ShareFetchExecution(SharePartitions partitions, Shard shard, Demand demand) {
+    this.partitions = partitions;
+    this.shard = shard;
+    this.memory = partitions.on(shard).readMemory();
+    this.demand = demand;
+    this.maxBytes = Math.clamp(demand.maxBytes(), 1, memory.maxReadBytes());
+  }
+
+  /**
+   * Completes when it has records, an error, or no more time.
+   *
+   * @param newInSession some of the targets
+   */
+  public CompletionStage<Result> start(
+      List<Target> targets, List<Target> newInSession, long maxWaitMs) {
+    toRead.addAll(targets);
+    unverified.addAll(newInSession);
+    isStopped |= maxWaitMs <= 0 || targets.isEmpty();
+    if (!isStopped) {
+      timer = shard.timers().schedule(maxWaitMs, this::stop);
+    }
+    advance();
+    return done;
+  }
+
+  /** Waits no longer. Not to be called before the start. */
+  public void stop() {
+    isStopped = true;
+    advance();
+  }
+
+  /** Ends the locks of a result that can't be sent. */
+  public void giveBack() {
+    result
+        .acquired()
+        .keySet()
+        .forEach(target -> tell(target, it -> it.releaseAllOf(demand.memberId())));
+  }
+
+  private void advance() {
+    if (isAdvancing) {
+      return;
+    }
+    isAdvancing = true;
+    while (!isReading && !done.isDone()) {
+      if (!toRead.isEmpty() && !isFull()) {
+        read(toRead.remove());
+      } else if (isStopped || isFull() || records > 0 || !result.failures().isEmpty()) {
+        end();
+      } else if (!empty.isEmpty()) {
+        await(empty.removeLast());
+      } else {
+        break;
+      }
+    }
+    isAdvancing = false;
+  }
+
+  private boolean isFull() {
+    return records >= demand.maxRecords() || bytes >= maxBytes || (bytes > 0 && memory.isTight());
+  }
+
+  private void read(Target target) {
+    isReading = true;
+    Demand rest =
+        new Demand(
+            demand.memberId(),
+            (int) (demand.maxRecords() - records),
+            demand.isExact(),
+            (int) (maxBytes - bytes),
+            bytes == 0,
+            demand.batchSize());
+    partitions
+        .acquire(shard, target, rest, unverified.remove(target))
+        .whenComplete(
+            (acquired, failure) -> {
+              isReading = false;
+              if (failure == null) {
+                add(target, acquired);
+              } else {
+                result.failures().put(target, Failure.of(failure));
+              }
+              advance();
+            });
+  }
+
+  private void add(Target target, Acquired acquired) {
+    if (acquired.ranges().isEmpty()) {
+      empty.add(target);
+      return;
+    }
+    result.acquired().put(target, acquired);
+    records += acquired.count();
+    bytes += acquired.batches().remaining();
+    memory.hold(acquired.batches().remaining());
+  }
+
+  private void await(Target target) {
+    awaited.add(target);
+    partitions
+        .whenAvailable(shard, target, this)
+        .whenComplete(
+            (_, failure) -> {
+              if (done.isDone()) {
+                return;
+              }
+              awaited.remove(target);
+              if (failure == null) {
+                toRead.add(target);
+              } else {
+                result.failures().put(target, Failure.of(failure));
+              }
+              advance();
+            });
+  }
+
+  private void end() {
+    if (timer != null) {
+      timer.cancel();
+    }
+    awaited.forEach(target -> tell(target, it -> it.forget(this)));
+    unverified.forEach(target -> tell(target, SharePartition::verify));
+    memory.hold(-bytes);
+    done.complete(result);
+  }
+
+  private void tell(Target target, Consumer<SharePartition> message) {
+    partitions.tell(target.key().groupId(), target.partition(), message);
+  }
+}

@@ -1,0 +1,72 @@
+package io.barnabas.broker.share;
+
+import io.barnabas.coordinator.share.delivery.ShareSettings;
+import io.barnabas.metadata.config.ShareConfig;
+import io.barnabas.metadata.config.ShareGroupConfig;
+import io.barnabas.metadata.image.ClusterImage;
+import io.barnabas.metadata.image.ConfigResource;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.OptionalLong;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** The settings of share groups, parsed once for each image. To be used on one shard. */
+final class ShareGroupSettings implements Function<String, ShareSettings> {
+  private final ShareConfig config;
+  private final Supplier<ClusterImage> image;
+  private final ShareSettings defaults;
+
+  /** Only of groups that have settings of their own, so the image bounds it. */
+  private final Map<String, ShareSettings> parsed = new HashMap<>();
+
+  private @Nullable ClusterImage parsedFrom;
+
+  ShareGroupSettings(ShareConfig config, Supplier<ClusterImage> image) {
+    this.config = config;
+    this.image = image;
+    this.defaults = of(config.ofGroup(Map.of()));
+  }
+
+  @Override
+  @SuppressWarnings("ReferenceEquality") // an image is replaced whole
+  public ShareSettings apply(String groupId) {
+    ClusterImage current = image.get();
+    if (current != parsedFrom) {
+      parsed.clear();
+      parsedFrom = current;
+    }
+    Map<String, String> own = current.configs(ConfigResource.ofGroup(groupId));
+    return own.isEmpty() ? defaults : parsed.computeIfAbsent(groupId, _ -> of(config.ofGroup(own)));
+  }
+
+  private static ShareSettings of(ShareGroupConfig group) {
+    return new ShareSettings(
+        group.lockDurationMs(),
+        group.deliveryLimit(),
+        group.maxLocks(),
+        group.isReadCommitted(),
+        group.allowsRenewal(),
+        resetOf(group),
+        new ShareSettings.Scheduling(
+            group.backoffMs(),
+            group.maxBackoffMs(),
+            group.delayMs(),
+            group.isOrderedByKey(),
+            group.bypassesHeadOfLine()),
+        group.deadLetterTopic().isEmpty()
+            ? null
+            : new ShareSettings.DeadLetters(group.deadLetterTopic(), group.copiesDeadLetters()));
+  }
+
+  private static ShareSettings.Reset resetOf(ShareGroupConfig group) {
+    OptionalLong beforeMs = group.startsBeforeMs();
+    if (beforeMs.isPresent()) {
+      return new ShareSettings.Reset.ByDuration(beforeMs.getAsLong());
+    }
+    return group.startsAtEarliest()
+        ? new ShareSettings.Reset.Earliest()
+        : new ShareSettings.Reset.Latest();
+  }
+}

@@ -1,0 +1,138 @@
+package io.barnabas.broker.share;
+
+import io.barnabas.broker.partition.Partitions;
+import io.barnabas.coordinator.share.delivery.AckRange;
+import io.barnabas.coordinator.share.delivery.Acquired;
+import io.barnabas.coordinator.share.delivery.Demand;
+import io.barnabas.coordinator.share.delivery.SharePartition;
+import io.barnabas.coordinator.share.session.ShareSessions;
+import io.barnabas.coordinator.share.state.SharePartitionKey;
+import io.barnabas.environment.Shard;
+import io.barnabas.log.TopicPartition;
+import io.barnabas.metadata.image.ClusterImage;
+import io.barnabas.metadata.image.TopicImage;
+import io.barnabas.protocol.ErrorCode;
+import io.barnabas.protocol.RefusedException;
+import java.util.List;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+
+/**
+ * The way to this broker's share partitions from any shard. Stages complete on the asking one, and
+ * fail with what {@link Failure} reads. Immutable.
+ */
+public final class SharePartitions {
+  /** A share partition, with the name that its topic has now. */
+  public record Target(SharePartitionKey key, TopicPartition partition) {}
+
+  private final Supplier<ClusterImage> image;
+  private final Partitions partitions;
+  private final List<ShardShares> shards;
+
+  SharePartitions(Supplier<ClusterImage> image, Partitions partitions, List<ShardShares> shards) {
+    this.image = image;
+    this.partitions = partitions;
+    this.shards = List.copyOf(shards);
+    partitions.orderAll(owner -> owner.follow(on(owner.shard())));
+  }
+
+  ShardShares on(Shard shard) {
+    return shards.get(shard.index());
+  }
+
+  private ShardShares ownerOf(Target target) {
+    return on(partitions.shardOf(target.partition()));
+  }
+
+  /**
+   * Looks a partition up.
+   *
+   * @throws RefusedException where the cluster has no such topic or partition
+   */
+  public Target resolve(String groupId, ShareSessions.Partition wanted) {
+    TopicImage topic = image.get().topics().find(wanted.topicId());
+    if (topic == null) {
+      throw new RefusedException(ErrorCode.UNKNOWN_TOPIC_ID, ErrorCode.UNKNOWN_TOPIC_ID.message());
+    }
+    if (topic.partition(wanted.index()) == null) {
+      throw new RefusedException(
+          ErrorCode.UNKNOWN_TOPIC_OR_PARTITION, ErrorCode.UNKNOWN_TOPIC_OR_PARTITION.message());
+    }
+    return new Target(
+        new SharePartitionKey(groupId, topic.id(), wanted.index()),
+        new TopicPartition(topic.name(), wanted.index()));
+  }
+
+  public int lockDurationMs(Shard asker, String groupId) {
+    return on(asker).world().settings().apply(groupId).lockDurationMs();
+  }
+
+  /** Completes when the acknowledgements are committed. */
+  public CompletionStage<Void> acknowledge(
+      Shard asker, Target target, String memberId, List<AckRange> ranges) {
+    return partitions.<Void>ask(
+        asker,
+        target.partition(),
+        _ -> {
+          SharePartition found = ownerOf(target).find(target.partition(), target.key().groupId());
+          if (found == null) {
+            throw new RefusedException(
+                ErrorCode.UNKNOWN_TOPIC_OR_PARTITION,
+                "The group has fetched nothing from this leader");
+          }
+          return found.acknowledge(memberId, ranges);
+        });
+  }
+
+  /** Ends a member's locks. */
+  void release(ShareSessions.Member member, List<ShareSessions.Partition> fetched) {
+    for (ShareSessions.Partition partition : fetched) {
+      TopicImage topic = image.get().topics().find(partition.topicId());
+      if (topic != null) {
+        tell(
+            member.groupId(),
+            new TopicPartition(topic.name(), partition.index()),
+            it -> it.releaseAllOf(member.memberId()));
+      }
+    }
+  }
+
+  /**
+   * Locks what can be delivered now.
+   *
+   * @param isNewInSession see {@link SharePartition#verify}
+   */
+  CompletionStage<Acquired> acquire(
+      Shard asker, Target target, Demand demand, boolean isNewInSession) {
+    return partitions.<Acquired>ask(
+        asker,
+        target.partition(),
+        leader -> {
+          SharePartition partition = ownerOf(target).open(leader, target.key());
+          if (isNewInSession) {
+            partition.verify();
+          }
+          return partition.acquire(demand);
+        });
+  }
+
+  CompletionStage<Void> whenAvailable(Shard asker, Target target, Object ticket) {
+    return partitions.<Void>ask(
+        asker,
+        target.partition(),
+        leader -> ownerOf(target).open(leader, target.key()).whenAvailable(ticket));
+  }
+
+  /** Tells a share partition something, if it is open. */
+  void tell(String groupId, TopicPartition partition, Consumer<SharePartition> message) {
+    partitions.order(
+        partition,
+        owner -> {
+          SharePartition found = on(owner.shard()).find(partition, groupId);
+          if (found != null) {
+            message.accept(found);
+          }
+        });
+  }
+}
