@@ -8,6 +8,7 @@ import io.barnabas.broker.group.HostedGroups;
 import io.barnabas.broker.group.NoShareStates;
 import io.barnabas.broker.handler.CoordinatorType;
 import io.barnabas.broker.metrics.GroupCounters;
+import io.barnabas.broker.share.HostedShares;
 import io.barnabas.broker.transaction.CoordinatedEnrollment;
 import io.barnabas.broker.transaction.Enrollment;
 import io.barnabas.broker.transaction.HostedTransactions;
@@ -20,8 +21,11 @@ import io.barnabas.coordinator.transaction.TransactionCoordinator;
 import io.barnabas.environment.Shard;
 import io.barnabas.environment.Transport;
 import io.barnabas.metadata.config.BrokerConfig;
+import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 
@@ -33,7 +37,7 @@ import java.util.function.Function;
  * @param participants of transactions that are coordinated on any broker
  * @param others the connections to other brokers
  * @param groupCounters what groups have done here
- * @param shareStates gives each shard its way to the share coordinators
+ * @param shares share partitions and share coordinators
  */
 public record Coordination(
     HostedCoordinators<GroupCoordinator> groups,
@@ -43,9 +47,9 @@ public record Coordination(
     TransactionParticipants participants,
     List<OtherBrokers> others,
     GroupCounters groupCounters,
-    Function<Shard, ShareStateAdmin> shareStates) {
+    Optional<HostedShares> shares) {
 
-  /** Without share coordinators. */
+  /** Without share groups. */
   public Coordination(
       HostedCoordinators<GroupCoordinator> groups,
       HostedCoordinators<TransactionCoordinator> transactions,
@@ -62,7 +66,12 @@ public record Coordination(
         participants,
         others,
         groupCounters,
-        _ -> new NoShareStates());
+        Optional.empty());
+  }
+
+  /** Gives each shard its way to the share coordinators. */
+  Function<Shard, ShareStateAdmin> shareStates() {
+    return shard -> shares.map(it -> it.states(shard)).orElseGet(NoShareStates::new);
   }
 
   /** Has transactions know of the partitions that their producers write to. */
@@ -72,17 +81,26 @@ public record Coordination(
 
   /** The coordinators that clients can look for. */
   Map<CoordinatorType, HostedCoordinators<?>> byType() {
-    return Map.of(CoordinatorType.GROUP, groups, CoordinatorType.TRANSACTION, transactions);
+    Map<CoordinatorType, HostedCoordinators<?>> all = new EnumMap<>(CoordinatorType.class);
+    all.put(CoordinatorType.GROUP, groups);
+    all.put(CoordinatorType.TRANSACTION, transactions);
+    shares.ifPresent(it -> all.put(CoordinatorType.SHARE, it.coordinators()));
+    return all;
   }
 
   /** Begins to coordinate on the partitions that the member leads and will lead. */
   static Coordination start(
       BrokerConfig config, List<Shard> shards, ClusterMember member, Transport transport) {
     GroupCounters counters = new GroupCounters();
-    Function<Shard, ShareStateAdmin> shareStates = _ -> new NoShareStates();
-    HostedCoordinators<GroupCoordinator> groups =
-        HostedGroups.start(config, shards, member, counters, shareStates);
     ControllerClient controller = new ControllerClient(member.home(), member.controller());
+    OtherBrokers forShareState = new OtherBrokers(config, shards, transport, member.image());
+    OtherBrokers forDeadLetters = new OtherBrokers(config, shards, transport, member.image());
+    HostedShares shares =
+        new HostedShares(
+            config, member.image(), member.partitions(), controller, forShareState, forDeadLetters);
+    HostedCoordinators<GroupCoordinator> groups =
+        HostedGroups.start(config, shards, member, counters, shares::states);
+
     List<ProducerIds> producerIds =
         shards.stream()
             .map(shard -> new ProducerIds(shard, controller, member.image(), config.nodeId()))
@@ -91,13 +109,10 @@ public record Coordination(
     // A marker waits for its replicas; no producer's question is to wait behind it.
     OtherBrokers forMarkers = new OtherBrokers(config, shards, transport, member.image());
     OtherBrokers forQuestions = new OtherBrokers(config, shards, transport, member.image());
+    List<OtherBrokers> others = List.of(forMarkers, forQuestions, forShareState, forDeadLetters);
     member
         .controller()
-        .addListener(
-            (before, after, _) -> {
-              forMarkers.onImage(before, after);
-              forQuestions.onImage(before, after);
-            });
+        .addListener((before, after, _) -> others.forEach(it -> it.onImage(before, after)));
     HostedCoordinators<TransactionCoordinator> transactions =
         HostedTransactions.start(config, shards, member, producerIds, markers, forMarkers);
     return new Coordination(
@@ -106,14 +121,21 @@ public record Coordination(
         markers,
         producerIds,
         new TransactionParticipants(transactions, forQuestions),
-        List.of(forMarkers, forQuestions),
+        others,
         counters,
-        shareStates);
+        Optional.of(shares));
   }
 
   /** Ends all coordinators; completes on the asking shard when all who waited are answered. */
   CompletionStage<Void> stop(Shard asker) {
-    return transactions.stop(asker).thenCompose(_ -> groups.stop(asker));
+    return transactions
+        .stop(asker)
+        .thenCompose(_ -> groups.stop(asker))
+        .thenCompose(
+            _ ->
+                shares
+                    .map(it -> it.coordinators().stop(asker))
+                    .orElseGet(() -> CompletableFuture.completedStage(null)));
   }
 
   /** Closes the connections to other brokers, when nobody can ask any more. */

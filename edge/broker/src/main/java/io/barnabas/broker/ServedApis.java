@@ -383,7 +383,8 @@ public final class ServedApis {
 
   /** All APIs that clients are served, each with the permissions that it needs. */
   public static List<ApiRow<?>> ofBrokers() {
-    return Stream.concat(ROWS.stream(), GroupApis.ROWS.stream())
+    return Stream.of(ROWS, GroupApis.ROWS, ShareApis.ROWS)
+        .flatMap(List::stream)
         .filter(row -> row.server().isAssignableFrom(BrokerParts.class))
         .toList();
   }
@@ -396,7 +397,7 @@ public final class ServedApis {
   /** Makes the handlers of all that a broker's or a controller's listeners serve. */
   public static ApiTable of(NodeParts node) {
     return new ApiTable(
-        Stream.of(ROWS, GroupApis.ROWS, ControllerApis.ROWS)
+        Stream.of(ROWS, GroupApis.ROWS, ShareApis.ROWS, ControllerApis.ROWS)
             .flatMap(List::stream)
             .filter(row -> row.isServedBy(node))
             .map(row -> row.serve(node))

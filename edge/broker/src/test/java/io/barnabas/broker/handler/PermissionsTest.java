@@ -16,10 +16,12 @@ import io.barnabas.protocol.message.AddPartitionsToTxnRequest.AddPartitionsToTxn
 import io.barnabas.protocol.message.MetadataRequest;
 import io.barnabas.protocol.message.MetadataResponse;
 import io.barnabas.protocol.message.MetadataResponse.MetadataResponseTopic;
+import io.barnabas.protocol.primitive.Uuid;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
@@ -75,6 +77,7 @@ class PermissionsTest {
   @Test
   void everyApiAsksForItsPermissions() {
     broker.createTopic(SampleRequests.TOPIC);
+    broker.createTopic(ShareSamples.TOPIC);
     List<String> wrong = new ArrayList<>();
     for (ApiRow<?> row : ServedApis.ofBrokers()) {
       if (OF_QUORUM.contains(row.key()) || OF_USERS.contains(row.key())) {
@@ -104,7 +107,12 @@ class PermissionsTest {
 
   private Set<ErrorCode> refusals(ApiKey api, Permission permission) {
     SampleRequests samples = new SampleRequests(permission.type());
-    Set<ErrorCode> errors = ErrorCodes.in(client.ask(samples.versionOf(api), samples.of(api)));
+    Uuid topicId = Objects.requireNonNull(broker.image().topics().find(ShareSamples.TOPIC)).id();
+    if (api == ApiKey.SHARE_ACKNOWLEDGE) {
+      client.ask(2, ShareSamples.fetch(topicId));
+    }
+    Message request = ShareSamples.has(api) ? ShareSamples.of(api, topicId) : samples.of(api);
+    Set<ErrorCode> errors = ErrorCodes.in(client.ask(samples.versionOf(api), request));
     errors.retainAll(REFUSALS);
     return errors;
   }

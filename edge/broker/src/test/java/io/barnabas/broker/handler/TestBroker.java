@@ -21,6 +21,7 @@ import io.barnabas.broker.partition.Partitions;
 import io.barnabas.broker.partition.ShardPartitions;
 import io.barnabas.broker.request.ApiTable;
 import io.barnabas.broker.request.RequestDispatcher;
+import io.barnabas.broker.share.HostedShares;
 import io.barnabas.broker.transaction.Markers;
 import io.barnabas.broker.transaction.ProducerIds;
 import io.barnabas.broker.transaction.TransactionParticipants;
@@ -138,7 +139,8 @@ final class TestBroker {
         producerIds(config),
         new TransactionParticipants(transactions, others),
         List.of(others),
-        new GroupCounters());
+        new GroupCounters(),
+        Optional.of(new HostedShares(config, this::image, partitions, client, others, others)));
   }
 
   private <C extends StateMachine> HostedCoordinators<C> idle(
