@@ -118,6 +118,7 @@ public final class Broker {
         new BrokerMetrics(
             config, shards, member, coordination.groups(), coordination.groupCounters());
     metrics.countControllerRequests(controller::metricsOf);
+    coordination.shares().ifPresent(it -> metrics.countShares(it::figures));
     Entrance entrance = new Entrance(config, member.image(), network);
     Entrance.Service service = new ClientService(apis, metrics::of, audit);
     // What the console reads for itself is no traffic that anybody wants to know of.

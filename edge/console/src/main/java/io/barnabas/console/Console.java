@@ -89,7 +89,9 @@ public final class Console implements AutoCloseable {
 
   private static Answer metrics(ObservedBroker broker, Watch watch, Sight sight) {
     return Answer.text(
-        sight.metrics(PrometheusText.of(broker.figures(), sight.groups(watch.groups()))));
+        sight.metrics(
+            PrometheusText.of(broker.figures(), sight.groups(watch.groups()))
+                + PrometheusText.of(broker.shares().onTopics(sight::seesTopic))));
   }
 
   private static Answer probe(Optional<String> problem) {

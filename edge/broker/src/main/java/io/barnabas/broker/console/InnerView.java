@@ -17,6 +17,7 @@ import io.barnabas.console.figures.ClusterHealth;
 import io.barnabas.console.figures.ConsoleMemory;
 import io.barnabas.console.figures.ObservedBroker;
 import io.barnabas.console.figures.ObservedNode;
+import io.barnabas.console.figures.ShareFigures;
 import io.barnabas.console.login.Accounts;
 import io.barnabas.environment.Shard;
 import io.barnabas.environment.Transport;
@@ -92,6 +93,11 @@ public final class InnerView implements ObservedBroker, ObservedNode {
   @Override
   public BrokerFigures figures() {
     return metrics.figures();
+  }
+
+  @Override
+  public ShareFigures shares() {
+    return metrics.shares();
   }
 
   @Override

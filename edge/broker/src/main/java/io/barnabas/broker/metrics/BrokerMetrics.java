@@ -12,6 +12,7 @@ import io.barnabas.console.figures.ClusterFigures;
 import io.barnabas.console.figures.GroupCount;
 import io.barnabas.console.figures.NodeMetrics;
 import io.barnabas.console.figures.ReplicaFigures;
+import io.barnabas.console.figures.ShareFigures;
 import io.barnabas.console.figures.Traffic;
 import io.barnabas.coordinator.group.GroupCoordinator;
 import io.barnabas.coordinator.group.GroupKind;
@@ -38,6 +39,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /** Adds up what all shards count, when somebody asks. */
@@ -56,6 +58,7 @@ public final class BrokerMetrics {
   private final QuorumContact contact;
   private volatile Function<Shard, ShardMetrics> connections = this::of;
   private volatile MetricSource process = _ -> {};
+  private volatile Supplier<ShareFigures> shares = () -> ShareFigures.NONE;
 
   public BrokerMetrics(
       BrokerConfig config,
@@ -87,6 +90,15 @@ public final class BrokerMetrics {
                     new ShardMetrics(
                         shard, topic -> member.image().get().topics().find(topic) != null))
             .toList();
+  }
+
+  public void countShares(Supplier<ShareFigures> source) {
+    shares = source;
+  }
+
+  /** As {@link #figures}, for share groups. */
+  public ShareFigures shares() {
+    return shares.get();
   }
 
   /** The counters of a shard, to be used on it. */
