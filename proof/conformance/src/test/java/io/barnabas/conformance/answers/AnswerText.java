@@ -112,6 +112,9 @@ final class AnswerText {
   /** Beside an error, the wording is each broker's own, and nobody reads on. */
   private static boolean meansNothing(Object struct, String field)
       throws ReflectiveOperationException {
+    if (field.equals("acknowledgeErrorMessage")) {
+      return (short) struct.getClass().getMethod("acknowledgeErrorCode").invoke(struct) != 0;
+    }
     return (field.equals("errorMessage") || field.equals("abortedTransactions"))
         && (short) struct.getClass().getMethod("errorCode").invoke(struct) != 0;
   }
@@ -127,7 +130,7 @@ final class AnswerText {
       case null -> "null";
       case List<?> list when !ANY.contains(name) -> list(name, list, indent);
       case List<?> _ -> "any";
-      case Short code when name.equals("errorCode") ->
+      case Short code when name.equals("errorCode") || name.equals("acknowledgeErrorCode") ->
           Objects.toString(ErrorCode.forCode(code), code.toString());
       case Uuid id when !id.equals(Uuid.ZERO) -> own("id", id.toString());
       case Number _, String _, Boolean _, Uuid _ -> scalar(name, value.toString());

@@ -1,0 +1,290 @@
+package io.barnabas.broker.share;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.barnabas.broker.cluster.InternalTopics;
+import io.barnabas.broker.simulated.SimulatedBroker;
+import io.barnabas.broker.simulated.WireClient;
+import io.barnabas.environment.Outbound;
+import io.barnabas.protocol.message.CreateTopicsRequest;
+import io.barnabas.protocol.message.CreateTopicsRequest.CreatableTopic;
+import io.barnabas.protocol.message.CreateTopicsResponse;
+import io.barnabas.protocol.message.DeleteTopicsRequest;
+import io.barnabas.protocol.message.FindCoordinatorRequest;
+import io.barnabas.protocol.message.IncrementalAlterConfigsRequest;
+import io.barnabas.protocol.message.IncrementalAlterConfigsResponse;
+import io.barnabas.protocol.message.ListOffsetsRequest;
+import io.barnabas.protocol.message.ListOffsetsResponse;
+import io.barnabas.protocol.message.ProduceRequest;
+import io.barnabas.protocol.message.ShareFetchRequest;
+import io.barnabas.protocol.message.ShareFetchRequest.AcknowledgementBatch;
+import io.barnabas.protocol.message.ShareFetchResponse;
+import io.barnabas.protocol.message.ShareGroupHeartbeatRequest;
+import io.barnabas.protocol.message.ShareGroupHeartbeatResponse;
+import io.barnabas.protocol.primitive.Uuid;
+import io.barnabas.record.RecordBatchBuilder;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** A whole broker of three shards in virtual time, and members that speak the protocol. */
+class SimulatedShareGroupTest {
+  private static final int PARTITIONS = 4;
+  private static final byte ACCEPT = 1;
+  private static final byte REJECT = 3;
+
+  private final SimulatedBroker broker =
+      new SimulatedBroker(3)
+          .set("share.coordinator.state.topic.num.partitions", "2")
+          .set("offsets.topic.num.partitions", "1")
+          .set("errors.deadletterqueue.auto.create.topics.enable", "true");
+  private WireClient admin;
+  private Uuid topicId;
+
+  private final class Member {
+    final WireClient client = broker.connect();
+    final String id;
+    int epoch;
+
+    Member(String id) {
+      this.id = id;
+    }
+
+    Member join() {
+      var request =
+          new ShareGroupHeartbeatRequest()
+              .groupId("g")
+              .memberId(id)
+              .subscribedTopicNames(List.of("jobs"));
+      ShareGroupHeartbeatResponse joined = client.ask(1, request);
+      assertThat(joined.assignment().topicPartitions().getFirst().partitions()).isNotEmpty();
+      return this;
+    }
+
+    /** Acknowledges in the first partition. */
+    ShareFetchRequest request(int maxWaitMs, AcknowledgementBatch... acks) {
+      var partitions =
+          IntStream.range(0, PARTITIONS)
+              .mapToObj(
+                  it ->
+                      new ShareFetchRequest.FetchPartition()
+                          .partitionIndex(it)
+                          .acknowledgementBatches(it == 0 ? List.of(acks) : List.of()))
+              .toList();
+      return new ShareFetchRequest()
+          .groupId("g")
+          .memberId(id)
+          .shareSessionEpoch(epoch++)
+          .maxWaitMs(maxWaitMs)
+          .maxRecords(100)
+          .topics(
+              List.of(new ShareFetchRequest.FetchTopic().topicId(topicId).partitions(partitions)));
+    }
+
+    List<String> fetch(int maxWaitMs, AcknowledgementBatch... acks) {
+      return deliveries(client.ask(2, request(maxWaitMs, acks)));
+    }
+  }
+
+  /** Each as partition:first-last/count. */
+  private static List<String> deliveries(ShareFetchResponse response) {
+    assertThat(response.errorCode()).isZero();
+    List<String> all = new ArrayList<>();
+    for (var partition :
+        response.responses().stream().flatMap(it -> it.partitions().stream()).toList()) {
+      assertThat(partition.errorCode() | partition.acknowledgeErrorCode())
+          .as("%s", partition)
+          .isZero();
+      partition
+          .acquiredRecords()
+          .forEach(
+              it ->
+                  all.add(
+                      "%d:%d-%d/%d"
+                          .formatted(
+                              partition.partitionIndex(),
+                              it.firstOffset(),
+                              it.lastOffset(),
+                              it.deliveryCount())));
+    }
+    return all;
+  }
+
+  private static AcknowledgementBatch ack(long offset, byte type) {
+    return new AcknowledgementBatch()
+        .firstOffset(offset)
+        .lastOffset(offset)
+        .acknowledgeTypes(List.of(type));
+  }
+
+  @BeforeEach
+  void start() {
+    broker.start();
+    admin = broker.connect();
+    CreateTopicsResponse created =
+        admin.ask(
+            7,
+            new CreateTopicsRequest()
+                .topics(
+                    List.of(
+                        new CreatableTopic()
+                            .name("jobs")
+                            .numPartitions(PARTITIONS)
+                            .replicationFactor((short) 1))));
+    topicId = created.topics().getFirst().topicId();
+    configure("share.auto.offset.reset", "earliest");
+    admin.ask(3, new FindCoordinatorRequest().key("g"));
+    broker.runForMs(1_000);
+  }
+
+  private void configure(String name, String value) {
+    var config = new IncrementalAlterConfigsRequest.AlterableConfig().name(name).value(value);
+    var group =
+        new IncrementalAlterConfigsRequest.AlterConfigsResource()
+            .resourceType((byte) 32)
+            .resourceName("g")
+            .configs(List.of(config));
+    IncrementalAlterConfigsResponse altered =
+        admin.ask(1, new IncrementalAlterConfigsRequest().resources(List.of(group)));
+    assertThat(altered.responses().getFirst().errorMessage()).isNull();
+  }
+
+  private void produce(int partition, int records) {
+    RecordBatchBuilder batch = new RecordBatchBuilder();
+    IntStream.range(0, records)
+        .forEach(it -> batch.add(broker.world().wallMs(), null, UTF_8.encode("v" + it)));
+    var data =
+        new ProduceRequest.PartitionProduceData()
+            .index(partition)
+            .records(Outbound.of(batch.build()));
+    admin.ask(
+        9,
+        new ProduceRequest()
+            .acks((short) -1)
+            .topicData(
+                List.of(
+                    new ProduceRequest.TopicProduceData()
+                        .name("jobs")
+                        .partitionData(List.of(data)))));
+  }
+
+  /** -1 is the latest offset, -2 the earliest. */
+  private long offsetOf(String topic, int partition, long which) {
+    var wanted =
+        new ListOffsetsRequest.ListOffsetsPartition().partitionIndex(partition).timestamp(which);
+    ListOffsetsResponse listed =
+        admin.ask(
+            5,
+            new ListOffsetsRequest()
+                .replicaId(-1)
+                .topics(
+                    List.of(
+                        new ListOffsetsRequest.ListOffsetsTopic()
+                            .name(topic)
+                            .partitions(List.of(wanted)))));
+    return listed.topics().getFirst().partitions().getFirst().offset();
+  }
+
+  @Test
+  void aNewMemberNeedsOneHeartbeatAndOneFetchForItsFirstRecord() {
+    produce(2, 3);
+
+    assertThat(new Member("a").join().fetch(300)).containsExactly("2:0-2/1");
+  }
+
+  @Test
+  void eachBatchWakesOneOfTheWaitingMembers() {
+    List<Member> members = Stream.of("a", "b", "c").map(id -> new Member(id).join()).toList();
+    members.forEach(it -> it.client.send(2, it.request(30_000)));
+    broker.runForMs(1_000);
+
+    produce(1, 1);
+    broker.runForMs(100);
+    assertThat(members).filteredOn(it -> it.client.hasAnswer()).hasSize(1);
+    produce(1, 1);
+    broker.runForMs(100);
+    assertThat(members).filteredOn(it -> it.client.hasAnswer()).hasSize(2);
+
+    members.forEach(it -> it.client.close());
+    broker.runForMs(100);
+    assertThat(broker.openExchanges()).isZero();
+  }
+
+  @Test
+  void theRecordsOfALostConnectionGoToAnotherMember() {
+    produce(0, 2);
+    Member lost = new Member("a").join();
+    lost.fetch(1_000);
+
+    lost.client.close();
+
+    assertThat(new Member("b").join().fetch(1_000)).containsExactly("0:0-1/2");
+  }
+
+  @Test
+  void anAnsweredAcknowledgementSurvivesAPowerCut() {
+    produce(0, 3);
+    Member member = new Member("a").join();
+    member.fetch(1_000);
+    member.fetch(0, ack(1, ACCEPT));
+
+    broker.crash();
+    broker.start();
+
+    assertThat(new Member("b").fetch(5_000)).containsExactly("0:0-0/1", "0:2-2/1");
+  }
+
+  @Test
+  void stateSurvivesPruningAnIdleSharePartitionAndARestart() {
+    produce(0, 3);
+    Member member = new Member("a").join();
+    member.fetch(1_000);
+    member.fetch(0, ack(0, ACCEPT), ack(2, ACCEPT));
+
+    broker.runForMs(1_000_000);
+    admin = broker.connect();
+    assertThat(
+            offsetOf(InternalTopics.SHARE_STATE, 0, -2)
+                + offsetOf(InternalTopics.SHARE_STATE, 1, -2))
+        .isPositive();
+    broker.stop();
+    broker.crash();
+    broker.start();
+
+    assertThat(new Member("b").fetch(5_000)).containsExactly("0:1-1/2");
+  }
+
+  @Test
+  void deadLettersGoOnlyToATopicThatIsMeantForThem() {
+    configure("errors.deadletterqueue.topic.name", "jobs");
+    produce(0, 1);
+    Member member = new Member("a").join();
+    member.fetch(1_000);
+    member.fetch(20_000, ack(0, REJECT));
+    assertThat(offsetOf("jobs", 0, -1)).isEqualTo(1);
+
+    configure("errors.deadletterqueue.topic.name", "dlq.jobs");
+    broker.runForMs(20_000);
+
+    assertThat(offsetOf("dlq.jobs", 0, -1)).isEqualTo(1);
+  }
+
+  @Test
+  void aWaitingFetchHearsThatItsTopicIsDeleted() {
+    Member member = new Member("a").join();
+    ShareFetchRequest request = member.request(30_000);
+    member.client.send(2, request);
+    broker.runForMs(1_000);
+
+    admin.ask(5, new DeleteTopicsRequest().timeoutMs(5_000).topicNames(List.of("jobs")));
+    broker.runForMs(1_000);
+
+    assertThat(member.client.hasAnswer()).isTrue();
+    ShareFetchResponse response = member.client.receive(2, request);
+    assertThat(response.responses().getFirst().partitions()).anyMatch(it -> it.errorCode() != 0);
+  }
+}
