@@ -20,6 +20,7 @@ import java.util.List;
 /** The cluster as Kafka's metadata log says it is, and as this node goes on with it. */
 public final class KafkaImage {
   private static final byte RECOVERED = 0;
+  private static final long PRODUCER_IDS_PER_RECORD = 1_000_000;
 
   private KafkaImage() {}
 
@@ -54,13 +55,22 @@ public final class KafkaImage {
             case ConfigRecord config -> delta.replay(config);
             case AccessControlEntryRecord acl -> delta.replay(acl);
             case ClientQuotaRecord quota -> delta.replay(quota);
-            case ProducerIdsRecord ids -> delta.replay(ids);
             case UserScramCredentialRecord credential -> delta.replay(credential);
             case DelegationTokenRecord token -> delta.replay(token);
             default -> {}
           }
         });
+    delta.replay(new ProducerIdsRecord().brokerId(-1).nextProducerId(firstProducerId(kafka)));
     return delta.applyUpTo(kafka.offset());
+  }
+
+  /**
+   * After a rollback Kafka counts on from its own next id, and would drop a new producer's batches
+   * as duplicates if ours had used that id. The gap grows with Kafka's log, so that a second
+   * takeover does not repeat the ids of the first.
+   */
+  private static long firstProducerId(ClusterImage kafka) {
+    return kafka.nextProducerId() + (kafka.offset() + 1) * PRODUCER_IDS_PER_RECORD;
   }
 
   private static PartitionRecord ledBy(int nodeId, PartitionRecord partition) {

@@ -6,6 +6,7 @@ import io.barnabas.metadata.Simulation;
 import io.barnabas.metadata.acl.Acls;
 import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.metadata.image.ConfigResource;
+import io.barnabas.metadata.image.ImageDelta;
 import io.barnabas.metadata.image.PartitionImage;
 import io.barnabas.metadata.image.TopicImage;
 import io.barnabas.metadata.quota.Quotas;
@@ -96,7 +97,16 @@ class KafkaImageTest {
   }
 
   @Test
-  void configsAndProducerIdsStayAndKafkasOwnHousekeepingGoes() throws IOException {
+  void aSecondTakeoverGivesOtherProducerIds() throws IOException {
+    ClusterImage first = read(new ProducerIdsRecord().brokerId(NODE).nextProducerId(3000));
+    ClusterImage afterRollback = new ImageDelta(first).applyUpTo(first.offset() + 1);
+
+    assertThat(KafkaImage.takenOver(afterRollback, NODE).nextProducerId())
+        .isGreaterThanOrEqualTo(KafkaImage.takenOver(first, NODE).nextProducerId() + 1_000_000);
+  }
+
+  @Test
+  void configsStayAndKafkasOwnHousekeepingGoes() throws IOException {
     ClientQuotaRecord quota = new ClientQuotaRecord().key("producer_byte_rate").value(5);
     ClusterImage kafka =
         read(
@@ -130,7 +140,7 @@ class KafkaImageTest {
     assertThat(taken.features().get("metadata.version")).isEqualTo((short) 33);
     assertThat(taken.brokers()).isEmpty();
     assertThat(taken.configs(ConfigResource.ofBroker(NODE))).containsEntry("n", "v");
-    assertThat(taken.nextProducerId()).isEqualTo(3000);
+    assertThat(taken.nextProducerId()).isGreaterThan(1_000_000);
     assertThat(taken.quotas()).isNotEqualTo(Quotas.NONE).isEqualTo(kafka.quotas());
     assertThat(taken.acls()).isNotEqualTo(Acls.NONE).isEqualTo(kafka.acls());
   }

@@ -1,14 +1,14 @@
 package io.barnabas.conformance.share;
 
-import java.nio.file.Files;
-import io.barnabas.conformance.broker.Folders;
 import static org.apache.kafka.clients.consumer.AcknowledgeType.ACCEPT;
 import static org.apache.kafka.clients.consumer.AcknowledgeType.RELEASE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.barnabas.conformance.broker.BrokerProcess;
 import io.barnabas.conformance.broker.BrokerSettings;
+import io.barnabas.conformance.broker.Folders;
 import io.barnabas.conformance.broker.KafkaServer;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -39,10 +39,12 @@ class ShareTakeoverTest {
       clients = new ShareClients(kafka.broker().bootstrapServers(), "jobs");
       fill(clients);
       assertThat(acceptOnly(clients, 1, 6, Set.of(1L, 3L))).containsExactly(0L, 1L, 2L, 3L, 4L, 5L);
+      assertThat(offsetOfANewProducer(clients)).isEqualTo(0);
       kafka.stop();
     }
     try (BrokerProcess ours = BrokerProcess.start(settings)) {
       assertThat(acceptOnly(clients, 2, 4, Set.of(0L, 4L))).containsExactly(0L, 2L, 4L, 5L);
+      assertThat(offsetOfANewProducer(clients)).isEqualTo(1);
       ours.stop();
     }
     // The rollback of the migration guide.
@@ -51,6 +53,14 @@ class ShareTakeoverTest {
     Files.move(metadata.resolveSibling("__cluster_metadata-0.kafka"), metadata);
     try (BrokerProcess _ = KafkaServer.V4_4.start(settings)) {
       assertThat(acceptOnly(clients, 3, 2, Set.of(2L, 5L))).containsExactly(2L, 5L);
+      assertThat(offsetOfANewProducer(clients)).isEqualTo(2);
+    }
+  }
+
+  /** With a producer id that was used before, the record would pass for a duplicate. */
+  private static long offsetOfANewProducer(ShareClients clients) throws Exception {
+    try (var producer = clients.producer(Map.of())) {
+      return producer.send(new ProducerRecord<>("plain", "v")).get().offset();
     }
   }
 
