@@ -70,8 +70,9 @@ final class ConfigAlteration {
         }
         ConfigResource known = resource(image, asked.type(), asked.name());
         List<Message> changes = change(image, known, asked.wanted().apply(known));
-        // Anybody may name a new group; topics and brokers have to exist.
-        if (known.type() == ConfigResource.Type.GROUP
+        // Anybody may name a new group or subscription; topics and brokers have to exist.
+        if ((known.type() == ConfigResource.Type.GROUP
+                || known.type() == ConfigResource.Type.CLIENT_METRICS)
             && !changes.isEmpty()
             && image.configs(known).isEmpty()) {
           limit.add();

@@ -63,6 +63,12 @@ class MetadataLimitTest {
   }
 
   @Test
+  void clientMetricsSubscriptionsAreBounded() {
+    assertThat(Stream.of("a", "b", "c", "d", "a").map(it -> config(16, it, "interval.ms")))
+        .containsExactly(OK, OK, OK, REFUSED, OK);
+  }
+
+  @Test
   void tokensAreBounded() {
     var command =
         new Command.CreateToken(
@@ -127,12 +133,15 @@ class MetadataLimitTest {
   }
 
   private short groupConfig(String group) {
+    return config(32, group, "consumer.session.timeout.ms");
+  }
+
+  private short config(int type, String name, String key) {
     var resource =
         new AlterConfigsResource()
-            .resourceType((byte) 32)
-            .resourceName(group)
-            .configs(
-                List.of(new AlterableConfig().name("consumer.session.timeout.ms").value("50000")));
+            .resourceType((byte) type)
+            .resourceName(name)
+            .configs(List.of(new AlterableConfig().name(key).value("50000")));
     var request = new IncrementalAlterConfigsRequest().resources(List.of(resource));
     return cluster
         .run(new Command.IncrementalAlterConfigs(request))
