@@ -91,7 +91,7 @@ public final class Console implements AutoCloseable {
     return Answer.text(
         sight.metrics(
             PrometheusText.of(broker.figures(), sight.groups(watch.groups()))
-                + PrometheusText.of(broker.shares().onTopics(sight::seesTopic))));
+                + PrometheusText.of(sight.shares(broker.shares()))));
   }
 
   private static Answer probe(Optional<String> problem) {

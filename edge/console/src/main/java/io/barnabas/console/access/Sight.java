@@ -9,6 +9,7 @@ import io.barnabas.console.alert.Alert;
 import io.barnabas.console.alert.Watch;
 import io.barnabas.console.cluster.ClusterState;
 import io.barnabas.console.cluster.TopicState;
+import io.barnabas.console.figures.ShareFigures;
 import io.barnabas.console.group.GroupLag;
 import io.barnabas.console.post.Notice;
 import io.barnabas.console.topic.TopicPage;
@@ -51,6 +52,10 @@ public record Sight(Permit permit) {
         all.partitions().stream()
             .filter(it -> permit.allows(DESCRIBE, TOPIC, it.topic()))
             .toList());
+  }
+
+  public ShareFigures shares(ShareFigures all) {
+    return all.only(it -> seesTopic(it.topic()) && permit.allows(DESCRIBE, GROUP, it.group()));
   }
 
   public TopicPage topic(TopicPage all) {

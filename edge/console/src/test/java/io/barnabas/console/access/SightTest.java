@@ -6,6 +6,9 @@ import io.barnabas.console.alert.Alert;
 import io.barnabas.console.alert.LagThreshold;
 import io.barnabas.console.alert.Silence;
 import io.barnabas.console.alert.Watch;
+import io.barnabas.console.figures.ShareActivity;
+import io.barnabas.console.figures.ShareFigures;
+import io.barnabas.console.figures.SharePartitionFigures;
 import io.barnabas.console.group.GroupLag;
 import io.barnabas.console.group.PartitionLag;
 import io.barnabas.console.history.History;
@@ -32,6 +35,19 @@ class SightTest {
             .map(id -> new Alert(id, "GROUP_BEHIND", id, id, 0, false))
             .toList();
     assertThat(sight.alerts(new Watch.State(all, List.of())).alerts())
+        .containsExactly(all.getFirst());
+  }
+
+  @Test
+  void shareMetricsNameNoHiddenGroupOrTopic() {
+    List<SharePartitionFigures> all =
+        Stream.of(List.of("open", "open"), List.of("secret", "open"), List.of("open", "secret"))
+            .map(
+                it ->
+                    new SharePartitionFigures(
+                        it.get(0), it.get(1), 0, 1, 0, 0, 0, false, ShareActivity.NONE))
+            .toList();
+    assertThat(sight.shares(new ShareFigures(0, 0, 0, ShareActivity.NONE, all)).partitions())
         .containsExactly(all.getFirst());
   }
 

@@ -19,14 +19,14 @@ public record ShareFigures(
     List<SharePartitionFigures> partitions) {
   public static final ShareFigures NONE = new ShareFigures(0, 0, 0, ShareActivity.NONE, List.of());
 
-  /** The same without the share partitions of other topics. */
-  public ShareFigures onTopics(Predicate<String> isShown) {
+  /** The same without the share partitions that are not to be shown. */
+  public ShareFigures only(Predicate<SharePartitionFigures> isShown) {
     return new ShareFigures(
         sessions,
         sessionPartitions,
         lockBytes,
         activity,
-        partitions.stream().filter(it -> isShown.test(it.topic())).toList());
+        partitions.stream().filter(isShown).toList());
   }
 
   public static ShareFigures sum(List<ShareFigures> parts) {
