@@ -152,7 +152,7 @@ final class KafkaMetrics {
     sink.countAndRate(COORDINATOR, "share-group-rebalance", activity.shareRebalances());
     sink.countAndRate(COORDINATOR, "streams-group-rebalance", activity.streamsRebalances());
     sink.attribute(COORDINATOR, "partition-load-time-max", activity.longestLoadNs() / 1e6);
-    for (String protocol : List.of("classic", "consumer")) {
+    for (String protocol : List.of("classic", "consumer", "share", "streams")) {
       sink.attribute(
           COORDINATOR,
           "group-count",
@@ -160,9 +160,15 @@ final class KafkaMetrics {
           "protocol",
           protocol);
     }
-    for (String state : List.of("Empty", "Assigning", "Reconciling", "Stable", "Dead")) {
-      long count = groups(it -> it.protocol().equals("consumer") && it.state().equals(state));
-      sink.attribute(COORDINATOR, "consumer-group-count", count, "state", state);
+    groupsByState("consumer", "Empty", "Assigning", "Reconciling", "Stable", "Dead");
+    groupsByState("share", "Empty", "Stable", "Dead");
+    groupsByState("streams", "Empty", "NotReady", "Assigning", "Reconciling", "Stable", "Dead");
+  }
+
+  private void groupsByState(String protocol, String... states) {
+    for (String state : states) {
+      long count = groups(it -> it.protocol().equals(protocol) && it.state().equals(state));
+      sink.attribute(COORDINATOR, protocol + "-group-count", count, "state", state);
     }
   }
 
