@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Log levels through the official admin client. Apache Kafka passes this test too. */
+/** Log levels through the official admin client. */
 class BrokerLoggersTest {
   private static final ConfigResource LOGGERS =
       new ConfigResource(ConfigResource.Type.BROKER_LOGGER, "1");
