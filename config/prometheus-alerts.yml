@@ -97,3 +97,9 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: 'Group {{ $labels.consumergroup }} is more than ten minutes behind'
+      - alert: BarnabasDeadLettersBlocked
+        expr: barnabas_sharegroupmetrics_deadletterblockedpartitioncount > 0
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: '{{ $labels.instance }} cannot write dead letters; its log says why'

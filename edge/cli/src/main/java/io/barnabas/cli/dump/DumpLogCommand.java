@@ -17,7 +17,7 @@ import picocli.CommandLine.Mixin;
     versionProvider = ToolVersion.class,
     sortOptions = false,
     customSynopsis = "kafka-dump-log.sh --files FILE,... [OPTION]...",
-    description = "Shows what is in the files of a log, and where they are damaged.",
+    description = "Shows what is in the files of a log, and where they are corrupt.",
     footer = {
       "",
       "Examples:",

@@ -77,7 +77,7 @@ final class IndexDump {
   private void checkSanity(List<Entry> entries, SegmentFile file) {
     if (!entries.isEmpty() && !isSane(entries.getFirst(), entries.getLast(), file.baseOffset())) {
       throw new ClientException(
-          "%s is damaged: the last entry (%s) is below the first (%s) or the offset in the name"
+          "%s is corrupt: the last entry (%s) is below the first (%s) or the offset in the name"
               .formatted(file.path(), entries.getLast().text(), entries.getFirst().text()));
     }
     console.out().println(file.path() + " passed sanity check.");

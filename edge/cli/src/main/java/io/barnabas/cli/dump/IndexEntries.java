@@ -19,7 +19,7 @@ final class IndexEntries {
     ByteBuffer entries = ByteBuffer.wrap(Files.readAllBytes(file));
     if (entries.limit() % entryBytes != 0) {
       throw new ClientException(
-          "%s is damaged: its %d bytes are not a whole number of entries of %d"
+          "%s is corrupt: its %d bytes are not a whole number of entries of %d"
               .formatted(file, entries.limit(), entryBytes));
     }
     return entries;

@@ -10,7 +10,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
 
-/** Shows the entries of a journal file, where it ends, and where it is damaged. */
+/** Shows the entries of a journal file, where it ends, and where it is corrupt. */
 final class JournalDump {
   private final DumpOptions options;
   private final Console console;
@@ -58,7 +58,7 @@ final class JournalDump {
         }
         console
             .err()
-            .println("%s: what is at position %d is damaged".formatted(file, damaged.position()));
+            .println("%s: what is at position %d is corrupt".formatted(file, damaged.position()));
       }
     }
   }

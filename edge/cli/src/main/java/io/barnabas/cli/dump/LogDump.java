@@ -11,7 +11,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 
-/** Shows the batches of a log file or a snapshot of the metadata, and where it is damaged. */
+/** Shows the batches of a log file or a snapshot of the metadata, and where it is corrupt. */
 final class LogDump {
   private static final int MAX_EXPANDED_BYTES =
       (int) Math.min(1 << 30, Runtime.getRuntime().maxMemory() / 3);
@@ -135,7 +135,7 @@ final class LogDump {
       console
           .err()
           .println(
-              "%s: the batch at position %d, of offset %d, is damaged: its checksum is wrong"
+              "%s: the batch at position %d, of offset %d, is corrupt: its checksum is wrong"
                   .formatted(file, position, batch.baseOffset()));
     }
   }

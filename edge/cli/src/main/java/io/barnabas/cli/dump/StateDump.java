@@ -48,11 +48,11 @@ final class StateDump {
       CRC32C crc = new CRC32C();
       crc.update(bytes.duplicate().position(CRC_END));
       if (crc.getValue() != snapshot.crc()) {
-        throw new ClientException(file + " is damaged: its checksum is wrong");
+        throw new ClientException(file + " is corrupt: its checksum is wrong");
       }
       return snapshot;
     } catch (MalformedMessageException | IndexOutOfBoundsException e) {
-      throw new ClientException(file + " is damaged: " + e.getMessage(), e);
+      throw new ClientException(file + " is corrupt: " + e.getMessage(), e);
     }
   }
 

@@ -15,7 +15,7 @@ import java.nio.file.Path;
 import java.util.Arrays;
 
 /**
- * Shows the small files of text beside segments and in a log directory. That one is damaged is a
+ * Shows the small files of text beside segments and in a log directory. That one is corrupt is a
  * {@link ClientException}.
  */
 final class TextFileDump {
@@ -39,7 +39,7 @@ final class TextFileDump {
         default -> isKnown = printOffsets(file, name);
       }
     } catch (MalformedFileException e) {
-      throw new ClientException(e.getMessage() == null ? file + " is damaged" : e.getMessage(), e);
+      throw new ClientException(e.getMessage() == null ? file + " is corrupt" : e.getMessage(), e);
     }
     return isKnown;
   }

@@ -23,8 +23,8 @@ final class PlanReport {
         plan.owner().nodeId(),
         plan.metadataVersion(),
         plan.wasClosedInOrder()
-            ? "stopped in order"
-            : "not stopped in order: its logs will be recovered from their recovery points");
+            ? "shut down cleanly"
+            : "not shut down cleanly: its logs will be recovered from their recovery points");
     out.println();
     out.println("Taken over as they are:");
     out.printf(

@@ -82,7 +82,7 @@ record ZooKeeperCheck(PrintStream out, Path file, BrokerConfig config) {
       return false;
     }
     out.println(
-        "The way back leads to Kafka 2.3 or later: earlier ones can't read the groups any more.");
+        "A rollback needs Kafka 2.3 or later: earlier ones can't read the groups any more.");
     String first =
         survey.running().isEmpty() ? "" : "stop all of the brokers " + survey.running() + ", then ";
     out.printf(

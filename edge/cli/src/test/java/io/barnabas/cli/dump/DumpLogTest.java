@@ -148,7 +148,7 @@ class DumpLogTest {
     assertThat(run.out()).contains("isvalid: false");
     assertThat(run.err().lines())
         .containsExactly(
-            log + ": the batch at position 0, of offset 5, is damaged: its checksum is wrong");
+            log + ": the batch at position 0, of offset 5, is corrupt: its checksum is wrong");
   }
 
   @Test
@@ -230,7 +230,7 @@ class DumpLogTest {
     ToolRun run = dump("--index-sanity-check", "--files", index);
     assertThat(run.exitCode()).isEqualTo(1);
     assertThat(run.err())
-        .contains("is damaged: its 15 bytes are not a whole number of entries of 8");
+        .contains("is corrupt: its 15 bytes are not a whole number of entries of 8");
   }
 
   private static ByteBuffer ints(int... values) {
@@ -250,7 +250,7 @@ class DumpLogTest {
                 + " OptionalLong.empty lastTimestamp: 77 firstSequence: 2919 lastSequence: 2999"
                 + " lastOffset: 2999 offsetDelta: 80 timestamp: 77");
     write(snapshot, bytes.put(20, (byte) 1));
-    assertThat(dump("--files", snapshot).err()).contains("is damaged: its checksum is wrong");
+    assertThat(dump("--files", snapshot).err()).contains("is corrupt: its checksum is wrong");
   }
 
   private static ByteBuffer snapshotBytes() {
@@ -334,7 +334,7 @@ class DumpLogTest {
     assertThat(run.err())
         .contains(
             index
-                + " is damaged: the last entry (timestamp: 100 offset: 7) is below the first"
+                + " is corrupt: the last entry (timestamp: 100 offset: 7) is below the first"
                 + " (timestamp: 101 offset: 6)");
     Path empty = folder.resolve(BASE + ".index");
     write(empty);

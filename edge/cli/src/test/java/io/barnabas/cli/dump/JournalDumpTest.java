@@ -125,7 +125,7 @@ class JournalDumpTest {
         .asString()
         .startsWith(entry(8192 + BATCHES_AT, 6));
     assertThat(run.err().lines())
-        .containsExactly(file + ": what is at position " + (8192 + 32) + " is damaged");
+        .containsExactly(file + ": what is at position " + (8192 + 32) + " is corrupt");
     assertThat(run.out()).contains(entry(12288 + BATCHES_AT, 7), "End at position: 16384");
   }
 

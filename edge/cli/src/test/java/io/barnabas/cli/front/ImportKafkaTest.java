@@ -55,7 +55,7 @@ class ImportKafkaTest {
     assertThat(run.err()).isEmpty();
     assertThat(run.exitCode()).isZero();
     assertThat(run.out())
-        .startsWith("Cluster c1, node 4, metadata.version 0, stopped in order.")
+        .startsWith("Cluster c1, node 4, metadata.version 0, shut down cleanly.")
         .contains("0 topics with 0 partitions", "Nothing was changed", "log.dirs=" + data);
     assertThat(names()).isEqualTo(before);
   }
@@ -67,7 +67,7 @@ class ImportKafkaTest {
     ToolRun run = check();
     assertThat(run.exitCode()).isEqualTo(1);
     assertThat(run.out())
-        .contains("not stopped in order", "stands in the way", "controllers [5]", "node 4")
+        .contains("not shut down cleanly", "stands in the way", "controllers [5]", "node 4")
         .endsWith(
             "It can't be taken over like this. Nothing was changed." + System.lineSeparator());
   }

@@ -88,7 +88,7 @@ public final class ChunkReader<K, V> {
       }
     } catch (InvalidBatchException e) {
       throw new ClientException(
-          "%s is damaged near offset %d: %s".formatted(chunk.partition(), position, e.getMessage()),
+          "%s is corrupt near offset %d: %s".formatted(chunk.partition(), position, e.getMessage()),
           e);
     }
   }

@@ -146,7 +146,7 @@ class ConsumerTest {
     assertThat(poll(consumer)).containsExactly("a");
     assertThatThrownBy(() -> poll(consumer))
         .isInstanceOf(ClientException.class)
-        .hasMessageStartingWith("t-0 is damaged near offset 1: the checksum");
+        .hasMessageStartingWith("t-0 is corrupt near offset 1: the checksum");
   }
 
   @Test

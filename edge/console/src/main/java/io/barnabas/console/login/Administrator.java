@@ -45,7 +45,7 @@ public final class Administrator implements Accounts {
       throw new UncheckedIOException(e);
     } catch (IllegalArgumentException e) {
       throw new BadRequestException(
-          "the password's file " + file + " is damaged; delete it, and set a new password");
+          "the password's file " + file + " is corrupt; delete it, and set a new password");
     }
   }
 

@@ -213,6 +213,6 @@ class LoginsTest {
     assertThat(setPassword(PASSWORD, "short").body()).contains("at least 8");
 
     Files.writeString(file(), "something else");
-    assertThat(logIn(PASSWORD).body()).contains("damaged; delete it");
+    assertThat(logIn(PASSWORD).body()).contains("corrupt; delete it");
   }
 }

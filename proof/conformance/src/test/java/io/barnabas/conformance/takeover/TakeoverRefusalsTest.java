@@ -140,7 +140,7 @@ class TakeoverRefusalsTest {
 
   @Test
   void aKafkaThatWasKilledIsRecovered() throws IOException {
-    assertThat(check(killed).output()).contains("not stopped in order");
+    assertThat(check(killed).output()).contains("not shut down cleanly");
     try (BrokerProcess barnabas = BrokerProcess.start(on(killed.toString()));
         KafkaLife life = new KafkaLife(barnabas.broker())) {
       assertThat(barnabas.stderr()).anyMatch(line -> line.contains("Kafka had no clean shutdown"));

@@ -129,7 +129,7 @@ class TakeoverTest {
                 folder.resolve("data2").toString()));
     assertThat(check.errors()).isEmpty();
     assertThat(check.output())
-        .contains("node 1", ", stopped in order.", "5 topics with", "configs of 4 topics")
+        .contains("node 1", ", shut down cleanly.", "5 topics with", "configs of 4 topics")
         .contains("Nothing was changed.");
     assertThat(check.exitCode()).isZero();
     assertThat(files()).isEqualTo(filesBefore);

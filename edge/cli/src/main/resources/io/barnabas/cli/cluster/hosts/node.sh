@@ -89,7 +89,8 @@ start() {
   esac
   mkdir -p "$output_folder"
   [ ! -e "$output" ] || mv "$output" "$output.1"
-  nohup "bin/$1-server-start.sh" "$PWD/config/$settings.properties" > "$output" 2>&1 < /dev/null &
+  # The property bounds the log lines in the output, which nobody rolls.
+  KAFKA_OPTS="${KAFKA_OPTS:-} -Dbarnabas.daemon=true" nohup "bin/$1-server-start.sh" "$PWD/config/$settings.properties" > "$output" 2>&1 < /dev/null &
   looks=$(($2 * 5))
   until grep -qs "$sign" "$output"; do
     kill -0 $! 2> /dev/null || fail "$(tail -n 1 "$output") (see $output in $PWD)"
