@@ -9,6 +9,9 @@ import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.RefusedException;
 import java.util.HashSet;
 import java.util.List;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** Decides which brokers get the replicas of new partitions. */
 final class ReplicaPlacer {
@@ -18,26 +21,49 @@ final class ReplicaPlacer {
     this.randomness = randomness;
   }
 
-  /** Spreads partitions over the brokers that are alive, and over their racks. */
+  /**
+   * Spreads partitions over the brokers in service, and over their racks. Where those are too few,
+   * brokers that are down get the remaining replicas, as in Kafka.
+   */
   List<List<Integer>> place(ClusterImage image, int partitions, int replicationFactor) {
-    List<Place> brokers =
-        image.brokers().values().stream()
-            .filter(BrokerRegistration::takesNewReplicas)
-            .map(broker -> new Place(broker.id(), broker.rack()))
-            .toList();
-    if (replicationFactor > brokers.size()) {
-      throw new RefusedException(
-          ErrorCode.INVALID_REPLICATION_FACTOR,
-          "Unable to replicate the partition "
-              + replicationFactor
-              + " time(s): The target replication factor of "
-              + replicationFactor
-              + " cannot be reached because only "
-              + brokers.size()
-              + " broker(s) are registered.");
+    List<Place> up = places(image, BrokerRegistration::takesNewReplicas);
+    List<Place> down = places(image, broker -> !broker.isInService() && !broker.isCordoned());
+    check(replicationFactor, up.size(), up.size() + down.size());
+    int start = randomness.nextInt(up.size());
+    if (replicationFactor <= up.size()) {
+      return ReplicaSpread.over(up, partitions, replicationFactor, start);
     }
-    return ReplicaSpread.over(
-        brokers, partitions, replicationFactor, randomness.nextInt(brokers.size()));
+    List<List<Integer>> first = ReplicaSpread.over(up, partitions, up.size(), start);
+    List<List<Integer>> rest =
+        ReplicaSpread.over(down, partitions, replicationFactor - up.size(), 0);
+    return IntStream.range(0, partitions)
+        .mapToObj(it -> Stream.concat(first.get(it).stream(), rest.get(it).stream()).toList())
+        .toList();
+  }
+
+  private static List<Place> places(ClusterImage image, Predicate<BrokerRegistration> isWanted) {
+    return image.brokers().values().stream()
+        .filter(isWanted)
+        .map(broker -> new Place(broker.id(), broker.rack()))
+        .toList();
+  }
+
+  private static void check(int factor, int inService, int registered) {
+    if (factor > registered) {
+      throw unreplicable(
+          factor,
+          "The target replication factor of %d cannot be reached because only %d broker(s) are registered."
+              .formatted(factor, registered));
+    }
+    if (inService == 0) {
+      throw unreplicable(factor, "All brokers are currently fenced.");
+    }
+  }
+
+  private static RefusedException unreplicable(int factor, String why) {
+    return new RefusedException(
+        ErrorCode.INVALID_REPLICATION_FACTOR,
+        "Unable to replicate the partition " + factor + " time(s): " + why);
   }
 
   /** Checks the replicas a user chose for one partition. */

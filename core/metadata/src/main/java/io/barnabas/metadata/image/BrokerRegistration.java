@@ -74,9 +74,13 @@ public final class BrokerRegistration {
 
   /** Whether it is in service, and has a log folder that is not cordoned. */
   public boolean takesNewReplicas() {
+    return isInService() && !isCordoned();
+  }
+
+  /** Whether all its log folders are cordoned. */
+  public boolean isCordoned() {
     List<Uuid> cordoned = record.cordonedLogDirs();
-    return isInService()
-        && (cordoned == null || cordoned.isEmpty() || !cordoned.containsAll(logDirs()));
+    return cordoned != null && !cordoned.isEmpty() && cordoned.containsAll(logDirs());
   }
 
   public List<FeatureRange> features() {

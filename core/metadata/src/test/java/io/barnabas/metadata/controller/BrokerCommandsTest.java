@@ -50,6 +50,25 @@ class BrokerCommandsTest {
   }
 
   @Test
+  void aFencedBrokerGetsReplicasOnlyWhereTheOthersAreTooFew() {
+    heartbeat(beat(1, fixture.run(registration(1)).brokerEpoch()));
+    heartbeat(beat(2, fixture.run(registration(2)).brokerEpoch()));
+    fixture.run(registration(3));
+
+    fixture.create(topic("two", 4, 2));
+    fixture.create(topic("three", 4, 3));
+
+    var topics = fixture.controller.image().topics();
+    assertThat(topics.find("two").partitions()).noneMatch(it -> it.replicas().contains(3));
+    assertThat(topics.find("three").partitions())
+        .hasSize(4)
+        .allMatch(it -> it.replicas().size() == 3 && it.replicas().getLast() == 3)
+        .allMatch(it -> it.isr().size() == 2 && !it.isr().contains(3));
+    assertThat(fixture.create(topic("four", 1, 4)).topics().getFirst().errorMessage())
+        .endsWith("only 3 broker(s) are registered.");
+  }
+
+  @Test
   void everyRegistrationHasAHigherEpoch() {
     long first = fixture.run(registration(1)).brokerEpoch();
     fixture.crashAndReopen();
