@@ -56,7 +56,9 @@ class KafkaConfigOracleTest {
           "log.retention.minutes",
           "log.retention.hours",
           "log.flush.scheduler.interval.ms",
-          "log.flush.interval.ms");
+          "log.flush.interval.ms",
+          "offsets.topic.compression.codec",
+          "share.coordinator.state.topic.compression.codec");
 
   private static final List<String> VALUES =
       List.of(
