@@ -1,0 +1,90 @@
+package io.barnabas.conformance.archive;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.barnabas.conformance.broker.Ports;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Map;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The tools for share groups, streams groups and client metrics, on a broker as it is shipped. */
+@Tag("long")
+@Timeout(300)
+class QueueToolsTest {
+  @TempDir static Path temporary;
+  private static Terminal terminal;
+
+  @BeforeAll
+  static void start() throws IOException, InterruptedException {
+    terminal = Terminal.inNewArchive(temporary, Map.of(9092, Ports.free(), 9093, Ports.free()));
+    terminal.edit("config/server.properties", "port=9092", "console.port=-1");
+    terminal.output("bin/kafka-server-start.sh -daemon config/server.properties");
+    terminal.output(
+        "printf 'one\\ntwo\\n' | bin/kafka-console-producer.sh --bootstrap-server localhost:9092 --topic jobs");
+  }
+
+  @AfterAll
+  static void stop() {
+    terminal.close();
+  }
+
+  @Test
+  void aQueueIsReadDescribedResetAndDeleted() {
+    String read = "--topic jobs --group workers --max-messages 2";
+    fromTheBeginning("workers");
+    assertThat(tool("console-share-consumer", read)).contains("one\ntwo\n");
+    assertThat(tool("share-groups", "--list")).contains("workers");
+    assertThat(tool("share-groups", "--describe --group workers"))
+        .containsPattern("workers +jobs +0 +\\S+ +2 +0");
+    assertThat(tool("share-groups", "--describe --state --group workers")).contains("Empty");
+
+    tool("share-groups", "--reset-offsets --group workers --topic jobs --to-earliest --execute");
+    assertThat(tool("share-groups", "--describe --group workers"))
+        .containsPattern("workers +jobs +0 +\\S+ +0 +2");
+    assertThat(tool("console-share-consumer", read)).contains("one\ntwo\n");
+
+    assertThat(tool("share-groups", "--delete --group workers")).contains("was successful");
+    assertThat(tool("share-groups", "--list")).doesNotContain("workers");
+  }
+
+  @Test
+  void theTestConsumersReadAQueue() {
+    fromTheBeginning("timed");
+    assertThat(tool("share-consumer-perf-test", "--topic jobs --group timed --num-records 2"))
+        .containsPattern(", 2, \\d+");
+    fromTheBeginning("checked");
+    assertThat(
+            tool("verifiable-share-consumer", "--topic jobs --group-id checked --max-messages 2"))
+        .contains("records_consumed", "offsets_acknowledged");
+  }
+
+  @Test
+  void aSubscriptionToClientMetricsIsKept() {
+    tool("client-metrics", "--alter --name all --metrics org.apache.kafka. --interval 5000");
+    assertThat(tool("client-metrics", "--list")).contains("all");
+    assertThat(tool("client-metrics", "--describe --name all")).contains("interval.ms=5000");
+  }
+
+  @Test
+  void theToolForStreamsGroupsListsNoneOnANewBroker() {
+    assertThat(tool("streams-groups", "--list --state")).contains("GROUP", "STATE").hasLineCount(1);
+  }
+
+  private static void fromTheBeginning(String group) {
+    tool(
+        "configs",
+        "--entity-type groups --alter --add-config share.auto.offset.reset=earliest --entity-name "
+            + group);
+  }
+
+  private static String tool(String name, String arguments) {
+    return terminal.output(
+        "bin/kafka-%s.sh --bootstrap-server localhost:9092 %s".formatted(name, arguments));
+  }
+}
