@@ -142,7 +142,7 @@ public final class InnerView implements ObservedBroker, ObservedNode {
 
   @Override
   public ClusterHealth health(Set<Integer> unreachable) {
-    return new LocalHealth(config, metrics.health(config).member()).read(unreachable);
+    return new LocalHealth(config, metrics.health(config).member(), metrics).read(unreachable);
   }
 
   @Override

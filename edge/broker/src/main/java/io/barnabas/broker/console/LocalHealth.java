@@ -5,6 +5,7 @@ import static io.barnabas.console.figures.ClusterHealth.NO_CONTROLLER;
 
 import io.barnabas.broker.cluster.ActiveController;
 import io.barnabas.broker.cluster.ClusterMember;
+import io.barnabas.broker.metrics.BrokerMetrics;
 import io.barnabas.console.figures.ClusterHealth;
 import io.barnabas.console.figures.ClusterHealth.Quorum;
 import io.barnabas.console.figures.PartitionFaults;
@@ -26,10 +27,14 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 
 /** Reads the cluster's health from this node's own state. Waits for no shard; any thread. */
-record LocalHealth(BrokerConfig config, ClusterMember member) {
+record LocalHealth(BrokerConfig config, ClusterMember member, BrokerMetrics metrics) {
   ClusterHealth read(Set<Integer> unreachable) {
     ClusterImage image = member.image().get();
     SortedSet<Integer> down = new TreeSet<>(unreachable);
+    if (!config.cluster().isBroker()) {
+      // The console of a dedicated controller has no client to probe them with.
+      down.addAll(metrics.unreachableBrokers());
+    }
     image.brokers().values().stream()
         .filter(BrokerRegistration::isFenced)
         .forEach(broker -> down.add(broker.id()));
@@ -48,7 +53,7 @@ record LocalHealth(BrokerConfig config, ClusterMember member) {
       return config.nodeId();
     }
     // A node may go on naming a leader that is dead.
-    if (config.cluster().isBroker() && member.isControllerSilent()) {
+    if (config.cluster().isBroker() ? member.isControllerSilent() : !metrics.reachesController()) {
       return NO_CONTROLLER;
     }
     if (active.store() instanceof ZooKeeperStore store) {

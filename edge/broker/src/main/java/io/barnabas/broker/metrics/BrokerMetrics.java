@@ -220,6 +220,16 @@ public final class BrokerMetrics {
     return totals;
   }
 
+  /** Whether an active controller responds to this node. Any thread. */
+  public boolean reachesController() {
+    return contact.status().isInContact();
+  }
+
+  /** The unfenced brokers that do not respond while no controller does. Any thread. */
+  public Set<Integer> unreachableBrokers() {
+    return contact.status().unreachable();
+  }
+
   /** What this broker's metadata says of its cluster. */
   public ClusterFigures cluster() {
     return cluster(QuorumContact.Status.IN_CONTACT);

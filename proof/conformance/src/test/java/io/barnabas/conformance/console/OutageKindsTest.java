@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.clients.producer.KafkaProducer;
@@ -83,6 +84,32 @@ class OutageKindsTest {
       cluster.awaitPosted("[node " + leader, "Resolved: the quorum is back");
       awaitNoAlert(cluster, leader, "");
       awaitNoAlert(cluster, leader, far);
+    }
+  }
+
+  /** A follower goes on naming its dead leader, and this one has no heartbeats to go by. */
+  @Test
+  void aDedicatedControllerAlertsWhenTheOtherVotersDie() throws Exception {
+    try (WatchedCluster cluster = new WatchedCluster(folder, Set.of(1))) {
+      cluster.start(Optional.empty());
+      if (controller(cluster, 2) == 1) {
+        signal("-STOP", cluster.node(1).pid());
+        cluster.await(2, "/api/overview", it -> it.at("/status/controllerId").asInt() > 1);
+        signal("-CONT", cluster.node(1).pid());
+      }
+      int leader =
+          cluster
+              .await(1, "/api/overview", it -> it.at("/status/controllerId").asInt() > 1)
+              .at("/status/controllerId")
+              .asInt();
+      awaitNoAlert(cluster, 1, "");
+      cluster.forgetPosted();
+
+      cluster.node(leader == 2 ? 3 : 2).kill();
+      cluster.node(leader).kill();
+      cluster.awaitPosted("[node 1", "quorum lost", "Broker 2 is down", "Broker 3 is down");
+      assertThat(cluster.get(1, "/api/overview"))
+          .contains("\"quorum\":\"LOST\"", "\"brokersDown\":[2,3]");
     }
   }
 

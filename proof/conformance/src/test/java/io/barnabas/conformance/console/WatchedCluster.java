@@ -21,6 +21,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Predicate;
@@ -35,6 +36,7 @@ final class WatchedCluster implements AutoCloseable {
   private static final ObjectMapper JSON = new ObjectMapper();
 
   private final Path folder;
+  private final Set<Integer> dedicatedControllers;
   private final int consolePorts = Ports.free(3);
   private final int controllerPorts = Ports.free(3);
   private final Map<Integer, BrokerSettings> settings = new TreeMap<>();
@@ -44,7 +46,12 @@ final class WatchedCluster implements AutoCloseable {
   private final List<String> posted = new CopyOnWriteArrayList<>();
 
   WatchedCluster(Path folder) throws IOException {
+    this(folder, Set.of());
+  }
+
+  WatchedCluster(Path folder, Set<Integer> dedicatedControllers) throws IOException {
     this.folder = folder;
+    this.dedicatedControllers = dedicatedControllers;
     webhook.createContext(
         "/",
         exchange -> {
@@ -92,15 +99,16 @@ final class WatchedCluster implements AutoCloseable {
         IntStream.rangeClosed(1, 3)
             .mapToObj(it -> it + "@127.0.0.1:" + (controllerPorts + it - 1))
             .collect(Collectors.joining(","));
-    String listener = ",CONTROLLER://127.0.0.1:" + (controllerPorts + id - 1);
-    return node.with("process.roles", "broker,controller")
+    boolean isBroker = !dedicatedControllers.contains(id);
+    String listener = "CONTROLLER://127.0.0.1:" + (controllerPorts + id - 1);
+    return node.with("process.roles", isBroker ? "broker,controller" : "controller")
         .with("controller.listener.names", "CONTROLLER")
         .with("controller.quorum.voters", voters)
         // A busy machine must cause no outage of its own, and alerts must not wait for these.
         .with("broker.session.timeout.ms", "60000")
         .with("controller.quorum.fetch.timeout.ms", "8000")
         .with("controller.quorum.election.timeout.ms", "3000")
-        .with("listeners", node.configs().get("listeners") + listener);
+        .with("listeners", isBroker ? node.configs().get("listeners") + "," + listener : listener);
   }
 
   void restart(int id) throws IOException {
