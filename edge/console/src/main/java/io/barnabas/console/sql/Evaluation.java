@@ -26,7 +26,7 @@ final class Evaluation {
       case Expression.In(Expression value, List<Expression> values) -> isIn(value, values, row);
       case Expression.Like(Expression value, String pattern) -> {
         Object text = of(value, row);
-        yield text == null ? null : (Object) Values.isLike(text.toString(), pattern);
+        yield text == null ? null : (Object) Values.isLike(Values.text(text), pattern);
       }
       case Expression.IsNull(Expression value) -> of(value, row) == null;
       case Expression.Not(Expression value) ->

@@ -98,13 +98,9 @@ final class ExpressionParser {
           left.isTime() ? TimeText.like(left, pattern, zone) : new Expression.Like(left, pattern));
     }
     if (cursor.takeIf("between")) {
-      Expression low = comparedWith(left);
+      Expression low = compared(first, left, Operator.GREATER_OR_EQUAL);
       cursor.expect("and");
-      return notIf(
-          isNot,
-          new Expression.And(
-              new Expression.Comparison(Operator.GREATER_OR_EQUAL, left, low),
-              new Expression.Comparison(Operator.LESS_OR_EQUAL, left, comparedWith(left))));
+      return notIf(isNot, new Expression.And(low, compared(first, left, Operator.LESS_OR_EQUAL)));
     }
     if (isNot) {
       throw cursor.expected("in, like or between");
@@ -113,12 +109,14 @@ final class ExpressionParser {
   }
 
   private Expression compared(Token first, Expression left, Operator operator) {
-    if (isDate(first, left)
-        && cursor.peek().kind() == Token.Kind.TEXT
-        && (operator == Operator.EQUAL || operator == Operator.NOT_EQUAL)) {
-      return notIf(operator == Operator.NOT_EQUAL, TimeText.during(cursor.take(), zone));
+    Token second = cursor.peek();
+    if (isDate(first, left) && second.kind() == Token.Kind.TEXT) {
+      return TimeText.compared(operator, cursor.take(), zone);
     }
     Expression right = comparedWith(left);
+    if (isDate(second, right) && first.kind() == Token.Kind.TEXT) {
+      return TimeText.compared(operator.mirrored(), first, zone);
+    }
     boolean isTimeText = right.isTime() && first.kind() == Token.Kind.TEXT;
     return new Expression.Comparison(
         operator, isTimeText ? new Expression.Literal(TimeText.parse(first, zone)) : left, right);
@@ -135,7 +133,7 @@ final class ExpressionParser {
     do {
       spans.add(
           cursor.peek().kind() == Token.Kind.TEXT
-              ? TimeText.during(cursor.take(), zone)
+              ? TimeText.compared(Operator.EQUAL, cursor.take(), zone)
               : new Expression.Comparison(Operator.EQUAL, Column.TIME, value()));
     } while (cursor.takeIf(","));
     cursor.expect(")");
@@ -224,7 +222,7 @@ final class ExpressionParser {
   private Expression named(Token token) {
     String name = token.text();
     for (Query.Item alias : aliases) {
-      if (alias.name().equalsIgnoreCase(name) && Column.named(name) == null) {
+      if (alias.isNamed(name) && Column.named(name) == null) {
         return alias.value();
       }
     }

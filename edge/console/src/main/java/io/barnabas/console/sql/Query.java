@@ -33,7 +33,12 @@ record Query(
   }
 
   /** A column of the result. */
-  record Item(String name, Expression value) {}
+  record Item(String name, Expression value) {
+    /** A name may be written in either case, but for the path of a field. */
+    boolean isNamed(String written) {
+      return written.contains(".") ? name.equals(written) : name.equalsIgnoreCase(written);
+    }
+  }
 
   record Order(Expression by, boolean isDown) {}
 }

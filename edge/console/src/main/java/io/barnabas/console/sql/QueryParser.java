@@ -155,7 +155,7 @@ final class QueryParser {
           next.kind() == Token.Kind.NUMBER && next.text().equals(String.valueOf(i + 1));
       boolean isName =
           (next.kind() == Token.Kind.WORD || next.kind() == Token.Kind.NAME)
-              && next.text().equalsIgnoreCase(items.get(i).name());
+              && items.get(i).isNamed(next.text());
       if (isNumber || (isName && !cursor.isCall())) {
         cursor.take();
         return items.get(i).value();

@@ -47,8 +47,8 @@ final class TimeText {
     return (hasMillis ? MILLIS : SECONDS).format(Instant.ofEpochMilli(timeMs).atZone(zone));
   }
 
-  /** Holds for the messages of the day, minute or second that is named. */
-  static Expression during(Token token, ZoneId zone) {
+  /** Compares a message's time with the whole day, minute or second that is named. */
+  static Expression compared(Operator operator, Token token, ZoneId zone) {
     ZonedDateTime start = Instant.ofEpochMilli(parse(token, zone)).atZone(zone);
     ChronoUnit unit =
         switch (token.text().strip().length()) {
@@ -57,8 +57,16 @@ final class TimeText {
           case SECOND_CHARS -> ChronoUnit.SECONDS;
           default -> ChronoUnit.MILLIS;
         };
-    return new Expression.And(
-        bound(Operator.GREATER_OR_EQUAL, start), bound(Operator.LESS, start.plus(1, unit)));
+    ZonedDateTime end = start.plus(1, unit);
+    Expression during =
+        new Expression.And(bound(Operator.GREATER_OR_EQUAL, start), bound(Operator.LESS, end));
+    return switch (operator) {
+      case EQUAL -> during;
+      case NOT_EQUAL -> new Expression.Not(during);
+      case LESS, GREATER_OR_EQUAL -> bound(operator, start);
+      case LESS_OR_EQUAL -> bound(Operator.LESS, end);
+      case GREATER -> bound(Operator.GREATER_OR_EQUAL, end);
+    };
   }
 
   private static Expression bound(Operator operator, ZonedDateTime time) {

@@ -12,6 +12,9 @@ final class Values {
 
   private static final int LONG_DIGITS = 19;
 
+  /** An exponent can stand for a billion zeros. */
+  private static final int MAX_ZEROS = 40;
+
   private Values() {}
 
   private static int order(Object left, Object right) {
@@ -43,7 +46,21 @@ final class Values {
         shortest.scale() <= 0
             && (long) shortest.precision() - shortest.scale() <= LONG_DIGITS
             && shortest.toBigInteger().bitLength() < Long.SIZE;
-    return isLong ? Long.valueOf(shortest.longValue()) : shortest;
+    if (isLong) {
+      return shortest.longValue();
+    }
+    return shortest.scale() < 0 && isWrittenOut(shortest) ? shortest.setScale(0) : shortest;
+  }
+
+  /** A value as a pattern sees it: a number has no exponent. */
+  static String text(Object value) {
+    return value instanceof BigDecimal number && isWrittenOut(number)
+        ? number.toPlainString()
+        : value.toString();
+  }
+
+  private static boolean isWrittenOut(BigDecimal number) {
+    return Math.abs((long) number.scale()) <= MAX_ZEROS;
   }
 
   /** The value as a number, null if it is none. */

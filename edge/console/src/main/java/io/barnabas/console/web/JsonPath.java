@@ -1,5 +1,7 @@
 package io.barnabas.console.web;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.ArrayList;
 import java.util.List;
@@ -53,6 +55,11 @@ public record JsonPath(List<String> steps) {
     JsonNode node = document;
     JsonNode dotted = null;
     for (int i = 0; i < steps.size() && node != null; i++) {
+      if (node.isTextual()) {
+        // JSON in a string, as log shippers write it.
+        JsonNode inner = Json.boundedDocument(node.textValue().getBytes(UTF_8));
+        node = Objects.requireNonNullElse(inner, node);
+      }
       if (dotted == null && i + 1 < steps.size()) {
         dotted = node.get(String.join(".", steps.subList(i, steps.size())));
       }

@@ -94,6 +94,14 @@ class QueryTest {
         "JSON(headers, 'shop') = 'castle-1'            | 11 13",
         "date = '1970-01-01' and date <> '1970-01-01 00:00:01' | 10 12 13",
         "date in ('1970-01-01 00:00:02', '1970-01-02') | 12",
+        "date between '1970-01-01' and '1970-01-01'    | 10 11 12 13",
+        "date not between '1970-01-01' and '1970-01-01' | ``",
+        "date <= '1970-01-01 00:00' and date >= '1970-01-01' | 10 11 12 13",
+        "date > '1970-01-01' or date < '1970-01-01'    | ``",
+        "date > '1970-01-01 00:00:01'                  | 12 13",
+        "'1970-01-01' = date and '1970-01-01' >= date  | 10 11 12 13",
+        "'1970-01-01 00:00:01' < date                  | 12 13",
+        "time > '1970-01-01'                           | 11 12 13",
         "date like '1970-01-01T00:00:03'               | 13",
         "'1970-01-01T08:00:02+08:00' < time            | 13",
         "value.customer.name > 5                       | ``",
@@ -214,6 +222,50 @@ class QueryTest {
     String array = "[{\"id\":1,\"x\":2},{\"x\":3},{\"id\":\"b\"}]";
     assertThat(over("select JSONS(msg,'id') from t", new Caveats(), IntStream.of(0), array).rows())
         .containsExactly(List.of("[{\"id\":\"1\"},{},{\"id\":\"b\"}]"));
+  }
+
+  private static List<List<@Nullable Object>> ofOne(String text, String value) {
+    return over(text, new Caveats(), IntStream.of(0), value.replace('\'', '"')).rows();
+  }
+
+  @Test
+  void fieldsThatDifferInCaseAreTwoFields() {
+    assertThat(
+            ofOne(
+                "select value.id, value.ID from t group by value.id, value.ID", "{'id':1,'ID':2}"))
+        .containsExactly(List.of(1L, 2L));
+    assertThat(rows("select value.ID, offset from orders order by value.id desc limit 1"))
+        .extracting(List::getLast)
+        .containsExactly(12L);
+    assertThat(rows("select value.id as Number from orders order by NUMBER desc limit 1"))
+        .containsExactly(List.of(3L));
+    assertThat(
+            ofOne(
+                "select value.id, value.ID from t group by 1, 2 having value.ID = 2",
+                "{'id':1,'ID':2}"))
+        .hasSize(1);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"18446744073709551610", "100000000000000000000", "0.0000001"})
+  void aPatternSeesTheDigitsOfANumber(String number) {
+    assertThat(ofOne("select value.n like '" + number + "' from t", "{'n':" + number + "}"))
+        .containsExactly(List.of(true));
+  }
+
+  @Test
+  void aLongIdThatEndsInZeroKeepsItsDigits() {
+    assertThat(ofOne("select value.n from t", "{'n':18446744073709551610}"))
+        .hasToString("[[18446744073709551610]]");
+  }
+
+  @Test
+  void jsonInAStringHasFieldsToo() {
+    assertThat(
+            ofOne(
+                "select JSON(JSON(msg,'log'),'x'), value.text.x is null from t",
+                "{'log':'{\\'x\\':5}','text':'{no'}"))
+        .containsExactly(List.of(5L, true));
   }
 
   @Test
