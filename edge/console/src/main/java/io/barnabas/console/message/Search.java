@@ -10,13 +10,21 @@ import io.barnabas.console.web.WorkLimit;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.PriorityQueue;
+import java.util.Queue;
 import java.util.Set;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Searches a topic for a text, and tells what it finds, the newest first. */
+/**
+ * Searches a topic for a text, and tells what it finds block by block. The newest 500 matches are
+ * among those told: by offset within a partition, and by time between partitions.
+ */
 public final class Search implements TopicScan.Visitor {
   private static final int MAX_FOUND = 500;
   private static final int SMALL_BYTES = 4096;
@@ -25,8 +33,13 @@ public final class Search implements TopicScan.Visitor {
   private final @Nullable ValueDecoder decoder;
   private final EventStream events;
 
-  /** The newest matches of the block, as many as may still be shown. */
-  private final Deque<Supplier<Message>> inBlock = new ArrayDeque<>();
+  /** The newest matches of the block, as many as may still be shown of its partition. */
+  private final Deque<Match> inBlock = new ArrayDeque<>();
+
+  private final Map<Integer, Integer> foundByPartition = new HashMap<>();
+
+  /** The times of the newest matches that were told. */
+  private final Queue<Long> toldMs = new PriorityQueue<>();
 
   private int found;
 
@@ -35,6 +48,8 @@ public final class Search implements TopicScan.Visitor {
     this.decoder = decoder;
     this.events = events;
   }
+
+  private record Match(long timeMs, Supplier<Message> message) {}
 
   /**
    * How far a search is.
@@ -79,21 +94,35 @@ public final class Search implements TopicScan.Visitor {
   @Override
   public void visit(ConsumerRecord<ByteBuffer, ByteBuffer> message, TransactionStatus status) {
     if (text.isIn(message)) {
-      inBlock.add(preview(message, status));
-      if (++found > MAX_FOUND) {
+      found++;
+      inBlock.add(new Match(message.timestampMs(), preview(message, status)));
+      if (foundByPartition.merge(message.partition().partition(), 1, Integer::sum) > MAX_FOUND) {
         inBlock.removeFirst();
       }
     }
   }
 
+  private boolean isRoomFor(long timeMs) {
+    return toldMs.size() < MAX_FOUND || timeMs > toldMs.element();
+  }
+
   @Override
   public boolean wantsMore(long newestLeftMs) throws IOException {
-    if (!inBlock.isEmpty()) {
-
-      events.tell("found", decodeBlock());
-      inBlock.clear();
+    List<Match> news = new ArrayList<>();
+    for (Match match : inBlock.reversed()) {
+      if (isRoomFor(match.timeMs())) {
+        news.add(match);
+        toldMs.add(match.timeMs());
+      }
+      if (toldMs.size() > MAX_FOUND) {
+        toldMs.remove();
+      }
     }
-    return found < MAX_FOUND;
+    inBlock.clear();
+    if (!news.isEmpty()) {
+      events.tell("found", decode(news));
+    }
+    return isRoomFor(newestLeftMs);
   }
 
   @Override
@@ -119,9 +148,9 @@ public final class Search implements TopicScan.Visitor {
     return () -> decoded;
   }
 
-  private List<Message> decodeBlock() {
+  private List<Message> decode(List<Match> matches) {
     try (WorkLimit.Lease _ = ConsoleBudget.FETCHES.acquire()) {
-      return inBlock.reversed().stream().map(Supplier::get).toList();
+      return matches.stream().map(match -> match.message().get()).toList();
     }
   }
 }

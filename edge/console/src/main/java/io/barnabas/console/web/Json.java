@@ -85,6 +85,8 @@ public final class Json {
     } catch (StreamConstraintsException e) {
       throw new BadRequestException(
           "a JSON document is too large for the console: " + e.getOriginalMessage());
+    } catch (NumberFormatException e) {
+      throw new BadRequestException("a JSON number is too large for the console");
     } catch (IOException | StackOverflowError e) {
       return null;
     }

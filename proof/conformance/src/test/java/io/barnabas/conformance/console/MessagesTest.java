@@ -18,6 +18,7 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.producer.KafkaProducer;
@@ -116,6 +117,35 @@ class MessagesTest {
           () -> api.json("/api/transactions").get("rows").isEmpty(),
           () -> api.get("/api/transactions"));
     }
+  }
+
+  @Test
+  void aSearchFindsTheNewestMatchesOfAllPartitions() {
+    String path = create("hits", 3);
+    long startMs = System.currentTimeMillis() - 10_000;
+    try (var producer = producer(Map.of())) {
+      for (int i = 0; i < 3_600; i++) {
+        // Partition 1 has the newest.
+        var _ =
+            producer.send(
+                new ProducerRecord<>(
+                    "hits", (2 + i / 1_200) % 3, startMs + i, null, ("hit-" + i).getBytes(UTF_8)));
+      }
+    }
+    assertThat(api.get(path + "/search?text=hit"))
+        .contains(IntStream.range(3_100, 3_600).mapToObj(i -> "hit-" + i).toList())
+        .contains("\"searched\":1500,", "\"isOver\":true");
+  }
+
+  @Test
+  void aNumberThatNoDecimalHoldsIsListedAndFound() throws Exception {
+    String path = create("huge", 1);
+    try (var producer = producer(Map.of())) {
+      producer.send(new ProducerRecord<>("huge", "{\"n\":1e9999999999}".getBytes(UTF_8))).get();
+    }
+    assertThat(api.get(path + "/messages")).contains("\"offset\":0", "1e9999999999");
+    assertThat(api.get(path + "/search?text=n")).contains("\"found\":1,");
+    assertThat(api.sql("select sum(value.n) from huge")).contains("too large for the console");
   }
 
   /** Each record of a partition, with all its bytes. */

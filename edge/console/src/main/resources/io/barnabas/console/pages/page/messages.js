@@ -9,6 +9,7 @@ import { Gaps } from './gaps.js';
 import { CopyDialog, SendDialog } from './send.js';
 
 const maxShown = 300;
+const maxFound = 500;
 const idOf = (message) => `${message.partition}:${message.offset}`;
 
 const listed = (positions) => Object.entries(positions).map((pair) => pair.join(':')).join();
@@ -103,7 +104,7 @@ const useMessages = (topic, asked) => {
   const search = () => {
     setState({ messages: [], progress: { searched: 0, total: 0, found: 0 } });
     source.current = listen(query(`${path}/search`, { text: asked.text, in: asked.in, partition: asked.partition, isolation }), {
-      found: (found) => setState((now) => ({ ...now, messages: [...now.messages, ...found].sort((a, b) => b.time - a.time) })),
+      found: (found) => setState((now) => ({ ...now, messages: [...now.messages, ...found].sort((a, b) => b.time - a.time).slice(0, maxFound) })),
       progress: (progress) => {
         setState((now) => ({ ...now, progress, over: progress.isOver }));
         if (progress.isOver) {
