@@ -183,7 +183,9 @@ class QuorumAlertTest {
   /** Below those that the system gives to outgoing connections. */
   private static List<Integer> freePorts() {
     List<Integer> ports = new ArrayList<>();
-    for (int port = 22_000; ports.size() < 6; port++) {
+    // Processes that test side by side begin apart.
+    int first = 22_000 + (int) (ProcessHandle.current().pid() % 1_000) * 8;
+    for (int port = first; ports.size() < 6; port++) {
       try (ServerSocket _ = new ServerSocket(port, 1, InetAddress.ofLiteral("127.0.0.1"))) {
         ports.add(port);
       } catch (IOException _) {
