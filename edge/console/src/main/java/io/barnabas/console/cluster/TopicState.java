@@ -12,6 +12,11 @@ public record TopicState(String name, boolean internal, List<PartitionState> par
     return partitions.stream().mapToLong(partition -> Math.max(0, partition.bytes())).sum();
   }
 
+  /** The partitions whose leaders did not report their offsets. */
+  public int uncounted() {
+    return (int) partitions.stream().filter(it -> it.start() < 0 || it.end() < 0).count();
+  }
+
   public int withoutLeader() {
     return (int) partitions.stream().filter(partition -> partition.leader() < 0).count();
   }

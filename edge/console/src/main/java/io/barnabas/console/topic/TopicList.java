@@ -52,8 +52,8 @@ public record TopicList(long total, List<TopicRow> rows) {
                     List.of(
                         it.name(),
                         it.partitions(),
-                        it.messages(),
-                        it.bytes(),
+                        it.uncounted() > 0 ? "unknown" : it.messages(),
+                        it.uncounted() > 0 ? "unknown" : it.bytes(),
                         it.underReplicated(),
                         it.withoutLeader())));
   }

@@ -6,6 +6,7 @@ import io.barnabas.console.cluster.TopicState;
  * A topic in a list.
  *
  * @param perSecond messages that came in a second, lately
+ * @param uncounted partitions that are missing from messages and bytes
  */
 public record TopicRow(
     String name,
@@ -15,7 +16,21 @@ public record TopicRow(
     long bytes,
     double perSecond,
     int underReplicated,
-    int withoutLeader) {
+    int withoutLeader,
+    int uncounted) {
+
+  /** With all partitions counted. */
+  public TopicRow(
+      String name,
+      boolean internal,
+      int partitions,
+      long messages,
+      long bytes,
+      double perSecond,
+      int underReplicated,
+      int withoutLeader) {
+    this(name, internal, partitions, messages, bytes, perSecond, underReplicated, withoutLeader, 0);
+  }
 
   public static TopicRow of(TopicState topic, double perSecond) {
     return new TopicRow(
@@ -26,6 +41,7 @@ public record TopicRow(
         topic.bytes(),
         perSecond,
         topic.underReplicated(),
-        topic.withoutLeader());
+        topic.withoutLeader(),
+        topic.uncounted());
   }
 }

@@ -115,6 +115,8 @@ class OutageTest {
     assertThat(cluster.log(survivor))
         .contains(
             "Alert BROKER_GONE", "Broker " + first + " is fenced", down, "Offline partitions: 1.");
+    cluster.await(
+        survivor, "/api/topics?search=lonely", it -> it.at("/rows/0/uncounted").asInt() == 1);
     assertThat(cluster.posted()).noneMatch(text -> text.contains("quorum lost"));
     pictures(browser, "one-dead");
   }

@@ -133,7 +133,7 @@ export const Topic = ({ parts: [name, tab = ''] }) => {
   const topic = useData(`/api/topics/${encodeURIComponent(name)}`, 5000);
   return html`<${Loaded} of=${topic}>${(data) => html`
     <${Head} title=${name} above=${html`<a class="crumb" href="/topics">${t('Topics')}</a>`}
-      note=${`${t('{n} messages', { n: brief(data.topic.messages) })} · ${bytes(data.topic.bytes)}${data.topic.perSecond > 0 ? ` · ${brief(data.topic.perSecond)} /s` : ''}`}>
+      note=${data.topic.uncounted ? t('size unknown') : `${t('{n} messages', { n: brief(data.topic.messages) })} · ${bytes(data.topic.bytes)}${data.topic.perSecond > 0 ? ` · ${brief(data.topic.perSecond)} /s` : ''}`}>
       ${tab === '' && html`<${Files} topic=${name} onChange=${() => setVersion(version + 1)} />`}
     <//>
     <nav class="tabs" aria-label=${t('Parts of the topic')}>

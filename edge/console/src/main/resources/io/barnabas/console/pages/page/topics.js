@@ -96,8 +96,8 @@ export const Topics = ({ query: asked }) => {
                       ${topic.withoutLeader > 0 && html` <span class="tag bad">${t('no leader')}</span>`}
                       ${topic.underReplicated > 0 && html` <span class="tag warn">${t('replicas lag')}</span>`}</td>
                     <td class="num">${number(topic.partitions)}</td>
-                    <td class="num">${brief(topic.messages)}</td>
-                    <td class="num">${bytes(topic.bytes)}</td>
+                    <td class="num">${topic.uncounted ? t('unknown') : brief(topic.messages)}</td>
+                    <td class="num">${topic.uncounted ? t('unknown') : bytes(topic.bytes)}</td>
                     <td class="num ${topic.perSecond > 0 ? '' : 'faint'}">${topic.perSecond < 0 ? t('unknown') : topic.perSecond ? `${brief(topic.perSecond)} /s` : '–'}</td>
                   </tr>`;
               })}</tbody>
