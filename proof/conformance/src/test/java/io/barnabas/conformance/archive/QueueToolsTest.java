@@ -41,12 +41,12 @@ class QueueToolsTest {
     assertThat(tool("console-share-consumer", read)).contains("one\ntwo\n");
     assertThat(tool("share-groups", "--list")).contains("workers");
     assertThat(tool("share-groups", "--describe --group workers"))
-        .containsPattern("workers +jobs +0 +\\S+ +2 +0");
+        .containsPattern("workers +jobs +0 +2 +0");
     assertThat(tool("share-groups", "--describe --state --group workers")).contains("Empty");
 
     tool("share-groups", "--reset-offsets --group workers --topic jobs --to-earliest --execute");
     assertThat(tool("share-groups", "--describe --group workers"))
-        .containsPattern("workers +jobs +0 +\\S+ +0 +2");
+        .containsPattern("workers +jobs +0 +0 +2");
     assertThat(tool("console-share-consumer", read)).contains("one\ntwo\n");
 
     assertThat(tool("share-groups", "--delete --group workers")).contains("was successful");
