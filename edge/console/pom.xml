@@ -11,6 +11,11 @@
   </parent>
   <artifactId>barnabas-console</artifactId>
 
+  <properties>
+    <!-- Only the second compiler makes password hashing fast. -->
+    <test.compiler/>
+  </properties>
+
   <dependencies>
     <dependency><groupId>io.barnabas</groupId><artifactId>barnabas-client</artifactId></dependency>
     <dependency><groupId>io.barnabas</groupId><artifactId>barnabas-observability</artifactId></dependency>

@@ -18,6 +18,14 @@ import org.apache.kafka.storage.internals.log.LogValidator;
 
 /** What Apache Kafka's broker stores of a produced batch, and what its consumer reads of that. */
 final class KafkaValidation {
+  /** Fixed, so that generated batches compress to the same bytes in every run. */
+  static final long NOW_MS = 1_790_000_000_000L;
+
+  private static final Time CLOCK =
+      (Time)
+          Proxy.newProxyInstance(
+              Time.class.getClassLoader(), new Class<?>[] {Time.class}, (_, _, _) -> NOW_MS);
+
   private static final LogValidator.MetricsRecorder NO_METRICS =
       (LogValidator.MetricsRecorder)
           Proxy.newProxyInstance(
@@ -45,7 +53,7 @@ final class KafkaValidation {
     return new LogValidator(
             records,
             new TopicPartition("topic", 0),
-            Time.SYSTEM,
+            CLOCK,
             source,
             Compression.of(target).build(),
             config.retention().compact(),

@@ -35,7 +35,7 @@ import org.xerial.snappy.SnappyError;
 /** Compares what a log takes with Kafka's own validator and consumer. */
 class RecordValidationTest {
   private static final int ROUNDS = Integer.getInteger("validation.rounds", 500);
-  private static final long NOW_MS = System.currentTimeMillis();
+  private static final long NOW_MS = KafkaValidation.NOW_MS;
   private static final long DAY_MS = 86_400_000;
 
   private static LogConfig topic(
