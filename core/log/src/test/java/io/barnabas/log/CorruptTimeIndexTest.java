@@ -60,6 +60,20 @@ class CorruptTimeIndexTest {
   }
 
   @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void noBitOfTheActiveTimeIndexOutlastsAStart(boolean isCrash) throws IOException {
+    Path index = new SegmentPaths(LogFixture.IDENTITY.folder(), 20).timeIndex();
+    int bits = 8 * fixture.volume.content(index).length;
+    assertThat(bits).isPositive();
+    for (long bit = 0; bit < Math.min(bits, 8L * fixture.volume.content(index).length); bit++) {
+      fixture.volume.flipBit(index, bit);
+      log = isCrash ? fixture.crash(log) : fixture.restart(log);
+      log.advanceHighWatermark(RECORDS);
+      assertAllAreFound("bit " + bit);
+    }
+  }
+
+  @ParameterizedTest
   @ValueSource(ints = {0, 12, 30})
   void aShortenedTimeIndexHidesNoRecord(int sizeBytes) throws IOException {
     try (VolumeFile index = fixture.volume.open(FIRST.timeIndex(), OpenMode.WRITE)) {

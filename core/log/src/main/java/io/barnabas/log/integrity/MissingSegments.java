@@ -24,6 +24,8 @@ public final class MissingSegments {
   /** The name of the file with the finding. */
   public static final String FILE_NAME = "missing-segments";
 
+  private static final String FINDING_END = " is missing";
+
   private MissingSegments() {}
 
   /**
@@ -50,7 +52,7 @@ public final class MissingSegments {
                     offset == startOffset
                         || start.cleanShutdown()
                         || offset < start.recoveryPoint())
-            .map(offset -> "%s: the segment with offset %d is missing".formatted(folder, offset));
+            .map(offset -> folder + ": the segment with offset " + offset + FINDING_END);
     if (finding.isPresent()) {
       volume.replace(marker, StandardCharsets.UTF_8.encode(finding.get()));
     }
@@ -75,7 +77,7 @@ public final class MissingSegments {
 
   /** Whether a finding of corruption is one of this class. */
   public static boolean isFinding(String finding) {
-    return finding.endsWith(" is missing");
+    return finding.endsWith(FINDING_END);
   }
 
   /** The base offsets of the files that have a suffix. */
@@ -92,7 +94,7 @@ public final class MissingSegments {
   public static IOException explain(Volume volume, SegmentPaths paths, NoSuchFileException missing)
       throws IOException {
     return volume.exists(paths.folder().resolveSibling(MetaProperties.FILE_NAME))
-        ? new MalformedFileException(paths.folder(), missing.getFile() + " is missing")
+        ? new MalformedFileException(paths.folder(), missing.getFile() + FINDING_END)
         : missing;
   }
 }

@@ -2,6 +2,7 @@ package io.barnabas.log.segment;
 
 import io.barnabas.environment.Volume;
 import io.barnabas.environment.VolumeFile;
+import io.barnabas.log.TimestampedOffset;
 import io.barnabas.record.RecordBatch;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
@@ -38,6 +39,12 @@ public record BatchLocator(Volume volume, SegmentPaths paths, VolumeFile log, lo
       batch = scanner.next();
     }
     return batch != null && scanner.hasValidChecksum() ? batch : null;
+  }
+
+  /** Whether the batch that an entry of the time index names has another timestamp. */
+  boolean contradicts(TimestampedOffset entry, int maxEntries) throws IOException {
+    RecordBatch named = entry.offset() < 0 ? null : intactBatchAt(entry.offset(), maxEntries);
+    return named != null && named.maxTimestamp() != entry.timestampMs();
   }
 
   /**

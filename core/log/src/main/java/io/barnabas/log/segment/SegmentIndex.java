@@ -59,6 +59,10 @@ public final class SegmentIndex {
     return largestTimestampMs;
   }
 
+  TimestampedOffset largest() {
+    return new TimestampedOffset(largestTimestampMs, offsetOfLargestTimestamp, -1);
+  }
+
   /** Notes a batch that follows all noted before. */
   public void onBatch(RecordBatch batch, int position, int intervalBytes) {
     long lastOffset = batch.lastOffset();

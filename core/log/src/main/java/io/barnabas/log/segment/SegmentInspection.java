@@ -25,14 +25,15 @@ public final class SegmentInspection {
 
   /**
    * Believes the indexes, and reads the batches after their last entry; null if that leads to none,
-   * or the last of them is damaged and so may not tell the end.
+   * the last of them is damaged and so may not tell the end, or the largest timestamp is wrong.
    */
   public @Nullable SegmentContent trusting() throws IOException {
     try (VolumeFile log = volume.open(paths.log(), OpenMode.READ)) {
       long sizeBytes = log.size();
       SegmentIndex index = indexInFiles();
-      long lastPosition = new BatchLocator(volume, paths, log, sizeBytes).lastBatch();
-      if (lastPosition < 0) {
+      BatchLocator locator = new BatchLocator(volume, paths, log, sizeBytes);
+      long lastPosition = locator.lastBatch();
+      if (lastPosition < 0 || locator.contradicts(index.largest(), Integer.MAX_VALUE)) {
         return null;
       }
       BatchScanner scanner = new BatchScanner(log, lastPosition, sizeBytes);
@@ -92,9 +93,7 @@ public final class SegmentInspection {
         VolumeFile log = volume.open(paths.log(), OpenMode.READ)) {
       TimestampedOffset indexed = largest(times);
       BatchLocator locator = new BatchLocator(volume, paths, log, log.size());
-      RecordBatch named =
-          times.entries() == 0 ? null : locator.intactBatchAt(indexed.offset(), Integer.MAX_VALUE);
-      if (named != null && named.maxTimestamp() != indexed.timestampMs()) {
+      if (locator.contradicts(indexed, Integer.MAX_VALUE)) {
         BatchScanner all = new BatchScanner(log, 0, log.size());
         long largestMs = largestIn(all, RecordBatch.NO_TIMESTAMP);
         return all.end() == log.size() ? largestMs : Math.max(largestMs, indexed.timestampMs());

@@ -44,6 +44,9 @@ record SyncedPrefix(SegmentIndex index, long endPosition, long nextOffset) {
         return none;
       }
       SegmentIndex index = index(paths.baseOffset(), last + 1, times, lastOffset);
+      if (new BatchLocator(volume, paths, log, log.size()).contradicts(index.largest(), last + 1)) {
+        return none;
+      }
       index.onKnownBatch(batch);
       return new SyncedPrefix(index, scanner.end(), batch.nextOffset());
     } catch (NoSuchFileException e) {
