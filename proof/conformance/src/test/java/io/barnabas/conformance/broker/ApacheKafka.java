@@ -68,7 +68,7 @@ record ApacheKafka(Path jars) implements Make {
 
   @Override
   public Command storageTool(List<String> arguments) throws IOException {
-    return Command.java(classPath(), "kafka.tools.StorageTool", "", arguments);
+    return Command.tool(classPath(), "kafka.tools.StorageTool", "", arguments);
   }
 
   private void format(Path properties) throws IOException {

@@ -44,6 +44,15 @@ public record Command(int exitCode, String output, String errors) {
     return run(input, ofJava(classPath, mainClass, arguments));
   }
 
+  /** The same for a class path of jars alone, whose classes later runs need not load again. */
+  static Command tool(String jars, String mainClass, String input, List<String> arguments)
+      throws IOException {
+    List<String> command = ofJava(jars, mainClass, arguments);
+    command.addAll(1, SharedClasses.of(mainClass + Integer.toHexString(jars.hashCode())));
+    command.add(1, "-Xlog:disable");
+    return run(input, command);
+  }
+
   /** The command line of such a process. */
   public static List<String> ofJava(String classPath, String mainClass, List<String> arguments) {
     List<String> command = new ArrayList<>();

@@ -12,7 +12,7 @@ public final class Tools {
 
   /** Runs a main class of Apache Kafka's tools to its end. */
   public static Command ofKafka(String mainClass, List<String> arguments) throws IOException {
-    return Command.java(KAFKA_JARS.toString(), mainClass, "", arguments);
+    return Command.tool(KAFKA_JARS.toString(), mainClass, "", arguments);
   }
 
   /** Runs a main class of ours to its end. */
@@ -23,6 +23,6 @@ public final class Tools {
   /** The same with something on its standard input. */
   public static Command ofBarnabas(String mainClass, String input, List<String> arguments)
       throws IOException {
-    return Command.java(ClassPath.ofBroker(), mainClass, input, arguments);
+    return Command.tool(ClassPath.ofBroker(), mainClass, input, arguments);
   }
 }

@@ -7,7 +7,8 @@ import java.util.function.Supplier;
 /** Waits for what must become true. */
 public final class Eventually {
   private static final long LIMIT_SECONDS = 40;
-  private static final long PAUSE_MS = 5;
+  private static final long MIN_PAUSE_MS = 5;
+  private static final long MAX_PAUSE_MS = 250;
 
   private Eventually() {}
 
@@ -23,13 +24,14 @@ public final class Eventually {
         throw new AssertionError(
             "Not within " + LIMIT_SECONDS + " s; what there is: " + seen.get());
       }
-      pause();
+      pause(TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - start));
     }
   }
 
-  private static void pause() {
+  /** Asks ever less often, since asking takes processor time from what is waited for. */
+  private static void pause(long waitedMs) {
     try {
-      Thread.sleep(PAUSE_MS);
+      Thread.sleep(Math.clamp(waitedMs / 10, MIN_PAUSE_MS, MAX_PAUSE_MS));
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new AssertionError("Interrupted while waiting", e);

@@ -2,6 +2,7 @@ package io.barnabas.conformance.takeover;
 
 import static io.barnabas.conformance.takeover.KafkaLife.get;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.contentOf;
 
 import io.barnabas.conformance.broker.BrokerProcess;
 import io.barnabas.conformance.broker.BrokerSettings;
@@ -9,6 +10,8 @@ import io.barnabas.conformance.broker.Command;
 import io.barnabas.conformance.broker.Folders;
 import io.barnabas.conformance.broker.KafkaServer;
 import io.barnabas.conformance.broker.Tools;
+import io.barnabas.conformance.group.Eventually;
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -88,17 +91,15 @@ class TakeoverTest {
   }
 
   /** Kafka says in a file how far it has come. */
-  private void awaitCompaction() throws IOException {
-    long start = System.nanoTime();
-    while (!isCompacted(folder.resolve("data")) && !isCompacted(folder.resolve("data2"))) {
-      assertThat(System.nanoTime() - start).isLessThan(TimeUnit.SECONDS.toNanos(40));
-      Thread.onSpinWait();
-    }
+  private void awaitCompaction() {
+    Eventually.holds(
+        () -> isCompacted(folder.resolve("data")) || isCompacted(folder.resolve("data2")),
+        () -> "no compaction");
   }
 
-  private static boolean isCompacted(Path logDir) throws IOException {
-    Path file = logDir.resolve("cleaner-offset-checkpoint");
-    return Files.exists(file) && Files.readString(file).contains("compacted 0 ");
+  private static boolean isCompacted(Path logDir) {
+    File file = logDir.resolve("cleaner-offset-checkpoint").toFile();
+    return file.exists() && contentOf(file).contains("compacted 0 ");
   }
 
   private static long send(KafkaProducer<String, String> producer, String value) throws Exception {
