@@ -1,5 +1,7 @@
 package io.barnabas.coordinator.group.consumer;
 
+import io.barnabas.coordinator.group.assignor.Assignment;
+
 /**
  * Holds what a member has, and what it has yet to give up.
  *
@@ -34,6 +36,11 @@ public record CurrentAssignment(
   /** Whether it has all that it is to have in this assignment epoch. */
   public boolean isReconciledTo(int assignmentEpoch) {
     return state == MemberState.STABLE && memberEpoch == assignmentEpoch;
+  }
+
+  /** All that it may still be consuming. */
+  public Assignment held() {
+    return assigned.and(pendingRevocation).toAssignment();
   }
 
   /** What follows when the member is told an epoch, which may be the one it has. */

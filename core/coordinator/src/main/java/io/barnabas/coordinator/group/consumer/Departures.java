@@ -113,6 +113,8 @@ final class Departures {
     }
     boolean isAssigned =
         group.targetEpoch().epoch() == group.epoch().epoch()
+            && group.members().stream()
+                .allMatch(it -> it.current().held().equals(group.target(it.memberId())))
             && last.metadata().subscription().pattern() == null
             && last.metadata()
                 .subscription()

@@ -17,7 +17,8 @@ import java.util.List;
 
 /**
  * The records by which a consumer group becomes a classic group: its epoch is the generation, and
- * members have what they were to have.
+ * members have what they hold. Kafka records their targets, so that an upgrade before the next
+ * rebalance can give a partition two owners.
  *
  * @param members all of the classic protocol; at least one
  */
@@ -76,13 +77,14 @@ record Downgrade(
         .rebalanceTimeout(metadata.rebalanceTimeoutMs())
         .sessionTimeout(classic.sessionTimeoutMs())
         .subscription(subscription)
-        .assignment(EmbeddedProtocol.assignmentFor(subscription, target(member), topics));
+        .assignment(EmbeddedProtocol.assignmentFor(subscription, held(member), topics));
   }
 
-  /** Whoever takes the place of a static member has what that was to have. */
-  private Assignment target(ConsumerMember member) {
+  /** Whoever takes the place of a static member has what that had. */
+  private Assignment held(ConsumerMember member) {
     String instanceId = member.instanceId();
     String present = instanceId == null ? null : group.staticMember(instanceId);
-    return group.target(present == null ? member.memberId() : present);
+    ConsumerMember holder = present == null ? null : group.member(present);
+    return (holder == null ? member : holder).current().held();
   }
 }
