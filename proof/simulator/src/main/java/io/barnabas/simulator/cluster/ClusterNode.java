@@ -40,6 +40,7 @@ final class ClusterNode {
   private @Nullable Life life;
   private @Nullable Throwable lastFailure;
   private boolean isScrapped;
+  private long pausedUntilNs;
 
   /**
    * A machine that is still off.
@@ -177,7 +178,12 @@ final class ClusterNode {
   void pause(long durationNs) {
     if (life != null) {
       life.process.pause(durationNs);
+      pausedUntilNs = Math.max(pausedUntilNs, world.nowNs() + durationNs);
     }
+  }
+
+  boolean isPaused() {
+    return world.nowNs() < pausedUntilNs;
   }
 
   void stallDisk(long durationNs) {

@@ -240,6 +240,9 @@ final class MixedRun {
   }
 
   private void audit() {
+    // A paused controller may still have a reassignment to begin.
+    patience.poll(
+        () -> cluster.nodes().stream().noneMatch(ClusterNode::isPaused), () -> "A pause lasts");
     patience.poll(quorum::seesAllVote, () -> "A controller has lost its vote");
     patience.poll(
         this::staysHealthy, () -> unhealthy().orElse("The partitions never come to rest"));
