@@ -44,6 +44,7 @@ public final class PartitionLog {
   private final LogIdentity identity;
   private final LogListener listener;
   private final LogLife life;
+  private long flushedBeforeOpening;
 
   private PartitionLog(
       Shard shard,
@@ -95,6 +96,7 @@ public final class PartitionLog {
                   new PartitionLog(shard, identity, config, loaded, start, listener, journal);
               loaded.corruption().ifPresent(finding -> listener.onCorruption(opened, finding));
               opened.life.noteRecovered(content);
+              opened.flushedBeforeOpening = content.flushedOffset();
               if (journal != null) {
                 journal.settle(identity);
               }
@@ -189,6 +191,11 @@ public final class PartitionLog {
   /** Everything below is durable, so that recovery begins with the segment that holds it. */
   public long recoveryPoint() {
     return life.recoveryPoint();
+  }
+
+  /** See {@link RecoveredLog#flushedOffset}: a log that opens shorter has lost records. */
+  public long flushedBeforeOpening() {
+    return flushedBeforeOpening;
   }
 
   /** Moves the high watermark up, to the written offset at most; true if it moved. */

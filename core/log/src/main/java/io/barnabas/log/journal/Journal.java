@@ -123,7 +123,13 @@ public final class Journal {
 
   /** A log needs nothing of its entries in the files up to one of a sequence number. */
   public CompletionStage<Long> release(Shard caller, JournalKey key, long upToSequence) {
-    return lane.submit(caller, new JournalRequest.Release(key, upToSequence));
+    return release(caller, key, upToSequence, 0);
+  }
+
+  /** The same for a log that is durable in its segments up to an offset, which is remembered. */
+  public CompletionStage<Long> release(
+      Shard caller, JournalKey key, long upToSequence, long flushedOffset) {
+    return lane.submit(caller, new JournalRequest.Release(key, upToSequence, flushedOffset));
   }
 
   /** Of what was found only these logs need anything; the others are gone. */

@@ -136,7 +136,7 @@ final class JournalCommits implements CommitWork<JournalRequest, Long> {
 
   private void release(JournalRequest request) {
     switch (request) {
-      case JournalRequest.Release(JournalKey key, long upTo) -> files.release(key, upTo);
+      case JournalRequest.Release release -> files.release(release);
       case JournalRequest.ReleaseOthers(var keys, long upTo) -> files.releaseOthers(keys, upTo);
       case JournalRequest.Write _, JournalRequest.Subscribe _, JournalRequest.End _ -> {}
     }

@@ -26,6 +26,7 @@ final class JournalFiles {
   private @Nullable JournalFile current;
   private boolean hasUnsyncedName;
   private final @Nullable JournalCheckpoint checkpoint;
+  private final FlushedOffsets flushed;
   private JournalExtent checkpointed = JournalExtent.EMPTY;
 
   /** A file with the logs that have something in it which is not durable elsewhere. */
@@ -35,7 +36,9 @@ final class JournalFiles {
       Path folder,
       JournalTerms terms,
       JournalScan.Found found,
-      @Nullable JournalCheckpoint checkpoint) {
+      @Nullable JournalCheckpoint checkpoint,
+      FlushedOffsets flushed) {
+    this.flushed = flushed;
     this.checkpoint = checkpoint;
     this.folder = folder;
     this.terms = terms;
@@ -87,6 +90,7 @@ final class JournalFiles {
   /** Durably notes which files are needed. */
   void checkpoint(Volume volume) throws IOException {
     if (checkpoint != null) {
+      flushed.save(volume, key -> inUse.stream().anyMatch(file -> file.keys().contains(key)));
       try {
         checkpoint.writeDurably(volume, extent());
       } finally {
@@ -146,10 +150,11 @@ final class JournalFiles {
     }
   }
 
-  void release(JournalKey key, long upToSequence) {
+  void release(JournalRequest.Release release) {
+    flushed.note(release.key(), release.flushedOffset());
     for (Needed file : inUse) {
-      if (file.sequence() <= upToSequence) {
-        file.keys().remove(key);
+      if (file.sequence() <= release.upToSequence()) {
+        file.keys().remove(release.key());
       }
     }
   }
@@ -205,6 +210,7 @@ final class JournalFiles {
     delete(volume, free.size());
     if (checkpoint != null && inUse.isEmpty()) {
       checkpoint.delete(volume);
+      flushed.delete(volume);
     }
   }
 }

@@ -81,6 +81,7 @@ public final class JournalInspection {
     RecoveredEntries entries = new RecoveredEntries();
     JournalScan scan = new JournalScan(volume, directory, entries);
     DataLoss missing = new JournalCheckpoint(directory).check(volume, scan.run().files());
+    FlushedOffsets.read(volume, directory).all().forEach(entries::addFlushed);
     return new Content(entries::of, entries.keys(), scan.loss().or(missing));
   }
 

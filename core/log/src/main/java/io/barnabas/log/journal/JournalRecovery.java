@@ -22,7 +22,8 @@ record JournalRecovery(JournalFiles files, RecoveredEntries entries, DataLoss lo
       throws IOException {
     RecoveredEntries entries = new RecoveredEntries();
     JournalScan scan = new JournalScan(volume, folder, entries);
-    JournalFiles files = new JournalFiles(folder, terms, scan.run(), null);
+    JournalFiles files =
+        new JournalFiles(folder, terms, scan.run(), null, FlushedOffsets.read(volume, folder));
     return new JournalRecovery(files, entries, scan.loss());
   }
 
@@ -50,7 +51,9 @@ record JournalRecovery(JournalFiles files, RecoveredEntries entries, DataLoss lo
     if (fresh.isLikely()) {
       keepAside(volume, scan, found);
     }
-    JournalFiles files = new JournalFiles(folder, terms, found, checkpoint);
+    FlushedOffsets flushed = FlushedOffsets.read(volume, folder);
+    flushed.all().forEach(entries::addFlushed);
+    JournalFiles files = new JournalFiles(folder, terms, found, checkpoint, flushed);
     try {
       files.checkpoint(volume);
     } catch (IOException e) {

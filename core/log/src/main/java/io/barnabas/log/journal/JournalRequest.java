@@ -23,8 +23,12 @@ sealed interface JournalRequest {
   /** The log ends at an offset now: of what was written before, nothing beyond it counts. */
   record Cut(JournalKey key, long offset) implements Write {}
 
-  /** What a log has in files up to that of a sequence number is durable elsewhere. */
-  record Release(JournalKey key, long upToSequence) implements JournalRequest {}
+  /**
+   * What a log has in files up to that of a sequence number is durable elsewhere.
+   *
+   * @param flushedOffset all below it is durable in the log's segments
+   */
+  record Release(JournalKey key, long upToSequence, long flushedOffset) implements JournalRequest {}
 
   /** What other logs than these have in files up to a sequence number is of no use any more. */
   record ReleaseOthers(Set<JournalKey> keys, long upToSequence) implements JournalRequest {}

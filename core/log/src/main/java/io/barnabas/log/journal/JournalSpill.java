@@ -65,7 +65,7 @@ public record JournalSpill(Volume volume, Path folder) {
     long recoveryPoint = appends.isEmpty() ? 0 : appends.getLast().span().recoveryPoint();
     return Optional.of(
         new RecoveredLog(
-            appends, true, recoveryPoint, true, "the journal did not have them", true));
+            appends, true, recoveryPoint, true, "the journal did not have them", true, 0));
   }
 
   private RecoveredAppend appendAt(VolumeFile source, long at) throws IOException {

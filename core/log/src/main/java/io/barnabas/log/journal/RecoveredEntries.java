@@ -18,6 +18,7 @@ final class RecoveredEntries {
   private final Map<JournalKey, PackedAppends> appends = new HashMap<>();
   private final Set<JournalKey> cuts = new HashSet<>();
   private final Map<JournalKey, Long> recoveryPoints = new HashMap<>();
+  private final Map<JournalKey, Long> flushedOffsets = new HashMap<>();
   private final Map<JournalKey, String> damages = new HashMap<>();
   private int unknownDamages;
   private boolean coversGaps;
@@ -46,6 +47,13 @@ final class RecoveredEntries {
     }
   }
 
+  /** After all entries: they are newer than a log's flushed offset, and may have truncated it. */
+  void addFlushed(JournalKey key, long offset) {
+    if (appends.putIfAbsent(key, new PackedAppends()) == null) {
+      flushedOffsets.put(key, offset);
+    }
+  }
+
   /** The logs that something was found of. */
   Set<JournalKey> keys() {
     return appends.keySet();
@@ -58,7 +66,8 @@ final class RecoveredEntries {
         recoveryPoints.getOrDefault(key, 0L),
         unknownDamages > 0 || damages.containsKey(key),
         explanation(key),
-        coversGaps);
+        coversGaps,
+        flushedOffsets.getOrDefault(key, 0L));
   }
 
   /** A commit that was durable can't be read any more. */

@@ -14,6 +14,7 @@ import java.util.List;
  * @param explanation why appends are missing, should some be; for the operator
  * @param coversGaps whether each append surely begins where the log ended. In format 2 it begins at
  *     its first batch, so what compaction has removed looks like a missing append
+ * @param flushedOffset of a log without entries: all below it was durable in segments; else 0
  */
 public record RecoveredLog(
     List<RecoveredAppend> appends,
@@ -21,8 +22,10 @@ public record RecoveredLog(
     long recoveryPoint,
     boolean isDamaged,
     String explanation,
-    boolean coversGaps) {
-  public static final RecoveredLog NOTHING = new RecoveredLog(List.of(), false, 0, false, "", true);
+    boolean coversGaps,
+    long flushedOffset) {
+  public static final RecoveredLog NOTHING =
+      new RecoveredLog(List.of(), false, 0, false, "", true, 0);
 
   /** From a journal of format 2. */
   public RecoveredLog(
@@ -31,11 +34,11 @@ public record RecoveredLog(
       long recoveryPoint,
       boolean isDamaged,
       String explanation) {
-    this(appends, isCut, recoveryPoint, isDamaged, explanation, false);
+    this(appends, isCut, recoveryPoint, isDamaged, explanation, false, 0);
   }
 
-  /** Where the log ended by the last of the appends; 0 without any. */
+  /** Where the log ended by the last of the appends, or without any by its last flush. */
   public long endOffset() {
-    return appends.isEmpty() ? 0 : appends.getLast().span().nextOffset();
+    return appends.isEmpty() ? flushedOffset : appends.getLast().span().nextOffset();
   }
 }

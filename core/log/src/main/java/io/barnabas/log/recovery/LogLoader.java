@@ -85,7 +85,7 @@ public final class LogLoader {
     LogFolder folder = LogFolder.inspect(volume, identity.folder());
     List<LeaderEpochs.Entry> epochsBefore = epochs.entries();
     SegmentsLoader segments = new SegmentsLoader(volume, folder, config, epochs, rewrites);
-    SegmentContent last = segments.load(start, endOffset);
+    SegmentContent last = segments.load(start, journaled.flushedOffset(), endOffset);
     checkLastBatch(volume, folder, segments.loaded().getLast().paths(), last);
     JournalReplay replay =
         new JournalReplay(
@@ -94,7 +94,7 @@ public final class LogLoader {
       boolean hadLostSyncedRecords = last.nextOffset() < start.recoveryPoint();
       folder = LogFolder.inspect(volume, identity.folder());
       segments = new SegmentsLoader(volume, folder, config, epochs, false);
-      last = segments.load(start.afterCrash(), endOffset);
+      last = segments.load(start.afterCrash(), 0, endOffset);
       replay.requireLoaded(last);
       if (hadLostSyncedRecords) {
         sync(volume, segments.loaded()); // no flush goes below the recovery point

@@ -72,10 +72,14 @@ final class SegmentsLoader {
     return indexedOffset;
   }
 
-  /** Loads the segments and tells what the last of them holds. */
-  SegmentContent load(StartPoint start, long endOffset) throws IOException {
+  /**
+   * Loads the segments and tells what the last of them holds.
+   *
+   * @param flushedOffset the batches below it were durable, though maybe not their indexes
+   */
+  SegmentContent load(StartPoint start, long flushedOffset, long endOffset) throws IOException {
     cleanedOffset = start.cleanedOffset();
-    durableOffset = start.recoveryPoint();
+    durableOffset = Math.max(start.recoveryPoint(), flushedOffset);
     soundOffset = soundOffset(start.recoveryPoint());
     folder.deleteSegmentsBelow(volume, start.logStartOffset());
     deleteBeyond(endOffset);

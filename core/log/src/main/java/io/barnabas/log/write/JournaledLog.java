@@ -156,7 +156,7 @@ public final class JournaledLog {
 
   private void release(long sequence) {
     if (sequence > 0) {
-      journal.release(shard, key, sequence).exceptionally(_ -> 0L);
+      journal.release(shard, key, sequence, flushedOffset).exceptionally(_ -> 0L);
       owner.noteReleased(this);
     }
   }
@@ -169,7 +169,9 @@ public final class JournaledLog {
     parts.clear();
     owner.forget(this);
     CompletionStage<Long> forgotten =
-        isUsed ? journal.forget(shard, key) : CompletableFuture.completedStage(0L);
+        isUsed || journal.recovered(key).flushedOffset() > 0
+            ? journal.forget(shard, key)
+            : CompletableFuture.completedStage(0L);
     return forgotten
         .exceptionallyCompose(_ -> journal.release(shard, key, ALL))
         .handle((_, _) -> null);

@@ -80,7 +80,7 @@ final class PartitionHealth {
     onReopened();
     long durableOffset =
         Math.max(
-            place.start().recoveryPoint(),
+            Math.max(place.start().recoveryPoint(), log.flushedBeforeOpening()),
             log.config().flush().journaled() ? place.highWatermark() : 0);
     if (log.logEndOffset() < durableOffset) {
       String reason =

@@ -115,6 +115,14 @@ final class ReplicatedTopic {
     return image.topics().find("t").partitions().getFirst();
   }
 
+  /** Of another topic. */
+  int partitionLedBy(String topic, int node) {
+    return image.topics().find(topic).partitions().stream()
+        .map(PartitionImage::leader)
+        .toList()
+        .indexOf(node);
+  }
+
   ByteBuffer nextBatch() {
     long nowMs = cluster.world().nowNs() / 1_000_000;
     return new RecordBatchBuilder()

@@ -88,6 +88,7 @@ final class FolderVerification {
         .forEach(it -> present.add(it.topicPartition()));
     journal.keys().stream()
         .filter(it -> journal.logs().apply(it).recoveryPoint() == 0)
+        .filter(it -> journal.logs().apply(it).flushedOffset() == 0)
         .forEach(it -> present.add(new TopicPartition(it.topic(), it.partition())));
     return checkpoints.getOrDefault(CheckpointFile.RECOVERY_POINT, Map.of()).entrySet().stream()
         .filter(it -> it.getValue() > 0 && !present.contains(it.getKey()))

@@ -1,0 +1,109 @@
+package io.barnabas.log.journal;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.barnabas.environment.Volume;
+import io.barnabas.protocol.primitive.Uuid;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.file.Path;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Predicate;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Remembers how far the logs reach that have no entry in the journal any more. The recovery point
+ * checkpoint may be a minute behind, and a damaged end would pass for a torn one. Blocking.
+ *
+ * <p>The file is a CRC-32C, then for each log its topic id, partition, offset and topic name.
+ */
+final class FlushedOffsets {
+  private static final Logger LOG = LoggerFactory.getLogger(FlushedOffsets.class);
+  private static final String FILE_NAME = "journal-flushed-offsets";
+  private static final int FIXED_BYTES = 3 * Long.BYTES + Integer.BYTES + Short.BYTES;
+
+  private final Path path;
+  private final Map<JournalKey, Long> offsets = new LinkedHashMap<>();
+  private final Set<JournalKey> unsaved = new HashSet<>();
+
+  private FlushedOffsets(Path path) {
+    this.path = path;
+  }
+
+  /** A corrupt file tells nothing; with one bad file on a node, the logs are intact then. */
+  static FlushedOffsets read(Volume volume, Path folder) throws IOException {
+    FlushedOffsets found = new FlushedOffsets(folder.resolve(FILE_NAME));
+    if (volume.exists(found.path)) {
+      found.decode(volume.readFully(found.path));
+    }
+    return found;
+  }
+
+  private void decode(ByteBuffer in) {
+    if (in.limit() < Integer.BYTES
+        || in.getInt() != JournalFormat.crc(in, Integer.BYTES, in.limit())) {
+      LOG.warn("{} is corrupt, and is not used", path);
+      return;
+    }
+    while (in.hasRemaining()) {
+      Uuid topicId = new Uuid(in.getLong(), in.getLong());
+      int partition = in.getInt();
+      long offset = in.getLong();
+      byte[] topic = new byte[in.getShort()];
+      in.get(topic);
+      offsets.put(new JournalKey(topicId, new String(topic, UTF_8), partition), offset);
+    }
+  }
+
+  Map<JournalKey, Long> all() {
+    return Collections.unmodifiableMap(offsets);
+  }
+
+  /** All of a log below an offset is durable in its segments; 0 where it is gone. */
+  void note(JournalKey key, long offset) {
+    Long before = offset > 0 ? offsets.put(key, offset) : offsets.remove(key);
+    if (offset != (before == null ? 0 : before)) {
+      unsaved.add(key);
+    }
+  }
+
+  /**
+   * To be called before a journal file is given up. Busy logs cost no write.
+   *
+   * @param hasEntries whether a log has entries in the files that stay
+   */
+  void save(Volume volume, Predicate<JournalKey> hasEntries) throws IOException {
+    if (!unsaved.stream().allMatch(hasEntries)) {
+      volume.replace(path, encode());
+      unsaved.clear();
+    }
+  }
+
+  private ByteBuffer encode() {
+    int sizeBytes = offsets.keySet().stream().mapToInt(key -> FIXED_BYTES + name(key).length).sum();
+    ByteBuffer out = ByteBuffer.allocate(Integer.BYTES + sizeBytes).position(Integer.BYTES);
+    offsets.forEach(
+        (key, offset) ->
+            out.putLong(key.topicId().mostSignificantBits())
+                .putLong(key.topicId().leastSignificantBits())
+                .putInt(key.partition())
+                .putLong(offset)
+                .putShort((short) name(key).length)
+                .put(name(key)));
+    out.flip();
+    return out.putInt(0, JournalFormat.crc(out, Integer.BYTES, out.limit()));
+  }
+
+  private static byte[] name(JournalKey key) {
+    return key.topic().getBytes(UTF_8);
+  }
+
+  void delete(Volume volume) throws IOException {
+    volume.delete(path);
+  }
+}

@@ -1,0 +1,62 @@
+package io.barnabas.broker.cluster;
+
+import static io.barnabas.broker.cluster.ReplicatedTopic.FIRST_SEGMENT;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.barnabas.broker.simulated.SimulatedBroker;
+import io.barnabas.broker.simulated.Topics;
+import io.barnabas.protocol.ErrorCode;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Map;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** A log's end that has left the journal, and is in no checkpoint yet, is not taken for torn. */
+class FlushedEndTest {
+  private static final Path FLUSHED = SimulatedBroker.LOG_DIR.resolve("journal-flushed-offsets");
+
+  private final ReplicatedTopic topic =
+      new ReplicatedTopic(
+          Map.of("min.insync.replicas", "1"),
+          Map.of("log.journal.file.bytes", "1048576", "log.journal.files", "2"));
+
+  @BeforeEach
+  void pushTheRecordsOutOfTheJournal() {
+    Topics others = new Topics(topic.cluster.connect(1));
+    others.create("busy", 4);
+    topic.pass(1);
+    topic.produce(20);
+    for (int round = 0; round < 12; round++) {
+      assertThat(others.produce("busy", topic.partitionLedBy("busy", 1), Topics.batch(400_000)))
+          .extracting(Topics::error)
+          .isEqualTo(ErrorCode.NONE);
+    }
+    topic.kill(3, 2, 1);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"flip 70", "flip -3", "truncate 0", "truncate -1", "delete"})
+  void theLastLeaderYieldsToAReplicaThatHasIt(String how) throws IOException {
+    topic.damage(1, FIRST_SEGMENT, how);
+
+    topic.start(1);
+    topic.pass(2);
+    topic.start(2, 3);
+
+    topic.assertHealed();
+    assertThat(topic.quarantined(2)).isEmpty();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"flip 1", "flip 30", "truncate 0", "truncate -1", "delete"})
+  void anIntactLogLeadsAtOnceWhateverBecameOfTheOffsets(String how) throws IOException {
+    topic.damage(1, FLUSHED, how);
+
+    topic.start(1);
+    topic.pass(1);
+
+    assertThat(topic.read(1)).isEqualTo(topic.acknowledged);
+  }
+}
