@@ -3,6 +3,8 @@ package io.barnabas.log;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.barnabas.environment.Volume.OpenMode;
+import io.barnabas.environment.VolumeFile;
 import io.barnabas.environment.simulated.SimulatedVolume;
 import io.barnabas.log.directory.MetaProperties;
 import io.barnabas.log.directory.MetaPropertiesBackup;
@@ -12,6 +14,7 @@ import io.barnabas.record.RecordBatch;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -37,6 +40,44 @@ class DamageAtRecoveryTest {
     }
     assertThatThrownBy(() -> fixture.open(config, new StartPoint(0, 3, true)))
         .hasRootCauseInstanceOf(DamagedSegmentException.class);
+  }
+
+  /** In the middle of a batch, between two, and a flipped sequence number. */
+  @ParameterizedTest
+  @ValueSource(strings = {"torn", "shortened", "flipped"})
+  void producerStateFromADamagedSealedSegmentIsReported(String damage) throws IOException {
+    LogFixture fixture = new LogFixture(1);
+    int batchBytes = LogFixture.produced(7, 0, 0, "a").remaining();
+    LogConfig config = LogFixture.segmentsOf(2 * batchBytes);
+    PartitionLog log = fixture.open(config, StartPoint.UNKNOWN);
+    fixture.append(log, LogFixture.produced(7, 0, 0, "a"));
+    fixture.append(log, LogFixture.produced(7, 0, 1, "b"));
+    fixture.append(log, LogFixture.batch("in the next segment"));
+    fixture.await(log.close());
+    Path sealed = files(fixture, ".log").getFirst();
+    try (VolumeFile file = fixture.volume.open(sealed, OpenMode.WRITE)) {
+      switch (damage) {
+        case "torn" -> file.truncate(batchBytes + 20);
+        case "shortened" -> file.truncate(batchBytes);
+        default -> fixture.volume.flipBit(sealed, 8L * (batchBytes + 56) + 2);
+      }
+    }
+    for (Path snapshot : files(fixture, ".snapshot")) {
+      fixture.volume.lose(snapshot);
+    }
+
+    List<String> findings = new ArrayList<>();
+    fixture.open(
+        config,
+        new StartPoint(0, 3, true),
+        new LogListener() {
+          @Override
+          public void onCorruption(PartitionLog opened, String finding) {
+            findings.add(finding);
+          }
+        });
+
+    assertThat(findings).singleElement().asString().contains(sealed.toString());
   }
 
   @Test

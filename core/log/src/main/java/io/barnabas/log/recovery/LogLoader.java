@@ -113,9 +113,11 @@ public final class LogLoader {
     }
     TransactionRecovery transactions =
         new TransactionRecovery(volume, folder, segments.indexedOffset());
+    ProducerRecovery recovery = new ProducerRecovery(volume, folder, transactions);
     ProducerStates producers =
-        new ProducerRecovery(volume, folder, transactions)
-            .recover(segments.loaded().getFirst().baseOffset(), logEndOffset);
+        recovery.recover(segments.loaded().getFirst().baseOffset(), logEndOffset);
+    Optional<String> finding =
+        missing.isPresent() ? missing : recovery.corruption(start.cleanedOffset());
     transactions.finish(segments.loaded(), logEndOffset);
     return new LoadedLog(
         segments.loaded(),
@@ -125,8 +127,8 @@ public final class LogLoader {
         logEndOffset,
         epochs,
         producers,
-        missing.isPresent()
-            ? missing
+        finding.isPresent()
+            ? finding
             : checkpoint.contradiction(epochs, segments.loaded(), logEndOffset));
   }
 

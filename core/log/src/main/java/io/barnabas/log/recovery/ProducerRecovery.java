@@ -4,7 +4,9 @@ import io.barnabas.environment.Volume;
 import io.barnabas.environment.Volume.OpenMode;
 import io.barnabas.environment.VolumeFile;
 import io.barnabas.log.AbortedTransaction;
+import io.barnabas.log.LeaderEpochs;
 import io.barnabas.log.MalformedFileException;
+import io.barnabas.log.integrity.SegmentCheck;
 import io.barnabas.log.producer.ProducerSnapshot;
 import io.barnabas.log.producer.ProducerStates;
 import io.barnabas.log.segment.BatchLocator;
@@ -18,6 +20,8 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.NavigableSet;
+import java.util.Objects;
+import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -31,6 +35,7 @@ final class ProducerRecovery {
   private final Volume volume;
   private final LogFolder folder;
   private final TransactionRecovery transactions;
+  private final List<Long> suspects = new ArrayList<>();
 
   /**
    * @param transactions hears of the aborted ones from its sound offset on, and maybe before
@@ -55,6 +60,28 @@ final class ProducerRecovery {
     }
     deleteOutdated();
     return start.states();
+  }
+
+  /**
+   * What is wrong with the sealed segments that {@link #recover} has read. States that lack a batch
+   * would have a leader refuse a producer's next one, or take a duplicate.
+   */
+  Optional<String> corruption(long cleanedOffset) throws IOException {
+    for (long base : suspects) {
+      SegmentPaths paths = folder.paths(base);
+      long nextBase = Objects.requireNonNull(folder.segmentBytes().higherKey(base));
+      try (VolumeFile log = volume.open(paths.log(), OpenMode.READ)) {
+        var check = new SegmentCheck(paths, log.size(), true, nextBase, new LeaderEpochs());
+        SegmentCheck.Result result = check.run(log, 0, log.size(), base);
+        if (result.corruption() != null) {
+          return Optional.of(String.valueOf(result.corruption().getMessage()));
+        }
+        check.requireNoGap(volume, result.nextOffset(), cleanedOffset);
+      } catch (MalformedFileException e) {
+        return Optional.of(String.valueOf(e.getMessage()));
+      }
+    }
+    return Optional.empty();
   }
 
   /**
@@ -115,20 +142,37 @@ final class ProducerRecovery {
           new BatchLocator(volume, paths, log, sizeBytes)
               .startFor(start.offset(), Integer.MAX_VALUE);
       BatchScanner scanner = new BatchScanner(log, position, sizeBytes);
-
+      Long nextBase = folder.segmentBytes().higherKey(paths.baseOffset());
+      long nextOffset = paths.baseOffset();
+      boolean isIntact = true;
       for (RecordBatch header = scanner.next(); header != null; header = scanner.next()) {
+        nextOffset = header.nextOffset();
         if (header.baseOffset() >= start.offset()) {
-          RecordBatch batch = header.isControl() ? scanner.whole() : header;
-          if (batch.isControl() && !batch.isCrcValid()) {
-            throw new DamagedSegmentException(paths.log(), scanner.position(), batch.baseOffset());
-          }
-          AbortedTransaction aborted = start.states().update(batch);
-          if (aborted != null) {
-            sink.accept(aborted);
-          }
+          boolean isChecked = nextBase != null && header.hasProducerId();
+          replay(header.isControl() ? marker(paths, scanner) : header, start, sink);
+          isIntact &= !isChecked || scanner.hasValidChecksum();
         }
       }
+      if (nextBase != null && (!isIntact || nextOffset != nextBase)) {
+        suspects.add(paths.baseOffset());
+      }
       return scanner.end() == sizeBytes;
+    }
+  }
+
+  private static RecordBatch marker(SegmentPaths paths, BatchScanner scanner) throws IOException {
+    RecordBatch batch = scanner.whole();
+    if (!batch.isCrcValid()) {
+      throw new DamagedSegmentException(paths.log(), scanner.position(), batch.baseOffset());
+    }
+    return batch;
+  }
+
+  private static void replay(RecordBatch batch, Start start, TransactionIndexRepair.Sink sink)
+      throws IOException {
+    AbortedTransaction aborted = start.states().update(batch);
+    if (aborted != null) {
+      sink.accept(aborted);
     }
   }
 }
