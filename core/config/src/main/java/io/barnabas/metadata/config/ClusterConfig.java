@@ -18,6 +18,7 @@ public final class ClusterConfig {
   private static final String VOTERS = "controller.quorum.voters";
   private static final String BOOTSTRAP = "controller.quorum.bootstrap.servers";
   private static final String AUTO_JOIN = "controller.quorum.auto.join.enable";
+  private static final String IMBALANCE = "leader.imbalance.per.broker.percentage";
   private static final List<String> TIMINGS =
       List.of(
           "controller.quorum.election.backoff.max.ms",
@@ -31,6 +32,7 @@ public final class ClusterConfig {
   private static final Pattern ADDRESS = Pattern.compile("\\[?([^\\[\\]]+)\\]?:(\\d{1,5})");
 
   private final ConfigValues values;
+  private final boolean setsImbalance;
   private final List<String> roles;
   private final Map<Integer, InetSocketAddress> voters;
   private final List<InetSocketAddress> controllers;
@@ -41,6 +43,7 @@ public final class ClusterConfig {
    */
   ClusterConfig(ConfigLayers layers, ConfigValues values, int nodeId) {
     this.values = values;
+    this.setsImbalance = layers.text(IMBALANCE) != null;
     this.roles = values.listOf("process.roles");
     this.zooKeeper =
         Optional.ofNullable((String) values.find("zookeeper.connect"))
@@ -201,7 +204,8 @@ public final class ClusterConfig {
 
   /** Of the partitions that prefer a broker, how many in a hundred others may go on leading. */
   public int leaderImbalancePercentage() {
-    return values.intOf("leader.imbalance.per.broker.percentage");
+    // Kafka with KRaft has no such setting, and restores every preferred leader.
+    return setsImbalance || zooKeeper.isPresent() ? values.intOf(IMBALANCE) : 0;
   }
 
   /** How long a broker that starts tries to reach the controller. */
