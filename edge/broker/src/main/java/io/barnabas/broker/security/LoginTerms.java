@@ -15,15 +15,17 @@ record LoginTerms(
     CurrentMechanisms current,
     long refusalDelayMs,
     int maxTokenBytes) {
+  private static final int UNLIMITED = -1;
   private static final String MAX_SESSION = "connections.max.reauth.ms";
 
   static LoginTerms of(BrokerConfig config, String listener, CurrentMechanisms mechanisms) {
+    int maxTokenBytes = (int) number(config, listener, "sasl.server.max.receive.size");
     return new LoginTerms(
         config,
         listener,
         mechanisms,
         number(config, listener, "connection.failed.authentication.delay.ms"),
-        (int) number(config, listener, "sasl.server.max.receive.size"));
+        maxTokenBytes == UNLIMITED ? Integer.MAX_VALUE : maxTokenBytes);
   }
 
   Mechanisms mechanisms() {
