@@ -141,6 +141,13 @@ class SupportTest {
       throws IOException {
     String shipped = Files.readString(Path.of("../../config/server.properties"));
     assertThat(parse(shipped, line).listeners().bound().getFirst().host()).isEqualTo(host);
+    assertThat(
+            parse(shipped, "host.name.auto.expose=false", line)
+                .listeners()
+                .bound()
+                .getFirst()
+                .host())
+        .isEqualTo("localhost");
     assertThat(parse("host.name=localhost", line).listeners().bound().getFirst().host())
         .isEqualTo("localhost");
   }
@@ -241,12 +248,20 @@ class SupportTest {
       strings = {
         "listener.name.a.plain.sasl.jaas.config=M required user_a=\"${ADMIN_PW}\";",
         "listener.name.a.plain.sasl.jaas.config=M required user_a='${ADMIN_PW}';",
-        "delegation.token.secret.key=${ADMIN_PW}"
+        "delegation.token.secret.key=${ADMIN_PW}",
+        "delegation.token.master.key=${ADMIN_PW}"
       })
   void aShellVariableThatWasNeverReplacedIsNoPassword(String line) {
     assertThatThrownBy(() -> parse(line)).hasMessageContaining("${env:ADMIN_PW}");
     assertThat(parse("ssl.key.password=a${b}c").textOf("a", "ssl.key.password"))
         .isEqualTo("a${b}c");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"${admin-password}", "${ADMIN_PW:-admin}", "${vault:kafka:admin}"})
+  void noOtherPlaceholderIsASecretEither(String placeholder) {
+    assertThatThrownBy(() -> parse("delegation.token.master.key=" + placeholder))
+        .hasMessageContaining("delegation.token.master.key");
   }
 
   @Test

@@ -21,8 +21,8 @@ public final class ConfigProviders {
   private static final String PROVIDERS = "config.providers";
   private static final Pattern PLACEHOLDER =
       Pattern.compile("\\$\\{([^}:]*):(?:([^}:]*):)?([^}]*)}");
-  private static final Pattern SHELL_VARIABLE = Pattern.compile("\\$\\{([\\w.]+)}");
-  private static final Pattern SECRET_NAME = Pattern.compile("password|secret|jaas");
+  private static final Pattern SHELL_VARIABLE = Pattern.compile("\\$\\{([\\w.-]+)}");
+  private static final Pattern SECRET_NAME = Pattern.compile("password|secret|jaas|master[.]key");
 
   private final Map<String, ConfigProvider> providers = new HashMap<>();
 
