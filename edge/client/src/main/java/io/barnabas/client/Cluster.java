@@ -6,6 +6,7 @@ import io.barnabas.client.cluster.Leaders;
 import io.barnabas.client.cluster.Retries;
 import io.barnabas.client.metadata.ClusterView;
 import io.barnabas.client.metadata.MetadataReading;
+import io.barnabas.client.metadata.Node;
 import io.barnabas.client.metadata.Outcome;
 import io.barnabas.client.metadata.TopicView;
 import io.barnabas.client.network.BrokerAddress;
@@ -15,11 +16,16 @@ import io.barnabas.client.network.ConnectionException;
 import io.barnabas.client.network.Connections;
 import io.barnabas.protocol.Message;
 import io.barnabas.protocol.channel.ChannelSettings;
+import io.barnabas.protocol.message.DescribeClusterRequest;
+import io.barnabas.protocol.message.DescribeClusterResponse;
 import io.barnabas.protocol.message.MetadataRequest;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
+import java.util.SequencedMap;
 import java.util.Set;
 import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
@@ -36,6 +42,8 @@ import org.jspecify.annotations.Nullable;
  * }</pre>
  */
 public final class Cluster implements AutoCloseable {
+  private static final byte CONTROLLERS = 2;
+
   private final ClientConfig config;
   private final ClientLoop loop;
   private final Brokers brokers;
@@ -43,6 +51,7 @@ public final class Cluster implements AutoCloseable {
   private final Set<Runnable> openClients = ConcurrentHashMap.newKeySet();
   private final ReentrantLock closing = new ReentrantLock();
   private volatile @Nullable ClusterView view;
+  private volatile boolean isOfControllers;
 
   public Cluster(ClientConfig config) {
     this(config, ClientLoop.start(config));
@@ -83,6 +92,38 @@ public final class Cluster implements AutoCloseable {
   public ClusterView view() {
     ClusterView known = view;
     return known == null ? describe(MetadataReading.of(List.of(), false)) : known;
+  }
+
+  /**
+   * Takes the bootstrap servers for controllers (KIP-919), which {@link #view()} then lists. They
+   * serve settings, ACLs and users, but describe no topics.
+   *
+   * @throws ClientException if they are brokers, or refuse
+   */
+  public void useControllers() {
+    DescribeClusterRequest request = new DescribeClusterRequest().endpointType(CONTROLLERS);
+    view =
+        repeat(
+            config.bootstrapPatienceMs(),
+            () ->
+                brokers
+                    .askAny(request, DescribeClusterResponse.class)
+                    .thenApply(Cluster::controllersOf));
+    isOfControllers = true;
+  }
+
+  public boolean isOfControllers() {
+    return isOfControllers;
+  }
+
+  private static ClusterView controllersOf(DescribeClusterResponse response) {
+    ServerErrorException.check(response.errorCode(), response.errorMessage());
+    SequencedMap<Integer, Node> nodes = new TreeMap<>();
+    for (var it : response.brokers()) {
+      nodes.put(
+          it.brokerId(), new Node(it.brokerId(), new BrokerAddress(it.host(), it.port()), null));
+    }
+    return new ClusterView(response.clusterId(), response.controllerId(), nodes, Map.of());
   }
 
   /** Asks for the brokers again. */

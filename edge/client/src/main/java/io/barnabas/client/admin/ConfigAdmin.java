@@ -108,7 +108,9 @@ public final class ConfigAdmin {
                         .resourceName(resource.name())
                         .configs(changes.stream().map(ConfigAdmin::alterable).toList())));
     IncrementalAlterConfigsResponse response =
-        askFor(resource, request, IncrementalAlterConfigsResponse.class);
+        cluster.isOfControllers() && resource.type() != ConfigResource.Type.BROKER_LOGGER
+            ? cluster.askController(request, IncrementalAlterConfigsResponse.class)
+            : askFor(resource, request, IncrementalAlterConfigsResponse.class);
     response
         .responses()
         .forEach(result -> ServerErrorException.check(result.errorCode(), result.errorMessage()));
