@@ -1,6 +1,7 @@
 package io.barnabas.cli;
 
 import io.barnabas.client.ClientConfig;
+import io.barnabas.client.ClientException;
 import io.barnabas.client.ClientProperties;
 import io.barnabas.client.Cluster;
 import java.nio.file.Path;
@@ -37,12 +38,31 @@ public final class ConnectionOptions {
    * @throws UsageException if no broker is named
    */
   public Cluster cluster(Map<String, String> settings) {
+    return cluster(settings, bootstrapServer);
+  }
+
+  Cluster controllers(String addresses) {
+    if (bootstrapServer != null) {
+      throw new UsageException(
+          "name the cluster by one of --bootstrap-server and --bootstrap-controller");
+    }
+    Cluster cluster = cluster(Map.of(), addresses);
+    try {
+      cluster.useControllers();
+      return cluster;
+    } catch (ClientException e) {
+      cluster.close();
+      throw e;
+    }
+  }
+
+  private Cluster cluster(Map<String, String> settings, @Nullable String addresses) {
     ClientProperties defaults = new ClientProperties(settings);
     ClientProperties merged =
         commandConfig == null
             ? defaults
             : defaults.overriddenBy(ClientProperties.load(commandConfig).values());
-    return new Cluster(ClientConfig.from(withBootstrap(merged, bootstrapServer), "barnabas-cli"));
+    return new Cluster(ClientConfig.from(withBootstrap(merged, addresses), "barnabas-cli"));
   }
 
   /** As {@link #cluster()}; without a file it uses the {@link OwnLogin} where that fits. */

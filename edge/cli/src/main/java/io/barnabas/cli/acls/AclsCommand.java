@@ -8,6 +8,7 @@ import static io.barnabas.metadata.acl.Operation.WRITE;
 
 import io.barnabas.cli.ConnectionOptions;
 import io.barnabas.cli.Console;
+import io.barnabas.cli.ControllerOption;
 import io.barnabas.cli.Tool;
 import io.barnabas.cli.ToolVersion;
 import io.barnabas.cli.UsageException;
@@ -45,6 +46,7 @@ import picocli.CommandLine.Option;
 public final class AclsCommand implements Callable<Integer> {
   private final Console console;
   @Mixin private final ConnectionOptions connection = new ConnectionOptions();
+  @Mixin private final ControllerOption controllers = new ControllerOption();
 
   @Option(names = "--add", description = "Add ACLs.")
   private boolean add;
@@ -93,7 +95,7 @@ public final class AclsCommand implements Callable<Integer> {
   @Override
   public Integer call() {
     check();
-    try (Cluster cluster = connection.cluster()) {
+    try (Cluster cluster = controllers.cluster(connection)) {
       AclActions actions = new AclActions(console, new AclAdmin(cluster));
       if (add) {
         actions.add(wanted());

@@ -1,11 +1,14 @@
 package io.barnabas.cli.configs;
 
+import io.barnabas.cli.UsageException;
 import io.barnabas.client.Cluster;
+import io.barnabas.client.ServerErrorException;
 import io.barnabas.client.admin.ConfigAdmin;
 import io.barnabas.client.admin.ConfigEntry;
 import io.barnabas.client.admin.ConfigSource;
 import io.barnabas.client.admin.TopicDescriber;
 import io.barnabas.client.metadata.TopicView;
+import io.barnabas.protocol.ErrorCode;
 import java.io.PrintStream;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -46,7 +49,25 @@ final class ConfigListing {
     };
   }
 
+  private boolean exists(Entity topic) {
+    if (!cluster.isOfControllers()) {
+      return topicNames().contains(topic.name());
+    }
+    try {
+      new ConfigAdmin(cluster).describe(topic.resource());
+      return true;
+    } catch (ServerErrorException e) {
+      if (e.code() != ErrorCode.UNKNOWN_TOPIC_OR_PARTITION) {
+        throw e;
+      }
+      return false;
+    }
+  }
+
   private List<String> topicNames() {
+    if (cluster.isOfControllers()) {
+      throw new UsageException("controllers list no topics: name one, or use --bootstrap-server");
+    }
     return new TopicDescriber(cluster).all().stream().map(TopicView::name).toList();
   }
 
@@ -59,7 +80,7 @@ final class ConfigListing {
   }
 
   private void printOne(Entity entity) {
-    if (entity.type() == EntityType.TOPICS && !topicNames().contains(entity.name())) {
+    if (entity.type() == EntityType.TOPICS && !exists(entity)) {
       out.println(
           "The topic '" + entity.name() + "' doesn't exist and doesn't have dynamic config.");
       return;

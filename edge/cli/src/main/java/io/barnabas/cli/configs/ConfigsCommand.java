@@ -2,6 +2,7 @@ package io.barnabas.cli.configs;
 
 import io.barnabas.cli.ConnectionOptions;
 import io.barnabas.cli.Console;
+import io.barnabas.cli.ControllerOption;
 import io.barnabas.cli.Tool;
 import io.barnabas.cli.ToolVersion;
 import io.barnabas.cli.UsageException;
@@ -52,6 +53,7 @@ public final class ConfigsCommand implements Callable<Integer> {
   @Mixin private final EntityOptions entities = new EntityOptions();
   @Mixin private final ConfigEdits edits = new ConfigEdits();
   @Mixin private final ConnectionOptions connection = new ConnectionOptions();
+  @Mixin private final ControllerOption controllers = new ControllerOption();
 
   public ConfigsCommand(Console console) {
     this.console = console;
@@ -72,7 +74,7 @@ public final class ConfigsCommand implements Callable<Integer> {
     }
     List<Entity> chosen = entities.chosen();
     Entity entity = chosen.getFirst();
-    try (Cluster cluster = connection.cluster()) {
+    try (Cluster cluster = controllers.cluster(connection)) {
       if (entity.type().hasQuotas()) {
         treatClients(cluster, chosen);
       } else if (describe) {
@@ -92,6 +94,9 @@ public final class ConfigsCommand implements Callable<Integer> {
     Entity first = chosen.getFirst();
     boolean isUser = chosen.size() == 1 && first.type() == EntityType.USERS;
     if (describe) {
+      if (cluster.isOfControllers()) {
+        throw new UsageException("controllers describe no quotas: use --bootstrap-server");
+      }
       new QuotaConfigs(cluster).print(chosen, console.out());
       if (isUser) {
         new UserCredentials(cluster).print(first.name(), console.out());
