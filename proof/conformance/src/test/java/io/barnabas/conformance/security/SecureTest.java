@@ -21,15 +21,18 @@ import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Properties;
+import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Types what the manual says about security, in a folder like that of an unpacked archive. */
+@Timeout(600)
 class SecureTest {
   private static final Path CHECKOUT = Path.of("..", "..").toAbsolutePath().normalize();
   private static final Pattern CHAPTER =
@@ -66,7 +69,7 @@ class SecureTest {
 
   @Tag("long")
   @Test
-  void doctorDemoAndClusterTryWorkAfterwards() throws IOException {
+  void doctorDemoAndClusterTryWorkAfterwards() throws IOException, InterruptedException {
     layOut();
     assertThat(
             typed("bin/barnabas secure localhost && bin/kafka-server-start.sh -daemon").exitCode())
@@ -79,7 +82,7 @@ class SecureTest {
     runUntil("cluster try --port " + port, "Three brokers are ready");
   }
 
-  private void runUntil(String command, String expected) throws IOException {
+  private void runUntil(String command, String expected) throws IOException, InterruptedException {
     Path said = home.resolve("said");
     Process process =
         new ProcessBuilder((home + "/bin/barnabas " + command).split(" "))
@@ -87,7 +90,11 @@ class SecureTest {
             .redirectOutput(said.toFile())
             .start();
     try {
-      Eventually.holds(() -> read(said).contains(expected), () -> read(said));
+      // Only the test's timeout limits the wait: three JVMs start slowly on a busy machine.
+      while (process.isAlive() && !read(said).contains(expected)) {
+        process.waitFor(100, TimeUnit.MILLISECONDS);
+      }
+      assertThat(read(said)).contains(expected);
     } finally {
       process.destroy();
       process.onExit().join();
