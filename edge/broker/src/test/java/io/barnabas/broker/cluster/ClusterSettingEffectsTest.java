@@ -5,14 +5,20 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.barnabas.broker.simulated.SimulatedQuorum;
 import io.barnabas.broker.simulated.Topics;
 import io.barnabas.broker.simulated.WireClient;
+import io.barnabas.environment.Exchange;
+import io.barnabas.environment.Transport.FrameHandler;
 import io.barnabas.environment.simulated.SimulatedWorld;
 import io.barnabas.metadata.config.PropertiesText;
 import io.barnabas.protocol.message.DescribeQuorumRequest;
 import io.barnabas.protocol.message.DescribeQuorumResponse;
+import java.net.InetSocketAddress;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -32,10 +38,47 @@ class ClusterSettingEffectsTest {
           controller.quorum.election.timeout.ms=15000 | '' | first election | 14000
           controller.quorum.fetch.timeout.ms=15000 | '' | fail over | 14000
           controller.quorum.fetch.max.bytes=1 | '' | join late | 6000
+          controller.quorum.fetch.snapshot.max.bytes=100 | metadata.log.max.record.bytes.between.snapshots=2000 | join late | 6000
           """)
   void aSettingMakesItTakeLonger(String line, String beside, String probe, long boundMs) {
     assertThat(measure(probe, beside)).as("without").isLessThan(boundMs);
     assertThat(measure(probe, beside + "\n" + line)).as("with").isGreaterThan(boundMs);
+  }
+
+  @Test
+  void aVoterThatFailsIsAskedAgainAfterTheBackOff() {
+    assertThat(requestsIn10s("controller.quorum.retry.backoff.ms=20")).isGreaterThan(6);
+    assertThat(requestsIn10s("controller.quorum.retry.backoff.ms=4000")).isBetween(1, 5);
+  }
+
+  /** In the second voter's place is something that hangs up. */
+  private static int requestsIn10s(String line) {
+    SimulatedQuorum quorum = SimulatedQuorum.ofVoters(7, 2);
+    AtomicInteger requests = new AtomicInteger();
+    SimulatedWorld world = quorum.world();
+    var _ =
+        world
+            .start(world.newVolume(Path.of("/other")), 1)
+            .transport()
+            .listen(
+                new InetSocketAddress("127.0.0.1", SimulatedQuorum.controllerPort(2)),
+                connection ->
+                    new FrameHandler() {
+                      @Override
+                      public void onFrame(Exchange exchange) {
+                        requests.incrementAndGet();
+                        exchange.complete();
+                        connection.close("no voter");
+                      }
+
+                      @Override
+                      public void onClosed() {}
+                    });
+    var _ =
+        quorum.begin(
+            1, PropertiesText.parse(line, List.of("controller.quorum.election.timeout.ms=60000")));
+    world.runFor(10_000 * MS_NS);
+    return requests.get();
   }
 
   private static long measure(String probe, String file) {

@@ -52,6 +52,8 @@ group.min.session.timeout.ms | 11000 | join for 10 s | NONE | INVALID_SESSION_TI
 group.max.session.timeout.ms | 9000 | join for 10 s | NONE | INVALID_SESSION_TIMEOUT
 offset.metadata.max.bytes | 3 | commit | NONE | OFFSET_METADATA_TOO_LARGE
 offsets.retention.minutes | 1 | offset after 11 min | 5 | -1
+group.max.size | 1 | second classic member | NONE | GROUP_MAX_SIZE_REACHED
+offsets.commit.timeout.ms | 200 | commit on a slow disk | NONE | COORDINATOR_NOT_AVAILABLE
 group.consumer.max.size | 1 | second member | NONE | GROUP_MAX_SIZE_REACHED
 group.consumer.assignors | range | second member | NONE | UNSUPPORTED_ASSIGNOR
 transaction.max.timeout.ms | 30000 | transaction of 1 min | NONE | INVALID_TRANSACTION_TIMEOUT

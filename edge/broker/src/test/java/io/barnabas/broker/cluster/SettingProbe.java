@@ -58,6 +58,8 @@ record SettingProbe(SimulatedBroker broker, Clock clock) {
       case "start of expired" -> logStartAfter(-200 * HOUR_MS, -200 * HOUR_MS, 360_000);
       case "fetch session" -> broker.connect().<FetchResponse>ask(11, fetch()).sessionId() != 0;
       case "join for 10 s" -> join();
+      case "second classic member" -> secondClassicMember();
+      case "commit on a slow disk" -> commitOnSlowDisk();
       case "commit" -> commit();
       case "offset after 11 min" -> committedAfter(660_000);
 
@@ -122,17 +124,32 @@ record SettingProbe(SimulatedBroker broker, Clock clock) {
     return ErrorCode.forCode(response.errorCode());
   }
 
+  private ErrorCode secondClassicMember() {
+    join();
+    return join();
+  }
+
+  private ErrorCode commitOnSlowDisk() {
+    WireClient client = coordinator(0);
+    broker.volume().setHung(true);
+    client.send(7, commitRequest());
+    broker.runForMs(1_000);
+    broker.volume().setHung(false);
+    return errorOf(client.receive(7, commitRequest()));
+  }
+
   private ErrorCode commit() {
+    return errorOf(coordinator(0).ask(7, commitRequest()));
+  }
+
+  private static OffsetCommitRequest commitRequest() {
     var offset = new OffsetCommitRequestPartition().committedOffset(5).committedMetadata("a note");
-    OffsetCommitResponse response =
-        coordinator(0)
-            .ask(
-                7,
-                new OffsetCommitRequest()
-                    .groupId("g")
-                    .topics(
-                        List.of(
-                            new OffsetCommitRequestTopic().name("t").partitions(List.of(offset)))));
+    return new OffsetCommitRequest()
+        .groupId("g")
+        .topics(List.of(new OffsetCommitRequestTopic().name("t").partitions(List.of(offset))));
+  }
+
+  private static ErrorCode errorOf(OffsetCommitResponse response) {
     return ErrorCode.forCode(response.topics().getFirst().partitions().getFirst().errorCode());
   }
 

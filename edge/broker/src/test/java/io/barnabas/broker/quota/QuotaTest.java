@@ -21,6 +21,8 @@ import io.barnabas.protocol.message.ProduceResponse;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Has clients ask for more than their quotas. */
 class QuotaTest {
@@ -53,6 +55,21 @@ class QuotaTest {
     broker.runForMs(answer.throttleTimeMs() - 100L);
     assertThat(client.hasAnswer()).isFalse();
     client.receive(4, new ListGroupsRequest());
+  }
+
+  @ParameterizedTest
+  @CsvSource({"quota.window.num, 101", "quota.window.size.seconds, 10"})
+  void aLongerWindowAllowsALargerBurst(String name, String value) {
+    new Topics(client).create("orders", 1);
+    setQuota("user", null, "producer_byte_rate", 100);
+    broker.stop();
+    broker.set(name, value).start();
+
+    ProduceResponse answer =
+        broker.connect().ask(9, Topics.request(-1, "orders", Map.of(0, Topics.batch(5000))));
+
+    assertThat(answer.responses().getFirst().partitionResponses().getFirst().errorCode()).isZero();
+    assertThat(answer.throttleTimeMs()).isZero();
   }
 
   private ProduceResponse produce(int bytes) {

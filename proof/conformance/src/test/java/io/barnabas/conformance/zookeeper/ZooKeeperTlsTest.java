@@ -31,6 +31,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * What {@code zookeeper.ssl.*} does to the handshake of ZooKeeper's client, seen by a TLS server.
@@ -48,13 +50,15 @@ class ZooKeeperTlsTest {
   @BeforeEach
   void makeStores() throws Exception {
     ca = Authority.create("CN=CA", from, DAY);
-    set("client.enable", "true");
+    settings.put("zookeeper.ssl.client.enable", "true");
+    settings.put("zookeeper.ssl.keystore.location", folder.resolve("keystore").toString());
+    settings.put("zookeeper.ssl.keystore.password", "keystore");
+    settings.put("zookeeper.ssl.keystore.type", "PKCS12");
+    settings.put("zookeeper.ssl.truststore.location", folder.resolve("truststore").toString());
+    settings.put("zookeeper.ssl.truststore.password", "truststore");
+    settings.put("zookeeper.ssl.truststore.type", "PKCS12");
     store("keystore", ca.issue("CN=broker", List.of(HOST), from, DAY));
     store("truststore", ca.identity());
-  }
-
-  private void set(String name, String value) {
-    settings.put("zookeeper.ssl." + name, value);
   }
 
   /** The file has no extension, so only the setting tells its type. Its name is its password. */
@@ -67,9 +71,6 @@ class ZooKeeperTlsTest {
     try (OutputStream out = Files.newOutputStream(folder.resolve(name))) {
       store.store(out, name.toCharArray());
     }
-    set(name + ".location", folder.resolve(name).toString());
-    set(name + ".password", name);
-    set(name + ".type", "PKCS12");
   }
 
   private interface Client {
@@ -132,8 +133,8 @@ class ZooKeeperTlsTest {
   @Test
   void theStoresProtocolsAndSuitesAreThoseOfTheSettings() throws Exception {
     String suite = "TLS_ECDHE_ECDSA_WITH_CHACHA20_POLY1305_SHA256";
-    set("enabled.protocols", "TLSv1.2");
-    set("cipher.suites", "TLS_AES_256_GCM_SHA384, " + suite);
+    settings.put("zookeeper.ssl.enabled.protocols", "TLSv1.2");
+    settings.put("zookeeper.ssl.cipher.suites", "TLS_AES_256_GCM_SHA384, " + suite);
     SSLSession session = handshake(HOST);
 
     assertThat(session.getPeerPrincipal().getName()).isEqualTo("CN=broker");
@@ -154,9 +155,19 @@ class ZooKeeperTlsTest {
   @Tag("long")
   @Test
   void aBrokerCanTurnThatCheckOff() throws Exception {
-    set("endpoint.identification.algorithm", "");
+    settings.put("zookeeper.ssl.endpoint.identification.algorithm", "");
     assertThat(handshake("other.example", this::broker).getPeerPrincipal().getName())
         .isEqualTo("CN=broker");
+  }
+
+  /** In a process of its own: ZooKeeper's client turns these checks on for the whole JVM. */
+  @Tag("long")
+  @ParameterizedTest
+  @ValueSource(strings = {"zookeeper.ssl.crl.enable", "zookeeper.ssl.ocsp.enable"})
+  void aCertificateWhoseRevocationCannotBeCheckedIsRefused(String name) {
+    settings.put(name, "true");
+
+    assertThatThrownBy(() -> handshake(HOST, this::broker)).isInstanceOf(IOException.class);
   }
 
   @Test

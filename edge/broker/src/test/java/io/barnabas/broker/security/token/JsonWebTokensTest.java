@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.barnabas.metadata.config.BrokerConfig;
 import io.barnabas.metadata.config.HostDefaults;
 import io.barnabas.metadata.config.InvalidConfigException;
+import io.barnabas.metadata.config.PropertiesText;
 import io.barnabas.protocol.Principal;
 import io.barnabas.protocol.login.BearerServer;
 import io.barnabas.protocol.login.LoginRefusedException;
@@ -19,25 +20,35 @@ import java.security.Signature;
 import java.security.interfaces.RSAPublicKey;
 import java.util.Base64;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class JsonWebTokensTest {
   private static final String PREFIX = "sasl.oauthbearer.";
 
+  private static KeyPair keys;
+
   @TempDir Path folder;
   private final Map<String, String> properties = new HashMap<>();
-  private KeyPair keys;
+
   private JsonWebTokens tokens;
 
-  @BeforeEach
-  void publishKeys() throws Exception {
+  @BeforeAll
+  static void makeKeys() throws Exception {
     KeyPairGenerator generator = KeyPairGenerator.getInstance("RSA");
     generator.initialize(2048);
     keys = generator.generateKeyPair();
+  }
+
+  @BeforeEach
+  void publishKeys() throws Exception {
     RSAPublicKey key = (RSAPublicKey) keys.getPublic();
     Path file = folder.resolve("keys.json");
     Files.writeString(
@@ -127,6 +138,29 @@ class JsonWebTokensTest {
         .hasMessageContaining("expected.audience");
     properties.put(PREFIX + "allow.unverified.audience", "true");
     assertThat(open().audiences()).isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '"',
+      textBlock =
+"""
+sasl.oauthbearer.clock.skew.seconds=700 | ann | castle | kafka | -600 | ann
+sasl.oauthbearer.sub.claim.name=iss | "" | castle | kafka | 600 | castle
+sasl.oauthbearer.allow.unverified.issuer=true sasl.oauthbearer.expected.issuer= | ann | village | kafka | 600 | ann
+sasl.oauthbearer.allow.unverified.audience=true sasl.oauthbearer.expected.audience= | ann | castle | mail | 600 | ann
+""")
+  void aSettingAdmitsATokenThatIsElseRefused(
+      String lines, String subject, String issuer, String audience, long inSeconds, String user)
+      throws Exception {
+    String token = token(HEADER, claims(subject, issuer, "'" + audience + "'", inSeconds));
+    assertThatThrownBy(() -> tokens.verify(token)).isInstanceOf(LoginRefusedException.class);
+
+    properties.putAll(PropertiesText.parse(lines.replace(' ', '\n'), List.of()));
+    try (JsonWebTokens lenient = open()) {
+      assertThat(lenient.verify(token).subject()).isEqualTo(user);
+    }
   }
 
   @Test

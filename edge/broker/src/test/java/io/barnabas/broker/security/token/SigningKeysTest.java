@@ -16,7 +16,10 @@ import io.barnabas.network.tls.issue.Authority;
 import io.barnabas.network.tls.issue.Identity;
 import io.barnabas.protocol.login.JaasText;
 import io.barnabas.protocol.login.LoginRefusedException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -42,6 +45,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 
 /** Tokens and key sets of a provider whose certificate is from a private CA. */
 @Timeout(120)
@@ -172,8 +177,8 @@ class SigningKeysTest {
 
   @Test
   void keysSurviveOutagesAndAreRevokedByTheTimer() throws Exception {
-    settings.put(PREFIX + "jwks.endpoint.refresh.ms", "10");
-    settings.put(PREFIX + "jwks.endpoint.retry.backoff.max.ms", "0");
+    settings.put("sasl.oauthbearer.jwks.endpoint.refresh.ms", "10");
+    settings.put("sasl.oauthbearer.jwks.endpoint.retry.backoff.max.ms", "0");
     PublicJsonWebKey old = newKey();
     published = new JsonWebKeySet(old).toJson();
     JsonWebTokens tokens = open();
@@ -209,6 +214,63 @@ class SigningKeysTest {
         .contains("Bearer eyA.b.c\u0001pool=7\u0001");
   }
 
+  /** A first pause as long as all attempts may take leaves room for one retry. */
+  @Test
+  void theFirstPauseDecidesHowOftenAProviderIsAsked() {
+    published = UNAVAILABLE;
+    settings.put("sasl.oauthbearer.jwks.endpoint.retry.backoff.ms", "500");
+    settings.put("sasl.oauthbearer.jwks.endpoint.retry.backoff.max.ms", "500");
+    assertThatThrownBy(this::open).hasMessageContaining(UNAVAILABLE);
+    assertThat(requests.drainPermits()).isBetween(1, 2);
+
+    var pauses =
+        Map.of("sasl.login.retry.backoff.ms", "500", "sasl.login.retry.backoff.max.ms", "500");
+    assertThatThrownBy(() -> logIn("/keys", pauses)).hasMessageContaining(UNAVAILABLE);
+    assertThat(requests.drainPermits()).isBetween(1, 2);
+  }
+
+  @Test
+  void aTokenIsRequestedWithTheClientsIdSecretAndScope() throws Exception {
+    Queue<String> seen = new ConcurrentLinkedQueue<>();
+    provider.createContext(
+        "/token",
+        exchange -> {
+          try (exchange) {
+            seen.add(exchange.getRequestHeaders().getFirst("Authorization"));
+            seen.add(new String(exchange.getRequestBody().readAllBytes(), UTF_8));
+            exchange.sendResponseHeaders(200, 0);
+            exchange.getResponseBody().write("{\"access_token\":\"eyA.b.c\"}".getBytes(UTF_8));
+          }
+        });
+
+    logIn(
+        "/token",
+        Map.of(
+            "sasl.oauthbearer.client.credentials.client.id", "ann",
+            "sasl.oauthbearer.client.credentials.client.secret", "pw",
+            "sasl.oauthbearer.scope", "read write"));
+
+    assertThat(seen)
+        .containsExactly("Basic YW5uOnB3", "grant_type=client_credentials&scope=read+write");
+  }
+
+  /** Linux ignores those who connect to a full backlog. The default would outlast the test. */
+  @Test
+  @EnabledOnOs(OS.LINUX)
+  @Timeout(9)
+  void aProviderThatAcceptsNoConnectionTimesOut() throws Exception {
+    InetAddress host = InetAddress.getByName("127.0.0.1");
+    try (ServerSocket full = new ServerSocket(0, 1, host);
+        var _ = new Socket(host, full.getLocalPort());
+        var _ = new Socket(host, full.getLocalPort())) {
+      settings.put("sasl.login.connect.timeout.ms", "20");
+      settings.put("sasl.login.retry.backoff.max.ms", "0");
+
+      assertThatThrownBy(() -> logInAt("http://127.0.0.1:" + full.getLocalPort()))
+          .hasMessageContaining("Connect timed out");
+    }
+  }
+
   @Test
   void aSilentProviderTimesOut() {
     provider.createContext("/silent", _ -> {});
@@ -223,9 +285,11 @@ class SigningKeysTest {
 
   private String logIn(String path, Map<String, String> more) throws Exception {
     settings.putAll(more);
-    settings.put(
-        PREFIX + "token.endpoint.url",
-        "https://127.0.0.1:" + provider.getAddress().getPort() + path);
+    return logInAt("https://127.0.0.1:" + provider.getAddress().getPort() + path);
+  }
+
+  private String logInAt(String url) throws Exception {
+    settings.put(PREFIX + "token.endpoint.url", url);
     Map<String, String> options = new HashMap<>(trust);
     options.put("extension_pool", "7");
     return new String(

@@ -1,0 +1,40 @@
+package io.barnabas.broker.console;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.barnabas.broker.BrokerProcess;
+import io.barnabas.metadata.config.BrokerConfig;
+import io.barnabas.metadata.config.HostDefaults;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+@Timeout(120)
+class HistoryUrlTest {
+  @Test
+  void theConsoleKeepsItsHistoryInTheDatabaseThatIsNamed(@TempDir Path folder) throws Exception {
+    Map<String, String> settings =
+        Map.of(
+            "listeners", "PLAINTEXT://127.0.0.1:0",
+            "console.port", "0",
+            "console.history.url", "jdbc:h2:file:" + folder.resolve("named"));
+    BrokerConfig config =
+        BrokerConfig.parse(settings, new HostDefaults(1, folder.resolve("data").toString()));
+    BrokerProcess broker = BrokerProcess.start(config);
+    try (var console = ConsoleStart.beside(broker.observed(), config).orElseThrow()) {
+      URI.create(console.url() + "/api/alerts").toURL().openStream().close();
+    } finally {
+      broker.stop();
+    }
+
+    try (Stream<Path> files = Files.walk(folder)) {
+      assertThat(files.filter(it -> it.toString().endsWith(".mv.db")))
+          .containsExactly(folder.resolve("named.mv.db"));
+    }
+  }
+}
