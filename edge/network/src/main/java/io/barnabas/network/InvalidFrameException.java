@@ -19,6 +19,6 @@ final class InvalidFrameException extends Exception {
         + claimedBytes
         + " bytes long, allowed are 0 to "
         + maxBytes
-        + " (socket.request.max.bytes)";
+        + " (socket.request.max.bytes; before a SASL login, sasl.server.max.receive.size)";
   }
 }
