@@ -3,6 +3,7 @@ package io.barnabas.broker.partition;
 import io.barnabas.log.TopicPartition;
 import java.nio.file.Path;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
@@ -25,7 +26,7 @@ public final class OfflinePartitions implements Supplier<Set<TopicPartition>> {
 
   /** A directory has failed, and these partitions with it. */
   public void fail(Path directory, Collection<TopicPartition> partitions) {
-    failed.put(directory, Set.copyOf(partitions));
+    failed.put(directory, new HashSet<>(partitions));
     publish();
   }
 
@@ -52,6 +53,7 @@ public final class OfflinePartitions implements Supplier<Set<TopicPartition>> {
   private void publish() {
     Set<TopicPartition> union = new HashSet<>(lost);
     failed.values().forEach(union::addAll);
-    all = Set.copyOf(union);
+    // Not Set.copyOf: it probes linearly, which is quadratic on the dense hash codes of partitions.
+    all = Collections.unmodifiableSet(union);
   }
 }

@@ -3,6 +3,7 @@ package io.barnabas.broker.partition;
 import io.barnabas.log.TopicPartition;
 import io.barnabas.replication.repair.ReplicaFault;
 import io.barnabas.replication.repair.Standing;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
@@ -46,6 +47,6 @@ public final class ReplicaFaults {
   }
 
   public Map<TopicPartition, ReplicaFault> all() {
-    return Map.copyOf(faults);
+    return new HashMap<>(faults);
   }
 }

@@ -21,7 +21,7 @@ final class KeptFile {
   KeptFile(LogDirectory directory, CheckpointFile kind) {
     this.directory = directory;
     this.kind = kind;
-    this.sure = Map.copyOf(directory.checkpoint(kind));
+    this.sure = new HashMap<>(directory.checkpoint(kind));
     this.meant = sure;
   }
 
@@ -38,7 +38,8 @@ final class KeptFile {
     if (content.equals(meant) && content.equals(sure)) {
       return CompletableFuture.completedStage(null);
     }
-    Map<TopicPartition, Long> written = Map.copyOf(content);
+    // Not Map.copyOf: it probes linearly, which is quadratic on the dense hash codes of partitions.
+    Map<TopicPartition, Long> written = new HashMap<>(content);
     meant = written;
     return directory.write(kind, written).thenRun(() -> sure = written);
   }
