@@ -86,6 +86,31 @@ class StartScriptTest {
         .isEqualTo(megabytes);
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "25, 16g, Parallel, Using the parallel collector",
+    "25.0.2, 16g, Parallel, Using the parallel collector",
+    "25.0.1.1, 1g -XX:+UseG1GC, G1, Remove -XX:+UseG1GC",
+    "25.0.2, 1g, Serial,",
+    "25.0.3, 16g, G1,",
+    "25.0.10, 1g -XX:+UseG1GC, G1,"
+  })
+  void aG1ThatCorruptsZstdIsAvoidedOrWarnedOf(
+      String jdk, String memory, String collector, String warning) throws IOException {
+    Files.writeString(
+        home.resolve("runtime/release"), "IMPLEMENTOR=\"N/A\"\nJAVA_VERSION=\"" + jdk + "\"\n");
+    java("echo \"$@\"");
+    Command started = shell("KAFKA_OPTS='-XX:MaxRAM=" + memory + "' bin/kafka-server-start.sh");
+    assertThat(started.output().split("\\s"))
+        .filteredOn(option -> option.matches("-XX:\\+Use.*GC"))
+        .containsExactly("-XX:+Use" + collector + "GC");
+    if (warning == null) {
+      assertThat(started.errors()).isEmpty();
+    } else {
+      assertThat(started.errors()).hasLineCount(1).contains("JDK " + jdk, "zstd", warning);
+    }
+  }
+
   @Test
   void aCollectorCanBeEditedIntoTheScript() throws IOException {
     shell(
