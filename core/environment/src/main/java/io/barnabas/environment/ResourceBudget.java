@@ -30,8 +30,10 @@ public record ResourceBudget(long heapBytes, long directBytes, long descriptors,
 
   /** What the shares leave of a resource is headroom for the collector and for fixed costs. */
   public enum Share {
-    /** Heap: metadata, replicas and their segments. */
+    /** Heap: metadata, replicas and their active segments. */
     PARTITIONS(Resource.HEAP, 25),
+    /** Heap: sealed segments. */
+    SEGMENTS(Resource.HEAP, 3),
     /** Heap: producer ids and aborted transactions of all partitions. */
     PRODUCER_STATE(Resource.HEAP, 12),
     /** Heap: groups, members and committed offsets. */
@@ -41,7 +43,7 @@ public record ResourceBudget(long heapBytes, long directBytes, long descriptors,
     /** Heap: locks, sessions and stored state of share groups. */
     SHARE_GROUPS(Resource.HEAP, 3),
     /** Heap: the cleaner's offset maps and buffers; journal replay, which ends before it begins. */
-    CLEANER(Resource.HEAP, 8),
+    CLEANER(Resource.HEAP, 5),
     /** Heap: batches while they are decompressed or converted. */
     DECOMPRESSION(Resource.HEAP, 8),
     /** Heap: searches, queries, exports and imports. */

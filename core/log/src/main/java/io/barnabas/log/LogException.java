@@ -53,6 +53,19 @@ public abstract sealed class LogException extends RefusedException {
     }
   }
 
+  /** An append that needs a new segment, for which there is no memory. */
+  public static final class TooManySegments extends LogException {
+    private static final long serialVersionUID = 1L;
+
+    public TooManySegments(int segments) {
+      super(
+          ErrorCode.POLICY_VIOLATION,
+          "The broker has no memory for a new segment: this partition has "
+              + segments
+              + ". Raise segment.ms or segment.bytes, lower the retention or raise the heap");
+    }
+  }
+
   /** A producer that a newer epoch has replaced. */
   public static final class InvalidProducerEpoch extends LogException {
     private static final long serialVersionUID = 1L;

@@ -15,6 +15,7 @@ import io.barnabas.log.read.ReadResult;
 import io.barnabas.log.recovery.LoadedLog;
 import io.barnabas.log.retention.LogDeletion;
 import io.barnabas.log.retention.LogRetention;
+import io.barnabas.log.segment.Segments;
 import io.barnabas.log.write.LogAppender;
 import io.barnabas.log.write.ShardJournal;
 import io.barnabas.record.InvalidBatchException;
@@ -239,6 +240,11 @@ public final class PartitionLog {
   /** Bytes of the log files. */
   public long sizeBytes() {
     return state().segments().sizeBytes();
+  }
+
+  /** For the limit on their memory. */
+  public Segments segments() {
+    return state().segments();
   }
 
   public int segmentCount() {

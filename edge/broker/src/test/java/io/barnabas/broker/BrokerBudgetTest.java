@@ -33,11 +33,11 @@ class BrokerBudgetTest {
         List.of(
             budget.config(),
             budget(Map.of()).config().withNodeId(3).withDynamic(large, Map.of()))) {
-      assertThat(config.storage().cleanerDedupeBufferSize()).isEqualTo(8_000_000);
+      assertThat(config.storage().cleanerDedupeBufferSize()).isEqualTo(5_000_000);
       assertThat(budget.warnings(config))
           .singleElement()
           .asString()
-          .contains("size=268435456", "clamped to 8000000");
+          .contains("size=268435456", "clamped to 5000000");
     }
   }
 

@@ -89,6 +89,33 @@ class SmallHeapTest {
   }
 
   @Test
+  void aPartitionWithTooManySegmentsIsRefusedWhileOthersGoOn() {
+    topics.delete("orders");
+    topics.create("history", 2, Map.of("segment.ms", "1"));
+    broker.runForMs(2_000);
+    int days = 0;
+    while (days < 200 && produceOfDay(0, days) == ErrorCode.NONE) {
+      days++;
+    }
+    assertThat(days).isBetween(90, 123);
+    broker.runForMs(2_000);
+    assertThat(produceOfDay(0, days)).isEqualTo(ErrorCode.POLICY_VIOLATION);
+    assertThat(produceOfDay(0, days - 1)).as("into the last segment").isEqualTo(ErrorCode.NONE);
+    assertThat(List.of(produceOfDay(1, 0), produceOfDay(1, 1))).containsOnly(ErrorCode.NONE);
+
+    topics.delete("history");
+    topics.create("history", 1, Map.of("segment.ms", "1"));
+    broker.runForMs(2_000);
+    assertThat(IntStream.range(0, 20).mapToObj(day -> produceOfDay(0, day)))
+        .containsOnly(ErrorCode.NONE);
+  }
+
+  private ErrorCode produceOfDay(int partition, int day) {
+    ByteBuffer batch = new RecordBatchBuilder().add(day * 86_400_000L, null, null).build();
+    return Topics.error(topics.produce("history", partition, batch));
+  }
+
+  @Test
   void aBatchThatOutgrowsTheHeapInTheTopicsCodecIsRefused() {
     assertThat(produce(CompressionType.GZIP, 900_000)).isEqualTo(ErrorCode.MESSAGE_TOO_LARGE);
     assertThat(produce(CompressionType.GZIP, 50_000)).isEqualTo(ErrorCode.NONE);

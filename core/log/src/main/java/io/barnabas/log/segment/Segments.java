@@ -15,9 +15,13 @@ public final class Segments {
   /** Files of sealed segments that stay open for the next read. */
   private static final int MAX_OPEN_SEALED = 4;
 
+  /** A sealed segment with its names and its empty index of aborted transactions. */
+  private static final int SEALED_BYTES = 256;
+
   private final List<Segment> all;
   private final LinkedHashSet<Segment> openSealed = new LinkedHashSet<>();
   private @Nullable CompletableFuture<Void> replacement;
+  private long maxHeapBytes = Long.MAX_VALUE;
 
   public Segments(List<Segment> all) {
     this.all = new ArrayList<>(all);
@@ -33,6 +37,20 @@ public final class Segments {
 
   public Segment active() {
     return all.getLast();
+  }
+
+  /** An estimate of what the sealed ones take. */
+  public long heapBytes() {
+    return (all.size() - 1L) * SEALED_BYTES;
+  }
+
+  /** From so much heap on, clients may not begin another segment. */
+  public void limitTo(long heapBytes) {
+    maxHeapBytes = heapBytes;
+  }
+
+  public boolean isFull() {
+    return heapBytes() >= maxHeapBytes;
   }
 
   public void add(Segment segment) {

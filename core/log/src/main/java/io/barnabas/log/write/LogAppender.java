@@ -63,7 +63,7 @@ public final class LogAppender {
     if (first.hasProducerId()) {
       state.producers().checkEpoch(first);
     }
-    return appendAsLeader(batches, leaderEpoch, NO_APPEND_TIME);
+    return appendAsLeader(batches, leaderEpoch, NO_APPEND_TIME, AppendOrigin.COORDINATOR);
   }
 
   /**
@@ -84,7 +84,8 @@ public final class LogAppender {
       }
     }
     boolean stamps = state.config().messages().timestampType() == TimestampType.LOG_APPEND_TIME;
-    return appendAsLeader(checked, leaderEpoch, stamps ? nowMs : NO_APPEND_TIME);
+    return appendAsLeader(
+        checked, leaderEpoch, stamps ? nowMs : NO_APPEND_TIME, AppendOrigin.CLIENT);
   }
 
   /** Answered as the first append was, and not before that is written. */
@@ -101,7 +102,7 @@ public final class LogAppender {
   }
 
   private CompletionStage<AppendResult> appendAsLeader(
-      ByteBuffer batches, int leaderEpoch, long appendTimeMs) {
+      ByteBuffer batches, int leaderEpoch, long appendTimeMs, AppendOrigin origin) {
     long firstOffset = state.logEndOffset();
     long nextOffset = firstOffset;
     long maxTimestampMs = RecordBatch.NO_TIMESTAMP;
@@ -117,7 +118,8 @@ public final class LogAppender {
     return enqueue(
         batches,
         new AppendSummary(batches.remaining(), firstOffset, nextOffset - 1, maxTimestampMs),
-        appendTimeMs);
+        appendTimeMs,
+        origin);
   }
 
   private CompletionStage<AppendResult> appendAsFollower(ByteBuffer batches) {
@@ -135,11 +137,12 @@ public final class LogAppender {
     return enqueue(
         batches,
         new AppendSummary(batches.remaining(), firstOffset, expectedOffset - 1, maxTimestampMs),
-        NO_APPEND_TIME);
+        NO_APPEND_TIME,
+        AppendOrigin.REPLICATION);
   }
 
   private CompletionStage<AppendResult> enqueue(
-      ByteBuffer batches, AppendSummary summary, long appendTimeMs) {
+      ByteBuffer batches, AppendSummary summary, long appendTimeMs, AppendOrigin origin) {
     LogConfig.Segments limits = state.config().segments();
     if (summary.sizeBytes() > limits.bytes()) {
       throw new LogException.AppendTooLarge(summary.sizeBytes(), limits.bytes());
@@ -147,6 +150,9 @@ public final class LogAppender {
     Segment active = state.segments().active();
     long nowMs = state.shard().clock().wallMs();
     if (state.tail().mustRoll(state.config(), active.sizeBytes(), summary, nowMs)) {
+      if (origin == AppendOrigin.CLIENT && state.segments().isFull()) {
+        throw new LogException.TooManySegments(state.segments().all().size());
+      }
       roll();
       active = state.segments().active();
     }
