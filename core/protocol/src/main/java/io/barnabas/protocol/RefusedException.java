@@ -9,13 +9,16 @@ import org.jspecify.annotations.Nullable;
 public class RefusedException extends RuntimeException {
   private static final long serialVersionUID = 1L;
 
+  /** At three bytes each, they fit into a string of the protocol. */
+  private static final int MAX_MESSAGE_CHARS = 10_000;
+
   private final ErrorCode error;
 
   /**
    * @param message what is wrong, and with what
    */
   public RefusedException(ErrorCode error, String message) {
-    super(message, null, false, false);
+    super(shortened(message), null, false, false);
     this.error = error;
   }
 
@@ -23,6 +26,13 @@ public class RefusedException extends RuntimeException {
   protected RefusedException(ErrorCode error, String message, @Nullable Throwable cause) {
     super(message, cause);
     this.error = error;
+  }
+
+  /** Cuts a message that quotes names of a client so that a response can carry it. */
+  public static String shortened(String message) {
+    return message.length() > MAX_MESSAGE_CHARS
+        ? message.substring(0, MAX_MESSAGE_CHARS) + "..."
+        : message;
   }
 
   /** Returns what the client is told. */

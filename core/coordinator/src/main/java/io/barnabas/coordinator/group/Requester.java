@@ -1,5 +1,6 @@
 package io.barnabas.coordinator.group;
 
+import java.util.UUID;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -13,9 +14,18 @@ import org.jspecify.annotations.Nullable;
  */
 public record Requester(
     String clientId, String clientHost, short apiVersion, @Nullable Predicate<String> seesTopic) {
+  /** At three bytes each, they leave room in a string of the protocol. */
+  private static final int MAX_NAME_CHARS = 10_000;
+
   /** One who may know of all topics. */
   public Requester(String clientId, String clientHost, short apiVersion) {
     this(clientId, clientHost, apiVersion, null);
+  }
+
+  /** An id for a member that has none. Like Kafka's it begins with a name, if that fits. */
+  public String newMemberId(@Nullable String instanceId, UUID unique) {
+    String name = instanceId == null ? clientId : instanceId;
+    return (name.length() > MAX_NAME_CHARS ? "member" : name) + '-' + unique;
   }
 
   /** Of the topics, those that it may know of. */

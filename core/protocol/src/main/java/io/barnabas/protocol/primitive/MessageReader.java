@@ -1,5 +1,7 @@
 package io.barnabas.protocol.primitive;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.barnabas.environment.Outbound;
 import io.barnabas.protocol.MalformedMessageException;
 import java.nio.BufferUnderflowException;
@@ -139,7 +141,12 @@ public final class MessageReader {
     }
     checkLength(length, MAX_STRING_BYTES);
     count(length / STRING_BYTES_PER_ELEMENT);
-    return strings.read(length);
+    String text = strings.read(length);
+    // A byte that is not UTF-8 becomes three. What is read must be fit to be written again.
+    if (length > MAX_STRING_BYTES / 3 && text.getBytes(UTF_8).length > MAX_STRING_BYTES) {
+      throw new MalformedMessageException("a string of " + length + " bytes is not UTF-8");
+    }
+    return text;
   }
 
   public ByteBuffer readBytes(boolean compact, String field) {

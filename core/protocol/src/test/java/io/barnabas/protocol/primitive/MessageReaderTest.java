@@ -56,6 +56,15 @@ class MessageReaderTest {
   }
 
   @Test
+  void aStringThatCouldNotBeWrittenAgainIsRefused() {
+    assertThat(reader("7fff" + "e282ac".repeat(10_922) + "61").readString(false, "name"))
+        .hasSize(10_923);
+    assertThat(reader("2aaa" + "ff".repeat(10_922)).readString(false, "name")).hasSize(10_922);
+    assertRefused(
+        () -> reader("2aab" + "ff".repeat(10_923)).readString(false, "name"), "not UTF-8");
+  }
+
+  @Test
   void lengthsBeyondKafkasLimitsAreRefusedHoweverManyBytesThereAre() {
     ByteBuffer large = ByteBuffer.allocate(2_000_000);
     large.putInt(0, 1_000_001);

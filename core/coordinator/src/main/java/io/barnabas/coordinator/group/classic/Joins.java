@@ -92,9 +92,9 @@ final class Joins {
   }
 
   private String newMemberId(Joining joining) {
-    String instanceId = joining.request().groupInstanceId();
-    String prefix = instanceId == null ? joining.requester().clientId() : instanceId;
-    return prefix + '-' + context.randomness().nextUuid();
+    return joining
+        .requester()
+        .newMemberId(joining.request().groupInstanceId(), context.randomness().nextUuid());
   }
 
   private Decision<JoinGroupResponse> known(ClassicGroup group, Joining joining) {

@@ -141,8 +141,7 @@ final class ClassicJoins {
   }
 
   private String newMemberId(JoinGroupRequest request, Requester requester) {
-    String prefix = request.groupInstanceId();
-    return (prefix == null ? requester.clientId() : prefix) + '-' + randomness.nextUuid();
+    return requester.newMemberId(request.groupInstanceId(), randomness.nextUuid());
   }
 
   /** A static member that comes without an id takes the place of whoever has its instance id. */

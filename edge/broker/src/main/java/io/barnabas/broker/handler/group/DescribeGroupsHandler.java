@@ -10,6 +10,7 @@ import io.barnabas.broker.request.Call;
 import io.barnabas.coordinator.group.GroupCoordinator;
 import io.barnabas.coordinator.runtime.Decision;
 import io.barnabas.protocol.ErrorCode;
+import io.barnabas.protocol.RefusedException;
 import io.barnabas.protocol.message.DescribeGroupsRequest;
 import io.barnabas.protocol.message.DescribeGroupsResponse;
 import io.barnabas.protocol.message.DescribeGroupsResponse.DescribedGroup;
@@ -73,7 +74,7 @@ public final class DescribeGroupsHandler implements ApiHandler<DescribeGroupsReq
         ? group
         : group
             .errorCode(ErrorCode.GROUP_ID_NOT_FOUND.code())
-            .errorMessage("There is no classic group " + groupId);
+            .errorMessage(RefusedException.shortened("There is no classic group " + groupId));
   }
 
   private static DescribedGroup withOperations(
