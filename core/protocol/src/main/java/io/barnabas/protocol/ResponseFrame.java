@@ -11,7 +11,17 @@ public final class ResponseFrame {
 
   /** A response's frame, without the length in front. Records in it are not copied. */
   public static Outbound encode(int correlationId, ApiKey apiKey, short version, Message body) {
-    MessageWriter out = new MessageWriter();
+    return encode(correlationId, apiKey, version, body, Long.MAX_VALUE);
+  }
+
+  /**
+   * The same within so much memory.
+   *
+   * @throws RefusedException if it needs more
+   */
+  public static Outbound encode(
+      int correlationId, ApiKey apiKey, short version, Message body, long maxBytes) {
+    MessageWriter out = MessageWriter.within(maxBytes);
     new ResponseHeader()
         .correlationId(correlationId)
         .write(out, apiKey.responseHeaderVersion(version));

@@ -3,6 +3,8 @@ package io.barnabas.protocol.primitive;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.barnabas.environment.Outbound;
+import io.barnabas.protocol.ErrorCode;
+import io.barnabas.protocol.RefusedException;
 import io.barnabas.protocol.UnwritableMessageException;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
@@ -27,6 +29,7 @@ public final class MessageWriter {
       MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.BIG_ENDIAN);
   private static final int MAX_VARINT_BYTES = 5;
 
+  private final long maxBytes;
   private byte[] memory;
   private int size;
   private final List<Splice> splices = new ArrayList<>(0);
@@ -40,7 +43,17 @@ public final class MessageWriter {
 
   /** Starts with memory for so many bytes. */
   public MessageWriter(int expectedBytes) {
+    this(expectedBytes, Integer.MAX_VALUE);
+  }
+
+  private MessageWriter(int expectedBytes, long maxBytes) {
     this.memory = new byte[expectedBytes];
+    this.maxBytes = maxBytes;
+  }
+
+  /** One that throws {@link RefusedException} before it takes more memory; records take none. */
+  public static MessageWriter within(long maxBytes) {
+    return new MessageWriter(INITIAL_BYTES, Math.min(maxBytes, Integer.MAX_VALUE - 8));
   }
 
   /** What has been written. The writer must not be used any more. */
@@ -265,8 +278,16 @@ public final class MessageWriter {
 
   private void reserve(int bytes) {
     if (memory.length - size < bytes) {
-      memory = Arrays.copyOf(memory, Math.max(2 * memory.length, size + bytes));
+      grow((long) size + bytes);
     }
+  }
+
+  private void grow(long neededBytes) {
+    if (neededBytes > maxBytes) {
+      throw new RefusedException(
+          ErrorCode.POLICY_VIOLATION, "exceeds the " + maxBytes + " bytes that this heap allows");
+    }
+    memory = Arrays.copyOf(memory, (int) Math.clamp(2L * memory.length, neededBytes, maxBytes));
   }
 
   private ByteBuffer slice(int start, int end) {

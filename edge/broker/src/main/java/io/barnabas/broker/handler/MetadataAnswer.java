@@ -18,8 +18,10 @@ import io.barnabas.protocol.message.MetadataResponse.MetadataResponseBroker;
 import io.barnabas.protocol.message.MetadataResponse.MetadataResponsePartition;
 import io.barnabas.protocol.message.MetadataResponse.MetadataResponseTopic;
 import io.barnabas.protocol.primitive.Uuid;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -74,7 +76,11 @@ record MetadataAnswer(
           .map(this::known)
           .toList();
     }
-    return asked.stream().distinct().map(this::topic).toList();
+    Set<Object> seen = new HashSet<>();
+    return asked.stream()
+        .filter(it -> seen.add(it.topicId().equals(Uuid.ZERO) ? it.name() : it.topicId()))
+        .map(this::topic)
+        .toList();
   }
 
   private MetadataResponseTopic topic(MetadataRequestTopic asked) {

@@ -3,6 +3,7 @@ package io.barnabas.broker.request;
 import io.barnabas.broker.access.AccessControl;
 import io.barnabas.broker.quota.ClientQuotas;
 import io.barnabas.environment.Outbound;
+import io.barnabas.environment.Shard;
 import io.barnabas.protocol.ApiKey;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.ResponseFrame;
@@ -12,14 +13,18 @@ import java.util.Collection;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /** Finds the handler of each API that a listener serves, and so of all that it advertises. */
 public final class ApiTable {
   private final Map<ApiKey, ServedApi<?>> apis = new EnumMap<>(ApiKey.class);
 
+  private final Map<Place, CallTurns> turns = new ConcurrentHashMap<>();
   private final AccessControl access;
   private final ClientQuotas quotas;
+
+  private record Place(ApiKey api, Shard shard) {}
 
   /** Serves everybody. */
   public ApiTable(Collection<? extends ServedApi<?>> apis) {
@@ -54,6 +59,10 @@ public final class ApiTable {
   /** Keeps the clients to their quotas. */
   public ClientQuotas quotas() {
     return quotas;
+  }
+
+  CallTurns turnsOf(ApiKey api, Shard shard) {
+    return turns.computeIfAbsent(new Place(api, shard), _ -> new CallTurns(shard));
   }
 
   @Nullable ServedApi<?> find(ApiKey apiKey) {

@@ -17,6 +17,7 @@ import io.barnabas.protocol.ApiKey;
 import io.barnabas.protocol.MalformedMessageException;
 import io.barnabas.protocol.Message;
 import io.barnabas.protocol.Principal;
+import io.barnabas.protocol.RefusedException;
 import io.barnabas.protocol.RequestFrame;
 import io.barnabas.protocol.ResponseFrame;
 import io.barnabas.protocol.Throttled;
@@ -35,6 +36,8 @@ import org.slf4j.LoggerFactory;
 public final class Call<Q extends Message> {
   private static final Logger log = LoggerFactory.getLogger(Call.class);
   private static final Logger requestLog = LoggerFactory.getLogger("kafka.request.logger");
+
+  private static final int HEAP_BYTES_PER_RESPONSE_BYTE = 4;
 
   private final Exchange exchange;
   private final RequestInfo info;
@@ -55,6 +58,7 @@ public final class Call<Q extends Message> {
   private OptionalLong handledNs = OptionalLong.empty();
 
   private int throttleTimeMs;
+  private @Nullable Runnable endAction;
 
   Call(Exchange exchange, RequestInfo info, Q request, CallContext context) {
     this.exchange = exchange;
@@ -183,6 +187,11 @@ public final class Call<Q extends Message> {
     exchange.release();
   }
 
+  /** Has something done when the call ends, in whatever way. */
+  void onEnd(Runnable action) {
+    endAction = action;
+  }
+
   /** The quotas of those who call. */
   public ClientQuotas quotas() {
     return context.apis().quotas();
@@ -239,7 +248,18 @@ public final class Call<Q extends Message> {
     }
     Outbound frame;
     try {
-      frame = ResponseFrame.encode(info.correlationId(), info.apiKey(), info.version(), response);
+      long maxBytes = shard().budget().heapBytes() / HEAP_BYTES_PER_RESPONSE_BYTE;
+      frame =
+          ResponseFrame.encode(
+              info.correlationId(), info.apiKey(), info.version(), response, maxBytes);
+    } catch (RefusedException e) {
+      log.warn(
+          "Closing the connection of {}: the response to {} {}",
+          connection().remoteAddress(),
+          info.apiKey(),
+          e.getMessage());
+      abandon();
+      return;
     } catch (RuntimeException e) {
       fail(e);
       return;
@@ -273,6 +293,9 @@ public final class Call<Q extends Message> {
   }
 
   private void end() {
+    if (endAction != null) {
+      endAction.run();
+    }
     context.closeActions().ended(this);
     context.nextRequestActions().ended(this);
     context.metrics().onRequest(info.apiKey(), info.version(), exchange.receivedNs());
@@ -315,16 +338,19 @@ public final class Call<Q extends Message> {
    * and tries again, which is better than one that waits for ever.
    */
   public void fail(@Nullable Throwable failure) {
-    ApiKey apiKey = info.apiKey();
-    end();
     log.error(
         "{} v{} of {} from {} failed",
-        apiKey,
+        info.apiKey(),
         version(),
         principal(),
         connection().remoteAddress(),
         failure);
-    exchange.connection().close("the response to " + apiKey + " failed");
+    abandon();
+  }
+
+  private void abandon() {
+    end();
+    exchange.connection().close("the response to " + info.apiKey() + " failed");
     exchange.complete();
   }
 }

@@ -111,6 +111,17 @@ public final class RequestDispatcher implements FrameHandler {
             clientId == null ? "" : clientId,
             requester);
     Call<Q> call = new Call<>(exchange, info, request, context);
+    if (Listings.isOne(request)) {
+      Listings.dropRepeats(request);
+      apis.turnsOf(api.key(), connection.shard()).add(call, () -> handle(api, call));
+      // Waiting for its turn does not count against a client's quota of request time.
+      call.onHandled();
+    } else {
+      handle(api, call);
+    }
+  }
+
+  private static <Q extends Message> void handle(ServedApi<Q> api, Call<Q> call) {
     try {
       api.handler().handle(call);
       call.onHandled();

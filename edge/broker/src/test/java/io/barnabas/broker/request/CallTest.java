@@ -10,12 +10,16 @@ import io.barnabas.environment.Outbound;
 import io.barnabas.environment.Shard;
 import io.barnabas.environment.simulated.SimulatedWorld;
 import io.barnabas.protocol.ApiKey;
+import io.barnabas.protocol.Message;
 import io.barnabas.protocol.Principal;
+import io.barnabas.protocol.message.ListGroupsRequest;
+import io.barnabas.protocol.message.ListGroupsResponse;
 import io.barnabas.protocol.message.MetadataRequest;
 import io.barnabas.protocol.message.MetadataResponse;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
@@ -87,8 +91,33 @@ class CallTest {
     assertThat(told).isCompletedWithValue(ALICE);
   }
 
+  @Test
+  void listingsTakeTurnsButNoneHoldsTheOthersUpForLong() {
+    List<Call<ListGroupsRequest>> begun = new ArrayList<>();
+    ApiTable apis =
+        new ApiTable(List.of(ServedApi.<ListGroupsRequest>of(ApiKey.LIST_GROUPS, begun::add)));
+    for (int i = 0; i < 3; i++) {
+      OneExchange listing = new OneExchange();
+      listing.request = new ListGroupsRequest();
+      shard.execute(
+          () ->
+              new RequestDispatcher(apis, listing, ALICE, new ShardMetrics(shard))
+                  .onFrame(listing));
+    }
+    world.runFor(100_000_000);
+    assertThat(begun).hasSize(1);
+
+    shard.execute(() -> begun.getFirst().answer(new ListGroupsResponse()));
+    world.runFor(100_000_000);
+    assertThat(begun).hasSize(2);
+
+    world.runFor(1_000_000_000);
+    assertThat(begun).hasSize(3);
+  }
+
   /** A connection with one exchange, which notes how both end. */
   private final class OneExchange implements Exchange, Connection {
+    private Message request = new MetadataRequest().topics(List.of());
     private int answered;
     private int completed;
     private @Nullable String closedBecause;
@@ -100,7 +129,7 @@ class CallTest {
 
     @Override
     public ByteBuffer frame() {
-      return WireClient.frame(1, new MetadataRequest().topics(List.of()));
+      return WireClient.frame(1, request);
     }
 
     @Override

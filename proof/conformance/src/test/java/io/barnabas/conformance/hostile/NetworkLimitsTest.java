@@ -222,7 +222,7 @@ class NetworkLimitsTest {
     }
   }
 
-  private static byte[] repeated(byte[] frame, int times) {
+  static byte[] repeated(byte[] frame, int times) {
     ByteBuffer all = ByteBuffer.allocate(times * (4 + frame.length));
     while (all.hasRemaining()) {
       all.putInt(frame.length).put(frame);

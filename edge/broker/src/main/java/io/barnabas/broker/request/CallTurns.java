@@ -1,0 +1,46 @@
+package io.barnabas.broker.request;
+
+import io.barnabas.environment.Shard;
+import io.barnabas.environment.Timers.Timer;
+import java.util.ArrayDeque;
+import java.util.Queue;
+
+/** Has calls handled one at a time, in their order. To be used on one shard. */
+final class CallTurns {
+  /** A call that waits for a coordinator or a disk in trouble holds the others up no longer. */
+  private static final long LONGEST_TURN_MS = 1_000;
+
+  private final Shard shard;
+  private final Queue<Runnable> waiting = new ArrayDeque<>();
+  private boolean isTaken;
+
+  CallTurns(Shard shard) {
+    this.shard = shard;
+  }
+
+  void add(Call<?> call, Runnable handling) {
+    waiting.add(() -> take(call, handling));
+    if (!isTaken) {
+      passOn();
+    }
+  }
+
+  private void take(Call<?> call, Runnable handling) {
+    Timer overdue = shard.timers().schedule(LONGEST_TURN_MS, this::passOn);
+    call.onEnd(
+        () -> {
+          if (overdue.cancel()) {
+            shard.execute(this::passOn);
+          }
+        });
+    handling.run();
+  }
+
+  private void passOn() {
+    Runnable next = waiting.poll();
+    isTaken = next != null;
+    if (next != null) {
+      next.run();
+    }
+  }
+}
