@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.barnabas.benchmarks.server.ProcessFigures;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -18,7 +19,7 @@ final class Node implements AutoCloseable {
   private final Path home;
   private final Path folder = Files.createTempDirectory("barnabas-scale");
   private final int port;
-  private final Thread killAtExit = new Thread(this::kill);
+  private final Thread removeAtExit = new Thread(this::remove);
   private volatile Process process;
 
   /** What it uses; the heap is what a full collection leaves. */
@@ -38,7 +39,7 @@ final class Node implements AutoCloseable {
     String file = Files.write(folder.resolve("server.properties"), lines).toString();
     run(home + "/bin/kafka-storage.sh", "format", "-t", "4L6g3nShT-eMCtK--X86sw", "-c", file);
     process = launch();
-    Runtime.getRuntime().addShutdownHook(killAtExit);
+    Runtime.getRuntime().addShutdownHook(removeAtExit);
   }
 
   private Process launch() throws IOException {
@@ -117,16 +118,23 @@ final class Node implements AutoCloseable {
   @Override
   public void close() throws IOException {
     kill();
-    Runtime.getRuntime().removeShutdownHook(killAtExit);
+    Runtime.getRuntime().removeShutdownHook(removeAtExit);
     output()
         .lines()
         .filter(line -> line.contains(" ERROR ") || line.contains("OutOfMemory"))
         .limit(10)
         .forEach(System.err::println);
+    remove();
+  }
+
+  private void remove() {
+    kill();
     try (Stream<Path> files = Files.walk(folder)) {
       for (Path file : files.toList().reversed()) {
         Files.delete(file);
       }
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
     }
   }
 }
