@@ -154,16 +154,20 @@ final class MixedCluster implements AutoCloseable {
     return nodes.get(id).make();
   }
 
-  /** One step of the README's way: stop, start the other make, wait until all is in sync. */
+  /** One step of a migration: stop, start the other make, wait until all is in sync. */
   void replace(int id, Make make) throws IOException {
+    stop(id);
+    start(id, make);
+    awaitWhole();
+  }
+
+  void stop(int id) throws IOException {
     ProcessHandle running = ProcessHandle.of(processes.get(id).pid()).orElseThrow();
     running.destroy();
     // On a busy machine Kafka needs longer to hand over than a single node is given.
     running.onExit().orTimeout(2, TimeUnit.MINUTES).join();
     processes.get(id).awaitExit();
     forget(id);
-    start(id, make);
-    awaitWhole();
   }
 
   /** Has a node stand still; nobody notices before its session ends. */

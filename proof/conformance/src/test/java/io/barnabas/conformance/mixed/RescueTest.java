@@ -2,13 +2,13 @@ package io.barnabas.conformance.mixed;
 
 import static io.barnabas.conformance.mixed.MixedCluster.BARNABAS;
 import static io.barnabas.conformance.mixed.MixedCluster.BOTH;
+import static java.nio.file.StandardCopyOption.REPLACE_EXISTING;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.barnabas.conformance.broker.Command;
+import io.barnabas.conformance.archive.TypedPage;
 import io.barnabas.conformance.broker.Folders;
 import io.barnabas.conformance.broker.KafkaServer;
 import io.barnabas.conformance.broker.Make;
-import io.barnabas.conformance.broker.Tools;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -24,22 +24,36 @@ import java.util.stream.Stream;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A cluster comes back from exported metadata, as the README says. */
+/** A cluster comes back from exported metadata, by the commands of "Backup and recovery". */
 @Tag("long")
 @Timeout(600)
 class RescueTest {
+  private static final String CONFIG = "config/server.properties";
   private static final TopicPartition ORDERS = new TopicPartition("orders", 0);
 
   @TempDir(cleanup = CleanupMode.ON_SUCCESS)
   Path folder;
 
   private final List<Integer> written = new ArrayList<>();
+  private TypedPage page;
+
+  @BeforeEach
+  void openThePage() throws IOException {
+    page = new TypedPage(folder, "docs/operations/recovery.md", "## Loss of the controller quorum");
+  }
+
+  @AfterEach
+  void closeThePage() {
+    page.close();
+  }
 
   @Test
   void twoOfThreeMachinesAreLostForGood() throws Exception {
@@ -57,6 +71,8 @@ class RescueTest {
           () ->
               assertThat(cluster.partitions())
                   .allMatch(it -> it.leader() != null && it.leader().id() == 3));
+      page.with("host1:9092", cluster.broker(3).bootstrapServers()).type("unclean");
+      assertThat(page.untyped()).isEmpty();
       cluster.set("controller.quorum.auto.join.enable", "true");
       cluster.start(1, BARNABAS);
       cluster.start(2, BARNABAS);
@@ -142,27 +158,19 @@ class RescueTest {
 
   /** The file is named so that the newest comes last. */
   private Path export(MixedCluster cluster, int id) throws IOException {
-    Command export = metadata(Stream.of("export", "--config", cluster.configFile(id)));
-    Matcher age = Pattern.compile("epoch (\\d+), offset (\\d+)").matcher(export.errors());
+    String said = page.with(CONFIG, cluster.configFile(id)).type("metadata export");
+    Matcher age = Pattern.compile("epoch (\\d+), offset (\\d+)").matcher(said);
     assertThat(age.find()).isTrue();
-    return Files.writeString(
-        folder.resolve("%9s-%9s.json".formatted(age.group(1), age.group(2))), export.output());
+    return Files.move(
+        page.home().resolve("metadata.json"),
+        folder.resolve("%9s-%9s.json".formatted(age.group(1), age.group(2))),
+        REPLACE_EXISTING);
   }
 
-  private static void importOn(MixedCluster cluster, int id, Path file, String... options)
+  private void importOn(MixedCluster cluster, int id, Path file, String... options)
       throws IOException {
-    metadata(
-        Stream.concat(
-            Stream.of("import", "--config", cluster.configFile(id), file.toString()),
-            Stream.of(options)));
-  }
-
-  private static Command metadata(Stream<String> arguments) throws IOException {
-    Command run =
-        Tools.ofBarnabas(
-            "io.barnabas.cli.front.BarnabasCommand",
-            Stream.concat(Stream.of("metadata"), arguments).toList());
-    assertThat(run.exitCode()).as(run.errors()).isZero();
-    return run;
+    Files.copy(file, page.home().resolve("metadata.json"), REPLACE_EXISTING);
+    page.with(CONFIG, cluster.configFile(id) + " " + String.join(" ", options))
+        .type("metadata import");
   }
 }
