@@ -18,6 +18,7 @@ import io.barnabas.metadata.image.TopicImage;
 import io.barnabas.replication.ReplicaTerms;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.IntStream;
@@ -196,16 +197,17 @@ final class PartitionUpdates implements ImageListener {
   }
 
   private void reconfigure(ClusterImage image, Set<ConfigResource> changed) {
-    if (changed.isEmpty()) {
+    if (changed.stream().anyMatch(resource -> resource.type() == ConfigResource.Type.BROKER)) {
+      image.topics().all().forEach(topic -> reconfigure(image, topic));
       return;
     }
-    boolean concernsAll =
-        changed.stream().anyMatch(resource -> resource.type() == ConfigResource.Type.BROKER);
-    for (TopicImage topic : image.topics().all()) {
-      if (concernsAll || changed.contains(ConfigResource.ofTopic(topic.name()))) {
-        reconfigure(image, topic);
-      }
-    }
+    changed.stream()
+        .filter(resource -> resource.type() == ConfigResource.Type.TOPIC)
+        .map(ConfigResource::name)
+        .sorted()
+        .map(image.topics()::find)
+        .filter(Objects::nonNull)
+        .forEach(topic -> reconfigure(image, topic));
   }
 
   private void reconfigure(ClusterImage image, TopicImage topic) {
