@@ -116,9 +116,14 @@ public final class LogDirectory {
     return submit(volume -> new MetaPropertiesBackup(volume, path).write(owner));
   }
 
-  /** Writes a checkpoint file anew, durably. */
+  /**
+   * Writes a checkpoint file anew, durably.
+   *
+   * @param offsets must not change meanwhile: they may be many, and are encoded off the shard
+   */
   public CompletionStage<Void> write(CheckpointFile file, Map<TopicPartition, Long> offsets) {
-    return replace(file.fileName(), OffsetCheckpoint.encode(offsets));
+    Path target = path.resolve(file.fileName());
+    return submit(volume -> volume.replace(target, OffsetCheckpoint.encode(offsets)));
   }
 
   private CompletionStage<Void> replace(String fileName, ByteBuffer bytes) {

@@ -13,12 +13,15 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Keeps the producer state and the segments of all partitions within their shares of the heap, by
- * telling each log every second how far it may grow. A quarter of a share is reserved in equal
+ * telling each log from time to time how far it may grow. A quarter of a share is reserved in equal
  * parts, so that partitions with little go on while others are refused. On the home shard.
  */
 final class LogHeapLimits {
   private static final Logger LOG = LoggerFactory.getLogger(LogHeapLimits.class);
   private static final long CHECK_EVERY_MS = 1_000;
+
+  /** A check visits every log, so with more than these the checks are further apart. */
+  private static final long LOGS_PER_SECOND = 10_000;
 
   /** Room for some ten producers, however many partitions there are. */
   private static final long MIN_PRODUCER_BYTES = 256;
@@ -30,6 +33,7 @@ final class LogHeapLimits {
   private final Partitions partitions;
   private final Limit producers;
   private final Limit segments;
+  private long logs;
 
   LogHeapLimits(Shard home, Partitions partitions) {
     this.home = home;
@@ -64,7 +68,7 @@ final class LogHeapLimits {
   }
 
   void start() {
-    home.timers().schedule(CHECK_EVERY_MS, this::check);
+    home.timers().schedule(CHECK_EVERY_MS * Math.max(1, logs / LOGS_PER_SECOND), this::check);
   }
 
   private void check() {
@@ -83,6 +87,7 @@ final class LogHeapLimits {
 
   private void limit(List<Usage> byShard) {
     Usage used = byShard.stream().reduce(Usage.NONE, Usage::plus);
+    logs = used.logs();
     Allowance ofProducers = producers.allowance(used.logs(), used.producerBytes());
     Allowance ofSegments = segments.allowance(used.logs(), used.segmentBytes());
     partitions.orderAll(

@@ -16,9 +16,12 @@ final class ShardHealth {
   private static final Logger LOG = LoggerFactory.getLogger(ShardHealth.class);
   private static final long CHECK_EVERY_MS = 1_000;
 
+  /** A check visits every partition, so with more than these the checks are further apart. */
+  private static final long PARTITIONS_PER_SECOND = 10_000;
+
   private final Shard shard;
   private final Collection<HostedPartition> partitions;
-  private final long maxStalledChecks;
+  private final long diskTimeoutMs;
   private Set<Path> hung = Set.of();
 
   /**
@@ -27,11 +30,15 @@ final class ShardHealth {
   ShardHealth(Shard shard, Collection<HostedPartition> partitions, long diskTimeoutMs) {
     this.shard = shard;
     this.partitions = partitions;
-    this.maxStalledChecks = Math.ceilDiv(diskTimeoutMs, CHECK_EVERY_MS);
+    this.diskTimeoutMs = diskTimeoutMs;
   }
 
   void start() {
-    shard.timers().schedule(CHECK_EVERY_MS, this::check);
+    shard.timers().schedule(periodMs(partitions.size()), this::check);
+  }
+
+  private static long periodMs(int partitions) {
+    return CHECK_EVERY_MS * Math.max(1, partitions / PARTITIONS_PER_SECOND);
   }
 
   /**
@@ -40,6 +47,9 @@ final class ShardHealth {
    */
   private void check() {
     start();
+    // The first check may find a write that has only just begun.
+    long maxStalledChecks =
+        1 + Math.ceilDiv(diskTimeoutMs - CHECK_EVERY_MS, periodMs(partitions.size()));
     Set<HostedPartition> stalled = new HashSet<>();
     Set<Path> directories = new TreeSet<>();
     for (HostedPartition partition : partitions) {
