@@ -17,10 +17,12 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A broker in 256 MB that has as many groups as it takes. */
 @Tag("long")
+@Timeout(600)
 class GroupLimitsTest {
   @Test
   void manyClientsListAllGroupsAtOnce(@TempDir Path folder) throws IOException {
