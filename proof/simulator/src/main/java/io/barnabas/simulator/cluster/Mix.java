@@ -7,6 +7,7 @@ import io.barnabas.protocol.message.CreateTopicsRequest.CreatableTopic;
 import io.barnabas.protocol.message.CreateTopicsRequest.CreatableTopicConfig;
 import io.barnabas.simulator.compaction.KeyedWorkload;
 import io.barnabas.simulator.group.GroupWorkload;
+import io.barnabas.simulator.share.ShareWorkload;
 import io.barnabas.simulator.transaction.TransactionWorkload;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -37,7 +38,10 @@ record Mix(
     RETENTION,
     REASSIGNMENT,
     /** The metadata log has a directory of its own, which does not fail with the data. */
-    SEPARATE_METADATA
+    SEPARATE_METADATA,
+    SHARES,
+    /** Counts only with shares. */
+    DEAD_LETTERS
   }
 
   /** Segments roll, and are compacted and deleted, within a few seconds. */
@@ -95,6 +99,7 @@ record Mix(
     settings.put("metadata.log.dir", ClusterNode.ROOT.toString());
     settings.put("log.cleaner.enable", Boolean.toString(has(Feature.COMPACTION)));
     settings.put("group.consumer.session.timeout.ms", Integer.toString(GroupWorkload.SESSION_MS));
+    settings.putAll(ShareWorkload.SETTINGS);
     return settings;
   }
 
@@ -119,15 +124,26 @@ record Mix(
               "cleanup.policy",
               has(Feature.COMPACTION) ? "compact" : "delete"));
     }
+    if (has(Feature.SHARES) && has(Feature.DEAD_LETTERS)) {
+      topics.add(
+          topic(ShareWorkload.DEAD_LETTER_TOPIC, 1, "errors.deadletterqueue.group.enable", "true"));
+    }
     return topics;
   }
 
-  /** The coordinators' topics, each at the index of its key type in FindCoordinator. */
+  /** The coordinators' topics that are needed. */
   List<String> internalTopics() {
+    List<String> topics = new ArrayList<>();
     if (has(Feature.TRANSACTIONS)) {
-      return List.of(InternalTopics.OFFSETS, InternalTopics.TRANSACTIONS);
+      topics.add(InternalTopics.TRANSACTIONS);
     }
-    return has(Feature.GROUPS) ? List.of(InternalTopics.OFFSETS) : List.of();
+    if (has(Feature.SHARES)) {
+      topics.add(InternalTopics.SHARE_STATE);
+    }
+    if (has(Feature.GROUPS) || !topics.isEmpty()) {
+      topics.add(InternalTopics.OFFSETS);
+    }
+    return topics;
   }
 
   private static CreatableTopic topic(String name, int partitions, String setting, String value) {

@@ -19,6 +19,8 @@ import io.barnabas.simulator.WireClient;
 import io.barnabas.simulator.cluster.Mix.Feature;
 import io.barnabas.simulator.compaction.KeyedWorkload;
 import io.barnabas.simulator.group.GroupWorkload;
+import io.barnabas.simulator.share.ClusterKnowledge;
+import io.barnabas.simulator.share.ShareWorkload;
 import io.barnabas.simulator.transaction.TransactionWorkload;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -26,6 +28,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -38,6 +41,8 @@ final class MixedRun {
   private static final long SCRUB_PASS_NS = 1_000 * MS;
   private static final long WINDOW_NS = 500 * MS;
   private static final int MAX_EVENTS_IN_WINDOW = 40_000;
+  private static final List<String> TOPIC_BY_KEY_TYPE =
+      List.of(InternalTopics.OFFSETS, InternalTopics.TRANSACTIONS, InternalTopics.SHARE_STATE);
 
   private final Mix mix;
   private final SimulatedWorld world;
@@ -50,6 +55,7 @@ final class MixedRun {
   private final KeyedWorkload keyed;
   private final List<SimulatedPartition> partitions = new ArrayList<>();
   private final List<BadDisk> badDisks = new ArrayList<>();
+  private @Nullable ShareWorkload shares;
 
   MixedRun(long seed, Mix mix) {
     this.mix = mix;
@@ -126,10 +132,12 @@ final class MixedRun {
       return;
     }
     WireClient client = clients.newConnections().to(1);
-    for (int type = 0; type < mix.internalTopics().size(); type++) {
+    for (String topic : mix.internalTopics()) {
       client.ask(
-          4,
-          new FindCoordinatorRequest().keyType((byte) type).coordinatorKeys(List.of("any")),
+          6,
+          new FindCoordinatorRequest()
+              .keyType((byte) TOPIC_BY_KEY_TYPE.indexOf(topic))
+              .coordinatorKeys(List.of("any:AAAAAAAAAAAAAAAAAAAAAQ:0")),
           Message.class,
           _ -> {},
           () -> {});
@@ -155,6 +163,21 @@ final class MixedRun {
     }
     if (mix.has(Feature.GROUPS)) {
       workloads.add(new GroupWorkload(world, watch, cluster, cluster.topic(PlainWorkload.TOPIC)));
+    }
+    if (mix.has(Feature.SHARES)) {
+      var knowledge =
+          new ClusterKnowledge(
+              cluster.brokers().stream().map(ClusterNode::id).toList(),
+              cluster::image,
+              (id, fact) -> cluster.broker(id).knows(fact));
+      shares =
+          new ShareWorkload(
+              world,
+              watch,
+              cluster,
+              knowledge,
+              mix.topics().stream().map(CreatableTopic::name).toList());
+      workloads.add(shares);
     }
     return workloads;
   }
@@ -248,7 +271,13 @@ final class MixedRun {
         this::staysHealthy, () -> unhealthy().orElse("The partitions never come to rest"));
     cluster.stopBrokers(patience);
     requireGoodReplicasUnharmed();
-    partitions.forEach(this::audit);
+    // Replicas prune the share state at their own pace, so their latest keys differ.
+    partitions.stream()
+        .filter(it -> !it.topic().equals(InternalTopics.SHARE_STATE))
+        .forEach(this::audit);
+    if (shares != null) {
+      shares.requireNothingLost();
+    }
   }
 
   private void audit(SimulatedPartition partition) {
@@ -267,6 +296,13 @@ final class MixedRun {
         case PlainWorkload.TOPIC -> PlainWorkload.audit(partition, log);
         case KeyedWorkload.TOPIC -> keyed.audit(log.batches());
         default -> {}
+      }
+      if (shares != null) {
+        shares.audit(
+            partition.topic(),
+            partition.index(),
+            log.batches(),
+            partition.history().deletedBelow());
       }
     }
   }

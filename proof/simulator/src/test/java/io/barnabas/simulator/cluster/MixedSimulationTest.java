@@ -24,10 +24,24 @@ import org.slf4j.LoggerFactory;
 
 class MixedSimulationTest {
   private static final Simulation SOUND = DefectLog.watching(new MixedSimulation());
+  private static final String SHARES = "io.barnabas.coordinator.share.delivery.";
 
   @Test
   void everySeedHolds() {
     SeedRange.fromProperties(3).run("MixedSimulationTest", SOUND);
+  }
+
+  /** Only the seeds with a share group, which {@code everySeedHolds} runs too. */
+  @Test
+  @Tag("long")
+  void everySeedWithAShareGroupHolds() {
+    SeedRange.fromProperties(20)
+        .run(
+            "MixedSimulationTest",
+            seed ->
+                Mix.of(seed).has(Feature.SHARES)
+                    ? SOUND.run(seed)
+                    : new Simulation.Outcome(0, "no share group"));
   }
 
   @Test
@@ -121,6 +135,34 @@ class MixedSimulationTest {
                     .invokevirtual(buffer, "duplicate", MethodTypeDesc.of(buffer))
                     .invokevirtual(buffer, "getLong", MethodTypeDesc.ofDescriptor("()J"))
                     .lstore(code.parameterSlot(1))));
+  }
+
+  @Test
+  @Tag("long")
+  void anAcceptThatIsConfirmedBeforeItIsStoredIsFound() throws ReflectiveOperationException {
+    assertFound(
+        mix -> mix.has(Feature.SHARES),
+        "after its confirmed accept",
+        Change.insteadOfCall(
+            SHARES + "StateWriter", "whenStored", "isIdle", code -> code.pop().iconst_1()));
+  }
+
+  @Test
+  @Tag("long")
+  void aLockedRecordThatIsDeliveredIsFound() throws ReflectiveOperationException {
+    assertFound(
+        mix -> mix.has(Feature.SHARES),
+        "is held twice",
+        Change.atReturn(SHARES + "RecordWindow", "isDeliverable", code -> code.pop().iconst_1()));
+  }
+
+  @Test
+  @Tag("long")
+  void aSharePartitionThatForgetsUnfinishedRecordsIsFound() throws ReflectiveOperationException {
+    assertFound(
+        mix -> mix.has(Feature.SHARES),
+        "has lost",
+        Change.insteadOfCall(SHARES + "RecordWindow", "restore", "put", code -> code.pop2()));
   }
 
   private static void constant(CodeBuilder code, Class<?> type, String name) {

@@ -1,0 +1,23 @@
+package io.barnabas.simulator.share;
+
+import io.barnabas.metadata.image.ClusterImage;
+import java.util.List;
+import java.util.function.BiPredicate;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+
+/**
+ * What the brokers know, which no real client sees.
+ *
+ * @param latest the newest metadata of any node
+ * @param knows whether a broker runs, and its own metadata passes a test
+ */
+public record ClusterKnowledge(
+    List<Integer> brokers,
+    Supplier<ClusterImage> latest,
+    BiPredicate<Integer, Predicate<ClusterImage>> knows) {
+
+  boolean allKnow(Predicate<ClusterImage> fact) {
+    return brokers.stream().allMatch(broker -> knows.test(broker, fact));
+  }
+}
