@@ -17,6 +17,7 @@ import io.barnabas.broker.handler.group.StreamsGroupDescribeHandler;
 import io.barnabas.broker.handler.group.StreamsGroupHeartbeatHandler;
 import io.barnabas.broker.handler.group.TopologyDescriptionHandler;
 import io.barnabas.broker.request.ApiHandler;
+import io.barnabas.broker.share.HostedShares;
 import io.barnabas.protocol.ApiKey;
 import java.util.List;
 
@@ -76,6 +77,7 @@ final class GroupApis {
         it.shareGate(),
         it.image(),
         coordination.shareStates(),
-        new EndOffsets(it.partitions(), coordination.participants().others()));
+        new EndOffsets(it.partitions(), coordination.participants().others()),
+        coordination.shares().map(HostedShares::partitions));
   }
 }

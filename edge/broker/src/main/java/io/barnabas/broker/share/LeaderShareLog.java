@@ -13,6 +13,8 @@ import io.barnabas.log.read.ReadResult;
 import io.barnabas.replication.PartitionLeader;
 import io.barnabas.replication.Reader;
 import io.barnabas.replication.WaitTicket;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Map;
@@ -66,15 +68,32 @@ final class LeaderShareLog implements ShareLog {
 
   @Override
   public CompletionStage<Slice> read(long offset, int maxBytes, boolean isReadCommitted) {
-    PartitionLog log = leader.log();
     int bytes = Math.min(maxBytes, memory.maxReadBytes());
     return memory.inTurn(
         () ->
-            (isReadCommitted
-                    ? log.readStable(offset, bytes)
-                    : log.read(offset, bytes, log.highWatermark(), true))
+            find(offset, bytes, isReadCommitted)
                 .thenCompose(
                     read -> load(read).thenApply(batches -> sliceOf(batches, read.aborted()))));
+  }
+
+  @Override
+  public CompletionStage<Integer> sizeFrom(long offset, int maxBytes, boolean isReadCommitted) {
+    return find(offset, maxBytes, isReadCommitted).thenApply(LeaderShareLog::sizeOf);
+  }
+
+  private static int sizeOf(ReadResult read) {
+    try (read) {
+      return read.sizeBytes();
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  private CompletionStage<ReadResult> find(long offset, int maxBytes, boolean isReadCommitted) {
+    PartitionLog log = leader.log();
+    return isReadCommitted
+        ? log.readStable(offset, maxBytes)
+        : log.read(offset, maxBytes, log.highWatermark(), true);
   }
 
   /** The check tells the log of corruption, so that the replica is repaired. */

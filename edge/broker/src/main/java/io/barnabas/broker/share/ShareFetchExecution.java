@@ -22,11 +22,15 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Acquires for one ShareFetch: from one partition after the other, since a record is locked when it
- * is read. Where all have nothing it waits for one that has. To be used on the connection's shard.
+ * is read. Where all have nothing it waits for one that has. While it waits for {@code
+ * fetch.min.bytes} it locks nothing. To be used on the connection's shard.
  */
 public final class ShareFetchExecution {
   /** What the fetch has found; a partition that is in neither map has nothing. */
   public record Result(Map<Target, Acquired> acquired, Map<Target, Failure> failures) {}
+
+  /** Too few bytes can become enough in many ways, of which a partition announces none. */
+  private static final long MEASURE_INTERVAL_MS = 20;
 
   private final SharePartitions partitions;
   private final Shard shard;
@@ -39,6 +43,10 @@ public final class ShareFetchExecution {
   private final List<Target> empty = new ArrayList<>();
   private final Set<Target> awaited = new LinkedHashSet<>();
   private final Set<Target> unverified = new LinkedHashSet<>();
+  private final Map<Target, Integer> measured = new LinkedHashMap<>();
+  private int minBytes;
+  private boolean hasEnough;
+  private boolean isMeasureScheduled;
   private Timers.@Nullable Timer timer;
   private long records;
   private long bytes;
@@ -65,7 +73,8 @@ public final class ShareFetchExecution {
    * @param newInSession some of the targets
    */
   public CompletionStage<Result> start(
-      List<Target> targets, List<Target> newInSession, long maxWaitMs) {
+      List<Target> targets, List<Target> newInSession, int minBytes, long maxWaitMs) {
+    this.minBytes = Math.min(minBytes, maxBytes);
     toRead.addAll(targets);
     unverified.addAll(newInSession);
     isStopped |= maxWaitMs <= 0 || targets.isEmpty();
@@ -86,8 +95,9 @@ public final class ShareFetchExecution {
   public void giveBack() {
     result
         .acquired()
-        .keySet()
-        .forEach(target -> tell(target, it -> it.releaseAllOf(demand.memberId())));
+        .forEach(
+            (target, acquired) ->
+                tell(target, it -> it.giveBack(demand.memberId(), acquired.ranges())));
   }
 
   private void advance() {
@@ -96,17 +106,63 @@ public final class ShareFetchExecution {
     }
     isAdvancing = true;
     while (!isReading && !done.isDone()) {
-      if (!toRead.isEmpty() && !isFull()) {
+      boolean mayAcquire = minBytes <= 1 || hasEnough || isStopped || !result.failures().isEmpty();
+      if (mayAcquire && !measured.isEmpty()) {
+        requeueMeasured();
+      } else if (!toRead.isEmpty() && !mayAcquire) {
+        measure(toRead.remove());
+      } else if (!toRead.isEmpty() && !isFull()) {
         read(toRead.remove());
       } else if (isStopped || isFull() || records > 0 || !result.failures().isEmpty()) {
         end();
       } else if (!empty.isEmpty()) {
         await(empty.removeLast());
       } else {
+        hasEnough = false;
+        measureAgainSoon();
         break;
       }
     }
     isAdvancing = false;
+  }
+
+  private void measure(Target target) {
+    isReading = true;
+    partitions
+        .availableBytes(shard, target, minBytes, unverified.remove(target))
+        .whenComplete(
+            (available, failure) -> {
+              isReading = false;
+              if (failure != null) {
+                result.failures().put(target, Failure.of(failure));
+              } else if (available == 0) {
+                empty.add(target);
+              } else {
+                measured.put(target, available);
+                hasEnough = measured.values().stream().mapToLong(it -> it).sum() >= minBytes;
+              }
+              advance();
+            });
+  }
+
+  private void measureAgainSoon() {
+    if (!measured.isEmpty() && !isMeasureScheduled) {
+      isMeasureScheduled = true;
+      shard
+          .timers()
+          .schedule(
+              MEASURE_INTERVAL_MS,
+              () -> {
+                isMeasureScheduled = false;
+                requeueMeasured();
+                advance();
+              });
+    }
+  }
+
+  private void requeueMeasured() {
+    toRead.addAll(measured.keySet());
+    measured.clear();
   }
 
   private boolean isFull() {

@@ -1,6 +1,7 @@
 package io.barnabas.broker.share;
 
 import io.barnabas.broker.partition.Partitions;
+import io.barnabas.console.figures.ShareDeliveries;
 import io.barnabas.coordinator.share.delivery.AckRange;
 import io.barnabas.coordinator.share.delivery.Acquired;
 import io.barnabas.coordinator.share.delivery.Demand;
@@ -13,7 +14,10 @@ import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.metadata.image.TopicImage;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.RefusedException;
+import io.barnabas.replication.PartitionLeader;
 import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -106,15 +110,40 @@ public final class SharePartitions {
   CompletionStage<Acquired> acquire(
       Shard asker, Target target, Demand demand, boolean isNewInSession) {
     return partitions.<Acquired>ask(
+        asker, target.partition(), leader -> open(leader, target, isNewInSession).acquire(demand));
+  }
+
+  CompletionStage<Integer> availableBytes(
+      Shard asker, Target target, int maxBytes, boolean isNewInSession) {
+    return partitions.<Integer>ask(
         asker,
         target.partition(),
-        leader -> {
-          SharePartition partition = ownerOf(target).open(leader, target.key());
-          if (isNewInSession) {
-            partition.verify();
-          }
-          return partition.acquire(demand);
-        });
+        leader -> open(leader, target, isNewInSession).availableBytes(maxBytes));
+  }
+
+  private SharePartition open(PartitionLeader leader, Target target, boolean isNewInSession) {
+    SharePartition partition = ownerOf(target).open(leader, target.key());
+    if (isNewInSession) {
+      partition.verify();
+    }
+    return partition;
+  }
+
+  /** Fails unless this broker leads it. One that is not loaded has no locks. */
+  public CompletionStage<ShareDeliveries> deliveries(Shard asker, Target target) {
+    return partitions.<ShareDeliveries>ask(
+        asker,
+        target.partition(),
+        _ ->
+            CompletableFuture.completedStage(
+                Optional.ofNullable(
+                        ownerOf(target).find(target.partition(), target.key().groupId()))
+                    .flatMap(SharePartition::counts)
+                    .map(
+                        it ->
+                            new ShareDeliveries(
+                                it.inFlight(), it.retrying(), it.archiving(), it.isBlocked()))
+                    .orElse(ShareDeliveries.NONE)));
   }
 
   CompletionStage<Void> whenAvailable(Shard asker, Target target, Object ticket) {

@@ -215,6 +215,40 @@ class SimulatedShareGroupTest {
   }
 
   @Test
+  void aFetchWaitsForItsMinBytesOfAllPartitionsTogether() {
+    Member member = new Member("a").join();
+    ShareFetchRequest request = member.request(30_000).minBytes(200);
+    member.client.send(2, request);
+    produce(0, 1);
+    produce(1, 1);
+    broker.runForMs(1_000);
+    assertThat(member.client.hasAnswer()).isFalse();
+
+    produce(0, 1);
+    broker.runForMs(100);
+
+    assertThat(member.client.hasAnswer()).isTrue();
+    assertThat(deliveries(member.client.receive(2, request)))
+        .containsExactlyInAnyOrder("0:0-0/1", "0:1-1/1", "1:0-0/1");
+  }
+
+  @Test
+  void aFetchLocksNothingWhileItWaitsForItsMinBytesAndTakesTheRestAtItsEnd() {
+    Member patient = new Member("a").join();
+    ShareFetchRequest request = patient.request(5_000).minBytes(10_000);
+    patient.client.send(2, request);
+    produce(0, 1);
+    broker.runForMs(1_000);
+    assertThat(new Member("b").join().fetch(1_000)).containsExactly("0:0-0/1");
+
+    produce(1, 1);
+    broker.runForMs(1_000);
+    assertThat(patient.client.hasAnswer()).isFalse();
+
+    assertThat(deliveries(patient.client.receive(2, request))).containsExactly("1:0-0/1");
+  }
+
+  @Test
   void theRecordsOfALostConnectionGoToAnotherMember() {
     produce(0, 2);
     Member lost = new Member("a").join();

@@ -73,6 +73,11 @@ final class LoadedPartition {
     settle();
   }
 
+  void giveBack(String memberId, List<Acquired.Range> ranges) {
+    settlement().giveBack(memberId, ranges);
+    settle();
+  }
+
   private Settlement settlement() {
     return new Settlement(window, settings.get(), counters);
   }
@@ -82,6 +87,19 @@ final class LoadedPartition {
     ShareSettings current = settings.get();
     intake.catchUp(current);
     return intake.nextOffset(0, current) != Intake.NONE;
+  }
+
+  /** As in Kafka, all bytes behind the first deliverable record count. Above 0 if there is work. */
+  CompletionStage<Integer> availableBytes(int maxBytes) {
+    if (!hasWork()) {
+      return CompletableFuture.completedStage(0);
+    }
+    ShareSettings current = settings.get();
+    return intake
+        .log()
+        .sizeFrom(intake.nextOffset(0, current), maxBytes, current.isReadCommitted())
+        // The acquisition that follows knows what a failed read means.
+        .handle((bytes, failure) -> failure == null ? Math.max(1, bytes) : maxBytes);
   }
 
   /** Stores, sends and times what follows from the window as it is now. */

@@ -84,6 +84,15 @@ record Settlement(RecordWindow window, ShareSettings settings, ShareCounters cou
     matching(span -> span.isHeldBy(memberId)).forEach(this::retry);
   }
 
+  /** Only these deliveries end: the member may hold others, from a session that it opened since. */
+  void giveBack(String memberId, List<Acquired.Range> ranges) {
+    for (Acquired.Range range : ranges) {
+      window.spans().within(range.firstOffset(), range.lastOffset()).stream()
+          .filter(span -> span.isHeldBy(memberId) && span.deliveryCount() == range.deliveryCount())
+          .forEach(this::retry);
+    }
+  }
+
   void expireLocks() {
     long nowMs = window.nowMs();
     for (Span span : matching(it -> it.state() == Span.State.ACQUIRED && it.untilMs() <= nowMs)) {

@@ -22,6 +22,9 @@ public interface ShareLog {
   /** Reads from the batch that holds an offset; the first batch is whole whatever its size. */
   CompletionStage<Slice> read(long offset, int maxBytes, boolean isReadCommitted);
 
+  /** How many bytes such a read would give, without loading them. */
+  CompletionStage<Integer> sizeFrom(long offset, int maxBytes, boolean isReadCommitted);
+
   /** Runs a task once, when more can be read. It replaces the task given before. */
   void watch(Runnable onGrowth);
 

@@ -117,6 +117,13 @@ public final class SharePartition {
         : loaded.acquire(demand);
   }
 
+  /** How much {@link #acquire} could read, up to a limit. Locks nothing. */
+  public CompletionStage<Integer> availableBytes(int maxBytes) {
+    return loaded == null || verifications > 0
+        ? CompletableFuture.completedStage(0)
+        : loaded.availableBytes(maxBytes);
+  }
+
   /**
    * Completes when it is worth trying to acquire again; fails if the state can't be loaded.
    *
@@ -173,6 +180,13 @@ public final class SharePartition {
   public void releaseAllOf(String memberId) {
     if (loaded != null) {
       loaded.releaseAllOf(memberId);
+    }
+  }
+
+  /** Ends the locks of a response that can't be sent, which counts as a failed delivery. */
+  public void giveBack(String memberId, List<Acquired.Range> ranges) {
+    if (loaded != null) {
+      loaded.giveBack(memberId, ranges);
     }
   }
 

@@ -127,6 +127,11 @@ final class ListedLog implements ShareLog {
   }
 
   @Override
+  public CompletionStage<Integer> sizeFrom(long offset, int maxBytes, boolean isReadCommitted) {
+    return read(offset, maxBytes, isReadCommitted).thenApply(it -> it.batches().remaining());
+  }
+
+  @Override
   public void watch(Runnable task) {
     onGrowth = task;
   }

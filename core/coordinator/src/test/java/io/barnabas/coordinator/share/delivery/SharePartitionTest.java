@@ -74,6 +74,22 @@ class SharePartitionTest {
   }
 
   @Test
+  void aResponseThatCannotBeSentLeavesTheMembersOtherLocksAlone() {
+    produce(1, 2);
+    scene.fetch("a", 1);
+    Acquired unsent =
+        scene.await(() -> scene.partition().acquire(new Demand("a", 1, true, 1_000, true, 1)));
+
+    scene.run(() -> scene.partition().giveBack("a", unsent.ranges()));
+    scene.pass(100);
+    assertThat(scene.fetch("a", 2)).containsExactly(1L);
+    scene.run(() -> scene.partition().giveBack("a", unsent.ranges()));
+    scene.pass(100);
+
+    assertThat(scene.fetch("b", 2)).isEmpty();
+  }
+
+  @Test
   void aLockExpiresUnlessItIsRenewed() {
     produce(1, 2);
     scene.fetch("a", 2);

@@ -10,6 +10,8 @@ import io.barnabas.broker.group.ProtocolGate;
 import io.barnabas.broker.handler.TopicLeaders;
 import io.barnabas.broker.request.ApiHandler;
 import io.barnabas.broker.request.Call;
+import io.barnabas.broker.share.SharePartitions;
+import io.barnabas.console.figures.ShareDeliveries;
 import io.barnabas.coordinator.group.GroupCoordinator;
 import io.barnabas.coordinator.group.share.ShareGroups;
 import io.barnabas.coordinator.runtime.Decision;
@@ -27,10 +29,12 @@ import io.barnabas.protocol.message.DescribeShareGroupOffsetsResponse;
 import io.barnabas.protocol.message.DescribeShareGroupOffsetsResponse.DescribeShareGroupOffsetsResponseGroup;
 import io.barnabas.protocol.message.DescribeShareGroupOffsetsResponse.DescribeShareGroupOffsetsResponsePartition;
 import io.barnabas.protocol.message.DescribeShareGroupOffsetsResponse.DescribeShareGroupOffsetsResponseTopic;
+import io.barnabas.protocol.primitive.RawTaggedField;
 import io.barnabas.protocol.primitive.Uuid;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
@@ -43,7 +47,8 @@ public record DescribeShareGroupOffsetsHandler(
     ProtocolGate gate,
     Supplier<ClusterImage> image,
     Function<Shard, ShareStateAdmin> states,
-    EndOffsets ends)
+    EndOffsets ends,
+    Optional<SharePartitions> led)
     implements ApiHandler<DescribeShareGroupOffsetsRequest> {
   private static final long UNKNOWN = -1;
   private static final short FIRST_VERSION_WITH_LAG = 1;
@@ -56,7 +61,7 @@ public record DescribeShareGroupOffsetsHandler(
   }
 
   private CompletionStage<DescribeShareGroupOffsetsResponseGroup> group(
-      Call<?> call, DescribeShareGroupOffsetsRequestGroup asked) {
+      Call<DescribeShareGroupOffsetsRequest> call, DescribeShareGroupOffsetsRequestGroup asked) {
     String groupId = asked.groupId();
     return gate.ifAllowed(call, DESCRIBE, groupId, () -> topicsOf(call, asked))
         .thenCompose(
@@ -75,7 +80,7 @@ public record DescribeShareGroupOffsetsHandler(
 
   /** Where none are named: all for which the group has state, and which the client may see. */
   private CompletionStage<List<DescribeShareGroupOffsetsRequestTopic>> topicsOf(
-      Call<?> call, DescribeShareGroupOffsetsRequestGroup asked) {
+      Call<DescribeShareGroupOffsetsRequest> call, DescribeShareGroupOffsetsRequestGroup asked) {
     if (asked.topics() != null) {
       return CompletableFuture.completedStage(asked.topics());
     }
@@ -105,7 +110,9 @@ public record DescribeShareGroupOffsetsHandler(
   }
 
   private CompletionStage<DescribeShareGroupOffsetsResponseTopic> topic(
-      Call<?> call, String groupId, DescribeShareGroupOffsetsRequestTopic asked) {
+      Call<DescribeShareGroupOffsetsRequest> call,
+      String groupId,
+      DescribeShareGroupOffsetsRequestTopic asked) {
     boolean isAllowed = call.rights().allow(DESCRIBE, TOPIC, asked.topicName());
     TopicImage topic = isAllowed ? image.get().topics().find(asked.topicName()) : null;
     List<CompletionStage<DescribeShareGroupOffsetsResponsePartition>> partitions =
@@ -133,26 +140,50 @@ public record DescribeShareGroupOffsetsHandler(
 
   /** As in Kafka, a partition that is not there has no offset, which is no error. */
   private CompletionStage<DescribeShareGroupOffsetsResponsePartition> partition(
-      Call<?> call, String groupId, @Nullable TopicImage topic, int index) {
+      Call<DescribeShareGroupOffsetsRequest> call,
+      String groupId,
+      @Nullable TopicImage topic,
+      int index) {
     if (topic == null || topic.partition(index) == null) {
       return CompletableFuture.completedStage(none());
     }
+    var key = new SharePartitionKey(groupId, topic.id(), index);
+    var partition = new TopicPartition(topic.name(), index);
     return states
         .apply(call.shard())
-        .summarize(new SharePartitionKey(groupId, topic.id(), index))
+        .summarize(key)
         .thenCompose(
             state ->
-                lag(call, new TopicPartition(topic.name(), index), state)
+                lag(call, partition, state)
                     .thenApply(
                         lag ->
                             none()
                                 .startOffset(state.startOffset())
                                 .leaderEpoch(state.leaderEpoch())
-                                .lag(lag)));
+                                .lag(lag)))
+        .thenCombine(
+            deliveries(call, new SharePartitions.Target(key, partition)),
+            (it, fields) -> it.unknownTaggedFields(fields));
+  }
+
+  /** Nothing unless the console asks, and this broker leads the partition. */
+  private CompletionStage<List<RawTaggedField>> deliveries(
+      Call<DescribeShareGroupOffsetsRequest> call, SharePartitions.Target target) {
+    if (led.isEmpty()
+        || call.request().unknownTaggedFields().stream()
+            .noneMatch(it -> it.tag() == ShareDeliveries.TAG)) {
+      return CompletableFuture.completedStage(List.of());
+    }
+    return led.get()
+        .deliveries(call.shard(), target)
+        .thenApply(it -> List.of(new RawTaggedField(ShareDeliveries.TAG, it.toBytes())))
+        .exceptionally(_ -> List.of());
   }
 
   private CompletionStage<Long> lag(
-      Call<?> call, TopicPartition partition, ShareStateSummary state) {
+      Call<DescribeShareGroupOffsetsRequest> call,
+      TopicPartition partition,
+      ShareStateSummary state) {
     if (call.version() < FIRST_VERSION_WITH_LAG
         || state.startOffset() < 0
         || state.deliveryCompleteCount() < 0) {

@@ -126,7 +126,7 @@ public record ShareFetchHandler(
         new ShareFetchExecution(shares.partitions(), call.shard(), demandOf(share, request));
     long spentMs =
         TimeUnit.NANOSECONDS.toMillis(call.shard().clock().monotonicNs() - call.receivedNs());
-    var result = execution.start(targets, added, request.maxWaitMs() - spentMs);
+    var result = execution.start(targets, added, request.minBytes(), request.maxWaitMs() - spentMs);
     call.onNextRequest(execution::stop);
     call.onConnectionClosed(
         () -> {
