@@ -76,10 +76,8 @@ final class ShareFetcher {
   }
 
   private void fetch() {
-    if (!world.isCalm() && chance.chance(20)) {
-      client.drop();
-      startOver();
-      return;
+    if (!world.isCalm() && chance.chance(40)) {
+      world.later(chance.nextInt(MAX_WAIT_MS), client::drop);
     }
     if (forgotten.isEmpty()) {
       addLedPartitions();
@@ -178,8 +176,9 @@ final class ShareFetcher {
   }
 
   private void onResponse(Asked asked, ShareFetchResponse response) {
-    // The connection may have broken between two requests.
-    if (response.errorCode() == ErrorCode.SHARE_SESSION_NOT_FOUND.code()) {
+    // A connection may have broken between two requests, or its last request have come late.
+    if (response.errorCode() == ErrorCode.SHARE_SESSION_NOT_FOUND.code()
+        || response.errorCode() == ErrorCode.INVALID_SHARE_SESSION_EPOCH.code()) {
       startOver();
       return;
     }
