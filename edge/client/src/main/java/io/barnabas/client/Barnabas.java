@@ -4,10 +4,12 @@ import io.barnabas.client.consume.Consumer;
 import io.barnabas.client.consume.ConsumerRecord;
 import io.barnabas.client.handle.Attempts;
 import io.barnabas.client.handle.DoneIds;
+import io.barnabas.client.handle.HandlerLoop;
 import io.barnabas.client.handle.MessageLoop;
 import io.barnabas.client.produce.Producer;
 import io.barnabas.client.produce.ProducerRecord;
 import io.barnabas.client.produce.RecordMetadata;
+import io.barnabas.client.queue.QueueLoop;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.List;
@@ -63,7 +65,7 @@ public final class Barnabas implements AutoCloseable {
   private final ClientProperties settings;
   private final Cluster cluster;
   private final Formats formats;
-  private final Set<MessageLoop> consuming = ConcurrentHashMap.newKeySet();
+  private final Set<HandlerLoop> consuming = ConcurrentHashMap.newKeySet();
   private volatile @Nullable Producer<byte[], byte[]> sender;
   private volatile boolean isClosed;
 
@@ -155,17 +157,18 @@ public final class Barnabas implements AutoCloseable {
    */
   public <T> void consume(
       String topic, String group, Class<T> type, Handler<? super T> handler, Handling how) {
+    consumeRecords(topic, group, decoding(type, handler), how);
+  }
+
+  private <T> Handler<ConsumerRecord<ByteBuffer, ByteBuffer>> decoding(
+      Class<T> type, Handler<? super T> handler) {
     Deserializer<T> reader = formats.reader(type);
-    consumeRecords(
-        topic,
-        group,
-        record -> {
-          ByteBuffer value = record.value();
-          if (value != null) {
-            handler.handle(reader.deserialize(value.duplicate()));
-          }
-        },
-        how);
+    return record -> {
+      ByteBuffer value = record.value();
+      if (value != null) {
+        handler.handle(reader.deserialize(value.duplicate()));
+      }
+    };
   }
 
   /** The same for handlers that want to see keys, headers and offsets, as bytes. */
@@ -199,7 +202,25 @@ public final class Barnabas implements AutoCloseable {
     }
   }
 
-  private void run(String topic, MessageLoop messages) {
+  /**
+   * Works on a topic as a queue, in a share group: any number of processes can share one partition.
+   * A message is accepted when its handler returns, and released for another delivery when that
+   * throws. The group's settings on the brokers decide where it starts, how often and when it
+   * retries, and where dead letters go. Returns when this is closed, or the thread is interrupted.
+   *
+   * <pre>{@code
+   * barnabas.queue("orders", "billing", Order.class, this::charge, 16);
+   * }</pre>
+   *
+   * @param atOnce how many handlers run at the same time, at most
+   * @throws ClientException if the brokers refuse for good, or have no share groups
+   */
+  public <T> void queue(
+      String topic, String group, Class<T> type, Handler<? super T> handler, int atOnce) {
+    run(topic, new QueueLoop(cluster, group, decoding(type, handler), atOnce));
+  }
+
+  private void run(String topic, HandlerLoop messages) {
     consuming.add(messages);
     if (isClosed) {
       messages.stop();
@@ -243,24 +264,24 @@ public final class Barnabas implements AutoCloseable {
   }
 
   /**
-   * Ends what {@link #consume} does, after the messages that are being dealt with, and closes the
-   * connections. {@link Handling#deadline} says how long those may take. Open producers send what
-   * they hold and abort their transactions, unless the brokers acknowledge nothing for five
-   * seconds. Open consumers leave their groups. In a handler or a callback it returns at once, and
-   * the rest follows.
+   * Ends what {@link #consume} and {@link #queue} do, after the messages that are being dealt with,
+   * and closes the connections. {@link Handling#deadline} says how long those may take. Open
+   * producers send what they hold and abort their transactions, unless the brokers acknowledge
+   * nothing for five seconds. Open consumers leave their groups. In a handler or a callback it
+   * returns at once, and the rest follows.
    */
   @Override
   public void close() {
     isClosed = true;
-    List<MessageLoop> running = List.copyOf(consuming);
-    running.forEach(MessageLoop::stop);
+    List<HandlerLoop> running = List.copyOf(consuming);
+    running.forEach(HandlerLoop::stop);
     if (cluster.loop().shard().isCurrent()
-        || running.stream().anyMatch(MessageLoop::isHandlerThread)) {
+        || running.stream().anyMatch(HandlerLoop::isHandlerThread)) {
       Thread.ofPlatform().daemon(false).name("barnabas-close").start(this::close);
       return;
     }
     boolean wasInterrupted = Thread.interrupted();
-    running.forEach(MessageLoop::awaitEnd);
+    running.forEach(HandlerLoop::awaitEnd);
     cluster.close();
     if (wasInterrupted) {
       Thread.currentThread().interrupt();

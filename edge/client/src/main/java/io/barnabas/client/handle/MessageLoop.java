@@ -35,7 +35,7 @@ import org.slf4j.LoggerFactory;
  *
  * <p>Internal: applications have no use for it.
  */
-public final class MessageLoop {
+public final class MessageLoop implements HandlerLoop {
   private static final Logger LOG = LoggerFactory.getLogger(MessageLoop.class);
   private static final Duration WARN_AFTER = Duration.ofSeconds(30);
   private static final Duration POLL = Duration.ofSeconds(1);
@@ -90,6 +90,7 @@ public final class MessageLoop {
    *
    * @throws ClientException if a message failed for good and there is no place to put it aside
    */
+  @Override
   public void run(String topic) {
 
     try {
@@ -242,7 +243,7 @@ public final class MessageLoop {
     }
   }
 
-  /** Whether the caller is one of the handlers, which must not wait for the end. */
+  @Override
   public boolean isHandlerThread() {
     return handlerThreads.contains(Thread.currentThread());
   }
@@ -255,12 +256,13 @@ public final class MessageLoop {
   }
 
   /** Has it end soon; what is begun is finished first. Any thread. */
+  @Override
   public void stop() {
     isStopped = true;
     consumer.wakeUp();
   }
 
-  /** Waits for the end, as long as the messages in hand may take. */
+  @Override
   public void awaitEnd() {
     try {
       end.await(how.deadline().plus(LAST_COMMIT).toMillis(), TimeUnit.MILLISECONDS);
