@@ -27,6 +27,7 @@ import io.barnabas.console.group.OffsetReset;
 import io.barnabas.console.message.MessageRoutes;
 import io.barnabas.console.operations.OperationRoutes;
 import io.barnabas.console.overview.TrafficHistory;
+import io.barnabas.console.queue.QueueRoutes;
 import io.barnabas.console.schema.Schemas;
 import io.barnabas.console.sql.QueryCsv;
 import io.barnabas.console.sql.QueryRun;
@@ -88,6 +89,7 @@ final class Pages {
     new MessageRoutes(clients, schemas).addTo(routes, changes);
     routes.get("/api/sql", this::sql);
     new OperationRoutes(clients, cluster).addTo(routes, changes);
+    new QueueRoutes(clients).addTo(routes, changes);
     new ConnectRoutes(connect).addTo(routes, changes);
     routes.get("/api/audit", _ -> Answer.json(host.audit()));
     addGroups(routes, changes);

@@ -16,6 +16,7 @@ import static io.barnabas.metadata.acl.ResourceType.TOPIC;
 import io.barnabas.console.audit.AuditSink;
 import io.barnabas.console.figures.AuditEvent;
 import io.barnabas.console.group.OffsetReset;
+import io.barnabas.console.queue.QueueRoutes;
 import io.barnabas.console.sql.QueryRun;
 import io.barnabas.console.topic.TopicChanges;
 import io.barnabas.console.web.Answer;
@@ -87,6 +88,7 @@ public record Permissions(AuditSink audit) {
           "GET /api/transactions",
           "GET /api/topics",
           "GET /api/groups",
+          "GET /api/queues",
           "GET /api/alerts" ->
           Stream.of();
       case "GET /api/brokers/{broker}/settings" -> onCluster(DESCRIBE_CONFIGS);
@@ -103,8 +105,17 @@ public record Permissions(AuditSink audit) {
           Stream.concat(
               on(READ, GROUP, request.name("group")),
               on(READ, TOPIC, request.body(OffsetReset.Wish.class).topic()));
+      case "POST /api/queues/{group}/resend" ->
+          toResend(request.name("group"), request.body(QueueRoutes.Resend.class));
       default -> onCluster(ALTER);
     };
+  }
+
+  /** A dead letter without a copy is made up from the record that it points to. */
+  private static Stream<Need> toResend(String group, QueueRoutes.Resend wish) {
+    return Stream.concat(
+        Stream.concat(on(READ, GROUP, group), on(READ, TOPIC, wish.from())),
+        wish.to().stream().flatMap(it -> Stream.concat(on(READ, TOPIC, it), on(WRITE, TOPIC, it))));
   }
 
   private static Stream<Need> ofTopic(String route, Request request) {

@@ -16,6 +16,7 @@ import io.barnabas.console.topic.TopicPage;
 import io.barnabas.console.web.Permit;
 import io.barnabas.console.web.Request;
 import java.util.List;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
@@ -24,6 +25,9 @@ import java.util.stream.Collectors;
 /** Leaves out of what was read for all visitors what one of them may not see. */
 public record Sight(Permit permit) {
   private static final Pattern TOPIC_LABEL = Pattern.compile("[{,]topic=\"([\\w.-]+)\"");
+
+  private static final Set<String> ALERTS_OF_GROUPS =
+      Set.of("GROUP_BEHIND", "DEAD_LETTERS", "DEAD_LETTERS_BLOCKED");
 
   public static Sight of(Request request) {
     return new Sight(request.permit());
@@ -95,7 +99,7 @@ public record Sight(Permit permit) {
   }
 
   private boolean seesAlert(String kind, String about) {
-    return !kind.equals("GROUP_BEHIND") || permit.allows(DESCRIBE, GROUP, about);
+    return !ALERTS_OF_GROUPS.contains(kind) || permit.allows(DESCRIBE, GROUP, about);
   }
 
   public boolean seesTopic(String topic) {

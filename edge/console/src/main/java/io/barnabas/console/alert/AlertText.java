@@ -34,6 +34,9 @@ final class AlertText {
       case CONTROLLER_DOWN -> "Controller %1$s is down: it does not fetch from the active one.";
       case DISK_FILLS -> "Low disk space: log directory %1$s has %2$d%% free.";
       case UNDER_REPLICATED -> "Under-replicated partitions: %2$,d.";
+      case DEAD_LETTERS_BLOCKED ->
+          "Share group %1$s can't write its dead letters, and holds %2$,d records. This broker's log says why.";
+      case DEAD_LETTERS -> "Share group %1$s has new dead letters: %2$,d.";
       case LAG_UNKNOWN -> "Consumer lag check failed: lag alerts are not up to date.";
       case HISTORY_FAILED -> "The history database is unavailable; the log has the reason.";
       case MORE_GROUPS_BEHIND -> "%2$,d more consumer groups are lagging.";
@@ -59,6 +62,8 @@ final class AlertText {
           case CONTROLLER_DOWN -> "controller %1$s is no longer down.";
           case DISK_FILLS -> "log directory %1$s has enough free space.";
           case UNDER_REPLICATED -> "no partition with a leader is under-replicated.";
+          case DEAD_LETTERS_BLOCKED -> "this broker holds back no dead letter of share group %1$s.";
+          case DEAD_LETTERS -> "share group %1$s has had no new dead letter for five minutes.";
           case LAG_UNKNOWN -> "the consumer lag check works.";
           case HISTORY_FAILED -> "the history database is available.";
           case MORE_GROUPS_BEHIND -> "every lagging group has an alert of its own.";

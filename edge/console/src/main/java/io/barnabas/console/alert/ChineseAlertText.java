@@ -24,6 +24,8 @@ final class ChineseAlertText {
       case CONTROLLER_DOWN -> "Controller %1$s 已宕机：未从活跃的 Controller 拉取元数据。";
       case DISK_FILLS -> "磁盘空间不足：日志目录 %1$s 仅剩 %2$d%%。";
       case UNDER_REPLICATED -> "副本不足的分区：%2$,d 个。";
+      case DEAD_LETTERS_BLOCKED -> "共享组 %1$s 无法写入死信，%2$,d 条记录被保留，原因见此 Broker 的日志。";
+      case DEAD_LETTERS -> "共享组 %1$s 有新的死信：%2$,d 条。";
       case LAG_UNKNOWN -> "消费积压检查失败：积压告警可能已过时。";
       case HISTORY_FAILED -> "历史数据库不可用，原因见日志。";
       case MORE_GROUPS_BEHIND -> "另有 %2$,d 个消费组存在积压。";
@@ -47,6 +49,8 @@ final class ChineseAlertText {
           case CONTROLLER_DOWN -> "Controller %1$s 不再处于宕机状态。";
           case DISK_FILLS -> "日志目录 %1$s 空间充足。";
           case UNDER_REPLICATED -> "有 Leader 的分区均无副本不足。";
+          case DEAD_LETTERS_BLOCKED -> "此 Broker 上没有共享组 %1$s 受阻的死信。";
+          case DEAD_LETTERS -> "共享组 %1$s 已有五分钟没有新的死信。";
           case LAG_UNKNOWN -> "消费积压检查正常。";
           case HISTORY_FAILED -> "历史数据库可用。";
           case MORE_GROUPS_BEHIND -> "每个积压的消费组都有单独的告警。";

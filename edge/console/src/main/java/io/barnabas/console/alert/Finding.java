@@ -24,6 +24,8 @@ record Finding(Kind kind, String about, long count, long seconds, String detail)
     CONTROLLER_DOWN(2, false),
     DISK_FILLS(2, false),
     UNDER_REPLICATED(12, false),
+    DEAD_LETTERS_BLOCKED(2, false),
+    DEAD_LETTERS(1, false),
     LAG_UNKNOWN(3, false),
     HISTORY_FAILED(2, false),
     MORE_GROUPS_BEHIND(1, false),

@@ -5,6 +5,7 @@ import io.barnabas.console.alert.Finding.Kind;
 import io.barnabas.console.cluster.Clients;
 import io.barnabas.console.figures.ClusterFigures;
 import io.barnabas.console.figures.ClusterHealth;
+import io.barnabas.console.figures.ObservedBroker;
 import io.barnabas.console.figures.ObservedCluster;
 import io.barnabas.console.figures.ObservedNode;
 import io.barnabas.console.group.GroupLag;
@@ -44,6 +45,7 @@ public final class Watch implements AutoCloseable {
   private final Clients clients;
   private final HistoryConnection history;
   private final BrokerCheck brokerCheck;
+  private final QueueCheck queueCheck = new QueueCheck();
   private final Alerting alerting;
   private final Channels channels;
   private final LagSampler lag;
@@ -168,6 +170,9 @@ public final class Watch implements AutoCloseable {
   /** To be called every ten seconds. */
   public void checkBroker() {
     alerting.report(brokerCheck.add(cluster.cluster().replicas()), BrokerCheck::checks);
+    if (cluster instanceof ObservedBroker broker) {
+      alerting.report(queueCheck.add(broker.shares().partitions()), QueueCheck::checks);
+    }
   }
 
   /** To be called every ten seconds. */

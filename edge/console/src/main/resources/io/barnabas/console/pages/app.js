@@ -11,6 +11,7 @@ import { Topics } from './page/topics.js';
 import { Topic } from './page/topic.js';
 import { Groups } from './page/groups.js';
 import { Group } from './page/group.js';
+import { Queues } from './page/queues.js';
 import { Brokers } from './page/brokers.js';
 import { BrokerSettings } from './page/broker.js';
 import { Quorum } from './page/quorum.js';
@@ -32,6 +33,7 @@ const allPages = [
   { path: '/topics', icon: 'topics', name: 'Topics', page: Topics, one: Topic },
   { path: '/sql', icon: 'sql', name: 'SQL', page: Sql },
   { path: '/groups', icon: 'groups', name: 'Groups', page: Groups, one: Group },
+  { path: '/queues', icon: 'queues', name: 'Queues', page: Queues },
   { path: '/brokers', icon: 'brokers', name: 'Brokers', page: Brokers, one: BrokerSettings },
   { path: '/quorum', icon: 'quorum', name: 'Quorum', page: Quorum },
   { path: '/reassignments', icon: 'reassignments', name: 'Reassignments', page: Reassignments },

@@ -1,5 +1,23 @@
 // What pages say in Chinese, by the English sentence. TranslationTest sees that none is missing.
 export const zh = {
+  // Queues
+  'Queues': '队列',
+  'Share groups, and what their records wait for.': '共享组，以及其记录所处的状态。',
+  'Unfinished': '未完成',
+  'Waiting': '等待投递',
+  'In flight': '处理中',
+  'To be retried': '等待重试',
+  'Dead letter pending': '死信待写入',
+  'blocked': '受阻',
+  'Dead letters: {n}': '死信：{n}',
+  'The dead-letter topic {topic} does not exist': '死信主题 {topic} 不存在',
+  'Members: {n}': '成员：{n}',
+  'Sent again: {sent}. Skipped: {skipped}. Remaining: {remaining}.': '已重新发送 {sent} 条，跳过 {skipped} 条，剩余 {remaining} 条。',
+  'Send the dead letters again': '重新发送死信',
+  'The dead letters of this group are appended to {to} as new records, up to 10,000 at a time.': '此组的死信将作为新记录追加到 {to}，每次最多 10,000 条。',
+  'Every group that reads there gets them. They also stay in {from}.': '读取这些主题的所有组都会收到它们；它们仍保留在 {from} 中。',
+  '{n} more share groups are not shown. List them with kafka-share-groups.sh.': '另有 {n} 个共享组未显示，可用 kafka-share-groups.sh 列出。',
+  'No share group was found.': '未找到共享组。',
   // Overview and Alerts
   'The console does not respond. Its broker may be down; this page keeps trying.': '控制台无响应，其所在的 Broker 可能已宕机；本页会继续重试。',
   'Stale data from {time}.': '数据已过期（截至 {time}）。',

@@ -203,6 +203,7 @@ class ConsoleTest {
             "Topics",
             "SQL",
             "Groups",
+            "Queues",
             "Brokers",
             "Quorum",
             "Reassignments",

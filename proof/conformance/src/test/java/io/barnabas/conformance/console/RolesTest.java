@@ -34,6 +34,7 @@ import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.UserScramCredentialDeletion;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.acl.AccessControlEntry;
 import org.apache.kafka.common.acl.AclBinding;
 import org.apache.kafka.common.acl.AclOperation;
@@ -65,7 +66,7 @@ class RolesTest {
     Path file =
         Files.writeString(
             folder.resolve("server.properties"),
-            "port=%d\nconsole.port=0\nconsole.tls=true\ntransaction.state.log.num.partitions=1\nconsole.connect.url=http://a:s3cret@localhost:%1$d\nlog.dirs=%2$s/data"
+            "port=%d\nconsole.port=0\nconsole.tls=true\ntransaction.state.log.num.partitions=1\nshare.coordinator.state.topic.num.partitions=1\nconsole.connect.url=http://a:s3cret@localhost:%1$d\nlog.dirs=%2$s/data"
                 .formatted(Ports.free(), folder));
     assertThat(
             Tools.ofBarnabas(
@@ -205,6 +206,22 @@ class RolesTest {
         .doesNotContain("\"principal\":\"Role:");
     assertThat(admin.does("GET /api/acls?format=csv").body())
         .contains("\"User:listed\",\"ALLOW\",\"DESCRIBE\",\"TOPIC\",\"LITERAL\",\"*\",\"*\"");
+  }
+
+  @Test
+  void queuesAreShownAndResentByPermission() throws Exception {
+    try (Admin client = client("admin", adminsPassword())) {
+      client
+          .alterShareGroupOffsets("payday", Map.of(new TopicPartition("wages", 0), 0L))
+          .all()
+          .get();
+    }
+    Visitor guest = newUser("quinn", "GUEST");
+    String resend = "POST /api/queues/payday/resend {'from':'shop.orders','to':['wages']}";
+
+    assertThat(guest.does("GET /api/queues").body()).contains("payday", "wages");
+    guest.isRefused(resend);
+    assertThat(admin.asks(resend).body()).contains("is not the dead-letter topic");
   }
 
   @Test

@@ -11,6 +11,8 @@ const places = {
   WITHOUT_LEADER: '/topics',
   UNDER_MIN_ISR: '/topics',
   UNDER_REPLICATED: '/topics',
+  DEAD_LETTERS: '/queues',
+  DEAD_LETTERS_BLOCKED: '/queues',
   LAG_UNKNOWN: '/groups',
   MORE_GROUPS_BEHIND: '/groups',
   HISTORY_FAILED: '/alerts',

@@ -1,0 +1,62 @@
+package io.barnabas.console.alert;
+
+import io.barnabas.console.alert.Finding.Kind;
+import io.barnabas.console.figures.SharePartitionFigures;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/** Finds the share groups that write dead letters on this broker, or can't. */
+final class QueueCheck {
+  /** At a sample every ten seconds, five quiet minutes end the alert. */
+  static final int QUIET_SAMPLES = 30;
+
+  private record Key(String group, String topic, int partition) {}
+
+  private record Burst(long letters, long lastSample) {}
+
+  private final Map<String, Burst> bursts = new TreeMap<>();
+  private Map<Key, Long> written = Map.of();
+  private long samples;
+
+  static boolean checks(Finding finding) {
+    return finding.kind() == Kind.DEAD_LETTERS || finding.kind() == Kind.DEAD_LETTERS_BLOCKED;
+  }
+
+  /** Takes a sample. */
+  List<Finding> add(List<SharePartitionFigures> partitions) {
+    samples++;
+    Map<Key, Long> before = written;
+    written = new HashMap<>();
+    Map<String, Long> held = new TreeMap<>();
+    for (SharePartitionFigures it : partitions) {
+      String group =
+          it.group().substring(0, Math.min(it.group().length(), GroupCheck.MAX_ID_CHARS));
+      Key key = new Key(it.group(), it.topic(), it.partition());
+      long now = it.activity().deadLetters();
+      long known = before.getOrDefault(key, 0L);
+      written.put(key, now);
+      // A share partition that was loaded anew counts from zero.
+      note(group, now < known ? now : now - known);
+      if (it.isBlocked()) {
+        held.merge(group, it.archiving(), Long::sum);
+      }
+    }
+    bursts.values().removeIf(it -> samples - it.lastSample() >= QUIET_SAMPLES);
+    List<Finding> found = new ArrayList<>();
+    held.forEach((group, count) -> found.add(Finding.of(Kind.DEAD_LETTERS_BLOCKED, group, count)));
+    bursts.forEach((group, it) -> found.add(Finding.of(Kind.DEAD_LETTERS, group, it.letters())));
+    return found.stream().limit(GroupCheck.MAX_FINDINGS).toList();
+  }
+
+  private void note(String group, long letters) {
+    if (letters > 0) {
+      bursts.merge(
+          group,
+          new Burst(letters, samples),
+          (old, _) -> new Burst(old.letters() + letters, samples));
+    }
+  }
+}

@@ -1,0 +1,55 @@
+package io.barnabas.console.message;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.barnabas.client.TopicPartition;
+import io.barnabas.client.consume.ConsumerRecord;
+import io.barnabas.record.RecordHeader;
+import java.nio.ByteBuffer;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * A share group's dead letter (KIP-1191). Whoever may write to its topic can forge one.
+ *
+ * @param source where the record was given up
+ */
+record DeadLetter(
+    ConsumerRecord<ByteBuffer, ByteBuffer> letter, TopicPartition source, long sourceOffset) {
+  private static final String PREFIX = "__dlq.errors.";
+
+  /** Empty if the headers do not say where it is from. */
+  static Optional<DeadLetter> of(ConsumerRecord<ByteBuffer, ByteBuffer> letter) {
+    try {
+      int partition = Integer.parseInt(header(letter, "partition"));
+      long offset = Long.parseLong(header(letter, "offset"));
+      return partition < 0 || offset < 0
+          ? Optional.empty()
+          : Optional.of(
+              new DeadLetter(
+                  letter, new TopicPartition(header(letter, "topic"), partition), offset));
+    } catch (NumberFormatException _) {
+      return Optional.empty();
+    }
+  }
+
+  /** The broker's headers follow the record's own, which may have the same names. */
+  static String header(ConsumerRecord<ByteBuffer, ByteBuffer> letter, String name) {
+    for (RecordHeader header : letter.headers().reversed()) {
+      ByteBuffer value = header.value();
+      if (header.key().equals(PREFIX + name) && value != null) {
+        return UTF_8.decode(value.duplicate()).toString();
+      }
+    }
+    return "";
+  }
+
+  List<RecordHeader> ownHeaders() {
+    return letter.headers().stream().filter(it -> !it.key().startsWith(PREFIX)).toList();
+  }
+
+  /** Without {@code errors.deadletterqueue.copy.record.enable} it only points to the record. */
+  boolean hasCopy() {
+    return letter.key() != null || letter.value() != null || !ownHeaders().isEmpty();
+  }
+}

@@ -1,0 +1,231 @@
+package io.barnabas.console.message;
+
+import io.barnabas.client.ClientException;
+import io.barnabas.client.Cluster;
+import io.barnabas.client.TopicPartition;
+import io.barnabas.client.admin.ListedOffset;
+import io.barnabas.client.admin.OffsetLookup;
+import io.barnabas.client.admin.OffsetSpec;
+import io.barnabas.client.consume.ConsumerRecord;
+import io.barnabas.client.group.CommittedOffset;
+import io.barnabas.client.group.Committer;
+import io.barnabas.client.group.GroupOffsets;
+import io.barnabas.client.metadata.TopicView;
+import io.barnabas.client.produce.Producer;
+import io.barnabas.client.produce.ProducerRecord;
+import io.barnabas.client.produce.RecordMetadata;
+import io.barnabas.console.web.BadRequestException;
+import io.barnabas.record.RecordHeader;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Sends a share group's dead letters back to their partitions, at least once. They stay in their
+ * topic; the offsets of a consumer group say how far they were sent. Use it once.
+ */
+public final class DeadLetterResend {
+  private static final int MAX_OFFSETS = 10_000;
+  private static final long MAX_NS = TimeUnit.SECONDS.toNanos(15);
+  private static final int PIECE_OFFSETS = 100;
+  private static final int PIECE_BYTES = 1 << 20;
+
+  private final Cluster cluster;
+  private final String group;
+  private final TopicView topic;
+  private final long startNs = System.nanoTime();
+  private int offsetsRead;
+  private long sent;
+  private long skipped;
+
+  /**
+   * What came of it.
+   *
+   * @param skipped the group's letters whose record is gone or too large, or of none of its topics
+   * @param remaining offsets that were not reached
+   * @param failure why it stopped early; empty if nothing failed
+   */
+  public record Result(long sent, long skipped, long remaining, String failure) {}
+
+  /** What is left of one partition. */
+  private static final class Rest {
+    final TopicPartition partition;
+    final long end;
+    long from;
+
+    Rest(TopicPartition partition, long from, long end) {
+      this.partition = partition;
+      this.from = from;
+      this.end = end;
+    }
+  }
+
+  public DeadLetterResend(Cluster cluster, String group, TopicView topic) {
+    this.cluster = cluster;
+    this.group = group;
+    this.topic = topic;
+  }
+
+  private String progressGroup() {
+    return group + ".dead-letters-resent";
+  }
+
+  /** The offsets that are left, also those of other groups that share the topic. */
+  public long unsent() {
+    return sizeOf(rests());
+  }
+
+  private static long sizeOf(List<Rest> rests) {
+    return rests.stream().mapToLong(rest -> rest.end - rest.from).sum();
+  }
+
+  private List<Rest> rests() {
+    Map<TopicPartition, CommittedOffset> done = new GroupOffsets(cluster).fetchAll(progressGroup());
+    Map<TopicPartition, ListedOffset> starts = offsets(OffsetSpec.EARLIEST);
+    List<Rest> rests = new ArrayList<>();
+    offsets(OffsetSpec.LATEST)
+        .forEach(
+            (partition, end) -> {
+              long start = starts.getOrDefault(partition, end).offset();
+              long committed = done.getOrDefault(partition, CommittedOffset.at(0)).offset();
+              long from = Math.min(end.offset(), Math.max(start, committed));
+              rests.add(new Rest(partition, from, end.offset()));
+            });
+    return rests;
+  }
+
+  private Map<TopicPartition, ListedOffset> offsets(OffsetSpec spec) {
+    Map<TopicPartition, OffsetSpec> wanted = new HashMap<>();
+    topic
+        .partitions()
+        .forEach(it -> wanted.put(new TopicPartition(topic.name(), it.index()), spec));
+    return new TreeMap<>(new OffsetLookup(cluster).find(wanted, false));
+  }
+
+  /** Sends nothing to a topic that is not named, whatever a letter says. */
+  public Result sendTo(Set<String> topics) {
+    List<Rest> rests = rests();
+    Map<String, TopicView> targets = new HashMap<>();
+    topics.forEach(name -> targets.put(name, cluster.topic(name)));
+    String failure = "";
+    try (Producer<ByteBuffer, ByteBuffer> producer = Sending.open(cluster)) {
+      for (Rest rest : rests) {
+        while (rest.from < rest.end && offsetsRead < MAX_OFFSETS && hasTime()) {
+          sendPiece(rest, targets, producer);
+        }
+      }
+    } catch (ClientException | BadRequestException e) {
+      // A result, so that what was sent is told and audited.
+      failure = String.valueOf(e.getMessage());
+    }
+    return new Result(sent, skipped, sizeOf(rests), failure);
+  }
+
+  private boolean hasTime() {
+    return System.nanoTime() - startNs < MAX_NS;
+  }
+
+  /** Reading is over before sending begins, for all pages share a few leases to read. */
+  private void sendPiece(
+      Rest rest, Map<String, TopicView> targets, Producer<ByteBuffer, ByteBuffer> producer) {
+    Piece piece = read(rest.partition, rest.from, Math.min(rest.end, rest.from + PIECE_OFFSETS));
+    offsetsRead += (int) (piece.end - rest.from);
+    try {
+      for (ConsumerRecord<ByteBuffer, ByteBuffer> letter : piece.records) {
+        if (!hasTime()) {
+          return;
+        }
+        if (DeadLetter.header(letter, "group").equals(group)) {
+          send(letter, targets, producer);
+        }
+        rest.from = letter.offset() + 1;
+      }
+      skipped += piece.oversized;
+      rest.from = piece.end;
+    } finally {
+      new GroupOffsets(cluster)
+          .commit(
+              progressGroup(),
+              Committer.OUTSIDE,
+              Map.of(rest.partition, CommittedOffset.at(rest.from)));
+    }
+  }
+
+  private void send(
+      ConsumerRecord<ByteBuffer, ByteBuffer> letter,
+      Map<String, TopicView> targets,
+      Producer<ByteBuffer, ByteBuffer> producer) {
+    Optional<ProducerRecord<ByteBuffer, ByteBuffer>> record =
+        DeadLetter.of(letter).filter(it -> isAmong(it.source(), targets)).flatMap(this::recordOf);
+    if (record.isPresent()) {
+      RecordMetadata _ = producer.send(record.get()).await();
+      sent++;
+    } else {
+      skipped++;
+    }
+  }
+
+  private static boolean isAmong(TopicPartition partition, Map<String, TopicView> targets) {
+    TopicView target = targets.get(partition.topic());
+    return target != null && partition.partition() < target.partitions().size();
+  }
+
+  private Optional<ProducerRecord<ByteBuffer, ByteBuffer>> recordOf(DeadLetter dead) {
+    TopicPartition source = dead.source();
+    if (dead.hasCopy()) {
+      return Optional.of(copy(source, dead.letter(), dead.ownHeaders()));
+    }
+    ListedOffset end =
+        new OffsetLookup(cluster).find(Map.of(source, OffsetSpec.LATEST), false).get(source);
+    return end == null || dead.sourceOffset() >= end.offset()
+        ? Optional.empty()
+        : read(source, dead.sourceOffset(), dead.sourceOffset() + 1).records.stream()
+            .findFirst()
+            .map(it -> copy(source, it, it.headers()));
+  }
+
+  private static ProducerRecord<ByteBuffer, ByteBuffer> copy(
+      TopicPartition to, ConsumerRecord<ByteBuffer, ByteBuffer> from, List<RecordHeader> headers) {
+    return new ProducerRecord<>(
+        to.topic(), to.partition(), null, from.key(), from.value(), headers);
+  }
+
+  private static final class Piece {
+    final List<ConsumerRecord<ByteBuffer, ByteBuffer>> records = new ArrayList<>();
+    long end;
+    long bytes;
+    int oversized;
+
+    boolean add(ConsumerRecord<ByteBuffer, ByteBuffer> record) {
+      records.add(record);
+      bytes += sizeOf(record.key()) + sizeOf(record.value());
+      record.headers().forEach(it -> bytes += 64L + it.key().length() + sizeOf(it.value()));
+      end = bytes < PIECE_BYTES ? end : record.offset() + 1;
+      return bytes < PIECE_BYTES;
+    }
+
+    private static long sizeOf(@Nullable ByteBuffer bytes) {
+      return bytes == null ? 0 : bytes.remaining();
+    }
+  }
+
+  private Piece read(TopicPartition partition, long from, long to) {
+    Piece piece = new Piece();
+    piece.end = to;
+    new PartitionReader(cluster, Isolation.READ_UNCOMMITTED)
+        .read(
+            partition,
+            from,
+            to,
+            (record, status) -> status == TransactionStatus.ABORTED || piece.add(record),
+            _ -> ++piece.oversized > 0);
+    return piece;
+  }
+}

@@ -1,0 +1,73 @@
+package io.barnabas.console.queue;
+
+import static io.barnabas.metadata.acl.Operation.DESCRIBE;
+import static io.barnabas.metadata.acl.ResourceType.GROUP;
+import static io.barnabas.metadata.acl.ResourceType.TOPIC;
+
+import io.barnabas.console.figures.ShareDeliveries;
+import io.barnabas.console.web.Permit;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The share groups of a cluster.
+ *
+ * @param unread the ids of those beyond the limit
+ */
+record Queues(List<Queue> queues, List<String> unread) {
+  /**
+   * One share group.
+   *
+   * @param deadLetters null if it has no topic for them
+   * @param failure why it could not be read; empty if it could
+   */
+  record Queue(
+      String group,
+      String state,
+      int members,
+      List<Partition> partitions,
+      @Nullable DeadLetters deadLetters,
+      String failure) {
+    List<String> topics() {
+      return partitions.stream().map(Partition::topic).distinct().toList();
+    }
+  }
+
+  /**
+   * One share partition.
+   *
+   * @param lag its unfinished offsets; -1 if that is not known
+   * @param deliveries null unless its leader is a Barnabas broker that responds
+   */
+  record Partition(String topic, int partition, long lag, @Nullable ShareDeliveries deliveries) {}
+
+  /**
+   * A group's dead-letter topic.
+   *
+   * @param unsent its offsets behind those that were sent again; -1 if that is not known
+   */
+  record DeadLetters(String topic, boolean exists, long unsent) {}
+
+  /** What one visitor gets. */
+  record Page(List<Queue> queues, long unread) {}
+
+  Page seenWith(Permit permit) {
+    return new Page(
+        queues.stream()
+            .filter(it -> permit.allows(DESCRIBE, GROUP, it.group()))
+            .map(it -> seenWith(permit, it))
+            .toList(),
+        unread.stream().filter(group -> permit.allows(DESCRIBE, GROUP, group)).count());
+  }
+
+  private static Queue seenWith(Permit permit, Queue all) {
+    DeadLetters dead = all.deadLetters();
+    return new Queue(
+        all.group(),
+        all.state(),
+        all.members(),
+        all.partitions().stream().filter(it -> permit.allows(DESCRIBE, TOPIC, it.topic())).toList(),
+        dead != null && permit.allows(DESCRIBE, TOPIC, dead.topic()) ? dead : null,
+        all.failure());
+  }
+}

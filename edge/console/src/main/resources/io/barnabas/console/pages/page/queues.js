@@ -1,0 +1,90 @@
+import { useState } from '../lib/hooks.js';
+import { send } from '../api.js';
+import { number } from '../format.js';
+import { t } from '../text.js';
+import { Dialog, Head, html, Loaded, tell } from '../ui.js';
+import { useCurrent } from './current.js';
+import { Note } from './gaps.js';
+
+/**
+ * @typedef {{ inFlight: number, retrying: number, archiving: number, isBlocked: boolean }} Deliveries
+ * @typedef {{ topic: string, partition: number, lag: number, deliveries?: Deliveries }} Partition
+ * @typedef {{ topic: string, exists: boolean, unsent: number }} DeadLetters
+ * @typedef {{ group: string, state: string, members: number, partitions: Partition[], deadLetters?: DeadLetters, failure: string }} Queue
+ */
+
+/** @param {number | undefined} value negative if it is not known */
+const count = (value) => (value === undefined || value < 0 ? '–' : number(value));
+
+/** @param {string} topic */
+const link = (topic) => html`<a class="name" href="/topics/${encodeURIComponent(topic)}">${topic}</a>`;
+
+/**
+ * Lag and deliveries are read one after the other, so their difference can be below zero.
+ * @param {Partition} partition
+ */
+const waiting = ({ lag, deliveries }) =>
+  (lag < 0 || !deliveries ? -1 : Math.max(0, lag - deliveries.inFlight - deliveries.retrying - deliveries.archiving));
+
+/** @param {{ partitions: Partition[] }} props */
+const Partitions = ({ partitions }) => html`
+  <div class="scroll"><table>
+    <thead><tr><th>${t('Topic')}</th><th class="num">${t('Partition')}</th><th class="num">${t('Unfinished')}</th><th class="num">${t('Waiting')}</th>
+      <th class="num">${t('In flight')}</th><th class="num">${t('To be retried')}</th><th class="num">${t('Dead letter pending')}</th></tr></thead>
+    <tbody>${partitions.map((one) => html`
+      <tr key=${`${one.topic}-${one.partition}`}><td>${link(one.topic)}</td><td class="num">${one.partition}</td>
+        <td class="num">${count(one.lag)}</td><td class="num">${count(waiting(one))}</td>
+        <td class="num">${count(one.deliveries?.inFlight)}</td><td class="num">${count(one.deliveries?.retrying)}</td>
+        <td class="num">${one.deliveries?.isBlocked && html`<span class="tag bad">${t('blocked')}</span> `}${count(one.deliveries?.archiving)}</td></tr>`)}</tbody>
+  </table></div>`;
+
+/** @param {{ dead: DeadLetters, onResend: () => void }} props */
+const Dead = ({ dead, onResend }) => (dead.exists
+  ? html`<div class="row"><span>${t('Dead letters: {n}', { n: count(dead.unsent) })}</span>${link(dead.topic)}
+      ${dead.unsent > 0 && html`<button class="button" onClick=${onResend}>${t('Send again…')}</button>`}</div>`
+  : html`<span class="tag bad">${t('The dead-letter topic {topic} does not exist', { topic: dead.topic })}</span>`);
+
+/** @param {{ queue: Queue, onResend: () => void }} props */
+const Card = ({ queue, onResend }) => html`
+  <section class="card">
+    <header style=${{ flexWrap: 'wrap' }}>
+      <div class="row"><h2 class="address">${queue.group}</h2><span class="tag">${queue.state}</span>
+        <span class="soft">${t('Members: {n}', { n: count(queue.members) })}</span></div>
+      ${queue.deadLetters && html`<${Dead} dead=${queue.deadLetters} onResend=${onResend} />`}
+    </header>
+    ${queue.failure ? html`<div class="body"><${Note}>${queue.failure}<//></div>` : html`<${Partitions} partitions=${queue.partitions} />`}
+  </section>`;
+
+/** @param {{ queue: Queue, onDone: () => void, onClose: () => void }} props */
+const ResendDialog = ({ queue, onDone, onClose }) => {
+  const from = queue.deadLetters?.topic;
+  const to = [...new Set(queue.partitions.map((one) => one.topic))];
+  const resend = async () => {
+    const result = await send('POST', `/api/queues/${encodeURIComponent(queue.group)}/resend`, { from, to });
+    onDone();
+    const said = t('Sent again: {sent}. Skipped: {skipped}. Remaining: {remaining}.',
+      { sent: number(result.sent), skipped: number(result.skipped), remaining: number(result.remaining) });
+    if (result.failure) {
+      throw new Error(`${said} ${result.failure}`);
+    }
+    tell(said, result.skipped > 0 ? 'bad' : 'good');
+  };
+  return html`
+    <${Dialog} title=${queue.group} action=${t('Send the dead letters again')} onDo=${resend} onClose=${onClose}>
+      <p>${t('The dead letters of this group are appended to {to} as new records, up to 10,000 at a time.', { to: to.join(', ') })}</p>
+      <p class="soft">${t('Every group that reads there gets them. They also stay in {from}.', { from })}</p><//>`;
+};
+
+export const Queues = () => {
+  const loaded = useCurrent('/api/queues', 3000);
+  const [resent, setResent] = useState(null);
+  return html`
+    <${Head} title=${t('Queues')} note=${t('Share groups, and what their records wait for.')} />
+    <${Loaded} of=${loaded}>${(/** @type {{ queues: Queue[], unread: number }} */ { queues, unread }) => html`
+      <div class="stack">
+        ${unread > 0 && html`<${Note}>${t('{n} more share groups are not shown. List them with kafka-share-groups.sh.', { n: number(unread) })}<//>`}
+        ${queues.length === 0 && html`<div class="card empty">${t('No share group was found.')}</div>`}
+        ${queues.map((queue) => html`<${Card} key=${queue.group} queue=${queue} onResend=${() => setResent(queue)} />`)}
+      </div>`}<//>
+    ${resent && html`<${ResendDialog} queue=${resent} onDone=${loaded.reload} onClose=${() => setResent(null)} />`}`;
+};

@@ -1,0 +1,41 @@
+package io.barnabas.console.alert;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.barnabas.console.figures.ShareActivity;
+import io.barnabas.console.figures.SharePartitionFigures;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class QueueCheckTest {
+  private final QueueCheck check = new QueueCheck();
+
+  private static SharePartitionFigures partition(int index, long written, long held) {
+    var activity = new ShareActivity(0, 0, 0, 0, 0, 0, 0, written, 0, 0);
+    return new SharePartitionFigures("g", "jobs", index, 0, 0, 0, held, held > 0, activity);
+  }
+
+  private List<String> sample(SharePartitionFigures... partitions) {
+    return check.add(List.of(partitions)).stream().map(it -> AlertText.of(it, false)).toList();
+  }
+
+  @Test
+  void newDeadLettersAreCountedThroughAReloadUntilItIsQuiet() {
+    assertThat(sample(partition(0, 0, 0))).isEmpty();
+    sample(partition(0, 5, 0), partition(1, 1, 0));
+    for (int i = 0; i < QueueCheck.QUIET_SAMPLES; i++) {
+      assertThat(sample(partition(0, 2, 0)))
+          .containsExactly("Share group g has new dead letters: 8.");
+    }
+    assertThat(sample(partition(0, 2, 0))).isEmpty();
+  }
+
+  @Test
+  void blockedDeadLettersAreFoundForAsLongAsTheyAreHeld() {
+    assertThat(sample(partition(0, 0, 2), partition(1, 0, 1)))
+        .singleElement()
+        .asString()
+        .contains("g can't write its dead letters, and holds 3 records");
+    assertThat(sample(partition(0, 0, 0))).isEmpty();
+  }
+}
