@@ -3,6 +3,8 @@ package io.barnabas.conformance.archive;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.barnabas.conformance.broker.Ports;
+import io.barnabas.conformance.group.Eventually;
+import io.barnabas.conformance.streams.WordCounting;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;
@@ -17,13 +19,18 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("long")
 @Timeout(300)
 class QueueToolsTest {
+  private static final int PORT = Ports.free();
+
   @TempDir static Path temporary;
   private static Terminal terminal;
 
   @BeforeAll
   static void start() throws IOException, InterruptedException {
-    terminal = Terminal.inNewArchive(temporary, Map.of(9092, Ports.free(), 9093, Ports.free()));
+    terminal = Terminal.inNewArchive(temporary, Map.of(9092, PORT, 9093, Ports.free()));
     terminal.edit("config/server.properties", "port=9092", "console.port=-1");
+    WordCounting.BROKER_CONFIGS.forEach(
+        (name, value) ->
+            terminal.output("echo %s=%s >> config/server.properties".formatted(name, value)));
     terminal.output("bin/kafka-server-start.sh -daemon config/server.properties");
     terminal.output(
         "printf 'one\\ntwo\\n' | bin/kafka-console-producer.sh --bootstrap-server localhost:9092 --topic jobs");
@@ -72,8 +79,32 @@ class QueueToolsTest {
   }
 
   @Test
-  void theToolForStreamsGroupsListsNoneOnANewBroker() {
-    assertThat(tool("streams-groups", "--list --state")).contains("GROUP", "STATE").hasLineCount(1);
+  @Timeout(900)
+  void aStreamsGroupIsDescribedResetAndDeleted() throws Exception {
+    try (WordCounting words = new WordCounting("localhost:" + PORT, temporary, 1)) {
+      words.start("a");
+      words.write();
+      words.awaitAllCounted();
+      words.awaitStable(1);
+      assertThat(tool("streams-groups", "--list --state")).containsPattern("words +Stable");
+      assertThat(tool("streams-groups", "--describe --members --group words")).contains("ACTIVE");
+      assertThat(tool("streams-groups", "--describe --group words"))
+          .containsPattern("words +\\S+ +0 +\\d+");
+
+      words.kill("a");
+      Eventually.holds(
+          () -> tool("streams-groups", "--list --state").contains("Empty"), () -> "a member stays");
+      assertThat(
+              tool(
+                  "streams-groups",
+                  "--reset-offsets --group words --all-input-topics --to-earliest --execute"))
+          .containsPattern("words +\\S+ +0 +0");
+      assertThat(tool("streams-groups", "--delete --group words --delete-all-internal-topics"))
+          .contains("was successful");
+      assertThat(tool("streams-groups", "--list")).doesNotContain("words");
+      assertThat(words.admin().listTopics().names().get())
+          .noneMatch(it -> it.endsWith("-changelog"));
+    }
   }
 
   private static void fromTheBeginning(String group) {

@@ -135,11 +135,8 @@ class NodeAlertsTest {
   /** A test can't choose how full this machine's disk is, so promtool plays the samples. */
   @Test
   void littleFreeSpaceFiresItsRuleAfterFiveMinutes() throws Exception {
-    Prometheus.assumeInstalled();
-    Path script =
-        Files.writeString(
-            folder.resolve("test.yml"),
-            """
+    play(
+        """
         rule_files: ['%s']
         tests:
           - interval: 1m
@@ -149,8 +146,31 @@ class NodeAlertsTest {
             promql_expr_test:
               - {expr: 'count(ALERTS{alertstate="firing"})', eval_time: 4m, exp_samples: []}
               - {expr: 'count(ALERTS{alertstate="firing"})', eval_time: 8m, exp_samples: [{value: 1}]}
+        """);
+  }
+
+  /** {@code ShareConsumerTest} shows that a broker reports this series. */
+  @Test
+  void blockedDeadLettersFireTheirRuleAfterFiveMinutesAndUntilTheyAreWritten() throws Exception {
+    play(
         """
-                .formatted(Prometheus.RULES));
+        rule_files: ['%s']
+        tests:
+          - interval: 1m
+            input_series:
+              - {series: barnabas_sharegroupmetrics_deadletterblockedpartitioncount, values: '0 1x8 0x3'}
+            promql_expr_test:
+              - {expr: 'count(ALERTS{alertstate="firing"})', eval_time: 4m, exp_samples: []}
+              - {expr: 'count(ALERTS{alertstate="firing",alertname="BarnabasDeadLettersBlocked"})', eval_time: 8m, exp_samples: [{value: 1}]}
+              - {expr: 'count(ALERTS)', eval_time: 12m, exp_samples: []}
+        """);
+  }
+
+  private void play(String samples) throws Exception {
+    Prometheus.assumeInstalled();
+    Path script =
+        Files.writeString(
+            folder.resolve("test.yml"), samples.replace("%s", Prometheus.RULES.toString()));
     Process promtool =
         new ProcessBuilder("promtool", "test", "rules", script.toString())
             .redirectErrorStream(true)

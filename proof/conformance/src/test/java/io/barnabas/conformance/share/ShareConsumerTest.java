@@ -274,7 +274,8 @@ class ShareConsumerTest {
       handle(member, 1, _ -> REJECT);
     }
     Eventually.holds(
-        () -> metrics().contains("deadletterblockedpartitioncount 1\n"),
+        () ->
+            metrics().contains("\nbarnabas_sharegroupmetrics_deadletterblockedpartitioncount 1\n"),
         ShareConsumerTest::metrics);
     assertThat(lag("poison")).isEqualTo(1);
 
