@@ -106,6 +106,16 @@ public enum Metric {
       Kind.AT_MOST_TIMES,
       0.25),
   LOAD_OFFSETS_ANSWERING("of that, after the first answer", "s", 2, Kind.NONE, 0),
+  QUEUE_1(
+      "share group accepts 100 B records of 6 partitions, 1 consumer",
+      "records/s",
+      0,
+      Kind.AT_LEAST_TIMES,
+      2),
+  QUEUE_16("share group likewise, 16 consumers", "records/s", 0, Kind.AT_LEAST_TIMES, 2),
+  QUEUE_200("share group likewise, 200 consumers", "records/s", 0, Kind.AT_LEAST_TIMES, 2),
+  QUEUE_FIRST(
+      "a new share group's KafkaShareConsumer, until its first record", "s", 2, Kind.AT_MOST, 0.3),
   JOURNAL_BATCHES(
       "produce, 160 × 100 B per batch, acks=all, as in the first row",
       "records/s",

@@ -109,6 +109,7 @@ public record Rows(int coldGigabytes, int restartGigabytes) {
             new ColdRow(coldGigabytes * GIGABYTE),
             new SearchRow(GIGABYTE),
             new LibraryRow(),
+            new QueueRow(),
             new RestartRow("restart-kill", 1000, restartGigabytes * GIGABYTE, true),
             new RestartRow("restart-2000", 2000, 0, false),
             new ClusterRow(),
