@@ -6,6 +6,7 @@ import io.barnabas.environment.Lane;
 import io.barnabas.environment.Outbound;
 import io.barnabas.environment.Shard;
 import io.barnabas.log.AbortedTransaction;
+import io.barnabas.log.LogException;
 import io.barnabas.log.PartitionLog;
 import io.barnabas.log.TimestampedOffset;
 import io.barnabas.log.integrity.ReadCheck;
@@ -106,7 +107,16 @@ final class LeaderShareLog implements ShareLog {
     Lane lane = isWarm ? shard.disk().lane(key) : shard.disk().coldLane(key);
     ReadCheck check = read.check();
     return (check == null ? CompletableFuture.completedStage(slice) : check.verify(lane, slice))
-        .thenCompose(intact -> lane.submit(_ -> intact.load()));
+        .thenCompose(intact -> lane.submit(_ -> load(intact)));
+  }
+
+  /** The disk may fail between the check and this read; a client retries after a storage error. */
+  private static ByteBuffer load(FileSlice slice) {
+    try {
+      return slice.load();
+    } catch (IOException e) {
+      throw new LogException.StorageFailure("The log can't be read: " + e, e);
+    }
   }
 
   private static Slice sliceOf(ByteBuffer batches, List<AbortedTransaction> aborted) {

@@ -7,6 +7,9 @@ import io.barnabas.broker.cluster.InternalTopics;
 import io.barnabas.broker.simulated.SimulatedBroker;
 import io.barnabas.broker.simulated.WireClient;
 import io.barnabas.environment.Outbound;
+import io.barnabas.environment.simulated.FaultPlan.Fault;
+import io.barnabas.environment.simulated.FaultPlan.Kind;
+import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.message.CreateTopicsRequest;
 import io.barnabas.protocol.message.CreateTopicsRequest.CreatableTopic;
 import io.barnabas.protocol.message.CreateTopicsResponse;
@@ -26,6 +29,7 @@ import io.barnabas.protocol.primitive.Uuid;
 import io.barnabas.record.RecordBatchBuilder;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
@@ -270,6 +274,34 @@ class SimulatedShareGroupTest {
     broker.start();
 
     assertThat(new Member("b").fetch(5_000)).containsExactly("0:0-0/1", "0:2-2/1");
+  }
+
+  /** Reads of the segment find the batch, verify it and load it. */
+  @Test
+  void whicheverReadFailsTheMemberHearsOfAStorageError() {
+    produce(0, 3);
+    for (int failing = 1; failing <= 3; failing++) {
+      broker.crash();
+      broker.start();
+      broker.runForMs(1_000);
+      AtomicInteger left = new AtomicInteger(failing);
+      broker
+          .volume()
+          .setFaults(
+              it ->
+                  it.kind() == Kind.READ
+                          && it.path().toString().matches(".*jobs-0/.*log")
+                          && left.decrementAndGet() == 0
+                      ? Fault.FAIL
+                      : Fault.NONE);
+      Member member = new Member("a").join();
+
+      ShareFetchResponse response = member.client.ask(2, member.request(1_000));
+
+      assertThat(response.responses().getFirst().partitions())
+          .as("read %d", failing)
+          .anyMatch(it -> it.errorCode() == ErrorCode.KAFKA_STORAGE_ERROR.code());
+    }
   }
 
   @Test

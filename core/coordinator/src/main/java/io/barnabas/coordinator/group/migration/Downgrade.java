@@ -17,8 +17,8 @@ import java.util.List;
 
 /**
  * The records by which a consumer group becomes a classic group: its epoch is the generation, and
- * members have what they hold. Kafka records their targets, so that an upgrade before the next
- * rebalance can give a partition two owners.
+ * members have what they hold. With their targets instead, an upgrade before the next rebalance
+ * could give a partition two owners.
  *
  * @param members all of the classic protocol; at least one
  */
