@@ -181,6 +181,11 @@ class MovedPartitionTest {
 
   @Test
   void thePreferredReplicaLeadsAgainWhenItLacksMoreThanATenthOfItsShare() {
+    cluster.stop(SimulatedCluster.CONTROLLER);
+    cluster.await(
+        cluster.begin(
+            SimulatedCluster.CONTROLLER, Map.of("leader.imbalance.per.broker.percentage", "10")));
+    cluster.world().runFor(5_000_000_000L);
     CreatableTopic others =
         new CreatableTopic().name("others").numPartitions(27).replicationFactor((short) 1);
     cluster.connect(1).ask(7, new CreateTopicsRequest().topics(List.of(others)));
