@@ -11,9 +11,12 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Future;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.apache.kafka.clients.admin.NewPartitions;
 import org.apache.kafka.clients.consumer.ConsumerGroupMetadata;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
+import org.apache.kafka.clients.producer.Callback;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.clients.producer.RecordMetadata;
@@ -156,20 +159,20 @@ final class ProducerSequence {
 
   private void send(String kind, ProducerRecord<String, String> record) {
     List<String> heard = new CopyOnWriteArrayList<>();
+    Callback callback =
+        (written, why) ->
+            heard.add(
+                why == null ? describe(written) : why.getClass().getName() + written.offset());
+    AtomicBoolean isTaken = new AtomicBoolean();
     transcript.ask(
         "send " + kind,
-        () ->
-            describe(
-                producer
-                    .send(
-                        record,
-                        (written, why) ->
-                            heard.add(
-                                why == null
-                                    ? describe(written)
-                                    : why.getClass().getName() + written.offset()))
-                    .get()));
-    transcript.ask("callback", () -> heard);
+        () -> {
+          Future<RecordMetadata> sent = producer.send(record, callback);
+          isTaken.set(true);
+          return describe(sent.get());
+        });
+    // Kafka's producer may queue a record and then throw, and calls back whenever it gets to it.
+    transcript.ask("callback", () -> isTaken.get() || side == Side.ADAPTER ? heard : List.of());
   }
 
   /**
