@@ -187,7 +187,10 @@ class MovingPartitionsTest {
     String[] elect = {"--election-type", "preferred", "--topic", "moved", "--partition", "0"};
     ours(LeaderElectionCommand::new, elect);
     try (OfficialAdmin admin = admin()) {
-      assertThat(admin.describeTopic("moved").get(0).leader()).isEqualTo(1);
+      // Brokers hear of an election after the controller has responded.
+      Eventually.holds(
+          () -> admin.describeTopic("moved").get(0).leader() == 1,
+          () -> admin.describeTopic("moved"));
     }
     assertThat(ours(LeaderElectionCommand::new, elect))
         .isEqualTo(kafkas("LeaderElectionCommand", elect));
