@@ -133,7 +133,7 @@ final class FetchAnswer {
     ReplicaRead read = target.read();
     if (read == null) {
       return answer
-          .errorCode(errorOf(target.failure()).code())
+          .errorCode(format.told(errorOf(target.failure())).code())
           .highWatermark(UNKNOWN_OFFSET)
           .abortedTransactions(null);
     }

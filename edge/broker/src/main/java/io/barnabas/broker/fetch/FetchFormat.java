@@ -4,6 +4,7 @@ import io.barnabas.broker.metrics.ShardMetrics;
 import io.barnabas.environment.Outbound;
 import io.barnabas.environment.ResourceBudget;
 import io.barnabas.environment.ResourceBudget.Share;
+import io.barnabas.protocol.ErrorCode;
 import io.barnabas.record.RecordBatch;
 import io.barnabas.record.RecordBatches;
 import io.barnabas.record.legacy.DownConversion;
@@ -17,6 +18,7 @@ import java.util.List;
 final class FetchFormat {
   private static final short FIRST_VERSION_OF_V1 = 2;
   private static final short FIRST_VERSION_OF_V2 = 4;
+  private static final short FIRST_VERSION_OF_STORAGE_ERROR = 6;
   private static final short FIRST_VERSION_OF_RACKS = 11;
 
   /** What the records of one batch may come to when they are unpacked for an old client. */
@@ -28,12 +30,12 @@ final class FetchFormat {
 
   private final byte magic;
   private final ResourceBudget budget;
-  private final boolean namesRack;
+  private final short version;
   private long convertedBytes;
 
   FetchFormat(short version, ResourceBudget budget) {
     this.budget = budget;
-    namesRack = version >= FIRST_VERSION_OF_RACKS;
+    this.version = version;
     magic =
         version >= FIRST_VERSION_OF_V2
             ? RecordBatch.MAGIC_V2
@@ -47,7 +49,14 @@ final class FetchFormat {
 
   /** Whether a consumer says where it is, and can be sent to a replica that is nearer (KIP-392). */
   boolean namesRack() {
-    return namesRack;
+    return version >= FIRST_VERSION_OF_RACKS;
+  }
+
+  /** Consumers that do not know KAFKA_STORAGE_ERROR would give up on it. */
+  ErrorCode told(ErrorCode error) {
+    return error == ErrorCode.KAFKA_STORAGE_ERROR && version < FIRST_VERSION_OF_STORAGE_ERROR
+        ? ErrorCode.NOT_LEADER_OR_FOLLOWER
+        : error;
   }
 
   /** How much may be answered at once. What is to be converted is on the heap. */

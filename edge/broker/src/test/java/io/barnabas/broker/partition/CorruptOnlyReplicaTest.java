@@ -6,12 +6,19 @@ import io.barnabas.broker.simulated.SimulatedBroker;
 import io.barnabas.broker.simulated.Topics;
 import io.barnabas.broker.simulated.Warnings;
 import io.barnabas.protocol.ErrorCode;
+import io.barnabas.protocol.message.FetchRequest;
+import io.barnabas.protocol.message.FetchRequest.FetchPartition;
+import io.barnabas.protocol.message.FetchRequest.FetchTopic;
+import io.barnabas.protocol.message.FetchResponse;
 import io.barnabas.protocol.message.ProduceResponse.PartitionProduceResponse;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** A single broker has nobody to fetch from. */
 class CorruptOnlyReplicaTest {
@@ -53,6 +60,20 @@ class CorruptOnlyReplicaTest {
       broker.start();
       assertThat(warnings.with("1 of 1 journal files are missing")).hasSize(1);
     }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"5, NOT_LEADER_OR_FOLLOWER", "6, KAFKA_STORAGE_ERROR"})
+  void aConsumerGetsAnErrorThatItKnows(int version, ErrorCode expected) throws IOException {
+    broker.volume().flipBit(SEGMENT, 70 * 8);
+    broker.start();
+    FetchTopic wanted = new FetchTopic().topic("bad").partitions(List.of(new FetchPartition()));
+
+    FetchResponse answer =
+        broker.connect().ask(version, new FetchRequest().topics(List.of(wanted)));
+
+    assertThat(answer.responses().getFirst().partitions().getFirst().errorCode())
+        .isEqualTo(expected.code());
   }
 
   @Test

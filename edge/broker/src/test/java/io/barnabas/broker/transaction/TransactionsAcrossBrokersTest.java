@@ -98,6 +98,14 @@ class TransactionsAcrossBrokersTest {
     return found[0].nodeId();
   }
 
+  private String groupElsewhere() {
+    return IntStream.range(0, 100)
+        .mapToObj(i -> "group-" + i)
+        .filter(name -> coordinatorOf(GROUP, name) != coordinator)
+        .findFirst()
+        .orElseThrow();
+  }
+
   private int otherThanCoordinator() {
     return coordinator % 3 + 1;
   }
@@ -213,12 +221,7 @@ class TransactionsAcrossBrokersTest {
 
   @Test
   void offsetsOfAGroupElsewhereAreCommittedWithTheTransaction() {
-    String group =
-        IntStream.range(0, 100)
-            .mapToObj(i -> "group-" + i)
-            .filter(name -> coordinatorOf(GROUP, name) != coordinator)
-            .findFirst()
-            .orElseThrow();
+    String group = groupElsewhere();
     WireClient groups = cluster.connect(coordinatorOf(GROUP, group));
     cluster.await(() -> commitOffset(groups, group) == ErrorCode.NONE);
     assertThat(committedOffset(groups, group)).isEqualTo(-1);
@@ -226,7 +229,22 @@ class TransactionsAcrossBrokersTest {
     cluster.await(() -> committedOffset(groups, group) == 42);
   }
 
+  @Test
+  void onlyClientsThatRetryItAreToldThatACoordinatorLoads() {
+    String group = groupElsewhere();
+    WireClient groups = cluster.connect(coordinatorOf(GROUP, group));
+    cluster.await(() -> committedOffset(groups, group) == -1);
+    cluster.kill(coordinator);
+
+    assertThat(commitOffset(groups, 1, group)).isEqualTo(ErrorCode.COORDINATOR_NOT_AVAILABLE);
+    assertThat(commitOffset(groups, 2, group)).isEqualTo(ErrorCode.COORDINATOR_LOAD_IN_PROGRESS);
+  }
+
   private ErrorCode commitOffset(WireClient client, String group) {
+    return commitOffset(client, 5, group);
+  }
+
+  private ErrorCode commitOffset(WireClient client, int version, String group) {
     TxnOffsetCommitRequestPartition partition =
         new TxnOffsetCommitRequestPartition()
             .partitionIndex(0)
@@ -234,7 +252,7 @@ class TransactionsAcrossBrokersTest {
             .committedMetadata("");
     TxnOffsetCommitResponse answer =
         client.ask(
-            5,
+            version,
             new TxnOffsetCommitRequest()
                 .transactionalId(ID)
                 .groupId(group)

@@ -32,6 +32,9 @@ import java.util.concurrent.CompletionStage;
  * know of it first, or the offsets would never hear of the transaction's end.
  */
 public final class TxnOffsetCommitHandler implements ApiHandler<TxnOffsetCommitRequest> {
+  /** To older clients COORDINATOR_LOAD_IN_PROGRESS is fatal here (KAFKA-7296). */
+  private static final int FIRST_VERSION_WITH_LOADING = 2;
+
   private static final int FIRST_VERSION_WITH_ABORTABLE = 4;
 
   /** Older clients have sent AddOffsetsToTxn before. */
@@ -60,7 +63,18 @@ public final class TxnOffsetCommitHandler implements ApiHandler<TxnOffsetCommitR
                   return commit(call);
                 })
             .exceptionally(
-                failure -> refusal(request, call.version(), told(failure, call.version()))));
+                failure -> refusal(request, call.version(), told(failure, call.version())))
+            .thenApply(
+                answer ->
+                    call.version() < FIRST_VERSION_WITH_LOADING ? withoutLoading(answer) : answer));
+  }
+
+  private static TxnOffsetCommitResponse withoutLoading(TxnOffsetCommitResponse answer) {
+    answer.topics().stream()
+        .flatMap(topic -> topic.partitions().stream())
+        .filter(it -> it.errorCode() == ErrorCode.COORDINATOR_LOAD_IN_PROGRESS.code())
+        .forEach(it -> it.errorCode(ErrorCode.COORDINATOR_NOT_AVAILABLE.code()));
+    return answer;
   }
 
   private CompletionStage<TxnOffsetCommitResponse> commit(Call<TxnOffsetCommitRequest> call) {
