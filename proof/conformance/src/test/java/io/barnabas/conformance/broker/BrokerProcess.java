@@ -97,6 +97,11 @@ public final class BrokerProcess implements AutoCloseable {
     return process.exitValue();
   }
 
+  /** Waits until a broker of ours has joined its cluster. */
+  public void awaitReady() throws IOException {
+    awaitOutput(Pattern.compile("Barnabas is ready"));
+  }
+
   /** Waits for a line on standard output that has something of that form, and gives the match. */
   public Matcher awaitOutput(Pattern wanted) throws IOException {
     long start = System.nanoTime();

@@ -15,7 +15,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -34,9 +33,6 @@ class PausedNodeTest {
   void writesGoOnAndNoneIsLostWhicheverNodeIsPaused() throws IOException {
     try (ThreeNodes cluster = ThreeNodes.start(folder);
         OfficialAdmin admin = Clients.newest(cluster.broker(1)).admin()) {
-      for (int node = 1; node <= 3; node++) {
-        cluster.process(node).awaitOutput(Pattern.compile("is ready"));
-      }
       Eventually.holds(() -> admin.brokerAddresses().size() == 3, () -> "brokers");
       for (int node = 1; node <= 3; node++) {
         String topic = TOPIC + node;

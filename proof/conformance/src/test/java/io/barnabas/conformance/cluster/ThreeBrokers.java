@@ -48,6 +48,9 @@ final class ThreeBrokers implements AutoCloseable {
                 .with(
                     "controller.quorum.bootstrap.servers", "127.0.0.1:" + cluster.controllerPort));
       }
+      for (int id = 1; id <= 3; id++) {
+        cluster.process(id).awaitReady();
+      }
       return cluster;
     } catch (IOException | RuntimeException e) {
       cluster.close();

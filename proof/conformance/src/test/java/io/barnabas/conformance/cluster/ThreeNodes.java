@@ -50,6 +50,9 @@ final class ThreeNodes implements AutoCloseable {
         cluster.settings.put(id, cluster.format(id, node));
         cluster.restart(id);
       }
+      for (BrokerProcess process : cluster.processes.values()) {
+        process.awaitReady();
+      }
       return cluster;
     } catch (IOException | RuntimeException e) {
       cluster.close();
