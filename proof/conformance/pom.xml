@@ -344,6 +344,29 @@
 
   <profiles>
     <profile>
+      <!-- A long test is a cluster or two. Four of them starve each other on two cores. -->
+      <id>long</id>
+      <activation>
+        <property><name>long</name></property>
+      </activation>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-surefire-plugin</artifactId>
+            <configuration>
+              <properties>
+                <configurationParameters>
+                  junit.jupiter.execution.parallel.config.fixed.parallelism = 2
+                  junit.jupiter.execution.parallel.config.fixed.max-pool-size = 2
+                </configurationParameters>
+              </properties>
+            </configuration>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <profile>
       <!-- Any tool rehearses first. Alone that takes half a minute; beside the tests it holds them up for minutes. -->
       <id>all-tests</id>
       <activation>

@@ -32,12 +32,14 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Three nodes in this process. Two stop, and the console of the last one tells of it. */
 @Timeout(400)
+@Tag("long")
 class QuorumAlertTest {
   private static final int TIMEOUT_MS = 8_000;
 

@@ -15,6 +15,11 @@ public record SeedRange(long first, long count) {
     return new SeedRange(property("firstSeed", 0), property("seeds", count));
   }
 
+  /** The same with another count where the system property {@code long} is true. */
+  public static SeedRange fromProperties(long count, long longCount) {
+    return fromProperties(Boolean.getBoolean("long") ? longCount : count);
+  }
+
   private static long property(String name, long otherwise) {
     String value = System.getProperty(name);
     return value == null ? otherwise : Long.parseLong(value);

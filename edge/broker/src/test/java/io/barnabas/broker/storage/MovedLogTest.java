@@ -29,6 +29,7 @@ import java.util.Map;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Logs that are moved from one directory to another while they are used, and crashes meanwhile. */
@@ -284,6 +285,7 @@ class MovedLogTest {
   }
 
   @Test
+  @Tag("long")
   void whereverAnOperationFailsInAMoveTheLogGoesOn() throws IOException {
     long operations = operationsOfAMove();
     for (long at = 1; at <= operations; at++) {

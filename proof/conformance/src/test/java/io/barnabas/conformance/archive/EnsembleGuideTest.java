@@ -9,10 +9,12 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Three ZooKeeper servers run from one archive, under ZooKeeper's own commands. */
+@Tag("long")
 class EnsembleGuideTest {
   private static final List<Integer> IDS = List.of(1, 2, 3);
 

@@ -242,6 +242,7 @@ class GuideTest {
           kafka-verifiable-consumer.sh --topic rest --group-id checked --max-messages 1 | records_consumed
           kafka-verifiable-producer.sh --topic rest --max-messages 1                    | producer_send_success
           """)
+  @Tag("long")
   void theRestOfBinAnswersAsKafkasDoes(String line, String answer) {
     terminal.output(
         "[ -d data/rest-0 ] || echo one | bin/kafka-console-producer.sh --topic rest" + AT);
@@ -261,6 +262,7 @@ class GuideTest {
 
   /** Its jars come from Maven Central at the first use. */
   @Test
+  @Tag("long")
   void connectCopiesAFileAndATable() throws IOException {
     terminal.edit("test.txt", "one", "two");
     terminal.edit("config/connect-standalone.properties", "plugin.path=" + CONNECTORS);

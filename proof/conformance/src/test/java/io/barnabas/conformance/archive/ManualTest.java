@@ -11,12 +11,14 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Types the README and the pages on operations into an unpacked archive, with one broker. */
 @Timeout(400)
+@Tag("long")
 class ManualTest {
   private static final Pattern COMMANDS = Pattern.compile("(?ms)^```sh\n(.*?)^```");
   private static final String LOG = "logs/kafkaServer.out";

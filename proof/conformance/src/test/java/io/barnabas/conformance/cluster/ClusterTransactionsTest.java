@@ -18,10 +18,12 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Official clients copy in transactions that several brokers take part in. */
+@Tag("long")
 class ClusterTransactionsTest {
   /** So many that the coordinator, the group's and the leaders are apart in some. */
   private static final int COPIERS = 4;

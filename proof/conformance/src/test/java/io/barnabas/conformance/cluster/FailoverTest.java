@@ -18,6 +18,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -46,11 +47,13 @@ class FailoverTest {
   }
 
   @Test
+  @Tag("long")
   void nothingIsLostWhenALeaderStopsInOrder() throws IOException {
     nothingIsLostWhenALeaderEnds(BrokerProcess::stop, ThreeBrokers::restart);
   }
 
   @Test
+  @Tag("long")
   void nothingIsLostWhenALeaderHangsForLongerThanItsSession() throws IOException {
     nothingIsLostWhenALeaderEnds(
         process -> signal("STOP", process),

@@ -37,6 +37,7 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.StringDeserializer;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -164,6 +165,7 @@ class MovingPartitionsTest {
   }
 
   @Test
+  @Tag("long")
   void kafkasToolAndOursMoveAPartitionAndTellTheSame() throws IOException {
     try (OfficialAdmin admin = admin()) {
       admin.createAssignedTopic("moved", Map.of(0, List.of(1, 2)));

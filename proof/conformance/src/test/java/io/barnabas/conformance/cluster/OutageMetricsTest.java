@@ -13,11 +13,13 @@ import java.util.regex.Pattern;
 import org.apache.kafka.clients.admin.NewPartitionReassignment;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.config.ConfigResource;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** One of three nodes dies, then another: the metrics, the shipped rules and the log say so. */
+@Tag("long")
 class OutageMetricsTest {
   @Test
   @Timeout(300)

@@ -19,11 +19,13 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Official clients ride through the end of the active controller, and of the majority. */
+@Tag("long")
 class QuorumFailoverTest {
   private static final String TOPIC = "orders";
   private static final int RECORDS = 200;

@@ -8,10 +8,12 @@ import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The library with a genuine Apache Kafka. */
+@Tag("long")
 class LibraryOnKafkaTest extends LibraryContract {
   private static BrokerProcess kafka;
 

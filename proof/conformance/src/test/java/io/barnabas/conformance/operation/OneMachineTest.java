@@ -6,12 +6,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Goes the whole way over ssh with the smallest cluster. */
 @Timeout(value = 10, unit = TimeUnit.MINUTES)
+@Tag("long")
 class OneMachineTest {
   @Test
   void aNodeIsInstalledStartedUpgradedAndStopped(@TempDir Path folder) throws IOException {

@@ -116,6 +116,7 @@ class LoginTest {
     "V2_8, SASL_SSL, SCRAM-SHA-512",
     "V3_0, SASL_SSL, PLAIN"
   })
+  @Tag("long")
   void olderClientsToo(Release release, Protocol protocol, String mechanism) throws IOException {
     Path java =
         OLD_JDKS.stream()

@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -26,6 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Kafka Streams counts words with {@code exactly_once_v2}, in a process that is killed again and
  * again, as the broker is.
  */
+@Tag("long")
 class WordCountTest {
   private static final Path JARS = Path.of("target", "kafka-streams", "*");
   private static final Path PROGRAM = Path.of("src", "test", "resources", "streams");

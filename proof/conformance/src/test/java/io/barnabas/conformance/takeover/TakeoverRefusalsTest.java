@@ -25,12 +25,14 @@ import org.apache.kafka.common.quota.ClientQuotaAlteration;
 import org.apache.kafka.common.quota.ClientQuotaEntity;
 import org.apache.kafka.common.quota.ClientQuotaFilter;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Directories of Kafka's that can't be taken over, or not at once: each is told in one line. */
 @DisabledIfSystemProperty(named = "conformance.kafka", matches = ".+")
+@Tag("long")
 class TakeoverRefusalsTest {
   private static final TopicPartition ORDERS = new TopicPartition("orders", 0);
   private static final int RECORDS = 20;

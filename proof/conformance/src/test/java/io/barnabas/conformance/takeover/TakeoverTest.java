@@ -27,6 +27,8 @@ import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.clients.producer.RecordMetadata;
 import org.apache.kafka.common.TopicPartition;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -49,8 +51,14 @@ class TakeoverTest {
         .with("log.cleaner.backoff.ms", "100");
   }
 
+  @Test
+  void theNewestReleaseIsTakenOver() throws Exception {
+    everythingGoesOnWhereKafkaStopped(KafkaServer.V4_4);
+  }
+
   @ParameterizedTest
-  @EnumSource
+  @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "V4_4")
+  @Tag("long")
   void everythingGoesOnWhereKafkaStopped(KafkaServer release) throws Exception {
     BrokerSettings settings = settings();
     List<String> groups = groups(release);

@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
@@ -26,6 +27,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests that what scripts read is the same, letter by letter. */
 @ExtendWith(SharedBroker.class)
+@Tag("long")
 class SameOutputTest {
   private static final int RECORDS = 30;
   private static final long START_MS = 1_600_000_000_000L;

@@ -20,6 +20,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
@@ -74,6 +75,7 @@ class TransactionsToolTest {
   }
 
   @Test
+  @Tag("long")
   void theOutputIsThatOfKafkasTool() throws IOException {
     assertSame("describe-producers --topic " + topic + " --partition 0");
     assertSame("find-hanging --topic " + topic);

@@ -11,7 +11,7 @@ import io.barnabas.simulator.SeedRange.FailedSeedException;
 import org.junit.jupiter.api.Test;
 
 class BrokerSimulationTest {
-  private static final SeedRange SEEDS = SeedRange.fromProperties(100);
+  private static final SeedRange SEEDS = SeedRange.fromProperties(25, 100);
 
   @Test
   void everySeedHolds() {

@@ -15,11 +15,9 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class ClusterSimulationTest {
-  private static final long SEEDS = 200;
-
   @Test
   void everySeedHolds() {
-    SeedRange.fromProperties(SEEDS).run("ClusterSimulationTest", new ClusterSimulation());
+    SeedRange.fromProperties(30, 200).run("ClusterSimulationTest", new ClusterSimulation());
   }
 
   @Test

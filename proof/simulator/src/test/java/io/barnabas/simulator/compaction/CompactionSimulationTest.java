@@ -11,7 +11,7 @@ import io.barnabas.simulator.SeedRange.FailedSeedException;
 import org.junit.jupiter.api.Test;
 
 class CompactionSimulationTest {
-  private static final SeedRange SEEDS = SeedRange.fromProperties(200);
+  private static final SeedRange SEEDS = SeedRange.fromProperties(50, 200);
 
   @Test
   void everySeedHolds() {

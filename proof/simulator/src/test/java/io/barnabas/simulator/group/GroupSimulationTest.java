@@ -10,7 +10,7 @@ import io.barnabas.simulator.SeedRange.FailedSeedException;
 import org.junit.jupiter.api.Test;
 
 class GroupSimulationTest {
-  private static final SeedRange SEEDS = SeedRange.fromProperties(60);
+  private static final SeedRange SEEDS = SeedRange.fromProperties(15, 60);
 
   @Test
   void everySeedHolds() {

@@ -10,7 +10,7 @@ class QuorumSimulationTest {
 
   @Test
   void everySeedHolds() {
-    SeedRange.fromProperties(SEEDS).run("QuorumSimulationTest", new QuorumSimulation());
+    SeedRange.fromProperties(SEEDS / 4, SEEDS).run("QuorumSimulationTest", new QuorumSimulation());
   }
 
   @Test

@@ -14,7 +14,7 @@ import java.util.function.Predicate;
 import org.junit.jupiter.api.Test;
 
 class TransactionSimulationTest {
-  private static final SeedRange SEEDS = SeedRange.fromProperties(60);
+  private static final SeedRange SEEDS = SeedRange.fromProperties(15, 60);
 
   @Test
   void everySeedHolds() {
