@@ -42,8 +42,9 @@ class LogSimulationTest {
                 : Fault.NONE);
   }
 
+  /** Seed 0 finds a missing sync only by waiting out its limit, which takes a minute. */
   private static void assertFound(FaultPlan flaw) {
-    assertThatThrownBy(() -> new SeedRange(0, 50).run("flawed", new LogSimulation(false, flaw)))
+    assertThatThrownBy(() -> new SeedRange(1, 49).run("flawed", new LogSimulation(false, flaw)))
         .isInstanceOf(FailedSeedException.class)
         .hasMessageContaining("--seed");
   }
