@@ -40,7 +40,7 @@ class SecureTest {
   private static final Pattern COMMANDS = Pattern.compile("```sh\n(.*?)```", Pattern.DOTALL);
 
   @TempDir Path home;
-  private final int port = Ports.free();
+  private final int port = Ports.free(6);
 
   @Test
   void theReadmeWorksAsTyped() throws IOException {

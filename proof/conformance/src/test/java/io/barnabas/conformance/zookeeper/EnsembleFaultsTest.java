@@ -121,7 +121,7 @@ class EnsembleFaultsTest {
     cluster.await(() -> !List.of(-1, controller).contains(ensemble.controller()));
     witness.awaitProgress();
     cluster.signal("CONT", controller);
-    cluster.process(controller).awaitOutput(Pattern.compile("controller of epoch \\d+ no longer"));
+    cluster.process(controller).awaitOutput(Pattern.compile("no longer the controller of epoch"));
     awaitRecovery();
   }
 
