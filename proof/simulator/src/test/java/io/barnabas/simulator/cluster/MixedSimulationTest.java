@@ -121,11 +121,8 @@ class MixedSimulationTest {
   void aCompactionGapThatPassesForALossIsFound() throws ReflectiveOperationException {
     ClassDesc buffer = ClassDesc.of("java.nio.ByteBuffer");
     assertFound(
-        mix ->
-            mix.has(Feature.COMPACTION)
-                && mix.has(Feature.REASSIGNMENT)
-                && !mix.has(Feature.TRANSACTIONS)
-                && !mix.has(Feature.GROUPS),
+        new CompactedMoves(),
+        _ -> true,
         "has a good disk",
         Change.atStart(
             "io.barnabas.log.write.WriteQueue",
@@ -169,16 +166,22 @@ class MixedSimulationTest {
     code.getstatic(ClassDesc.of(type.getName()), name, ClassDesc.of(type.getName()));
   }
 
-  /** Some seed must show the symptom with the fault, and hold without it. */
   private static void assertFound(Predicate<Mix> isRelevant, String symptom, Change... fault)
       throws ReflectiveOperationException {
-    Simulation flawed = new PlantedFault(fault).simulation(MixedSimulation.class);
+    assertFound(new MixedSimulation(), isRelevant, symptom, fault);
+  }
+
+  /** Some seed must show the symptom with the fault, and hold without it. */
+  private static void assertFound(
+      Simulation sound, Predicate<Mix> isRelevant, String symptom, Change... fault)
+      throws ReflectiveOperationException {
+    Simulation flawed = new PlantedFault(fault).simulation(sound.getClass());
     OptionalLong found =
         LongStream.range(0, 5_000)
             .filter(seed -> isRelevant.test(Mix.of(seed)) && shows(flawed, seed, symptom))
             .findFirst();
     assertThat(found).isPresent();
-    SOUND.run(found.orElseThrow());
+    DefectLog.watching(sound).run(found.orElseThrow());
   }
 
   private static boolean shows(Simulation flawed, long seed, String symptom) {
