@@ -97,7 +97,8 @@ public final class PartitionLog {
                   new PartitionLog(shard, identity, config, loaded, start, listener, journal);
               loaded.corruption().ifPresent(finding -> listener.onCorruption(opened, finding));
               opened.life.noteRecovered(content);
-              opened.flushedBeforeOpening = content.flushedOffset();
+              boolean wasSynced = !content.isCut() || config.flush().journaled();
+              opened.flushedBeforeOpening = wasSynced ? content.flushedOffset() : 0;
               if (journal != null) {
                 journal.settle(identity);
               }

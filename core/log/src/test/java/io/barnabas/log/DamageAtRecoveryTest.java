@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class DamageAtRecoveryTest {
@@ -62,22 +63,83 @@ class DamageAtRecoveryTest {
         default -> fixture.volume.flipBit(sealed, 8L * (batchBytes + 56) + 2);
       }
     }
-    for (Path snapshot : files(fixture, ".snapshot")) {
-      fixture.volume.lose(snapshot);
+
+    assertThat(findingsWithoutSnapshots(fixture, config, 3))
+        .singleElement()
+        .asString()
+        .contains(sealed.toString());
+  }
+
+  /** The checksum does not cover the offset, and a negative producer id looks like none. */
+  @ParameterizedTest
+  @CsvSource({"43, -128", "7, 1", "7, 4", "0, -128"})
+  void soIsAChangedProducerIdOrOffset(int position, byte mask) throws IOException {
+    LogFixture fixture = new LogFixture(1);
+    int batchBytes = LogFixture.produced(7, 0, 0, "a").remaining();
+    LogConfig config = LogFixture.segmentsOf(3 * batchBytes);
+    PartitionLog log = fixture.open(config, StartPoint.UNKNOWN);
+    for (int producer = 7; producer < 11; producer++) {
+      fixture.append(log, LogFixture.produced(producer, 0, 0, "a"));
+    }
+    fixture.await(log.close());
+    Path sealed = files(fixture, ".log").getFirst();
+    int at = batchBytes + position;
+    try (VolumeFile file = fixture.volume.open(sealed, OpenMode.WRITE)) {
+      byte changed = (byte) (fixture.volume.content(sealed)[at] ^ mask);
+      file.write(at, ByteBuffer.wrap(new byte[] {changed}));
     }
 
-    List<String> findings = new ArrayList<>();
-    fixture.open(
-        config,
-        new StartPoint(0, 3, true),
-        new LogListener() {
-          @Override
-          public void onCorruption(PartitionLog opened, String finding) {
-            findings.add(finding);
-          }
-        });
+    assertThat(findingsWithoutSnapshots(fixture, config, 4))
+        .singleElement()
+        .asString()
+        .contains(sealed.toString());
+  }
 
-    assertThat(findings).singleElement().asString().contains(sealed.toString());
+  /** The entries of a quiet log are all older than its flush, and so is their recovery point. */
+  @Test
+  void whatLiesBeforeTheFirstJournalEntryIsNotTruncatedAsTorn() throws IOException {
+    LogFixture fixture = new LogFixture(1, true);
+    PartitionLog log = fixture.open(LogFixture.CONFIG, StartPoint.UNKNOWN);
+    for (int i = 0; i < 4; i++) {
+      fixture.append(log, LogFixture.batch("x".repeat(20_000)));
+    }
+    fixture.await(log.flush());
+    fixture.process.crash();
+    fixture.process = fixture.world.start(fixture.volume, 1);
+    List<Path> journal = files(fixture, ".journal").stream().sorted().toList();
+    assertThat(journal).hasSize(2);
+    fixture.volume.lose(journal.getFirst()); // as when it is used again
+    Path segment = files(fixture, ".log").getFirst();
+    fixture.volume.flipBit(segment, 8 * 100);
+    byte[] before = fixture.volume.content(segment);
+
+    assertThatThrownBy(() -> fixture.open(LogFixture.CONFIG, new StartPoint(0, 0, false)))
+        .isInstanceOf(LogException.StorageFailure.class);
+
+    assertThat(fixture.volume.content(segment).length).isEqualTo(before.length);
+  }
+
+  @Test
+  void aLogWhoseOnlyJournalEntryIsATruncationKnowsItsEnd() throws IOException {
+    LogFixture fixture = new LogFixture(1, true);
+    PartitionLog log = fixture.open(LogFixture.CONFIG, StartPoint.UNKNOWN);
+    for (String value : List.of("a", "b", "c")) {
+      fixture.await(log.append(LogFixture.batch(value), 0, AppendOrigin.CLIENT));
+    }
+    fixture.await(log.close());
+    fixture.process.kill();
+    fixture.process = fixture.world.start(fixture.volume, 1);
+    for (Path file : files(fixture, ".journal")) {
+      fixture.volume.lose(file); // as at a clean shutdown
+    }
+    log = fixture.open(LogFixture.CONFIG, new StartPoint(0, 3, true));
+    fixture.await(log.truncateTo(2));
+    fixture.volume.flipBit(files(fixture, ".log").getFirst(), 8 * 65);
+
+    PartitionLog reopened = fixture.crash(log);
+
+    assertThat(reopened.logEndOffset()).isZero();
+    assertThat(reopened.flushedBeforeOpening()).isEqualTo(2);
   }
 
   @Test
@@ -163,6 +225,24 @@ class DamageAtRecoveryTest {
     backup.write(owner);
     backup.restoreIf(owner::equals, LogFixture.DATA);
     assertThat(MetaProperties.read(volume, LogFixture.DATA)).contains(owner);
+  }
+
+  private static List<String> findingsWithoutSnapshots(
+      LogFixture fixture, LogConfig config, long endOffset) throws IOException {
+    for (Path snapshot : files(fixture, ".snapshot")) {
+      fixture.volume.lose(snapshot);
+    }
+    List<String> findings = new ArrayList<>();
+    fixture.open(
+        config,
+        new StartPoint(0, endOffset, true),
+        new LogListener() {
+          @Override
+          public void onCorruption(PartitionLog opened, String finding) {
+            findings.add(finding);
+          }
+        });
+    return findings;
   }
 
   private static List<Path> files(LogFixture fixture, String suffix) {

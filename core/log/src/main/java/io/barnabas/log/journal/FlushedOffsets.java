@@ -31,13 +31,13 @@ final class FlushedOffsets {
   private final Map<JournalKey, Long> offsets = new LinkedHashMap<>();
   private final Set<JournalKey> unsaved = new HashSet<>();
 
-  private FlushedOffsets(Path path) {
-    this.path = path;
+  FlushedOffsets(Path folder) {
+    this.path = folder.resolve(FILE_NAME);
   }
 
   /** A corrupt file tells nothing; with one bad file on a node, the logs are intact then. */
   static FlushedOffsets read(Volume volume, Path folder) throws IOException {
-    FlushedOffsets found = new FlushedOffsets(folder.resolve(FILE_NAME));
+    FlushedOffsets found = new FlushedOffsets(folder);
     if (volume.exists(found.path)) {
       found.decode(volume.readFully(found.path));
     }

@@ -23,7 +23,7 @@ record JournalRecovery(JournalFiles files, RecoveredEntries entries, DataLoss lo
     RecoveredEntries entries = new RecoveredEntries();
     JournalScan scan = new JournalScan(volume, folder, entries);
     JournalFiles files =
-        new JournalFiles(folder, terms, scan.run(), null, FlushedOffsets.read(volume, folder));
+        new JournalFiles(folder, terms, scan.run(), null, new FlushedOffsets(folder));
     return new JournalRecovery(files, entries, scan.loss());
   }
 

@@ -41,7 +41,11 @@ final class RecoveredEntries {
     known.truncateTo(entry.span().baseOffset());
     if (entry.isCut()) {
       cuts.add(entry.key());
+      if (known.isEmpty()) {
+        flushedOffsets.merge(entry.key(), entry.span().baseOffset(), Math::min);
+      }
     } else {
+      flushedOffsets.remove(entry.key());
       cuts.remove(entry.key());
       known.add(new RecoveredAppend(file, entry.position(), entry.sizeBytes(), entry.span()));
     }

@@ -14,7 +14,8 @@ import java.util.List;
  * @param explanation why appends are missing, should some be; for the operator
  * @param coversGaps whether each append surely begins where the log ended. In format 2 it begins at
  *     its first batch, so what compaction has removed looks like a missing append
- * @param flushedOffset of a log without entries: all below it was durable in segments; else 0
+ * @param flushedOffset of a log without appends: where its segments ended, by its last flush or
+ *     truncation; else 0
  */
 public record RecoveredLog(
     List<RecoveredAppend> appends,
@@ -37,7 +38,7 @@ public record RecoveredLog(
     this(appends, isCut, recoveryPoint, isDamaged, explanation, false, 0);
   }
 
-  /** Where the log ended by the last of the appends, or without any by its last flush. */
+  /** Where the log ended by the last of the appends, or without any its flushed offset. */
   public long endOffset() {
     return appends.isEmpty() ? flushedOffset : appends.getLast().span().nextOffset();
   }

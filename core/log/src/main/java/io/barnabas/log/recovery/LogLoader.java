@@ -11,6 +11,7 @@ import io.barnabas.log.StartPoint;
 import io.barnabas.log.directory.PartitionMetadata;
 import io.barnabas.log.integrity.EpochCheckpoint;
 import io.barnabas.log.integrity.MissingSegments;
+import io.barnabas.log.journal.JournalSpan;
 import io.barnabas.log.journal.RecoveredLog;
 import io.barnabas.log.producer.ProducerStates;
 import io.barnabas.log.segment.DamagedSegmentException;
@@ -85,7 +86,7 @@ public final class LogLoader {
     LogFolder folder = LogFolder.inspect(volume, identity.folder());
     List<LeaderEpochs.Entry> epochsBefore = epochs.entries();
     SegmentsLoader segments = new SegmentsLoader(volume, folder, config, epochs, rewrites);
-    SegmentContent last = segments.load(start, journaled.flushedOffset(), endOffset);
+    SegmentContent last = segments.load(start, flushedOffset(), endOffset);
     checkLastBatch(volume, folder, segments.loaded().getLast().paths(), last);
     JournalReplay replay =
         new JournalReplay(
@@ -130,6 +131,20 @@ public final class LogLoader {
         finding.isPresent()
             ? finding
             : checkpoint.contradiction(epochs, segments.loaded(), logEndOffset));
+  }
+
+  /**
+   * Below it the journal can give nothing back, so a bad batch there is no torn end: truncating
+   * would destroy the intact ones behind it. A truncation may have ended before its offset.
+   */
+  private long flushedOffset() {
+    if (journaled.appends().isEmpty()) {
+      return journaled.isCut() ? 0 : journaled.flushedOffset();
+    }
+    JournalSpan first = journaled.appends().getFirst().span();
+    long offset = Math.min(first.baseOffset(), first.durableOffset());
+    boolean mayFollowGap = config.retention().compact() && !journaled.coversGaps();
+    return mayFollowGap || offset <= start.logStartOffset() ? 0 : offset;
   }
 
   private void checkLastBatch(

@@ -146,9 +146,10 @@ final class ProducerRecovery {
       long nextOffset = paths.baseOffset();
       boolean isIntact = true;
       for (RecordBatch header = scanner.next(); header != null; header = scanner.next()) {
+        isIntact &= header.baseOffset() >= nextOffset; // no checksum covers it
         nextOffset = header.nextOffset();
         if (header.baseOffset() >= start.offset()) {
-          boolean isChecked = nextBase != null && header.hasProducerId();
+          boolean isChecked = nextBase != null && header.producerId() != RecordBatch.NO_PRODUCER_ID;
           replay(header.isControl() ? marker(paths, scanner) : header, start, sink);
           isIntact &= !isChecked || scanner.hasValidChecksum();
         }
