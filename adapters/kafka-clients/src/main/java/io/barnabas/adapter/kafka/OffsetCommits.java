@@ -5,6 +5,7 @@ import io.barnabas.client.consume.ConsumerRecord;
 import io.barnabas.client.group.CommittedOffset;
 import io.barnabas.client.network.ClientLoop;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
@@ -68,7 +69,8 @@ final class OffsetCommits
   void async(
       Map<TopicPartition, OffsetAndMetadata> given, @Nullable OffsetCommitCallback callback) {
     callBack();
-    Map<TopicPartition, OffsetAndMetadata> offsets = Map.copyOf(given);
+    // Not Map.copyOf: it probes linearly, which is quadratic on the dense hash codes of partitions.
+    Map<TopicPartition, OffsetAndMetadata> offsets = new HashMap<>(given);
     OffsetCommitCallback listener = callback == null ? OffsetCommits::logFailure : callback;
     CompletableFuture<Runnable> outcome =
         consumer

@@ -7,6 +7,7 @@ import io.barnabas.log.DataLoss;
 import io.barnabas.log.directory.LogDirectory;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
@@ -134,7 +135,7 @@ public final class Journal {
 
   /** Of what was found only these logs need anything; the others are gone. */
   public CompletionStage<Long> releaseAllBut(Shard caller, Set<JournalKey> keys) {
-    kept = Set.copyOf(keys);
+    kept = new HashSet<>(keys); // Set.copyOf is quadratic on the dense hash codes of partitions
     recovered.keys().stream()
         .filter(key -> !keys.contains(key))
         .forEach(key -> forget(caller, key).exceptionally(_ -> 0L));

@@ -200,7 +200,7 @@ public final class Consumer<K, V> implements AutoCloseable {
 
   /** The partitions that this consumer reads at the moment. */
   public Set<TopicPartition> assignment() {
-    return Set.copyOf(assignment);
+    return PartitionCopies.of(assignment);
   }
 
   /**
@@ -312,7 +312,7 @@ public final class Consumer<K, V> implements AutoCloseable {
 
   /** Commits these offsets, each that of the next record to read. */
   public void commit(Map<TopicPartition, CommittedOffset> offsets) {
-    calls.call(committing(Map.copyOf(offsets)));
+    calls.call(committing(PartitionCopies.of(offsets)));
     progress.committed(offsets);
   }
 
@@ -335,8 +335,8 @@ public final class Consumer<K, V> implements AutoCloseable {
 
   /** As {@link #commit(Map)}, and does not wait. */
   public CompletableFuture<Void> commitLater(Map<TopicPartition, CommittedOffset> offsets) {
-    CompletableFuture<Void> result = loop.begin(committing(Map.copyOf(offsets)));
-    progress.committing(Map.copyOf(offsets), result);
+    CompletableFuture<Void> result = loop.begin(committing(PartitionCopies.of(offsets)));
+    progress.committing(PartitionCopies.of(offsets), result);
     return result;
   }
 
@@ -426,7 +426,7 @@ public final class Consumer<K, V> implements AutoCloseable {
 
   /** Those that are not read until {@link #resume}. */
   public Set<TopicPartition> paused() {
-    return Set.copyOf(paused);
+    return PartitionCopies.of(paused);
   }
 
   /** Who this consumer is to those that keep offsets, as a producer's transaction. */
@@ -436,13 +436,13 @@ public final class Consumer<K, V> implements AutoCloseable {
 
   /** Reads nothing of these until {@link #resume}, and stays in the group. */
   public void pause(Collection<TopicPartition> partitions) {
-    pause(Set.copyOf(partitions), true);
+    pause(PartitionCopies.of(partitions), true);
     paused.addAll(partitions);
   }
 
   /** Reads these again. */
   public void resume(Collection<TopicPartition> partitions) {
-    pause(Set.copyOf(partitions), false);
+    pause(PartitionCopies.of(partitions), false);
     paused.removeAll(partitions);
   }
 

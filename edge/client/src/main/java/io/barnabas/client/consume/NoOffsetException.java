@@ -30,7 +30,7 @@ public final class NoOffsetException extends ClientException {
                 outOfRange.isPresent()
                     ? "no offset " + outOfRange.getAsLong()
                     : "no committed offset"));
-    this.partitions = Set.copyOf(partitions);
+    this.partitions = PartitionCopies.of(partitions);
     this.outOfRange = outOfRange;
   }
 

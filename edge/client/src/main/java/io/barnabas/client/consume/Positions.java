@@ -66,7 +66,7 @@ final class Positions {
 
   /** The positions that the user has not heard of. */
   Map<TopicPartition, CommittedOffset> takeFound() {
-    var taken = Map.copyOf(found);
+    var taken = PartitionCopies.of(found);
     found.clear();
     return taken;
   }
