@@ -1,6 +1,8 @@
 package io.barnabas.metadata.acl;
 
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.List;
 import java.util.function.BiPredicate;
 import java.util.function.Consumer;
@@ -8,7 +10,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Maps texts to values, and finds all of them with which a name begins in one walk along the name.
- * Immutable: a change copies the nodes on the way to it.
+ * Immutable: a change copies the nodes on the way to it. Nothing recurses: a tree may be as deep as
+ * a name is long.
  *
  * @param label what this node adds to the text of the one above
  * @param value null where the text has none of its own, which the children then share
@@ -57,35 +60,51 @@ record PrefixTree<V>(String label, @Nullable V value, String firsts, List<Prefix
 
   /** Whether any text and its value are as asked; stops at the first. */
   boolean anyMatch(BiPredicate<String, V> condition) {
-    return anyMatch("", condition);
-  }
-
-  private boolean anyMatch(String above, BiPredicate<String, V> condition) {
-    String text = above + label;
-    if (value != null && condition.test(text, value)) {
-      return true;
-    }
-    for (PrefixTree<V> child : children) {
-      if (child.anyMatch(text, condition)) {
+    record Visit<T>(String above, PrefixTree<T> node) {}
+    Deque<Visit<V>> open = new ArrayDeque<>();
+    open.push(new Visit<>("", this));
+    while (!open.isEmpty()) {
+      Visit<V> visit = open.pop();
+      PrefixTree<V> node = visit.node();
+      String text = visit.above() + node.label;
+      if (node.value != null && condition.test(text, node.value)) {
         return true;
       }
+      node.children.reversed().forEach(child -> open.push(new Visit<>(text, child)));
     }
     return false;
   }
 
   /** The same with another value for a text, or with none for null. */
   PrefixTree<V> with(String text, @Nullable V changed) {
-    if (text.isEmpty()) {
+    record Step<T>(PrefixTree<T> parent, int index) {}
+    Deque<Step<V>> path = new ArrayDeque<>();
+    PrefixTree<V> node = this;
+    int length = 0;
+    while (length < text.length()) {
+      int index = node.firsts.indexOf(text.charAt(length));
+      if (index < 0) {
+        break;
+      }
+      path.push(new Step<>(node, index));
+      PrefixTree<V> child = node.children.get(index);
+      int common = commonLength(child.label, text, length);
+      node = common == child.label.length() ? child : child.splitAt(common);
+      length += common;
+    }
+    node = node.withDirectly(text.substring(length), changed);
+    for (Step<V> step : path) {
+      node = step.parent().replace(step.index(), node.joined());
+    }
+    return node;
+  }
+
+  /** For the rest of a text, with which no child begins. */
+  private PrefixTree<V> withDirectly(String rest, @Nullable V changed) {
+    if (rest.isEmpty()) {
       return new PrefixTree<>(label, changed, firsts, children);
     }
-    int index = firsts.indexOf(text.charAt(0));
-    if (index < 0) {
-      return changed == null ? this : plus(leaf(text, changed));
-    }
-    PrefixTree<V> child = children.get(index);
-    int common = commonLength(child.label, text);
-    PrefixTree<V> above = common == child.label.length() ? child : child.splitAt(common);
-    return replace(index, above.with(text.substring(common), changed).joined());
+    return changed == null ? this : plus(leaf(rest, changed));
   }
 
   private PrefixTree<V> splitAt(int length) {
@@ -126,10 +145,10 @@ record PrefixTree<V>(String label, @Nullable V value, String firsts, List<Prefix
         label, value, firsts.substring(0, index) + firsts.substring(index + 1), List.copyOf(fewer));
   }
 
-  private static int commonLength(String one, String other) {
-    int end = Math.min(one.length(), other.length());
+  private static int commonLength(String one, String other, int from) {
+    int end = Math.min(one.length(), other.length() - from);
     int length = 0;
-    while (length < end && one.charAt(length) == other.charAt(length)) {
+    while (length < end && one.charAt(length) == other.charAt(from + length)) {
       length++;
     }
     return length;
