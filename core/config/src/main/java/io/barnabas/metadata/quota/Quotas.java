@@ -34,7 +34,8 @@ public record Quotas(PMap<QuotaEntity, PSortedMap<String, Double>> byEntity) {
     return new Quotas(values.isEmpty() ? byEntity.minus(entity) : byEntity.plus(entity, values));
   }
 
-  private static QuotaEntity entity(List<ClientQuotaRecord.EntityData> parts) {
+  /** The entity that a record names. */
+  public static QuotaEntity entity(List<ClientQuotaRecord.EntityData> parts) {
     @Nullable String[] names = new String[3];
     for (ClientQuotaRecord.EntityData part : parts) {
       String name = part.entityName() == null ? QuotaEntity.DEFAULT : part.entityName();

@@ -9,6 +9,7 @@ import io.barnabas.metadata.acl.ResourcePattern;
 import io.barnabas.metadata.acl.ResourceType;
 import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.metadata.image.MetadataVersion;
+import io.barnabas.metadata.image.TextSizes;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.Message;
 import io.barnabas.protocol.Principal;
@@ -45,7 +46,7 @@ final class AclCreation {
               "A network as the host needs metadata.version " + MetadataVersion.V4_4_IV1);
         }
         if (!acls.contains(acl)) {
-          limit.add();
+          limit.add(TextSizes.Kind.ACLS, TextSizes.ofAcl(acl));
           Uuid id = newId(acls);
           acls = acls.plus(id, acl);
           records.add(acl.toRecord(id));

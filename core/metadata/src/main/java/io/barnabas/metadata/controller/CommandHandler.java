@@ -33,10 +33,16 @@ import io.barnabas.metadata.controller.node.FeatureUpdate;
 import io.barnabas.metadata.controller.node.ReplicaDirectories;
 import io.barnabas.metadata.election.Elections;
 import io.barnabas.metadata.image.ClusterImage;
+import io.barnabas.metadata.image.ImageDelta;
+import io.barnabas.metadata.image.TextSizes.Kind;
 import io.barnabas.metadata.token.TokenOffice;
 import io.barnabas.protocol.ErrorCode;
+import io.barnabas.protocol.Message;
 import io.barnabas.protocol.Principal;
+import io.barnabas.protocol.RefusedException;
 import io.barnabas.protocol.message.CreateDelegationTokenResponse;
+import io.barnabas.protocol.metadata.DelegationTokenRecord;
+import io.barnabas.protocol.primitive.MessageWriter;
 import java.util.List;
 import java.util.Map;
 
@@ -74,18 +80,19 @@ final class CommandHandler {
 
   private ControllerResult<?> decideAny(ClusterImage image, Command<?> command) {
     return switch (command) {
-      case CreateTopics c -> topicCreation.decide(image, c.request(), limit(image));
+      case CreateTopics c ->
+          topicCreation.decide(image, c.request(), limit(image), configLimit(image));
       case DeleteTopics c -> topicDeletion.decide(image, c.request());
       case CreatePartitions c -> partitionGrowth.decide(image, c.request(), limit(image));
       case AlterConfigs c -> configReplacement.decide(image, c.request(), configLimit(image));
       case IncrementalAlterConfigs c ->
           configIncrement.decide(image, c.request(), configLimit(image));
       case CreateAcls c ->
-          aclCreation.decide(image, c.request(), metadataLimit("ACLs", image.acls().byId()));
+          aclCreation.decide(image, c.request(), metadataLimit(image, "ACLs", image.acls().byId()));
       case DeleteAcls c -> AclDeletion.decide(image, c.request());
       case AlterClientQuotas c ->
           QuotaAlteration.decide(
-              image, c.request(), metadataLimit("quotas", image.quotas().byEntity()));
+              image, c.request(), metadataLimit(image, "quotas", image.quotas().byEntity()));
       case RegisterBroker c -> brokers(image).register(c.request());
       case BrokerHeartbeat c -> brokers(image).heartbeat(c.request());
       case UnregisterBroker c -> brokers(image).unregister(c.request());
@@ -103,7 +110,7 @@ final class CommandHandler {
       case ListReassignments c -> ReassignmentList.decide(image, c.request());
       case AlterUserScramCredentials c ->
           ScramAlteration.decide(
-              image, c.request(), metadataLimit("SCRAM users", image.users().byName()));
+              image, c.request(), metadataLimit(image, "SCRAM users", image.users().byName()));
       case CreateToken c -> createToken(image, c);
       case RenewToken c -> tokens(image).renew(c.request(), c.asker().principal());
       case ExpireToken c -> tokens(image).expire(c.request(), c.asker().principal());
@@ -116,20 +123,42 @@ final class CommandHandler {
       ClusterImage image, CreateToken command) {
     Principal asker = command.asker().principal();
     var created = tokens(image).create(command.request(), asker, randomness.nextUuid());
-    return created.records().size() == 1 && metadataLimit("tokens", image.tokens()).isReached()
-        ? new ControllerResult<>(
-            List.of(),
-            TokenOffice.answerTo(command.request(), asker)
-                .errorCode(ErrorCode.POLICY_VIOLATION.code()))
-        : created;
+    try {
+      countToken(image, created.records());
+      return created;
+    } catch (RefusedException e) {
+      return new ControllerResult<>(
+          List.of(), TokenOffice.answerTo(command.request(), asker).errorCode(e.error().code()));
+    }
+  }
+
+  /** The records are those of a new token, if any, and of the removal of ended ones. */
+  private void countToken(ClusterImage image, List<Message> records) {
+    if (records.isEmpty() || !(records.getFirst() instanceof DelegationTokenRecord token)) {
+      return;
+    }
+    if (!MessageWriter.canWrite(token.owner())
+        || !token.renewers().stream().allMatch(MessageWriter::canWrite)) {
+      throw new RefusedException(ErrorCode.POLICY_VIOLATION, "A principal is too long.");
+    }
+    ImageDelta delta = new ImageDelta(image);
+    records.forEach(delta::replay);
+    long growthBytes =
+        delta.apply().textSizes().bytesOf(Kind.TOKENS) - image.textSizes().bytesOf(Kind.TOKENS);
+    MetadataLimit limit = metadataLimit(image, "tokens", image.tokens());
+    if (records.size() == 1) {
+      limit.add(Kind.TOKENS, growthBytes);
+    } else {
+      limit.grow(Kind.TOKENS, growthBytes);
+    }
   }
 
   private MetadataLimit configLimit(ClusterImage image) {
-    return metadataLimit("groups and topics with configs", image.configs());
+    return metadataLimit(image, "groups and topics with configs", image.configs());
   }
 
-  private MetadataLimit metadataLimit(String kind, Map<?, ?> entries) {
-    return new MetadataLimit(kind, entries.size(), budget);
+  private MetadataLimit metadataLimit(ClusterImage image, String kind, Map<?, ?> entries) {
+    return new MetadataLimit(kind, entries.size(), image.textSizes(), budget);
   }
 
   private TokenOffice tokens(ClusterImage image) {

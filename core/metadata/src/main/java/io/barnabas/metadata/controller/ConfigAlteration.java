@@ -8,6 +8,7 @@ import io.barnabas.metadata.election.Elections;
 import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.metadata.image.ConfigResource;
 import io.barnabas.metadata.image.ImageDelta;
+import io.barnabas.metadata.image.TextSizes;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.Message;
 import io.barnabas.protocol.RefusedException;
@@ -69,14 +70,9 @@ final class ConfigAlteration {
               ErrorCode.INVALID_REQUEST, "Each resource must appear at most once.");
         }
         ConfigResource known = resource(image, asked.type(), asked.name());
-        List<Message> changes = change(image, known, asked.wanted().apply(known));
-        // Anybody may name a new group or subscription; topics and brokers have to exist.
-        if ((known.type() == ConfigResource.Type.GROUP
-                || known.type() == ConfigResource.Type.CLIENT_METRICS)
-            && !changes.isEmpty()
-            && image.configs(known).isEmpty()) {
-          limit.add();
-        }
+        Map<String, String> wanted = asked.wanted().apply(known);
+        List<Message> changes = change(image, known, wanted);
+        count(known, image.configs(known), wanted, limit);
         records.addAll(changes);
       } catch (RefusedException e) {
         code = e.error();
@@ -86,6 +82,24 @@ final class ConfigAlteration {
     }
     records.addAll(elections(image, records));
     return new ControllerResult<>(validateOnly ? List.of() : records, outcomes);
+  }
+
+  private static void count(
+      ConfigResource resource,
+      Map<String, String> before,
+      Map<String, String> wanted,
+      MetadataLimit limit) {
+    long growthBytes =
+        TextSizes.ofConfigs(resource, wanted) - TextSizes.ofConfigs(resource, before);
+    // Anybody may name a new group or subscription; topics and brokers have to exist.
+    boolean isMadeByName =
+        resource.type() == ConfigResource.Type.GROUP
+            || resource.type() == ConfigResource.Type.CLIENT_METRICS;
+    if (isMadeByName && before.isEmpty() && !wanted.isEmpty()) {
+      limit.add(TextSizes.Kind.of(resource), growthBytes);
+    } else {
+      limit.grow(TextSizes.Kind.of(resource), growthBytes);
+    }
   }
 
   /** They are committed together with the configs that they follow from. */

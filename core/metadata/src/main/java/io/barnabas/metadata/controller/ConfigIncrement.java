@@ -12,6 +12,8 @@ import io.barnabas.protocol.message.IncrementalAlterConfigsRequest;
 import io.barnabas.protocol.message.IncrementalAlterConfigsRequest.AlterableConfig;
 import io.barnabas.protocol.message.IncrementalAlterConfigsResponse;
 import io.barnabas.protocol.message.IncrementalAlterConfigsResponse.AlterConfigsResourceResponse;
+import io.barnabas.protocol.primitive.MessageReader;
+import io.barnabas.protocol.primitive.MessageWriter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -124,6 +126,13 @@ final class ConfigIncrement {
         elements.add(element);
       }
     }
-    return String.join(",", elements);
+    String joined = String.join(",", elements);
+    if (!MessageWriter.canWrite(joined)) {
+      throw new RefusedException(
+          ErrorCode.INVALID_CONFIG,
+          "The value of %s would exceed the maximum of %d bytes."
+              .formatted(change.name(), MessageReader.MAX_STRING_BYTES));
+    }
+    return joined;
   }
 }

@@ -47,6 +47,10 @@ public final class PartitionLimit {
     return budget.of(Share.PARTITIONS) / REPLICA_BYTES;
   }
 
+  static boolean isExempt(String topic) {
+    return EXEMPT.contains(topic);
+  }
+
   /**
    * Counts new replicas in.
    *
@@ -55,7 +59,7 @@ public final class PartitionLimit {
   void add(String topic, List<List<Integer>> assignment) {
     Map<Integer, Integer> wanted = new TreeMap<>();
     assignment.forEach(replicas -> count(replicas, wanted));
-    if (!EXEMPT.contains(topic)) {
+    if (!isExempt(topic)) {
       wanted.forEach((broker, count) -> check(broker, count + added.getOrDefault(broker, 0)));
     }
     wanted.forEach((broker, count) -> added.merge(broker, count, Integer::sum));

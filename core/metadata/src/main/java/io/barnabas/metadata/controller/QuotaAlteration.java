@@ -1,6 +1,7 @@
 package io.barnabas.metadata.controller;
 
 import io.barnabas.metadata.image.ClusterImage;
+import io.barnabas.metadata.image.TextSizes;
 import io.barnabas.metadata.quota.QuotaEntity;
 import io.barnabas.metadata.quota.QuotaKey;
 import io.barnabas.metadata.quota.Quotas;
@@ -34,7 +35,7 @@ final class QuotaAlteration {
         QuotaEntity entity = entity(entry.entity());
         List<Message> changes = change(image.quotas(), entity, entry.ops());
         if (!changes.isEmpty() && image.quotas().of(entity).isEmpty()) {
-          limit.add();
+          limit.add(TextSizes.Kind.QUOTAS, TextSizes.ofEntity(entity));
         }
         records.addAll(changes);
       } catch (RefusedException e) {

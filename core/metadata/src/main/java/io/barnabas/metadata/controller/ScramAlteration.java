@@ -1,6 +1,7 @@
 package io.barnabas.metadata.controller;
 
 import io.barnabas.metadata.image.ClusterImage;
+import io.barnabas.metadata.image.TextSizes;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.Message;
 import io.barnabas.protocol.RefusedException;
@@ -79,19 +80,26 @@ final class ScramAlteration {
     if (upsertion.iterations() > ScramMechanism.MAX_ITERATIONS) {
       throw new RefusedException(ErrorCode.UNACCEPTABLE_CREDENTIAL, "Too many iterations");
     }
-    if (image.users().credentials(upsertion.name()).isEmpty()) {
-      limit.add();
+    UserScramCredentialRecord record =
+        record(
+            upsertion.name(),
+            ScramCredential.ofSalted(
+                mechanism,
+                copy(upsertion.saltedPassword()),
+                copy(upsertion.salt()),
+                upsertion.iterations()));
+    var known = image.users().credentials(upsertion.name());
+    long growthBytes =
+        TextSizes.ofCredential(record) - TextSizes.ofCredential(known.get(mechanism.id()));
+    if (known.isEmpty()) {
+      limit.add(TextSizes.Kind.USERS, growthBytes);
+    } else {
+      limit.grow(TextSizes.Kind.USERS, growthBytes);
     }
-    return record(
-        upsertion.name(),
-        ScramCredential.ofSalted(
-            mechanism,
-            copy(upsertion.saltedPassword()),
-            copy(upsertion.salt()),
-            upsertion.iterations()));
+    return record;
   }
 
-  private static Message record(String user, ScramCredential credential) {
+  private static UserScramCredentialRecord record(String user, ScramCredential credential) {
     return new UserScramCredentialRecord()
         .name(user)
         .mechanism(credential.mechanism().id())

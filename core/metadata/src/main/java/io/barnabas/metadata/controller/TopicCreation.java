@@ -9,6 +9,7 @@ import io.barnabas.metadata.config.InvalidConfigException;
 import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.metadata.image.ConfigResource;
 import io.barnabas.metadata.image.ImageDelta;
+import io.barnabas.metadata.image.TextSizes;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.Message;
 import io.barnabas.protocol.RefusedException;
@@ -47,7 +48,10 @@ final class TopicCreation {
   }
 
   ControllerResult<CreateTopicsResponse> decide(
-      ClusterImage image, CreateTopicsRequest request, PartitionLimit limit) {
+      ClusterImage image,
+      CreateTopicsRequest request,
+      PartitionLimit limit,
+      MetadataLimit configLimit) {
     ClusterImage seen = image;
     List<Message> records = new ArrayList<>();
     List<CreatableTopicResult> results = new ArrayList<>();
@@ -61,7 +65,7 @@ final class TopicCreation {
       }
       try {
         refuse(isTooMuch, repeated.contains(topic.name()));
-        NewTopic created = create(seen, topic, limit);
+        NewTopic created = create(seen, topic, limit, configLimit);
         seen = created.after();
         records.addAll(created.records());
         results.add(created.result());
@@ -98,7 +102,8 @@ final class TopicCreation {
 
   private record NewTopic(ClusterImage after, List<Message> records, CreatableTopicResult result) {}
 
-  private NewTopic create(ClusterImage image, CreatableTopic topic, PartitionLimit limit) {
+  private NewTopic create(
+      ClusterImage image, CreatableTopic topic, PartitionLimit limit, MetadataLimit configLimit) {
     TopicNameRules.check(topic.name(), image.topics());
     BrokerConfig effective = EffectiveConfig.of(broker, image);
     Map<String, String> configs = configs(topic, effective);
@@ -109,6 +114,11 @@ final class TopicCreation {
     records.add(new TopicRecord().name(topic.name()).topicId(id));
     configs.forEach((name, value) -> records.add(configRecord(topic.name(), name, value)));
     records.addAll(NewPartitions.records(image, id, 0, replicas));
+    if (!PartitionLimit.isExempt(topic.name())) {
+      configLimit.grow(
+          TextSizes.Kind.TOPIC_CONFIGS,
+          TextSizes.ofConfigs(ConfigResource.ofTopic(topic.name()), configs));
+    }
     limit.add(topic.name(), replicas);
     ImageDelta delta = new ImageDelta(image);
     records.forEach(delta::replay);

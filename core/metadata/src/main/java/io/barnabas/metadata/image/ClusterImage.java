@@ -34,6 +34,7 @@ public final class ClusterImage {
   private final ScramUsers users;
   private final PSortedMap<String, DelegationToken> tokens;
   private final Quotas quotas;
+  private final TextSizes textSizes;
   private final long nextProducerId;
   private final PVector<Message> others;
 
@@ -49,6 +50,7 @@ public final class ClusterImage {
     this.users = ScramUsers.NONE;
     this.tokens = TreePMap.empty();
     this.quotas = Quotas.NONE;
+    this.textSizes = new TextSizes();
     this.nextProducerId = 0;
     this.others = TreePVector.empty();
   }
@@ -65,6 +67,7 @@ public final class ClusterImage {
     this.users = delta.users();
     this.tokens = delta.tokens();
     this.quotas = delta.quotas();
+    this.textSizes = delta.textSizes();
     this.nextProducerId = delta.nextProducerId();
     this.others = delta.others();
   }
@@ -130,6 +133,10 @@ public final class ClusterImage {
   /** How much each client may ask for. */
   public Quotas quotas() {
     return quotas;
+  }
+
+  public TextSizes textSizes() {
+    return textSizes;
   }
 
   /** The first producer id that is in nobody's block. */

@@ -12,8 +12,10 @@ import org.pcollections.TreePMap;
 public final class ConfigsDelta {
   private PMap<ConfigResource, PSortedMap<String, String>> after;
   private final Set<ConfigResource> changed = new TreeSet<>();
+  private final TextSizes sizes;
 
-  ConfigsDelta(PMap<ConfigResource, PSortedMap<String, String>> before) {
+  ConfigsDelta(PMap<ConfigResource, PSortedMap<String, String>> before, TextSizes sizes) {
+    this.sizes = sizes;
     this.after = before;
   }
 
@@ -31,6 +33,10 @@ public final class ConfigsDelta {
     ConfigResource resource = new ConfigResource(type, record.resourceName());
     PSortedMap<String, String> current = after.getOrDefault(resource, TreePMap.empty());
     String value = record.value();
+    sizes.add(
+        TextSizes.Kind.of(resource),
+        TextSizes.ofConfig(resource, record.name(), value)
+            - TextSizes.ofConfig(resource, record.name(), current.get(record.name())));
     put(
         resource,
         value == null ? current.minus(record.name()) : current.plus(record.name(), value));
@@ -39,7 +45,9 @@ public final class ConfigsDelta {
   /** Forgets all configs of a topic that was deleted. */
   void removeTopic(String topic) {
     ConfigResource resource = ConfigResource.ofTopic(topic);
-    if (after.containsKey(resource)) {
+    PSortedMap<String, String> current = after.get(resource);
+    if (current != null) {
+      sizes.add(TextSizes.Kind.TOPIC_CONFIGS, -TextSizes.ofConfigs(resource, current));
       put(resource, TreePMap.empty());
     }
   }

@@ -2,6 +2,7 @@ package io.barnabas.metadata.image;
 
 import io.barnabas.metadata.acl.Acl;
 import io.barnabas.metadata.acl.Acls;
+import io.barnabas.metadata.image.TextSizes.Kind;
 import io.barnabas.metadata.quota.Quotas;
 import io.barnabas.metadata.token.DelegationToken;
 import io.barnabas.protocol.Message;
@@ -28,6 +29,8 @@ import io.barnabas.protocol.metadata.UnfenceBrokerRecord;
 import io.barnabas.protocol.metadata.UnregisterBrokerRecord;
 import io.barnabas.protocol.metadata.UnregisterControllerRecord;
 import io.barnabas.protocol.metadata.UserScramCredentialRecord;
+import io.barnabas.protocol.primitive.Uuid;
+import org.jspecify.annotations.Nullable;
 import org.pcollections.PSortedMap;
 import org.pcollections.PVector;
 
@@ -40,6 +43,7 @@ public final class ImageDelta {
   private final TopicsDelta topics;
   private final BrokersDelta brokers;
   private final ConfigsDelta configs;
+  private final TextSizes sizes;
   private PSortedMap<String, Short> features;
   private PSortedMap<Integer, RegisterControllerRecord> controllers;
   private Acls acls;
@@ -54,7 +58,8 @@ public final class ImageDelta {
     this.before = before;
     this.topics = new TopicsDelta(before.topics());
     this.brokers = new BrokersDelta(before.brokers());
-    this.configs = new ConfigsDelta(before.configs());
+    this.sizes = before.textSizes().copy();
+    this.configs = new ConfigsDelta(before.configs(), sizes);
     this.features = before.features();
     this.controllers = before.controllers();
     this.acls = before.acls();
@@ -103,13 +108,12 @@ public final class ImageDelta {
       case ProducerIdsRecord ids -> nextProducerId = ids.nextProducerId();
       case FeatureLevelRecord feature -> replay(feature);
       case AccessControlEntryRecord entry -> replay(entry);
-      case RemoveAccessControlEntryRecord entry -> acls = acls.minus(entry.id());
-      case UserScramCredentialRecord credential -> users = users.plus(credential);
-      case RemoveUserScramCredentialRecord removal -> users = users.minus(removal);
-      case DelegationTokenRecord token ->
-          tokens = tokens.plus(token.tokenId(), DelegationToken.of(token));
-      case RemoveDelegationTokenRecord removal -> tokens = tokens.minus(removal.tokenId());
-      case ClientQuotaRecord quota -> quotas = quotas.with(quota);
+      case RemoveAccessControlEntryRecord entry -> removeAcl(entry.id());
+      case UserScramCredentialRecord credential -> replay(credential);
+      case RemoveUserScramCredentialRecord removal -> replay(removal);
+      case DelegationTokenRecord token -> putToken(token.tokenId(), DelegationToken.of(token));
+      case RemoveDelegationTokenRecord removal -> putToken(removal.tokenId(), null);
+      case ClientQuotaRecord quota -> replay(quota);
       case NoOpRecord ignored -> {}
       default -> others = others.plus(record);
     }
@@ -125,10 +129,42 @@ public final class ImageDelta {
 
   private void replay(AccessControlEntryRecord record) {
     try {
-      acls = acls.plus(record.id(), Acl.of(record));
+      Acl acl = Acl.of(record);
+      removeAcl(record.id());
+      acls = acls.plus(record.id(), acl);
+      sizes.add(Kind.ACLS, TextSizes.ofAcl(acl));
     } catch (IllegalArgumentException e) {
       throw new MetadataReplayException(String.valueOf(e.getMessage()));
     }
+  }
+
+  private void removeAcl(Uuid id) {
+    sizes.add(Kind.ACLS, -TextSizes.ofAcl(acls.byId().get(id)));
+    acls = acls.minus(id);
+  }
+
+  private void replay(UserScramCredentialRecord record) {
+    var replaced = users.credentials(record.name()).get(record.mechanism());
+    sizes.add(Kind.USERS, TextSizes.ofCredential(record) - TextSizes.ofCredential(replaced));
+    users = users.plus(record);
+  }
+
+  private void replay(RemoveUserScramCredentialRecord record) {
+    var removed = users.credentials(record.name()).get(record.mechanism());
+    sizes.add(Kind.USERS, -TextSizes.ofCredential(removed));
+    users = users.minus(record);
+  }
+
+  private void putToken(String id, @Nullable DelegationToken token) {
+    sizes.add(Kind.TOKENS, TextSizes.ofToken(token) - TextSizes.ofToken(tokens.get(id)));
+    tokens = token == null ? tokens.minus(id) : tokens.plus(id, token);
+  }
+
+  private void replay(ClientQuotaRecord record) {
+    int entities = quotas.byEntity().size();
+    quotas = quotas.with(record);
+    long entityBytes = TextSizes.ofEntity(Quotas.entity(record.entity()));
+    sizes.add(Kind.QUOTAS, (quotas.byEntity().size() - entities) * entityBytes);
   }
 
   /** The image after all records replayed so far; its offset is that of the last of them. */
@@ -152,6 +188,10 @@ public final class ImageDelta {
 
   PSortedMap<Integer, RegisterControllerRecord> controllers() {
     return controllers;
+  }
+
+  TextSizes textSizes() {
+    return sizes.copy();
   }
 
   Acls acls() {

@@ -11,6 +11,9 @@ import io.barnabas.protocol.message.AlterUserScramCredentialsRequest;
 import io.barnabas.protocol.message.AlterUserScramCredentialsRequest.ScramCredentialUpsertion;
 import io.barnabas.protocol.message.CreateAclsRequest;
 import io.barnabas.protocol.message.CreateDelegationTokenRequest;
+import io.barnabas.protocol.message.CreateDelegationTokenRequest.CreatableRenewers;
+import io.barnabas.protocol.message.DeleteAclsRequest;
+import io.barnabas.protocol.message.DeleteTopicsRequest;
 import io.barnabas.protocol.message.IncrementalAlterConfigsRequest;
 import io.barnabas.protocol.message.IncrementalAlterConfigsRequest.AlterConfigsResource;
 import io.barnabas.protocol.message.IncrementalAlterConfigsRequest.AlterableConfig;
@@ -18,17 +21,22 @@ import java.net.InetAddress;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** A controller with room for three entries of each kind. */
+/** A controller with room for three entries of each kind, and 768 bytes of their text. */
 class MetadataLimitTest {
   private static final short OK = 0;
   private static final short REFUSED = ErrorCode.POLICY_VIOLATION.code();
+  private static final byte APPEND = 2;
+  private static final String THROTTLED = "leader.replication.throttled.replicas";
+  private static final String LONG = "x".repeat(400);
 
   private final ControllerFixture cluster =
-      new ControllerFixture(7, Map.of("delegation.token.secret.key", "secret"));
+      new ControllerFixture(
+          7, Map.of("delegation.token.secret.key", "secret", "max.broker.partitions", "9"));
 
   @BeforeEach
   void shrink() {
@@ -79,6 +87,95 @@ class MetadataLimitTest {
         .containsExactly(OK, OK, OK, REFUSED);
   }
 
+  @Test
+  void longAclsLeaveRoomForFewerUntilTheyAreDeleted() {
+    assertThat(acls("a" + LONG, "b" + LONG, "c")).containsExactly(OK, REFUSED, OK);
+    cluster.crashAndReopen();
+    assertThat(acls("b" + LONG)).containsExactly(REFUSED);
+
+    var all =
+        new DeleteAclsRequest.DeleteAclsFilter()
+            .resourceTypeFilter((byte) 1)
+            .resourceNameFilter(null)
+            .patternTypeFilter((byte) 1)
+            .principalFilter(null)
+            .hostFilter(null)
+            .operation((byte) 1)
+            .permissionType((byte) 1);
+    cluster.run(new Command.DeleteAcls(new DeleteAclsRequest().filters(List.of(all))));
+
+    assertThat(acls("b" + LONG)).containsExactly(OK);
+  }
+
+  @Test
+  void eachKindHasItsOwnRoomForText() {
+    List<Function<String, Short>> kinds =
+        List.of(
+            this::user,
+            name -> quota(name, false),
+            this::groupConfig,
+            name -> config(16, name, "interval.ms"));
+    for (Function<String, Short> kind : kinds) {
+      cluster.crashAndReopen();
+      assertThat(Stream.of("a" + LONG, "b" + LONG, "a" + LONG).map(kind))
+          .containsExactly(OK, REFUSED, OK);
+    }
+    assertThat(List.of(quota("a" + LONG, true), quota("b" + LONG, false))).containsOnly(OK);
+    assertThat(Stream.of(LONG, LONG, "a").map(this::token)).containsExactly(OK, REFUSED, OK);
+  }
+
+  @Test
+  void topicConfigsCountFromTheirCreationAndMayAlwaysShrink() {
+    cluster.registerBrokers(1);
+    String replicas = "0:1,".repeat(100) + "0:1";
+    assertThat(Stream.of("a", "b", "__consumer_offsets").map(it -> topic(it, replicas)))
+        .containsExactly(OK, REFUSED, OK);
+
+    assertThat(config(2, "a", throttled("0:2").configOperation(APPEND))).isEqualTo(REFUSED);
+    assertThat(config(2, "a", throttled("0:1"))).isEqualTo(OK);
+    assertThat(topic("b", replicas)).isEqualTo(REFUSED);
+    cluster.run(
+        new Command.DeleteTopics(
+            new DeleteTopicsRequest().topicNames(List.of("__consumer_offsets"))));
+    assertThat(topic("b", replicas)).isEqualTo(OK);
+  }
+
+  /** It would fail the commands of others that are committed with it. */
+  @Test
+  void whatNoRecordCanHoldIsRefusedOnAnyHeap() {
+    cluster.simulation.world.useBudget(ResourceBudget.DEFAULT);
+    cluster.crashAndReopen();
+    cluster.registerBrokers(1);
+    assertThat(topic("a", "0:1,".repeat(8_191) + "0:1")).isEqualTo(OK);
+
+    assertThat(config(2, "a", throttled("0:2").configOperation(APPEND)))
+        .isEqualTo(ErrorCode.INVALID_CONFIG.code());
+    assertThat(token("x".repeat(Short.MAX_VALUE))).isEqualTo(REFUSED);
+    assertThat(user("a", 1 << 20)).isEqualTo(REFUSED);
+  }
+
+  private short token(String renewer) {
+    var renewers = List.of(new CreatableRenewers().principalType("User").principalName(renewer));
+    return cluster
+        .run(
+            new Command.CreateToken(
+                new CreateDelegationTokenRequest().renewers(renewers),
+                Requester.of(Principal.parse("User:a"), InetAddress.getLoopbackAddress())))
+        .errorCode();
+  }
+
+  private short topic(String name, String throttledReplicas) {
+    return cluster
+        .create(ControllerFixture.topic(name, Map.of(THROTTLED, throttledReplicas)))
+        .topics()
+        .getFirst()
+        .errorCode();
+  }
+
+  private static AlterableConfig throttled(String replicas) {
+    return new AlterableConfig().name(THROTTLED).value(replicas);
+  }
+
   private List<Short> acls(String... topics) {
     var creations =
         Stream.of(topics)
@@ -101,12 +198,16 @@ class MetadataLimitTest {
   }
 
   private short user(String name) {
+    return user(name, 16);
+  }
+
+  private short user(String name, int saltBytes) {
     var credential =
         new ScramCredentialUpsertion()
             .name(name)
             .mechanism((byte) 1)
             .iterations(4096)
-            .salt(ByteBuffer.allocate(16))
+            .salt(ByteBuffer.allocate(saltBytes))
             .saltedPassword(ByteBuffer.allocate(32));
     var request = new AlterUserScramCredentialsRequest().upsertions(List.of(credential));
     return cluster
@@ -137,11 +238,15 @@ class MetadataLimitTest {
   }
 
   private short config(int type, String name, String key) {
+    return config(type, name, new AlterableConfig().name(key).value("50000"));
+  }
+
+  private short config(int type, String name, AlterableConfig change) {
     var resource =
         new AlterConfigsResource()
             .resourceType((byte) type)
             .resourceName(name)
-            .configs(List.of(new AlterableConfig().name(key).value("50000")));
+            .configs(List.of(change));
     var request = new IncrementalAlterConfigsRequest().resources(List.of(resource));
     return cluster
         .run(new Command.IncrementalAlterConfigs(request))

@@ -128,6 +128,11 @@ public final class MessageWriter {
     writeLong(value.leastSignificantBits());
   }
 
+  /** Whether {@link #writeString} takes a text. */
+  public static boolean canWrite(String value) {
+    return value.getBytes(UTF_8).length <= MessageReader.MAX_STRING_BYTES;
+  }
+
   /** Writes text of at most 32767 bytes in UTF-8. */
   public void writeString(String value, boolean compact) {
     int start = size;

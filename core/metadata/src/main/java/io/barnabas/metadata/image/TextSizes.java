@@ -1,0 +1,108 @@
+package io.barnabas.metadata.image;
+
+import io.barnabas.metadata.acl.Acl;
+import io.barnabas.metadata.quota.QuotaEntity;
+import io.barnabas.metadata.token.DelegationToken;
+import io.barnabas.protocol.Principal;
+import io.barnabas.protocol.metadata.UserScramCredentialRecord;
+import java.util.EnumMap;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The bytes of heap that names and values take in an image, for each kind of metadata whose length
+ * clients choose. Kept up as records are replayed, so that a limit costs no walk over the image.
+ */
+public final class TextSizes {
+  /** For each config and renewer, of which one entry may have any number. */
+  private static final int ELEMENT_BYTES = 32;
+
+  private final Map<Kind, Long> bytes = new EnumMap<>(Kind.class);
+
+  /** Each is bounded apart, so that one that is full does not block the others. */
+  public enum Kind {
+    ACLS,
+    USERS,
+    QUOTAS,
+    TOKENS,
+    TOPIC_CONFIGS,
+    BROKER_CONFIGS,
+    GROUP_CONFIGS,
+    CLIENT_METRICS_CONFIGS;
+
+    public static Kind of(ConfigResource resource) {
+      return switch (resource.type()) {
+        case TOPIC -> TOPIC_CONFIGS;
+        case BROKER, BROKER_LOGGER -> BROKER_CONFIGS;
+        case GROUP -> GROUP_CONFIGS;
+        case CLIENT_METRICS -> CLIENT_METRICS_CONFIGS;
+      };
+    }
+  }
+
+  TextSizes() {}
+
+  TextSizes copy() {
+    TextSizes copy = new TextSizes();
+    copy.bytes.putAll(bytes);
+    return copy;
+  }
+
+  void add(Kind kind, long growthBytes) {
+    bytes.merge(kind, growthBytes, Long::sum);
+  }
+
+  public long bytesOf(Kind kind) {
+    return bytes.getOrDefault(kind, 0L);
+  }
+
+  public static long ofAcl(@Nullable Acl acl) {
+    return acl == null
+        ? 0
+        : of(acl.resource().name()) + of(acl.principal()) + of(acl.host().text());
+  }
+
+  public static long ofCredential(@Nullable UserScramCredentialRecord credential) {
+    return credential == null ? 0 : of(credential.name()) + credential.salt().remaining();
+  }
+
+  public static long ofEntity(QuotaEntity entity) {
+    return of(entity.user()) + of(entity.clientId()) + of(entity.address());
+  }
+
+  public static long ofToken(@Nullable DelegationToken token) {
+    return token == null
+        ? 0
+        : of(token.owner())
+            + of(token.requester())
+            + token.renewers().stream().mapToLong(it -> ELEMENT_BYTES + of(it)).sum();
+  }
+
+  public static long ofConfigs(ConfigResource resource, Map<String, String> configs) {
+    return configs.entrySet().stream()
+        .mapToLong(it -> ofConfig(resource, it.getKey(), it.getValue()))
+        .sum();
+  }
+
+  /** With the resource's name: each record of a snapshot repeats it. */
+  static long ofConfig(ConfigResource resource, String name, @Nullable String value) {
+    return value == null ? 0 : ELEMENT_BYTES + of(resource.name()) + of(name) + of(value);
+  }
+
+  private static long of(Principal principal) {
+    return of(principal.type()) + of(principal.name());
+  }
+
+  /** One character beyond Latin-1 makes all of a string take two bytes each. */
+  private static long of(@Nullable String text) {
+    if (text == null) {
+      return 0;
+    }
+    for (int i = 0; i < text.length(); i++) {
+      if (text.charAt(i) > 0xff) {
+        return 2L * text.length();
+      }
+    }
+    return text.length();
+  }
+}
