@@ -1,5 +1,6 @@
 package io.barnabas.broker.cluster;
 
+import io.barnabas.broker.partition.CheckPeriod;
 import io.barnabas.broker.partition.Partitions;
 import io.barnabas.broker.partition.ShardPartitions;
 import io.barnabas.environment.ResourceBudget.Share;
@@ -18,10 +19,6 @@ import org.slf4j.LoggerFactory;
  */
 final class LogHeapLimits {
   private static final Logger LOG = LoggerFactory.getLogger(LogHeapLimits.class);
-  private static final long CHECK_EVERY_MS = 1_000;
-
-  /** A check visits every log, so with more than these the checks are further apart. */
-  private static final long LOGS_PER_SECOND = 10_000;
 
   /** Room for some ten producers, however many partitions there are. */
   private static final long MIN_PRODUCER_BYTES = 256;
@@ -33,7 +30,7 @@ final class LogHeapLimits {
   private final Partitions partitions;
   private final Limit producers;
   private final Limit segments;
-  private long logs;
+  private CheckPeriod period = CheckPeriod.of(0);
 
   LogHeapLimits(Shard home, Partitions partitions) {
     this.home = home;
@@ -68,7 +65,7 @@ final class LogHeapLimits {
   }
 
   void start() {
-    home.timers().schedule(CHECK_EVERY_MS * Math.max(1, logs / LOGS_PER_SECOND), this::check);
+    home.timers().schedule(period.ms(), this::check);
   }
 
   private void check() {
@@ -87,7 +84,7 @@ final class LogHeapLimits {
 
   private void limit(List<Usage> byShard) {
     Usage used = byShard.stream().reduce(Usage.NONE, Usage::plus);
-    logs = used.logs();
+    period = CheckPeriod.of(byShard.stream().mapToLong(Usage::logs).max().orElse(0));
     Allowance ofProducers = producers.allowance(used.logs(), used.producerBytes());
     Allowance ofSegments = segments.allowance(used.logs(), used.segmentBytes());
     partitions.orderAll(

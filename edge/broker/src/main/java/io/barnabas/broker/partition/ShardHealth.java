@@ -10,14 +10,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Checks the partitions of a shard every second: for hung and full disks, and repairs that are due.
+ * Checks the partitions of a shard each {@link CheckPeriod}: for hung and full disks, and repairs
+ * that are due.
  */
 final class ShardHealth {
   private static final Logger LOG = LoggerFactory.getLogger(ShardHealth.class);
-  private static final long CHECK_EVERY_MS = 1_000;
-
-  /** A check visits every partition, so with more than these the checks are further apart. */
-  private static final long PARTITIONS_PER_SECOND = 10_000;
 
   private final Shard shard;
   private final Collection<HostedPartition> partitions;
@@ -34,11 +31,7 @@ final class ShardHealth {
   }
 
   void start() {
-    shard.timers().schedule(periodMs(partitions.size()), this::check);
-  }
-
-  private static long periodMs(int partitions) {
-    return CHECK_EVERY_MS * Math.max(1, partitions / PARTITIONS_PER_SECOND);
+    shard.timers().schedule(CheckPeriod.of(partitions.size()).ms(), this::check);
   }
 
   /**
@@ -47,9 +40,7 @@ final class ShardHealth {
    */
   private void check() {
     start();
-    // The first check may find a write that has only just begun.
-    long maxStalledChecks =
-        1 + Math.ceilDiv(diskTimeoutMs - CHECK_EVERY_MS, periodMs(partitions.size()));
+    long maxStalledChecks = CheckPeriod.of(partitions.size()).checksFor(diskTimeoutMs);
     Set<HostedPartition> stalled = new HashSet<>();
     Set<Path> directories = new TreeSet<>();
     for (HostedPartition partition : partitions) {
