@@ -66,6 +66,9 @@ final class Intake {
   }
 
   private long nextDeliverable(long from) {
+    if (window.spans().available() == 0) {
+      return NONE;
+    }
     long nowMs = window.nowMs();
     for (Span span : window.spans().from(from)) {
       if (window.isDeliverable(span, nowMs)) {

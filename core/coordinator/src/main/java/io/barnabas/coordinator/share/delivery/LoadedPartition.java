@@ -111,27 +111,34 @@ final class LoadedPartition {
     intake.catchUp(current);
     intake.charge(current);
     writer.write(current);
-    long nowMs = window.nowMs();
     long delayMs = intake.delay().remainingMs(current.scheduling().delayMs());
-    long nextMs = delayMs > 0 ? nowMs + delayMs : Long.MAX_VALUE;
-    boolean hasDeadLetters = false;
-    for (Span span : window.spans().all()) {
-      hasDeadLetters |= span.isArchiving();
-      if (span.state() == Span.State.ACQUIRED || span.untilMs() > nowMs) {
-        nextMs = Math.min(nextMs, span.untilMs());
-      }
+    if (delayMs > 0) {
+      timer.watch(timer.after(delayMs));
     }
-    if (nextMs != Long.MAX_VALUE) {
-      timer.watch(timer.after(nextMs - nowMs));
-    }
-    if (hasDeadLetters) {
+    watch(window.spans().takeNewDeadlineMs());
+    if (window.spans().archiving() > 0) {
       relay.run(current);
     }
     onSettled.run();
   }
 
+  private void watch(long deadlineMs) {
+    if (deadlineMs != Long.MAX_VALUE) {
+      timer.watch(timer.after(deadlineMs - window.nowMs()));
+    }
+  }
+
+  /** The timer knew only the earliest deadline, so the next is looked for among all spans. */
   private long onTime(long nowNs) {
     settlement().expireLocks();
+    long nowMs = window.nowMs();
+    long nextMs = Long.MAX_VALUE;
+    for (Span span : window.spans().all()) {
+      if (span.state() == Span.State.ACQUIRED || span.untilMs() > nowMs) {
+        nextMs = Math.min(nextMs, span.untilMs());
+      }
+    }
+    watch(nextMs);
     settle();
     return DeadlineTimer.NONE;
   }
@@ -154,7 +161,7 @@ final class LoadedPartition {
   ShareCounts counts() {
     long waiting = Math.max(0, intake.log().endOffset(false) - window.endOffset());
     long inFlight = offsets(span -> span.state() == Span.State.ACQUIRED);
-    long archiving = offsets(Span::isArchiving);
+    long archiving = window.spans().archiving();
     long undelivered = offsets(span -> span.deliveryCount() == 0 && !span.isArchiving());
     long retrying = window.spans().offsets() - inFlight - archiving - undelivered;
     return new ShareCounts(waiting + undelivered, inFlight, retrying, archiving, relay.isBlocked());

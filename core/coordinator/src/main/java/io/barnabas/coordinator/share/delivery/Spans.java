@@ -8,14 +8,37 @@ import java.util.NavigableMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** Spans that do not overlap, by offset. */
+/**
+ * Spans that do not overlap, by offset. It keeps count, so that a fetch or an acknowledgement need
+ * not walk the locks of all other members.
+ */
 final class Spans {
   private final NavigableMap<Long, Span> byFirst = new TreeMap<>();
   private long offsets;
+  private long available;
+  private long archiving;
+  private long newDeadlineMs = Long.MAX_VALUE;
 
   /** How many offsets they have together. */
   long offsets() {
     return offsets;
+  }
+
+  /** How many offsets are available, now or later. */
+  long available() {
+    return available;
+  }
+
+  /** How many offsets wait for their dead letter. */
+  long archiving() {
+    return archiving;
+  }
+
+  /** The earliest of the spans that were put since the last call; {@code MAX_VALUE} if none. */
+  long takeNewDeadlineMs() {
+    long deadlineMs = newDeadlineMs;
+    newDeadlineMs = Long.MAX_VALUE;
+    return deadlineMs;
   }
 
   /** A view, in order. */
@@ -80,7 +103,10 @@ final class Spans {
             span.memberId(),
             span.untilMs(),
             span.write()));
-    offsets += span.count();
+    count(span, span.count());
+    if (span.untilMs() != Span.AT_ONCE) {
+      newDeadlineMs = Math.min(newDeadlineMs, span.untilMs());
+    }
   }
 
   /** Removes a part of one span. */
@@ -97,6 +123,12 @@ final class Spans {
     if (whole.last() > part.last()) {
       byFirst.put(part.last() + 1, whole.within(part.last() + 1, whole.last()));
     }
-    offsets -= part.count();
+    count(whole, -part.count());
+  }
+
+  private void count(Span like, long more) {
+    offsets += more;
+    available += like.state() == Span.State.AVAILABLE ? more : 0;
+    archiving += like.isArchiving() ? more : 0;
   }
 }

@@ -101,6 +101,22 @@ class SharePartitionTest {
   }
 
   @Test
+  void eachLockAndBackOffEndsOnTimeThoughNothingElseHappens() {
+    scene.scheduling = new Scheduling(5_000, 5_000, 0, false, false);
+    produce(1, 3);
+    scene.acknowledge("a", scene.fetch("a", 1), RELEASE);
+    scene.fetch("b", 1);
+    scene.pass(500);
+    scene.fetch("c", 1);
+
+    scene.pass(700);
+    assertThat(scene.counts()).isEqualTo(new ShareCounts(0, 1, 2, 0, false));
+    scene.pass(500);
+    assertThat(scene.counts()).isEqualTo(new ShareCounts(0, 0, 3, 0, false));
+    assertThat(msUntilDelivery()).isBetween(3_150L, 3_300L);
+  }
+
+  @Test
   void theBackOffDoublesUpToItsMaximumAndSurvivesALeaderChange() {
     scene.scheduling = new Scheduling(2_000, 7_000, 0, false, false);
     produce(1, 1);
