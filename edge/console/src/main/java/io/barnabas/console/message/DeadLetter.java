@@ -6,8 +6,11 @@ import io.barnabas.client.TopicPartition;
 import io.barnabas.client.consume.ConsumerRecord;
 import io.barnabas.record.RecordHeader;
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * A share group's dead letter (KIP-1191). Whoever may write to its topic can forge one.
@@ -44,8 +47,16 @@ record DeadLetter(
     return "";
   }
 
+  /** A record that was a dead letter itself keeps the headers that it had as such. */
   List<RecordHeader> ownHeaders() {
-    return letter.headers().stream().filter(it -> !it.key().startsWith(PREFIX)).toList();
+    Set<String> dropped = new HashSet<>();
+    List<RecordHeader> own = new ArrayList<>();
+    for (RecordHeader header : letter.headers().reversed()) {
+      if (!header.key().startsWith(PREFIX) || !dropped.add(header.key())) {
+        own.add(header);
+      }
+    }
+    return own.reversed();
   }
 
   /** Without {@code errors.deadletterqueue.copy.record.enable} it only points to the record. */

@@ -2,6 +2,7 @@ package io.barnabas.console.message;
 
 import io.barnabas.client.ClientException;
 import io.barnabas.client.Cluster;
+import io.barnabas.client.ServerErrorException;
 import io.barnabas.client.TopicPartition;
 import io.barnabas.client.admin.ListedOffset;
 import io.barnabas.client.admin.OffsetLookup;
@@ -15,6 +16,7 @@ import io.barnabas.client.produce.Producer;
 import io.barnabas.client.produce.ProducerRecord;
 import io.barnabas.client.produce.RecordMetadata;
 import io.barnabas.console.web.BadRequestException;
+import io.barnabas.protocol.ErrorCode;
 import io.barnabas.record.RecordHeader;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -48,7 +50,8 @@ public final class DeadLetterResend {
   /**
    * What came of it.
    *
-   * @param skipped the group's letters whose record is gone or too large, or of none of its topics
+   * @param skipped the group's letters whose record is gone, too large, invalid for its topic, or
+   *     of none of the group's topics
    * @param remaining offsets that were not reached
    * @param failure why it stopped early; empty if nothing failed
    */
@@ -164,11 +167,29 @@ public final class DeadLetterResend {
       Producer<ByteBuffer, ByteBuffer> producer) {
     Optional<ProducerRecord<ByteBuffer, ByteBuffer>> record =
         DeadLetter.of(letter).filter(it -> isAmong(it.source(), targets)).flatMap(this::recordOf);
-    if (record.isPresent()) {
-      RecordMetadata _ = producer.send(record.get()).await();
+    if (record.isPresent() && trySend(record.get(), producer)) {
       sent++;
     } else {
       skipped++;
+    }
+  }
+
+  /** False for a record that would be refused every time, and so hold up all behind it. */
+  private static boolean trySend(
+      ProducerRecord<ByteBuffer, ByteBuffer> record, Producer<ByteBuffer, ByteBuffer> producer) {
+    try {
+      RecordMetadata _ = producer.send(record).await();
+      return true;
+    } catch (ClientException e) {
+      if (e.kind() == ClientException.Kind.RECORD_TOO_LARGE
+          || ServerErrorException.isAmong(
+              e,
+              ErrorCode.MESSAGE_TOO_LARGE,
+              ErrorCode.RECORD_LIST_TOO_LARGE,
+              ErrorCode.INVALID_RECORD)) {
+        return false;
+      }
+      throw e;
     }
   }
 
@@ -211,6 +232,13 @@ public final class DeadLetterResend {
       return bytes < PIECE_BYTES;
     }
 
+    /** It is a piece of its own, so that no progress passes it uncounted. */
+    boolean endAt(OversizedMessage message) {
+      oversized = records.isEmpty() ? 1 : 0;
+      end = message.offset() + oversized;
+      return false;
+    }
+
     private static long sizeOf(@Nullable ByteBuffer bytes) {
       return bytes == null ? 0 : bytes.remaining();
     }
@@ -225,7 +253,7 @@ public final class DeadLetterResend {
             from,
             to,
             (record, status) -> status == TransactionStatus.ABORTED || piece.add(record),
-            _ -> ++piece.oversized > 0);
+            piece::endAt);
     return piece;
   }
 }

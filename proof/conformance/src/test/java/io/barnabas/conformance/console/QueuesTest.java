@@ -170,6 +170,31 @@ class QueuesTest {
         .contains("send the dead letters of share group pointed again");
   }
 
+  @Test
+  void aDeadLetterThatCannotGoBackHoldsNoOtherUp() throws Exception {
+    createDeadLetterTopic("packed");
+    ShareClients clients = queue("packed", true);
+    try (var producer =
+        clients.producer(Map.of("compression.type", "gzip", "max.request.size", 20 << 20))) {
+      // They fit their topic only compressed; the second is beyond the console too.
+      for (int bytes : List.of(3 << 19, 3 << 20)) {
+        producer.send(new ProducerRecord<>("packed", "key", "x".repeat(bytes))).get();
+      }
+    }
+    send(clients, "packed", "small", Map.of("__dlq.errors.topic", "own"));
+    try (var member = clients.member(Map.of())) {
+      handle(member, 3, _ -> REJECT);
+      awaitShown("packed", "'unsent':3");
+
+      assertThat(resend("packed", "dlq.packed", "packed"))
+          .isEqualTo("{'sent':1,'skipped':2,'remaining':0,'failure':''}");
+
+      assertThat(handle(member, 1, _ -> ACCEPT))
+          .map(QueuesTest::inWords)
+          .containsExactly("key small {__dlq.errors.topic=own}");
+    }
+  }
+
   /** With {@code -Dpictures=FOLDER} it keeps screenshots. */
   @Test
   @Tag("long")
