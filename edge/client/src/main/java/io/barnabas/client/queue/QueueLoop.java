@@ -123,7 +123,7 @@ public final class QueueLoop implements HandlerLoop {
 
   private void route(String name) {
     ClusterView view = cluster.describeTopics(Set.of(name), false);
-    TopicView topic = view.existing(name);
+    TopicView topic = topicIn(view, name);
     Map<BrokerAddress, Set<Partition>> byLeader = new HashMap<>();
     needsRoutes = false;
     for (var assigned : member.assignment()) {
@@ -140,6 +140,16 @@ public final class QueueLoop implements HandlerLoop {
     }
     byLeader.keySet().forEach(leader -> sessions.computeIfAbsent(leader, this::open));
     sessions.forEach((leader, it) -> it.session().want(byLeader.getOrDefault(leader, Set.of())));
+  }
+
+  /** A topic that is not there may be yet to come, or the broker may be behind. */
+  private static TopicView topicIn(ClusterView view, String name) {
+    TopicView topic = view.topic(name);
+    if (topic == null || topic.error() == ErrorCode.UNKNOWN_TOPIC_OR_PARTITION) {
+      throw ServerErrorException.ofTopic(
+          ErrorCode.UNKNOWN_TOPIC_OR_PARTITION, name, "there is no topic '" + name + "'");
+    }
+    return view.existing(name);
   }
 
   private Running open(BrokerAddress leader) {

@@ -105,6 +105,12 @@ final class ShareMembership {
                     request.highestVersion(),
                     ShareGroupHeartbeatResponse.class,
                     timeoutMs,
-                    ShareGroupHeartbeatResponse::errorCode));
+                    ShareMembership::checked));
+  }
+
+  /** Throws an error with the broker's own message, which says what is wrong with the group. */
+  private static int checked(ShareGroupHeartbeatResponse response) {
+    ServerErrorException.check(response.errorCode(), response.errorMessage());
+    return response.errorCode();
   }
 }

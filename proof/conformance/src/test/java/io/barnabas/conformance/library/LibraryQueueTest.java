@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.barnabas.client.Barnabas;
 import io.barnabas.client.ClientException;
 import io.barnabas.client.Handler;
+import io.barnabas.client.admin.GroupAdmin;
 import io.barnabas.conformance.broker.BrokerProcess;
 import io.barnabas.conformance.broker.BrokerSettings;
 import io.barnabas.conformance.broker.KafkaServer;
@@ -46,6 +47,7 @@ class LibraryQueueTest {
         .with("share.coordinator.state.topic.num.partitions", "1")
         .with("share.coordinator.state.topic.replication.factor", "1")
         .with("share.coordinator.state.topic.min.isr", "1")
+        .with("group.share.min.heartbeat.interval.ms", "200")
         .with("group.share.min.record.lock.duration.ms", "1000");
   }
 
@@ -53,6 +55,7 @@ class LibraryQueueTest {
   void eachMessageIsDoneOnceAndAFailedOneIsRetried() throws Exception {
     try (BrokerProcess process = BrokerProcess.start(settings())) {
       worksOff(process.broker().bootstrapServers());
+      waitsForItsTopic(process.broker().bootstrapServers());
     }
   }
 
@@ -152,6 +155,26 @@ class LibraryQueueTest {
           .containsExactly(0L, 0L);
       assertThat(admin.describeShareGroups(List.of("jobs")).all().get().get("jobs").members())
           .isEmpty();
+    }
+  }
+
+  private void waitsForItsTopic(String servers) throws Exception {
+    try (Admin admin = Admin.create(Map.of("bootstrap.servers", servers));
+        Barnabas barnabas = Barnabas.connect(servers)) {
+      new ShareClients(servers, "late")
+          .configure(admin, Map.of("share.heartbeat.interval.ms", "200"));
+      CompletableFuture<Void> worker = work(barnabas, "late", done::add);
+      GroupAdmin groups = new GroupAdmin(barnabas.cluster());
+      Eventually.holds(
+          () -> groups.list(List.of(), List.of()).stream().anyMatch(it -> it.id().equals("late")),
+          () -> worker);
+
+      barnabas.send("late", null, -1);
+
+      Eventually.holds(() -> done.contains(-1) || worker.isDone(), () -> done);
+      assertThat(worker).isNotDone();
+      assertThatThrownBy(() -> barnabas.queue("late", " ", Integer.class, done::add, 1))
+          .hasMessageContaining("empty");
     }
   }
 
