@@ -253,9 +253,14 @@ final class Mechanisms {
     return found.logins().get();
   }
 
-  /** Whether a user can log in with a password, by any of the mechanisms. Takes milliseconds. */
+  /**
+   * Whether a user can log in with a password, by any of the mechanisms. Takes milliseconds. As in
+   * PLAIN, an empty name or password never counts: an unset variable leaves one in the file.
+   */
   boolean accept(String user, String password) {
-    return byName.values().stream()
-        .anyMatch(mechanism -> mechanism.passwords().test(user, password));
+    return !user.isEmpty()
+        && !password.isEmpty()
+        && byName.values().stream()
+            .anyMatch(mechanism -> mechanism.passwords().test(user, password));
   }
 }

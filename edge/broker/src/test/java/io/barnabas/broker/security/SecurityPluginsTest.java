@@ -99,6 +99,22 @@ class SecurityPluginsTest {
   }
 
   @Test
+  void anEmptyNameOrPasswordDoesNotOpenTheConsole() {
+    String line = ".plain.sasl.jaas.config=PlainLoginModule required user_a='' user_=pw user_b=pw;";
+    ConsoleAccounts accounts =
+        new ConsoleAccounts(
+            config(
+                "sasl.enabled.mechanisms=PLAIN",
+                "listener.name.in" + line,
+                "listener.name.out" + line),
+            () -> ClusterImage.empty(""));
+
+    assertThat(accounts.accepts("a", "")).isFalse();
+    assertThat(accounts.accepts("", "pw")).isFalse();
+    assertThat(accounts.accepts("b", "pw")).isTrue();
+  }
+
+  @Test
   void aClientRefusesPluginsToo() {
     JaasText.Entry login = JaasText.parseEntry("PlainLoginModule required username=a password=b;");
     assertThatThrownBy(
