@@ -16,6 +16,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -152,12 +154,23 @@ public final class ContainerCommand implements Callable<Integer> {
             .toList();
     for (Path directory : formatted) {
       String stored = LogDirectories.metadata(directory).get("cluster.id");
-      if (stored != null && !id.orElse(stored).equals(stored)) {
+      if (stored != null && !isSameId(id.orElse(stored), stored)) {
         throw new ClientException(
             "%s belongs to the cluster %s, but CLUSTER_ID is %s"
                 .formatted(directory, stored, id.orElseThrow()));
       }
     }
     return !formatted.isEmpty();
+  }
+
+  /** Older releases of Kafka stored an id decoded and encoded again, which may change its end. */
+  private static boolean isSameId(String given, String stored) {
+    try {
+      return given.equals(stored)
+          || Arrays.equals(
+              Base64.getUrlDecoder().decode(given), Base64.getUrlDecoder().decode(stored));
+    } catch (IllegalArgumentException notBase64) {
+      return false;
+    }
   }
 }

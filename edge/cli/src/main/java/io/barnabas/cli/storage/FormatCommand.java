@@ -80,7 +80,8 @@ final class FormatCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    if (!clusterId.matches("[A-Za-z0-9_-]+")) {
+    // Kafka takes any text, such as base64 with its padding. meta.properties has it unescaped.
+    if (!clusterId.matches("[!-~&&[^\\\\]]+")) {
       throw new ClientException(
           "'" + clusterId + "' is not a cluster id; kafka-storage.sh random-uuid prints one");
     }
