@@ -97,6 +97,7 @@ public final class BrokerConfig {
    */
   public static void checkStart(BrokerConfig config) {
     config.listeners.checkControllerProtocols(config.values);
+    config.cluster.checkNotAloneByOversight();
     new InterBrokerListener(config).check();
   }
 

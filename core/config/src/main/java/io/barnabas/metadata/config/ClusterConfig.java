@@ -125,6 +125,15 @@ public final class ClusterConfig {
     return zooKeeper.isEmpty() && (isForOthers || !isBroker() || !isController());
   }
 
+  /** Each of several controllers would otherwise acknowledge writes as a cluster of its own. */
+  void checkNotAloneByOversight() {
+    if (isAlone() && (voters.size() > 1 || values.listOf(BOOTSTRAP).size() > 1)) {
+      throw new InvalidConfigException(
+          "%s names several controllers, but controller.listener.names is not set"
+              .formatted(voters.size() > 1 ? VOTERS : BOOTSTRAP));
+    }
+  }
+
   /** Whether the node is a cluster by itself. */
   public boolean isAlone() {
     return zooKeeper.isEmpty() && !isQuorum();

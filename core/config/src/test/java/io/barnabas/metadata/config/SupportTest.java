@@ -207,6 +207,19 @@ class SupportTest {
     BrokerConfig.checkStart(parse("listeners=PLAINTEXT://:1", line));
   }
 
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "controller.quorum.voters=1@a:1,2@b:1",
+        "controller.quorum.voters=1@a:1,2@b:1\nprocess.roles=broker,controller",
+        "controller.quorum.bootstrap.servers=a:1,b:1"
+      })
+  void oneOfSeveralControllersDoesNotStartAsAClusterOfItsOwn(String lines) {
+    assertThatThrownBy(() -> BrokerConfig.checkStart(parse(lines)))
+        .hasMessageContaining("controller.listener.names is not set");
+    BrokerConfig.checkStart(parse("controller.quorum.voters=1@a:1"));
+  }
+
   @Test
   void aClusterWithoutTheDefaultInterBrokerListenerIsWarnedOf() {
     BrokerConfig config = parse("listeners=SSL://:1", "zookeeper.connect=zk:2181");
