@@ -17,7 +17,8 @@ RUN ln -s /opt/barnabas-* /opt/barnabas \
  && ln -s /opt/barnabas /opt/kafka \
  && ln -s /opt/barnabas/bin /opt/bitnami/kafka/bin \
  && for run in /etc/kafka/docker/run /etc/confluent/docker/run /opt/bitnami/scripts/kafka/run.sh \
-      /opt/bitnami/scripts/kafka/entrypoint.sh; do ln -s /opt/barnabas/bin/container-entrypoint "$run"; done \
+      /opt/bitnami/scripts/kafka/entrypoint.sh /entrypoint.sh /run.sh; \
+      do ln -s /opt/barnabas/bin/container-entrypoint "$run"; done \
  && for tool in /opt/barnabas/bin/*.sh; do ln -s "$tool" "/usr/bin/$(basename "$tool" .sh)"; done \
  && ln -s busybox /usr/local/bin/nc \
  && ln -s busybox /usr/local/bin/wget \

@@ -45,6 +45,9 @@ final class ContainerSettings {
     Map<String, String> given = VariableNames.settings(container.variables());
     settings.putAll(given);
     settings.putAll(overrides);
+    if (container.isForBitnami() && mounted.isEmpty()) {
+      addQuorumDefaults();
+    }
     addListeners(given, mounted.isEmpty());
     settings.putAll(overrides);
     addSecretFiles();
@@ -58,6 +61,17 @@ final class ContainerSettings {
 
   private boolean isSet(String name) {
     return !settings.getOrDefault(name, "").isEmpty();
+  }
+
+  /** Bitnami's image has these in its own file, so Compose files may name only the voters. */
+  private void addQuorumDefaults() {
+    if (isSet("controller.quorum.voters") && !isSet("zookeeper.connect")) {
+      String roles = settings.computeIfAbsent("process.roles", _ -> "broker,controller");
+      String name = settings.computeIfAbsent("controller.listener.names", _ -> "CONTROLLER");
+      if (roles.contains("broker") && roles.contains("controller") && name.equals("CONTROLLER")) {
+        settings.putIfAbsent(LISTENERS, "PLAINTEXT://:9092,CONTROLLER://:9093");
+      }
+    }
   }
 
   private void addListeners(Map<String, String> given, boolean isStock) {

@@ -32,6 +32,8 @@ import org.apache.kafka.clients.admin.Admin;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Environments as they are written for the apache, confluentinc and bitnami images. */
 @Timeout(180)
@@ -189,6 +191,35 @@ class ImageVariablesTest {
     }
     assertThat(root.resolve("bitnami/kafka/data/meta.properties")).exists();
     assertThat(settings()).containsEntry("ssl.client.auth", "required");
+  }
+
+  @Test
+  void bitnamiWithNothingButItsVoters() throws IOException {
+    set("KAFKA_CFG_NODE_ID=0\nKAFKA_CFG_CONTROLLER_QUORUM_VOTERS=0@a:9093,1@b:9093,2@c:9093");
+
+    BrokerConfig config = BrokerConfig.parse(settings(), new HostDefaults(1, "unused"));
+
+    BrokerConfig.checkStart(config);
+    assertThat(config.cluster().isQuorum()).isTrue();
+    assertThat(config.listeners().controllers().getFirst().port()).isEqualTo(9093);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "ciWo7IWazngRchmPES6q5A==, ciWo7IWazngRchmPES6q5A",
+    "abcdefghijklmnopqrstuv, abcdefghijklmnopqrstug",
+    "my.cluster+1/a, my.cluster+1/a"
+  })
+  void aClusterIdIsKeptAndFitsWhatOlderKafkaStored(String given, String stored) throws IOException {
+    quorum("KAFKA_", "PLAINTEXT", "PLAINTEXT");
+    set("CLUSTER_ID=" + given);
+    Path file = Path.of(settings().get("log.dirs"), "meta.properties");
+    assertThat(UserProperties.read(file)).containsEntry("cluster.id", given);
+
+    Files.writeString(file, "version=1\nnode.id=0\ncluster.id=" + stored);
+    assertThat(run()).as("%s", said).isZero();
+    set("CLUSTER_ID=" + ID);
+    refused("belongs to the cluster " + stored);
   }
 
   @Test
