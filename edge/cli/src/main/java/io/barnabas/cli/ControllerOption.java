@@ -12,6 +12,10 @@ public final class ControllerOption {
       description = "A controller of the cluster, or several, instead of brokers.")
   private @Nullable String controllers;
 
+  public boolean isSet() {
+    return controllers != null;
+  }
+
   /** A client of the controllers if they are named, else of the brokers. */
   public Cluster cluster(ConnectionOptions connection) {
     return controllers == null ? connection.cluster() : connection.controllers(controllers);

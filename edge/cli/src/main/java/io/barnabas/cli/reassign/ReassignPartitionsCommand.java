@@ -2,6 +2,7 @@ package io.barnabas.cli.reassign;
 
 import io.barnabas.cli.ConnectionOptions;
 import io.barnabas.cli.Console;
+import io.barnabas.cli.ControllerOption;
 import io.barnabas.cli.Tool;
 import io.barnabas.cli.ToolVersion;
 import io.barnabas.cli.UsageException;
@@ -40,6 +41,7 @@ public final class ReassignPartitionsCommand implements Callable<Integer> {
 
   private final Console console;
   @Mixin private final ConnectionOptions connection = new ConnectionOptions();
+  @Mixin private final ControllerOption controllers = new ControllerOption();
 
   @Option(names = "--generate", description = "Propose a plan; needs the next two options.")
   private boolean generate;
@@ -119,7 +121,12 @@ public final class ReassignPartitionsCommand implements Callable<Integer> {
           "Command must include exactly one action: --generate, --execute, --verify, --cancel,"
               + " --list");
     }
-    try (Cluster cluster = connection.cluster()) {
+    if (controllers.isSet() && !list && !(cancel && preservesThrottles)) {
+      throw new UsageException(
+          "--bootstrap-controller is for --list, and for --cancel with --preserve-throttles; use"
+              + " --bootstrap-server");
+    }
+    try (Cluster cluster = controllers.cluster(connection)) {
       Moves moves = new Moves(cluster, console.out());
       if (generate) {
         new Proposal(cluster, console.out())

@@ -7,11 +7,13 @@ import io.barnabas.cli.Tool;
 import io.barnabas.cli.ToolRun;
 import io.barnabas.cli.acls.AclsCommand;
 import io.barnabas.cli.configs.ConfigsCommand;
+import io.barnabas.cli.reassign.ReassignPartitionsCommand;
 import io.barnabas.metadata.config.BrokerConfig;
 import io.barnabas.metadata.config.HostDefaults;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
@@ -77,6 +79,23 @@ class BootstrapControllerTest {
     run(AclsCommand::new, "--add --allow-principal User:ann --operation Read --topic t");
 
     assertThat(run(AclsCommand::new, "--list").out()).contains("User:ann");
+  }
+
+  @Test
+  void reassignmentsAreListedAndCancelledButNotBegun(@TempDir Path folder) throws IOException {
+    Path file =
+        Files.writeString(
+            folder.resolve("plan.json"),
+            "{\"version\":1,\"partitions\":[{\"topic\":\"t\",\"partition\":0,\"replicas\":[1]}]}");
+    String plan = " --reassignment-json-file " + file;
+
+    assertThat(run(ReassignPartitionsCommand::new, "--list").out())
+        .contains("No partition reassignments found.");
+    ToolRun cancel = run(ReassignPartitionsCommand::new, "--cancel --preserve-throttles" + plan);
+    assertThat(cancel.exitCode()).as(cancel.err()).isZero();
+    assertThat(cancel.out()).contains("None of the specified partition reassignments are active.");
+    assertThat(run(ReassignPartitionsCommand::new, "--execute" + plan).err())
+        .contains("use --bootstrap-server");
   }
 
   @Test
