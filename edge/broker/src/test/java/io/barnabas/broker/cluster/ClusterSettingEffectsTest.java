@@ -11,11 +11,14 @@ import io.barnabas.environment.simulated.SimulatedWorld;
 import io.barnabas.metadata.config.PropertiesText;
 import io.barnabas.protocol.message.DescribeQuorumRequest;
 import io.barnabas.protocol.message.DescribeQuorumResponse;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -39,6 +42,10 @@ class ClusterSettingEffectsTest {
           controller.quorum.fetch.timeout.ms=15000 | '' | fail over | 14000
           controller.quorum.fetch.max.bytes=1 | '' | join late | 6000
           controller.quorum.fetch.snapshot.max.bytes=100 | metadata.log.max.record.bytes.between.snapshots=2000 | join late | 6000
+          controller.quorum.election.backoff.max.ms=160000 | controller.quorum.fetch.timeout.ms=60000 | resign | 1500
+          replica.lag.time.max.ms=5000 | replica.lag.time.max.ms=1000 | drop follower | 4000
+          log.disk.timeout.ms=6000 | log.disk.timeout.ms=2000 | drop hung leader | 4500
+          log.scrub.interval.ms=14000 | log.scrub.interval.ms=1000 | find corruption | 5000
           """)
   void aSettingMakesItTakeLonger(String line, String beside, String probe, long boundMs) {
     assertThat(measure(probe, beside)).as("without").isLessThan(boundMs);
@@ -47,12 +54,32 @@ class ClusterSettingEffectsTest {
 
   @Test
   void aVoterThatFailsIsAskedAgainAfterTheBackOff() {
-    assertThat(requestsIn10s("controller.quorum.retry.backoff.ms=20")).isGreaterThan(6);
-    assertThat(requestsIn10s("controller.quorum.retry.backoff.ms=4000")).isBetween(1, 5);
+    assertThat(requestsIn10s("controller.quorum.retry.backoff.ms=20", true)).isGreaterThan(6);
+    assertThat(requestsIn10s("controller.quorum.retry.backoff.ms=4000", true)).isBetween(1, 5);
   }
 
-  /** In the second voter's place is something that hangs up. */
-  private static int requestsIn10s(String line) {
+  @Test
+  void aSilentVoterIsAskedAgainAfterTheRequestTimeout() {
+    assertThat(requestsIn10s("controller.quorum.request.timeout.ms=500", false)).isGreaterThan(6);
+    assertThat(requestsIn10s("controller.quorum.request.timeout.ms=8000", false)).isBetween(1, 5);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"30000, true", "600, false"})
+  void aFollowerGivesUpOnAResponseAfterTheSocketTimeout(String timeoutMs, boolean staysInSync) {
+    ReplicatedTopic topic =
+        new ReplicatedTopic(
+            Map.of(),
+            Map.of("replica.socket.timeout.ms", timeoutMs, "replica.lag.time.max.ms", "4000"));
+    topic.cluster.link(1, 2).slowBy(800 * MS_NS);
+    topic.produce(1);
+    topic.pass(1);
+
+    assertThat(topic.partition().isr().contains(2)).isEqualTo(staysInSync);
+  }
+
+  /** In the second voter's place is something that hangs up, or says nothing. */
+  private static int requestsIn10s(String line, boolean hangsUp) {
     SimulatedQuorum quorum = SimulatedQuorum.ofVoters(7, 2);
     AtomicInteger requests = new AtomicInteger();
     SimulatedWorld world = quorum.world();
@@ -68,7 +95,9 @@ class ClusterSettingEffectsTest {
                       public void onFrame(Exchange exchange) {
                         requests.incrementAndGet();
                         exchange.complete();
-                        connection.close("no voter");
+                        if (hangsUp) {
+                          connection.close("no voter");
+                        }
                       }
 
                       @Override
@@ -90,6 +119,10 @@ class ClusterSettingEffectsTest {
       case "first election" -> msOf(quorum.world(), () -> start(quorum, settings, 1, 2, 3));
       case "fail over" -> failOver(quorum, settings);
       case "join late" -> joinLate(quorum, settings);
+      case "resign" -> resign(settings);
+      case "drop follower" -> dropFromIsr(settings, 2, it -> it.cluster.link(2, 1).cut());
+      case "drop hung leader" -> dropFromIsr(settings, 1, it -> it.disk(1).setHung(true));
+      case "find corruption" -> findCorruption(settings);
       default -> throw new IllegalArgumentException(probe);
     };
   }
@@ -102,6 +135,56 @@ class ClusterSettingEffectsTest {
       client.ask(9, Topics.request(1, "t", Map.of(0, Topics.batch(10))));
     }
     return msOf(topic.cluster.world(), () -> topic.produce(4));
+  }
+
+  private static long dropFromIsr(
+      Map<String, String> settings, int node, Consumer<ReplicatedTopic> fault) {
+    ReplicatedTopic topic = new ReplicatedTopic(Map.of(), settings);
+    topic.produce(1);
+    fault.accept(topic);
+    topic.cluster.connect(1).send(9, Topics.request(1, "t", Map.of(0, Topics.batch(10))));
+    return msUntilOutOfSync(topic, node);
+  }
+
+  /** In a segment that nobody reads, after the first pass over it. */
+  private static long findCorruption(Map<String, String> settings) {
+    ReplicatedTopic topic = new ReplicatedTopic(Map.of(), settings);
+    topic.produce(2);
+    topic.stop(3);
+    topic.start(3);
+    topic.pass(3);
+    assertThat(topic.partition().isr()).contains(3);
+    try {
+      topic.damage(3, ReplicatedTopic.FIRST_SEGMENT, "flip 75");
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+    return msUntilOutOfSync(topic, 3);
+  }
+
+  private static long msUntilOutOfSync(ReplicatedTopic topic, int node) {
+    return msOf(
+        topic.cluster.world(),
+        () -> topic.cluster.await(() -> !topic.partition().isr().contains(node)));
+  }
+
+  /** The successor that the leader names first reaches no other, so the second has its turn. */
+  private static long resign(Map<String, String> settings) {
+    SimulatedQuorum quorum = SimulatedQuorum.ofVoters(7, 5);
+    var started = IntStream.rangeClosed(1, 5).mapToObj(it -> quorum.begin(it, settings)).toList();
+    started.forEach(quorum::await);
+    int old = IntStream.rangeClosed(1, 5).filter(it -> leads(quorum, it)).findAny().orElseThrow();
+    List<Integer> others = IntStream.rangeClosed(1, 5).filter(it -> it != old).boxed().toList();
+    others.stream().skip(1).forEach(it -> quorum.link(others.getFirst(), it).cut());
+    var _ = quorum.await(started.get(old - 1)).stop();
+    return msOf(
+        quorum.world(),
+        () ->
+            quorum.await(
+                () -> {
+                  quorum.world().runFor(500 * MS_NS);
+                  return others.stream().skip(1).anyMatch(it -> leads(quorum, it));
+                }));
   }
 
   private static long failOver(SimulatedQuorum quorum, Map<String, String> settings) {

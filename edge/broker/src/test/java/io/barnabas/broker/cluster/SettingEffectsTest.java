@@ -47,6 +47,8 @@ log.retention.check.interval.ms | 9223372036854775807 | start of expired | 2 | 0
 log.segment.bytes | 1048576 | start of old and new | 0 | 1
 log.roll.ms | 60000 | start of old and new | 0 | 1
 log.roll.hours | 1 | start of old and new | 0 | 1
+advertised.host.name | 127.0.0.2 | advertised address | 127.0.0.1:9092 | 127.0.0.2:9092
+advertised.port | 19092 | advertised address | 127.0.0.1:9092 | 127.0.0.1:19092
 max.incremental.fetch.session.cache.slots | 0 | fetch session | true | false
 group.min.session.timeout.ms | 11000 | join for 10 s | NONE | INVALID_SESSION_TIMEOUT
 group.max.session.timeout.ms | 9000 | join for 10 s | NONE | INVALID_SESSION_TIMEOUT

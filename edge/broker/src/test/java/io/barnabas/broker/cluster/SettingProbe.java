@@ -17,6 +17,8 @@ import io.barnabas.protocol.message.InitProducerIdResponse;
 import io.barnabas.protocol.message.JoinGroupRequest;
 import io.barnabas.protocol.message.JoinGroupRequest.JoinGroupRequestProtocol;
 import io.barnabas.protocol.message.JoinGroupResponse;
+import io.barnabas.protocol.message.MetadataRequest;
+import io.barnabas.protocol.message.MetadataResponse;
 import io.barnabas.protocol.message.OffsetCommitRequest;
 import io.barnabas.protocol.message.OffsetCommitRequest.OffsetCommitRequestPartition;
 import io.barnabas.protocol.message.OffsetCommitRequest.OffsetCommitRequestTopic;
@@ -56,6 +58,7 @@ record SettingProbe(SimulatedBroker broker, Clock clock) {
       case "start of old records" -> logStartAfter(-2 * HOUR_MS, -2 * HOUR_MS, 360_000);
       case "start of old and new" -> logStartAfter(-200 * HOUR_MS, -100 * HOUR_MS, 360_000);
       case "start of expired" -> logStartAfter(-200 * HOUR_MS, -200 * HOUR_MS, 360_000);
+      case "advertised address" -> advertisedAddress();
       case "fetch session" -> broker.connect().<FetchResponse>ask(11, fetch()).sessionId() != 0;
       case "join for 10 s" -> join();
       case "second classic member" -> secondClassicMember();
@@ -95,6 +98,11 @@ record SettingProbe(SimulatedBroker broker, Clock clock) {
     produce(record(0, 1).producer(7, (short) 0, 0));
     broker.runForMs(waitMs);
     return Topics.error(produce(record(0, 1).producer(7, (short) 0, 5)));
+  }
+
+  private String advertisedAddress() {
+    MetadataResponse response = broker.connect().ask(9, new MetadataRequest());
+    return response.brokers().getFirst().host() + ":" + response.brokers().getFirst().port();
   }
 
   private static FetchRequest fetch() {
