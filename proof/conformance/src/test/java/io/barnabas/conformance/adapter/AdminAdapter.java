@@ -59,10 +59,11 @@ final class AdminAdapter implements OfficialAdmin {
   public Map<Integer, PartitionState> describeTopic(String name) {
     Map<Integer, PartitionState> partitions = new TreeMap<>();
     for (TopicPartitionInfo partition : TopicDescriptions.of(admin, name).partitions()) {
+      // Null too where the brokers and the partitions came from nodes that disagree.
+      int leader = partition.leader() == null ? -1 : partition.leader().id();
       partitions.put(
           partition.partition(),
-          new PartitionState(
-              partition.leader().id(), ids(partition.replicas()), ids(partition.isr())));
+          new PartitionState(leader, ids(partition.replicas()), ids(partition.isr())));
     }
     return partitions;
   }
