@@ -9,8 +9,11 @@ import io.barnabas.log.journal.JournalKey;
 import io.barnabas.log.journal.JournalSpill;
 import io.barnabas.log.journal.RecoveredLog;
 import io.barnabas.log.segment.TailMemory;
+import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -138,6 +141,7 @@ public final class ShardJournal {
    */
   private void flushOldest() {
     long due = Math.max(journal.foundSequence(), lastSequence - journal.terms().fileCount() / 2);
+    List<JournaledLog> stillDirty = new ArrayList<>();
     while (flushes < MAX_FLUSHES && !dirty.isEmpty()) {
       JournaledLog oldest = dirty.getFirst();
       if (oldest.oldestKept() == Long.MAX_VALUE) {
@@ -145,20 +149,35 @@ public final class ShardJournal {
         continue;
       }
       if (oldest.oldestKept() > due) {
-        return;
+        break;
       }
       dirty.removeFirst();
-      flushes++;
-      oldest.flush().whenComplete((_, error) -> onFlushed(oldest, error == null));
+      flush(oldest, stillDirty);
+    }
+    dirty.addAll(stillDirty);
+  }
+
+  /** A flush that ends at once must not recurse, nor be repeated in the same pass. */
+  private void flush(JournaledLog log, List<JournaledLog> stillDirty) {
+    flushes++;
+    CompletableFuture<Void> flush = log.flush().toCompletableFuture();
+    if (flush.isDone()) {
+      onFlushed(log, !flush.isCompletedExceptionally(), stillDirty);
+    } else {
+      CompletionStage<Void> _ =
+          flush.whenComplete(
+              (_, error) -> {
+                onFlushed(log, error == null, dirty);
+                flushOldest();
+              });
     }
   }
 
   /** A log that can't be flushed is asked again when it has become well, and written to. */
-  private void onFlushed(JournaledLog log, boolean isWell) {
+  private void onFlushed(JournaledLog log, boolean isWell, Collection<JournaledLog> stillDirty) {
     flushes--;
     if (isWell && log.oldestSequence() < Long.MAX_VALUE) {
-      dirty.add(log);
+      stillDirty.add(log);
     }
-    flushOldest();
   }
 }

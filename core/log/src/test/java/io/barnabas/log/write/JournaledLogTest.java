@@ -31,6 +31,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class JournaledLogTest {
@@ -131,7 +132,24 @@ class JournaledLogTest {
       note(other, await(append(other, offset, 3_000)), offset + 1);
       world.runFor(10_000_000);
     }
-    assertThat(flushed).startsWith("cut", "other");
+    assertThat(flushed).containsExactly("cut", "other");
+  }
+
+  /** As those of a failed disk do. A stack overflow would be lost in a future. */
+  @Test
+  void manyFlushesThatEndAtOnceDoNotDeepenTheStack() {
+    ShardJournal owner = ShardJournal.of(shard(), journal, new TailMemory(1 << 20));
+    List<Long> depths = new ArrayList<>();
+    for (int i = 0; i < 100; i++) {
+      Runnable onFlush = () -> depths.add(StackWalker.getInstance().walk(Stream::count));
+      note(register(owner, identity("topic" + i), onFlush), 1, 1);
+    }
+    JournaledLog other = register(owner, OTHER);
+    for (int offset = 0; offset < 100 && depths.isEmpty(); offset++) {
+      await(append(other, offset, 3_000));
+      world.runFor(10_000_000);
+    }
+    assertThat(depths).hasSize(100).containsOnly(depths.getFirst());
   }
 
   private PartitionLog open(Journal used) {
