@@ -25,7 +25,6 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Predicate;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.apache.kafka.clients.admin.Admin;
@@ -82,7 +81,7 @@ final class WatchedCluster implements AutoCloseable {
       restart(id);
     }
     for (BrokerProcess process : processes.values()) {
-      process.awaitOutput(Pattern.compile("Barnabas is ready"));
+      process.awaitReady();
     }
   }
 

@@ -72,7 +72,7 @@ class StorageLimitsTest {
   private void start(BrokerSettings chosen) throws IOException {
     settings = chosen;
     broker = BrokerProcess.launch(through, settings);
-    broker.awaitOutput(Pattern.compile("is ready at"));
+    broker.awaitReady();
     wire = Wire.to(broker.broker(), 120_000);
   }
 

@@ -89,7 +89,7 @@ final class Machine {
   }
 
   void awaitReady() throws IOException {
-    process.awaitOutput(Pattern.compile("Barnabas is ready"));
+    process.awaitReady();
   }
 
   /** Of the active controller. */

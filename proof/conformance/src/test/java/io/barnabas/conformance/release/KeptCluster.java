@@ -21,7 +21,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
@@ -85,7 +84,7 @@ final class KeptCluster implements AutoCloseable {
       processes.add(BrokerProcess.launch(settings(id).madeBy(make)));
     }
     for (BrokerProcess process : processes) {
-      process.awaitOutput(Pattern.compile("Barnabas is ready"));
+      process.awaitReady();
     }
   }
 

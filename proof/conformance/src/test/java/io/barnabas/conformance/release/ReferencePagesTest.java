@@ -175,7 +175,7 @@ class ReferencePagesTest {
             Admin.create(
                 Map.<String, Object>of("bootstrap.servers", process.broker().bootstrapServers()));
         HttpClient http = HttpClient.newHttpClient()) {
-      process.awaitOutput(Pattern.compile("Barnabas is ready"));
+      process.awaitReady();
       admin.createTopics(List.of(new NewTopic("t", 1, (short) 1))).all().get();
       admin
           .alterConsumerGroupOffsets(

@@ -15,7 +15,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
-import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -44,7 +43,7 @@ class ReleasedInterfacesTest {
             .with("console.port", "" + port);
     try (BrokerProcess broker = BrokerProcess.start(settings);
         HttpClient http = HttpClient.newHttpClient()) {
-      broker.awaitOutput(Pattern.compile("Barnabas is ready"));
+      broker.awaitReady();
       assertThat(Files.readAllLines(LISTS.resolve("console-routes.txt")))
           .isNotEmpty()
           .allMatch(route -> isServed(http, port, route));

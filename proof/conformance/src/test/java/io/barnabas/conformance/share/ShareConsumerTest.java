@@ -26,7 +26,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.ListShareGroupOffsetsSpec;
@@ -56,7 +55,7 @@ class ShareConsumerTest {
                 .with("console.port", "" + CONSOLE_PORT)
                 .with("share.coordinator.state.topic.num.partitions", "3")
                 .with("group.share.min.record.lock.duration.ms", "1000"));
-    process.awaitOutput(Pattern.compile("is ready"));
+    process.awaitReady();
     admin = Admin.create(Map.of("bootstrap.servers", process.broker().bootstrapServers()));
   }
 

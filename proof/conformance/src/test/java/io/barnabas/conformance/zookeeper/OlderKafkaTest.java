@@ -9,7 +9,6 @@ import io.barnabas.conformance.broker.Make;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -97,7 +96,7 @@ class OlderKafkaTest {
       cluster.process(0).kill();
 
       cluster.start(Make.barnabas());
-      cluster.process(0).awaitOutput(Pattern.compile("is ready"));
+      cluster.process(0).awaitReady();
       console(cluster, "three\n", "ConsoleProducer --request-required-acks 1 --broker-list");
       assertThat(Shop.read(cluster, "letters", "readers", List.of("three")))
           .containsExactly("two", "three");
