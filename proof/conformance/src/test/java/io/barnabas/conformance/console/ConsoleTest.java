@@ -62,8 +62,6 @@ class ConsoleTest {
       receiveAlerts(browser);
       lookAround(browser);
       deleteTopic(browser);
-
-      assertThat(browser.complaints()).isEmpty();
     }
   }
 
@@ -77,6 +75,7 @@ class ConsoleTest {
 
   /** Once there is a password, everybody needs it. */
   private static void logIn(Browser browser) throws IOException {
+    assertThat(browser.complaints()).isEmpty();
     browser.click("Password…");
     browser.type("new", "hunger artist");
     browser.click("Set");
@@ -85,6 +84,8 @@ class ConsoleTest {
     browser.type("password", "hunger artist");
     browser.click("Log in");
     browser.see("All is well");
+    // The page asks every few seconds, also in the moment in which its session has ended.
+    assertThat(browser.complaints()).allMatch(line -> line.matches(".*/api/overview .* 401 .*"));
   }
 
   private static void createTopic(Browser browser) throws IOException {
@@ -231,10 +232,14 @@ class ConsoleTest {
     browser.click("Settings");
     browser.click("Delete the topic…");
     browser.type("confirm", "odd_na-me.1");
+    assertThat(browser.complaints()).isEmpty();
     browser.clickOn("//dialog//button[normalize-space(.) = 'Delete the topic']");
     browser.see("There is no topic yet");
     browser.click("Audit");
     browser.see("delete topic odd_na-me.1");
+    // The topic's page may have asked for it once more when it was gone.
+    assertThat(browser.complaints())
+        .allMatch(line -> line.matches(".*/api/topics/odd_na-me.1 .* status of 4.*"));
   }
 
   @Test
