@@ -4,6 +4,8 @@
 set -eu
 root=$(cd "$(dirname "$0")" && pwd)
 . "$root/bin/select-jdk" || exit 1
+# Without the checkers a build ends before the second compiler has paid for its work.
+case " $* " in *" -Dquick "*) export MAVEN_OPTS="-XX:TieredStopAtLevel=1 ${MAVEN_OPTS:-}" ;; esac
 if command -v mvn >/dev/null 2>&1; then
   exec mvn "$@"
 fi

@@ -10,6 +10,7 @@
   <name>Barnabas</name>
 
   <modules>
+    <module>build/checker</module>
     <module>build/property</module>
     <module>build/message-generator</module>
     <module>core/environment</module>
@@ -254,33 +255,31 @@
       <id>checked</id>
       <activation>
         <property><name>!quick</name></property>
+        <file><missing>${basedir}/src/main/java/io/barnabas/checker</missing></file>
       </activation>
       <build>
         <plugins>
           <plugin>
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-compiler-plugin</artifactId>
+            <dependencies>
+              <dependency><groupId>io.barnabas</groupId><artifactId>barnabas-checker</artifactId><version>${project.version}</version></dependency>
+            </dependencies>
             <configuration>
+              <compilerId>checking</compilerId>
               <compilerArgs>
                 <arg>-XDcompilePolicy=simple</arg>
                 <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
                 <arg>--should-stop=ifError=FLOW</arg>
                 <arg>-Xlint:all,-processing,-serial,-classfile,-options,-exports,-requires-automatic,-this-escape</arg>
                 <arg>-Werror</arg>
-                <arg>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/target/generated-.*/.* -Xep:NullAway:ERROR -XepOpt:NullAway:AnnotatedPackages=io.barnabas -XepOpt:NullAway:ExcludedClassAnnotations=javax.annotation.processing.Generated -XepOpt:NullAway:JSpecifyMode=false</arg>
+                <arg>-XepDisableWarningsInGeneratedCode</arg>
+                <arg>-XepExcludedPaths:.*/target/generated-.*/.*</arg>
+                <arg>-Xep:NullAway:ERROR</arg>
+                <arg>-XepOpt:NullAway:AnnotatedPackages=io.barnabas</arg>
+                <arg>-XepOpt:NullAway:ExcludedClassAnnotations=javax.annotation.processing.Generated</arg>
+                <arg>-XepOpt:NullAway:JSpecifyMode=false</arg>
               </compilerArgs>
-              <annotationProcessorPaths>
-                <path>
-                  <groupId>com.google.errorprone</groupId>
-                  <artifactId>error_prone_core</artifactId>
-                  <version>${error-prone.version}</version>
-                </path>
-                <path>
-                  <groupId>com.uber.nullaway</groupId>
-                  <artifactId>nullaway</artifactId>
-                  <version>${nullaway.version}</version>
-                </path>
-              </annotationProcessorPaths>
             </configuration>
             <executions>
               <execution>
@@ -290,7 +289,9 @@
                     <arg>-XDcompilePolicy=simple</arg>
                     <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
                     <arg>--should-stop=ifError=FLOW</arg>
-                    <arg>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/target/generated-.*/.* -Xep:NullAway:OFF</arg>
+                    <arg>-XepDisableWarningsInGeneratedCode</arg>
+                    <arg>-XepExcludedPaths:.*/target/generated-.*/.*</arg>
+                    <arg>-Xep:NullAway:OFF</arg>
                   </compilerArgs>
                 </configuration>
               </execution>

@@ -29,6 +29,11 @@
   <build>
     <plugins>
       <plugin>
+        <!-- The modules that are left all wait for this one, so its tests take both cores. -->
+        <artifactId>maven-surefire-plugin</artifactId>
+        <configuration><forkCount>2</forkCount></configuration>
+      </plugin>
+      <plugin>
         <artifactId>maven-jar-plugin</artifactId>
         <executions>
           <execution>
