@@ -40,7 +40,12 @@ public final class SharedBroker implements ParameterResolver {
     static Running start() {
       try {
         Path folder = Files.createTempDirectory("conformance");
-        return new Running(BrokerProcess.start(BrokerSettings.in(folder).forGroups()), folder);
+        // Tests write records with old timestamps, which a retention check would delete.
+        BrokerSettings settings =
+            BrokerSettings.in(folder)
+                .forGroups()
+                .with("log.retention.check.interval.ms", "86400000");
+        return new Running(BrokerProcess.start(settings), folder);
       } catch (IOException e) {
         throw new UncheckedIOException(e);
       }
