@@ -6,6 +6,7 @@ import io.barnabas.conformance.broker.Broker;
 import io.barnabas.conformance.broker.SharedBroker;
 import io.barnabas.conformance.client.Clients;
 import io.barnabas.conformance.client.Committed;
+import io.barnabas.conformance.client.FailedOperationException;
 import io.barnabas.conformance.client.OfficialConsumer;
 import io.barnabas.conformance.client.OfficialGroups;
 import io.barnabas.conformance.client.Release;
@@ -39,7 +40,10 @@ class MigrationTest {
     try (OfficialGroups groups = clients.groups();
         Rolling rolling = new Rolling(clients, group, topic)) {
       rolling.start(classic);
-      rolling.awaitReadOfAll();
+      // Committed now, since those who leave later may all hold the same half of the partitions.
+      Eventually.holds(
+          () -> rolling.commitAll() && groups.offsets(group).equals(allRead(topic)),
+          () -> groups.offsets(group));
       assertThat(groups.describe(group).type()).isEqualTo("Classic");
       rolling.replace(0, Assignor.SERVER_UNIFORM);
       assertThat(groups.describe(group).type()).isEqualTo("Consumer");
@@ -51,9 +55,13 @@ class MigrationTest {
           () -> groups.describe(group).type().equals("Classic"), () -> groups.describe(group));
       assertThat(groups.offsets(group))
           .as("what members committed before they left")
-          .containsOnlyKeys(GroupTopics.partitions(topic, PARTITIONS))
-          .containsValue(Committed.at(RECORDS / PARTITIONS));
+          .isEqualTo(allRead(topic));
     }
+  }
+
+  private static Map<String, Committed> allRead(String topic) {
+    return GroupTopics.partitions(topic, PARTITIONS).stream()
+        .collect(Collectors.toMap(partition -> partition, _ -> Committed.at(RECORDS / PARTITIONS)));
   }
 
   /** An old member and a new one in one group share and commit. */
@@ -100,25 +108,29 @@ class MigrationTest {
       awaitShared();
     }
 
-    /** What was not read has no position to commit. */
-    void awaitReadOfAll() {
-      for (Member seat : seats) {
-        Eventually.holds(() -> read(seat).containsAll(seat.assignment()), seat::toString);
-      }
-    }
-
-    private Set<String> read(Member seat) {
-      return seat.received().stream()
-          .map(record -> topic + "-" + record.partition())
-          .collect(Collectors.toSet());
+    boolean commitAll() {
+      return commits(seats[0]) && commits(seats[1]);
     }
 
     /** The old one commits and leaves, the new one joins. */
     void replace(int seat, Assignor assignor) {
-      seats[seat].tell(OfficialConsumer::commit);
+      Eventually.holds(() -> commits(seats[seat]), seats[seat]::toString);
       seats[seat].close();
       seats[seat] = Member.of(clients, assignor, group, topic);
       awaitShared();
+    }
+
+    /** A cooperative member keeps its share while it joins again, and can't commit meanwhile. */
+    private static boolean commits(Member member) {
+      try {
+        member.tell(OfficialConsumer::commit);
+        return true;
+      } catch (FailedOperationException e) {
+        if (!e.error().equals("RebalanceInProgressException")) {
+          throw e;
+        }
+        return false;
+      }
     }
 
     private void awaitShared() {
