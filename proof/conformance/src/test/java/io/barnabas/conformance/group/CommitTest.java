@@ -109,8 +109,8 @@ class CommitTest {
                       consumer.offsetsForTimes(topic, Map.of(0, timeMs)).get(0)));
       member.tell(consumer -> consumer.seek(topic, 0, found.offset()));
       member.awaitReceived(RECORDS + RECORDS - (int) found.offset());
-      member.tell(consumer -> consumer.seek(topic, 0, 38));
       int before = member.received().size();
+      member.tell(consumer -> consumer.seek(topic, 0, 38));
       member.awaitReceived(before + 2);
       assertThat(member.received().subList(before, before + 2))
           .extracting(Incoming::offset)
