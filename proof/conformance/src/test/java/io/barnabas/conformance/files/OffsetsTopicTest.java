@@ -9,6 +9,7 @@ import io.barnabas.conformance.broker.Command;
 import io.barnabas.conformance.broker.Tools;
 import io.barnabas.conformance.client.Clients;
 import io.barnabas.conformance.client.Committed;
+import io.barnabas.conformance.client.OfficialAdmin;
 import io.barnabas.conformance.client.OfficialConsumer;
 import io.barnabas.conformance.client.Release;
 import io.barnabas.conformance.client.Topics;
@@ -18,6 +19,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
+import org.apache.kafka.common.utils.Utils;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -49,8 +51,8 @@ class OffsetsTopicTest {
     topic = Topics.create(broker, "offsets", 2, Map.of());
     member(new Clients(broker, Release.V2_8), CLASSIC);
     member(Clients.newest(broker), CONSUMER, "group.protocol", "consumer");
-    formattedOffsets = formatted(broker, "OffsetsMessageFormatter");
-    formattedGroups = formatted(broker, "GroupMetadataMessageFormatter");
+    formattedOffsets = formatted(broker, "OffsetsMessageFormatter", CLASSIC, CONSUMER);
+    formattedGroups = formatted(broker, "GroupMetadataMessageFormatter", CLASSIC);
     process.stop();
   }
 
@@ -120,23 +122,30 @@ class OffsetsTopicTest {
     return logs;
   }
 
-  /** The formatter puts one object behind the other. */
-  private static List<String> formatted(Broker broker, String formatter) throws IOException {
-    Command shown =
-        Tools.ofKafka(
-            "org.apache.kafka.tools.consumer.ConsoleConsumer",
-            List.of(
-                "--bootstrap-server",
-                broker.bootstrapServers(),
-                "--topic",
-                "__consumer_offsets",
-                "--from-beginning",
-                "--timeout-ms",
-                "4000",
-                "--formatter",
-                "org.apache.kafka.tools.consumer." + formatter,
-                "--command-property",
-                "exclude.internal.topics=false"));
-    return List.of(shown.output().split("(?<=\\})(?=\\{\"key\")"));
+  /** All records of these groups' partitions. The formatter puts one object behind the other. */
+  private static List<String> formatted(Broker broker, String formatter, String... groups)
+      throws IOException {
+    StringBuilder output = new StringBuilder();
+    for (String group : groups) {
+      output.append(consumed(broker, formatter, Utils.abs(group.hashCode()) % PARTITIONS).output());
+    }
+    return List.of(output.toString().split("(?<=\\})(?=\\{\"key\")"));
+  }
+
+  private static Command consumed(Broker broker, String formatter, int partition)
+      throws IOException {
+    try (OfficialAdmin admin = Clients.newest(broker).admin()) {
+      long endOffset = admin.offsetAt("__consumer_offsets", partition, -1);
+      assertThat(endOffset).isPositive();
+      return Tools.ofKafka(
+          "org.apache.kafka.tools.consumer.ConsoleConsumer",
+          List.of(
+              "--bootstrap-server=" + broker.bootstrapServers(),
+              "--topic=__consumer_offsets",
+              "--partition=" + partition,
+              "--offset=earliest",
+              "--max-messages=" + endOffset,
+              "--formatter=org.apache.kafka.tools.consumer." + formatter));
+    }
   }
 }
