@@ -77,12 +77,14 @@ class FailoverTest {
     try (ThreeBrokers cluster = ThreeBrokers.start(folder)) {
       Broker first = cluster.broker(1);
       create(first);
-      int leader = state(first).leader();
-      Broker survivor = cluster.broker(leader == 1 ? 2 : 1);
+      Broker survivor;
       try (OfficialProducer producer =
           Clients.newest(first).producer("request.timeout.ms", "3000")) {
         producer.send(records(0));
         GROUPS.forEach(group -> commit(first, group));
+        // Any broker may answer, and those that have replicated the records know the topic.
+        int leader = state(first).leader();
+        survivor = cluster.broker(leader == 1 ? 2 : 1);
         end.of(cluster.process(leader));
         producer.send(records(RECORDS));
         assertThat(state(survivor).leader()).isNotEqualTo(leader);
