@@ -46,12 +46,15 @@ class MovingPartitionsTest {
   private static final String REASSIGN = "reassign.ReassignPartitionsCommand";
   private static final int RECORDS = 500;
 
+  /** No broker ends here, and a slow one must not be fenced. */
+  private static final int SESSION_TIMEOUT_MS = 60_000;
+
   @TempDir private static Path folder;
   private static ThreeBrokers cluster;
 
   @BeforeAll
   static void start() throws IOException {
-    cluster = ThreeBrokers.start(folder);
+    cluster = ThreeBrokers.start(folder, SESSION_TIMEOUT_MS);
     try (OfficialAdmin admin = admin()) {
       Eventually.holds(() -> admin.brokerAddresses().size() == 3, () -> "brokers");
     }

@@ -22,7 +22,12 @@ final class ThreeBrokers implements AutoCloseable {
     this.folder = folder;
   }
 
+  /** With short sessions, for tests that end brokers. */
   static ThreeBrokers start(Path folder) throws IOException {
+    return start(folder, 2_000);
+  }
+
+  static ThreeBrokers start(Path folder, int sessionTimeoutMs) throws IOException {
     ThreeBrokers cluster = new ThreeBrokers(folder);
     try {
       cluster.launch(
@@ -30,7 +35,7 @@ final class ThreeBrokers implements AutoCloseable {
           cluster
               .settings(CONTROLLER)
               .with("process.roles", "controller")
-              .with("broker.session.timeout.ms", "2000")
+              .with("broker.session.timeout.ms", Integer.toString(sessionTimeoutMs))
               .with("listeners", "CONTROLLER://127.0.0.1:" + cluster.controllerPort));
       for (int id = 1; id <= 3; id++) {
         cluster.launch(
