@@ -128,7 +128,8 @@ final class KafkaLife implements AutoCloseable {
 
   /** Begins a transaction that nobody ends. */
   void leaveTransaction() {
-    try (KafkaProducer<String, String> producer = producer("transactional.id", "undecided")) {
+    try (KafkaProducer<String, String> producer =
+        producer("transactional.id", "undecided", "transaction.timeout.ms", "900000")) {
       producer.initTransactions();
       producer.beginTransaction();
       producer.send(new ProducerRecord<>("again", 0, "tx", "never committed"));
