@@ -43,6 +43,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 class ShareConsumerTest {
   private static final int CONSOLE_PORT = Ports.free();
+  private static final int MAX_LOCK_MS = 60_000;
   private static BrokerProcess process;
   private static Admin admin;
 
@@ -138,13 +139,18 @@ class ShareConsumerTest {
     }
   }
 
-  /** Locks a new record by hand: the official client might fetch again behind the test's back. */
-  private static Wire hold(ShareClients clients) throws Exception {
+  /**
+   * Locks a new record by hand: the official client might fetch again behind the test's back.
+   *
+   * @param lockMs of this lock only; later ones last as long as a broker allows
+   */
+  private static Wire hold(ShareClients clients, int lockMs) throws Exception {
     send(clients, List.of("first"));
     try (var member = clients.member(Map.of())) {
       handle(member, 1, _ -> ACCEPT);
     }
     send(clients, List.of("held"));
+    clients.configure(admin, Map.of("share.record.lock.duration.ms", "" + lockMs));
     var id =
         admin
             .describeTopics(List.of(clients.name()))
@@ -167,13 +173,14 @@ class ShareConsumerTest {
     var response = (ShareFetchResponse) wire.call(ApiKey.SHARE_FETCH, 2, request);
     assertThat(response.responses().getFirst().partitions().getFirst().acquiredRecords())
         .hasSize(1);
+    clients.configure(admin, Map.of("share.record.lock.duration.ms", "" + MAX_LOCK_MS));
     return wire;
   }
 
   @Test
   void anExpiredLockGoesToAnotherMember() throws Exception {
-    ShareClients clients = queue("expiry", Map.of("share.record.lock.duration.ms", "3000"));
-    try (Wire _ = hold(clients);
+    ShareClients clients = queue("expiry", Map.of());
+    try (Wire _ = hold(clients, 3_000);
         var other = clients.member(Map.of())) {
       assertThat(values(handle(other, 1, _ -> ACCEPT))).containsExactly("held/2");
     }
@@ -189,7 +196,7 @@ class ShareConsumerTest {
                 "true",
                 "share.partition.max.record.locks",
                 "100"));
-    try (Wire _ = hold(clients);
+    try (Wire _ = hold(clients, MAX_LOCK_MS);
         var other = clients.member(Map.of("share.acquire.mode", "record_limit"))) {
       send(clients, numbers(2_000));
       assertThat(handle(other, 2_000, _ -> ACCEPT)).hasSize(2_000);
