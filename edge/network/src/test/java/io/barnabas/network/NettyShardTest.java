@@ -64,9 +64,11 @@ class NettyShardTest {
     CountDownLatch all = new CountDownLatch(3);
     onShard(
         () -> {
-          schedule(40, "late", all);
+          // Delays count from each call, so only a long one may be set out of order.
+          schedule(3_600_000, "in an hour", all);
           schedule(-5, "now", all);
           schedule(20, "soon", all);
+          schedule(40, "late", all);
           trace.add("scheduled");
         });
     all.await();

@@ -46,9 +46,11 @@ class ThreadShardTest {
     shard.execute(
         () -> {
           Timer cancelled = shard.timers().schedule(1, () -> trace.add("never"));
-          shard.timers().schedule(20, () -> end.complete(cancelled.cancel()));
+          // Delays count from each call, so only a long one may be set out of order.
+          shard.timers().schedule(3_600_000, () -> trace.add("in an hour"));
           shard.timers().schedule(-5, () -> trace.add("now"));
           shard.timers().schedule(0, () -> trace.add("then"));
+          shard.timers().schedule(20, () -> end.complete(cancelled.cancel()));
           trace.add(String.valueOf(cancelled.cancel()));
         });
     assertThat(end.get()).isFalse();
