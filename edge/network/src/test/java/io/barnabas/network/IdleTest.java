@@ -16,14 +16,15 @@ class IdleTest {
   @Test
   void halfARequestHoldsWhatArrivedNotWhatItClaimsAndIsClosedWhenNothingFollows()
       throws IOException {
-    try (TestNetwork network = TestNetwork.open(SHORT, TestNetwork::echo);
-        TestClient client = network.connect()) {
-      client.sendLength(50_000_000);
-      client.send(new byte[10]);
-      TestNetwork.await(() -> network.transport().requestMemoryBytes() > 0);
-      assertThat(network.transport().requestMemoryBytes()).isLessThanOrEqualTo(8 * 1024);
+    try (LimitedNetwork network = new LimitedNetwork()) {
+      TestClient client = network.connect(network.listen(LimitedNetwork.FIRST));
+      client.send(ByteBuffer.allocate(Integer.BYTES + 10).putInt(50_000_000).array());
+      TestNetwork.await(() -> network.transport.requestMemoryBytes() > 0);
+      network.settle();
+      assertThat(network.transport.requestMemoryBytes()).isBetween(1L, 8 * 1024L);
+      network.passSeconds((int) (ConnectionLimits.defaults().maxIdleMs() / 1_000));
       assertThat(client.isClosedByServer()).isTrue();
-      TestNetwork.await(() -> network.transport().requestMemoryBytes() == 0);
+      TestNetwork.await(() -> network.transport.requestMemoryBytes() == 0);
     }
   }
 
