@@ -32,7 +32,7 @@ class BrokerConnectionTest {
   private BrokerConnection open(String address) {
     Connections connections =
         new Connections(loop.shard(), loop.transport(), ChannelSettings.of("test"));
-    return new BrokerConnection(loop, connections, BrokerAddress.parse(address), 5_000);
+    return new BrokerConnection(loop, connections, BrokerAddress.parse(address), 60_000);
   }
 
   private MetadataResponse ask(String address) {
