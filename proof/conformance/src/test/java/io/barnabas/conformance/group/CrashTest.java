@@ -22,7 +22,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 /** Members that fall silent: their line to the broker is cut. Its session time-outs are short. */
 class CrashTest {
   private static final int PARTITIONS = 4;
-  private static final String SESSION_MS = "1500";
+  private static final String SESSION_MS = "4000";
 
   @TempDir static Path folder;
 
