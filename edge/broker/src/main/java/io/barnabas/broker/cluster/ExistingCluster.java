@@ -89,7 +89,7 @@ final class ExistingCluster {
     if (config.cluster().isController() && config.cluster().hasFixedVoters()) {
       // Controllers that are all new can't agree on an id before they agree on anything else.
       throw new InvalidConfigException(
-          "%s belongs to no cluster yet: format the log directories of all controllers with one id (bin/kafka-storage.sh random-uuid; bin/kafka-storage.sh format --cluster-id ID --config FILE)"
+          "%s belongs to no cluster yet: format the log directories of all controllers with one id (bin/kafka-storage.sh random-uuid; bin/kafka-storage.sh format --cluster-id ID --config FILE). To replace a lost disk, format only this node, with the id that bin/kafka-cluster.sh cluster-id gets from a running broker"
               .formatted(config.storage().logDirs().getFirst()));
     }
     return Patience.of(config, home)
