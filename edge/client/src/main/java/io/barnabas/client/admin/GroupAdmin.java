@@ -37,8 +37,9 @@ public final class GroupAdmin {
         new ListGroupsRequest().statesFilter(List.copyOf(states)).typesFilter(List.copyOf(types));
     List<ListedGroup> groups = new ArrayList<>();
     for (int broker : cluster.view().nodes().keySet()) {
-      ListGroupsResponse response = cluster.ask(broker, request, ListGroupsResponse.class);
-      ServerErrorException.check(response.errorCode(), null);
+      ListGroupsResponse response =
+          new BrokerCoordinators(cluster, broker)
+              .ask(request, ListGroupsResponse.class, ListGroupsResponse::errorCode);
       response.groups().stream().map(GroupAdmin::listed).forEach(groups::add);
     }
     groups.sort(Comparator.comparing(ListedGroup::id));

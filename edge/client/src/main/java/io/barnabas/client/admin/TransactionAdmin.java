@@ -42,8 +42,8 @@ public final class TransactionAdmin {
     SortedMap<Integer, List<ListedTransaction>> found = new TreeMap<>();
     for (int broker : cluster.view().nodes().keySet()) {
       ListTransactionsResponse answer =
-          cluster.ask(broker, request, ListTransactionsResponse.class);
-      ServerErrorException.check(answer.errorCode(), null);
+          new BrokerCoordinators(cluster, broker)
+              .ask(request, ListTransactionsResponse.class, ListTransactionsResponse::errorCode);
       found.put(
           broker,
           answer.transactionStates().stream()

@@ -15,6 +15,9 @@ import io.barnabas.protocol.message.DescribeConfigsRequest;
 import io.barnabas.protocol.message.DescribeConfigsResponse;
 import io.barnabas.protocol.message.IncrementalAlterConfigsRequest;
 import io.barnabas.protocol.message.IncrementalAlterConfigsResponse;
+import io.barnabas.protocol.message.ListGroupsResponse;
+import io.barnabas.protocol.message.ListTransactionsRequest;
+import io.barnabas.protocol.message.ListTransactionsResponse;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -23,6 +26,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 class AdminTest {
+  private static final ErrorCode LOADING = ErrorCode.COORDINATOR_LOAD_IN_PROGRESS;
+
   private FakeBroker broker;
   private Cluster cluster;
 
@@ -109,6 +114,31 @@ class AdminTest {
                                             .name("log.retention.hours")
                                             .value("168")
                                             .source((byte) 5)))))));
+  }
+
+  @Test
+  void groups_are_listed_when_their_coordinators_have_loaded() {
+    var errors = List.of(LOADING, LOADING, ErrorCode.NONE).iterator();
+    var group = new ListGroupsResponse.ListedGroup().groupId("g");
+    broker.on(
+        ApiKey.LIST_GROUPS,
+        _ -> new ListGroupsResponse().errorCode(errors.next().code()).groups(List.of(group)));
+    assertThat(new GroupAdmin(cluster).list(List.of(), List.of()))
+        .extracting(ListedGroup::id)
+        .containsExactly("g");
+    assertThat(errors).isExhausted();
+  }
+
+  @Test
+  void a_refusal_ends_the_wait_for_the_coordinators_of_transactions() {
+    var errors = List.of(LOADING, LOADING, ErrorCode.CLUSTER_AUTHORIZATION_FAILED).iterator();
+    broker.on(
+        ApiKey.LIST_TRANSACTIONS,
+        _ -> new ListTransactionsResponse().errorCode(errors.next().code()));
+    assertThatThrownBy(() -> new TransactionAdmin(cluster).list(new ListTransactionsRequest()))
+        .isInstanceOfSatisfying(
+            ServerErrorException.class,
+            e -> assertThat(e.code()).isEqualTo(ErrorCode.CLUSTER_AUTHORIZATION_FAILED));
   }
 
   @Test
