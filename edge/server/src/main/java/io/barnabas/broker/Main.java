@@ -23,6 +23,7 @@ import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.stream.Stream;
 
@@ -56,14 +57,16 @@ public final class Main {
           .forEach(warning -> print(logging, LogLevel.WARN, "Warning: " + warning));
       var _ = ConsoleStart.connect(config); // refused before any log is opened
       BrokerProcess process = BrokerProcess.start(budget);
-      config.notes().forEach(note -> print(logging, LogLevel.WARN, "Note: " + note));
-      Optional<Console> console = ConsoleStart.beside(process.observed(), config);
+      // Clients are served from here on, so a signal must find the hook while the console starts.
+      CompletableFuture<Optional<Console>> console = new CompletableFuture<>();
       Runtime.getRuntime()
           .addShutdownHook(new Thread(() -> shutDown(process, console, logging), "shutdown"));
+      config.notes().forEach(note -> print(logging, LogLevel.WARN, "Note: " + note));
+      console.complete(ConsoleStart.beside(process.observed(), config));
       if (Boolean.getBoolean("barnabas.jmx")) {
         KafkaBeans.start(process.observed());
       }
-      print(logging, LogLevel.INFO, readyLine(config, process.addresses(), console));
+      print(logging, LogLevel.INFO, readyLine(config, process.addresses(), console.join()));
       print(logging, LogLevel.INFO, budget.summary());
     } catch (RuntimeException | Error failure) {
       print(logging, LogLevel.ERROR, "Barnabas can't start: " + reason(failure));
@@ -80,10 +83,10 @@ public final class Main {
   }
 
   private static void shutDown(
-      BrokerProcess process, Optional<Console> console, BrokerLogging logging) {
+      BrokerProcess process, CompletableFuture<Optional<Console>> console, BrokerLogging logging) {
     try {
       logging.keep(LogLevel.INFO, "Shutting down");
-      console.ifPresent(Console::close);
+      console.join().ifPresent(Console::close);
       process.stop();
       logging.keep(LogLevel.INFO, "Shutdown complete");
     } finally {
