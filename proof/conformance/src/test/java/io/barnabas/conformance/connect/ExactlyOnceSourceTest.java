@@ -9,13 +9,14 @@ import io.barnabas.conformance.client.Clients;
 import io.barnabas.conformance.client.Incoming;
 import io.barnabas.conformance.client.OfficialConsumer;
 import io.barnabas.conformance.client.Topics;
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.IntStream;
+import org.apache.kafka.clients.admin.Admin;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -27,7 +28,7 @@ class ExactlyOnceSourceTest {
   private static final int KEPT = 200;
 
   private static final int POLL_MS = 100;
-  private static final int POLLS = 600;
+  private static final int EMPTY_POLLS = 600;
 
   private static final String CONFIGS =
       """
@@ -39,14 +40,10 @@ class ExactlyOnceSourceTest {
   private final List<String> copied = new ArrayList<>();
 
   @Test
-  void eachLineIsCopiedOnceThoughTheWorkerIsKilled() throws IOException {
+  void eachLineIsCopiedOnceThoughTheWorkerIsKilled() throws Exception {
     List<String> lines = IntStream.range(0, 2 * LINES).mapToObj(i -> "line " + i).toList();
     Path file = Files.write(folder.resolve("lines"), lines.subList(0, LINES));
-    // Who takes over waits for the end of what the killed worker has begun.
-    BrokerSettings settings =
-        BrokerSettings.in(folder.resolve("broker"))
-            .forGroups()
-            .with("transaction.abort.timed.out.transaction.cleanup.interval.ms", "200");
+    BrokerSettings settings = BrokerSettings.in(folder.resolve("broker")).forGroups();
     try (BrokerProcess process = BrokerProcess.start(settings);
         OfficialConsumer reader =
             Clients.newest(process.broker()).consumer("isolation.level", "read_committed")) {
@@ -58,6 +55,7 @@ class ExactlyOnceSourceTest {
         worker.run("copier", CONFIGS.formatted(file, topic));
         readUntil(reader, 1, worker);
       }
+      abortOpenTransactions(broker);
       Files.write(file, lines.subList(LINES, 2 * LINES), StandardOpenOption.APPEND);
       try (Worker worker = new Worker(broker, "copiers", folder.resolve("second"))) {
         readUntil(reader, 2 * LINES - KEPT, worker);
@@ -66,12 +64,22 @@ class ExactlyOnceSourceTest {
     assertThat(copied).isEqualTo(lines.subList(0, copied.size()));
   }
 
+  /** The next worker would wait for their timeout, and a short one would fail a slow task too. */
+  private static void abortOpenTransactions(Broker broker) throws Exception {
+    try (Admin admin = Admin.create(Map.of("bootstrap.servers", broker.bootstrapServers()))) {
+      admin.fenceProducers(List.of("copiers-copier-0")).all().get();
+    }
+  }
+
   private void readUntil(OfficialConsumer reader, int count, Worker worker) {
-    for (int poll = 0; copied.size() < count; poll++) {
-      if (poll == POLLS) {
+    int emptyPolls = 0;
+    while (copied.size() < count) {
+      if (emptyPolls == EMPTY_POLLS) {
         throw new AssertionError("%d lines\n%s".formatted(copied.size(), worker.output()));
       }
-      reader.poll(POLL_MS).stream().map(Incoming::value).forEach(copied::add);
+      List<Incoming> records = reader.poll(POLL_MS);
+      records.forEach(record -> copied.add(record.value()));
+      emptyPolls = records.isEmpty() ? emptyPolls + 1 : 0;
     }
   }
 }

@@ -36,8 +36,6 @@ final class Worker implements AutoCloseable {
       scheduled.rebalance.max.delay.ms=0
       session.timeout.ms=2000
       heartbeat.interval.ms=500
-      transaction.timeout.ms=1000
-      producer.transaction.timeout.ms=1000
       """;
 
   private final HttpClient http = HttpClient.newHttpClient();
@@ -108,7 +106,7 @@ final class Worker implements AutoCloseable {
 
   @Override
   public void close() {
-    process.destroyForcibly();
+    process.destroyForcibly().onExit().join();
     http.close();
   }
 }
