@@ -12,10 +12,16 @@ import io.barnabas.conformance.release.KeptCluster.Mode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.PreparedStatement;
+import java.sql.SQLException;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.producer.ProducerRecord;
@@ -43,6 +49,7 @@ class KeptDataTest {
     Command.run("", List.of("tar", "-zxf", archive.toString(), "-C", folder.toString()));
     Mode mode =
         Mode.valueOf(archive.toString().replaceAll(".*-|\\.tgz", "").toUpperCase(Locale.ROOT));
+    long firstSample = makeHistoryRecent(folder);
     try (KeptCluster cluster = new KeptCluster(folder, mode)) {
       cluster.start(Make.barnabas());
       try (var producer = cluster.producer("none")) {
@@ -54,13 +61,34 @@ class KeptDataTest {
       assertThat(oldRecords(cluster, "read_committed")).isEqualTo(CODECS);
       assertThat(oldRecords(cluster, "read_uncommitted"))
           .isEqualTo(CODECS.stream().flatMap(codec -> Stream.of(codec, "uncommitted")).toList());
-      assertThat(cluster.lagHistory(GROUP))
-          .contains(Files.readString(folder.resolve("first-sample")));
+      assertThat(cluster.lagHistory(GROUP)).contains(Long.toString(firstSample));
       try (Admin admin = cluster.admin()) {
         assertMetadata(admin);
         Eventually.holds(() -> inSyncReplicas(admin) == mode.nodes, () -> inSyncReplicas(admin));
       }
     }
+  }
+
+  /**
+   * A console forgets samples after a week, so the kept ones are moved to an hour ago.
+   *
+   * @return the new time of the first, in seconds since the epoch
+   */
+  private static long makeHistoryRecent(Path folder) throws IOException, SQLException {
+    long kept = Long.parseLong(Files.readString(folder.resolve("first-sample")));
+    long recent = Instant.now().minus(Duration.ofHours(1)).getEpochSecond();
+    try (Stream<Path> files = Files.walk(folder)) {
+      for (Path file : files.filter(it -> it.endsWith("console.mv.db")).toList()) {
+        // As in the console: H2's compaction at close would lose rows.
+        String url = "jdbc:h2:file:" + file.resolveSibling("console") + ";MAX_COMPACT_TIME=0";
+        try (Connection database = DriverManager.getConnection(url);
+            PreparedStatement move = database.prepareStatement("update lag set at = at + ?")) {
+          move.setLong(1, TimeUnit.SECONDS.toMillis(recent - kept));
+          move.executeUpdate();
+        }
+      }
+    }
+    return recent;
   }
 
   private static List<String> oldRecords(KeptCluster cluster, String isolationLevel) {
