@@ -6,11 +6,13 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import io.barnabas.conformance.broker.Broker;
 import io.barnabas.conformance.broker.SharedBroker;
 import io.barnabas.conformance.client.Clients;
+import io.barnabas.conformance.client.GroupView;
 import io.barnabas.conformance.client.OfficialGroups;
 import io.barnabas.conformance.client.OfficialProducer;
 import io.barnabas.conformance.client.Outgoing;
 import io.barnabas.conformance.client.Topics;
 import java.io.IOException;
+import java.util.Collections;
 import java.util.Map;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeAll;
@@ -39,19 +41,13 @@ class KcatGroupTest {
 
     try (OfficialGroups groups = Clients.newest(broker).groups();
         KcatMember first = KcatMember.start(broker, group, topic, assignor);
-        KcatMember second = KcatMember.start(broker, group, topic, assignor)) {
-      KcatMember.await(
-          () ->
-              groups.describe(group).members().stream()
-                  .allMatch(member -> member.partitions().size() == PARTITIONS / 2));
-      assertThat(groups.describe(group).assignor()).isEqualTo(assignor);
+        KcatMember second = KcatMember.startToBeKilled(broker, group, topic, assignor)) {
+      KcatMember.await(() -> groups.ids().contains(group));
+      assertThat(awaitEqualShares(groups, group, 2).assignor()).isEqualTo(assignor);
       write(broker, topic, 0);
       KcatMember.await(() -> first.lines().size() + second.lines().size() == RECORDS);
       second.kill();
-      KcatMember.await(
-          () ->
-              groups.describe(group).members().stream()
-                  .allMatch(member -> member.partitions().size() == PARTITIONS));
+      awaitEqualShares(groups, group, 1);
       int before = first.lines().size();
       write(broker, topic, RECORDS);
       KcatMember.await(() -> first.lines().size() >= before + RECORDS);
@@ -72,6 +68,20 @@ class KcatGroupTest {
       KcatMember.await(() -> second.lines().size() == RECORDS);
       assertThat(second.lines().getFirst()).isEqualTo("0 " + RECORDS);
     }
+  }
+
+  private static GroupView awaitEqualShares(OfficialGroups groups, String group, int members)
+      throws IOException {
+    GroupView[] seen = new GroupView[1];
+    KcatMember.await(
+        () -> {
+          seen[0] = groups.describe(group);
+          return seen[0].members().stream()
+              .map(member -> member.partitions().size())
+              .toList()
+              .equals(Collections.nCopies(members, PARTITIONS / members));
+        });
+    return seen[0];
   }
 
   private static void write(Broker broker, String topic, int first) {

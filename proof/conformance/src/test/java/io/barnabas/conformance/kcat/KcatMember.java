@@ -26,6 +26,18 @@ final class KcatMember implements AutoCloseable {
 
   static KcatMember start(Broker broker, String group, String topic, String assignor)
       throws IOException {
+    return start(broker, group, topic, assignor, 45_000);
+  }
+
+  /** One whose session ends soon after it is killed. */
+  static KcatMember startToBeKilled(Broker broker, String group, String topic, String assignor)
+      throws IOException {
+    return start(broker, group, topic, assignor, 2_000);
+  }
+
+  private static KcatMember start(
+      Broker broker, String group, String topic, String assignor, int sessionMs)
+      throws IOException {
     Path folder = Files.createTempDirectory("kcat");
     Process process =
         new ProcessBuilder(
@@ -36,7 +48,7 @@ final class KcatMember implements AutoCloseable {
                 "-X",
                 "partition.assignment.strategy=" + assignor,
                 "-X",
-                "session.timeout.ms=2000",
+                "session.timeout.ms=" + sessionMs,
                 "-X",
                 "heartbeat.interval.ms=100",
                 "-X",

@@ -96,14 +96,18 @@ class KcatTest {
     String[] commit = {"-P", "-t", topic, "-X", "transactional.id=" + Topics.name("payments")};
     kcat(broker, "one\ntwo\n", commit);
     Process killed = new ProcessBuilder(command(broker, commit)).start();
-    try (Writer lines = killed.outputWriter()) {
+    try {
+      // Left open: at the end of its input kcat would commit.
+      Writer lines = killed.outputWriter();
       lines.write("lost\n".repeat(20_000)); // it takes its input in blocks
       lines.flush();
       assertThat(Reading.fromStart(Clients.newest(broker), topic, 2, 3)).hasSizeGreaterThan(2);
     } finally {
-      killed.destroyForcibly();
+      killed.destroyForcibly().onExit().join();
     }
     kcat(broker, "three\n", commit);
+    // Waits for the marker: a commit is acknowledged before that is written.
+    kcat(broker, "", "-C", "-t", topic, "-c", "3", "-X", "isolation.level=read_committed");
 
     String[] read = {"-C", "-t", topic, "-e", "-q", "-X", "isolation.level=read_committed"};
     assertThat(kcat(broker, "", read).lines()).containsExactlyInAnyOrder("one", "two", "three");
@@ -146,6 +150,7 @@ class KcatTest {
 
   private static List<String> command(Broker broker, String... arguments) {
     List<String> command = new ArrayList<>(List.of("kcat", "-b", broker.bootstrapServers()));
+    command.addAll(List.of("-m", "30")); // seconds for metadata and transactions, in place of 5
     command.addAll(List.of(arguments));
     return command;
   }

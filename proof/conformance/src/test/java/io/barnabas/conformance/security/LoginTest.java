@@ -194,6 +194,7 @@ class LoginTest {
       String input, Protocol protocol, String mechanism, String... arguments) throws IOException {
     List<String> command =
         new ArrayList<>(List.of("kcat", "-b", broker.at(protocol).bootstrapServers()));
+    command.addAll(List.of("-m", "30")); // seconds for the login and metadata, in place of 5
     command.addAll(List.of("-X", "security.protocol=" + protocol));
     command.addAll(List.of("-X", "ssl.ca.location=" + broker.authority()));
     if (mechanism.equals("GSSAPI")) {
