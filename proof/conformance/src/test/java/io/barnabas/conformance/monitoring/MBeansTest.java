@@ -2,6 +2,7 @@ package io.barnabas.conformance.monitoring;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.barnabas.conformance.broker.BrokerProcess;
 import io.barnabas.conformance.broker.BrokerSettings;
@@ -16,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import javax.management.JMException;
 import javax.management.MBeanAttributeInfo;
@@ -55,38 +57,41 @@ class MBeansTest {
               new JMXServiceURL(
                   "service:jmx:rmi:///jndi/rmi://127.0.0.1:" + jmxPort + "/jmxrmi"))) {
         MBeanServerConnection beans = jmx.getMBeanServerConnection();
-        Eventually.holds(
-            () ->
-                read(
-                        beans,
-                        "kafka.coordinator.group:type=GroupMetadataManager,name=NumOffsets",
-                        "Value")
-                    == 1,
-            () -> "no offset is counted");
-
-        assertThat(read(beans, TOPICS + "NoKeyCompactedTopicRecordsPerSec", "Count")).isEqualTo(1);
-        assertThat(read(beans, TOPICS + "BytesRejectedPerSec", "Count")).isGreaterThan(2_000);
-        assertThat(
-                read(
-                    beans,
-                    "kafka.log:type=Log,name=RetentionSizeInPercent,topic=orders,partition=0",
-                    "Value"))
-            .isBetween(20L, 30L);
-        assertThat(
-                read(
-                    beans,
-                    "kafka.network:type=RequestMetrics,name=RequestBytes,request=Produce",
-                    "Max"))
-            .isGreaterThan(2_000);
-        assertThat(read(beans, "kafka.server:type=raft-metrics", "current-leader")).isEqualTo(1);
-        assertThat(
-                read(beans, "kafka.server:type=group-coordinator-metrics", "offset-commit-count"))
-            .isEqualTo(1);
-        compare(served(beans));
+        // The MBeans are renewed one after the other, so none of them tells that all are.
+        Supplier<Throwable> complaint = () -> catchThrowable(() -> assertShowTheUse(beans));
+        Eventually.holds(() -> complaint.get() == null, complaint);
       }
       assertThat(Operator.logOf(broker))
           .contains("Incrementing the log start offset of old-0 from 0 to 1", "retention.ms=1,");
     }
+  }
+
+  private static void assertShowTheUse(MBeanServerConnection beans)
+      throws JMException, IOException {
+    assertThat(
+            read(
+                beans,
+                "kafka.coordinator.group:type=GroupMetadataManager,name=NumOffsets",
+                "Value"))
+        .isEqualTo(1);
+    assertThat(read(beans, TOPICS + "NoKeyCompactedTopicRecordsPerSec", "Count")).isEqualTo(1);
+    assertThat(read(beans, TOPICS + "BytesRejectedPerSec", "Count")).isGreaterThan(2_000);
+    assertThat(
+            read(
+                beans,
+                "kafka.log:type=Log,name=RetentionSizeInPercent,topic=orders,partition=0",
+                "Value"))
+        .isBetween(20L, 30L);
+    assertThat(
+            read(
+                beans,
+                "kafka.network:type=RequestMetrics,name=RequestBytes,request=Produce",
+                "Max"))
+        .isGreaterThan(2_000);
+    assertThat(read(beans, "kafka.server:type=raft-metrics", "current-leader")).isEqualTo(1);
+    assertThat(read(beans, "kafka.server:type=group-coordinator-metrics", "offset-commit-count"))
+        .isEqualTo(1);
+    compare(served(beans));
   }
 
   private BrokerSettings settings() {
@@ -112,7 +117,6 @@ class MBeansTest {
         .with("listeners", plain.configs().get("listeners") + ",CONTROLLER://" + controller);
   }
 
-  /** The offset commit comes last: once it is counted, all is. */
   private static void use(BrokerProcess broker, Operator operator) throws Exception {
     operator.create("orders", List.of(1), Map.of("retention.bytes", "10000"));
     operator.create("old", List.of(1), Map.of("retention.ms", "1"));
