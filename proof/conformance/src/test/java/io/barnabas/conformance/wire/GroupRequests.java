@@ -44,7 +44,7 @@ public final class GroupRequests {
   private static final int FETCH = 9;
   private static final int FIND = 4;
   private static final int CONSUMER_HEARTBEAT = 1;
-  private static final int TIMEOUT_MS = 10_000;
+  private static final int TIMEOUT_MS = 60_000;
 
   private GroupRequests() {}
 
