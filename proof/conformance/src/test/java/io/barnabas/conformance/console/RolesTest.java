@@ -66,7 +66,7 @@ class RolesTest {
     Path file =
         Files.writeString(
             folder.resolve("server.properties"),
-            "port=%d\nconsole.port=0\nconsole.tls=true\ntransaction.state.log.num.partitions=1\nshare.coordinator.state.topic.num.partitions=1\nconsole.connect.url=http://a:s3cret@localhost:%1$d\nlog.dirs=%2$s/data"
+            "port=%d\nconsole.port=0\nconsole.tls=true\noffsets.topic.num.partitions=1\ntransaction.state.log.num.partitions=1\nshare.coordinator.state.topic.num.partitions=1\nconsole.connect.url=http://a:s3cret@localhost:%1$d\nlog.dirs=%2$s/data"
                 .formatted(Ports.free(), folder));
     assertThat(
             Tools.ofBarnabas(
