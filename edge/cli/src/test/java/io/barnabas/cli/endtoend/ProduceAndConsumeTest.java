@@ -156,9 +156,9 @@ class ProduceAndConsumeTest {
   @Test
   void records_that_can_not_be_decoded_end_the_tool_unless_skipped() {
     create("numbers", 1);
-    assertSends("12345678\nx\n", "--topic numbers --sync");
+    assertSends("12345678\nx\n12345678\n", "--topic numbers --sync");
     String reading =
-        "--topic numbers --partition 0 --max-messages 1 --timeout-ms 1 --value-deserializer LongDeserializer --offset ";
+        "--topic numbers --partition 0 --max-messages 1 --value-deserializer LongDeserializer --offset ";
     assertThat(consume(reading + "0").out()).isEqualTo("3544952156018063160\n");
     ToolRun failed = consume(reading + "1");
     assertThat(failed.exitCode()).isEqualTo(1);
@@ -166,6 +166,7 @@ class ProduceAndConsumeTest {
         .contains("the record of numbers-0 at offset 1 can't be printed: 1 bytes are not a value");
     ToolRun skipped = consume(reading + "1 --skip-message-on-error");
     assertThat(skipped.exitCode()).isZero();
+    assertThat(skipped.out()).isEqualTo("3544952156018063160\n");
     assertThat(skipped.err()).contains("left out the record of numbers-0 at offset 1");
   }
 
