@@ -51,9 +51,10 @@ public record HistoryAddress(String url, Path drivers, Path file, Login login, S
 
   Connection connect() throws SQLException {
     if (url.isEmpty()) {
+      // No compaction at close: that of H2 2.3.232 can take the file back to an earlier state.
       Connection embedded =
           DriverManager.getConnection(
-              "jdbc:h2:file:%s;CACHE_SIZE=1024;DB_CLOSE_ON_EXIT=FALSE"
+              "jdbc:h2:file:%s;CACHE_SIZE=1024;DB_CLOSE_ON_EXIT=FALSE;MAX_COMPACT_TIME=0"
                   .formatted(file.toAbsolutePath()));
       // It has the addresses of webhooks and mail servers, with their passwords.
       SecretFiles.restrict(embeddedFile());
