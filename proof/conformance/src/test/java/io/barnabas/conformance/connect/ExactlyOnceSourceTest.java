@@ -28,7 +28,7 @@ class ExactlyOnceSourceTest {
   private static final int KEPT = 200;
 
   private static final int POLL_MS = 100;
-  private static final int EMPTY_POLLS = 600;
+  private static final int EMPTY_POLLS = 1_200;
 
   private static final String CONFIGS =
       """

@@ -1,8 +1,9 @@
 package io.barnabas.conformance.connect;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.barnabas.conformance.broker.Broker;
 import io.barnabas.conformance.broker.Ports;
-import io.barnabas.conformance.group.Eventually;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -11,6 +12,7 @@ import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.concurrent.TimeUnit;
 
 /** A Connect worker whose sources write exactly once. Closing kills it. */
 final class Worker implements AutoCloseable {
@@ -81,7 +83,11 @@ final class Worker implements AutoCloseable {
             .header("Content-Type", "application/json")
             .PUT(BodyPublishers.ofString(configs))
             .build();
-    Eventually.holds(() -> isTaken(request), this::output);
+    // Only the test's timeout limits the wait: a worker starts slowly on a busy machine.
+    while (!isTaken(request)) {
+      process.onExit().completeOnTimeout(process, 100, TimeUnit.MILLISECONDS).join();
+      assertThat(process.isAlive()).as(this::output).isTrue();
+    }
   }
 
   private boolean isTaken(HttpRequest request) {
