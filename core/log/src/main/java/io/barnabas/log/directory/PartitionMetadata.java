@@ -33,6 +33,14 @@ public record PartitionMetadata(Uuid topicId) {
     }
   }
 
+  /**
+   * Whether a file's content is what a power cut leaves of an unsynced one: too short, or zeros.
+   */
+  public static boolean isTorn(ByteBuffer content) {
+    return content.remaining() < new PartitionMetadata(Uuid.ZERO).encode().remaining()
+        || content.equals(ByteBuffer.allocate(content.remaining()));
+  }
+
   /** Whether a file's content is this one's, corrupted. */
   public boolean isGarbledIn(ByteBuffer content) {
     return Garbling.isGarbled(

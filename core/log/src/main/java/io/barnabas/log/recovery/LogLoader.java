@@ -24,12 +24,16 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Opens a log: takes stock of its files and, where they can't be believed, recovers what they hold.
  * Blocking.
  */
 public final class LogLoader {
+  private static final Logger LOG = LoggerFactory.getLogger(LogLoader.class);
+
   private final LogIdentity identity;
   private final StartPoint start;
   private final LogConfig config;
@@ -79,11 +83,14 @@ public final class LogLoader {
 
   private LoadedLog load(Volume volume, long endOffset, boolean rewrites) throws IOException {
     volume.createDirectories(identity.folder());
-    claimFolder(volume);
+    boolean isClaimed = claimFolder(volume);
     EpochCheckpoint checkpoint = new EpochCheckpoint(volume, identity.folder());
     LeaderEpochs epochs = checkpoint.read();
     Optional<String> missing = MissingSegments.find(volume, identity.folder(), start, epochs);
     LogFolder folder = LogFolder.inspect(volume, identity.folder());
+    if (isClaimed && !(folder.segmentBytes().isEmpty() && journaled.appends().isEmpty())) {
+      syncClaim(volume);
+    }
     List<LeaderEpochs.Entry> epochsBefore = epochs.entries();
     SegmentsLoader segments = new SegmentsLoader(volume, folder, config, epochs, rewrites);
     SegmentContent last = segments.load(start, flushedOffset(), endOffset);
@@ -165,22 +172,29 @@ public final class LogLoader {
   }
 
   /**
-   * Makes sure that the folder is of this topic. The topic id is not synced here: before the log's
-   * first flush there is nothing to lose, and a torn file is made anew.
+   * Makes sure that the folder is of this topic; true if it had no topic id. An empty log has
+   * nothing to lose, so its id is synced with its first append.
    */
-  private void claimFolder(Volume volume) throws IOException {
+  private boolean claimFolder(Volume volume) throws IOException {
     Path file = identity.folder().resolve(PartitionMetadata.FILE_NAME);
     PartitionMetadata expected = new PartitionMetadata(identity.topicId());
-    if (!volume.exists(file) || volume.readFully(file).limit() < expected.encode().limit()) {
+    if (!volume.exists(file) || PartitionMetadata.isTorn(volume.readFully(file))) {
       try (VolumeFile opened = volume.open(file, OpenMode.TRUNCATE)) {
         opened.write(0, expected.encode());
       }
-      return;
+      return true;
     }
     PartitionMetadata found = PartitionMetadata.decode(file, volume.readFully(file));
     if (!found.equals(expected)) {
       throw new MalformedFileException(
           file, "topic id " + found.topicId() + " where " + expected.topicId() + " is expected");
     }
+    return false;
+  }
+
+  private void syncClaim(Volume volume) throws IOException {
+    LOG.info("{} had no topic id, and gets {}", identity.folder(), identity.topicId());
+    Flusher.sync(volume, identity.folder().resolve(PartitionMetadata.FILE_NAME));
+    volume.syncDirectory(identity.folder());
   }
 }

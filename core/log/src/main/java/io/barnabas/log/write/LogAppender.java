@@ -11,6 +11,7 @@ import io.barnabas.log.LogConfig;
 import io.barnabas.log.LogException;
 import io.barnabas.log.LogState;
 import io.barnabas.log.PartitionLog;
+import io.barnabas.log.directory.PartitionMetadata;
 import io.barnabas.log.producer.ProducerBatch;
 import io.barnabas.log.producer.Verification;
 import io.barnabas.log.segment.Segment;
@@ -179,10 +180,18 @@ public final class LogAppender {
     return append.stage();
   }
 
-  /** People look for the three files of a segment, which Kafka has from its first append. */
+  /**
+   * People look for the three files of a segment, which Kafka has from its first append. The topic
+   * id is durable before the first record, or a recreated topic could inherit that. The write of
+   * the first leader epoch syncs the folder.
+   */
   private void createFiles(SegmentPaths paths) {
+    boolean isFirst = state.segments().all().size() == 1;
     queue.change(
         volume -> {
+          if (isFirst) {
+            Flusher.sync(volume, paths.folder().resolve(PartitionMetadata.FILE_NAME));
+          }
           for (Path path : List.of(paths.log(), paths.offsetIndex(), paths.timeIndex())) {
             volume.open(path, OpenMode.WRITE).close();
           }

@@ -85,9 +85,8 @@ final class LeftFutureLogs {
 
   private static boolean promote(Volume volume, Path copy, Path target, Uuid topicId)
       throws IOException {
-    Path file = copy.resolve(PartitionMetadata.FILE_NAME);
-    if (!volume.exists(file)
-        || !PartitionMetadata.decode(file, volume.readFully(file)).topicId().equals(topicId)) {
+    if (!volume.exists(copy.resolve(PartitionMetadata.FILE_NAME))
+        || StrayLogs.isStray(volume, copy, Optional.of(topicId))) {
       return false;
     }
     volume.move(copy, target);

@@ -158,7 +158,7 @@ public final class StrayLogs {
     return strays;
   }
 
-  private static boolean isStray(Volume volume, Path folder, Optional<Uuid> expected) {
+  static boolean isStray(Volume volume, Path folder, Optional<Uuid> expected) {
     if (expected.isEmpty()) {
       return true;
     }
@@ -185,7 +185,9 @@ public final class StrayLogs {
         volume.replace(file, expected.encode());
         return expected.topicId();
       }
-      return PartitionMetadata.decode(file, content).topicId();
+      return PartitionMetadata.isTorn(content)
+          ? null
+          : PartitionMetadata.decode(file, content).topicId();
     } catch (IOException e) {
       log.warn("Whose log it is can't be read: {}", e.toString());
       return null;

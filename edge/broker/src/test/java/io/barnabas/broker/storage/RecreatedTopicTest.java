@@ -15,6 +15,7 @@ import io.barnabas.protocol.message.DeleteRecordsResponse;
 import io.barnabas.protocol.message.ProduceResponse.PartitionProduceResponse;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -151,6 +152,19 @@ class RecreatedTopicTest {
     assertThat(Topics.error(topics().produce("orders", 0, Topics.batch(10))))
         .isEqualTo(ErrorCode.KAFKA_STORAGE_ERROR);
     assertThat(topics().produce("audit", 0, Topics.batch(10)).baseOffset()).isEqualTo(2);
+  }
+
+  @Test
+  void aCopyWhoseTopicIdIsTornTakesThePlaceOfItsOriginal() throws IOException {
+    twoRecords("orders");
+    broker.stop();
+    Path copy = SimulatedBroker.LOG_DIR.resolve("orders-0." + "0a".repeat(16) + "-future");
+    broker.volume().move(SimulatedBroker.LOG_DIR.resolve("orders-0"), copy);
+    broker.volume().shorten(copy.resolve("partition.metadata"), 0);
+
+    broker.start();
+
+    assertThat(topics().produce("orders", 0, Topics.batch(10)).baseOffset()).isEqualTo(2);
   }
 
   @Test

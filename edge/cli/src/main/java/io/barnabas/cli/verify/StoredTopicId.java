@@ -29,7 +29,7 @@ record StoredTopicId(Uuid id, Optional<String> corruption) {
     ByteBuffer content = volume.exists(file) ? volume.readFully(file) : ByteBuffer.allocate(0);
     Uuid journaled = journaled(partition, journal);
     PartitionMetadata expected = new PartitionMetadata(journaled);
-    if (content.limit() < expected.encode().limit() || expected.isGarbledIn(content.duplicate())) {
+    if (PartitionMetadata.isTorn(content) || expected.isGarbledIn(content.duplicate())) {
       return new StoredTopicId(journaled, Optional.empty());
     }
     try {
