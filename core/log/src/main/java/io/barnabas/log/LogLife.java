@@ -236,9 +236,22 @@ final class LogLife {
       journaled.limitTo(state.logEndOffset());
     }
     unavailable = null;
-    loaded.corruption().or(() -> lostEnd(known, state)).ifPresent(owner::onCorruption);
+    Optional<String> corruption = loaded.corruption().or(() -> lostEnd(known, state));
+    corruption.ifPresent(owner::onCorruption);
+    boolean endedEarlier =
+        truncationOffset != Long.MAX_VALUE && state.logEndOffset() < truncationOffset;
     truncationOffset = Long.MAX_VALUE;
-    return done();
+    return endedEarlier && corruption.isEmpty() ? noteEnd(state.logEndOffset()) : done();
+  }
+
+  /**
+   * A truncation in a compaction gap or in a batch ends below the offset that the journal has for
+   * it. After a crash that would look like a loss; if this entry fails, it still does.
+   */
+  private CompletionStage<Void> noteEnd(long endOffset) {
+    return journaled == null || deleted
+        ? done()
+        : journaled.cut(endOffset).exceptionally(_ -> null);
   }
 
   /** A truncation ends at the start of a batch, and so does the high watermark. */
