@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.barnabas.client.TopicPartition;
 import io.barnabas.client.consume.ConsumerRecord;
+import io.barnabas.protocol.primitive.Uuid;
 import io.barnabas.record.RecordHeader;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -20,6 +21,7 @@ import java.util.Set;
 record DeadLetter(
     ConsumerRecord<ByteBuffer, ByteBuffer> letter, TopicPartition source, long sourceOffset) {
   private static final String PREFIX = "__dlq.errors.";
+  private static final String TOPIC_ID = "topic.id";
 
   /** Empty if the headers do not say where it is from. */
   static Optional<DeadLetter> of(ConsumerRecord<ByteBuffer, ByteBuffer> letter) {
@@ -47,12 +49,15 @@ record DeadLetter(
     return "";
   }
 
-  /** A record that was a dead letter itself keeps the headers that it had as such. */
+  /**
+   * A record that was a dead letter itself keeps the headers that it had as such. The broker adds
+   * no topic id to a copy.
+   */
   List<RecordHeader> ownHeaders() {
     Set<String> dropped = new HashSet<>();
     List<RecordHeader> own = new ArrayList<>();
     for (RecordHeader header : letter.headers().reversed()) {
-      if (!header.key().startsWith(PREFIX) || !dropped.add(header.key())) {
+      if (!header.key().startsWith(PREFIX) || isTopicId(header) || !dropped.add(header.key())) {
         own.add(header);
       }
     }
@@ -61,6 +66,18 @@ record DeadLetter(
 
   /** Without {@code errors.deadletterqueue.copy.record.enable} it only points to the record. */
   boolean hasCopy() {
-    return letter.key() != null || letter.value() != null || !ownHeaders().isEmpty();
+    return letter.key() != null
+        || letter.value() != null
+        || !ownHeaders().stream().allMatch(DeadLetter::isTopicId);
+  }
+
+  private static boolean isTopicId(RecordHeader header) {
+    return header.key().equals(PREFIX + TOPIC_ID);
+  }
+
+  /** Whether it points into another topic of the same name. Kafka's letters do not tell. */
+  boolean pointsElsewhereThan(Uuid topicId) {
+    String named = header(letter, TOPIC_ID);
+    return !hasCopy() && !named.isEmpty() && !named.equals(topicId.toString());
   }
 }

@@ -23,9 +23,11 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
@@ -43,6 +45,7 @@ public final class DeadLetterResend {
   private final String group;
   private final TopicView topic;
   private final long startNs = System.nanoTime();
+  private final Set<String> recreated = new TreeSet<>();
   private int offsetsRead;
   private long sent;
   private long skipped;
@@ -53,7 +56,7 @@ public final class DeadLetterResend {
    * @param skipped the group's letters whose record is gone, too large, invalid for its topic, or
    *     of none of the group's topics
    * @param remaining offsets that were not reached
-   * @param failure why it stopped early; empty if nothing failed
+   * @param failure why it stopped early, and which topics were recreated; empty if nothing failed
    */
   public record Result(long sent, long skipped, long remaining, String failure) {}
 
@@ -128,7 +131,14 @@ public final class DeadLetterResend {
       // A result, so that what was sent is told and audited.
       failure = String.valueOf(e.getMessage());
     }
-    return new Result(sent, skipped, sizeOf(rests), failure);
+    return new Result(sent, skipped, sizeOf(rests), (refusal() + failure).strip());
+  }
+
+  private String refusal() {
+    return recreated.isEmpty()
+        ? ""
+        : "Dead letters without a copy were skipped, because their records are gone: topic %s was deleted and created again. "
+            .formatted(String.join(", ", recreated));
   }
 
   private boolean hasTime() {
@@ -166,7 +176,9 @@ public final class DeadLetterResend {
       Map<String, TopicView> targets,
       Producer<ByteBuffer, ByteBuffer> producer) {
     Optional<ProducerRecord<ByteBuffer, ByteBuffer>> record =
-        DeadLetter.of(letter).filter(it -> isAmong(it.source(), targets)).flatMap(this::recordOf);
+        DeadLetter.of(letter)
+            .filter(it -> isAmong(it.source(), targets))
+            .flatMap(it -> recordOf(it, Objects.requireNonNull(targets.get(it.source().topic()))));
     if (record.isPresent() && trySend(record.get(), producer)) {
       sent++;
     } else {
@@ -198,10 +210,15 @@ public final class DeadLetterResend {
     return target != null && partition.partition() < target.partitions().size();
   }
 
-  private Optional<ProducerRecord<ByteBuffer, ByteBuffer>> recordOf(DeadLetter dead) {
+  private Optional<ProducerRecord<ByteBuffer, ByteBuffer>> recordOf(
+      DeadLetter dead, TopicView target) {
     TopicPartition source = dead.source();
     if (dead.hasCopy()) {
       return Optional.of(copy(source, dead.letter(), dead.ownHeaders()));
+    }
+    if (dead.pointsElsewhereThan(target.id())) {
+      recreated.add(target.name());
+      return Optional.empty();
     }
     ListedOffset end =
         new OffsetLookup(cluster).find(Map.of(source, OffsetSpec.LATEST), false).get(source);

@@ -123,6 +123,10 @@ final class DeadLetterBatch {
             letter.isRejected()
                 ? "Offset rejected by client."
                 : "Offset delivery count exceeded the threshold."));
+    if (key == null && value == null && own.isEmpty()) {
+      // It only points to its record, and a recreated topic has others at the same offsets.
+      headers.add(header("topic.id", origin.key().topicId()));
+    }
     int room = MAX_BATCH_BYTES - builder.uncompressedBytes();
     isFull = !builder.addWithin(room, origin.nowMs(), key, value, headers);
   }

@@ -242,6 +242,17 @@ class SharePartitionTest {
   }
 
   @Test
+  void aDeadLetterWithoutACopyNamesItsTopicId() {
+    scene.deadLetterTopic = new ShareSettings.DeadLetters("dlq", false);
+    produce(1, 1);
+    scene.acknowledge("a", scene.fetch("a", 1), REJECT);
+    scene.pass(1_000);
+
+    assertThat(ShareScene.header(scene.deadLetters.getFirst(), "__dlq.errors.topic.id"))
+        .isEqualTo(ShareScene.KEY.topicId().toString());
+  }
+
+  @Test
   void aDeadLetterThatCannotBeWrittenIsHeldAcrossLeaders() {
     scene.deadLetterFailures = 1;
     produce(1, 1);
