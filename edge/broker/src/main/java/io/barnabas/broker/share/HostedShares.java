@@ -59,6 +59,8 @@ public final class HostedShares {
                   new ShareCounters(null))));
     }
     partitions = new SharePartitions(image, hosted, shardShares);
+    hosted.orderAll(
+        owner -> owner.follow(new HeldDeadLetters(partitions.on(owner.shard()), image)));
     sessions = new HostedSessions(shards, partitions, config.shares().maxSessions(), quarterBytes);
   }
 

@@ -34,6 +34,8 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A whole broker of three shards in virtual time, and members that speak the protocol. */
 class SimulatedShareGroupTest {
@@ -337,6 +339,31 @@ class SimulatedShareGroupTest {
     broker.runForMs(20_000);
 
     assertThat(offsetOf("dlq.jobs", 0, -1)).isEqualTo(1);
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aHeldDeadLetterIsTriedAgainAfterARestartWithoutAFetch(boolean isClean) {
+    configure("errors.deadletterqueue.topic.name", "misnamed");
+    produce(0, 1);
+    produce(1, 1);
+    Member member = new Member("a").join();
+    member.fetch(1_000);
+    member.fetch(1_000);
+    member.fetch(1_000, ack(0, REJECT));
+    if (isClean) {
+      broker.stop();
+    }
+    broker.crash();
+    broker.start();
+    broker.runForMs(10_000);
+
+    admin = broker.connect();
+    configure("errors.deadletterqueue.topic.name", "dlq.jobs");
+    broker.runForMs(20_000);
+
+    assertThat(offsetOf("dlq.jobs", 0, -1)).isEqualTo(1);
+    assertThat(new Member("b").fetch(5_000)).singleElement().asString().startsWith("1:0-0/");
   }
 
   @Test

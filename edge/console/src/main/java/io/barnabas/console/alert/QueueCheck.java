@@ -13,6 +13,9 @@ final class QueueCheck {
   /** At a sample every ten seconds, five quiet minutes end the alert. */
   static final int QUIET_SAMPLES = 30;
 
+  /** For a minute after its start, the broker may still be looking for held dead letters. */
+  static final int START_SAMPLES = 6;
+
   private record Key(String group, String topic, int partition) {}
 
   private record Burst(long letters, long lastSample) {}
@@ -21,8 +24,9 @@ final class QueueCheck {
   private Map<Key, Long> written = Map.of();
   private long samples;
 
-  static boolean checks(Finding finding) {
-    return finding.kind() == Kind.DEAD_LETTERS || finding.kind() == Kind.DEAD_LETTERS_BLOCKED;
+  boolean checks(Finding finding) {
+    return finding.kind() == Kind.DEAD_LETTERS
+        || (finding.kind() == Kind.DEAD_LETTERS_BLOCKED && samples >= START_SAMPLES);
   }
 
   /** Takes a sample. */

@@ -171,7 +171,7 @@ public final class Watch implements AutoCloseable {
   public void checkBroker() {
     alerting.report(brokerCheck.add(cluster.cluster().replicas()), BrokerCheck::checks);
     if (cluster instanceof ObservedBroker broker) {
-      alerting.report(queueCheck.add(broker.shares().partitions()), QueueCheck::checks);
+      alerting.report(queueCheck.add(broker.shares().partitions()), queueCheck::checks);
     }
   }
 

@@ -31,6 +31,17 @@ class QueueCheckTest {
   }
 
   @Test
+  void anAlertFromBeforeTheStartIsNotResolvedByTheFirstSamples() {
+    Finding blocked = Finding.of(Finding.Kind.DEAD_LETTERS_BLOCKED, "g", 1);
+    Alerts alerts = new Alerts(List.of(new Alerts.Active(blocked, 0, 2, true)), List.of());
+    for (int i = 1; i < QueueCheck.START_SAMPLES; i++) {
+      assertThat(alerts.add(check.add(List.of()), check::checks, i)).isEmpty();
+    }
+    assertThat(alerts.add(check.add(List.of()), check::checks, 9)).hasSize(1);
+    assertThat(alerts.firing()).isEmpty();
+  }
+
+  @Test
   void blockedDeadLettersAreFoundForAsLongAsTheyAreHeld() {
     assertThat(sample(partition(0, 0, 2), partition(1, 0, 1)))
         .singleElement()

@@ -135,6 +135,12 @@ final class DeadLetterRelay {
     DeadLetterBatch batch = new DeadLetterBatch(origin, letters);
     long first = letters.getFirst().offset();
     long copiedFrom = target.copiesRecord() ? source.startOffset() : Long.MAX_VALUE;
+    if (first >= copiedFrom && first >= source.endOffset(false)) {
+      // A new leader's high watermark lags, and an empty read would pass for a removed record.
+      return CompletableFuture.failedStage(
+          new RefusedException(
+              ErrorCode.OFFSET_NOT_AVAILABLE, "the high watermark has not passed it yet"));
+    }
     return first < copiedFrom
         ? CompletableFuture.completedStage(batch)
             .thenApply(it -> it.withoutRecordsBelow(copiedFrom))

@@ -115,7 +115,8 @@ final class ListedLog implements ShareLog {
     if (offset < startOffset) {
       throw new RefusedException(ErrorCode.OFFSET_OUT_OF_RANGE, "deleted");
     }
-    Collection<RecordBatch> rest = byLastOffset.tailMap(offset, true).values();
+    Collection<RecordBatch> rest =
+        byLastOffset.subMap(offset, Math.max(offset, endOffset)).values();
     int firstBytes = rest.isEmpty() ? 0 : rest.iterator().next().sizeBytes();
     ByteBuffer bytes = ByteBuffer.allocate(Math.max(firstBytes, Math.min(maxBytes, 8 << 10)));
     for (Iterator<RecordBatch> it = rest.iterator(); it.hasNext() && bytes.hasRemaining(); ) {

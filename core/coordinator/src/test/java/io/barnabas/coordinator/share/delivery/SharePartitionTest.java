@@ -253,6 +253,24 @@ class SharePartitionTest {
   }
 
   @Test
+  void aNewLeaderCopiesARecordOnlyWhenItsHighWatermarkHasPassedIt() {
+    scene.deadLetterFailures = 1;
+    produce(1, 1);
+    scene.acknowledge("a", scene.fetch("a", 1), REJECT);
+    scene.run(scene::changeLeader);
+    scene.pass(1_000);
+    scene.deadLetterFailures = 0;
+    scene.log.endOffset = 0;
+    scene.run(scene::partition);
+    scene.pass(1_000);
+
+    scene.log.endOffset = 1;
+    scene.pass(10_000);
+
+    assertThat(scene.deadLetters).map(it -> ShareScene.text(it.value())).containsExactly("v0");
+  }
+
+  @Test
   void aDeadLetterThatCannotBeWrittenIsHeldAcrossLeaders() {
     scene.deadLetterFailures = 1;
     produce(1, 1);

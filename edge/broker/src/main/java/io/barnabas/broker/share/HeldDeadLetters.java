@@ -1,0 +1,130 @@
+package io.barnabas.broker.share;
+
+import io.barnabas.broker.cluster.InternalTopics;
+import io.barnabas.broker.partition.PartitionListener;
+import io.barnabas.coordinator.share.delivery.ShareWorld;
+import io.barnabas.coordinator.share.state.SharePartitionKey;
+import io.barnabas.coordinator.share.state.ShareState;
+import io.barnabas.coordinator.share.state.StateBatch;
+import io.barnabas.log.TopicPartition;
+import io.barnabas.metadata.image.ClusterImage;
+import io.barnabas.metadata.image.ConfigResource;
+import io.barnabas.replication.PartitionLeader;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.SequencedMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Opens a new leader's share partitions that hold dead letters, since no member may ever fetch from
+ * them. No coordinator can list them, so it asks for each group with a dead-letter topic, one call
+ * at a time. To be used on one shard.
+ */
+final class HeldDeadLetters implements PartitionListener {
+  private static final long PAUSE_MS = 100;
+
+  private final ShardShares shares;
+  private final ShareWorld world;
+  private final Supplier<ClusterImage> image;
+  private final SequencedMap<TopicPartition, PartitionLeader> pending = new LinkedHashMap<>();
+  private List<String> groups = List.of();
+  private @Nullable Object groupsFrom;
+  private boolean isRunning;
+
+  HeldDeadLetters(ShardShares shares, Supplier<ClusterImage> image) {
+    this.shares = shares;
+    this.world = shares.world();
+    this.image = image;
+  }
+
+  @Override
+  public void onLed(PartitionLeader leader) {
+    TopicPartition partition = leader.log().topicPartition();
+    if (leader.log().logEndOffset() == 0 || InternalTopics.contains(partition.topic())) {
+      return;
+    }
+    pending.put(partition, leader);
+    if (!isRunning) {
+      isRunning = true;
+      world.shard().timers().schedule(PAUSE_MS, this::next);
+    }
+  }
+
+  @Override
+  public void onEnded(TopicPartition partition) {
+    pending.remove(partition);
+  }
+
+  private void next() {
+    if (pending.isEmpty() || groups().isEmpty()) {
+      pending.clear();
+      isRunning = false;
+      return;
+    }
+    PartitionLeader leader = pending.firstEntry().getValue();
+    CompletionStage<Boolean> succeeded = CompletableFuture.completedStage(true);
+    for (String group : groups()) {
+      succeeded =
+          succeeded.thenComposeAsync(
+              soFar -> check(leader, group).handle((_, failure) -> soFar && failure == null),
+              world.shard());
+    }
+    succeeded.thenAccept(all -> onChecked(leader, all));
+  }
+
+  /** One whose coordinator is away goes behind the others. */
+  private void onChecked(PartitionLeader leader, boolean succeeded) {
+    TopicPartition partition = leader.log().topicPartition();
+    if (pending.remove(partition, leader) && !succeeded) {
+      pending.put(partition, leader);
+    }
+    world.shard().timers().schedule(succeeded ? 0 : PAUSE_MS, this::next);
+  }
+
+  /** Those with a dead-letter topic. A call to a coordinator would create the state topic. */
+  @SuppressWarnings("ReferenceEquality") // configs are replaced whole
+  private List<String> groups() {
+    ClusterImage current = image.get();
+    if (current.topics().find(InternalTopics.SHARE_STATE) == null) {
+      return List.of();
+    }
+    if (current.configs() != groupsFrom) {
+      groupsFrom = current.configs();
+      groups =
+          current.configs().keySet().stream()
+              .filter(it -> it.type() == ConfigResource.Type.GROUP)
+              .map(ConfigResource::name)
+              .filter(group -> world.settings().apply(group).deadLetters() != null)
+              .sorted()
+              .toList();
+    }
+    return groups;
+  }
+
+  /** The summary comes first: a read is a write at the coordinator, and fails without state. */
+  private CompletionStage<Void> check(PartitionLeader leader, String group) {
+    var key =
+        new SharePartitionKey(
+            group, leader.log().identity().topicId(), leader.log().topicPartition().partition());
+    return CompletableFuture.completedStage(key)
+        .thenCompose(world.store()::readSummary)
+        .thenCompose(
+            summary ->
+                summary.startOffset() < 0 || summary.startOffset() >= leader.log().logEndOffset()
+                    ? CompletableFuture.completedStage(null)
+                    : world
+                        .store()
+                        .read(key, leader.leaderEpoch())
+                        .thenAccept(state -> openIfHolding(leader, key, state)));
+  }
+
+  private void openIfHolding(PartitionLeader leader, SharePartitionKey key, ShareState state) {
+    if (leader.equals(pending.get(leader.log().topicPartition()))
+        && state.progress().batches().stream().anyMatch(it -> it.state() == StateBatch.ARCHIVING)) {
+      shares.open(leader, key);
+    }
+  }
+}
