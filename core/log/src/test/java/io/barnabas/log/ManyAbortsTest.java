@@ -130,6 +130,19 @@ class ManyAbortsTest {
     }
   }
 
+  @Test
+  void anIndexLostWithItsChecksumIsRebuiltOnceTheOffsetIndexIsDeletedToo() throws IOException {
+    fill(30, 2000);
+    for (Segment segment : List.copyOf(log.state().segments().all())) {
+      fixture.await(log.close());
+      fixture.volume.delete(segment.paths().transactionIndex());
+      fixture.volume.delete(segment.paths().transactionChecksum());
+      fixture.volume.delete(segment.paths().offsetIndex());
+      log = fixture.open(log.config(), new StartPoint(0, log.recoveryPoint(), true));
+      assertOnlyCommittedAreRead();
+    }
+  }
+
   @ParameterizedTest
   @EnumSource(Damage.class)
   void damageWhileTheLogIsOpenFailsTheRead(Damage damage) throws IOException {
