@@ -40,7 +40,8 @@ public final class ClusterSimulation implements Simulation {
   }
 
   /**
-   * The same while an operator is at work. Copies between directories are slow, to meet troubles.
+   * The same while an operator is at work. Copies between directories are slow, to meet troubles,
+   * but faster than the writers' 50 kB a second.
    */
   public static Outcome runWithOperator(long seed) {
     Map<String, String> settings =
@@ -48,7 +49,7 @@ public final class ClusterSimulation implements Simulation {
             "log.dirs",
             ClusterNode.ROOT + "," + ClusterNode.SECOND_DIRECTORY,
             "replica.alter.log.dirs.io.max.bytes.per.second",
-            "30000");
+            "100000");
     return run(
         new ClusterRun(seed, ClusterShape.of(seed), Flaws.NONE, settings),
         ClusterRun::operationPhase);
