@@ -14,6 +14,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.stream.IntStream;
 import org.apache.kafka.clients.consumer.ConsumerGroupMetadata;
+import org.apache.kafka.clients.consumer.ConsumerRecords;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.clients.producer.KafkaProducer;
@@ -113,12 +114,7 @@ final class TransactionalLoad implements AutoCloseable {
         consumer.assign(List.of(partition));
         consumer.seek(partition, 0);
         List<String> keys = new ArrayList<>();
-        Eventually.holds(
-            () -> {
-              consumer.poll(Duration.ofMillis(100)).forEach(it -> keys.add(it.key()));
-              return keys.size() >= expected.size();
-            },
-            () -> keys);
+        Eventually.holds(() -> readOn(consumer, keys, expected.size()), () -> keys);
         assertThat(keys.subList(0, expected.size())).isEqualTo(expected);
       }
       long offset =
@@ -127,6 +123,19 @@ final class TransactionalLoad implements AutoCloseable {
           .isGreaterThanOrEqualTo(Long.parseLong(expected.getLast()))
           .matches(it -> it % 3 != 0);
     }
+  }
+
+  /** Without a pause while records come: a fetch brings one segment, and there are hundreds. */
+  private static boolean readOn(
+      KafkaConsumer<String, String> consumer, List<String> keys, int count) {
+    while (keys.size() < count) {
+      ConsumerRecords<String, String> records = consumer.poll(Duration.ofSeconds(1));
+      if (records.isEmpty()) {
+        return false;
+      }
+      records.forEach(it -> keys.add(it.key()));
+    }
+    return true;
   }
 
   @Override
