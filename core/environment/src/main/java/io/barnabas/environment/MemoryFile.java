@@ -38,7 +38,12 @@ public final class MemoryFile implements VolumeFile {
 
   @Override
   public long size() {
-    return start + bytes.stream().mapToLong(ByteBuffer::remaining).sum();
+    return start + heldBytes();
+  }
+
+  /** How much of the file is here. */
+  public long heldBytes() {
+    return bytes.stream().mapToLong(ByteBuffer::remaining).sum();
   }
 
   /** What lies in a range that is all here, without copying it. */

@@ -24,7 +24,7 @@ final class CleaningSource {
   private long position;
   private long nextOffset;
 
-  private CleaningSource(List<SegmentCheck> parts, long cleanedOffset) {
+  CleaningSource(List<SegmentCheck> parts, long cleanedOffset) {
     this.cleanedOffset = cleanedOffset;
     this.parts = parts;
   }
@@ -71,7 +71,7 @@ final class CleaningSource {
     long start = position;
     if (start < part.fileBytes()) {
       try (VolumeFile log = volume.open(part.paths().log(), OpenMode.READ)) {
-        read(BatchScanner.streaming(log, start, part.fileBytes()), part, start + aboutBytes, taker);
+        read(volume, log, part, start + aboutBytes, taker);
       }
     }
     long read = position - start;
@@ -83,10 +83,14 @@ final class CleaningSource {
     return read;
   }
 
-  private void read(BatchScanner scanner, SegmentCheck part, long end, Taker taker)
+  private void read(Volume volume, VolumeFile log, SegmentCheck part, long end, Taker taker)
       throws IOException {
+    BatchScanner scanner = BatchScanner.streaming(log, position, part.fileBytes());
+    PagedIn pages = new PagedIn(volume, log, position, part.fileBytes());
+    pages.reach(scanner.readEnd());
     while (position < Math.min(end, part.fileBytes())) {
       RecordBatch header = scanner.next();
+      pages.reach(scanner.readEnd());
       if (header == null || !isInOrder(header, part) || !scanner.hasValidChecksum()) {
         throw new MalformedFileException(
             part.paths().log(), "the batch at position " + position + " is corrupt");

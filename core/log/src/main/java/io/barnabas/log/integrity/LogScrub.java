@@ -1,6 +1,7 @@
 package io.barnabas.log.integrity;
 
 import io.barnabas.environment.Lane;
+import io.barnabas.environment.MemoryFile;
 import io.barnabas.environment.Volume;
 import io.barnabas.environment.Volume.OpenMode;
 import io.barnabas.environment.VolumeFile;
@@ -10,6 +11,7 @@ import java.io.IOException;
 import java.nio.file.NoSuchFileException;
 import java.util.concurrent.CompletionStage;
 import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One pass over the files of a log, up to where it ended at the beginning. To be used on its shard.
@@ -36,7 +38,7 @@ public final class LogScrub {
     return isDone;
   }
 
-  /** Verifies about so many bytes; completes with how many it were. Never fails. */
+  /** Verifies about so many bytes; completes with how many were read. Never fails. */
   CompletionStage<Long> step(Lane lane, int maxBytes) {
     if (!state.segments().holds(segment)) {
       begin(state.segments().floor(nextOffset));
@@ -49,33 +51,45 @@ public final class LogScrub {
     return lane.submit(
             volume -> {
               volume.yieldToCommits();
-              SegmentCheck.Result result =
-                  verify(volume, check, start, start + maxBytes, firstOffset);
-              if (isSealed && result.position() == check.fileBytes()) {
-                check.requireNoGap(volume, result.nextOffset(), cleaned);
+              Step step = verify(volume, check, start, start + maxBytes, firstOffset);
+              if (isSealed && step.result().position() == check.fileBytes()) {
+                check.requireNoGap(volume, step.result().nextOffset(), cleaned);
               }
-              return result;
+              return step;
             })
         .handle(
-            (result, failure) -> result == null ? onFailed(failure) : onVerified(check, result));
+            (step, failure) ->
+                step == null
+                    ? onFailed(failure)
+                    : Math.max(onVerified(check, step.result()), step.coldBytes()));
   }
 
+  /**
+   * @param coldBytes read past the page cache; they may end within a batch, and are then read again
+   */
+  record Step(SegmentCheck.Result result, long coldBytes) {}
+
   /** By its name: a file that is open would not show that it was deleted or replaced. */
-  private static SegmentCheck.Result verify(
-      Volume volume, SegmentCheck check, long start, long end, long firstOffset)
+  static Step verify(Volume volume, SegmentCheck check, long start, long end, long firstOffset)
       throws IOException {
     if (check.fileBytes() == 0) {
-      return new SegmentCheck.Result(0, firstOffset, null);
+      return new Step(new SegmentCheck.Result(0, firstOffset, null), 0);
     }
-    try (VolumeFile log = volume.open(check.paths().log(), OpenMode.READ)) {
-      SegmentCheck.Result result = check.run(log, start, end, firstOffset);
+    try (VolumeFile log = volume.open(check.paths().log(), OpenMode.READ);
+        MemoryFile held = readCold(log, start, Math.min(end, check.fileBytes()))) {
+      SegmentCheck.Result result = check.run(log, held, start, end, firstOffset);
       if (result.corruption() != null) {
         throw result.corruption();
       }
-      return result;
+      return new Step(result, held == null ? 0 : held.heldBytes());
     } catch (NoSuchFileException e) {
       throw MissingSegments.explain(volume, check.paths(), e);
     }
+  }
+
+  /** The page cache would lose what consumers need, and its read-ahead would delay commits. */
+  private static @Nullable MemoryFile readCold(VolumeFile log, long start, long end) {
+    return start < end ? log.readCold(start, (int) (end - start), end).orElse(null) : null;
   }
 
   private long onVerified(SegmentCheck check, SegmentCheck.Result result) {

@@ -158,6 +158,11 @@ public final class BatchScanner {
     return position + sizeBytes;
   }
 
+  /** How far it may read for the current batch and the next header. */
+  public long readEnd() {
+    return end() + Math.max(window.capacity(), sizeBytes);
+  }
+
   /** The length lies before the limit, so that no more is reserved than is there. */
   private RecordBatch load(long from, int lengthBytes) throws IOException {
     if (from < windowStart || from + lengthBytes > windowStart + window.limit()) {

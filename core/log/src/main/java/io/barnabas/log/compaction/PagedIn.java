@@ -1,0 +1,37 @@
+package io.barnabas.log.compaction;
+
+import io.barnabas.environment.Volume;
+import io.barnabas.environment.VolumeFile;
+import java.io.IOException;
+
+/**
+ * Brings a file into the page cache just ahead of its reader. The system would read megabytes at
+ * once, and commits would wait behind them. Blocking.
+ */
+final class PagedIn {
+  private static final int PIECE_BYTES = 128 << 10;
+
+  private final Volume volume;
+  private final VolumeFile file;
+  private final long limit;
+  private long end;
+
+  PagedIn(Volume volume, VolumeFile file, long start, long limit) {
+    this.volume = volume;
+    this.file = file;
+    this.limit = limit;
+    this.end = start;
+  }
+
+  /** Loads all before a position. */
+  void reach(long position) throws IOException {
+    while (end < Math.min(limit, position)) {
+      int sizeBytes = (int) Math.min(PIECE_BYTES, limit - end);
+      if (!file.isInMemory(end, sizeBytes)) {
+        volume.yieldToCommits();
+        file.load(end, sizeBytes);
+      }
+      end += sizeBytes;
+    }
+  }
+}

@@ -1,0 +1,66 @@
+package io.barnabas.log.integrity;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.barnabas.environment.Volume;
+import io.barnabas.environment.Volume.OpenMode;
+import io.barnabas.environment.VolumeFile;
+import io.barnabas.environment.real.NioVolume;
+import io.barnabas.log.ColdSegment;
+import io.barnabas.log.segment.DamagedSegmentException;
+import java.io.IOException;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class LogScrubTest {
+  private static final int STEP_BYTES = 1 << 20;
+
+  @TempDir Path folder;
+
+  /** Returns the bytes that the steps have read past the page cache. */
+  private static long scrub(SegmentCheck check) throws IOException {
+    Volume volume = new NioVolume(100, 4 << 20);
+    SegmentCheck.Result at = new SegmentCheck.Result(0, 0, null);
+    long coldBytes = 0;
+    while (at.position() < check.fileBytes()) {
+      LogScrub.Step step =
+          LogScrub.verify(
+              volume, check, at.position(), at.position() + STEP_BYTES, at.nextOffset());
+      at = step.result();
+      coldBytes += step.coldBytes();
+    }
+    assertThat(at.nextOffset()).isEqualTo(check.endOffset());
+    return coldBytes;
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {1_000, 100_000, 600_000, 1_040_000})
+  void coldDataStaysOutOfThePageCache(int valueBytes) throws IOException {
+    SegmentCheck check = ColdSegment.in(folder, valueBytes, -1);
+
+    assertThat(scrub(check)).isGreaterThan(check.fileBytes() - STEP_BYTES);
+    assertThat(ColdSegment.cachedBytes(check)).isLessThan(ColdSegment.BYTES / 8);
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {1_000, 600_000, 3_000_000})
+  void corruptionInColdDataIsFound(int valueBytes) throws IOException {
+    SegmentCheck check = ColdSegment.in(folder, valueBytes, 5_500_123);
+
+    assertThatThrownBy(() -> scrub(check)).isInstanceOf(DamagedSegmentException.class);
+  }
+
+  @Test
+  void aColdFileThatWasShortenedIsFound() throws IOException {
+    SegmentCheck check = ColdSegment.in(folder, 1_000, -1);
+    try (VolumeFile file = new NioVolume().open(check.paths().log(), OpenMode.WRITE)) {
+      file.truncate(5_500_123);
+    }
+
+    assertThatThrownBy(() -> scrub(check)).isInstanceOf(DamagedSegmentException.class);
+  }
+}
