@@ -19,15 +19,26 @@ record ImageBrokers(int self, String listener, Supplier<ClusterImage> image) imp
   public @Nullable InetSocketAddress addressOf(int brokerId) {
     BrokerRegistration broker = image.get().brokers().get(brokerId);
     Endpoint endpoint = broker == null ? null : broker.endpoint(listener);
-    return endpoint == null ? null : address(endpoint);
+    return endpoint == null ? null : address(endpoint.host(), endpoint.port());
   }
 
   /** A name is looked up when a connection is made. */
-  private static InetSocketAddress address(Endpoint endpoint) {
+  static InetSocketAddress address(String host, int port) {
+    InetAddress literal = literal(host);
+    return literal == null
+        ? InetSocketAddress.createUnresolved(host, port)
+        : new InetSocketAddress(literal, port);
+  }
+
+  /** Asked before each fetch of a follower, so an ordinary name must not cost an exception. */
+  private static @Nullable InetAddress literal(String host) {
+    if (!host.contains(":") && host.chars().anyMatch(Character::isLetter)) {
+      return null;
+    }
     try {
-      return new InetSocketAddress(InetAddress.ofLiteral(endpoint.host()), endpoint.port());
+      return InetAddress.ofLiteral(host);
     } catch (IllegalArgumentException _) {
-      return InetSocketAddress.createUnresolved(endpoint.host(), endpoint.port());
+      return null;
     }
   }
 
