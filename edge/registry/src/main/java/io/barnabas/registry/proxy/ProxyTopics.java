@@ -60,20 +60,34 @@ record ProxyTopics(Cluster cluster, ListenerAccess access) {
       caller.require(CREATE, TOPIC, name);
     }
     caller.audit(Kind.CHANGED, "%s %s %s".formatted(CREATE, TOPIC, name));
-    return cluster.repeat(
-        () ->
-            cluster
-                .brokers()
-                .describe(MetadataReading.of(List.of(name), true))
-                .thenApply(view -> created(Objects.requireNonNull(view.topic(name)))));
+    TopicView topic =
+        cluster.repeat(
+            () ->
+                cluster
+                    .brokers()
+                    .describe(MetadataReading.of(List.of(name), true))
+                    .thenApply(view -> created(Objects.requireNonNull(view.topic(name)))));
+    if (collides(topic)) {
+      throw new HttpError(
+          40401,
+          "Topic not found: %s collides with a name that differs in '.' and '_'".formatted(name));
+    }
+    return topic;
   }
 
   /** The errors of a topic that is being created are retriable. */
   private static TopicView created(TopicView topic) {
-    ServerErrorException.check(
-        topic.error().code(),
-        "the topic %s was not created: %s".formatted(topic.name(), topic.error().message()));
+    if (!collides(topic)) {
+      ServerErrorException.check(
+          topic.error().code(),
+          "the topic %s was not created: %s".formatted(topic.name(), topic.error().message()));
+    }
     return topic;
+  }
+
+  /** Its name is known to be legal. */
+  private static boolean collides(TopicView topic) {
+    return topic.error() == ErrorCode.INVALID_TOPIC_EXCEPTION;
   }
 
   private static HttpError notFound(String name) {

@@ -163,6 +163,14 @@ class ProxyTest {
   }
 
   @Test
+  void aTopicWhoseNameCollidesIsNotCreated() throws Exception {
+    create("twin.name", 1, Map.of());
+    var refused = proxy.produce("twin_name", 1);
+    assertThat(refused.code()).isEqualTo(40401);
+    assertThat(refused.message()).contains("collides");
+  }
+
+  @Test
   void aRecordThatTheBrokerRefusesHasItsOwnError() throws Exception {
     create("small", 1, Map.of("max.message.bytes", "200"));
     JsonNode offsets =
