@@ -87,11 +87,13 @@ case $settings in
 esac
 choose_cache "$broker_cache"
 options="$KAFKA_HEAP_OPTS ${KAFKA_GC_LOG_OPTS:-} $jmx ${KAFKA_OPTS:-} $extra"
-size_jvm ${JAVA_TOOL_OPTIONS:-} ${JDK_JAVA_OPTIONS:-} ${KAFKA_JVM_PERFORMANCE_OPTS:-} $options
+given="${JAVA_TOOL_OPTIONS:-} ${JDK_JAVA_OPTIONS:-} ${KAFKA_JVM_PERFORMANCE_OPTS:-} $options"
+size_jvm $given
+limit_inlining $given
 # A JVM that has run out of memory would go on without what it could not do. So it ends and says why; the next start
 # recovers. The heap grows only when needed, and shrinks again. What the compiler has freed goes back to the system.
 become "$daemon" -XX:+ExitOnOutOfMemoryError -XX:TrimNativeHeapInterval=2000 \
-  -XX:MinHeapFreeRatio=20 -XX:MaxHeapFreeRatio=40 $sizing ${gc_log:+"$gc_log"} \
+  -XX:MinHeapFreeRatio=20 -XX:MaxHeapFreeRatio=40 $sizing $inlining ${gc_log:+"$gc_log"} \
   "-Dbarnabas.logs.dir=$log_dir" ${daemon:+-Dbarnabas.daemon=true} $options \
   "-XX:AOTCache=$cache" "-Dbarnabas.home=$root" -cp "$class_path" kafka.Kafka "$@"
 # A node of a cluster may be waiting for the one that its operator starts next.

@@ -12,6 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The start script, in an installation whose JVM prints its flags instead of running a broker. */
 class StartScriptTest {
@@ -84,6 +85,17 @@ class StartScriptTest {
     Files.writeString(limitFile, limit + "\n");
     assertThat(shell(". bin/size-jvm; find_memory .; echo $memory").output().strip())
         .isEqualTo(megabytes);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"KAFKA_OPTS", "KAFKA_JVM_PERFORMANCE_OPTS", "EXTRA_ARGS"})
+  void aLimitOnInliningThatIsGivenReplacesOurs(String variable) throws IOException {
+    java("echo \"$@\"");
+    Command started = shell(variable + "=-XX:MaxInlineLevel=15 bin/kafka-server-start.sh");
+    assertThat(started.output().split("\\s"))
+        .filteredOn(option -> option.contains("Inline"))
+        .containsExactlyInAnyOrder(
+            "-XX:MaxInlineLevel=15", "-XX:InlineSmallCode=1000", "-XX:FreqInlineSize=150");
   }
 
   @ParameterizedTest
