@@ -20,6 +20,9 @@ public final class LoadConnection implements AutoCloseable {
 
   static final int BUFFER_BYTES = 512 * 1024;
 
+  /** From here on a frame costs more to copy than to send by itself. */
+  private static final int SENT_AS_IS_BYTES = 64 * 1024;
+
   private final ByteChannel channel;
   private final SelectionKey key;
   private final Workload workload;
@@ -27,6 +30,9 @@ public final class LoadConnection implements AutoCloseable {
   private final ByteBuffer out;
   private final ByteBuffer in;
   private final ByteBuffer head;
+
+  /** How much of {@link #out} the socket has. */
+  private int flushedBytes;
 
   private int sent;
   private int answered;
@@ -99,8 +105,13 @@ public final class LoadConnection implements AutoCloseable {
   }
 
   private void append(ByteBuffer frame) throws IOException {
+    if (out.position() == 0 && frame.remaining() >= SENT_AS_IS_BYTES) {
+      channel.write(frame);
+    }
     if (out.remaining() < frame.remaining()) {
       flush();
+      out.flip().position(flushedBytes).compact();
+      flushedBytes = 0;
     }
     out.put(frame);
   }
@@ -109,10 +120,12 @@ public final class LoadConnection implements AutoCloseable {
     if (out.position() == 0 && !isBlocked()) {
       return;
     }
-    out.flip();
-    channel.write(out);
-    boolean blocked = out.hasRemaining() || isBlocked();
-    out.compact();
+    flushedBytes += channel.write(out.slice(flushedBytes, out.position() - flushedBytes));
+    if (flushedBytes == out.position()) {
+      out.clear();
+      flushedBytes = 0;
+    }
+    boolean blocked = out.position() > 0 || isBlocked();
     key.interestOps(blocked ? SelectionKey.OP_READ | SelectionKey.OP_WRITE : SelectionKey.OP_READ);
   }
 

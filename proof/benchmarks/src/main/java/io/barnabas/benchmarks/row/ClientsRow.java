@@ -5,23 +5,33 @@ import io.barnabas.benchmarks.report.Metric;
 import io.barnabas.benchmarks.report.Results;
 import io.barnabas.benchmarks.server.BrokerProcess;
 import io.barnabas.benchmarks.server.Contestant;
+import io.barnabas.benchmarks.server.ProcessFigures;
 import io.barnabas.benchmarks.server.ThreeNodes;
 import java.io.IOException;
 import java.util.List;
 import org.HdrHistogram.Histogram;
 
-/** Measures three nodes as users do: from Kafka's producer to Kafka's consumer. */
+/**
+ * Measures three nodes as users do: from Kafka's producer to Kafka's consumer. Syncing Kafka is
+ * left out, as each warm-up takes minutes.
+ */
 record ClientsRow() implements Row {
-  /** Three JVMs compile at once. */
-  private static final int WARM_UPS = 3;
-
-  private record Metrics(String compression, Metric peak, Metric cpu, Metric p50, Metric p99) {}
+  /**
+   * @param warmUps at most
+   */
+  private record Metrics(
+      String compression, int warmUps, Metric peak, Metric cpu, Metric p50, Metric p99) {}
 
   private static final List<Metrics> CODECS =
       List.of(
           new Metrics(
-              "none", Metric.CLIENTS, Metric.CLIENTS_CPU, Metric.CLIENTS_P50, Metric.CLIENTS_P99),
-          new Metrics("lz4", Metric.LZ4, Metric.LZ4_CPU, Metric.LZ4_P50, Metric.LZ4_P99));
+              "none",
+              30,
+              Metric.CLIENTS,
+              Metric.CLIENTS_CPU,
+              Metric.CLIENTS_P50,
+              Metric.CLIENTS_P99),
+          new Metrics("lz4", 6, Metric.LZ4, Metric.LZ4_CPU, Metric.LZ4_P50, Metric.LZ4_P99));
 
   @Override
   public String name() {
@@ -30,6 +40,9 @@ record ClientsRow() implements Row {
 
   @Override
   public void measure(Session session) throws IOException {
+    if (session.contestant().title().equals(Contestant.KAFKA_SYNCING)) {
+      return;
+    }
     try (ThreeNodes cluster = ThreeNodes.start(session.contestant(), session.data())) {
       for (Metrics codec : CODECS) {
         // A producer whose first batch finds no leader may be refused as out of sequence for good.
@@ -38,8 +51,10 @@ record ClientsRow() implements Row {
         try (OfficialClients clients =
             new OfficialClients(
                 server, codec.compression(), ProduceRow.PARTITIONS, codec.compression())) {
-          int warmUps = codec.equals(CODECS.getFirst()) ? WARM_UPS : 1;
-          clients.run(session.windows().warmUp().multipliedBy(warmUps), Double.POSITIVE_INFINITY);
+          WarmUp.run(
+              () -> clients.run(session.windows().warmUp(), Double.POSITIVE_INFINITY),
+              () -> cluster.sum(ProcessFigures::compilerSeconds),
+              session.windows().warmUp().multipliedBy(codec.warmUps()));
           measurePeak(session, cluster, clients, codec);
           measureLatency(session, clients, codec);
         }
@@ -52,10 +67,10 @@ record ClientsRow() implements Row {
       throws IOException {
     BrokerProcess.writeBackDirtyPages(session.data());
     session.profiler().begin(cluster.node(1).pid());
-    double cpuBefore = cpuSeconds(cluster);
+    double cpuBefore = cluster.sum(ProcessFigures::cpuSeconds);
     OfficialClients.Received peak =
         clients.run(session.windows().measured(), Double.POSITIVE_INFINITY);
-    double cpu = cpuSeconds(cluster) - cpuBefore;
+    double cpu = cluster.sum(ProcessFigures::cpuSeconds) - cpuBefore;
     String title = session.contestant().title() + " clients " + codec.compression();
     session.profiler().end(cluster.node(1).pid(), title);
     double bytes = (double) peak.records() * OfficialClients.VALUE_BYTES;
@@ -76,13 +91,5 @@ record ClientsRow() implements Row {
             .latencyNanos();
     session.record(codec.p50(), nanos.getValueAtPercentile(50) / 1e6);
     session.record(codec.p99(), nanos.getValueAtPercentile(99) / 1e6);
-  }
-
-  private static double cpuSeconds(ThreeNodes cluster) throws IOException {
-    double seconds = 0;
-    for (int id : ThreeNodes.IDS) {
-      seconds += cluster.node(id).figures().cpuSeconds();
-    }
-    return seconds;
   }
 }

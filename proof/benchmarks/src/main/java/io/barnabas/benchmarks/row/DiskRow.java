@@ -32,6 +32,7 @@ record DiskRow() implements Row {
     session.record(Metric.DISK, sequential.rewritten() / 1e6);
     session.record(Metric.DISK_GROWN, sequential.grown() / 1e6);
     measureSynced(session);
+    measureDelay(session);
     Duration window = session.windows().measured();
     session.record(Metric.DISK_P99_READING, DiskDelay.p99NanosBesideReader(folder, window) / 1e6);
   }
@@ -45,7 +46,10 @@ record DiskRow() implements Row {
     int commitBytes = BATCHES_IN_COMMIT * batchBytes / BLOCK_BYTES * BLOCK_BYTES;
     double bytesPerSecond = DiskRate.durableBytesPerSecond(folder, commitBytes);
     session.record(Metric.DISK_COMMITS, bytesPerSecond / batchBytes * BATCH_RECORDS);
+  }
+
+  static void measureDelay(Session session) throws IOException {
     Duration window = session.windows().measured();
-    session.record(Metric.DISK_P99_ALONE, DiskDelay.p99Nanos(folder, window) / 1e6);
+    session.record(Metric.DISK_P99_ALONE, DiskDelay.p99Nanos(session.data(), window) / 1e6);
   }
 }

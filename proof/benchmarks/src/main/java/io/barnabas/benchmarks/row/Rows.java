@@ -98,17 +98,22 @@ public record Rows(int coldGigabytes, int restartGigabytes) {
 
   private static final Shape LARGE = Shape.batches(4, 3, LARGE_RECORDS).valuesOf(LARGE_BYTES);
 
-  /** The table for an ordinary disk, but for its row that runs once. */
+  /**
+   * The table for an ordinary disk, but for its row that runs once. Gigabytes come late, as a
+   * virtual disk stays busy after them.
+   */
   public static final List<Row> ORDINARY_DISK =
       List.of(
-          new SustainedDiskRow(CATCH_UP_GIGABYTES * GIGABYTE),
-          produce("batches-1mb", Metric.LARGE, LARGE)
-              .metering(Metric.LARGE_AMPLIFICATION, Metric.LARGE_WRITES),
-          produce("batches-16kb", Metric.MEDIUM, Shape.batches(4, 5, BATCH_RECORDS))
-              .metering(Metric.MEDIUM_AMPLIFICATION, Metric.MEDIUM_WRITES),
+          new WarmUpRow(produce("warm-up", Metric.PIPELINED, Shape.batches(4, 20, 1))),
+          new QuietRow(),
           produce("singles", Metric.SMALL, Shape.batches(32, 1, 1))
               .metering(Metric.SMALL_AMPLIFICATION, Metric.SMALL_WRITES),
           produce("singles-pipelined", Metric.PIPELINED, Shape.batches(4, 20, 1)),
+          produce("batches-16kb", Metric.MEDIUM, Shape.batches(4, 5, BATCH_RECORDS))
+              .metering(Metric.MEDIUM_AMPLIFICATION, Metric.MEDIUM_WRITES),
+          produce("batches-1mb", Metric.LARGE, LARGE)
+              .metering(Metric.LARGE_AMPLIFICATION, Metric.LARGE_WRITES),
+          new SustainedDiskRow(CATCH_UP_GIGABYTES * GIGABYTE),
           new ZeroFillRow(),
           new BacklogRow(CATCH_UP_GIGABYTES * GIGABYTE),
           new TailLatencyRow());

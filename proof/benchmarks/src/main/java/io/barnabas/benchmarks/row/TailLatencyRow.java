@@ -34,8 +34,7 @@ record TailLatencyRow() implements Row {
       admin.awaitReady(name(), 1);
       BrokerProcess.writeBackDirtyPages(session.data());
       PacedLoad load = PacedLoad.on(generator, topic);
-      load.run(session.windows().warmUp().toNanos(), () -> false);
-      session.record(Metric.QUIET_P99, load.run(windowNanos, () -> false));
+      load.run(session.windows().warmUp().toNanos() / 2, () -> false);
       try (Beside _ = files.reading()) {
         session.record(Metric.SMALL_FILES_P99, load.run(windowNanos, () -> false));
       }

@@ -1,6 +1,7 @@
 package io.barnabas.benchmarks.server;
 
 import java.io.IOException;
+import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -22,6 +23,26 @@ public final class ProcessFigures {
   /** CPU time of all its threads so far, user and system, to a hundredth of a second. */
   public double cpuSeconds() throws IOException {
     return cpuSeconds(Files.readString(folder.resolve("stat")));
+  }
+
+  /** The part of {@link #cpuSeconds()} that a JVM's living compiler threads have used. */
+  public double compilerSeconds() throws IOException {
+    double seconds = 0;
+    try (DirectoryStream<Path> threads = Files.newDirectoryStream(folder.resolve("task"))) {
+      for (Path thread : threads) {
+        String stat = statOf(thread);
+        seconds += stat.contains(" CompilerThre)") ? cpuSeconds(stat) : 0;
+      }
+    }
+    return seconds;
+  }
+
+  private static String statOf(Path thread) {
+    try {
+      return Files.readString(thread.resolve("stat"));
+    } catch (IOException e) {
+      return ""; // it has ended
+    }
   }
 
   /** Resident memory in bytes. */

@@ -79,6 +79,19 @@ public final class ThreeNodes implements AutoCloseable {
     return Objects.requireNonNull(nodes.get(id));
   }
 
+  /** One of a process's figures. */
+  public interface Figure {
+    double of(ProcessFigures process) throws IOException;
+  }
+
+  public double sum(Figure figure) throws IOException {
+    double sum = 0;
+    for (int id : IDS) {
+      sum += figure.of(node(id).figures());
+    }
+    return sum;
+  }
+
   /** Starts a node again on what it has left. */
   public void restart(int id) throws IOException {
     nodes.put(id, node(id).restart());

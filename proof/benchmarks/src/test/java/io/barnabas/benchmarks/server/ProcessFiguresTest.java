@@ -30,7 +30,7 @@ class ProcessFiguresTest {
   void readsALivingProcess() throws IOException {
     ProcessFigures own = new ProcessFigures(ProcessHandle.current().pid());
 
-    assertThat(own.cpuSeconds()).isPositive();
+    assertThat(own.compilerSeconds()).isPositive().isLessThan(own.cpuSeconds());
     assertThat(own.residentBytes()).isGreaterThan(10_000_000);
     assertThat(own.openFiles()).isGreaterThan(2);
   }
