@@ -71,7 +71,7 @@ final class CleaningSource {
     long start = position;
     if (start < part.fileBytes()) {
       try (VolumeFile log = volume.open(part.paths().log(), OpenMode.READ)) {
-        read(volume, log, part, start + aboutBytes, taker);
+        read(log, part, start + aboutBytes, taker);
       }
     }
     long read = position - start;
@@ -83,10 +83,9 @@ final class CleaningSource {
     return read;
   }
 
-  private void read(Volume volume, VolumeFile log, SegmentCheck part, long end, Taker taker)
-      throws IOException {
+  private void read(VolumeFile log, SegmentCheck part, long end, Taker taker) throws IOException {
     BatchScanner scanner = BatchScanner.streaming(log, position, part.fileBytes());
-    PagedIn pages = new PagedIn(volume, log, position, part.fileBytes());
+    PagedIn pages = new PagedIn(log, position, part.fileBytes());
     pages.reach(scanner.readEnd());
     while (position < Math.min(end, part.fileBytes())) {
       RecordBatch header = scanner.next();

@@ -1,6 +1,5 @@
 package io.barnabas.log.compaction;
 
-import io.barnabas.environment.Volume;
 import io.barnabas.environment.VolumeFile;
 import java.io.IOException;
 
@@ -11,13 +10,11 @@ import java.io.IOException;
 final class PagedIn {
   private static final int PIECE_BYTES = 128 << 10;
 
-  private final Volume volume;
   private final VolumeFile file;
   private final long limit;
   private long end;
 
-  PagedIn(Volume volume, VolumeFile file, long start, long limit) {
-    this.volume = volume;
+  PagedIn(VolumeFile file, long start, long limit) {
     this.file = file;
     this.limit = limit;
     this.end = start;
@@ -28,7 +25,6 @@ final class PagedIn {
     while (end < Math.min(limit, position)) {
       int sizeBytes = (int) Math.min(PIECE_BYTES, limit - end);
       if (!file.isInMemory(end, sizeBytes)) {
-        volume.yieldToCommits();
         file.load(end, sizeBytes);
       }
       end += sizeBytes;
