@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -46,6 +47,63 @@ class ManualTest {
       assertThat(terminal.home().resolve("data.old")).isDirectory();
       assertThat(terminal.home().resolve("metadata.json")).content().contains("greetings");
       assertThat(terminal.output(firstSteps.getLast())).isEqualTo("hello, castle\n");
+    }
+  }
+
+  @Test
+  void theConsoleGetsAPassword(@TempDir Path folder) throws Exception {
+    assumeTrue(Files.exists(Path.of("/usr/bin/curl")), "curl is not installed");
+    try (Terminal terminal =
+        Terminal.inNewArchive(folder, Map.of(9092, Ports.free(), 8048, Ports.free()))) {
+      String password = " | bin/barnabas password --console http://localhost:8048";
+      String status =
+          "curl -s --noproxy '*' -o /dev/null -w '%{http_code}' localhost:8048/api/clusters";
+      terminal.edit("config/server.properties", "port=9092", "console.port=8048");
+      terminal.output("bin/kafka-server-start.sh -daemon");
+      terminal.await(status, "200");
+
+      terminal.output("echo 'the first phrase'" + password);
+
+      assertThat(terminal.output(status)).isEqualTo("401");
+      assertThat(terminal.typed("printf 'a guess\\nthe second phrase\\n'" + password).exitCode())
+          .isNotZero();
+      terminal.output("printf 'the first phrase\\nthe second phrase\\n'" + password);
+    }
+  }
+
+  /** The tool's jars come from Maven Central at the first use. */
+  @Test
+  void aJobLogsInWithADelegationToken(@TempDir Path folder) throws Exception {
+    try (Terminal terminal = Terminal.inNewArchive(folder, Map.of(9092, Ports.free(6)))) {
+      String server = " --bootstrap-server localhost:9092 --command-config ";
+      terminal.edit(
+          "config/server.properties",
+          "port=9092",
+          "console.port=-1",
+          "delegation.token.secret.key=the castle");
+      terminal.output("bin/barnabas secure && bin/kafka-server-start.sh -daemon");
+
+      String created =
+          terminal.output(
+              "bin/kafka-delegation-tokens.sh --create --max-life-time-period -1"
+                  + server
+                  + "config/security/client.properties");
+      Matcher token = Pattern.compile("(?m)^(\\S+)\\s+(\\S+=)\\s+User:admin").matcher(created);
+      assertThat(token.find()).as(created).isTrue();
+      terminal.output("cp config/security/client.properties job.properties");
+      terminal.edit(
+          "job.properties",
+          "sasl.jaas.config=org.apache.kafka.common.security.scram.ScramLoginModule required"
+              + " username=\"%s\" password=\"%s\" tokenauth=true;"
+                  .formatted(token.group(1), token.group(2)));
+
+      terminal.await(
+          "bin/kafka-topics.sh --create --if-not-exists --topic jobs"
+              + server
+              + "job.properties && echo done",
+          "done");
+      assertThat(terminal.output("bin/kafka-topics.sh --list" + server + "job.properties"))
+          .contains("jobs");
     }
   }
 

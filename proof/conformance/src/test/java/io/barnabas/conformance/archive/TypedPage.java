@@ -20,13 +20,14 @@ public final class TypedPage implements AutoCloseable {
   private static final Pattern COMMANDS = Pattern.compile("(?ms)^ *```sh\n(.*?)^ *```");
 
   private final Terminal terminal;
+  private final String text;
   private final List<String> lines;
   private final Set<String> untyped;
   private final Map<String, String> places = new HashMap<>();
 
   /** The page from a heading on. */
   public TypedPage(Path folder, String page, String heading) throws IOException {
-    String text = Files.readString(Archive.checkout().home().resolve(page));
+    text = Files.readString(Archive.checkout().home().resolve(page));
     lines =
         COMMANDS
             .matcher(text.substring(text.indexOf(heading)))
@@ -57,6 +58,17 @@ public final class TypedPage implements AutoCloseable {
   public Job begin(String words) {
     String line = lines.stream().filter(it -> it.contains(words)).findFirst().orElseThrow();
     untyped.remove(line);
+    return beginWithPlaces(line);
+  }
+
+  /** Types a command that stands in the page's text; it has to succeed. */
+  public String typeQuoted(String command) {
+    assertThat(text).contains("`" + command + "`");
+    return beginWithPlaces(command).awaitExit(0);
+  }
+
+  private Job beginWithPlaces(String command) {
+    String line = command;
     for (var place : places.entrySet()) {
       line = line.replace(place.getKey(), place.getValue());
     }

@@ -24,6 +24,7 @@ import java.util.stream.Stream;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.Uuid;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -32,7 +33,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A cluster comes back from exported metadata, by the commands of "Backup and recovery". */
+/** A cluster comes back from lost disks and machines, by the commands of "Backup and recovery". */
 @Tag("long")
 @Timeout(600)
 class RescueTest {
@@ -110,8 +111,78 @@ class RescueTest {
     }
   }
 
+  @Test
+  void aFixedVoterIsFormattedAfterItHasLostItsDisk() throws Exception {
+    try (MixedCluster cluster = new MixedCluster(folder, BOTH, BOTH, BOTH).withFixedVoters()) {
+      fill(cluster, List.of(BARNABAS, BARNABAS, BARNABAS));
+      loseDisk(cluster, 2);
+
+      String said =
+          page.with("host1:9092", cluster.broker(1).bootstrapServers())
+              .typeQuoted("bin/kafka-cluster.sh cluster-id --bootstrap-server host1:9092");
+      page.with(
+              "ID --config " + CONFIG,
+              said.replace("Cluster ID:", "").strip() + " --config " + cluster.configFile(2))
+          .typeQuoted("bin/kafka-storage.sh format --cluster-id ID --config " + CONFIG);
+      cluster.start(2, BARNABAS);
+
+      assertVotesAgain(cluster);
+    }
+  }
+
+  @Test
+  void aVoterInTheLogIsRemovedAndAddedAfterItHasLostItsDisk() throws Exception {
+    try (MixedCluster cluster = new MixedCluster(folder, BOTH, BOTH, BOTH).withVotersInTheLog();
+        TypedPage votes =
+            new TypedPage(
+                Files.createDirectory(folder.resolve("votes")),
+                "docs/migration/kraft.md",
+                "## Try one node first")) {
+      fill(
+          cluster,
+          List.of(BARNABAS, BARNABAS, BARNABAS),
+          "--initial-controllers",
+          cluster.initialControllers());
+      loseDisk(cluster, 2);
+      cluster.start(2, BARNABAS);
+      cluster.awaitWhole();
+
+      votes
+          .with("host1:9092", cluster.broker(1).bootstrapServers())
+          .with("--controller-id 4", "--controller-id 2")
+          .with("DIRECTORY_ID", new Uuid(7, 2))
+          .with("config/trial.properties", cluster.configFile(2));
+      votes.type("remove-controller");
+      votes.type("add-controller");
+
+      assertVotesAgain(cluster);
+    }
+  }
+
+  private static void loseDisk(MixedCluster cluster, int id) throws IOException {
+    cluster.kill(id);
+    Folders.delete(cluster.folder(id));
+  }
+
+  /** Without the vote of node 2, the metadata could not change any more. */
+  private void assertVotesAgain(MixedCluster cluster) throws Exception {
+    assertAllIsThere(cluster);
+    cluster.kill(1);
+    write(cluster);
+  }
+
   /** Leaves records and a group's offset behind, and kills all nodes. */
   private void live(MixedCluster cluster, List<Make> makes, String... format) throws Exception {
+    fill(cluster, makes, format);
+    for (int id = 3; id >= 1; id--) {
+      cluster.freeze(id);
+    }
+    for (int id = 1; id <= 3; id++) {
+      cluster.kill(id);
+    }
+  }
+
+  private void fill(MixedCluster cluster, List<Make> makes, String... format) throws Exception {
     for (int id = 1; id <= 3; id++) {
       cluster.begin(id, makes.get(id - 1), format);
     }
@@ -122,12 +193,6 @@ class RescueTest {
       consumer.commitSync(Map.of(ORDERS, new OffsetAndMetadata(7)));
     }
     cluster.awaitWhole();
-    for (int id = 3; id >= 1; id--) {
-      cluster.freeze(id);
-    }
-    for (int id = 1; id <= 3; id++) {
-      cluster.kill(id);
-    }
   }
 
   private void write(MixedCluster cluster) throws Exception {

@@ -7,8 +7,10 @@ import io.barnabas.conformance.archive.Job;
 import io.barnabas.conformance.group.Eventually;
 import io.barnabas.conformance.release.PreviousRelease;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -22,6 +24,7 @@ class OtherSetupsTest {
   private static final String CREATE =
       "bin/kafka-topics.sh --bootstrap-server kafka1:9092 --create --topic orders --partitions 6"
           + " --replication-factor 3 --config min.insync.replicas=2";
+  private static final String LOGIN = " --command-config config/security/client.properties";
   private static final String BY_HAND =
       """
       set -e; id=0; cluster=$(bin/kafka-storage.sh random-uuid)
@@ -103,17 +106,52 @@ class OtherSetupsTest {
   @Test
   void aSecuredClusterHasSecuredControllers() throws IOException {
     try (Machines machines = new Machines(folder)) {
-      String login = " --command-config config/security/client.properties";
       machines.name("kafka1", "kafka2", "kafka3");
       machines.type("bin/barnabas secure $(cat hosts)");
       machines.type(cluster("distribute"));
       assertThat(machines.type("cat ../kafka2/*/config/server.properties"))
           .contains("CONTROLLER:SASL_SSL")
           .doesNotContain("the desk");
-      machines.type(cluster("start") + login);
-      machines.type(CREATE + login);
+      machines.type(cluster("start") + LOGIN);
+      machines.type(CREATE + LOGIN);
       assertThat(machines.refused(cluster("status"))).contains("--command-config");
     }
+  }
+
+  @Test
+  void aRunningClusterIsSecuredAndThenUpgradedAsTheManualSays() throws IOException {
+    try (Machines machines = new Machines(folder)) {
+      String orders = " --bootstrap-server kafka1:9092 --topic orders";
+      machines.name("kafka1", "kafka2", "kafka3");
+      machines.type(cluster("distribute"));
+      machines.type(cluster("start"));
+      machines.type(CREATE);
+      machines.type("echo before | bin/kafka-console-producer.sh" + orders);
+
+      commands("docs/security.md", "## Secure a cluster")
+          .forEach(line -> machines.type(patient(line)));
+      commands("docs/operations/upgrades.md", "## Rolling upgrade")
+          .forEach(line -> machines.type(patient(line) + LOGIN));
+
+      assertThat(machines.refused(cluster("status"))).contains("--command-config");
+      assertThat(
+              machines.type(
+                  "bin/kafka-console-consumer.sh --from-beginning --max-messages 1"
+                      + orders
+                      + LOGIN))
+          .contains("before\n");
+    }
+  }
+
+  /** The first block under a heading. */
+  private static List<String> commands(String page, String heading) throws IOException {
+    String text = Files.readString(Path.of("../..", page));
+    int start = text.indexOf("```sh\n", text.indexOf(heading)) + "```sh\n".length();
+    return text.substring(start, text.indexOf("```", start)).lines().toList();
+  }
+
+  private static String patient(String line) {
+    return line.replace("--hosts hosts", "--hosts hosts --timeout 90");
   }
 
   @Test
