@@ -45,6 +45,9 @@ class PausedNodeTest {
                 PARTITIONS.stream()
                     .allMatch(it -> admin.describeTopic(topic).get(it).inSync().size() == 3),
             () -> "all in sync");
+        try (OfficialConsumer consumer = Clients.newest(cluster.broker(node)).consumer()) {
+          assertThat(consumer.endOffsets(topic, 0, 1, 2).values()).containsExactly(2L, 2L, 2L);
+        }
       }
     }
   }
