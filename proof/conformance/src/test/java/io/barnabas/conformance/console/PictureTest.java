@@ -26,7 +26,7 @@ class PictureTest {
       try {
         browser.patience(LAG_IS_NOTICED_MS);
         browser.open(process.awaitOutput(PAGE).group(1));
-        browser.see("falls behind");
+        browser.see("is growing");
         Files.write(Path.of(System.getProperty("picture")), browser.screenshot());
       } finally {
         demo.destroy();
