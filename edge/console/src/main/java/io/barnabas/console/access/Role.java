@@ -1,5 +1,6 @@
 package io.barnabas.console.access;
 
+import static io.barnabas.console.access.Rule.denying;
 import static io.barnabas.console.access.Rule.onAll;
 import static io.barnabas.metadata.acl.Operation.ALL;
 import static io.barnabas.metadata.acl.Operation.CREATE;
@@ -23,6 +24,9 @@ enum Role {
   DEVELOPER,
   GUEST;
 
+  /** Whoever writes to it gets around the schema registry's permissions. */
+  private static final String SCHEMAS_TOPIC = "_schemas";
+
   /** Its rules until somebody edits them. */
   Set<Rule> firstRules() {
     return switch (this) {
@@ -40,7 +44,9 @@ enum Role {
               onAll(CREATE, TOPIC),
               onAll(DESCRIBE_CONFIGS, TOPIC),
               onAll(READ, GROUP),
-              onAll(WRITE, TRANSACTIONAL_ID));
+              onAll(WRITE, TRANSACTIONAL_ID),
+              denying(CREATE, TOPIC, SCHEMAS_TOPIC),
+              denying(WRITE, TOPIC, SCHEMAS_TOPIC));
       case GUEST ->
           Set.of(
               onAll(DESCRIBE, CLUSTER),
@@ -57,6 +63,6 @@ enum Role {
 
   /** Marks who has the role. It allows nothing, for a role has no tokens. */
   Rule badge() {
-    return new Rule(DESCRIBE_TOKENS, USER, principal(), false);
+    return new Rule(DESCRIBE_TOKENS, USER, principal(), false, false);
   }
 }

@@ -1,5 +1,7 @@
 package io.barnabas.console.access;
 
+import static java.util.Comparator.comparing;
+
 import io.barnabas.client.admin.AclAdmin;
 import io.barnabas.protocol.message.DescribeAclsResponse.AclDescription;
 import io.barnabas.protocol.message.DescribeAclsResponse.DescribeAclsResource;
@@ -87,14 +89,20 @@ final class Roles {
     return rules.getOrDefault(principal, Set.of());
   }
 
+  /** Denials come first and go last, so a change that breaks off never allows too much. */
   private void grant(String principal, Set<Rule> granted) {
-    admin.create(granted.stream().map(rule -> rule.creation(principal)).toList());
+    admin.create(
+        granted.stream()
+            .sorted(comparing(Rule::denies).reversed())
+            .map(rule -> rule.creation(principal))
+            .toList());
   }
 
   private void revoke(String principal, Set<Rule> old, Set<Rule> kept) {
     admin.delete(
         old.stream()
             .filter(rule -> !kept.contains(rule))
+            .sorted(comparing(Rule::denies))
             .map(rule -> rule.deletion(principal))
             .toList());
   }

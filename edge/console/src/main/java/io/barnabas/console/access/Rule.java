@@ -12,12 +12,12 @@ import io.barnabas.protocol.message.DescribeAclsResponse.DescribeAclsResource;
 import java.util.Optional;
 
 /**
- * Allows an operation from any host: an ACL without its principal.
+ * Allows or denies an operation from any host: an ACL without its principal.
  *
  * @param name {@code *} for all
  * @param prefixed whether it is about all names that begin so
  */
-record Rule(Operation operation, ResourceType type, String name, boolean prefixed) {
+record Rule(Operation operation, ResourceType type, String name, boolean prefixed, boolean denies) {
   Rule {
     if (operation == null || type == null || name == null || name.isEmpty()) {
       throw new BadRequestException("a rule has an operation, a kind and a name");
@@ -26,24 +26,30 @@ record Rule(Operation operation, ResourceType type, String name, boolean prefixe
 
   static Rule onAll(Operation operation, ResourceType type) {
     return new Rule(
-        operation, type, type == ResourceType.CLUSTER ? ResourceType.CLUSTER_NAME : "*", false);
+        operation,
+        type,
+        type == ResourceType.CLUSTER ? ResourceType.CLUSTER_NAME : "*",
+        false,
+        false);
   }
 
-  /** The rule of an ACL; empty for one that denies, or is for some hosts. */
+  static Rule denying(Operation operation, ResourceType type, String name) {
+    return new Rule(operation, type, name, false, true);
+  }
+
+  /** The rule of an ACL; empty for one that is for some hosts. */
   static Optional<Rule> of(DescribeAclsResource resource, AclDescription acl) {
     Operation operation = Operation.forId(acl.operation());
     ResourceType type = ResourceType.forId(resource.resourceType());
-    return operation == null
-            || type == null
-            || acl.permissionType() != Acl.ALLOW_ID
-            || !acl.host().equals("*")
+    return operation == null || type == null || !acl.host().equals("*")
         ? Optional.empty()
         : Optional.of(
             new Rule(
                 operation,
                 type,
                 resource.resourceName(),
-                resource.patternType() == ResourcePattern.PREFIXED_ID));
+                resource.patternType() == ResourcePattern.PREFIXED_ID,
+                acl.permissionType() != Acl.ALLOW_ID));
   }
 
   AclCreation creation(String principal) {
@@ -54,7 +60,7 @@ record Rule(Operation operation, ResourceType type, String name, boolean prefixe
         .principal(principal)
         .host("*")
         .operation(operation.id())
-        .permissionType(Acl.ALLOW_ID);
+        .permissionType(permissionId());
   }
 
   DeleteAclsFilter deletion(String principal) {
@@ -65,7 +71,11 @@ record Rule(Operation operation, ResourceType type, String name, boolean prefixe
         .principalFilter(principal)
         .hostFilter("*")
         .operation(operation.id())
-        .permissionType(Acl.ALLOW_ID);
+        .permissionType(permissionId());
+  }
+
+  private byte permissionId() {
+    return denies ? Acl.DENY_ID : Acl.ALLOW_ID;
   }
 
   private byte kindId() {

@@ -156,9 +156,10 @@ public final class UserRoutes {
     new Roles(new AclAdmin(cluster)).assign(USER + request.name("user"), wish.role());
   }
 
-  /** ACLs that deny stay: it may still get in by a certificate or a ticket. */
+  /** Its own ACLs that deny stay: it may still get in by a certificate or a ticket. */
   private static void remove(Cluster cluster, Request request) {
     String user = request.name("user");
+    new Roles(new AclAdmin(cluster)).assign(USER + user, null);
     new AclAdmin(cluster)
         .delete(
             List.of(

@@ -121,6 +121,8 @@ export const zh = {
   'Delete the group': '删除消费组',
   'Delete the topic…': '删除主题…',
   'Delete the topic': '删除主题',
+  'denied: {operations}': '拒绝：{operations}',
+  'Deny': '拒绝',
   'Developer': '开发者',
   'Download': '下载',
   'Edit…': '编辑…',

@@ -2,7 +2,10 @@ package io.barnabas.conformance.console;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import io.barnabas.broker.BrokerProcess;
 import io.barnabas.broker.console.ConsoleStart;
 import io.barnabas.conformance.broker.Ports;
@@ -40,11 +43,13 @@ import org.apache.kafka.common.acl.AclBinding;
 import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.acl.AclPermissionType;
 import org.apache.kafka.common.config.ConfigResource;
+import org.apache.kafka.common.errors.TopicAuthorizationException;
 import org.apache.kafka.common.resource.PatternType;
 import org.apache.kafka.common.resource.ResourcePattern;
 import org.apache.kafka.common.resource.ResourceType;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -60,6 +65,7 @@ class RolesTest {
   private static Console console;
   private static HttpClient http;
   private static Visitor admin;
+  private static JsonNode firstRoles;
 
   @BeforeAll
   static void start() throws Exception {
@@ -80,11 +86,19 @@ class RolesTest {
     console = ConsoleStart.beside(broker.observed(), config).orElseThrow();
     http = HttpClient.newBuilder().sslContext(trusting(folder.resolve("security/ca.pem"))).build();
     admin = Visitor.logIn("admin", adminsPassword());
+    firstRoles = new ObjectMapper().readTree(admin.does("GET /api/users").body()).get("roles");
     for (String topic : List.of("shop.orders", "wages")) {
       admin.does(
           "POST /api/topics {'name':'" + topic + "','partitions':1,'replicas':1,'settings':{}}");
       admin.does("POST /api/topics/" + topic + "/import {'value':{'text':'letter'}}");
     }
+  }
+
+  /** Tests edit the roles. */
+  @AfterEach
+  void restoreTheRoles() {
+    firstRoles.forEachEntry(
+        (role, rules) -> admin.does("POST /api/roles/%s %s".formatted(role, rules)));
   }
 
   @AfterAll
@@ -291,6 +305,32 @@ class RolesTest {
   }
 
   @Test
+  void aDeveloperCanNeitherCreateNorWriteTheSchemaRegistrysTopic() throws Exception {
+    String create =
+        "POST /api/topics {'name':'_schemas','partitions':1,'replicas':1,'settings':{}}";
+    String write = "POST /api/topics/_schemas/import {'value':{'text':'forged'}}";
+    Visitor developer = newUser("dora", "DEVELOPER");
+    developer.isRefused(create);
+    admin.does(create);
+    developer.isRefused(write);
+    try (var producer =
+        new KafkaProducer<>(
+            settingsOf("dora", PASSWORD, Map.of()),
+            new StringSerializer(),
+            new StringSerializer())) {
+      assertThatThrownBy(() -> producer.send(new ProducerRecord<>("_schemas", "forged")).get())
+          .hasCauseInstanceOf(TopicAuthorizationException.class);
+    }
+
+    admin.does("POST /api/users/dora {'role':'ADMINISTRATOR'}");
+    developer.does(write);
+    admin.does("POST /api/users/dora {'role':'DEVELOPER'}");
+    developer.isRefused(write);
+    admin.does("DELETE /api/users/dora");
+    assertThat(admin.does("GET /api/users").body()).doesNotContain("dora");
+  }
+
+  @Test
   void anEditedRoleCountsAtOnceInTheConsoleAndForClients() throws Exception {
     Visitor developer = newUser("dev", "DEVELOPER");
     assertThat(developer.does("GET /api/topics/wages/messages").body()).contains("letter");
@@ -438,6 +478,18 @@ class RolesTest {
       browser.see("describe, describe configs, read");
       Files.write(Path.of("target", "users.png"), browser.screenshot());
       frieda.does("GET /api/topics/shop.orders/messages");
+
+      Visitor developer = newUser("dana", "DEVELOPER");
+      browser.see("denied: create, write");
+      browser.clickOn("//button[@name = 'DEVELOPER']");
+      browser.click("Add a rule");
+      browser.clickOn("(//input[@name = 'TOPIC denies'])[last()]");
+      browser.clickOn("(//input[@name = 'TOPIC READ'])[last()]");
+      Files.write(Path.of("target", "denial.png"), browser.screenshot());
+      browser.click("Save");
+      browser.see("denied: read");
+      browser.see("denied: create, write");
+      developer.isRefused("GET /api/topics/shop.orders/messages");
       assertThat(browser.complaints()).isEmpty();
     }
   }

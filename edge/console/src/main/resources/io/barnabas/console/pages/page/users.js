@@ -10,20 +10,21 @@ const pathOf = (name) => `/api/users/${encodeURIComponent(name)}`;
 
 // A line has all rules about the same names. "shop.*" stands for those that begin with "shop.".
 const linesOf = (rules) =>
-  Object.values(Object.groupBy(rules, (rule) => `${rule.type} ${rule.prefixed} ${rule.name}`))
+  Object.values(Object.groupBy(rules, (rule) => `${rule.type} ${rule.prefixed} ${rule.denies} ${rule.name}`))
     .map((same) => ({
       type: same[0].type,
       names: same[0].name + (same[0].prefixed ? '*' : ''),
+      denies: same[0].denies,
       operations: same.map((rule) => rule.operation).sort(),
     }))
     .sort((a, b) => Object.keys(kinds).indexOf(a.type) - Object.keys(kinds).indexOf(b.type) || a.names.localeCompare(b.names));
 
-const rulesOf = ({ type, names, operations }) => {
+const rulesOf = ({ type, names, denies, operations }) => {
   const prefixed = names.length > 1 && names.endsWith('*');
-  return operations.map((operation) => ({ operation, type, prefixed, name: prefixed ? names.slice(0, -1) : names }));
+  return operations.map((operation) => ({ operation, type, prefixed, denies, name: prefixed ? names.slice(0, -1) : names }));
 };
 
-const emptyLine = (type) => ({ type, names: type === 'CLUSTER' ? 'kafka-cluster' : '*', operations: [] });
+const emptyLine = (type) => ({ type, names: type === 'CLUSTER' ? 'kafka-cluster' : '*', denies: false, operations: [] });
 
 const LineEditor = ({ line, operations, onChange }) => {
   const toggle = (operation, on) =>
@@ -31,10 +32,12 @@ const LineEditor = ({ line, operations, onChange }) => {
   return html`
     <div class="rule">
       <div class="row">
-        <select aria-label=${t('Kind')} value=${line.type} onChange=${(event) => onChange(emptyLine(event.target.value))}>
+        <select aria-label=${t('Kind')} value=${line.type} onChange=${(event) => onChange({ ...emptyLine(event.target.value), denies: line.denies })}>
           ${Object.entries(kinds).map(([id, name]) => html`<option value=${id}>${name}</option>`)}</select>
         ${line.type !== 'CLUSTER' && html`<input class="grow mono" name=${line.type} aria-label=${t('Name')} value=${line.names}
           onInput=${(event) => onChange({ ...line, names: event.target.value.trim() })} />`}
+        <label class="check"><input type="checkbox" name="${line.type} denies" checked=${line.denies}
+          onChange=${(event) => onChange({ ...line, denies: event.target.checked })} />${t('Deny')}</label>
       </div>
       <div class="row small">${['ALL', ...operations[line.type]].map((operation) => html`
         <label class="check"><input type="checkbox" name="${line.type} ${operation}" checked=${line.operations.includes(operation)}
@@ -82,12 +85,17 @@ const UserRow = ({ user, open }) => html`
       <button class="button quiet" onClick=${() => open(RemoveDialog, { user })}>${t('Remove')}…</button>`}</td>
   </tr>`;
 
+const summaryOf = (line) => {
+  const operations = line.operations.map(wordOf).join(', ');
+  return line.denies ? t('denied: {operations}', { operations }) : operations;
+};
+
 const RoleCard = ({ role, page, open }) => html`
   <section class="card">
     <header><h2>${roleNames[role]}</h2><button class="button quiet" name=${role} onClick=${() => open(RoleDialog, { role, page })}>${t('Edit…')}</button></header>
     <dl class="body rules">${linesOf(page.roles[role]).map((line) => html`
       <dt class="soft">${kinds[line.type] ?? wordOf(line.type)} ${line.names !== emptyLine(line.type).names && html`<code>${line.names}</code>`}</dt>
-      <dd>${line.operations.map(wordOf).join(', ')}</dd>`)}</dl>
+      <dd>${summaryOf(line)}</dd>`)}</dl>
   </section>`;
 
 export const Users = () => {
