@@ -24,6 +24,9 @@ import java.util.regex.Pattern;
 record ProxyTopics(Cluster cluster, ListenerAccess access) {
   private static final Pattern LEGAL = Pattern.compile("[a-zA-Z0-9._-]{1,249}");
 
+  /** No topic can have this name. */
+  private static final String METADATA_LOG = "__cluster_metadata";
+
   /** A Kafka client needs the topic's metadata too, which an ACL may deny by itself. */
   static void authorize(Caller caller, Operation operation, String topic) {
     caller.require(operation, TOPIC, topic);
@@ -53,7 +56,7 @@ record ProxyTopics(Cluster cluster, ListenerAccess access) {
   }
 
   private TopicView create(Caller caller, String name) {
-    if (!access.config().autoCreateTopicsEnable()) {
+    if (!access.config().autoCreateTopicsEnable() || name.equals(METADATA_LOG)) {
       throw notFound(name);
     }
     if (!caller.allows(CREATE, CLUSTER, CLUSTER_NAME)) {

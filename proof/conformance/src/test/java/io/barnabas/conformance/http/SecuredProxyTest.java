@@ -239,6 +239,7 @@ class SecuredProxyTest {
                 .asInt())
         .isEqualTo(1);
     assertThat(kim.read("__cluster_metadata", 0, "").code()).isEqualTo(40401);
+    assertThat(kim.produce("__cluster_metadata", 1).code()).isEqualTo(40401);
   }
 
   @Test
