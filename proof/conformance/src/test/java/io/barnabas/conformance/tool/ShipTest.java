@@ -111,6 +111,19 @@ class ShipTest {
   }
 
   @Test
+  void numbered_files_are_shipped_when_the_user_vouches_for_them(Broker broker) throws Exception {
+    List<String> arguments = arguments(broker, "numbered");
+    arguments.addAll(List.of("--once", "--numbered-rotation"));
+    write(0);
+    assertThat(Tools.ofBarnabas(MAIN, arguments).exitCode()).isZero();
+    write(10);
+    Files.move(log(), folder.resolve("app-1.log"));
+    write(10);
+    assertThat(Tools.ofBarnabas(MAIN, arguments).exitCode()).isZero();
+    assertThat(read(broker, "numbered", "read_committed", written.getLast())).isEqualTo(written);
+  }
+
+  @Test
   @Tag("long")
   void a_shipper_waits_for_a_broker_that_was_killed() throws Exception {
     BrokerSettings settings =
