@@ -21,7 +21,6 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(400)
 @Tag("long")
 class ManualTest {
-  private static final Pattern COMMANDS = Pattern.compile("(?ms)^```sh\n(.*?)^```");
   private static final String LOG = "logs/kafkaServer.out";
 
   @Test
@@ -113,10 +112,8 @@ class ManualTest {
 
   /** Without the indented blocks of numbered steps, which are about clusters. */
   private static List<String> commands(String page) throws IOException {
-    return COMMANDS
-        .matcher(Files.readString(Archive.checkout().home().resolve(page)))
-        .results()
-        .flatMap(block -> block.group(1).lines())
+    return PageCommands.in(PageCommands.text(page)).stream()
+        .filter(line -> !line.startsWith(" "))
         .toList();
   }
 }

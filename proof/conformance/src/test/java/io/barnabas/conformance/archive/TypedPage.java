@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.barnabas.conformance.group.Eventually;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
@@ -13,12 +12,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
-import java.util.regex.Pattern;
 
 /** Types the commands of a page of the manual into an installation. Closing kills its brokers. */
 public final class TypedPage implements AutoCloseable {
-  private static final Pattern COMMANDS = Pattern.compile("(?ms)^ *```sh\n(.*?)^ *```");
-
   private final Terminal terminal;
   private final String text;
   private final List<String> lines;
@@ -27,14 +23,9 @@ public final class TypedPage implements AutoCloseable {
 
   /** The page from a heading on. */
   public TypedPage(Path folder, String page, String heading) throws IOException {
-    text = Files.readString(Archive.checkout().home().resolve(page));
+    text = PageCommands.text(page);
     lines =
-        COMMANDS
-            .matcher(text.substring(text.indexOf(heading)))
-            .results()
-            .flatMap(block -> block.group(1).strip().lines())
-            .map(String::strip)
-            .toList();
+        PageCommands.in(text.substring(text.indexOf(heading))).stream().map(String::strip).toList();
     untyped = lines.stream().collect(toCollection(LinkedHashSet::new));
     terminal = Terminal.withSharedRuntime(folder.toRealPath().resolve("barnabas"), Map.of());
   }

@@ -4,13 +4,12 @@ import static io.barnabas.conformance.operation.Machines.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.barnabas.conformance.archive.Job;
+import io.barnabas.conformance.archive.PageCommands;
 import io.barnabas.conformance.group.Eventually;
 import io.barnabas.conformance.release.PreviousRelease;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -128,9 +127,9 @@ class OtherSetupsTest {
       machines.type(CREATE);
       machines.type("echo before | bin/kafka-console-producer.sh" + orders);
 
-      commands("docs/security.md", "## Secure a cluster")
+      PageCommands.under("docs/security.md", "## Secure a cluster")
           .forEach(line -> machines.type(patient(line)));
-      commands("docs/operations/upgrades.md", "## Rolling upgrade")
+      PageCommands.under("docs/operations/upgrades.md", "## Rolling upgrade")
           .forEach(line -> machines.type(patient(line) + LOGIN));
 
       assertThat(machines.refused(cluster("status"))).contains("--command-config");
@@ -141,13 +140,6 @@ class OtherSetupsTest {
                       + LOGIN))
           .contains("before\n");
     }
-  }
-
-  /** The first block under a heading. */
-  private static List<String> commands(String page, String heading) throws IOException {
-    String text = Files.readString(Path.of("../..", page));
-    int start = text.indexOf("```sh\n", text.indexOf(heading)) + "```sh\n".length();
-    return text.substring(start, text.indexOf("```", start)).lines().toList();
   }
 
   private static String patient(String line) {

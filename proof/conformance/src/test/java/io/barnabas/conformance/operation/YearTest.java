@@ -2,14 +2,12 @@ package io.barnabas.conformance.operation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.barnabas.conformance.archive.PageCommands;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.concurrent.TimeUnit;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -20,22 +18,12 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("long")
 @Timeout(value = 10, unit = TimeUnit.MINUTES)
 class YearTest {
-  private static final Pattern PAGE =
-      Pattern.compile("# Manage a cluster over SSH\n(.*?)\n## ", Pattern.DOTALL);
-  private static final Pattern COMMANDS = Pattern.compile("```sh\n(.*?)```", Pattern.DOTALL);
-
   private final ArrayDeque<String> lines = new ArrayDeque<>();
   private Machines machines;
 
   @BeforeEach
   void readThePage(@TempDir Path folder) throws IOException {
-    Matcher page = PAGE.matcher(Files.readString(Path.of("../../docs/operations/cluster.md")));
-    assertThat(page.find()).isTrue();
-    COMMANDS
-        .matcher(page.group(1))
-        .results()
-        .flatMap(block -> block.group(1).lines())
-        .forEach(lines::add);
+    lines.addAll(PageCommands.under("docs/operations/cluster.md", "# Manage a cluster over SSH"));
     machines = new Machines(folder);
   }
 

@@ -3,6 +3,7 @@ package io.barnabas.conformance.security;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.barnabas.conformance.archive.PageCommands;
 import io.barnabas.conformance.broker.Broker;
 import io.barnabas.conformance.broker.Command;
 import io.barnabas.conformance.broker.Ports;
@@ -22,8 +23,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Properties;
 import java.util.concurrent.TimeUnit;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -35,9 +34,6 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(600)
 class SecureTest {
   private static final Path CHECKOUT = Path.of("..", "..").toAbsolutePath().normalize();
-  private static final Pattern CHAPTER =
-      Pattern.compile("## Enable TLS, authentication and ACLs\n(.*?)\n## ", Pattern.DOTALL);
-  private static final Pattern COMMANDS = Pattern.compile("```sh\n(.*?)```", Pattern.DOTALL);
 
   @TempDir Path home;
   private final int port = Ports.free(6);
@@ -124,13 +120,8 @@ class SecureTest {
   }
 
   private static List<String> commands() throws IOException {
-    Matcher chapter = CHAPTER.matcher(Files.readString(CHECKOUT.resolve("docs/security.md")));
-    assertThat(chapter.find()).isTrue();
-    List<String> lines = new ArrayList<>();
-    Matcher commands = COMMANDS.matcher(chapter.group(1));
-    while (commands.find()) {
-      commands.group(1).lines().forEach(lines::add);
-    }
+    List<String> lines =
+        PageCommands.under("docs/security.md", "## Enable TLS, authentication and ACLs");
     assertThat(lines).hasSizeGreaterThan(5);
     return lines;
   }

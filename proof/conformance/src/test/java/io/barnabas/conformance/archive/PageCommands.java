@@ -1,0 +1,33 @@
+package io.barnabas.conformance.archive;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.regex.Pattern;
+
+/** Reads the shell commands out of the manual. */
+public final class PageCommands {
+  private static final Pattern BLOCK = Pattern.compile("(?ms)^ *```sh\n(.*?)^ *```");
+
+  private PageCommands() {}
+
+  /** A page, by its path in the checkout. */
+  public static String text(String page) throws IOException {
+    return Files.readString(Path.of("../..", page));
+  }
+
+  /** The lines of the blocks from a heading to the next one of the second level. */
+  public static List<String> under(String page, String heading) throws IOException {
+    String text = text(page);
+    assertThat(text).contains(heading + "\n");
+    return in(text.substring(text.indexOf(heading + "\n")).split("\n## ", 2)[0]);
+  }
+
+  /** The lines of all blocks, with the indentation that those of numbered steps have. */
+  static List<String> in(String text) {
+    return BLOCK.matcher(text).results().flatMap(block -> block.group(1).lines()).toList();
+  }
+}
