@@ -1,16 +1,22 @@
 package io.barnabas.console.access;
 
-import static java.util.Comparator.comparing;
+import static java.util.stream.Collectors.partitioningBy;
+import static java.util.stream.Collectors.toSet;
 
 import io.barnabas.client.admin.AclAdmin;
+import io.barnabas.metadata.acl.Acl;
+import io.barnabas.metadata.acl.AclFilter;
+import io.barnabas.protocol.message.DeleteAclsRequest.DeleteAclsFilter;
 import io.barnabas.protocol.message.DescribeAclsResponse.AclDescription;
 import io.barnabas.protocol.message.DescribeAclsResponse.DescribeAclsResource;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -39,8 +45,10 @@ final class Roles {
     return aclCounts.keySet();
   }
 
+  /** Denials alone are what is left of a first change that broke off. */
   Set<Rule> rulesOf(Role role) {
-    return rules.getOrDefault(role.principal(), role.firstRules());
+    Set<Rule> stored = held(role.principal());
+    return stored.stream().allMatch(Rule::denies) ? role.firstRules() : stored;
   }
 
   Optional<Role> roleOf(String principal) {
@@ -67,10 +75,36 @@ final class Roles {
     }
     for (Role old : Role.values()) {
       if (old != wanted && held(principal).contains(old.badge())) {
-        revoke(principal, rulesOf(old), kept);
+        revoke(principal, withoutNeededDenials(principal, rulesOf(old), kept), kept);
         revoke(principal, Set.of(old.badge()), Set.of());
       }
     }
+  }
+
+  /** A denial that limits the principal's own ACLs may have been given by hand too. */
+  private Set<Rule> withoutNeededDenials(String principal, Set<Rule> old, Set<Rule> kept) {
+    List<Rule> own =
+        held(principal).stream()
+            .filter(rule -> !rule.denies() && !old.contains(rule) && !kept.contains(rule))
+            .toList();
+    return old.stream()
+        .filter(rule -> !rule.denies() || own.stream().noneMatch(rule::overlaps))
+        .collect(toSet());
+  }
+
+  /** Denials that are not its role's stay: it may still get in by a certificate or a ticket. */
+  void remove(String principal) {
+    admin.delete(
+        List.of(
+            new DeleteAclsFilter()
+                .principalFilter(principal)
+                .permissionType(Acl.ALLOW_ID)
+                .resourceTypeFilter(AclFilter.ANY)
+                .patternTypeFilter(AclFilter.ANY)
+                .operation(AclFilter.ANY)
+                .resourceNameFilter(null)
+                .hostFilter(null)));
+    roleOf(principal).ifPresent(role -> revoke(principal, rulesOf(role), Set.of()));
   }
 
   /** Changes a role for all who have it. */
@@ -82,28 +116,29 @@ final class Roles {
         revoke(principal, rulesOf(role), wanted);
       }
     }
-    revoke(role.principal(), rulesOf(role), wanted);
+    revoke(role.principal(), held(role.principal()), wanted);
   }
 
   private Set<Rule> held(String principal) {
     return rules.getOrDefault(principal, Set.of());
   }
 
-  /** Denials come first and go last, so a change that breaks off never allows too much. */
+  /** Each ACL of a request can fail by itself, so nothing is allowed before the denials hold. */
   private void grant(String principal, Set<Rule> granted) {
-    admin.create(
-        granted.stream()
-            .sorted(comparing(Rule::denies).reversed())
-            .map(rule -> rule.creation(principal))
-            .toList());
+    for (List<Rule> step : denialsThenAllowances(granted.stream())) {
+      admin.create(step.stream().map(rule -> rule.creation(principal)).toList());
+    }
   }
 
   private void revoke(String principal, Set<Rule> old, Set<Rule> kept) {
-    admin.delete(
-        old.stream()
-            .filter(rule -> !kept.contains(rule))
-            .sorted(comparing(Rule::denies))
-            .map(rule -> rule.deletion(principal))
-            .toList());
+    for (List<Rule> step :
+        denialsThenAllowances(old.stream().filter(rule -> !kept.contains(rule))).reversed()) {
+      admin.delete(step.stream().map(rule -> rule.deletion(principal)).toList());
+    }
+  }
+
+  private static List<List<Rule>> denialsThenAllowances(Stream<Rule> rules) {
+    Map<Boolean, List<Rule>> denying = rules.collect(partitioningBy(Rule::denies));
+    return Stream.of(true, false).map(denying::get).filter(step -> !step.isEmpty()).toList();
   }
 }

@@ -52,6 +52,19 @@ record Rule(Operation operation, ResourceType type, String name, boolean prefixe
                 acl.permissionType() != Acl.ALLOW_ID));
   }
 
+  /** Whether some operation on some resource comes under both. */
+  boolean overlaps(Rule other) {
+    return type == other.type
+        && (operation == other.operation
+            || operation == Operation.ALL
+            || other.operation == Operation.ALL)
+        && (covers(other.name) || other.covers(name));
+  }
+
+  private boolean covers(String resource) {
+    return prefixed ? resource.startsWith(name) : name.equals(resource) || name.equals("*");
+  }
+
   AclCreation creation(String principal) {
     return new AclCreation()
         .resourceType(type.id())

@@ -10,13 +10,10 @@ import io.barnabas.console.web.Answer;
 import io.barnabas.console.web.BadRequestException;
 import io.barnabas.console.web.Request;
 import io.barnabas.console.web.Routes;
-import io.barnabas.metadata.acl.Acl;
-import io.barnabas.metadata.acl.AclFilter;
 import io.barnabas.metadata.acl.Operation;
 import io.barnabas.metadata.acl.ResourceType;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.login.ScramMechanism;
-import io.barnabas.protocol.message.DeleteAclsRequest.DeleteAclsFilter;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
@@ -156,21 +153,9 @@ public final class UserRoutes {
     new Roles(new AclAdmin(cluster)).assign(USER + request.name("user"), wish.role());
   }
 
-  /** Its own ACLs that deny stay: it may still get in by a certificate or a ticket. */
   private static void remove(Cluster cluster, Request request) {
     String user = request.name("user");
-    new Roles(new AclAdmin(cluster)).assign(USER + user, null);
-    new AclAdmin(cluster)
-        .delete(
-            List.of(
-                new DeleteAclsFilter()
-                    .principalFilter(USER + user)
-                    .permissionType(Acl.ALLOW_ID)
-                    .resourceTypeFilter(AclFilter.ANY)
-                    .patternTypeFilter(AclFilter.ANY)
-                    .operation(AclFilter.ANY)
-                    .resourceNameFilter(null)
-                    .hostFilter(null)));
+    new Roles(new AclAdmin(cluster)).remove(USER + user);
     for (ScramMechanism mechanism : ScramMechanism.values()) {
       try {
         new ScramAdmin(cluster).delete(user, mechanism);
@@ -189,8 +174,8 @@ public final class UserRoutes {
             .findFirst()
             .orElseThrow(() -> new BadRequestException("there is no role " + request.name("role")));
     Set<Rule> rules = Set.copyOf(List.of(request.body(Rule[].class)));
-    if (rules.isEmpty()) {
-      throw new BadRequestException("a role has at least one rule");
+    if (rules.stream().allMatch(Rule::denies)) {
+      throw new BadRequestException("a role has at least one rule that allows");
     }
     new Roles(new AclAdmin(cluster)).edit(role, rules);
   }

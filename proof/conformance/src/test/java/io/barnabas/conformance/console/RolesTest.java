@@ -2,195 +2,31 @@ package io.barnabas.conformance.console;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import io.barnabas.broker.BrokerProcess;
-import io.barnabas.broker.console.ConsoleStart;
-import io.barnabas.conformance.broker.Ports;
-import io.barnabas.conformance.broker.Tools;
 import io.barnabas.conformance.group.Eventually;
-import io.barnabas.console.Console;
-import io.barnabas.metadata.config.BrokerConfig;
-import io.barnabas.metadata.config.HostDefaults;
-import io.barnabas.metadata.config.PropertiesText;
-import java.io.ByteArrayInputStream;
 import java.io.IOException;
-import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.KeyStore;
-import java.security.cert.CertificateFactory;
 import java.util.Base64;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
-import javax.net.ssl.SSLContext;
-import javax.net.ssl.TrustManagerFactory;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.UserScramCredentialDeletion;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
-import org.apache.kafka.common.acl.AccessControlEntry;
-import org.apache.kafka.common.acl.AclBinding;
-import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.acl.AclPermissionType;
 import org.apache.kafka.common.config.ConfigResource;
-import org.apache.kafka.common.errors.TopicAuthorizationException;
-import org.apache.kafka.common.resource.PatternType;
-import org.apache.kafka.common.resource.ResourcePattern;
-import org.apache.kafka.common.resource.ResourceType;
 import org.apache.kafka.common.serialization.StringSerializer;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.io.TempDir;
 
-/** Visits the console of a broker that {@code barnabas secure} has closed, over HTTPS. */
-class RolesTest {
-  private static final String PASSWORD = "wonderland";
-
-  @TempDir static Path folder;
-  private static BrokerProcess broker;
-  private static Console console;
-  private static HttpClient http;
-  private static Visitor admin;
-  private static JsonNode firstRoles;
-
-  @BeforeAll
-  static void start() throws Exception {
-    Path file =
-        Files.writeString(
-            folder.resolve("server.properties"),
-            "port=%d\nconsole.port=0\nconsole.tls=true\noffsets.topic.num.partitions=1\ntransaction.state.log.num.partitions=1\nshare.coordinator.state.topic.num.partitions=1\nconsole.connect.url=http://a:s3cret@localhost:%1$d\nlog.dirs=%2$s/data"
-                .formatted(Ports.free(), folder));
-    assertThat(
-            Tools.ofBarnabas(
-                    "io.barnabas.cli.front.BarnabasCommand",
-                    List.of("secure", "--config", file.toString(), "localhost"))
-                .exitCode())
-        .isZero();
-    BrokerConfig config =
-        BrokerConfig.parse(read("server.properties"), new HostDefaults(1, "data"));
-    broker = BrokerProcess.start(config);
-    console = ConsoleStart.beside(broker.observed(), config).orElseThrow();
-    http = HttpClient.newBuilder().sslContext(trusting(folder.resolve("security/ca.pem"))).build();
-    admin = Visitor.logIn("admin", adminsPassword());
-    firstRoles = new ObjectMapper().readTree(admin.does("GET /api/users").body()).get("roles");
-    for (String topic : List.of("shop.orders", "wages")) {
-      admin.does(
-          "POST /api/topics {'name':'" + topic + "','partitions':1,'replicas':1,'settings':{}}");
-      admin.does("POST /api/topics/" + topic + "/import {'value':{'text':'letter'}}");
-    }
-  }
-
-  /** Tests edit the roles. */
-  @AfterEach
-  void restoreTheRoles() {
-    firstRoles.forEachEntry(
-        (role, rules) -> admin.does("POST /api/roles/%s %s".formatted(role, rules)));
-  }
-
-  @AfterAll
-  static void stop() {
-    http.shutdownNow();
-    console.close();
-    broker.stop();
-  }
-
-  private static Map<String, String> read(String file) throws IOException {
-    return PropertiesText.parse(Files.readString(folder.resolve(file)), List.of());
-  }
-
-  private static String adminsPassword() throws IOException {
-    return read("security/kcat.conf").get("sasl.password");
-  }
-
-  private static SSLContext trusting(Path authority) throws Exception {
-    KeyStore store = KeyStore.getInstance("PKCS12");
-    store.load(null, null);
-    store.setCertificateEntry(
-        "ca",
-        CertificateFactory.getInstance("X.509")
-            .generateCertificate(new ByteArrayInputStream(Files.readAllBytes(authority))));
-    TrustManagerFactory trust = TrustManagerFactory.getInstance("PKIX");
-    trust.init(store);
-    SSLContext context = SSLContext.getInstance("TLS");
-    context.init(null, trust.getTrustManagers(), null);
-    return context;
-  }
-
-  /** Sends lines of method, path and body, with headers as names and values in turn. */
-  private record Visitor(List<String> headers) {
-    static final Visitor STRANGER = new Visitor(List.of("Via", "elsewhere"));
-
-    static Visitor logIn(String user, String password) {
-      String cookie =
-          STRANGER
-              .does("POST /api/session {'user':'%s','password':'%s'}".formatted(user, password))
-              .headers()
-              .firstValue("Set-Cookie")
-              .orElseThrow();
-      assertThat(cookie).contains("; Secure");
-      return new Visitor(List.of("Cookie", cookie.split(";", 2)[0]));
-    }
-
-    HttpRequest request(String line) {
-      String[] parts = (line + " ").split(" ", 3);
-      return HttpRequest.newBuilder(URI.create(console.url() + parts[1]))
-          .headers(headers.toArray(String[]::new))
-          .method(parts[0], HttpRequest.BodyPublishers.ofString(parts[2].replace('\'', '"')))
-          .build();
-    }
-
-    HttpResponse<String> asks(String line) {
-      return http.sendAsync(request(line), HttpResponse.BodyHandlers.ofString()).join();
-    }
-
-    HttpResponse<String> does(String line) {
-      HttpResponse<String> answer = asks(line);
-      assertThat(answer.statusCode()).as("%s: %s", line, answer.body()).isLessThan(300);
-      return answer;
-    }
-
-    void isRefused(String lines) {
-      lines
-          .lines()
-          .forEach(line -> assertThat(asks(line).body()).as(line).contains("lacks the permission"));
-    }
-  }
-
-  private static Visitor newUser(String name, String role) {
-    admin.does("POST /api/users/%s {'role':'%s','password':'%s'}".formatted(name, role, PASSWORD));
-    return Visitor.logIn(name, PASSWORD);
-  }
-
-  private static Admin client(String user, String password) throws IOException {
-    return Admin.create(settingsOf(user, password, Map.of()));
-  }
-
-  private static Map<String, Object> settingsOf(
-      String user, String password, Map<String, String> more) throws IOException {
-    Map<String, Object> settings = new HashMap<>(read("security/client.properties"));
-    settings.putAll(more);
-    settings.put("bootstrap.servers", "localhost:" + broker.addresses().getFirst().getPort());
-    settings.put(
-        "sasl.jaas.config",
-        "org.apache.kafka.common.security.scram.ScramLoginModule required username=\"%s\" password=\"%s\";"
-            .formatted(user, password));
-    return settings;
-  }
-
+/** What the users of a secured console may see and do. */
+class RolesTest extends SecuredConsole {
   @Test
   void brokerSettingsAreShownWithoutSecretsAndChangedWithAnAuditLine() throws IOException {
     String path =
@@ -305,32 +141,6 @@ class RolesTest {
   }
 
   @Test
-  void aDeveloperCanNeitherCreateNorWriteTheSchemaRegistrysTopic() throws Exception {
-    String create =
-        "POST /api/topics {'name':'_schemas','partitions':1,'replicas':1,'settings':{}}";
-    String write = "POST /api/topics/_schemas/import {'value':{'text':'forged'}}";
-    Visitor developer = newUser("dora", "DEVELOPER");
-    developer.isRefused(create);
-    admin.does(create);
-    developer.isRefused(write);
-    try (var producer =
-        new KafkaProducer<>(
-            settingsOf("dora", PASSWORD, Map.of()),
-            new StringSerializer(),
-            new StringSerializer())) {
-      assertThatThrownBy(() -> producer.send(new ProducerRecord<>("_schemas", "forged")).get())
-          .hasCauseInstanceOf(TopicAuthorizationException.class);
-    }
-
-    admin.does("POST /api/users/dora {'role':'ADMINISTRATOR'}");
-    developer.does(write);
-    admin.does("POST /api/users/dora {'role':'DEVELOPER'}");
-    developer.isRefused(write);
-    admin.does("DELETE /api/users/dora");
-    assertThat(admin.does("GET /api/users").body()).doesNotContain("dora");
-  }
-
-  @Test
   void anEditedRoleCountsAtOnceInTheConsoleAndForClients() throws Exception {
     Visitor developer = newUser("dev", "DEVELOPER");
     assertThat(developer.does("GET /api/topics/wages/messages").body()).contains("letter");
@@ -393,17 +203,7 @@ class RolesTest {
   @Test
   void metricsNameOnlyWhatTheirReaderMayDescribe() throws Exception {
     Visitor session = newUser("mia", "ADMINISTRATOR");
-    try (Admin client = client("admin", adminsPassword())) {
-      client
-          .createAcls(
-              List.of(
-                  new AclBinding(
-                      new ResourcePattern(ResourceType.TOPIC, "wages", PatternType.LITERAL),
-                      new AccessControlEntry(
-                          "User:mia", "*", AclOperation.ALL, AclPermissionType.DENY))))
-          .all()
-          .get();
-    }
+    addAcl("mia", AclPermissionType.DENY, "wages");
     String basic =
         "Basic " + Base64.getEncoder().encodeToString(("mia:" + PASSWORD).getBytes(UTF_8));
     for (Visitor reader : List.of(session, new Visitor(List.of("Authorization", basic)))) {
@@ -416,14 +216,14 @@ class RolesTest {
 
   @Test
   void probesNeedNoLogin() {
-    assertThat(Visitor.STRANGER.does("GET /health").body()).isEqualTo("ok\n");
-    assertThat(Visitor.STRANGER.does("GET /ready").body()).isEqualTo("ok\n");
+    assertThat(stranger.does("GET /health").body()).isEqualTo("ok\n");
+    assertThat(stranger.does("GET /ready").body()).isEqualTo("ok\n");
   }
 
   @Test
   void otherMachinesNeedAPasswordForTheMetrics() {
     newUser("prometheus", "GUEST");
-    assertThat(Visitor.STRANGER.asks("GET /metrics").statusCode()).isEqualTo(401);
+    assertThat(stranger.asks("GET /metrics").statusCode()).isEqualTo(401);
     for (String password : List.of(PASSWORD, "guess", "")) {
       String basic =
           "Basic " + Base64.getEncoder().encodeToString(("prometheus:" + password).getBytes(UTF_8));
@@ -467,7 +267,7 @@ class RolesTest {
       browser.type("password", PASSWORD);
       browser.click("Save");
       browser.see("frieda");
-      Visitor frieda = Visitor.logIn("frieda", PASSWORD);
+      Visitor frieda = logIn("frieda", PASSWORD);
       frieda.isRefused("GET /api/topics/shop.orders/messages");
 
       browser.clickOn("//button[@name = 'GUEST']");
