@@ -290,6 +290,9 @@ final class RaftNode implements RaftThread.Pollable {
       return CompletableFuture.completedStage(
           Peers.noAnswer(Objects.requireNonNull(ApiKey.forId(request.apiKey()))));
     }
+    if (request.apiKey() == ApiKey.VOTE.id()) {
+      RaftAccess.allowPreVotesAfterFetchTimeout(client(), time.milliseconds());
+    }
     return client()
         .handle(
             new RaftRequest.Inbound(

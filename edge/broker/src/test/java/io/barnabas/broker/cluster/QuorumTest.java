@@ -26,6 +26,8 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Three nodes, each a broker and a controller, simulated with Kafka's own Raft library. */
 class QuorumTest {
@@ -50,6 +52,16 @@ class QuorumTest {
     return voterStates(askedNode).stream().map(ReplicaState::replicaId).sorted().toList();
   }
 
+  /** The voters that node 1 is ahead of. */
+  private List<Integer> lagging() {
+    List<ReplicaState> states = voterStates(1);
+    long end = states.stream().mapToLong(ReplicaState::logEndOffset).max().orElseThrow();
+    return states.stream()
+        .filter(it -> it.logEndOffset() < end)
+        .map(ReplicaState::replicaId)
+        .toList();
+  }
+
   private List<ReplicaState> voterStates(int askedNode) {
     return voterStates(askedNode, 2);
   }
@@ -71,18 +83,17 @@ class QuorumTest {
     return answer.topics().getFirst().partitions().getFirst();
   }
 
-  private void remove(int voter) {
+  private RemoveRaftVoterRequest removal(int voter) {
     ReplicaState state =
         voterStates(1).stream().filter(it -> it.replicaId() == voter).findFirst().orElseThrow();
-    RemoveRaftVoterResponse answer =
-        cluster
-            .connect(1)
-            .ask(
-                0,
-                new RemoveRaftVoterRequest()
-                    .clusterId(null)
-                    .voterId(voter)
-                    .voterDirectoryId(state.replicaDirectoryId()));
+    return new RemoveRaftVoterRequest()
+        .clusterId(null)
+        .voterId(voter)
+        .voterDirectoryId(state.replicaDirectoryId());
+  }
+
+  private void remove(int voter) {
+    RemoveRaftVoterResponse answer = cluster.connect(1).ask(0, removal(voter));
     assertThat(answer.errorMessage()).isNull();
     assertThat(answer.errorCode()).isZero();
   }
@@ -101,6 +112,51 @@ class QuorumTest {
     cluster.kill(1);
     create(3, "newest");
     cluster.await(() -> topics(2).equals(List.of("new", "newest", "old")));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"2, 8", "2, 9", "3, 8", "3, 9"})
+  void aLeaderIsReplacedBeforeAllHaveHeardOfANewVoter(int unaware, long seed) {
+    cluster = SimulatedQuorum.growing(seed);
+    cluster.start(1, 2);
+    cluster.await(() -> voters(1).equals(List.of(1, 2)));
+    cluster.start(3);
+    cluster.link(1, unaware).slowBy(400_000_000);
+    cluster.await(() -> voters(1).size() == 3 && lagging().equals(List.of(unaware)));
+
+    cluster.link(1, unaware).cut();
+    cluster.kill(1);
+
+    create(2, "a");
+    assertThat(voters(3)).containsExactly(1, 2, 3);
+  }
+
+  /** A leader of two that removes itself does not come back; decision 12 has that limit. */
+  @ParameterizedTest
+  @CsvSource({"2, false", "3, true", "3, false"})
+  void aLeaderComesBackWithARemovalThatNobodyElseHas(int size, boolean removesItself) {
+    cluster = SimulatedQuorum.ofInitialVoters(9);
+    cluster.start(1, 2, 3);
+    int leader = quorum(1, 2).leaderId();
+    int other = leader % 3 + 1;
+    int third = other % 3 + 1;
+    if (size == 2) {
+      remove(third);
+    }
+    RemoveRaftVoterRequest removal = removal(removesItself ? leader : other);
+    List<SimulatedLink> links = List.of(cluster.link(leader, other), cluster.link(leader, third));
+    links.forEach(SimulatedLink::cut);
+    cluster.connectToController(leader).send(0, removal);
+    cluster.await(() -> voters(leader).size() == size - 1);
+    cluster.world().runFor(200_000_000);
+    cluster.kill(leader);
+    // What the links hold back is lost once its requests have timed out.
+    cluster.world().runFor(10_000_000_000L);
+    links.forEach(SimulatedLink::heal);
+
+    cluster.start(leader);
+
+    create(other, "a");
   }
 
   @Test

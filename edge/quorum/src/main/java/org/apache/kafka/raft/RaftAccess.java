@@ -28,6 +28,8 @@ public final class RaftAccess {
       field(KafkaRaftClient.class, "partitionState", KRaftControlRecordStateMachine.class);
   private static final VarHandle VOTERS_READ_UP_TO =
       field(KRaftControlRecordStateMachine.class, "nextOffset", long.class);
+  private static final VarHandle HAS_FETCHED =
+      field(FollowerState.class, "hasFetchedFromLeader", boolean.class);
 
   private RaftAccess() {}
 
@@ -120,6 +122,20 @@ public final class RaftAccess {
         (KRaftControlRecordStateMachine) VOTERS.getVolatile(client);
     if ((long) VOTERS_READ_UP_TO.getVolatile(voters) > client.logEndOffset()) {
       VOTERS_READ_UP_TO.setVolatile(voters, client.logEndOffset());
+    }
+  }
+
+  /**
+   * To be called before a vote request is handled. In release 4.4.0 an observer refuses pre-votes
+   * for as long as it follows a dead leader. If it is a voter by a record that it has yet to fetch,
+   * nobody can be elected. A pre-vote promises nothing, so granting one is always safe.
+   */
+  public static void allowPreVotesAfterFetchTimeout(KafkaRaftClient<?> client, long nowMs) {
+    if (client.quorum().isFollower()) {
+      FollowerState follower = client.quorum().followerStateOrThrow();
+      if (follower.hasFetchTimeoutExpired(nowMs)) {
+        HAS_FETCHED.set(follower, false);
+      }
     }
   }
 

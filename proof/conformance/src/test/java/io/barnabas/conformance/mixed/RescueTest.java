@@ -18,9 +18,11 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.apache.kafka.clients.admin.QuorumInfo;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
@@ -78,10 +80,7 @@ class RescueTest {
       cluster.start(1, BARNABAS);
       cluster.start(2, BARNABAS);
       assertAllIsThere(cluster);
-      cluster.await(
-          () ->
-              assertThat(cluster.admin().describeMetadataQuorum().quorumInfo().get().voters())
-                  .hasSize(3));
+      cluster.await(() -> assertThreeVotersAreCommitted(cluster));
       cluster.kill(3);
       write(cluster);
     }
@@ -159,6 +158,14 @@ class RescueTest {
     }
   }
 
+  /** The leader lists a voter from when it has appended the change. */
+  private static void assertThreeVotersAreCommitted(MixedCluster cluster) throws Exception {
+    QuorumInfo quorum = cluster.admin().describeMetadataQuorum().quorumInfo().get();
+    assertThat(quorum.voters())
+        .hasSize(3)
+        .allMatch(it -> it.logEndOffset() <= quorum.highWatermark());
+  }
+
   private static void loseDisk(MixedCluster cluster, int id) throws IOException {
     cluster.kill(id);
     Folders.delete(cluster.folder(id));
@@ -198,7 +205,9 @@ class RescueTest {
   private void write(MixedCluster cluster) throws Exception {
     try (var producer = Load.producer(cluster, Map.of())) {
       for (int i = 0; i < 20; i++) {
-        producer.send(new ProducerRecord<>(ORDERS.topic(), written.size())).get();
+        producer
+            .send(new ProducerRecord<>(ORDERS.topic(), written.size()))
+            .get(4, TimeUnit.MINUTES);
         written.add(written.size());
       }
     }
