@@ -160,6 +160,27 @@ class QuorumTest {
   }
 
   @Test
+  void aLeaderComesBackWithARemovalThatOnlyTheRemovedVoterHas() {
+    cluster = SimulatedQuorum.ofInitialVoters(9);
+    cluster.start(1, 2, 3);
+    int leader = quorum(1, 2).leaderId();
+    int removed = leader % 3 + 1;
+    int third = removed % 3 + 1;
+    RemoveRaftVoterRequest removal = removal(removed);
+    cluster.link(leader, third).cut();
+    cluster.connectToController(leader).send(0, removal);
+    cluster.await(() -> voters(leader).size() == 2);
+    cluster.world().runFor(500_000_000);
+    cluster.kill(leader);
+    cluster.world().runFor(10_000_000_000L);
+    cluster.link(leader, third).heal();
+
+    cluster.start(leader);
+
+    create(third, "a");
+  }
+
+  @Test
   void controllersThatWereFormattedTogetherAgree() {
     cluster = SimulatedQuorum.ofInitialVoters(9);
     cluster.start(1, 2, 3);
