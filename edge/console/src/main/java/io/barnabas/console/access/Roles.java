@@ -24,8 +24,11 @@ import org.jspecify.annotations.Nullable;
  * role. What says how things were is changed last, so a change that breaks off can be repeated.
  */
 final class Roles {
+  private static final String EVERYBODY = "User:*";
+
   private final AclAdmin admin;
   private final Map<String, Set<Rule>> rules = new HashMap<>();
+  private final Map<String, Set<Rule>> forSomeHosts = new HashMap<>();
   private final Map<String, Integer> aclCounts = new HashMap<>();
 
   /** Reads all ACLs; good for one change. */
@@ -34,8 +37,9 @@ final class Roles {
     for (DescribeAclsResource resource : admin.listAll()) {
       for (AclDescription acl : resource.acls()) {
         aclCounts.merge(acl.principal(), 1, Integer::sum);
+        Map<String, Set<Rule>> byPrincipal = acl.host().equals("*") ? rules : forSomeHosts;
         Rule.of(resource, acl)
-            .ifPresent(rules.computeIfAbsent(acl.principal(), _ -> new HashSet<>())::add);
+            .ifPresent(byPrincipal.computeIfAbsent(acl.principal(), _ -> new HashSet<>())::add);
       }
     }
   }
@@ -48,7 +52,9 @@ final class Roles {
   /** Denials alone are what is left of a first change that broke off. */
   Set<Rule> rulesOf(Role role) {
     Set<Rule> stored = held(role.principal());
-    return stored.stream().allMatch(Rule::denies) ? role.firstRules() : stored;
+    return stored.stream().allMatch(Rule::denies)
+        ? Stream.concat(role.firstRules().stream(), stored.stream()).collect(toSet())
+        : stored;
   }
 
   Optional<Role> roleOf(String principal) {
@@ -75,25 +81,37 @@ final class Roles {
     }
     for (Role old : Role.values()) {
       if (old != wanted && held(principal).contains(old.badge())) {
-        revoke(principal, withoutNeededDenials(principal, rulesOf(old), kept), kept);
+        revoke(principal, withoutNeededDenials(rulesOf(old), ownAllowances(principal, kept)), kept);
         revoke(principal, Set.of(old.badge()), Set.of());
       }
     }
   }
 
-  /** A denial that limits the principal's own ACLs may have been given by hand too. */
-  private Set<Rule> withoutNeededDenials(String principal, Set<Rule> old, Set<Rule> kept) {
-    List<Rule> own =
-        held(principal).stream()
-            .filter(rule -> !rule.denies() && !old.contains(rule) && !kept.contains(rule))
-            .toList();
+  /** A denial that limits other ACLs may have been given by hand too. */
+  private static Set<Rule> withoutNeededDenials(Set<Rule> old, List<Rule> allowances) {
     return old.stream()
-        .filter(rule -> !rule.denies() || own.stream().noneMatch(rule::overlaps))
+        .filter(rule -> !rule.denies() || allowances.stream().noneMatch(rule::overlaps))
         .collect(toSet());
   }
 
-  /** Denials that are not its role's stay: it may still get in by a certificate or a ticket. */
+  /**
+   * What allows a principal something besides its roles, of which a broken-off change leaves two.
+   */
+  private List<Rule> ownAllowances(String principal, Set<Rule> ofNewRole) {
+    Set<Rule> own = new HashSet<>(held(principal));
+    own.removeAll(ofNewRole);
+    Arrays.stream(Role.values())
+        .filter(role -> held(principal).contains(role.badge()))
+        .forEach(role -> own.removeAll(rulesOf(role)));
+    own.addAll(held(EVERYBODY));
+    Stream.of(principal, EVERYBODY)
+        .forEach(it -> own.addAll(forSomeHosts.getOrDefault(it, Set.of())));
+    return own.stream().filter(rule -> !rule.denies()).toList();
+  }
+
+  /** Other denials than its role's stay: it may still get in by a certificate or a ticket. */
   void remove(String principal) {
+    assign(principal, null);
     admin.delete(
         List.of(
             new DeleteAclsFilter()
@@ -104,7 +122,6 @@ final class Roles {
                 .operation(AclFilter.ANY)
                 .resourceNameFilter(null)
                 .hostFilter(null)));
-    roleOf(principal).ifPresent(role -> revoke(principal, rulesOf(role), Set.of()));
   }
 
   /** Changes a role for all who have it. */

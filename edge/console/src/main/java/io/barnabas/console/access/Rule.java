@@ -37,11 +37,11 @@ record Rule(Operation operation, ResourceType type, String name, boolean prefixe
     return new Rule(operation, type, name, false, true);
   }
 
-  /** The rule of an ACL; empty for one that is for some hosts. */
+  /** The rule of an ACL, whatever its hosts. */
   static Optional<Rule> of(DescribeAclsResource resource, AclDescription acl) {
     Operation operation = Operation.forId(acl.operation());
     ResourceType type = ResourceType.forId(resource.resourceType());
-    return operation == null || type == null || !acl.host().equals("*")
+    return operation == null || type == null
         ? Optional.empty()
         : Optional.of(
             new Rule(
@@ -52,13 +52,9 @@ record Rule(Operation operation, ResourceType type, String name, boolean prefixe
                 acl.permissionType() != Acl.ALLOW_ID));
   }
 
-  /** Whether some operation on some resource comes under both. */
+  /** Whether some resource comes under both. */
   boolean overlaps(Rule other) {
-    return type == other.type
-        && (operation == other.operation
-            || operation == Operation.ALL
-            || other.operation == Operation.ALL)
-        && (covers(other.name) || other.covers(name));
+    return type == other.type && (covers(other.name) || other.covers(name));
   }
 
   private boolean covers(String resource) {

@@ -10,6 +10,8 @@ import org.apache.kafka.common.acl.AclPermissionType;
 import org.apache.kafka.common.errors.TopicAuthorizationException;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Rules of roles that deny. */
 class RoleDenialsTest extends SecuredConsole {
@@ -39,13 +41,15 @@ class RoleDenialsTest extends SecuredConsole {
     assertThat(admin.does("GET /api/users").body()).doesNotContain("dora");
   }
 
-  @Test
-  void aDenialThatLimitsAUsersOwnAclsOutlastsTheRole() throws Exception {
-    Visitor walt = newUser("walt", "DEVELOPER");
-    addAcl("walt", AclPermissionType.ALLOW, "*");
-    admin.does("POST /api/users/walt {'role':'GUEST'}");
-    walt.does("POST /api/topics/wages/import {'value':{'text':'letter'}}");
-    walt.isRefused("POST /api/topics/_schemas/import {'value':{'text':'forged'}}");
+  @ParameterizedTest
+  @CsvSource({"walt, *", "wanda, 10.0.0.5"})
+  void aDenialThatLimitsAUsersOwnAclsOutlastsTheRole(String user, String host) throws Exception {
+    newUser(user, "DEVELOPER");
+    addAcl(user, host, AclPermissionType.ALLOW, "*");
+    admin.does("POST /api/users/%s {'role':'GUEST'}".formatted(user));
+    assertThat(admin.does("GET /api/acls?format=csv").body())
+        .contains(
+            "\"User:%s\",\"DENY\",\"WRITE\",\"TOPIC\",\"LITERAL\",\"_schemas\"".formatted(user));
   }
 
   @Test

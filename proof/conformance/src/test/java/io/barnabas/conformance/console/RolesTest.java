@@ -203,7 +203,7 @@ class RolesTest extends SecuredConsole {
   @Test
   void metricsNameOnlyWhatTheirReaderMayDescribe() throws Exception {
     Visitor session = newUser("mia", "ADMINISTRATOR");
-    addAcl("mia", AclPermissionType.DENY, "wages");
+    addAcl("mia", "*", AclPermissionType.DENY, "wages");
     String basic =
         "Basic " + Base64.getEncoder().encodeToString(("mia:" + PASSWORD).getBytes(UTF_8));
     for (Visitor reader : List.of(session, new Visitor(List.of("Authorization", basic)))) {

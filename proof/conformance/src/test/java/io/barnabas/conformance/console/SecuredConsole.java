@@ -187,14 +187,14 @@ abstract class SecuredConsole {
   }
 
   /** For all operations on a topic. */
-  void addAcl(String user, AclPermissionType type, String topic) throws Exception {
+  void addAcl(String user, String host, AclPermissionType type, String topic) throws Exception {
     try (Admin client = client("admin", adminsPassword())) {
       client
           .createAcls(
               List.of(
                   new AclBinding(
                       new ResourcePattern(ResourceType.TOPIC, topic, PatternType.LITERAL),
-                      new AccessControlEntry("User:" + user, "*", AclOperation.ALL, type))))
+                      new AccessControlEntry("User:" + user, host, AclOperation.ALL, type))))
           .all()
           .get();
     }
