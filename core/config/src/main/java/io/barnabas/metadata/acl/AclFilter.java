@@ -54,9 +54,7 @@ public record AclFilter(
       return (patternKind == MATCH || isOneOf(patternKind, pattern.kindId()))
           && isOneOf(resourceName, pattern.name());
     }
-    return pattern.isPrefix()
-        ? resourceName.startsWith(pattern.name())
-        : pattern.name().equals(resourceName) || pattern.name().equals(ResourcePattern.ANY_NAME);
+    return pattern.covers(resourceName);
   }
 
   private static boolean isOneOf(byte wanted, byte id) {

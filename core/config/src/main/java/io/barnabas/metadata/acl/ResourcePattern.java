@@ -14,6 +14,11 @@ public record ResourcePattern(ResourceType type, String name, boolean isPrefix) 
 
   public static final byte PREFIXED_ID = 4;
 
+  /** Whether a resource of its type with this name comes under it. */
+  public boolean covers(String resource) {
+    return isPrefix ? resource.startsWith(name) : name.equals(resource) || name.equals(ANY_NAME);
+  }
+
   /** The id of the pattern's kind, on the wire and in records. */
   public byte kindId() {
     return isPrefix ? PREFIXED_ID : LITERAL_ID;

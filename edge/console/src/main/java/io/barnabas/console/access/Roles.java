@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  * role. What says how things were is changed last, so a change that breaks off can be repeated.
  */
 final class Roles {
-  private static final String EVERYBODY = "User:*";
+  private static final String EVERYBODY = Acl.EVERYBODY.toString();
 
   private final AclAdmin admin;
   private final Map<String, Set<Rule>> rules = new HashMap<>();

@@ -54,18 +54,14 @@ record Rule(Operation operation, ResourceType type, String name, boolean prefixe
 
   /** Whether some resource comes under both. */
   boolean overlaps(Rule other) {
-    return type == other.type && (covers(other.name) || other.covers(name));
-  }
-
-  private boolean covers(String resource) {
-    return prefixed ? resource.startsWith(name) : name.equals(resource) || name.equals("*");
+    return type == other.type && (pattern().covers(other.name) || other.pattern().covers(name));
   }
 
   AclCreation creation(String principal) {
     return new AclCreation()
         .resourceType(type.id())
         .resourceName(name)
-        .resourcePatternType(kindId())
+        .resourcePatternType(pattern().kindId())
         .principal(principal)
         .host("*")
         .operation(operation.id())
@@ -76,7 +72,7 @@ record Rule(Operation operation, ResourceType type, String name, boolean prefixe
     return new DeleteAclsFilter()
         .resourceTypeFilter(type.id())
         .resourceNameFilter(name)
-        .patternTypeFilter(kindId())
+        .patternTypeFilter(pattern().kindId())
         .principalFilter(principal)
         .hostFilter("*")
         .operation(operation.id())
@@ -87,7 +83,7 @@ record Rule(Operation operation, ResourceType type, String name, boolean prefixe
     return denies ? Acl.DENY_ID : Acl.ALLOW_ID;
   }
 
-  private byte kindId() {
-    return new ResourcePattern(type, name, prefixed).kindId();
+  private ResourcePattern pattern() {
+    return new ResourcePattern(type, name, prefixed);
   }
 }
