@@ -143,18 +143,8 @@ class QuorumTest {
     if (size == 2) {
       remove(third);
     }
-    RemoveRaftVoterRequest removal = removal(removesItself ? leader : other);
-    List<SimulatedLink> links = List.of(cluster.link(leader, other), cluster.link(leader, third));
-    links.forEach(SimulatedLink::cut);
-    cluster.connectToController(leader).send(0, removal);
-    cluster.await(() -> voters(leader).size() == size - 1);
-    cluster.world().runFor(200_000_000);
-    cluster.kill(leader);
-    // What the links hold back is lost once its requests have timed out.
-    cluster.world().runFor(10_000_000_000L);
-    links.forEach(SimulatedLink::heal);
 
-    cluster.start(leader);
+    restartAmidRemoval(leader, removesItself ? leader : other, List.of(other, third));
 
     create(other, "a");
   }
@@ -166,18 +156,26 @@ class QuorumTest {
     int leader = quorum(1, 2).leaderId();
     int removed = leader % 3 + 1;
     int third = removed % 3 + 1;
-    RemoveRaftVoterRequest removal = removal(removed);
-    cluster.link(leader, third).cut();
-    cluster.connectToController(leader).send(0, removal);
-    cluster.await(() -> voters(leader).size() == 2);
-    cluster.world().runFor(500_000_000);
-    cluster.kill(leader);
-    cluster.world().runFor(10_000_000_000L);
-    cluster.link(leader, third).heal();
 
-    cluster.start(leader);
+    restartAmidRemoval(leader, removed, List.of(third));
 
     create(third, "a");
+  }
+
+  /** The leader crashes with a removal that some nodes never get from it. */
+  private void restartAmidRemoval(int leader, int removed, List<Integer> unaware) {
+    int size = voters(leader).size();
+    RemoveRaftVoterRequest removal = removal(removed);
+    List<SimulatedLink> links = unaware.stream().map(it -> cluster.link(leader, it)).toList();
+    links.forEach(SimulatedLink::cut);
+    cluster.connectToController(leader).send(0, removal);
+    cluster.await(() -> voters(leader).size() == size - 1);
+    cluster.world().runFor(500_000_000);
+    cluster.kill(leader);
+    // What the links hold back is lost once its requests have timed out.
+    cluster.world().runFor(10_000_000_000L);
+    links.forEach(SimulatedLink::heal);
+    cluster.start(leader);
   }
 
   @Test

@@ -112,8 +112,6 @@ class ManualTest {
 
   /** Without the indented blocks of numbered steps, which are about clusters. */
   private static List<String> commands(String page) throws IOException {
-    return PageCommands.in(PageCommands.text(page)).stream()
-        .filter(line -> !line.startsWith(" "))
-        .toList();
+    return PageCommands.outsideSteps(page);
   }
 }

@@ -6,7 +6,9 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** Reads the shell commands out of the manual. */
 public final class PageCommands {
@@ -28,6 +30,15 @@ public final class PageCommands {
 
   /** The lines of all blocks, with the indentation that those of numbered steps have. */
   static List<String> in(String text) {
-    return BLOCK.matcher(text).results().flatMap(block -> block.group(1).lines()).toList();
+    return linesOf(BLOCK.matcher(text).results());
+  }
+
+  /** Without the indented blocks of numbered steps. */
+  static List<String> outsideSteps(String page) throws IOException {
+    return linesOf(BLOCK.matcher(text(page)).results().filter(it -> !it.group().startsWith(" ")));
+  }
+
+  private static List<String> linesOf(Stream<MatchResult> blocks) {
+    return blocks.flatMap(block -> block.group(1).lines()).toList();
   }
 }

@@ -42,11 +42,13 @@ class RoleDenialsTest extends SecuredConsole {
   }
 
   @ParameterizedTest
-  @CsvSource({"walt, *", "wanda, 10.0.0.5"})
+  @CsvSource({"walt, *", "wanda, 127.0.0.1"})
   void aDenialThatLimitsAUsersOwnAclsOutlastsTheRole(String user, String host) throws Exception {
-    newUser(user, "DEVELOPER");
+    Visitor former = newUser(user, "DEVELOPER");
     addAcl(user, host, AclPermissionType.ALLOW, "*");
     admin.does("POST /api/users/%s {'role':'GUEST'}".formatted(user));
+    former.does("POST /api/topics/wages/import {'value':{'text':'letter'}}");
+    former.isRefused("POST /api/topics/_schemas/import {'value':{'text':'forged'}}");
     assertThat(admin.does("GET /api/acls?format=csv").body())
         .contains(
             "\"User:%s\",\"DENY\",\"WRITE\",\"TOPIC\",\"LITERAL\",\"_schemas\"".formatted(user));
