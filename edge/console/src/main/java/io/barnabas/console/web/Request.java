@@ -3,6 +3,7 @@ package io.barnabas.console.web;
 import java.net.URLDecoder;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
@@ -87,6 +88,10 @@ public record Request(
   public <T> T body(Class<T> type) {
     byte[] json = new byte[body.remaining()];
     body.duplicate().get(json);
-    return Json.read(json, type);
+    T body = Json.read(json, type);
+    if (body == null || (body instanceof Object[] items && Arrays.asList(items).contains(null))) {
+      throw new BadRequestException("the request's body is not as expected: a value is null");
+    }
+    return body;
   }
 }

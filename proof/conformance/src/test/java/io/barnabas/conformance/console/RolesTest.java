@@ -171,6 +171,18 @@ class RolesTest extends SecuredConsole {
   }
 
   @Test
+  void aBodyOrARuleThatIsNullIsABadRequest() {
+    assertThat(
+            List.of(
+                "POST /api/roles/GUEST [null]",
+                "POST /api/roles/GUEST null",
+                "POST /api/users/nil null",
+                "POST /api/topics null"))
+        .extracting(line -> admin.asks(line).statusCode())
+        .containsOnly(400);
+  }
+
+  @Test
   void aSessionEndsWithItsUser() {
     Visitor second = newUser("ada", "ADMINISTRATOR");
     second.does("GET /api/users");
