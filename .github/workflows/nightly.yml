@@ -1,0 +1,44 @@
+name: Nightly
+
+on:
+  schedule:
+    - cron: '17 2 * * *'
+  workflow_dispatch:
+  workflow_call:
+
+permissions:
+  contents: read
+
+jobs:
+  long-tests:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 300
+    container:
+      image: node:20-bookworm
+      options: --privileged --init
+    steps:
+      - uses: actions/checkout@v4
+        with:
+          fetch-depth: 0
+          persist-credentials: false
+      - run: git config --global --add safe.directory "$PWD"
+      - uses: mamba-org/setup-micromamba@v2
+        with:
+          micromamba-binary-path: /usr/local/bin/micromamba
+          init-shell: none
+      - run: .ci/run -Dlong
+      - if: failure()
+        uses: actions/upload-artifact@v4
+        with:
+          name: long-test-reports
+          path: '**/target/surefire-reports'
+
+  fresh-seeds:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 300
+    steps:
+      - uses: actions/checkout@v4
+        with:
+          persist-credentials: false
+      # Each run begins behind the seeds of the run before.
+      - run: proof/simulator/run --keep-going --first "$((GITHUB_RUN_NUMBER * 1000000))" --seeds 2000
