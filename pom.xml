@@ -58,14 +58,14 @@
     <kafka.tools.version>4.3.1</kafka.tools.version>
 
     <!-- The newest release whose native jars (epoll for x86-64 and Arm) are published too. -->
-    <netty.version>4.2.18.Final</netty.version>
+    <netty.version>4.2.22.Final</netty.version>
     <zstd.version>1.5.7-28</zstd.version>
-    <lz4.version>1.13.0</lz4.version>
+    <lz4.version>1.16.0</lz4.version>
     <snappy.version>1.1.10.12</snappy.version>
     <hash4j.version>0.22.0</hash4j.version>
     <pcollections.version>5.0.0</pcollections.version>
     <picocli.version>4.7.7</picocli.version>
-    <jose4j.version>0.9.6</jose4j.version>
+    <jose4j.version>0.9.7</jose4j.version>
     <re2j.version>1.8</re2j.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
     <slf4j.version>2.0.20</slf4j.version>
@@ -78,7 +78,7 @@
     <wire.version>7.2.2</wire.version>
     <json-schema-validator.version>2.0.8</json-schema-validator.version>
     <angus-mail.version>2.0.5</angus-mail.version>
-    <h2.version>2.3.232</h2.version>
+    <h2.version>2.6.260</h2.version>
     <jspecify.version>1.0.1</jspecify.version>
     <spring-boot.version>4.2.1</spring-boot.version>
     <spring-kafka.version>4.2.1</spring-kafka.version>
