@@ -21,8 +21,5 @@
     <!-- For its interfaces, which the application has already. -->
     <dependency><groupId>org.apache.kafka</groupId><artifactId>kafka-clients</artifactId></dependency>
     <dependency><groupId>org.springframework.kafka</groupId><artifactId>spring-kafka</artifactId><version>${spring-kafka.version}</version><optional>true</optional></dependency>
-    <dependency><groupId>com.github.siom79.japicmp</groupId><artifactId>japicmp</artifactId><version>0.27.0</version><scope>test</scope></dependency>
-    <!-- The previous release of the client compiles against Netty. -->
-    <dependency><groupId>io.barnabas</groupId><artifactId>barnabas-network</artifactId><scope>test</scope></dependency>
   </dependencies>
 </project>

@@ -4,6 +4,7 @@ import io.barnabas.broker.access.AccessControl;
 import io.barnabas.broker.access.AuditLog;
 import io.barnabas.broker.cluster.ClusterMember;
 import io.barnabas.broker.cluster.ControllerClient;
+import io.barnabas.broker.cluster.NodeTransports;
 import io.barnabas.broker.console.InnerClients;
 import io.barnabas.broker.console.InnerView;
 import io.barnabas.broker.handler.ListenerNames;
@@ -97,7 +98,7 @@ public final class Broker {
       BrokerConfig config, List<? extends Shard> shards, Network network, String hostName) {
     ControllerEndpoint controller =
         new ControllerEndpoint(config, shards.getFirst(), network, hostName);
-    return ClusterMember.start(config, shards, network, controller)
+    return ClusterMember.start(config, shards, (NodeTransports) network, controller)
         .thenCompose(
             member ->
                 // What is thrown fails the stage too, and so gives the member up.

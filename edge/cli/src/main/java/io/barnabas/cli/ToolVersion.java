@@ -1,8 +1,7 @@
 package io.barnabas.cli;
 
+import io.barnabas.observability.BuildInfo;
 import java.io.IOException;
-import java.io.InputStream;
-import java.util.Properties;
 import picocli.CommandLine.IVersionProvider;
 
 /**
@@ -10,23 +9,12 @@ import picocli.CommandLine.IVersionProvider;
  * speaks.
  */
 public final class ToolVersion implements IVersionProvider {
-  private static final String RESOURCE = "version.properties";
-
   @Override
   public String[] getVersion() throws IOException {
-    Properties version = new Properties();
-    try (InputStream in = ToolVersion.class.getResourceAsStream(RESOURCE)) {
-      if (in == null) {
-        throw new IOException("the resource " + RESOURCE + " is missing");
-      }
-      version.load(in);
-    }
+    BuildInfo build = BuildInfo.CURRENT;
     return new String[] {
-      "Barnabas "
-          + version.get("barnabas")
-          + " (protocol of Apache Kafka "
-          + version.get("kafka")
-          + ")"
+      "Barnabas %s (commit %s, protocol of Apache Kafka %s)"
+          .formatted(build.version(), build.commit(), build.kafkaVersion())
     };
   }
 }

@@ -79,7 +79,9 @@ class UsageTest {
   void version_tells_of_both_releases(String name, Tool.ToolFactory tool) {
     ToolRun run = ToolRun.of(tool, "--version");
     assertThat(run.exitCode()).isZero();
-    assertThat(run.out()).matches("Barnabas [0-9].* \\(protocol of Apache Kafka [0-9.]+\\)\\R");
+    assertThat(run.out())
+        .matches(
+            "Barnabas [0-9.]+ \\(commit [0-9a-f]{8,}(-dirty)?, protocol of Apache Kafka [0-9.]+\\)\\R");
   }
 
   @ParameterizedTest

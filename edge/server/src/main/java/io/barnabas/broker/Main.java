@@ -15,6 +15,7 @@ import io.barnabas.metadata.store.MetadataStoreException;
 import io.barnabas.network.ProcessResources;
 import io.barnabas.network.login.InvalidLoginException;
 import io.barnabas.network.tls.InvalidTlsException;
+import io.barnabas.observability.BuildInfo;
 import io.barnabas.observability.logging.LogLevel;
 import io.barnabas.protocol.RefusedException;
 import io.barnabas.server.logging.BrokerLogging;
@@ -133,8 +134,14 @@ public final class Main {
     String host = first.getAddress().isAnyLocalAddress() ? "localhost" : first.getHostString();
     String address = host + ":" + first.getPort();
     String page = console.map(started -> "See " + started.url() + " or try").orElse("Try");
-    return "Barnabas is ready at %s after %d ms. %s: bin/kafka-topics.sh --create --topic greetings --bootstrap-server %s%s"
-        .formatted(address, ProcessAge.ms(), page, address, isOpen(config) ? "" : CLIENT_FILE);
+    return "Barnabas is ready at %s after %d ms (version %s). %s: bin/kafka-topics.sh --create --topic greetings --bootstrap-server %s%s"
+        .formatted(
+            address,
+            ProcessAge.ms(),
+            BuildInfo.CURRENT.versionAndCommit(),
+            page,
+            address,
+            isOpen(config) ? "" : CLIENT_FILE);
   }
 
   private static boolean isOpen(BrokerConfig config) {

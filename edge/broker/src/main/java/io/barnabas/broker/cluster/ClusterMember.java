@@ -1,6 +1,7 @@
 package io.barnabas.broker.cluster;
 
 import io.barnabas.broker.partition.Partitions;
+import io.barnabas.broker.security.Network;
 import io.barnabas.broker.storage.DirectoryReports;
 import io.barnabas.broker.storage.GivenPartitions;
 import io.barnabas.broker.storage.LogDirMoves;
@@ -101,6 +102,18 @@ public final class ClusterMember {
         LocalMetadataStore.checkpointed(home, metadataDir, config.nodeId()),
         config,
         logDirs.clusterId());
+  }
+
+  /**
+   * For programs that were compiled against this signature.
+   *
+   * @deprecated use {@link #start(BrokerConfig, List, NodeTransports, Door)}
+   */
+  @Deprecated
+  @SuppressWarnings("InlineMeSuggester") // its annotation is not on the class path
+  public static CompletionStage<ClusterMember> start(
+      BrokerConfig config, List<? extends Shard> shards, Network network, Door door) {
+    return start(config, shards, (NodeTransports) network, door);
   }
 
   /**

@@ -5,6 +5,7 @@ import io.barnabas.observability.metrics.MetricType;
 /** The domains and types of Kafka's MBeans, and of ours. */
 final class MetricTypes {
   static final MetricType SERVER = new MetricType("kafka.server", "KafkaServer");
+  static final MetricType APP_INFO = new MetricType("kafka.server", "app-info");
   static final MetricType TOPICS = new MetricType("kafka.server", "BrokerTopicMetrics");
   static final MetricType REPLICAS = new MetricType("kafka.server", "ReplicaManager");
   static final MetricType FETCHERS = new MetricType("kafka.server", "ReplicaFetcherManager");

@@ -1,6 +1,7 @@
 package io.barnabas.broker.metrics;
 
 import io.barnabas.environment.Shard;
+import io.barnabas.observability.BuildInfo;
 import io.barnabas.observability.metrics.MetricSource;
 import io.barnabas.observability.metrics.MetricWriter;
 import java.io.IOException;
@@ -35,6 +36,8 @@ public final class ProcessMetrics implements MetricSource {
 
   @Override
   public void writeTo(MetricWriter out) {
+    out.attribute(MetricTypes.APP_INFO, "version", BuildInfo.CURRENT.version());
+    out.attribute(MetricTypes.APP_INFO, "commit-id", BuildInfo.CURRENT.commit());
     long used = usedRequestBytes.getAsLong();
     out.gauge(MetricTypes.SOCKETS, "MemoryPoolUsed", used);
     out.gauge(MetricTypes.SOCKETS, "MemoryPoolAvailable", Math.max(0, maxRequestBytes - used));

@@ -1,5 +1,6 @@
 package io.barnabas.console.broker;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import io.barnabas.client.admin.LogDir;
 import io.barnabas.console.cluster.ClusterState;
 import io.barnabas.console.cluster.PartitionState;
@@ -8,6 +9,7 @@ import io.barnabas.console.figures.ClusterHealth;
 import io.barnabas.console.figures.ObservedBroker;
 import io.barnabas.console.figures.ObservedCluster;
 import io.barnabas.console.figures.RequestFigures;
+import io.barnabas.observability.BuildInfo;
 import io.barnabas.protocol.ErrorCode;
 import java.lang.management.ManagementFactory;
 import java.util.Comparator;
@@ -48,7 +50,12 @@ public record BrokerPage(
       String path, boolean isWorking, long totalBytes, long usableBytes, long logBytes) {}
 
   /** The process of the broker. */
-  public record OwnProcess(long heapBytes, long maxHeapBytes, long startedMs, int processors) {}
+  public record OwnProcess(long heapBytes, long maxHeapBytes, long startedMs, int processors) {
+    @JsonProperty
+    String version() {
+      return BuildInfo.CURRENT.versionAndCommit();
+    }
+  }
 
   /** How long the requests of an API took, lately. */
   public record Api(String name, long count, double medianMs, double p99Ms, double maxMs) {}

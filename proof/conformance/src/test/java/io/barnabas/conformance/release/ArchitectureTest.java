@@ -35,7 +35,8 @@ class ArchitectureTest {
           entry("core/replication", List.of("log")),
           entry("edge/security", List.of()),
           entry("edge/network", List.of("security")),
-          entry("edge/client", List.of("security")),
+          // Of network only NettyTransport, which a deprecated method of ClientSecurity takes.
+          entry("edge/client", List.of("network", "security")),
           entry("edge/quorum", List.of("config", "metadata")),
           entry("edge/zookeeper", List.of("config", "metadata")),
           entry("edge/observability", List.of("client", "config")),

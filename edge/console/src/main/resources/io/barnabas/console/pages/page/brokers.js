@@ -26,6 +26,7 @@ const Broker = ({ broker, process }) => html`
     <div class="body stack">
       <p class="soft">${t('Leads {leads} partitions and keeps {replicas}.', { leads: number(broker.leads), replicas: number(broker.replicas) })}
         ${process && html` ${t('Started {ago}, with {heap} of {max} heap in use.', { ago: ago(process.startedMs), heap: bytes(process.heapBytes), max: bytes(process.maxHeapBytes) })}`}</p>
+      ${process && html`<p class="soft">Barnabas ${process.version}</p>`}
       ${broker.directories.map((directory) => html`<${Directory} directory=${directory} />`)}
     </div>
   </section>`;

@@ -1,6 +1,7 @@
 package io.barnabas.network.login;
 
 import io.barnabas.environment.Transport;
+import io.barnabas.network.NettyTransport;
 import io.barnabas.network.tls.TlsCapableTransport;
 import io.barnabas.network.tls.TlsSettings;
 import io.barnabas.protocol.login.ClientLogins;
@@ -59,6 +60,17 @@ public record ClientSecurity(Optional<TlsSettings> tls, Optional<ClientLogins> c
                             "SASL needs credentials: set sasl.jaas.config, or name a file with"
                                 + " -Djava.security.auth.login.config in KAFKA_OPTS"));
     return ClientCredentials.of(mechanism == null ? "GSSAPI" : mechanism, entry, values);
+  }
+
+  /**
+   * For programs that were compiled against this signature.
+   *
+   * @deprecated use {@link #over(TlsCapableTransport, String)}
+   */
+  @Deprecated
+  public Transport over(NettyTransport plain, String clientId) {
+    TlsCapableTransport capable = plain;
+    return over(capable, clientId);
   }
 
   /** A transport that does all this on the connections it opens. */
