@@ -63,7 +63,11 @@ public final class PartitionLog {
         new LogLife(LogLanes.of(shard, identity.topicPartition()), state, start, journal, owner);
   }
 
-  /** As {@link #open(Shard, LogIdentity, LogConfig, StartPoint, LogListener, ShardJournal)}. */
+  /**
+   * @deprecated pass the directory's journal: without it, a crash loses what only the journal has
+   */
+  @Deprecated
+  @SuppressWarnings("InlineMeSuggester")
   public static CompletionStage<PartitionLog> open(
       Shard shard, LogIdentity identity, LogConfig config, StartPoint start, LogListener listener) {
     return open(shard, identity, config, start, listener, null);

@@ -136,7 +136,7 @@ class JournalBypassTest {
   void theFirstWriteAfterACleanStartIsDurableWhenItsRetryIsAnswered() {
     for (int steps = 0; steps < 40; steps++) {
       open(steps, LogFixture.CONFIG);
-      log = fixture.restartWithoutJournal(log);
+      log = fixture.restart(log);
       log.append(LogFixture.produced(1, 0, 0, LARGE), 0, AppendOrigin.CLIENT);
       fixture.volume.setFaults(
           it -> it.kind() == Kind.SYNC && it.path().equals(SEGMENT) ? Fault.FAIL : Fault.NONE);

@@ -6,9 +6,14 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.barnabas.environment.real.DiskThreads;
 import io.barnabas.environment.real.NioVolume;
 import io.barnabas.environment.real.ThreadShard;
+import io.barnabas.log.directory.LogDirectory;
 import io.barnabas.log.directory.OffsetCheckpoint;
+import io.barnabas.log.journal.Journal;
+import io.barnabas.log.journal.JournalTerms;
 import io.barnabas.log.producer.ActiveProducer;
 import io.barnabas.log.producer.ProducerSnapshot;
+import io.barnabas.log.segment.TailMemory;
+import io.barnabas.log.write.ShardJournal;
 import io.barnabas.protocol.primitive.Uuid;
 import io.barnabas.record.EndTransactionMarker;
 import java.io.File;
@@ -37,6 +42,7 @@ import org.apache.kafka.storage.internals.log.ProducerStateManager;
 import org.apache.kafka.storage.internals.log.ProducerStateManagerConfig;
 import org.apache.kafka.storage.internals.log.TransactionIndex;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -48,6 +54,17 @@ class KafkaFilesTest {
   @TempDir private Path directory;
   private final DiskThreads disk = new DiskThreads(new NioVolume(), 2);
   private final ThreadShard shard = new ThreadShard(0, disk);
+  private ShardJournal journal;
+
+  @BeforeEach
+  void openJournal() throws Exception {
+    LogDirectory opened = onShard(() -> LogDirectory.open(shard, directory));
+    journal =
+        onShard(
+            () ->
+                Journal.open(shard, opened, JournalTerms.DEFAULT)
+                    .thenApply(it -> ShardJournal.of(shard, it, new TailMemory(1 << 20))));
+  }
 
   @AfterEach
   void end() {
@@ -78,7 +95,8 @@ class KafkaFilesTest {
 
   private PartitionLog open(boolean clean, long recoveryPoint) throws Exception {
     StartPoint start = new StartPoint(0, recoveryPoint, clean);
-    return onShard(() -> PartitionLog.open(shard, identity(), CONFIG, start, new LogListener() {}));
+    return onShard(
+        () -> PartitionLog.open(shard, identity(), CONFIG, start, new LogListener() {}, journal));
   }
 
   /** Thirty batches of two records by one producer in two epochs of the leader. */

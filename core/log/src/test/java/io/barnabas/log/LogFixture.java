@@ -5,6 +5,7 @@ import io.barnabas.environment.Shard;
 import io.barnabas.environment.simulated.SimulatedProcess;
 import io.barnabas.environment.simulated.SimulatedVolume;
 import io.barnabas.environment.simulated.SimulatedWorld;
+import io.barnabas.log.directory.LogDirectory;
 import io.barnabas.log.journal.Journal;
 import io.barnabas.log.journal.JournalTerms;
 import io.barnabas.log.read.ReadResult;
@@ -45,6 +46,7 @@ public final class LogFixture {
   private final long tailBytes;
   public SimulatedProcess process;
   private SimulatedProcess journalOwner;
+  private LogDirectory directory;
   private Journal opened;
   private ShardJournal journal;
 
@@ -96,11 +98,9 @@ public final class LogFixture {
 
   private CompletionStage<PartitionLog> opening(
       LogConfig config, StartPoint start, LogListener listener) {
-    if (!journaled) {
-      return PartitionLog.open(shard(), IDENTITY, config, start, listener);
-    }
     LogConfig.Flush flush = config.flush();
-    LogConfig changed = config.withFlush(new LogConfig.Flush(flush.messages(), flush.ms(), true));
+    LogConfig changed =
+        config.withFlush(new LogConfig.Flush(flush.messages(), flush.ms(), journaled));
     return PartitionLog.open(shard(), IDENTITY, changed, start, listener, journal());
   }
 
@@ -114,28 +114,25 @@ public final class LogFixture {
     return crash(log);
   }
 
-  private ShardJournal journal() {
+  /** Opened once in each process, as a broker does whatever {@code log.durability} is. */
+  public ShardJournal journal() {
     if (journalOwner != process) {
       journalOwner = process;
-      opened = await(Journal.open(shard(), DATA, terms));
+      directory = await(LogDirectory.open(shard(), DATA));
+      opened = await(Journal.open(shard(), directory, terms));
       journal = ShardJournal.of(shard(), opened, new TailMemory(tailBytes));
     }
     return journal;
   }
 
-  /** Closes in order and opens again. */
+  /** Shuts down cleanly, which deletes the journal, and opens again. */
   public PartitionLog restart(PartitionLog log) {
     await(log.close());
+    await(opened.close(shard()));
+    await(directory.markCleanShutdown());
     process.kill();
     process = world.start(volume, 1);
     return open(log.config(), new StartPoint(log.logStartOffset(), log.recoveryPoint(), true));
-  }
-
-  /** As a broker does: the journal's files are deleted too. */
-  public PartitionLog restartWithoutJournal(PartitionLog log) {
-    await(log.close());
-    await(opened.close(shard()));
-    return restart(log);
   }
 
   /** Stops the machine and opens what is left. */

@@ -45,7 +45,12 @@ class LogLifecycleTest {
             () ->
                 fixture.await(
                     PartitionLog.open(
-                        fixture.shard(), other, CONFIG, StartPoint.UNKNOWN, new LogListener() {})))
+                        fixture.shard(),
+                        other,
+                        CONFIG,
+                        StartPoint.UNKNOWN,
+                        new LogListener() {},
+                        fixture.journal())))
         .isInstanceOf(LogException.StorageFailure.class)
         .hasMessageContaining("is expected");
   }
@@ -94,7 +99,7 @@ class LogLifecycleTest {
     fixture.append(log, batch("a"));
     fixture.await(log.delete());
     fixture.world.runFor(1_000_000_000L);
-    assertThat(fixture.volume.list(LogFixture.DATA)).isEmpty();
+    assertThat(fixture.volume.list(LogFixture.DATA)).noneMatch(Volume.Entry::isFolder);
     assertThat(fixture.volume.openFiles()).isZero();
     assertThatThrownBy(() -> fixture.append(log, batch("b")))
         .isInstanceOf(LogException.Unavailable.class);

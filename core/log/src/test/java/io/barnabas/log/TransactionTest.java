@@ -166,7 +166,8 @@ class TransactionTest {
                 identity,
                 log.config(),
                 new StartPoint(11, 11, false),
-                new LogListener() {}));
+                new LogListener() {},
+                null)); // a future log bypasses the journal
     while (copy.logEndOffset() < log.logEndOffset()) {
       ByteBuffer batch = fixture.await(log.readBytes(copy.logEndOffset(), 1, Long.MAX_VALUE, true));
       fixture.await(copy.append(batch, -1, AppendOrigin.REPLICATION));
@@ -175,7 +176,12 @@ class TransactionTest {
     log =
         fixture.await(
             PartitionLog.open(
-                fixture.shard(), identity, log.config(), start, new LogListener() {}));
+                fixture.shard(),
+                identity,
+                log.config(),
+                start,
+                new LogListener() {},
+                fixture.journal()));
     log.advanceHighWatermark(log.writtenOffset());
     assertThat(log.activeProducers()).isEqualTo(producers);
     assertThat(log.lastStableOffset()).isEqualTo(30);

@@ -25,14 +25,7 @@ class TruncatedEndTest {
 
   /** Offsets 0, 1 and 10 to 13, of which the journal has nothing. */
   private PartitionLog logWithAGap() {
-    PartitionLog log =
-        fixture.await(
-            PartitionLog.open(
-                fixture.shard(),
-                LogFixture.IDENTITY,
-                CONFIG,
-                StartPoint.UNKNOWN,
-                new LogListener() {}));
+    PartitionLog log = fixture.open(CONFIG, StartPoint.UNKNOWN);
     replicate(log, 0, "a", "b");
     replicate(log, 10, "c", "d");
     replicate(log, 12, "e", "f");

@@ -4,12 +4,13 @@ import io.barnabas.environment.Volume;
 import io.barnabas.environment.simulated.SeededRandomness;
 import io.barnabas.environment.simulated.SimulatedShard;
 import io.barnabas.environment.simulated.SimulatedVolume;
+import io.barnabas.log.directory.LogDirectory;
 import io.barnabas.log.journal.Journal;
 import io.barnabas.log.journal.JournalTerms;
 import io.barnabas.log.segment.TailMemory;
 import io.barnabas.log.write.ShardJournal;
 import java.nio.file.Path;
-import java.util.concurrent.CompletableFuture;
+import java.util.Objects;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -31,6 +32,7 @@ public final class LifeJournal {
   private final SimulatedShard shard;
   private final SeededRandomness chance;
   private final Watch watch;
+  private @Nullable LogDirectory directory;
   private @Nullable Journal journal;
 
   public LifeJournal(Path root, SimulatedShard shard, SeededRandomness chance, Watch watch) {
@@ -40,8 +42,28 @@ public final class LifeJournal {
     this.watch = watch;
   }
 
-  /** Opens the journal, and tries again until the disk lets it. */
-  public void open(Consumer<ShardJournal> onOpened) {
+  /**
+   * Opens the directory and its journal, and tries again until the disk lets it.
+   *
+   * @param onUncleanShutdown runs first, unless the directory has the mark of a clean shutdown
+   */
+  public void open(Runnable onUncleanShutdown, Consumer<ShardJournal> onOpened) {
+    watch.when(
+        LogDirectory.open(shard, root),
+        (opened, _) -> {
+          if (opened == null) {
+            shard.timers().schedule(RETRY_MS, () -> open(onUncleanShutdown, onOpened));
+            return;
+          }
+          directory = opened;
+          if (!opened.wasCleanShutdown()) {
+            onUncleanShutdown.run();
+          }
+          openJournal(opened, onOpened);
+        });
+  }
+
+  private void openJournal(LogDirectory in, Consumer<ShardJournal> onOpened) {
     int fileCount = 2 + chance.nextInt(3);
     long tailBytes = (8L + chance.nextInt(16)) * FILE_BYTES;
     int pieceBlocks = 1 + chance.nextInt(16);
@@ -49,10 +71,10 @@ public final class LifeJournal {
     JournalTerms terms =
         new JournalTerms(FILE_BYTES, fileCount, BYPASS_BYTES[pieceBlocks % BYPASS_BYTES.length]);
     watch.when(
-        Journal.open(shard, root, terms),
+        Journal.open(shard, in, terms),
         (opened, _) -> {
           if (opened == null) {
-            shard.timers().schedule(RETRY_MS, () -> open(onOpened));
+            shard.timers().schedule(RETRY_MS, () -> openJournal(in, onOpened));
           } else {
             journal = opened;
             onOpened.accept(ShardJournal.of(shard, opened, memory));
@@ -60,9 +82,20 @@ public final class LifeJournal {
         });
   }
 
-  /** Closes the journal, if it was opened; all logs must be closed. */
+  /** A broker would give up its replicas for a loss, so crashes and failed writes are none. */
+  public void requireNoLoss() {
+    if (journal != null && journal.loss().isLikely()) {
+      throw new Violation("The journal reports a loss without damage: " + journal.loss().reason());
+    }
+  }
+
+  /** Ends a clean shutdown; all logs must be closed. */
   public CompletionStage<Void> close() {
-    return journal == null ? CompletableFuture.completedFuture(null) : journal.close(shard);
+    LogDirectory opened = Objects.requireNonNull(directory);
+    return Objects.requireNonNull(journal)
+        .close(shard)
+        .thenCompose(_ -> opened.markCleanShutdown())
+        .thenCompose(_ -> opened.close());
   }
 
   /** Once all was closed in order the directory is as Kafka would leave it. */

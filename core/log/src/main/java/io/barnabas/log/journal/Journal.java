@@ -41,31 +41,31 @@ public final class Journal {
   }
 
   /**
-   * Opens the journal of a directory, which is there, and reads what an unclean stop has left.
-   * Fails with {@link java.io.IOException}.
+   * Opens the journal in a folder, of whose last shutdown only the journal's checkpoint tells.
+   *
+   * @deprecated use {@link #open(Shard, LogDirectory, JournalTerms)}
    */
+  @Deprecated
   public static CompletionStage<Journal> open(Shard shard, Path folder, JournalTerms terms) {
-    return open(shard, folder, terms, volume -> JournalRecovery.unchecked(volume, folder, terms));
+    return open(shard, folder, terms, new JournalCheckpoint(folder)::exists);
   }
 
   /**
-   * The same for a broker's log directory, where a checkpoint shows whether journal files are
-   * missing or shortened.
+   * Opens the journal of a log directory, and reads what an unclean shutdown has left. Fails with
+   * {@link java.io.IOException}.
    */
   public static CompletionStage<Journal> open(
       Shard shard, LogDirectory directory, JournalTerms terms) {
-    Path folder = directory.path();
     boolean isNeeded = !directory.wasCleanShutdown() && !directory.partitionFolders().isEmpty();
-    return open(
-        shard, folder, terms, volume -> JournalRecovery.checked(volume, folder, terms, isNeeded));
+    return open(shard, directory.path(), terms, _ -> isNeeded);
   }
 
   private static CompletionStage<Journal> open(
-      Shard shard, Path folder, JournalTerms terms, DiskWork<JournalRecovery> recovery) {
+      Shard shard, Path folder, JournalTerms terms, DiskWork<Boolean> isNeeded) {
     return shard
         .disk()
         .lane(folder.hashCode())
-        .submit(recovery)
+        .submit(volume -> JournalRecovery.run(volume, folder, terms, isNeeded.run(volume)))
         .thenApply(found -> new Journal(shard, terms, found));
   }
 

@@ -25,7 +25,7 @@ final class JournalFiles {
   private int lastNumber;
   private @Nullable JournalFile current;
   private boolean hasUnsyncedName;
-  private final @Nullable JournalCheckpoint checkpoint;
+  private final JournalCheckpoint checkpoint;
   private final FlushedOffsets flushed;
   private JournalExtent checkpointed = JournalExtent.EMPTY;
 
@@ -36,7 +36,7 @@ final class JournalFiles {
       Path folder,
       JournalTerms terms,
       JournalScan.Found found,
-      @Nullable JournalCheckpoint checkpoint,
+      JournalCheckpoint checkpoint,
       FlushedOffsets flushed) {
     this.flushed = flushed;
     this.checkpoint = checkpoint;
@@ -89,15 +89,13 @@ final class JournalFiles {
 
   /** Durably notes which files are needed. */
   void checkpoint(Volume volume) throws IOException {
-    if (checkpoint != null) {
-      flushed.save(volume, key -> inUse.stream().anyMatch(file -> file.keys().contains(key)));
-      try {
-        checkpoint.writeDurably(volume, extent());
-      } finally {
-        checkpoint.close();
-      }
-      checkpointed = extent();
+    flushed.save(volume, key -> inUse.stream().anyMatch(file -> file.keys().contains(key)));
+    try {
+      checkpoint.writeDurably(volume, extent());
+    } finally {
+      checkpoint.close();
     }
+    checkpointed = extent();
   }
 
   /** A file that the checkpoint still counts would be missed after a crash. */
@@ -109,9 +107,7 @@ final class JournalFiles {
 
   /** To be called before a commit is acknowledged. */
   void noteCommitted(Volume volume) throws IOException {
-    if (checkpoint != null) {
-      checkpoint.write(volume, extent());
-    }
+    checkpoint.write(volume, extent());
   }
 
   private JournalExtent extent() {
@@ -202,13 +198,11 @@ final class JournalFiles {
 
   /** At the end of a run in which all logs were closed in order nothing is left. */
   void close(Volume volume) throws IOException {
-    if (checkpoint != null) {
-      checkpoint.close();
-    }
+    checkpoint.close();
     closeCurrent();
     reuse(volume);
     delete(volume, free.size());
-    if (checkpoint != null && inUse.isEmpty()) {
+    if (inUse.isEmpty()) {
       checkpoint.delete(volume);
       flushed.delete(volume);
     }

@@ -17,22 +17,12 @@ import org.slf4j.LoggerFactory;
 record JournalRecovery(JournalFiles files, RecoveredEntries entries, DataLoss loss) {
   private static final Logger LOG = LoggerFactory.getLogger(JournalRecovery.class);
 
-  /** Goes by the journal's own files. */
-  static JournalRecovery unchecked(Volume volume, Path folder, JournalTerms terms)
-      throws IOException {
-    RecoveredEntries entries = new RecoveredEntries();
-    JournalScan scan = new JournalScan(volume, folder, entries);
-    JournalFiles files =
-        new JournalFiles(folder, terms, scan.run(), null, new FlushedOffsets(folder));
-    return new JournalRecovery(files, entries, scan.loss());
-  }
-
   /**
    * Compares the files with their checkpoint, and keeps one from now on.
    *
    * @param isNeeded whether logs may depend on the journal
    */
-  static JournalRecovery checked(Volume volume, Path folder, JournalTerms terms, boolean isNeeded)
+  static JournalRecovery run(Volume volume, Path folder, JournalTerms terms, boolean isNeeded)
       throws IOException {
     RecoveredEntries entries = new RecoveredEntries();
     JournalScan scan = new JournalScan(volume, folder, entries);

@@ -12,6 +12,7 @@ import io.barnabas.environment.simulated.SimulatedProcess;
 import io.barnabas.environment.simulated.SimulatedVolume;
 import io.barnabas.environment.simulated.SimulatedWorld;
 import io.barnabas.log.MalformedFileException;
+import io.barnabas.log.directory.LogDirectory;
 import io.barnabas.protocol.primitive.Uuid;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -38,7 +39,7 @@ class JournalTest {
   private Journal journal = open();
 
   private Journal open() {
-    return await(Journal.open(shard(), DATA, TERMS));
+    return await(Journal.open(shard(), await(LogDirectory.open(shard(), DATA)), TERMS));
   }
 
   private Shard shard() {
@@ -83,11 +84,14 @@ class JournalTest {
   }
 
   private List<String> files() throws IOException {
-    return volume.list(DATA).stream().map(entry -> entry.name()).toList();
+    return volume.list(DATA).stream()
+        .map(entry -> entry.name())
+        .filter(name -> name.endsWith(".journal"))
+        .toList();
   }
 
   @Test
-  void nothingIsMadeBeforeSomethingIsWritten() throws IOException {
+  void noJournalFileIsMadeBeforeSomethingIsWritten() throws IOException {
     assertThat(files()).isEmpty();
     assertThat(volume.openFiles()).isZero();
   }
@@ -103,6 +107,17 @@ class JournalTest {
   }
 
   @Test
+  @SuppressWarnings("deprecation")
+  void aJournalOpenedByItsFolderNoticesAMissingFileToo() throws IOException {
+    await(append(KEY, 0, "a"));
+    process.kill();
+    volume.delete(DATA.resolve("1.journal"));
+    process = world.start(volume, 1);
+
+    assertThat(await(Journal.open(shard(), DATA, TERMS)).loss().isLikely()).isTrue();
+  }
+
+  @Test
   void whatWaitsIsCommittedTogether() throws IOException {
     List<CompletionStage<Long>> stages = new ArrayList<>();
     for (int i = 0; i < 100; i++) {
@@ -111,7 +126,7 @@ class JournalTest {
     stages.forEach(this::await);
     crash();
     assertThat(found(KEY)).hasSize(100);
-    long blocks = volume.list(DATA).getFirst().sizeBytes() / BLOCK;
+    long blocks = volume.readFully(DATA.resolve("1.journal")).limit() / BLOCK;
     assertThat(blocks).isLessThan(100);
   }
 
@@ -185,7 +200,7 @@ class JournalTest {
     long sequence = await(append(KEY, 0, "a"));
     await(journal.release(shard(), KEY, sequence));
     await(journal.close(shard()));
-    assertThat(files()).isEmpty();
+    assertThat(volume.list(DATA)).extracting(entry -> entry.name()).containsExactly(".lock");
   }
 
   @Test

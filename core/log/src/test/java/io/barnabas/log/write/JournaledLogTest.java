@@ -18,6 +18,7 @@ import io.barnabas.log.LogListener;
 import io.barnabas.log.PartitionLog;
 import io.barnabas.log.StartPoint;
 import io.barnabas.log.TopicPartition;
+import io.barnabas.log.directory.LogDirectory;
 import io.barnabas.log.journal.Journal;
 import io.barnabas.log.journal.JournalTerms;
 import io.barnabas.log.journal.RecoveredAppend;
@@ -82,7 +83,7 @@ class JournaledLogTest {
     volume.setFaults(FaultPlan.NONE);
     other.onFlushed(1);
     await(journal.close(shard()));
-    assertThat(volume.list(DATA)).isEmpty();
+    assertThat(volume.list(DATA)).extracting(Volume.Entry::name).containsExactly(".lock");
   }
 
   /** They come to the journal at once, and fail together. */
@@ -101,7 +102,7 @@ class JournaledLogTest {
     volume.setFaults(FaultPlan.NONE);
     other.onFlushed(1);
     await(journal.close(shard()));
-    assertThat(volume.list(DATA)).isEmpty();
+    assertThat(volume.list(DATA)).extracting(Volume.Entry::name).containsExactly(".lock");
   }
 
   /** Of the log the journal has no append any more that would have to be added, but still a cut. */
@@ -115,7 +116,9 @@ class JournaledLogTest {
     assertThat(opened.logEndOffset()).isZero();
     await(opened.close());
     await(journal.close(shard()));
-    assertThat(volume.list(DATA)).extracting(Volume.Entry::name).containsExactly("topic-0");
+    assertThat(volume.list(DATA))
+        .extracting(Volume.Entry::name)
+        .containsExactly(".lock", "topic-0");
   }
 
   /** No record is missing in its segments, and yet the journal keeps the cut. */
@@ -191,7 +194,7 @@ class JournaledLogTest {
   }
 
   private Journal open() {
-    return await(Journal.open(shard(), DATA, TERMS));
+    return await(Journal.open(shard(), await(LogDirectory.open(shard(), DATA)), TERMS));
   }
 
   private void crash() {

@@ -30,7 +30,6 @@ public final class LocalMetadataStore implements MetadataStore {
   private final Path folder;
   private final int nodeId;
   private final MetadataLog log;
-  private final boolean keepsCheckpoint;
   private @Nullable Listener listener;
   private int epoch;
   private long bytesSinceSnapshot;
@@ -40,21 +39,20 @@ public final class LocalMetadataStore implements MetadataStore {
    * @param logDir the folder in which the log's folder is or will be
    */
   public LocalMetadataStore(Shard shard, Path logDir, int nodeId) {
-    this(shard, logDir, nodeId, false);
-  }
-
-  /** A store that keeps a {@link LogEndCheckpoint}, and so never takes a loss for a torn write. */
-  public static LocalMetadataStore checkpointed(Shard shard, Path logDir, int nodeId) {
-    return new LocalMetadataStore(shard, logDir, nodeId, true);
-  }
-
-  private LocalMetadataStore(Shard shard, Path logDir, int nodeId, boolean keepsCheckpoint) {
-    this.keepsCheckpoint = keepsCheckpoint;
     this.shard = shard;
     this.folder = logDir.resolve(FileNames.FOLDER);
     this.lane = shard.disk().lane(FileNames.FOLDER.hashCode());
     this.nodeId = nodeId;
     this.log = new MetadataLog(folder);
+  }
+
+  /**
+   * @deprecated use the constructor: every store keeps a {@link LogEndCheckpoint}
+   */
+  @Deprecated
+  @SuppressWarnings("InlineMeSuggester")
+  public static LocalMetadataStore checkpointed(Shard shard, Path logDir, int nodeId) {
+    return new LocalMetadataStore(shard, logDir, nodeId);
   }
 
   @Override
@@ -66,8 +64,7 @@ public final class LocalMetadataStore implements MetadataStore {
   }
 
   private LoadedMetadataLog load(Volume volume) throws IOException {
-    Optional<String> corruption =
-        keepsCheckpoint ? MetadataLogCheck.findCorruption(volume, folder) : Optional.empty();
+    Optional<String> corruption = MetadataLogCheck.findCorruption(volume, folder);
     if (corruption.isPresent()) {
       throw MetadataLogCheck.refusal(corruption.get(), folder);
     }
@@ -86,9 +83,7 @@ public final class LocalMetadataStore implements MetadataStore {
   /** The records are durable, and count whether this succeeds or not. */
   private void checkpoint(Volume volume, LogEnd end) {
     try {
-      if (keepsCheckpoint) {
-        new LogEndCheckpoint(end, false).write(volume, folder);
-      }
+      new LogEndCheckpoint(end, false).write(volume, folder);
     } catch (IOException e) {
       LOG.warn("Writing {} failed: {}", folder.resolve(LogEndCheckpoint.FILE_NAME), e.toString());
     }

@@ -45,15 +45,18 @@ class LocalMetadataStoreTest extends MetadataStoreContract {
   }
 
   @Test
-  void aTornTailIsCutOff() throws IOException {
+  void aTornTailIsTruncatedOnlyIfItWasNeverSynced() throws IOException {
     MetadataStore store = open();
     append(store, topics(0, 5));
     long wholeBytes = simulation.volume.readFully(firstSegment).limit();
+    ByteBuffer checkpoint = simulation.volume.readFully(folder.resolve(LogEndCheckpoint.FILE_NAME));
     append(store, topics(5, 9));
     simulation.killAndRestart();
     try (VolumeFile file = simulation.volume.open(firstSegment, OpenMode.WRITE)) {
       file.truncate(file.size() - 3);
     }
+    assertThatThrownBy(this::open).hasMessageContaining("is corrupt at byte " + wholeBytes);
+    simulation.volume.replace(folder.resolve(LogEndCheckpoint.FILE_NAME), checkpoint);
     MetadataStore reopened = open();
     assertThat(heard.records).isEqualTo(topics(0, 5));
     assertThat(simulation.volume.readFully(firstSegment).limit()).isEqualTo(wholeBytes);
@@ -69,7 +72,7 @@ class LocalMetadataStoreTest extends MetadataStoreContract {
     simulation.volume.flipBit(firstSegment, 8 * 100);
     assertThatThrownBy(this::open)
         .isInstanceOf(MetadataStoreException.class)
-        .hasMessage("The metadata log " + firstSegment + " is corrupt at byte 0");
+        .hasMessageStartingWith("The metadata log " + firstSegment + " is corrupt at byte 0.");
   }
 
   @Test
@@ -83,7 +86,7 @@ class LocalMetadataStoreTest extends MetadataStoreContract {
     simulation.volume.delete(folder.resolve("00000000000000000005-0000000001.checkpoint"));
     assertThatThrownBy(this::open)
         .isInstanceOf(MetadataStoreException.class)
-        .hasMessageContaining("goes on at offset 5 where 0 is expected");
+        .hasMessageContaining("a file before it is missing: offset 5 of epoch 1");
   }
 
   @Test
@@ -109,7 +112,10 @@ class LocalMetadataStoreTest extends MetadataStoreContract {
       simulation.await(() -> store.writeSnapshot(image));
     }
     assertThat(names())
-        .containsExactly("00000000000000000015-0000000001.checkpoint", "00000000000000000015.log");
+        .containsExactly(
+            "00000000000000000015-0000000001.checkpoint",
+            "00000000000000000015.log",
+            LogEndCheckpoint.FILE_NAME);
   }
 
   @Test
@@ -135,7 +141,7 @@ class LocalMetadataStoreTest extends MetadataStoreContract {
     simulation.volume.open(part, OpenMode.TRUNCATE).close();
     open();
     assertThat(heard.records).isEqualTo(topics(0, 5));
-    assertThat(names()).containsExactly("00000000000000000000.log");
+    assertThat(names()).containsExactly("00000000000000000000.log", LogEndCheckpoint.FILE_NAME);
   }
 
   @Test

@@ -99,7 +99,7 @@ public final class ClusterMember {
     Path metadataDir = Path.of(config.storage().metadataLogDir());
     return new Controller(
         home,
-        LocalMetadataStore.checkpointed(home, metadataDir, config.nodeId()),
+        new LocalMetadataStore(home, metadataDir, config.nodeId()),
         config,
         logDirs.clusterId());
   }

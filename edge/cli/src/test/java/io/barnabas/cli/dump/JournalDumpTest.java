@@ -7,6 +7,7 @@ import io.barnabas.cli.ToolRun;
 import io.barnabas.environment.real.DiskThreads;
 import io.barnabas.environment.real.NioVolume;
 import io.barnabas.environment.real.ThreadShard;
+import io.barnabas.log.directory.LogDirectory;
 import io.barnabas.log.directory.PartitionMetadata;
 import io.barnabas.log.journal.Journal;
 import io.barnabas.log.journal.JournalKey;
@@ -41,7 +42,7 @@ class JournalDumpTest {
   void writeJournal() throws IOException {
     try (DiskThreads disks = new DiskThreads(new NioVolume(), 1);
         ThreadShard shard = new ThreadShard(0, disks)) {
-      Journal journal = on(shard, () -> Journal.open(shard, folder, new JournalTerms(1 << 20, 2)));
+      Journal journal = on(shard, () -> openJournal(shard));
       for (int offset = 5; offset < 8; offset++) {
         ByteBuffer batch = batch(offset);
         long base = offset;
@@ -53,6 +54,12 @@ class JournalDumpTest {
       }
     }
     file = folder.resolve("1.journal");
+  }
+
+  private CompletionStage<Journal> openJournal(ThreadShard shard) {
+    return LogDirectory.open(shard, folder)
+        .thenCompose(directory -> directory.close().thenApply(_ -> directory))
+        .thenCompose(directory -> Journal.open(shard, directory, new JournalTerms(1 << 20, 2)));
   }
 
   private static <T> T on(ThreadShard shard, Supplier<CompletionStage<T>> work) {
@@ -96,7 +103,7 @@ class JournalDumpTest {
   void a_sync_mark_does_not_hide_that_a_segment_is_cut_off() throws IOException {
     try (DiskThreads disks = new DiskThreads(new NioVolume(), 1);
         ThreadShard shard = new ThreadShard(0, disks)) {
-      Journal journal = on(shard, () -> Journal.open(shard, folder, new JournalTerms(1 << 20, 2)));
+      Journal journal = on(shard, () -> openJournal(shard));
       on(shard, () -> journal.append(shard, KEY, new JournalSpan(0, 9, 9, 9, 0), List.of()));
     }
     Path log = Files.createDirectory(folder.resolve("orders-3"));

@@ -8,6 +8,7 @@ import io.barnabas.environment.real.DiskThreads;
 import io.barnabas.environment.real.NioVolume;
 import io.barnabas.environment.real.ThreadShard;
 import io.barnabas.log.AbortedTransaction;
+import io.barnabas.log.directory.LogDirectory;
 import io.barnabas.log.directory.PartitionMetadata;
 import io.barnabas.log.journal.Journal;
 import io.barnabas.log.journal.JournalKey;
@@ -99,10 +100,11 @@ class OddFoldersTest {
     try (DiskThreads disks = new DiskThreads(new NioVolume(), 1);
         ThreadShard shard = new ThreadShard(0, disks)) {
       JournalKey key = new JournalKey(ID, "t", 0);
-      CompletableFuture.supplyAsync(
-              () -> Journal.open(shard, data, new JournalTerms(1 << 20, 2)), shard::execute)
+      CompletableFuture.supplyAsync(() -> LogDirectory.open(shard, data), shard)
           .thenCompose(opening -> opening)
-          .thenComposeAsync(it -> it.append(shard, key, span, batches), shard::execute)
+          .thenCompose(directory -> directory.close().thenApply(_ -> directory))
+          .thenComposeAsync(it -> Journal.open(shard, it, new JournalTerms(1 << 20, 2)), shard)
+          .thenComposeAsync(it -> it.append(shard, key, span, batches), shard)
           .join();
     }
   }

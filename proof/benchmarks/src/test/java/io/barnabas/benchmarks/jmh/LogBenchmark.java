@@ -71,7 +71,12 @@ public class LogBenchmark {
     log =
         shard.await(
             PartitionLog.open(
-                shard, identity, LogConfig.DEFAULT, StartPoint.UNKNOWN, new LogListener() {}));
+                shard,
+                identity,
+                LogConfig.DEFAULT,
+                StartPoint.UNKNOWN,
+                new LogListener() {},
+                null));
     for (int i = 0; i < BATCHES_TO_LOOK_UP; i++) {
       append();
     }

@@ -38,10 +38,7 @@ final class CompactedLogUser implements LogListener {
     this.partition = partition;
   }
 
-  /**
-   * @param opened the journal, null for a partition that has none
-   */
-  void start(@Nullable ShardJournal opened) {
+  void start(ShardJournal opened) {
     journal = opened;
     open();
   }

@@ -118,6 +118,10 @@ final class CompactedPartition {
     return start;
   }
 
+  void noteUncleanShutdown() {
+    start = start.afterCrash();
+  }
+
   /** The log is in use: it counts as closed in order only when it is closed again. */
   void noteOpened(PartitionLog log) {
     keep(start.logStartOffset(), start.recoveryPoint(), start.cleanedOffset(), false);

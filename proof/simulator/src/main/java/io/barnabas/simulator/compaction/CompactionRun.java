@@ -125,13 +125,14 @@ final class CompactionRun {
     lives++;
     SimulatedShard shard = process.shards().getFirst();
     CompactedLogUser user = new CompactedLogUser(partition, shard, chance.fork(), watch);
-    journal = null;
-    if (partition.isJournaled()) {
-      journal = new LifeJournal(ROOT, shard, chance, watch);
-      journal.open(user::start);
-    } else {
-      user.start(null);
-    }
+    LifeJournal life = new LifeJournal(ROOT, shard, chance, watch);
+    journal = life;
+    life.open(
+        partition::noteUncleanShutdown,
+        opened -> {
+          life.requireNoLoss();
+          user.start(opened);
+        });
     return user;
   }
 

@@ -49,10 +49,7 @@ final class DamagedLogReader implements LogListener {
     return done;
   }
 
-  /**
-   * @param journal null for a partition that has none
-   */
-  void start(@Nullable ShardJournal journal) {
+  void start(ShardJournal journal) {
     attempts++;
     watch.when(
         PartitionLog.open(
@@ -67,7 +64,7 @@ final class DamagedLogReader implements LogListener {
         });
   }
 
-  private void onRefused(@Nullable Throwable failure, @Nullable ShardJournal journal) {
+  private void onRefused(@Nullable Throwable failure, ShardJournal journal) {
     requireRefusal(failure);
     if (attempts < MAX_ATTEMPTS) {
       shard.timers().schedule(RETRY_MS, () -> watch.guard(() -> start(journal)));

@@ -6,7 +6,6 @@ import io.barnabas.environment.simulated.SimulatedProcess;
 import io.barnabas.environment.simulated.SimulatedShard;
 import io.barnabas.environment.simulated.SimulatedVolume;
 import io.barnabas.environment.simulated.SimulatedWorld;
-import io.barnabas.log.write.ShardJournal;
 import io.barnabas.simulator.DiskFaults;
 import io.barnabas.simulator.LifeJournal;
 import io.barnabas.simulator.Patience;
@@ -19,7 +18,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -172,15 +170,17 @@ final class LogRun {
             .map(partition -> new LogUser(partition, shard, chance.fork(), watch))
             .toList();
     damagedReaders = damage.map(bit -> readers(bit, shard)).orElse(List.of());
-    List<Consumer<@Nullable ShardJournal>> starts = new ArrayList<>();
-    users.forEach(user -> starts.add(user::start));
-    damagedReaders.forEach(reader -> starts.add(reader::start));
-    if (partitions.getFirst().isJournaled()) {
-      journal = new LifeJournal(ROOT, shard, chance, watch);
-      journal.open(opened -> starts.forEach(start -> start.accept(opened)));
-    } else {
-      starts.forEach(start -> start.accept(null));
-    }
+    LifeJournal life = new LifeJournal(ROOT, shard, chance, watch);
+    journal = life;
+    life.open(
+        () -> partitions.forEach(PartitionCase::noteOpened),
+        opened -> {
+          if (damage.isEmpty()) {
+            life.requireNoLoss();
+          }
+          users.forEach(user -> user.start(opened));
+          damagedReaders.forEach(reader -> reader.start(opened));
+        });
     return process;
   }
 

@@ -32,10 +32,7 @@ final class LogUser implements LogListener {
     return session;
   }
 
-  /**
-   * @param opened the journal, null for a partition that has none
-   */
-  void start(@Nullable ShardJournal opened) {
+  void start(ShardJournal opened) {
     journal = opened;
     open();
   }
