@@ -23,6 +23,7 @@ final class CommitScan {
   private final long knownEnd;
   private final ByteBuffer window = ByteBuffer.allocate(READ_BYTES).limit(0);
   private long windowStart;
+  private long lastCommit;
 
   /**
    * @param knownEnd where the file ends, -1 if that is not known
@@ -61,9 +62,15 @@ final class CommitScan {
         content.damages().forEach(damages);
       }
       content.entries().forEach(entries);
+      lastCommit = position;
       position = content.end();
     }
     return position;
+  }
+
+  /** Where the last commit that {@link #run} has read begins; 0 if there is only the header. */
+  long lastCommit() {
+    return lastCommit;
   }
 
   /**

@@ -41,6 +41,9 @@ record JournalRecovery(JournalFiles files, RecoveredEntries entries, DataLoss lo
     if (fresh.isLikely()) {
       keepAside(volume, scan, found);
     }
+    if (!found.files().isEmpty()) {
+      syncLastWrite(volume, folder, found.files().getLast());
+    }
     FlushedOffsets flushed = FlushedOffsets.read(volume, folder);
     flushed.all().forEach(entries::addFlushed);
     JournalFiles files = new JournalFiles(folder, terms, found, checkpoint, flushed);
@@ -50,6 +53,21 @@ record JournalRecovery(JournalFiles files, RecoveredEntries entries, DataLoss lo
       LOG.warn("The journal checkpoint of {} can't be written yet: {}", folder, e.toString());
     }
     return new JournalRecovery(files, entries, loss);
+  }
+
+  /**
+   * The last run may have ended before its sync, or the sync may have failed, after which Linux
+   * takes the pages for clean. The checkpoint is about to count them, and a power cut would then
+   * look like a loss.
+   */
+  private static void syncLastWrite(Volume volume, Path folder, JournalScan.FoundFile last)
+      throws IOException {
+    try (VolumeFile file = volume.open(last.path(), OpenMode.WRITE)) {
+      long end = Math.min(last.end(), file.size());
+      FileCopy.copy(file, last.lastCommit(), end, file, last.lastCommit());
+      file.sync();
+    }
+    volume.syncDirectory(folder);
   }
 
   /** Journal files are overwritten in their turn. One copy of each is kept. */

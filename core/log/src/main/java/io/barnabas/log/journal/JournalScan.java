@@ -40,8 +40,8 @@ final class JournalScan {
     this.recovered = recovered;
   }
 
-  /** A file with a header, and whose entries it has. */
-  record FoundFile(Path path, long sequence, Set<JournalKey> keys, long end) {}
+  /** A file with a header, whose entries it has, and where its last commit begins and ends. */
+  record FoundFile(Path path, long sequence, Set<JournalKey> keys, long lastCommit, long end) {}
 
   /**
    * What there is.
@@ -79,8 +79,9 @@ final class JournalScan {
                       "%s ends with an incomplete commit at position %d"
                           .formatted(file.path(), end)));
         }
+        files.add(
+            new FoundFile(file.path(), file.header().sequence(), keys, commits.lastCommit(), end));
       }
-      files.add(new FoundFile(file.path(), file.header().sequence(), keys, end));
     }
     long lastSequence = headed.isEmpty() ? 0 : headed.getLast().header().sequence();
     return new Found(files, unused, lastSequence, end, lastNumber);

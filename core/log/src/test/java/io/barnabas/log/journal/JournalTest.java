@@ -25,6 +25,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.zip.CRC32C;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class JournalTest {
   private static final Path DATA = Path.of("/data");
@@ -236,6 +238,32 @@ class JournalTest {
     await(append(KEY, 1, "b"));
     crash();
     assertThat(found(KEY)).containsExactly("0:a", "1:b");
+  }
+
+  /** The first sync of a journal file is its header's, the second the first commit's. */
+  @ParameterizedTest
+  @ValueSource(ints = {1, 2})
+  void aPowerCutAfterARestartLosesNothingThatTheRestartFound(int failingSync) throws IOException {
+    for (int round = 0; round < 10; round++) {
+      volume.createDirectoriesDurably(DATA.resolve("topic-0"));
+      int[] syncs = {0};
+      volume.setFaults(
+          op ->
+              op.kind() == Kind.SYNC
+                      && op.path().toString().endsWith(".journal")
+                      && ++syncs[0] == failingSync
+                  ? Fault.FAIL
+                  : Fault.NONE);
+      await(append(KEY, round, "unsynced").exceptionally(_ -> 0L));
+      process.kill();
+      process = world.start(volume, 2);
+      List<RecoveredAppend> afterKill = List.copyOf(open().recovered(KEY).appends());
+
+      crash();
+
+      assertThat(journal.loss().isLikely()).as(journal.loss().reason()).isFalse();
+      assertThat(journal.recovered(KEY).appends()).isEqualTo(afterKill);
+    }
   }
 
   /** What was cut would come back if the file that has it outlived the one that has the cut. */
