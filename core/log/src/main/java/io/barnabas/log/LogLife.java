@@ -1,6 +1,7 @@
 package io.barnabas.log;
 
 import io.barnabas.environment.DiskWork;
+import io.barnabas.environment.ReserveFile;
 import io.barnabas.environment.Volume;
 import io.barnabas.log.compaction.CleanerProgress;
 import io.barnabas.log.integrity.LogIntegrity;
@@ -187,11 +188,19 @@ final class LogLife {
             .stop()
             .thenCompose(_ -> lanes.flush().submit(this::requireFolder))
             .thenCompose(_ -> parts.queue().ended())
+            .thenCompose(_ -> makeRoom())
             .thenCompose(_ -> parts.queue().settle())
             .thenCompose(_ -> reload(loader -> volume -> loader.renew(volume, endOffset)))
             .whenComplete((_, _) -> reopening = null);
     reopening = renewal;
     return renewal;
+  }
+
+  /** Until the end that is only in memory is in its file, the log can't be read. */
+  private CompletionStage<?> makeRoom() {
+    long bytes = parts.state().segments().active().pendingBytes();
+    ReserveFile reserve = new ReserveFile(identity.directory());
+    return lanes.flush().submit(FileChange.work(volume -> reserve.makeRoom(volume, bytes)));
   }
 
   /** No retry could write into a folder that is gone. */

@@ -2,6 +2,7 @@ package io.barnabas.log;
 
 import io.barnabas.environment.DiskWork;
 import io.barnabas.environment.Lane;
+import io.barnabas.environment.ReserveFile;
 import io.barnabas.log.journal.JournalSpill;
 import io.barnabas.log.journal.RecoveredLog;
 import io.barnabas.log.recovery.LoadedLog;
@@ -32,8 +33,15 @@ final class LogOpening {
       Optional<RecoveredLog> spilled = spill.read();
       RecoveredLog content = spilled.orElse(journaled);
       LoadedLog loaded =
-          new LogLoader(identity, start.withRecoveryPoint(content.recoveryPoint()), config, content)
-              .open(volume);
+          new ReserveFile(identity.directory())
+              .retryForLog(
+                  volume,
+                  new LogLoader(
+                          identity,
+                          start.withRecoveryPoint(content.recoveryPoint()),
+                          config,
+                          content)
+                      ::open);
       if (spilled.isPresent()) {
         spill.delete();
       }

@@ -96,7 +96,7 @@ final class JournalCommits implements CommitWork<JournalRequest, Long> {
     JournalFile file = files.forCommit(volume, commitBytes, used.buffer());
     writes.forEach(write -> files.need(write.key()));
     used.write(file, writes);
-    files.noteCommitted(volume);
+    files.noteCommitted(volume, commitBytes);
     if (file.sequence() > before) {
       subscriptions.forEach(subscription -> tell(subscription, file.sequence()));
     }

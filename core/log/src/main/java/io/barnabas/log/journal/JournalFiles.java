@@ -1,5 +1,6 @@
 package io.barnabas.log.journal;
 
+import io.barnabas.environment.ReserveFile;
 import io.barnabas.environment.Volume;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -16,12 +17,18 @@ import org.jspecify.annotations.Nullable;
  * it. Blocking.
  */
 final class JournalFiles {
+  private static final int RESERVE_STEP_BYTES = 256 << 10;
+
+  /** A log's tail goes to its segment in pieces of half this size. */
+  private static final int REPLAY_BYTES_PER_LOG = 2 << 20;
+
   private final Path folder;
   private final JournalTerms terms;
   private final Deque<Needed> inUse = new ArrayDeque<>();
   private final Deque<Path> free = new ArrayDeque<>();
   private long lastSequence;
   private long previousEnd;
+  private long committedBytes;
   private int lastNumber;
   private @Nullable JournalFile current;
   private boolean hasUnsyncedName;
@@ -106,8 +113,15 @@ final class JournalFiles {
   }
 
   /** To be called before a commit is acknowledged. */
-  void noteCommitted(Volume volume) throws IOException {
+  void noteCommitted(Volume volume, long commitBytes) throws IOException {
     checkpoint.write(volume, extent());
+    long step = committedBytes / RESERVE_STEP_BYTES;
+    committedBytes += commitBytes;
+    if (committedBytes / RESERVE_STEP_BYTES > step) {
+      long logs = inUse.stream().mapToInt(file -> file.keys().size()).max().orElse(0);
+      long journalBytes = Math.min(committedBytes, terms.fileBytes() * terms.fileCount());
+      new ReserveFile(folder).grow(volume, Math.min(journalBytes, logs * REPLAY_BYTES_PER_LOG));
+    }
   }
 
   private JournalExtent extent() {

@@ -1,5 +1,6 @@
 package io.barnabas.log.journal;
 
+import io.barnabas.environment.ReserveFile;
 import io.barnabas.environment.Volume;
 import io.barnabas.environment.Volume.OpenMode;
 import io.barnabas.environment.VolumeFile;
@@ -24,6 +25,9 @@ record JournalRecovery(JournalFiles files, RecoveredEntries entries, DataLoss lo
    */
   static JournalRecovery run(Volume volume, Path folder, JournalTerms terms, boolean isNeeded)
       throws IOException {
+    ReserveFile reserve = new ReserveFile(folder);
+    reserve.makeRoom(volume, 0);
+    reserve.grow(volume, 0);
     RecoveredEntries entries = new RecoveredEntries();
     JournalScan scan = new JournalScan(volume, folder, entries);
     JournalScan.Found found = scan.run();

@@ -1,6 +1,7 @@
 package io.barnabas.metadata.store;
 
 import io.barnabas.environment.Lane;
+import io.barnabas.environment.ReserveFile;
 import io.barnabas.environment.Shard;
 import io.barnabas.environment.Volume;
 import io.barnabas.metadata.image.ClusterImage;
@@ -30,6 +31,7 @@ public final class LocalMetadataStore implements MetadataStore {
   private final Path folder;
   private final int nodeId;
   private final MetadataLog log;
+  private final ReserveFile reserve;
   private @Nullable Listener listener;
   private int epoch;
   private long bytesSinceSnapshot;
@@ -44,6 +46,7 @@ public final class LocalMetadataStore implements MetadataStore {
     this.lane = shard.disk().lane(FileNames.FOLDER.hashCode());
     this.nodeId = nodeId;
     this.log = new MetadataLog(folder);
+    this.reserve = new ReserveFile(logDir);
   }
 
   /**
@@ -69,13 +72,15 @@ public final class LocalMetadataStore implements MetadataStore {
       throw MetadataLogCheck.refusal(corruption.get(), folder);
     }
     LoadedMetadataLog loaded = log.load(volume);
+    reserve.grow(volume, 0);
     checkpoint(volume, new LogEnd(loaded.epoch(), loaded.endOffset()));
     return loaded;
   }
 
   private MetadataLog.Appended write(
       Volume volume, int leaderEpoch, long timestampMs, List<Message> records) throws IOException {
-    MetadataLog.Appended appended = log.append(leaderEpoch, timestampMs, records);
+    MetadataLog.Appended appended =
+        reserve.retryForMetadata(volume, _ -> log.append(leaderEpoch, timestampMs, records));
     checkpoint(volume, new LogEnd(leaderEpoch, appended.baseOffset() + records.size()));
     return appended;
   }

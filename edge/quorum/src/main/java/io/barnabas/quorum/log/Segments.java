@@ -1,5 +1,6 @@
 package io.barnabas.quorum.log;
 
+import io.barnabas.environment.ReserveFile;
 import io.barnabas.environment.Volume;
 import io.barnabas.environment.Volume.OpenMode;
 import io.barnabas.environment.VolumeFile;
@@ -12,6 +13,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
@@ -168,7 +170,13 @@ final class Segments {
     Segment segment = last.getValue();
     Place place = new Place(last.getKey(), segment.sizeBytes, batches.remaining());
     isDirty = true;
-    segment.file.write(segment.sizeBytes, batches);
+    new ReserveFile(Objects.requireNonNull(folder.getParent()))
+        .retryForMetadata(
+            volume,
+            _ -> {
+              segment.file.write(segment.sizeBytes, batches.duplicate());
+              return true;
+            });
     segment.sizeBytes += place.sizeBytes();
     return place;
   }

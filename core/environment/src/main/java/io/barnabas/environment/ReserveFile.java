@@ -1,0 +1,107 @@
+package io.barnabas.environment;
+
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.file.Path;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Holds disk space that other processes can't take, and gives it back in steps when the disk is
+ * full: recovery has to write, and so has the metadata change that frees the disk. Blocking.
+ */
+@Internal
+public record ReserveFile(Path directory) {
+  private static final Logger LOG = LoggerFactory.getLogger(ReserveFile.class);
+  private static final int BASE_BYTES = 4 << 20;
+  private static final int STEP_BYTES = 64 << 10;
+  private static final int MAX_HEADROOM_BYTES = 1 << 20;
+
+  private Path path() {
+    return directory.resolve("disk-reserve");
+  }
+
+  /** At most the default of {@code log.disk.reserve.bytes}, so producers don't get it. */
+  private long headroom(Volume volume) throws IOException {
+    return Math.min(MAX_HEADROOM_BYTES, volume.totalBytes(directory) / 100);
+  }
+
+  /**
+   * Grows towards a base size and what recovery would write, up to an eighth of the file system and
+   * as far as there is room. Never fails.
+   */
+  public void grow(Volume volume, long recoveryBytes) {
+    try {
+      long totalBytes = volume.totalBytes(directory);
+      if (totalBytes == Long.MAX_VALUE) {
+        return; // an elastic file system
+      }
+      long room = Math.min(BASE_BYTES, volume.usableBytes(directory) - 4 * headroom(volume));
+      try (VolumeFile file = volume.open(path(), Volume.OpenMode.WRITE)) {
+        long wanted = Math.min(totalBytes / 8, BASE_BYTES + recoveryBytes);
+        long end = Math.min(wanted, file.size() + room);
+        for (long at = file.size(); at + STEP_BYTES <= end; at += STEP_BYTES) {
+          file.write(at, noise(at));
+        }
+      }
+    } catch (IOException e) {
+      LOG.debug("{} can't grow: {}", path(), e.toString());
+    }
+  }
+
+  /** Zeros take no space on a file system that compresses. */
+  private static ByteBuffer noise(long seed) {
+    ByteBuffer bytes = ByteBuffer.allocate(STEP_BYTES);
+    for (long value = seed; bytes.hasRemaining(); bytes.putLong(value)) {
+      value = value * 6364136223846793005L + 1442695040888963407L;
+    }
+    return bytes.flip();
+  }
+
+  /** Frees what is lacking for some bytes of a log and the small files that follow them. */
+  public void makeRoom(Volume volume, long bytes) throws IOException {
+    long headroom = headroom(volume);
+    release(volume, bytes + headroom - volume.usableBytes(directory), headroom);
+  }
+
+  /** Repeats a log's work while a full disk fails it. The end of the file is left for metadata. */
+  public <T> T retryForLog(Volume volume, DiskWork<T> work) throws IOException {
+    return retry(volume, work, false);
+  }
+
+  /** Repeats a metadata write while a full disk fails it. */
+  public <T> T retryForMetadata(Volume volume, DiskWork<T> work) throws IOException {
+    return retry(volume, work, true);
+  }
+
+  private <T> T retry(Volume volume, DiskWork<T> work, boolean takesAll) throws IOException {
+    for (long bytes = STEP_BYTES; ; bytes *= 2) {
+      try {
+        return work.run(volume);
+      } catch (IOException e) {
+        if (!volume.exists(path())
+            || volume.usableBytes(directory) > BASE_BYTES
+            || !release(volume, bytes, takesAll ? 0 : headroom(volume))) {
+          throw e;
+        }
+      }
+    }
+  }
+
+  private boolean release(Volume volume, long bytes, long keptBytes) throws IOException {
+    if (bytes <= 0 || !volume.exists(path())) {
+      return false;
+    }
+    try (VolumeFile file = volume.open(path(), Volume.OpenMode.WRITE)) {
+      long size = file.size();
+      long left = Math.max(keptBytes, size - bytes);
+      if (left >= size) {
+        return false;
+      }
+      file.truncate(left);
+      file.sync();
+      LOG.warn("The disk is full: released {} bytes of {}, {} are left", size - left, path(), left);
+      return true;
+    }
+  }
+}
