@@ -1,5 +1,6 @@
 package io.barnabas.conformance.broker;
 
+import java.io.Closeable;
 import java.io.IOException;
 import java.net.Socket;
 import java.nio.file.Files;
@@ -125,6 +126,30 @@ public final class BrokerProcess implements AutoCloseable {
 
   public List<String> stderr() throws IOException {
     return Files.readAllLines(settings.folder().resolve("stderr"));
+  }
+
+  /** Adds a delay to each sync, with strace, until the result is closed. */
+  public Closeable delaySyncs(int delayMs) throws IOException {
+    Path trace = settings.folder().resolve("syncs");
+    Process tracer =
+        new ProcessBuilder(
+                "strace",
+                "-f",
+                "-e",
+                "trace=fsync,fdatasync",
+                "-e",
+                "inject=fsync,fdatasync:delay_enter=" + delayMs + "ms",
+                "-p",
+                Long.toString(process.pid()))
+            .redirectError(trace.toFile())
+            .start();
+    return () -> {
+      tracer.destroy();
+      tracer.onExit().join();
+      if (!Files.readString(trace).contains("DELAYED")) {
+        throw new IOException("strace has delayed no sync: see " + trace);
+      }
+    };
   }
 
   /** Open files and sockets of the process. */

@@ -154,23 +154,6 @@ final class Machine {
   }
 
   Repair delaySyncs(int delayMs) throws IOException {
-    Path trace = settings.folder().resolve("syncs");
-    Process tracer =
-        new ProcessBuilder(
-                "strace",
-                "-f",
-                "-e",
-                "trace=fsync,fdatasync",
-                "-e",
-                "inject=fsync,fdatasync:delay_enter=" + delayMs + "ms",
-                "-p",
-                Long.toString(process.pid()))
-            .redirectError(trace.toFile())
-            .start();
-    return () -> {
-      tracer.destroy();
-      tracer.onExit().join();
-      assertThat(trace).content().contains("DELAYED");
-    };
+    return process.delaySyncs(delayMs)::close;
   }
 }

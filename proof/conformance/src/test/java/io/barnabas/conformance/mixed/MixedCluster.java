@@ -150,6 +150,14 @@ final class MixedCluster implements AutoCloseable {
     processes.put(id, BrokerProcess.launch(nodes.get(id)));
   }
 
+  BrokerProcess process(int id) {
+    return processes.get(id);
+  }
+
+  boolean hasLiveNode() {
+    return processes.values().stream().anyMatch(BrokerProcess::isAlive);
+  }
+
   Make make(int id) {
     return nodes.get(id).make();
   }

@@ -1,0 +1,245 @@
+package io.barnabas.conformance.mixed;
+
+import static io.barnabas.conformance.mixed.MixedCluster.BARNABAS;
+import static io.barnabas.conformance.mixed.MixedCluster.BOTH;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import io.barnabas.conformance.broker.Command;
+import io.barnabas.conformance.broker.KafkaServer;
+import io.barnabas.conformance.broker.Make;
+import java.io.Closeable;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.apache.kafka.clients.admin.AlterConfigOp;
+import org.apache.kafka.clients.admin.ConfigEntry;
+import org.apache.kafka.common.config.ConfigResource;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.CleanupMode;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * The same accidents on Apache Kafka and on Barnabas, which must reach every goal. Kafka must reach
+ * those that it is not known to miss, or the accident is unfair. Times are printed.
+ */
+@Tag("long")
+@Timeout(900)
+class AccidentTest {
+  private static final String ORDERS = "orders";
+  private static final String OTHER = "other";
+  private static final String[] THREE = {BOTH, BOTH, BOTH};
+  private static final String[] ONE_AND_THREE = {"controller", "broker", "broker", "broker"};
+
+  /** Longer than a broker's session, so that the controller has decided. */
+  private static final long DWELL_MS = 12_000;
+
+  @TempDir(cleanup = CleanupMode.ON_SUCCESS)
+  Path folder;
+
+  private interface Accident {
+    void happen(AccidentRun run) throws Exception;
+  }
+
+  @Test
+  void anOldBackupIsRestoredOnOneNode() throws Exception {
+    compare(ONE_AND_THREE, run -> revert(run, false));
+  }
+
+  @Test
+  void aSnapshotOfOneNodeIsReverted() throws Exception {
+    compare(ONE_AND_THREE, run -> revert(run, true));
+  }
+
+  @Test
+  void theOldestSegmentIsDeletedOnAllNodes() throws Exception {
+    compare(ONE_AND_THREE, AccidentTest::deleteOldestSegment);
+  }
+
+  @Test
+  void aBatchIsCorruptOnAHalfFullDisk() throws Exception {
+    compare(THREE, AccidentTest::corruptBatch, "all records of orders");
+  }
+
+  @Test
+  void aCloneRunsAcrossAControllerRestart() throws Exception {
+    compare(new String[] {"controller", "broker", "broker"}, AccidentTest::cloneNode);
+  }
+
+  @Test
+  void theControllerDiesWhileSyncsAreSlow() throws Exception {
+    assumeTrue(Command.run("", List.of("which", "strace")).exitCode() == 0, "needs strace");
+    compare(THREE, AccidentTest::slowSyncs);
+  }
+
+  @Test
+  void anotherProcessFillsTheDisk() throws Exception {
+    compare(
+        new String[] {BOTH},
+        AccidentTest::fillDisk,
+        "all records of orders",
+        "all records of other",
+        "retention frees the disk",
+        "no fatal fault",
+        "writes");
+  }
+
+  private void compare(String[] roles, Accident accident, String... kafkaMayMiss) throws Exception {
+    Map<String, String> kafka = missed("Kafka", KafkaServer.V4_3.make(), roles, accident);
+    Map<String, String> ours = missed("Barnabas", BARNABAS, roles, accident);
+
+    kafka.keySet().removeAll(Set.of(kafkaMayMiss));
+    assertThat(kafka).as("goals that Kafka missed").isEmpty();
+    assertThat(ours).as("goals that Barnabas missed").isEmpty();
+  }
+
+  private Map<String, String> missed(String name, Make make, String[] roles, Accident accident)
+      throws Exception {
+    try (AccidentRun run = new AccidentRun(folder.resolve(name), make, roles)) {
+      accident.happen(run);
+      System.out.println(name + ": " + run.report);
+      return run.missed;
+    }
+  }
+
+  private static void expectFullService(AccidentRun run) {
+    run.expect("all in sync", run::assertInSync);
+    run.expectRecords(ORDERS);
+    run.expect("writes", () -> run.write(ORDERS, 1));
+  }
+
+  private static void revert(AccidentRun run, boolean isKilled) throws Exception {
+    run.begin(1, 2, 3, 4);
+    run.create(ORDERS, 2, 3, 4);
+    run.write(ORDERS, 600);
+    if (isKilled) {
+      run.cluster.kill(2);
+    } else {
+      run.stop(2);
+    }
+    run.shell(2, "cp -a data backup");
+    run.start(2);
+    run.cluster.awaitWhole();
+    run.write(ORDERS, 600);
+    run.stop(4, 3, 2);
+    run.shell(2, "rm -r data; mv backup data");
+    run.start(2);
+    run.cluster.await(
+        () -> run.cluster.admin().describeLogDirs(List.of(2)).allDescriptions().get());
+    run.start(3, 4);
+    expectFullService(run);
+  }
+
+  private static void deleteOldestSegment(AccidentRun run) throws Exception {
+    run.begin(1, 2, 3, 4);
+    run.create(ORDERS, 2, 3, 4);
+    run.write(ORDERS, 10_000);
+    run.stop(4, 3, 2);
+    for (int id = 2; id <= 4; id++) {
+      run.shell(id, "rm data/orders-0/00000000000000000000.*");
+      try (Stream<Path> files = Files.list(run.data(id).resolve("orders-0"))) {
+        String oldest =
+            files
+                .map(it -> it.getFileName().toString())
+                .filter(it -> it.endsWith(".log"))
+                .sorted()
+                .findFirst()
+                .orElseThrow();
+        run.giveUpBelow(ORDERS, Integer.parseInt(oldest.replace(".log", "")));
+      }
+    }
+    run.start(2, 3, 4);
+    expectFullService(run);
+  }
+
+  private static void corruptBatch(AccidentRun run) throws Exception {
+    run.mount(1, 160);
+    run.begin(1, 2, 3);
+    run.create(ORDERS, 1, 2, 3);
+    run.create(OTHER, 1);
+    run.write(ORDERS, 87_000);
+    run.stop(1);
+    run.shell(
+        1,
+        "printf rot | dd of=data/orders-0/00000000000000000000.log bs=1 seek=2000000 conv=notrunc");
+    run.start(1);
+    run.expect("the node leads again", run.cluster::awaitWhole);
+    expectFullService(run);
+    run.expect("writes to the node", () -> run.write(OTHER, 1));
+    run.expect("still in sync", run::assertInSync);
+  }
+
+  private static void cloneNode(AccidentRun run) throws Exception {
+    run.cluster.set("broker.heartbeat.interval.ms", "2000").set(3, "node.id", "2");
+    run.begin(1, 2);
+    run.create(ORDERS, 2);
+    run.write(ORDERS, 600);
+    run.begin(3);
+    Thread.sleep(DWELL_MS / 2);
+    run.stop(1);
+    run.start(1);
+    Thread.sleep(DWELL_MS);
+    run.expect(
+        "the live broker keeps its id",
+        () ->
+            assertThat(run.cluster.admin().describeCluster().nodes().get())
+                .extracting(it -> it.host() + ":" + it.port())
+                .containsExactly(run.cluster.broker(2).bootstrapServers()));
+    run.expectRecords(ORDERS);
+  }
+
+  private static void slowSyncs(AccidentRun run) throws Exception {
+    run.begin(1, 2, 3);
+    run.create(ORDERS, 1, 2, 3);
+    run.write(ORDERS, 600);
+    int active = run.cluster.activeController();
+    List<Closeable> delays = new ArrayList<>();
+    for (int id = 1; id <= 3; id++) {
+      if (id != active) {
+        delays.add(run.cluster.process(id).delaySyncs(300));
+      }
+    }
+    run.cluster.kill(active);
+    run.expect(
+        "a controller",
+        () -> assertThat(run.cluster.activeController()).isPositive().isNotEqualTo(active));
+    run.expect("writes", () -> run.write(ORDERS, 1));
+    run.expectRecords(ORDERS);
+    for (Closeable delay : delays) {
+      delay.close();
+    }
+  }
+
+  private static void fillDisk(AccidentRun run) throws Exception {
+    String fill = "! cat /dev/zero >> data/filler";
+    run.mount(1, 96);
+    run.begin(1);
+    run.create(ORDERS, 1);
+    run.create(OTHER, 1);
+    run.write(ORDERS, 30_000);
+    run.write(OTHER, 200);
+    run.shell(1, fill);
+    run.cluster.kill(1);
+    run.shell(1, fill);
+    run.start(1);
+    run.expectRecords(ORDERS);
+    run.expectRecords(OTHER);
+    run.shell(1, fill);
+    var topic = new ConfigResource(ConfigResource.Type.TOPIC, ORDERS);
+    var lower =
+        new AlterConfigOp(new ConfigEntry("retention.bytes", "1"), AlterConfigOp.OpType.SET);
+    run.expect(
+        "retention frees the disk",
+        () -> {
+          run.cluster.admin().incrementalAlterConfigs(Map.of(topic, List.of(lower))).all().get();
+          assertThat(Files.getFileStore(run.data(1)).getUsableSpace()).isGreaterThan(20 << 20);
+        });
+    run.expect("writes", () -> run.write(OTHER, 1));
+  }
+}
