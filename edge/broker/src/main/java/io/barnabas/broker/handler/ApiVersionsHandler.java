@@ -50,6 +50,7 @@ public final class ApiVersionsHandler implements ApiHandler<ApiVersionsRequest> 
       call.answer(answer.errorCode(ErrorCode.INVALID_REQUEST.code()));
       return;
     }
+    call.clientSoftware(call.request().clientSoftwareName());
     ClusterImage current = image.get();
     call.answer(
         answer

@@ -134,6 +134,19 @@ public final class Call<Q extends Message> {
     return info;
   }
 
+  /**
+   * The client's software name (KIP-511). Empty if its ApiVersions request had none, and null if it
+   * has sent no such request since it authenticated.
+   */
+  public @Nullable String clientSoftware() {
+    return context.software().get();
+  }
+
+  /** Notes the software name for the connection's later calls. */
+  public void clientSoftware(String name) {
+    context.software().set(name);
+  }
+
   /** What is served where the request came in. */
   public ApiTable apis() {
     return context.apis();

@@ -11,6 +11,7 @@ import io.barnabas.protocol.Message;
 import io.barnabas.protocol.Principal;
 import io.barnabas.protocol.RequestFrame;
 import io.barnabas.protocol.primitive.MessageReader;
+import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -52,7 +53,12 @@ public final class RequestDispatcher implements FrameHandler {
     this.requester = Requester.of(principal, connection.remoteAddress().getAddress());
     this.context =
         new CallContext(
-            apis, new CallActions(), new CallActions(), new Pace(connection, this::take), metrics);
+            apis,
+            new CallActions(),
+            new CallActions(),
+            new Pace(connection, this::take),
+            metrics,
+            new AtomicReference<>());
   }
 
   @Override

@@ -103,6 +103,12 @@ public final class ConsumerMember implements GroupMember {
     return isNew;
   }
 
+  /** Barnabas shortens the heartbeat interval only for clients that it can tell from librdkafka. */
+  @Override
+  public boolean asksForVersions() {
+    return true;
+  }
+
   @Override
   public void beat() {
     beatWanted = true;

@@ -1,5 +1,6 @@
 package io.barnabas.benchmarks.load;
 
+import java.io.DataInputStream;
 import java.io.EOFException;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -9,6 +10,7 @@ import java.nio.channels.ByteChannel;
 import java.nio.channels.SelectionKey;
 import java.nio.channels.Selector;
 import java.nio.channels.SocketChannel;
+import java.util.HexFormat;
 
 /**
  * One connection under load: keeps a number of requests in flight, gathers what can be sent at once
@@ -22,6 +24,8 @@ public final class LoadConnection implements AutoCloseable {
 
   /** From here on a frame costs more to copy than to send by itself. */
   private static final int SENT_AS_IS_BYTES = 64 * 1024;
+
+  private static final String API_VERSIONS_V0 = "0000000a00120000000000010000";
 
   private final ByteChannel channel;
   private final SelectionKey key;
@@ -59,6 +63,11 @@ public final class LoadConnection implements AutoCloseable {
       throws IOException {
     SocketChannel socket = SocketChannel.open(broker);
     socket.setOption(StandardSocketOptions.TCP_NODELAY, true);
+    if (workload.asksForVersions() && !isEncrypted) {
+      socket.write(ByteBuffer.wrap(HexFormat.of().parseHex(API_VERSIONS_V0)));
+      DataInputStream response = new DataInputStream(socket.socket().getInputStream());
+      response.skipNBytes(response.readInt());
+    }
     ByteChannel channel = isEncrypted ? new TlsChannel(socket) : socket;
     socket.configureBlocking(false);
     SelectionKey key = socket.register(selector, SelectionKey.OP_READ);

@@ -27,4 +27,9 @@ public interface Workload {
   default int bufferBytes() {
     return LoadConnection.BUFFER_BYTES;
   }
+
+  /** Whether its connection, if not encrypted, begins with ApiVersions, as a real client's does. */
+  default boolean asksForVersions() {
+    return false;
+  }
 }

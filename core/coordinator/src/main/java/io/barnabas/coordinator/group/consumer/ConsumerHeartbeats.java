@@ -56,7 +56,7 @@ final class ConsumerHeartbeats {
         new MemberAdmission(settings.maxSize()).admit(change, request, memberId, owned);
     ConsumerMember updated = before.with(MetadataUpdate.of(before, request, requester));
     ConsumerMember after = update(change, requester, before, updated, owned);
-    return Decision.of(change.records(), response(change, request, before, after));
+    return Decision.of(change.records(), response(change, request, requester, before, after));
   }
 
   /**
@@ -143,6 +143,7 @@ final class ConsumerHeartbeats {
   private ConsumerGroupHeartbeatResponse response(
       GroupChange change,
       ConsumerGroupHeartbeatRequest request,
+      Requester requester,
       ConsumerMember before,
       ConsumerMember after) {
     int settledMs = settings.heartbeatIntervalMs(change.group().groupId());
@@ -153,6 +154,7 @@ final class ConsumerHeartbeats {
             .heartbeatIntervalMs(
                 new HeartbeatPace(settledMs, context.clock().wallMs())
                     .of(
+                        requester,
                         isReconciled(change, after),
                         change.group().epoch().sinceMs(),
                         change.memberCount()));

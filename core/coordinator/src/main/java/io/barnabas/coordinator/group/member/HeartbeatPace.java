@@ -1,5 +1,7 @@
 package io.barnabas.coordinator.group.member;
 
+import io.barnabas.coordinator.group.Requester;
+
 /**
  * Tells members how soon to send the next heartbeat. A group that is not settled asks for
  * heartbeats in quick succession, since each takes the members a step on; a settled one for as few
@@ -7,6 +9,11 @@ package io.barnabas.coordinator.group.member;
  */
 public record HeartbeatPace(int settledMs, long nowMs) {
   private static final int LEAST_MS = 200;
+
+  /** The interval for a member; never shortened for a client that would time out by it. */
+  public int of(Requester member, boolean isReconciled, long epochSinceMs, int memberCount) {
+    return member.takesShortInterval() ? of(isReconciled, epochSinceMs, memberCount) : settledMs;
+  }
 
   /**
    * Those who come and go come and go together: a change is seldom the last.

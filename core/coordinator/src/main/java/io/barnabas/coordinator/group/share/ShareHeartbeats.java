@@ -114,7 +114,7 @@ final class ShareHeartbeats {
         new ShareGroupHeartbeatResponse()
             .memberId(after.memberId())
             .memberEpoch(after.epoch())
-            .heartbeatIntervalMs(pace(change, terms));
+            .heartbeatIntervalMs(pace(change, terms, requester));
     // A member with its previous epoch has lost the response with its partitions.
     if (request.subscribedTopicNames() != null
         || request.memberEpoch() != before.epoch()
@@ -200,12 +200,12 @@ final class ShareHeartbeats {
     return after;
   }
 
-  private int pace(ShareChange change, MemberSettings terms) {
+  private int pace(ShareChange change, MemberSettings terms, Requester requester) {
     ShareGroup group = change.group();
     boolean isReconciled =
         change.epoch() == group.epoch().epoch() && change.targetEpoch() == change.epoch();
     return new HeartbeatPace(terms.heartbeatIntervalMs(), host.context().clock().wallMs())
-        .of(isReconciled, group.epoch().sinceMs(), group.members().size());
+        .of(requester, isReconciled, group.epoch().sinceMs(), group.members().size());
   }
 
   Decision<ShareGroupHeartbeatResponse> leave(

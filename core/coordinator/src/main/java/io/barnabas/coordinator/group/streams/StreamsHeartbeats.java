@@ -59,7 +59,7 @@ record StreamsHeartbeats(
     return sessions.guarded(
         change,
         new StreamsHeartbeat(
-            response.build(before, requester.apiVersion(), clock.wallMs()),
+            response.build(before, requester, clock.wallMs()),
             creates ? check.plan().missingTopics() : List.of()));
   }
 
