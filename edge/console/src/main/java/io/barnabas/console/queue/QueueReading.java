@@ -155,10 +155,7 @@ final class QueueReading {
         (name, indexes) ->
             topics.add(
                 new DescribeShareGroupOffsetsRequestTopic().topicName(name).partitions(indexes)));
-    var request =
-        offsetsRequest(group, topics)
-            .unknownTaggedFields(
-                List.of(new RawTaggedField(ShareDeliveries.TAG, ByteBuffer.allocate(0))));
+    var request = offsetsRequest(group, topics);
     try {
       byPartition(cluster.ask(leader, request, DescribeShareGroupOffsetsResponse.class))
           .forEach(
@@ -175,7 +172,9 @@ final class QueueReading {
   private static DescribeShareGroupOffsetsRequest offsetsRequest(
       String group, @Nullable List<DescribeShareGroupOffsetsRequestTopic> topics) {
     return new DescribeShareGroupOffsetsRequest()
-        .groups(List.of(new DescribeShareGroupOffsetsRequestGroup().groupId(group).topics(topics)));
+        .groups(List.of(new DescribeShareGroupOffsetsRequestGroup().groupId(group).topics(topics)))
+        .unknownTaggedFields(
+            List.of(new RawTaggedField(ShareDeliveries.TAG, ByteBuffer.allocate(0))));
   }
 
   private static SortedMap<TopicPartition, DescribeShareGroupOffsetsResponsePartition> byPartition(

@@ -24,6 +24,7 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
@@ -121,6 +122,42 @@ class ShareConsumerTest {
           .containsExactly("ACCEPT/1", "RELEASE/1", "REJECT/1", "RELEASE/2", "RELEASE/3");
     }
     assertThat(lag("types")).isZero();
+  }
+
+  @Test
+  void aPartitionHasNoStartOffsetBeforeItsFirstAcknowledgement() throws Exception {
+    ShareClients clients = queue("untouched", Map.of());
+    var partition = new TopicPartition("untouched", 0);
+    var asked = Map.of("untouched", new ListShareGroupOffsetsSpec());
+    send(clients, List.of("a"));
+    try (var member = clients.member(Map.of("share.acknowledgement.mode", "implicit"))) {
+      Eventually.holds(() -> !member.poll(Duration.ofMillis(100)).isEmpty(), () -> "no record");
+      assertThat(admin.listShareGroupOffsets(asked).partitionsToOffsetInfo("untouched").get())
+          .containsEntry(partition, null);
+      member.commitSync();
+    }
+    assertThat(lag("untouched")).isZero();
+  }
+
+  /** The sizes are those of Kafka 4.4. */
+  @Test
+  void fromHalfTheDeliveryLimitOnEachAttemptHasHalfAsManyRecords() throws Exception {
+    ShareClients clients = queue("halved", Map.of("share.delivery.count.limit", "8"));
+    try (var producer = clients.producer(Map.of())) {
+      for (String value : numbers(16)) {
+        producer.send(new ProducerRecord<>("halved", value)).get();
+      }
+    }
+    List<Integer> sizes = new ArrayList<>();
+    try (var member = clients.member(Map.of())) {
+      for (int deliveries = 0; deliveries < 16 * 8; deliveries += sizes.getLast()) {
+        sizes.add(handle(member, 1, _ -> AcknowledgeType.RELEASE).size());
+      }
+    }
+    assertThat(sizes)
+        .containsExactly(
+            16, 16, 16, 16, 8, 4, 2, 1, 1, 2, 1, 1, 4, 2, 1, 1, 2, 1, 1, 8, 4, 2, 1, 1, 2, 1, 1, 4,
+            2, 1, 1, 2, 1, 1);
   }
 
   @Test

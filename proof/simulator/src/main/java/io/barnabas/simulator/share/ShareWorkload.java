@@ -1,6 +1,7 @@
 package io.barnabas.simulator.share;
 
 import io.barnabas.broker.cluster.InternalTopics;
+import io.barnabas.console.figures.ShareDeliveries;
 import io.barnabas.environment.simulated.SimulatedWorld;
 import io.barnabas.metadata.config.PropertiesText;
 import io.barnabas.metadata.image.ClusterImage;
@@ -13,12 +14,14 @@ import io.barnabas.protocol.message.IncrementalAlterConfigsRequest;
 import io.barnabas.protocol.message.IncrementalAlterConfigsRequest.AlterConfigsResource;
 import io.barnabas.protocol.message.IncrementalAlterConfigsRequest.AlterableConfig;
 import io.barnabas.protocol.message.IncrementalAlterConfigsResponse;
+import io.barnabas.protocol.primitive.RawTaggedField;
 import io.barnabas.record.RecordBatch;
 import io.barnabas.simulator.ClusterWorkload;
 import io.barnabas.simulator.Patience;
 import io.barnabas.simulator.Routes;
 import io.barnabas.simulator.Watch;
 import io.barnabas.simulator.WireClient;
+import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -135,7 +138,11 @@ public final class ShareWorkload implements ClusterWorkload {
     var group = new DescribeShareGroupOffsetsRequestGroup().groupId(QueueWorld.GROUP).topics(null);
     admin.ask(
         1,
-        new DescribeShareGroupOffsetsRequest().groups(List.of(group)),
+        // As the console asks: others are told no lag for a partition that never had a record.
+        new DescribeShareGroupOffsetsRequest()
+            .groups(List.of(group))
+            .unknownTaggedFields(
+                List.of(new RawTaggedField(ShareDeliveries.TAG, ByteBuffer.allocate(0)))),
         DescribeShareGroupOffsetsResponse.class,
         this::onLag,
         () -> world.later(RETRY_MS, this::askForLag));

@@ -8,7 +8,9 @@ import io.barnabas.record.legacy.LegacyMessages;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.zip.CRC32C;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Locks records for one member, batch by batch in the order of the log. A record is locked in the
@@ -26,6 +28,16 @@ final class Acquisition {
   private int bytes;
   private long records;
   private boolean isFull;
+
+  /** Takes the records that are delivered for the first time. */
+  private Cohort fresh = new Cohort(0);
+
+  private long freshInBatch;
+
+  /** Once set, only so many records of this cohort are locked, and no others. */
+  private @Nullable Cohort throttled;
+
+  private long throttledRecords;
 
   /** Everything below it has been dealt with. */
   private long cursor;
@@ -106,6 +118,20 @@ final class Acquisition {
       batches.add(batch.bytes());
       bytes += batch.sizeBytes();
     }
+    countFresh(batch);
+  }
+
+  /**
+   * A cohort ends with a batch. As in Kafka, an exact demand counts all of a batch that it splits.
+   */
+  private void countFresh(RecordBatch batch) {
+    if (freshInBatch > 0) {
+      fresh.add(demand.isExact() ? Math.max(freshInBatch, batch.recordCount()) : freshInBatch);
+      freshInBatch = 0;
+      if (!demand.isExact() && fresh.records() >= demand.batchSize()) {
+        fresh = new Cohort(0);
+      }
+    }
   }
 
   private void admit(RecordBatch batch) {
@@ -168,27 +194,49 @@ final class Acquisition {
     }
   }
 
-  /**
-   * A last attempt goes alone, so that a record which crashes its consumer takes no other along.
-   */
   private void lock(Span span, long nowMs) {
     if (isFull || !window.isDeliverable(span, nowMs)) {
       return;
     }
+    Cohort cohort = Objects.requireNonNullElse(span.cohort(), fresh);
     long count = demand.isExact() ? Math.min(span.count(), missingRecords()) : span.count();
-    if (span.deliveryCount() >= Math.max(2, settings.deliveryLimit() - 1)) {
-      isFull = true;
-      count = isEmpty() ? 1 : 0;
-    }
+    long allowed = allowance(span.deliveryCount(), cohort);
+    isFull = allowed <= count;
+    count = Math.min(count, allowed);
     if (count > 0) {
       Span locked =
           span.within(span.first(), span.first() + count - 1)
               .locked(
-                  demand.memberId(), span.deliveryCount() + 1, nowMs + settings.lockDurationMs());
+                  demand.memberId(),
+                  span.deliveryCount() + 1,
+                  nowMs + settings.lockDurationMs(),
+                  cohort);
       window.spans().put(locked);
       records += count;
+      freshInBatch += span.cohort() == null ? count : 0;
       addRange(locked);
     }
+  }
+
+  /**
+   * How many more records may go with those that are locked already. As in Kafka, from half the
+   * delivery limit on a cohort goes apart from all others, and each attempt has half as many
+   * records. The last goes alone. So a record that crashes its consumer takes few others along.
+   */
+  private long allowance(int deliveryCount, Cohort cohort) {
+    int limit = settings.deliveryLimit();
+    if (deliveryCount >= Math.max(2, limit - 1)) {
+      return isEmpty() ? 1 : 0;
+    }
+    int halvings = deliveryCount + 1 - Math.max(2, Math.ceilDiv(limit, 2));
+    if (halvings > 0 && isEmpty()) {
+      throttled = cohort;
+      throttledRecords = Math.max(1, cohort.records() >> Math.min(halvings, Long.SIZE - 1));
+    }
+    if (throttled == null) {
+      return halvings > 0 ? 0 : Long.MAX_VALUE;
+    }
+    return throttled.equals(cohort) ? throttledRecords - records : 0;
   }
 
   private void addRange(Span span) {

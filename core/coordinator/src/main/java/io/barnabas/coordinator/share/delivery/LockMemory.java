@@ -25,7 +25,7 @@ public final class LockMemory {
 
   /** What one unfinished record takes at most: when it is a span of its own. */
   static int bytesPerRecord(boolean isOrderedByKey) {
-    return isOrderedByKey ? 360 : 128;
+    return isOrderedByKey ? 392 : 160;
   }
 
   /** Records are not counted here: they drain, and a new partition takes their place. */

@@ -60,7 +60,8 @@ final class RecordWindow {
               batch.deliveryCount(),
               "",
               waitMs > 0 ? nowMs() + waitMs : Span.AT_ONCE,
-              0));
+              0,
+              new Cohort(batch.lastOffset() - batch.firstOffset() + 1)));
     }
   }
 

@@ -74,7 +74,9 @@ record Settlement(RecordWindow window, ShareSettings settings, ShareCounters cou
       case RENEW -> {
         counters.add(ShareCounters.Event.RENEWED, span.count());
         long expiryMs = window.nowMs() + settings.lockDurationMs();
-        window.spans().put(span.locked(span.memberId(), span.deliveryCount(), expiryMs));
+        window
+            .spans()
+            .put(span.locked(span.memberId(), span.deliveryCount(), expiryMs, span.cohort()));
       }
     }
   }

@@ -52,7 +52,10 @@ public final class SharePartition {
     calls.read(this::onRead);
   }
 
-  /** The first start offset is stored before a record goes out, or a failover would choose anew. */
+  /**
+   * The first start offset is stored before a record goes out, or a failover would choose anew. Its
+   * count of finished records stays unknown, which tells it from an offset that was reached or set.
+   */
   private void onRead(ShareProgress stored) {
     if (stored.startOffset() >= 0) {
       onLoaded(stored);
@@ -62,7 +65,8 @@ public final class SharePartition {
         .whenComplete(
             (offset, failure) -> {
               if (failure == null) {
-                calls.write(ShareProgress.from(offset), () -> calls.read(this::onRead));
+                calls.write(
+                    new ShareProgress(offset, -1, List.of()), () -> calls.read(this::onRead));
               } else {
                 close(
                     new RefusedException(

@@ -1,6 +1,7 @@
 package io.barnabas.coordinator.share.delivery;
 
 import io.barnabas.coordinator.share.state.StateBatch;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Unfinished offsets in one state; both ends belong to it.
@@ -8,6 +9,7 @@ import io.barnabas.coordinator.share.state.StateBatch;
  * @param memberId who holds the lock; empty unless it is acquired
  * @param untilMs on the monotonic clock: when the lock expires or the back-off ends
  * @param write the number of the write that stores this state; it is not acted on before
+ * @param cohort null before the first delivery
  */
 record Span(
     long first,
@@ -16,7 +18,8 @@ record Span(
     int deliveryCount,
     String memberId,
     long untilMs,
-    long write) {
+    long write,
+    @Nullable Cohort cohort) {
   /** For a span that waits for no time. */
   static final long AT_ONCE = Long.MIN_VALUE;
 
@@ -30,7 +33,7 @@ record Span(
   }
 
   static Span undelivered(long first, long last) {
-    return new Span(first, last, State.AVAILABLE, 0, "", AT_ONCE, 0);
+    return new Span(first, last, State.AVAILABLE, 0, "", AT_ONCE, 0, null);
   }
 
   long count() {
@@ -56,15 +59,16 @@ record Span(
             deliveryCount,
             memberId,
             untilMs,
-            write);
+            write,
+            cohort);
   }
 
-  Span locked(String member, int count, long expiryMs) {
-    return new Span(first, last, State.ACQUIRED, count, member, expiryMs, 0);
+  Span locked(String member, int count, long expiryMs, @Nullable Cohort with) {
+    return new Span(first, last, State.ACQUIRED, count, member, expiryMs, 0, with);
   }
 
   Span unlocked(State next, long dueMs, long storingWrite) {
-    return new Span(first, last, next, deliveryCount, "", dueMs, storingWrite);
+    return new Span(first, last, next, deliveryCount, "", dueMs, storingWrite, cohort);
   }
 
   StateBatch stored(byte storedState, long dueWallMs) {

@@ -5,6 +5,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Objects;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
@@ -91,6 +92,7 @@ final class Spans {
             && before.deliveryCount() == span.deliveryCount()
             && before.untilMs() == span.untilMs()
             && before.write() == span.write()
+            && Objects.equals(before.cohort(), span.cohort())
             && before.memberId().equals(span.memberId());
     long first = before != null && continues ? before.first() : span.first();
     byFirst.put(
@@ -102,7 +104,8 @@ final class Spans {
             span.deliveryCount(),
             span.memberId(),
             span.untilMs(),
-            span.write()));
+            span.write(),
+            span.cohort()));
     count(span, span.count());
     if (span.untilMs() != Span.AT_ONCE) {
       newDeadlineMs = Math.min(newDeadlineMs, span.untilMs());

@@ -154,13 +154,8 @@ public record DescribeShareGroupOffsetsHandler(
         .summarize(key)
         .thenCompose(
             state ->
-                lag(call, partition, state)
-                    .thenApply(
-                        lag ->
-                            none()
-                                .startOffset(state.startOffset())
-                                .leaderEpoch(state.leaderEpoch())
-                                .lag(lag)))
+                progress(call, partition, state)
+                    .thenApply(it -> it.leaderEpoch(state.leaderEpoch())))
         .thenCombine(
             deliveries(call, new SharePartitions.Target(key, partition)),
             (it, fields) -> it.unknownTaggedFields(fields));
@@ -169,9 +164,7 @@ public record DescribeShareGroupOffsetsHandler(
   /** Nothing unless the console asks, and this broker leads the partition. */
   private CompletionStage<List<RawTaggedField>> deliveries(
       Call<DescribeShareGroupOffsetsRequest> call, SharePartitions.Target target) {
-    if (led.isEmpty()
-        || call.request().unknownTaggedFields().stream()
-            .noneMatch(it -> it.tag() == ShareDeliveries.TAG)) {
+    if (led.isEmpty() || !isOfConsole(call)) {
       return CompletableFuture.completedStage(List.of());
     }
     return led.get()
@@ -180,17 +173,27 @@ public record DescribeShareGroupOffsetsHandler(
         .exceptionally(_ -> List.of());
   }
 
-  private CompletionStage<Long> lag(
+  private static boolean isOfConsole(Call<DescribeShareGroupOffsetsRequest> call) {
+    return call.request().unknownTaggedFields().stream()
+        .anyMatch(it -> it.tag() == ShareDeliveries.TAG);
+  }
+
+  /**
+   * Kafka has no start offset before the first acknowledgement. Our leaders store one earlier,
+   * without a count of finished records, and only the console is told of it.
+   */
+  private CompletionStage<DescribeShareGroupOffsetsResponsePartition> progress(
       Call<DescribeShareGroupOffsetsRequest> call,
       TopicPartition partition,
       ShareStateSummary state) {
-    if (call.version() < FIRST_VERSION_WITH_LAG
-        || state.startOffset() < 0
-        || state.deliveryCompleteCount() < 0) {
-      return CompletableFuture.completedStage(UNKNOWN);
+    if (state.startOffset() < 0 || (state.deliveryCompleteCount() < 0 && !isOfConsole(call))) {
+      return CompletableFuture.completedStage(none());
     }
-    return ends.of(call.shard(), partition)
-        .thenApply(end -> Math.max(0, end - state.startOffset() - state.deliveryCompleteCount()));
+    var known = none().startOffset(state.startOffset());
+    long finished = state.startOffset() + Math.max(0, state.deliveryCompleteCount());
+    return call.version() < FIRST_VERSION_WITH_LAG
+        ? CompletableFuture.completedStage(known)
+        : ends.of(call.shard(), partition).thenApply(end -> known.lag(Math.max(0, end - finished)));
   }
 
   private static DescribeShareGroupOffsetsResponsePartition none() {
