@@ -41,12 +41,26 @@ class ManualTest {
       assertThat(type(terminal, commands("docs/operations/troubleshooting.md")))
           .contains("greetings-2", "TransactionalId", "payload: hello, castle");
 
-      type(terminal, commands("docs/operations/recovery.md"));
-      terminal.awaitInFile(LOG, "is ready");
-      assertThat(terminal.home().resolve("data.old")).isDirectory();
+      type(terminal, commands("docs/operations/production.md"));
+
+      type(terminal, withoutSystemd("## Backup"));
       assertThat(terminal.home().resolve("metadata.json")).content().contains("greetings");
+      terminal.output(
+          "bin/kafka-topics.sh --create --topic trial --bootstrap-server localhost:9092");
+
+      type(terminal, withoutSystemd("## Restore"));
+      assertThat(terminal.home().resolve("data.old/trial-0")).isDirectory();
+      assertThat(terminal.output("bin/kafka-topics.sh --list --bootstrap-server localhost:9092"))
+          .contains("greetings")
+          .doesNotContain("trial");
       assertThat(terminal.output(firstSteps.getLast())).isEqualTo("hello, castle\n");
     }
+  }
+
+  private static List<String> withoutSystemd(String heading) throws IOException {
+    return PageCommands.under("docs/operations/recovery.md", heading).stream()
+        .filter(line -> !line.contains("sudo "))
+        .toList();
   }
 
   @Test

@@ -13,6 +13,7 @@ import java.util.stream.Stream;
 /** Reads the shell commands out of the manual. */
 public final class PageCommands {
   private static final Pattern BLOCK = Pattern.compile("(?ms)^ *```sh\n(.*?)^ *```");
+  private static final Pattern ANY_BLOCK = Pattern.compile("(?ms)^( *)```\\w*\n(.*?)^ *```");
 
   private PageCommands() {}
 
@@ -31,6 +32,17 @@ public final class PageCommands {
   /** The lines of all blocks, with the indentation that those of numbered steps have. */
   static List<String> in(String text) {
     return linesOf(BLOCK.matcher(text).results());
+  }
+
+  /** The first block in any language that has these words, without the indentation of a step. */
+  static String block(String text, String words) {
+    return ANY_BLOCK
+        .matcher(text)
+        .results()
+        .filter(it -> it.group(2).contains(words))
+        .map(it -> it.group(2).indent(-it.group(1).length()))
+        .findFirst()
+        .orElseThrow();
   }
 
   /** Without the indented blocks of numbered steps. */

@@ -3,10 +3,11 @@ package io.barnabas.conformance.archive;
 import static java.util.stream.Collectors.toCollection;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.barnabas.conformance.broker.Ports;
 import io.barnabas.conformance.group.Eventually;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -19,7 +20,7 @@ public final class TypedPage implements AutoCloseable {
   private final String text;
   private final List<String> lines;
   private final Set<String> untyped;
-  private final Map<String, String> places = new HashMap<>();
+  private final Map<String, String> places = new LinkedHashMap<>();
 
   /** The page from a heading on. */
   public TypedPage(Path folder, String page, String heading) throws IOException {
@@ -34,7 +35,7 @@ public final class TypedPage implements AutoCloseable {
     return terminal.home();
   }
 
-  /** From now on types this in the place of an address, path or id of the page. */
+  /** From now on types this in the place of an address, path or id of the page, in turn. */
   public TypedPage with(String example, Object own) {
     places.put(example, own.toString());
     return this;
@@ -58,13 +59,35 @@ public final class TypedPage implements AutoCloseable {
     return beginWithPlaces(command).awaitExit(0);
   }
 
-  private Job beginWithPlaces(String command) {
-    String line = command;
+  /** Types a command of the test's own, with the page's examples replaced. */
+  public Job beginWithPlaces(String command) {
+    return terminal.begin("export KAFKA_OPTS=-XX:TieredStopAtLevel=1; " + withPlaces(command));
+  }
+
+  /** The first block of code or settings that has these words, with the examples replaced. */
+  public String block(String words) {
+    return withPlaces(PageCommands.block(text, words));
+  }
+
+  private String withPlaces(String example) {
+    String own = example;
     for (var place : places.entrySet()) {
-      line = line.replace(place.getKey(), place.getValue());
+      own = own.replace(place.getKey(), place.getValue());
     }
-    assertThat(line).doesNotContainPattern(":(9092|2181)\\b|/(var/lib|opt|etc)/kafka");
-    return terminal.begin("export KAFKA_OPTS=-XX:TieredStopAtLevel=1; " + line);
+    assertThat(own)
+        .doesNotContainPattern(":(909[23]|8083|2181)\\b|/(var/lib|opt|etc)/(kafka|barnabas)");
+    return own;
+  }
+
+  /**
+   * Starts the single broker that a page takes for granted at localhost:9092. Gives its HTTP port.
+   */
+  public int startBroker() throws IOException {
+    int port = Ports.free(2);
+    with("localhost:9092", "localhost:" + port);
+    terminal.edit("config/server.properties", "port=" + port, "console.port=" + (port + 1));
+    beginWithPlaces("bin/kafka-server-start.sh -daemon").awaitExit(0);
+    return port + 1;
   }
 
   /** Waits for the broker that was started last. */
@@ -80,6 +103,11 @@ public final class TypedPage implements AutoCloseable {
 
   private void end(Consumer<ProcessHandle> signal) {
     brokers().forEach(signal);
+    awaitStopped();
+  }
+
+  /** Waits until no broker of this installation runs. */
+  public void awaitStopped() {
     Eventually.holds(() -> brokers().isEmpty(), this::brokers);
   }
 
