@@ -15,6 +15,7 @@ import java.util.concurrent.CompletionStage;
 final class SimulatedCommitLane<E, R> implements CommitLane<E, R> {
   private final SimulatedProcess process;
   private final CommitWork<E, R> work;
+  private final LaneThread thread;
   private final OrderedWay turns = new OrderedWay();
   private final Map<Shard, OrderedWay> results = new HashMap<>();
   private List<Waiting<E, R>> waiting = new ArrayList<>();
@@ -23,6 +24,7 @@ final class SimulatedCommitLane<E, R> implements CommitLane<E, R> {
   SimulatedCommitLane(SimulatedProcess process, CommitWork<E, R> work) {
     this.process = process;
     this.work = work;
+    this.thread = new LaneThread(process);
   }
 
   private record Waiting<E, R>(SimulatedShard caller, E entry, CompletableFuture<R> stage) {}
@@ -38,13 +40,7 @@ final class SimulatedCommitLane<E, R> implements CommitLane<E, R> {
     waiting.add(added);
     if (waiting.size() == 1) {
       turns.closeUntil(process.syncsStalledUntilNs());
-      process
-          .world()
-          .add(
-              arrivalNs(turns),
-              process,
-              "commit",
-              () -> process.volume().whenResponsive(process, this::commit));
+      process.world().add(arrivalNs(turns), process, "commit", () -> thread.run(this::commit));
     }
     return added.stage();
   }
@@ -78,6 +74,6 @@ final class SimulatedCommitLane<E, R> implements CommitLane<E, R> {
 
   private long arrivalNs(OrderedWay way) {
     SimulatedWorld world = process.world();
-    return way.arrivalNs(world.nowNs(), world.delays().disk(world.randomness()));
+    return way.arrivalNs(process.nowNs(), world.delays().disk(world.randomness()));
   }
 }

@@ -13,12 +13,14 @@ import java.util.function.Consumer;
 final class SimulatedLane implements Lane {
   private final SimulatedProcess process;
   private final SimulatedShard shard;
+  private final LaneThread thread;
   private final OrderedWay turns = new OrderedWay();
   private final OrderedWay results = new OrderedWay();
 
   SimulatedLane(SimulatedProcess process, SimulatedShard shard) {
     this.process = process;
     this.shard = shard;
+    this.thread = new LaneThread(process);
   }
 
   /** What is submitted from now on is not begun before a time. */
@@ -30,13 +32,7 @@ final class SimulatedLane implements Lane {
   public <T> CompletionStage<T> submit(DiskWork<T> work) {
     CompletableFuture<T> stage = new CompletableFuture<>();
     Runnable turn = () -> perform(work, process, stage, this::deliver);
-    process
-        .world()
-        .add(
-            arrivalNs(turns),
-            process,
-            "disk",
-            () -> process.volume().whenResponsive(process, turn));
+    process.world().add(arrivalNs(turns), process, "disk", () -> thread.run(turn));
     return stage;
   }
 
@@ -66,6 +62,6 @@ final class SimulatedLane implements Lane {
 
   private long arrivalNs(OrderedWay way) {
     SimulatedWorld world = process.world();
-    return way.arrivalNs(world.nowNs(), world.delays().disk(world.randomness()));
+    return way.arrivalNs(process.nowNs(), world.delays().disk(world.randomness()));
   }
 }

@@ -21,7 +21,7 @@ public final class SimulatedProcess {
     this.world = world;
     this.id = id;
     this.volume = volume;
-    clock = new SimulatedClock(world);
+    clock = new SimulatedClock(this::nowNs);
     for (int index = 0; index < shardCount; index++) {
       shards.add(new SimulatedShard(this, index));
     }
@@ -65,6 +65,11 @@ public final class SimulatedProcess {
 
   long syncsStalledUntilNs() {
     return syncsStalledUntilNs;
+  }
+
+  /** The time as the running code sees it, which slow syncs put ahead of the world's. */
+  long nowNs() {
+    return world.nowNs() + volume.syncWaitNs();
   }
 
   /** When it goes on. */

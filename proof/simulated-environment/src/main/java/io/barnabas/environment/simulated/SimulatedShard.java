@@ -38,6 +38,11 @@ public final class SimulatedShard implements Shard {
   @Override
   public void execute(Runnable task) {
     SimulatedWorld world = process.world();
+    if (process.nowNs() > world.nowNs()) {
+      // It must not hold up what others hand over meanwhile.
+      world.add(process.nowNs(), process, "task after a sync", () -> execute(task));
+      return;
+    }
     long delayNs = world.delays().task(world.randomness());
     executeAt(inbox.arrivalNs(world.nowNs(), delayNs), "task", task);
   }

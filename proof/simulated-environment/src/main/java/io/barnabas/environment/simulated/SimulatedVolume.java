@@ -40,6 +40,9 @@ public final class SimulatedVolume implements Volume {
   private int openFiles;
   private boolean crashed;
   private boolean hung;
+  private long syncNs;
+  private long syncWaitNs;
+  private boolean isTiming;
   private final List<Runnable> blocked = new ArrayList<>();
 
   /** A volume for tests without a world. The root, an absolute path, is there and durable. */
@@ -74,6 +77,28 @@ public final class SimulatedVolume implements Volume {
     while (!hung && !blocked.isEmpty()) {
       blocked.removeFirst().run();
     }
+  }
+
+  /** Each sync of a file or folder keeps its lane waiting for so long, from now on. */
+  public void slowSyncsBy(long durationNs) {
+    syncNs = durationNs;
+  }
+
+  /** Does a lane's work, and returns how long its syncs take. */
+  long timeSyncs(Runnable work) {
+    isTiming = true;
+    try {
+      work.run();
+      return syncWaitNs;
+    } finally {
+      isTiming = false;
+      syncWaitNs = 0;
+    }
+  }
+
+  /** How far the running work is ahead of the world's time; 0 outside a lane. */
+  long syncWaitNs() {
+    return syncWaitNs;
   }
 
   /** Does a lane's work now, or when the volume no longer hangs. */
@@ -315,6 +340,9 @@ public final class SimulatedVolume implements Volume {
   Fault begin(Kind kind, Path path) throws IOException {
     checkRunning();
     operations++;
+    if (isTiming && (kind == Kind.SYNC || kind == Kind.SYNC_FOLDER)) {
+      syncWaitNs += syncNs;
+    }
     trace.note(nowNs.getAsLong(), kind.name(), path.hashCode());
     Fault fault = faults.at(new Operation(operations, kind, path));
     switch (fault) {

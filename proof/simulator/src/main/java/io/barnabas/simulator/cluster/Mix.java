@@ -24,12 +24,14 @@ import java.util.stream.Stream;
  *
  * @param troubles what may happen to any node at any time
  * @param diskFaults what happens to one node's disk; the cluster heals before the next
+ * @param accidents what happens after that, each to a healthy cluster
  */
 record Mix(
     ClusterShape shape,
     Set<Feature> features,
     List<Troubles.Kind> troubles,
-    List<BadDisk.Kind> diskFaults) {
+    List<BadDisk.Kind> diskFaults,
+    List<Accident.Kind> accidents) {
   enum Feature {
     TRANSACTIONS,
     STALE_MARKERS,
@@ -82,7 +84,14 @@ record Mix(
     troubles.removeIf(_ -> chance.chance(leftOutPerMille));
     List<BadDisk.Kind> diskFaults =
         Stream.generate(() -> BadDisk.Kind.any(chance)).limit(chance.chance(150) ? 2 : 1).toList();
-    return new Mix(shape, features, troubles, diskFaults);
+    List<Accident.Kind> accidents =
+        chance.chance(500) ? List.of(chance.oneOf(List.of(Accident.Kind.values()))) : List.of();
+    return new Mix(shape, features, troubles, diskFaults, accidents);
+  }
+
+  /** The same cluster and features, with nothing but one accident. */
+  Mix withOnly(Accident.Kind accident) {
+    return new Mix(shape, features, List.of(), List.of(), List.of(accident));
   }
 
   boolean has(Feature feature) {
@@ -100,6 +109,11 @@ record Mix(
     settings.put("log.cleaner.enable", Boolean.toString(has(Feature.COMPACTION)));
     settings.put("group.consumer.session.timeout.ms", Integer.toString(GroupWorkload.SESSION_MS));
     settings.putAll(ShareWorkload.SETTINGS);
+    if (accidents.contains(Accident.Kind.CLONED_NODE)) {
+      // A broker holds its id for a session, and an election outlasts the simulation's short one.
+      settings.put("broker.session.timeout.ms", "");
+      settings.put("broker.heartbeat.interval.ms", "");
+    }
     return settings;
   }
 

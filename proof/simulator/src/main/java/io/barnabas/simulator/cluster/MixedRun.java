@@ -55,6 +55,7 @@ final class MixedRun {
   private final KeyedWorkload keyed;
   private final List<SimulatedPartition> partitions = new ArrayList<>();
   private final List<BadDisk> badDisks = new ArrayList<>();
+  private final List<Accident> accidents = new ArrayList<>();
   private @Nullable ShareWorkload shares;
 
   MixedRun(long seed, Mix mix) {
@@ -76,6 +77,7 @@ final class MixedRun {
       List<ClusterWorkload> workloads = workloads();
       workloads.forEach(ClusterWorkload::start);
       mix.diskFaults().forEach(this::sufferAndHeal);
+      mix.accidents().forEach(this::sufferAndHeal);
       workloads.forEach(ClusterWorkload::calm);
       workloads.forEach(workload -> workload.finish(patience));
       audit();
@@ -84,14 +86,20 @@ final class MixedRun {
           new Violation(
               "%s at %d ms: %s"
                   .formatted(
-                      badDisks, world.nowNs() / MS, e instanceof Violation ? e.getMessage() : e));
+                      faults(), world.nowNs() / MS, e instanceof Violation ? e.getMessage() : e));
       violation.initCause(e);
       throw violation;
     }
     return new Outcome(
         world.trace().hash(),
         "%s, %s, %d ms, %d events"
-            .formatted(mix.features(), badDisks, world.nowNs() / MS, world.trace().count()));
+            .formatted(mix.features(), faults(), world.nowNs() / MS, world.trace().count()));
+  }
+
+  /** Those that have begun. */
+  private List<?> faults() {
+    return Stream.concat(badDisks.stream(), mix.accidents().stream().limit(accidents.size()))
+        .toList();
   }
 
   /** A retry without a back-off must fail its seed, not just make it slow. */
@@ -213,6 +221,20 @@ final class MixedRun {
     requireGoodReplicasUnharmed();
   }
 
+  private void sufferAndHeal(Accident.Kind kind) {
+    pass(200, 1_000);
+    patience.poll(this::staysHealthy, () -> unhealthy().orElse("The cluster never comes to rest"));
+    LOG.info("{}", kind);
+    Accident accident = kind.create();
+    accidents.add(accident);
+    accident.happen(
+        new Accident.Scene(world, cluster, quorum, patience, chance, mix.dataDirectory()));
+    LOG.info("End of {}", kind);
+    new Troubles(world, cluster, quorum).end();
+    patience.resolve(this::unhealthy);
+    requireGoodReplicasUnharmed();
+  }
+
   private void requireHandOver(BadDisk disk) {
     for (SimulatedPartition partition : partitions.subList(0, PlainWorkload.PARTITIONS)) {
       patience.poll(
@@ -224,7 +246,8 @@ final class MixedRun {
   /** Self-repair would otherwise hide a defect that corrupts logs. */
   private void requireGoodReplicasUnharmed() {
     for (ClusterNode node : cluster.brokers()) {
-      if (badDisks.stream().noneMatch(disk -> disk.excuses(node))) {
+      if (badDisks.stream().noneMatch(disk -> disk.excuses(node))
+          && accidents.stream().noneMatch(accident -> accident.excuses(node))) {
         for (Path file : node.volume().fileSizes().keySet()) {
           if (file.toString().contains(".corrupt") || file.toString().contains(".diverged")) {
             throw new Violation("%s has a good disk, and has quarantined %s".formatted(node, file));

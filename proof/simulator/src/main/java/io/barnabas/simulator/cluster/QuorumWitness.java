@@ -40,6 +40,16 @@ final class QuorumWitness {
     return latest.leaderId();
   }
 
+  /** The epoch in which it led. */
+  int epoch() {
+    return latest.leaderEpoch();
+  }
+
+  /** Its node, in a cluster that has lost none. */
+  ClusterNode activeController() {
+    return cluster.broker(leader());
+  }
+
   /** Whether all controllers vote, and no disk that was lost does. */
   boolean seesAllVote() {
     return latest.currentVoters().stream()

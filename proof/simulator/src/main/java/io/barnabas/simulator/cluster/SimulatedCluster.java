@@ -27,6 +27,7 @@ import org.slf4j.LoggerFactory;
  */
 final class SimulatedCluster implements Routes {
   private static final Logger LOG = LoggerFactory.getLogger(SimulatedCluster.class);
+  private static final int TWIN = 500;
 
   private final SimulatedWorld world;
   private final Watch watch;
@@ -70,13 +71,30 @@ final class SimulatedCluster implements Routes {
     Thread.currentThread().setName(name);
   }
 
-  private ClusterNode add(int id) {
+  /** A setting without a value has the product's default, on controllers too. */
+  private Map<String, String> propertiesOf(int id) {
     Map<String, String> properties = shape.properties(id);
-    if (shape.isBroker(id)) {
-      properties.putAll(settings);
-    }
+    settings.forEach(
+        (name, value) -> {
+          if (value.isEmpty()) {
+            properties.remove(name);
+          } else if (shape.isBroker(id)) {
+            properties.put(name, value);
+          }
+        });
     properties.put("unclean.leader.election.enable", Boolean.toString(flaws.electsAnyone()));
-    ClusterNode node = new ClusterNode(world, watch, properties, known -> onImage(id, known));
+    return properties;
+  }
+
+  /** Another machine with a broker's settings and a port of its own. It is off, and no member. */
+  ClusterNode twinOf(ClusterNode broker) {
+    Map<String, String> properties = propertiesOf(broker.id());
+    properties.put("listeners", "PLAINTEXT://127.0.0.1:" + ClusterShape.brokerPort(TWIN));
+    return new ClusterNode(world, watch, properties, _ -> {});
+  }
+
+  private ClusterNode add(int id) {
+    ClusterNode node = new ClusterNode(world, watch, propertiesOf(id), known -> onImage(id, known));
     node.volume().setFaults(flaws.disks());
     nodes.put(id, node);
     return node;

@@ -161,6 +161,7 @@ final class Troubles {
     for (ClusterNode node : cluster.nodes()) {
       cluster.nodes().forEach(other -> link(node, other).heal());
       node.makeRoom();
+      node.volume().slowSyncsBy(0);
       node.start();
     }
   }

@@ -18,7 +18,8 @@ public final class CompactedMoves implements Simulation {
             Mix.of(seed).shape(),
             EnumSet.of(Feature.COMPACTION, Feature.REASSIGNMENT),
             List.of(Troubles.Kind.POWER_CUT),
-            Collections.nCopies(4, BadDisk.Kind.NONE));
+            Collections.nCopies(4, BadDisk.Kind.NONE),
+            List.of());
     return new MixedRun(seed, mix).run();
   }
 }

@@ -2,6 +2,7 @@ package io.barnabas.simulator.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.barnabas.log.DataLoss;
 import io.barnabas.protocol.ErrorCode;
@@ -20,6 +21,8 @@ import java.util.regex.Pattern;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.slf4j.LoggerFactory;
 
 class MixedSimulationTest {
@@ -42,6 +45,18 @@ class MixedSimulationTest {
                 Mix.of(seed).has(Feature.SHARES)
                     ? SOUND.run(seed)
                     : new Simulation.Outcome(0, "no share group"));
+  }
+
+  /** Each accident by itself; {@code -Daccident=NAME} chooses one. */
+  @ParameterizedTest
+  @EnumSource
+  @Tag("long")
+  void everyAccidentIsSurvived(Accident.Kind kind) {
+    assumeTrue(System.getProperty("accident", kind.name()).equals(kind.name()));
+    SeedRange.fromProperties(5)
+        .run(
+            "MixedSimulationTest",
+            DefectLog.watching(seed -> new MixedRun(seed, Mix.of(seed).withOnly(kind)).run()));
   }
 
   @Test

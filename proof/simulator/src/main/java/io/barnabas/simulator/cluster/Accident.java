@@ -1,0 +1,68 @@
+package io.barnabas.simulator.cluster;
+
+import io.barnabas.environment.simulated.SeededRandomness;
+import io.barnabas.environment.simulated.SimulatedWorld;
+import io.barnabas.simulator.Patience;
+import java.nio.file.Path;
+import java.util.function.Supplier;
+
+/**
+ * Something that happens to a healthy cluster under load, told from beginning to end. Afterwards
+ * the run starts all nodes, mends links and disks, and requires that the cluster heals.
+ */
+interface Accident {
+  /** Lets time pass, and throws a violation if the cluster does not cope meanwhile. */
+  void happen(Scene scene);
+
+  /** Whether a node has a reason in this accident to give a log up. */
+  default boolean excuses(ClusterNode node) {
+    return false;
+  }
+
+  /** To add an accident, add its line. */
+  enum Kind {
+    CLONED_NODE(ClonedNode::new),
+    SLOW_SYNCS(() -> Accidents::slowSyncs),
+    ONE_WAY_PARTITION(() -> Accidents::oneWayPartition),
+    CLOCK_JUMP(() -> Accidents::clockJump),
+    FULL_CONTROLLER_DISK(() -> Accidents::fullControllerDisk);
+
+    @SuppressWarnings("ImmutableEnumChecker") // it has no state
+    private final Supplier<Accident> factory;
+
+    Kind(Supplier<Accident> factory) {
+      this.factory = factory;
+    }
+
+    Accident create() {
+      return factory.get();
+    }
+  }
+
+  /**
+   * What an accident works with.
+   *
+   * @param dataDirectory where the brokers have their partitions
+   */
+  record Scene(
+      SimulatedWorld world,
+      SimulatedCluster cluster,
+      QuorumWitness quorum,
+      Patience patience,
+      SeededRandomness chance,
+      Path dataDirectory) {
+    void pass(int minMs, int maxMs) {
+      patience.waitFor(() -> false, (minMs + chance.nextInt(maxMs - minMs)) * 1_000_000L);
+    }
+
+    /** Kills the active controller, starts it again, and waits for the next epoch's leader. */
+    void restartActiveController() {
+      int epoch = quorum.epoch();
+      ClusterNode active = quorum.activeController();
+      active.end(chance.chance(500));
+      pass(0, 500);
+      active.start();
+      patience.poll(() -> quorum.epoch() > epoch, () -> "No controller is elected");
+    }
+  }
+}
