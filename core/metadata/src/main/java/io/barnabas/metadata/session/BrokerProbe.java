@@ -11,6 +11,7 @@ import io.barnabas.protocol.message.ApiVersionsRequest;
 import io.barnabas.protocol.message.ApiVersionsResponse;
 import java.net.ConnectException;
 import java.net.InetSocketAddress;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
@@ -29,8 +30,18 @@ public final class BrokerProbe {
 
   private final Shard shard;
   private final Transport transport;
+  private final String listener;
 
+  /** For a node that does not know the inter-broker listener. */
   public BrokerProbe(Shard shard, Transport transport) {
+    this(shard, transport, "");
+  }
+
+  /**
+   * @param listener the inter-broker listener's name; those for clients may refuse other nodes
+   */
+  public BrokerProbe(Shard shard, Transport transport, String listener) {
+    this.listener = listener;
     this.shard = shard;
     this.transport = transport;
   }
@@ -46,9 +57,21 @@ public final class BrokerProbe {
     return probe(broker).thenApply(result -> result == Result.ALIVE);
   }
 
+  /** A dedicated controller may not know the listener's name: then all have to refuse. */
   CompletionStage<Result> probe(BrokerRegistration broker) {
+    Endpoint named = broker.endpoint(listener);
+    CompletionStage<Result> result = CompletableFuture.completedStage(Result.GONE);
+    for (Endpoint endpoint : named == null ? broker.endpoints() : List.of(named)) {
+      result =
+          result.thenCompose(
+              last ->
+                  last == Result.GONE ? probe(endpoint) : CompletableFuture.completedStage(last));
+    }
+    return result;
+  }
+
+  private CompletionStage<Result> probe(Endpoint endpoint) {
     CompletableFuture<Result> answer = new CompletableFuture<>();
-    Endpoint endpoint = broker.endpoints().getFirst();
     look(InetSocketAddress.createUnresolved(endpoint.host(), endpoint.port()), 1, answer);
     return answer;
   }

@@ -5,6 +5,7 @@ import io.barnabas.environment.Timers.Timer;
 import io.barnabas.metadata.controller.Command;
 import io.barnabas.metadata.controller.Controller;
 import io.barnabas.metadata.image.BrokerRegistration;
+import io.barnabas.metadata.image.BrokerRegistration.Endpoint;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.message.BrokerHeartbeatRequest;
 import io.barnabas.protocol.message.BrokerHeartbeatResponse;
@@ -107,23 +108,33 @@ public final class BrokerSessions {
   @SuppressWarnings("unchecked")
   public <R> CompletionStage<R> submit(Command<R> command) {
     return switch (command) {
-      case Command.RegisterBroker it -> (CompletionStage<R>) register(it.request());
+      case Command.RegisterBroker it -> (CompletionStage<R>) register(it.request(), true);
       case Command.BrokerHeartbeat it -> (CompletionStage<R>) heartbeat(it.request());
       default -> controller.submit(command);
     };
   }
 
   /**
-   * Registers a broker, unless another process with its id is alive. One that has said nothing to
-   * this controller does not count: after a power cut all come back at once, with new processes.
+   * Registers a broker, unless another process with its id may be alive. A node that comes back
+   * with its directories and addresses waits for no session: after a power cut all come back at
+   * once.
    */
   public CompletionStage<BrokerRegistrationResponse> register(BrokerRegistrationRequest request) {
+    return register(request, false);
+  }
+
+  private CompletionStage<BrokerRegistrationResponse> register(
+      BrokerRegistrationRequest request, boolean isOwn) {
     BrokerRegistration known = controller.image().brokers().get(request.brokerId());
+    BrokerSession session = sessions.get(request.brokerId());
     boolean isTaken =
         known != null
+            && session != null
             && !known.isFenced()
             && !known.incarnationId().equals(request.incarnationId())
-            && isHeard(known);
+            && (session.isHeard()
+                || session.isLookingForController()
+                || !(isOwn || isSameNode(known, request)));
     return isTaken
         ? CompletableFuture.completedStage(
             new BrokerRegistrationResponse()
@@ -131,9 +142,12 @@ public final class BrokerSessions {
         : controller.submit(new Command.RegisterBroker(request));
   }
 
-  private boolean isHeard(BrokerRegistration broker) {
-    BrokerSession session = sessions.get(broker.id());
-    return session != null && session.isHeard();
+  private static boolean isSameNode(BrokerRegistration known, BrokerRegistrationRequest request) {
+    return request.logDirs().containsAll(known.logDirs())
+        && request.listeners().stream()
+            .map(it -> new Endpoint(it.name(), it.host(), it.port(), it.securityProtocol()))
+            .toList()
+            .equals(known.endpoints());
   }
 
   /** Takes a sign of life. */

@@ -95,7 +95,7 @@ public final class ActiveController implements ControllerLink {
             home,
             own,
             config.cluster().sessionTimeoutMs(),
-            new BrokerProbe(home, network.toBrokers()),
+            new BrokerProbe(home, network.toBrokers(), config.interBrokerListener()),
             new FailureDetection(config).shortensSessions());
     return new ActiveController(home, network.toControllers(), config, own, sessions, store);
   }

@@ -54,7 +54,7 @@ final class QuorumContact {
 
   void start(Transport toBrokers) {
     if (!config.cluster().isAlone()) {
-      check(new BrokerProbe(home, toBrokers));
+      check(new BrokerProbe(home, toBrokers, config.interBrokerListener()));
     }
   }
 

@@ -20,6 +20,7 @@ import io.barnabas.protocol.login.TokenVerifier;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -119,7 +120,12 @@ public final class SecuredNetwork implements Network, AutoCloseable {
 
   @Override
   public Transport toBrokers() {
-    return loggedIn(started.interBrokerListener(), BROKERS_MECHANISM);
+    String listener = started.interBrokerListener();
+    // A dedicated controller need not know the brokers' listeners. It only probes them.
+    return started.cluster().isBroker()
+            || started.listeners().protocols().containsKey(listener.toUpperCase(Locale.ROOT))
+        ? loggedIn(listener, BROKERS_MECHANISM)
+        : plain;
   }
 
   @Override

@@ -10,6 +10,7 @@ import io.barnabas.environment.simulated.SimulatedVolume;
 import io.barnabas.environment.simulated.SimulatedWorld;
 import io.barnabas.metadata.config.BrokerConfig;
 import io.barnabas.metadata.config.HostDefaults;
+import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.protocol.primitive.Uuid;
 import io.barnabas.quorum.InitialVoters;
 import java.net.InetSocketAddress;
@@ -39,6 +40,7 @@ public final class SimulatedQuorum {
     private final SimulatedVolume volume;
     private SimulatedProcess process;
     private Broker broker;
+    private ClusterImage image;
 
     Machine(SimulatedVolume volume) {
       this.volume = volume;
@@ -112,7 +114,22 @@ public final class SimulatedQuorum {
     for (int node : nodes) {
       starting.put(node, begin(node, Map.of()));
     }
-    starting.forEach((node, started) -> machines.get(node).broker = await(started));
+    starting.forEach(
+        (node, started) -> {
+          Machine machine = machines.get(node);
+          machine.broker = await(started);
+          machine.broker.follow(image -> machine.image = image);
+        });
+  }
+
+  /** The metadata of a node that {@link #start} has started. */
+  public ClusterImage image(int node) {
+    return machines.get(node).image;
+  }
+
+  /** Starts another machine with a node's id, and ports and a directory of its own. */
+  public CompletableFuture<Broker> beginDuplicate(int machine, int node) {
+    return begin(machine, Map.of("node.id", Integer.toString(node)));
   }
 
   /** Starts a node as a cluster by itself, without a word of controllers. */
@@ -141,7 +158,7 @@ public final class SimulatedQuorum {
         BrokerConfig.parse(properties, new HostDefaults(1, SimulatedBroker.LOG_DIR.toString()));
     machine.process = world.start(machine.volume, 1);
     if (isNew && !quorum.containsKey("controller.quorum.auto.join.enable")) {
-      format(machine.process, node);
+      format(machine.process, config.nodeId(), directoryId(node));
     }
     return Broker.start(
             config,
@@ -151,11 +168,11 @@ public final class SimulatedQuorum {
         .toCompletableFuture();
   }
 
-  private void format(SimulatedProcess process, int node) {
+  private void format(SimulatedProcess process, int node, Uuid directory) {
     ByteBuffer owner =
         StandardCharsets.UTF_8.encode(
             "version=1\ncluster.id=simulated\nnode.id=%d\ndirectory.id=%s\n"
-                .formatted(node, directoryId(node)));
+                .formatted(node, directory));
     await(
         process
             .shards()

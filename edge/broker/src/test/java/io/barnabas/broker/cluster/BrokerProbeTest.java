@@ -1,0 +1,88 @@
+package io.barnabas.broker.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.barnabas.broker.simulated.SimulatedCluster;
+import io.barnabas.broker.simulated.SimulatedQuorum;
+import io.barnabas.broker.simulated.Warnings;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The first advertised listener refuses the controller. All times are simulated ones. */
+class BrokerProbeTest {
+  private static final long MS_NS = 1_000_000;
+  private static final List<Integer> NODES = List.of(1, 2, 3);
+
+  /** Nobody listens there, as at a port that only the Docker host has. */
+  private static final int UNMAPPED = 30_000;
+
+  private final Warnings warnings = new Warnings();
+
+  @AfterEach
+  void close() {
+    warnings.close();
+  }
+
+  private static Map<String, String> listeners(int node, int internalPort, String more) {
+    return Map.of(
+        "listeners",
+        "HOST://127.0.0.1:%d,INTERNAL://127.0.0.1:%d%s"
+            .formatted(11_000 + node, 10_000 + node, more),
+        "advertised.listeners",
+        "HOST://localhost:%d,INTERNAL://127.0.0.1:%d".formatted(UNMAPPED + node, internalPort),
+        "listener.security.protocol.map",
+        "HOST:PLAINTEXT,INTERNAL:PLAINTEXT,CONTROLLER:PLAINTEXT",
+        "inter.broker.listener.name",
+        "INTERNAL");
+  }
+
+  private static SimulatedQuorum combined(int internalPorts) {
+    SimulatedQuorum cluster = SimulatedQuorum.ofVoters(7, 3);
+    NODES.stream()
+        .map(
+            node ->
+                cluster.begin(
+                    node,
+                    listeners(
+                        node,
+                        internalPorts + node,
+                        ",CONTROLLER://127.0.0.1:" + SimulatedQuorum.controllerPort(node))))
+        .toList()
+        .forEach(cluster::await);
+    cluster.world().runFor(2_000 * MS_NS);
+    return cluster;
+  }
+
+  private static SimulatedCluster dedicated(int internalPorts) {
+    SimulatedCluster cluster = new SimulatedCluster(7);
+    NODES.forEach(
+        node -> cluster.await(cluster.begin(node, listeners(node, internalPorts + node, ""))));
+    cluster.world().runFor(2_000 * MS_NS);
+    return cluster;
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {1, 2, 3})
+  void onlyTheKilledNodeIsFencedAndAtOnce(int killed) {
+    SimulatedQuorum cluster = combined(10_000);
+    cluster.kill(killed);
+
+    cluster.world().runFor(900 * MS_NS);
+    assertThat(warnings.with("Broker " + killed + " is fenced")).hasSize(1);
+    cluster.world().runFor(12_000 * MS_NS);
+    assertThat(warnings.with("is fenced")).hasSize(1);
+  }
+
+  @Test
+  void aDedicatedControllerFindsTheListenerThatItReaches() {
+    SimulatedCluster cluster = dedicated(10_000);
+    cluster.kill(2);
+    cluster.world().runFor(500 * MS_NS);
+
+    assertThat(warnings.with("is fenced")).singleElement().asString().contains("Broker 2");
+  }
+}

@@ -1,0 +1,103 @@
+package io.barnabas.broker.cluster;
+
+import static io.barnabas.broker.simulated.SimulatedCluster.CONTROLLER;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.barnabas.broker.Broker;
+import io.barnabas.broker.simulated.SimulatedBroker;
+import io.barnabas.broker.simulated.SimulatedCluster;
+import io.barnabas.broker.simulated.SimulatedQuorum;
+import io.barnabas.broker.simulated.Warnings;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** A second process has the id of a live broker. All times are simulated ones. */
+class DuplicateBrokerTest {
+  private static final long MS_NS = 1_000_000;
+
+  private final SimulatedCluster cluster = new SimulatedCluster(7);
+  private final Warnings warnings = new Warnings();
+
+  @AfterEach
+  void close() {
+    warnings.close();
+  }
+
+  private void pass(long ms) {
+    cluster.world().runFor(ms * MS_NS);
+  }
+
+  private CompletableFuture<Broker> startWithDuplicate(boolean hasSameDirectory, int advertised)
+      throws IOException {
+    cluster.start(1);
+    CompletableFuture<Broker> second =
+        cluster.begin(
+            2,
+            Map.of(
+                "node.id",
+                "1",
+                "advertised.listeners",
+                "PLAINTEXT://127.0.0.1:" + SimulatedCluster.port(advertised)));
+    if (hasSameDirectory) {
+      Path owner = SimulatedBroker.LOG_DIR.resolve("meta.properties");
+      cluster.volume(2).createDirectories(SimulatedBroker.LOG_DIR);
+      cluster.volume(2).replace(owner, cluster.volume(1).readFully(owner));
+    }
+    pass(3_000);
+    return second;
+  }
+
+  @ParameterizedTest
+  @CsvSource({"false, 2", "false, 1", "true, 2", "true, 1"})
+  void theLiveBrokerKeepsItsIdThoughTheOtherFindsTheControllerFirst(
+      boolean hasSameDirectory, int advertised) throws IOException {
+    CompletableFuture<Broker> second = startWithDuplicate(hasSameDirectory, advertised);
+    cluster.kill(CONTROLLER);
+    pass(5_000);
+    cluster.link(1, CONTROLLER).slowBy(150 * MS_NS);
+    cluster.start(CONTROLLER);
+    pass(15_000);
+
+    assertThat(second).isNotDone();
+    assertThat(warnings.with("is fenced")).isEmpty();
+  }
+
+  @Test
+  void brokersThatComeBackFromAPowerCutWaitForNoSession() {
+    cluster.start(1, 2);
+    cluster.kill(CONTROLLER);
+    cluster.kill(1);
+    cluster.kill(2);
+    long startNs = cluster.world().nowNs();
+    cluster.start(CONTROLLER, 1, 2);
+
+    assertThat((cluster.world().nowNs() - startNs) / MS_NS).isLessThan(2_000);
+    assertThat(warnings.with("Another broker")).isEmpty();
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {1, 2})
+  void aSecondControllerDoesNotGetTheBrokersIdEither(int restarted) {
+    SimulatedQuorum quorum = SimulatedQuorum.ofVoters(7, 3);
+    quorum.start(1, 2, 3);
+    CompletableFuture<Broker> second = quorum.beginDuplicate(4, 3);
+    quorum.world().runFor(3_000 * MS_NS);
+    for (int node : new int[] {restarted, 3 - restarted}) {
+      quorum.kill(node);
+      quorum.world().runFor(3_000 * MS_NS);
+      quorum.start(node);
+    }
+    quorum.world().runFor(10_000 * MS_NS);
+
+    assertThat(second.state()).isNotEqualTo(Future.State.SUCCESS);
+    assertThat(warnings.with("Broker 3 is fenced")).isEmpty();
+  }
+}
