@@ -192,7 +192,13 @@ final class RaftNode implements RaftThread.Pollable {
 
   @Override
   public void poll() {
+    long writes = guard().file().writes();
+    long startMs = time.milliseconds();
     client().poll();
+    long nowMs = time.milliseconds();
+    if (guard().file().writes() != writes && nowMs > startMs) {
+      RaftAccess.allowForDisk(client(), nowMs, nowMs - startMs);
+    }
     Objects.requireNonNull(log).requireReadable();
     RaftAccess.rereadVotersAfterTruncation(client());
     peers.flush();

@@ -11,6 +11,7 @@ import java.util.Optional;
 import org.apache.kafka.raft.ElectionState;
 import org.apache.kafka.raft.QuorumStateStore;
 import org.apache.kafka.server.common.KRaftVersion;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -24,6 +25,11 @@ public final class ElectionFile implements QuorumStateStore {
 
   /** Written after the file, and before the node acts on what it says. */
   private final ChecksummedFile backup;
+
+  /** What both files durably hold; null where that is not known. */
+  private @Nullable ByteBuffer written;
+
+  private long writes;
 
   public ElectionFile(Volume volume, Path folder) {
     this.volume = volume;
@@ -77,12 +83,23 @@ public final class ElectionFile implements QuorumStateStore {
   @Override
   public void writeElectionState(ElectionState state, KRaftVersion version) {
     ByteBuffer json = ElectionJson.encode(state, version.quorumStateVersion());
+    if (json.equals(written)) {
+      return; // a pre-vote changes nothing
+    }
     try {
+      written = null;
       volume.replace(file, json.duplicate());
       backup.write(json);
+      written = json;
+      writes++;
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
+  }
+
+  /** How often the state was written. */
+  public long writes() {
+    return writes;
   }
 
   @Override
@@ -92,6 +109,7 @@ public final class ElectionFile implements QuorumStateStore {
 
   @Override
   public void clear() {
+    written = null;
     try {
       volume.delete(file.resolveSibling(backup.name()));
       volume.delete(file);

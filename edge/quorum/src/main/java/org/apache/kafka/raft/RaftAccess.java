@@ -12,6 +12,7 @@ import org.apache.kafka.common.feature.SupportedVersionRange;
 import org.apache.kafka.common.memory.MemoryPool;
 import org.apache.kafka.common.network.ListenerName;
 import org.apache.kafka.common.utils.Time;
+import org.apache.kafka.common.utils.Timer;
 import org.apache.kafka.common.utils.internals.LogContext;
 import org.apache.kafka.raft.internals.KRaftControlRecordStateMachine;
 import org.apache.kafka.server.common.serialization.RecordSerde;
@@ -30,6 +31,14 @@ public final class RaftAccess {
       field(KRaftControlRecordStateMachine.class, "nextOffset", long.class);
   private static final VarHandle HAS_FETCHED =
       field(FollowerState.class, "hasFetchedFromLeader", boolean.class);
+
+  private static final VarHandle UNATTACHED_TIMER =
+      field(UnattachedState.class, "electionTimer", Timer.class);
+  private static final VarHandle CANDIDATE_TIMER =
+      field(CandidateState.class, "electionTimer", Timer.class);
+  private static final VarHandle LEADER_TIMER =
+      field(LeaderState.class, "checkQuorumTimer", Timer.class);
+  private static final long MAX_EXTENDED_MS = 10_000;
 
   private RaftAccess() {}
 
@@ -111,6 +120,34 @@ public final class RaftAccess {
         follower.overrideFetchTimeout(nowMs, timeoutMs);
       }
     }
+  }
+
+  /**
+   * Extends the running timeout after a write of the election state. The library starts its timers
+   * before that write, and a voter writes twice before it responds. Longer timeouts are always
+   * safe.
+   */
+  public static void allowForDisk(KafkaRaftClient<?> client, long nowMs, long writeMs) {
+    QuorumState quorum = client.quorum();
+    if (quorum.isFollower()) {
+      FollowerState follower = quorum.followerStateOrThrow();
+      follower.overrideFetchTimeout(nowMs, extended(follower.remainingFetchTimeMs(nowMs), writeMs));
+    } else if (quorum.isCandidate()) {
+      extend((Timer) CANDIDATE_TIMER.get(quorum.candidateStateOrThrow()), nowMs, writeMs);
+    } else if (quorum.isUnattachedAndVoted()) {
+      extend((Timer) UNATTACHED_TIMER.get(quorum.unattachedStateOrThrow()), nowMs, writeMs);
+    } else if (quorum.isLeader()) {
+      extend((Timer) LEADER_TIMER.get(quorum.leaderStateOrThrow()), nowMs, writeMs);
+    }
+  }
+
+  private static void extend(Timer timer, long nowMs, long writeMs) {
+    timer.update(nowMs);
+    timer.reset(extended(timer.remainingMs(), writeMs));
+  }
+
+  private static long extended(long remainingMs, long writeMs) {
+    return Math.max(remainingMs, Math.min(remainingMs + 3 * writeMs, MAX_EXTENDED_MS));
   }
 
   /**
