@@ -1,29 +1,35 @@
 package io.barnabas.schema;
 
 import com.google.protobuf.Descriptors.FileDescriptor;
+import io.barnabas.environment.Internal;
+import io.barnabas.schema.protobuf.ProtoFile;
 import io.barnabas.schema.protobuf.ProtobufComparison;
 import io.barnabas.schema.protobuf.ProtobufParser;
 import java.util.List;
 
-/** A Protobuf file. Its text and its descriptor have the same canonical form, which is text. */
+/** A Protobuf file. Its canonical form is text, in which every message keeps its index. */
 public final class ProtobufSchema implements ParsedSchema {
-  private final FileDescriptor descriptor;
+  private final ProtoFile file;
   private final SchemaText canonical;
   private final SchemaText normalized;
   private final long heapBytes;
 
   ProtobufSchema(Sources sources, boolean strict) throws InvalidSchemaException {
-    ProtobufParser.Parsed parsed =
-        ProtobufParser.parse(sources.text(), sources.referenced(), strict);
-    descriptor = parsed.descriptor();
-    canonical = sources.canonical(parsed.canonical());
-    normalized = sources.normalized(parsed.normalized());
-    heapBytes = 1000 + 6 * sources.characters() + parsed.heapBytes();
+    file = ProtobufParser.read(sources.text(), sources.referenced(), strict);
+    canonical = sources.canonical(file.canonical());
+    normalized = sources.normalized(file.normalized());
+    heapBytes = 1000 + 6 * sources.characters() + file.heapBytes();
   }
 
-  /** Messages are in their declared order, which the message indexes of a record count on. */
+  /** Laid out as by protoc: the entry type of a map stands among the nested messages. */
   public FileDescriptor descriptor() {
-    return descriptor;
+    return file.descriptor();
+  }
+
+  /** What the descriptor does not say of the file. */
+  @Internal
+  public ProtoFile file() {
+    return file;
   }
 
   @Override
@@ -39,15 +45,13 @@ public final class ProtobufSchema implements ParsedSchema {
   /** The format {@code serialized} is the file's descriptor in Base64. */
   @Override
   public String formatted(String format) {
-    return format.equalsIgnoreCase("serialized")
-        ? ProtobufParser.serialize(descriptor)
-        : canonical.schema();
+    return format.equalsIgnoreCase("serialized") ? file.serialized() : canonical.schema();
   }
 
   @Override
   public List<String> whyCannotRead(ParsedSchema writer) {
     return writer instanceof ProtobufSchema other
-        ? ProtobufComparison.whyCannotRead(descriptor, other.descriptor)
+        ? ProtobufComparison.whyCannotRead(descriptor(), other.descriptor())
         : SchemaParser.differentTypes(this, writer);
   }
 

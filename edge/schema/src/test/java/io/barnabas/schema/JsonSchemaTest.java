@@ -113,10 +113,11 @@ class JsonSchemaTest {
   }
 
   @Test
-  void aPatternBeyondRe2IsRegisteredAndComparedButPassesNoString() throws Exception {
+  void aPatternWithLookAheadIsMatchedAndCompared() throws Exception {
     ParsedSchema schema = json.parse("{'not':{'type':'string','pattern':'^(?!a)'}}");
     assertThat(violations(schema, "1")).isEmpty();
-    Schemas.assertReason(violations(schema, "'a'"), "cannot be validated: the pattern ^(?!a)");
+    assertThat(violations(schema, "'a'")).isEmpty();
+    assertThat(violations(schema, "'b'")).isNotEmpty();
     assertThat(json.whyCannotRead("{'pattern':'^(?!a)'}", "{'pattern':'^(?!a)','minLength':1}"))
         .isEmpty();
     assertThat(json.whyCannotRead("{'pattern':'^(?!a)'}", "{'const':'a'}")).isNotEmpty();
@@ -182,6 +183,7 @@ class JsonSchemaTest {
       'uniqueItems':true         | 'type':'array'             | uniqueItems
       'oneOf':[{'type':'null'},{CLOSED,A}] | 'oneOf':[{'type':'null'},{CLOSED}] |
       'oneOf':[{'type':'null'},{CLOSED}]   | 'oneOf':[{'type':'null'},{CLOSED,A}] | the property "a"
+      'oneOf':[{OPEN,A},{OPEN,'required':['b']}] | 'oneOf':[{OPEN,A}] |
       'oneOf':[{'type':'null'},{'type':'string'}] | 'type':'string' |
       'oneOf':[{'type':'integer'},{'type':'number'}] | 'type':'integer' | may match both
       'oneOf':[{CLOSED,A,'required':['a']},{OPEN,'required':['b']}] | CLOSED,A,'required':['a'] |

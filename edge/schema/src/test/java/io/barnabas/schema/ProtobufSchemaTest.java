@@ -39,11 +39,13 @@ class ProtobufSchemaTest {
   void textAndProtocsDescriptorAreOneSchema(String name) throws Exception {
     ProtobufSchema text = resource(name + ".proto");
     ProtobufSchema compiled = resource(name + ".base64");
-    assertThat(text.canonical().schema()).isEqualTo(compiled.canonical().schema());
     assertThat(text.normalized()).isEqualTo(compiled.normalized());
-    assertThat(text.formatted("serialized")).isEqualTo(compiled.formatted("serialized"));
-    assertThat(protobuf.parse(text.formatted("serialized")).canonical())
-        .isEqualTo(text.canonical());
+    // Only a descriptor declares the entries of maps, and shop has messages behind them.
+    assertThat(text.canonical().equals(compiled.canonical())).isEqualTo(name.equals("legacy"));
+    assertThat(protobuf.parse(compiled.formatted("serialized")).canonical())
+        .isEqualTo(compiled.canonical());
+    assertThat(protobuf.parse(text.formatted("serialized")).normalized())
+        .isEqualTo(text.normalized());
     protobuf.assertStable(text);
   }
 
@@ -66,7 +68,7 @@ class ProtobufSchemaTest {
     var normalized = (ProtobufSchema) SchemaParser.parse(shop.normalized(), protobuf);
     assertThat(normalized.descriptor().getMessageTypes().getFirst().getNestedTypes())
         .extracting(Descriptor::getName)
-        .containsExactly("Line", "HistoryEntry", "Between", "LinesBySkuEntry", "Last");
+        .containsExactly("Line", "Between", "Last", "HistoryEntry", "LinesBySkuEntry");
   }
 
   @Test
@@ -128,7 +130,7 @@ class ProtobufSchemaTest {
   @CsvSource({
     "google/protobuf, any api descriptor duration empty field_mask source_context struct timestamp type wrappers",
     "google/type, calendar_period color date datetime dayofweek decimal expr fraction interval latlng localized_text money month phone_number postal_address quaternion timeofday",
-    "confluent, meta type/decimal types/decimal"
+    "confluent, meta type/decimal type/variant types/decimal"
   })
   void standardImportsNeedNoReference(String folder, String names) throws Exception {
     for (String name : names.split(" ")) {
@@ -194,8 +196,8 @@ class ProtobufSchemaTest {
       message M { optional group G = 1 {} }          | G is a group
       enum E { A = 1; }                              | E must begin with the value 0
       enum E { A = 0; B = 0; }                       | E.B repeats a number
-      import 'other.proto';                          | "other.proto" is neither a standard file nor
-      import '../protobuf/confluent/meta.proto';     | is neither a standard file nor
+      import 'other.proto'; message M { Other o = 1; }                        | "other.proto" is neither a standard file nor
+      import '../protobuf/confluent/meta.proto'; message M { confluent.Meta m = 1; }     | is neither a standard file nor
       message M { int32 a = 1 }                      | line 1: expected ';'
       message M { /* open                            | line 1: unterminated comment
       option go_package = 'open                      | line 1: unterminated string
@@ -255,5 +257,42 @@ class ProtobufSchemaTest {
     String extended = "message M { extensions 5; } extend M { optional string a = 5; }";
     Schemas.assertReason(
         protobuf.whyCannotRead(extended, "message M { optional int32 a = 5; }"), "a (field 5)");
+  }
+
+  @Test
+  void aDeclaredEntryKeepsTheIndexesOfTheMessagesBehindIt() throws Exception {
+    String events =
+        "message Created { string user = 1; } message Cancelled { string reason = 1; } }";
+    String entry =
+        "message TagsEntry { option map_entry = true; string key = 1; string value = 2; }";
+    SchemaText stored =
+        protobuf
+            .parse(PROTO3 + "message Order { repeated TagsEntry tags = 1; " + entry + events)
+            .canonical();
+
+    assertThat(stored.schema())
+        .containsSubsequence("message TagsEntry", "message Created", "message Cancelled");
+    assertThat(stored)
+        .isNotEqualTo(
+            protobuf
+                .parse(PROTO3 + "message Order { map<string, string> tags = 1; " + events)
+                .canonical());
+  }
+
+  @Test
+  void anImportThatServesOnlyOptionsNeedsNoReference() throws Exception {
+    ParsedSchema schema =
+        protobuf.parse(
+            PROTO3
+                + "import 'validate/validate.proto'; message M { string a = 1 [(validate.rules).string.min_len = 1]; }");
+    assertThat(schema.canonical().schema()).contains("validate/validate.proto", "min_len");
+    assertThat(decode(schema.formatted("serialized")).getDependencyList()).isEmpty();
+  }
+
+  @Test
+  void aRequiredFieldCannotBeRemoved() throws Exception {
+    Schemas.assertReason(
+        protobuf.whyCannotRead("message M {}", "message M { required int32 a = 1; }"),
+        "REQUIRED_FIELD_REMOVED");
   }
 }

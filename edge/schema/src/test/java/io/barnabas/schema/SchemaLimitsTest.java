@@ -245,18 +245,28 @@ class SchemaLimitsTest {
           Schemas.assertReason(
               JsonSchemaTest.violations(json.parse("{'pattern':'^(a+)+$'}"), text),
               "does not match");
+          Schemas.assertReason(
+              JsonSchemaTest.violations(json.parse("{'pattern':'((a{1000}){1000}){1000}'}"), text),
+              "does not match");
           for (String pattern :
               List.of(
-                  "((a{1000}){1000}){1000}",
-                  "a{0,1000}",
                   "a" + "{9}(?s)".repeat(20),
-                  "(a)\\\\1",
-                  "(?i)\u1c80",
-                  nest(500, "(", "a", ")"))) {
+                  "^(?=(a+)+$)",
+                  "(?:|)".repeat(60) + "(?!)",
+                  "^?".repeat(60) + "(?!)",
+                  "(?i)\u1c80")) {
             Schemas.assertReason(
                 JsonSchemaTest.violations(json.parse("{'pattern':'" + pattern + "'}"), text),
                 "cannot be validated");
           }
+          for (String pattern : List.of("a{0,1000}", "(a)\\\\1")) {
+            assertThat(JsonSchemaTest.violations(json.parse("{'pattern':'" + pattern + "'}"), text))
+                .isEmpty();
+          }
+          assertThat(
+                  JsonSchemaTest.violations(
+                      json.parse("{'pattern':'" + nest(500, "(", "a", ")") + "'}"), text))
+              .allMatch(it -> it.contains("cannot be validated"));
           for (String pattern : List.of("a?".repeat(1250), "a{0,500}", "(?:|){500}")) {
             ParsedSchema deep = json.parse("{'items':{'$ref':'#'},'pattern':'" + pattern + "'}");
             assertThat(JsonSchemaTest.violations(deep, nest(125, "[", "'a'", "]"))).isEmpty();

@@ -26,7 +26,7 @@ public interface PayloadDecoder {
         AvroDecoder decoder = new AvroDecoder(avro.avro());
         yield payload -> decoder.read(payload.body());
       }
-      case ProtobufSchema protobuf -> new ProtobufPayloads(protobuf.descriptor());
+      case ProtobufSchema protobuf -> new ProtobufPayloads(protobuf.file());
       case JsonSchema _ -> new JsonPayloads();
     };
   }

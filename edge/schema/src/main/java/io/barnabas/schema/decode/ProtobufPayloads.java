@@ -6,9 +6,11 @@ import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Descriptors.FileDescriptor;
 import com.google.protobuf.WireFormat;
 import io.barnabas.console.schema.ProtobufDecoder;
+import io.barnabas.schema.protobuf.ProtoFile;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -16,6 +18,7 @@ import org.jspecify.annotations.Nullable;
 final class ProtobufPayloads implements PayloadDecoder {
   private static final int MAX_CANDIDATES = 32;
 
+  private final ProtoFile source;
   private final FileDescriptor file;
 
   /** For payloads without indexes, in the order of the file. */
@@ -24,8 +27,9 @@ final class ProtobufPayloads implements PayloadDecoder {
   /** Null for a file without messages. */
   private final @Nullable ProtobufDecoder decoder;
 
-  ProtobufPayloads(FileDescriptor file) {
-    this.file = file;
+  ProtobufPayloads(ProtoFile source) {
+    this.source = source;
+    this.file = source.descriptor();
     this.candidates = withNested(file.getMessageTypes()).limit(MAX_CANDIDATES).toList();
     this.decoder = candidates.isEmpty() ? null : new ProtobufDecoder(candidates.getFirst());
   }
@@ -47,9 +51,14 @@ final class ProtobufPayloads implements PayloadDecoder {
     return decoder.read(indexes == null ? firstThatFits(body) : indexed(indexes, body), body);
   }
 
-  /** Where clients count differently the fields decide: a guess would show wrong names. */
+  /**
+   * The message that the schema declares there, as Java's deserializer reads it. Some clients count
+   * map entries otherwise, so where that one does not fit or is unknown, the fields decide.
+   */
   private Descriptor indexed(MessageIndexes indexes, ByteBuffer body) throws IOException {
-    List<Descriptor> types = indexes.in(file);
+    Optional<Descriptor> declared = source.messageAt(indexes.path());
+    List<Descriptor> types =
+        Stream.concat(declared.stream(), indexes.in(file).stream()).distinct().toList();
     if (types.isEmpty()) {
       throw new IOException("it has no message at " + indexes.path());
     }
@@ -57,6 +66,9 @@ final class ProtobufPayloads implements PayloadDecoder {
       return types.getFirst();
     }
     boolean fitsFirst = hasAllFields(types.getFirst(), body);
+    if (fitsFirst && declared.isPresent()) {
+      return declared.get();
+    }
     if (fitsFirst == hasAllFields(types.getLast(), body)) {
       throw new IOException(
           "the message at %s is %s or %s, as clients count maps differently"

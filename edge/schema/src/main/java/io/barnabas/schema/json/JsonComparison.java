@@ -14,7 +14,7 @@ import java.util.stream.Collectors;
 /**
  * Proves that every value of a writer's schema is valid for a reader's. What it cannot prove, it
  * reports as incompatible. The writer is split into {@link Case}s, and each must meet every keyword
- * of the reader.
+ * of the reader. The one exception: an object may match several alternatives of a {@code oneOf}.
  */
 public final class JsonComparison {
   private static final int STEPS_PER_GOAL = 100;
@@ -193,7 +193,8 @@ public final class JsonComparison {
     for (Rule branch : candidates) {
       List<String> why = check(branch, written);
       if (why.isEmpty()) {
-        if (keyword.equals("oneOf")) {
+        // Event types share a topic as a oneOf of open objects, which can never be proven apart.
+        if (keyword.equals("oneOf") && written.kind() != Kind.OBJECT) {
           checkOnly(branch, candidates, written, reasons);
         }
         return;

@@ -10,8 +10,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A pattern of ECMA-262, run by RE2/J in linear time. One with look-around or back-references, or a
- * very large one, is not run at all: schemas may have it, but no string passes it.
+ * A pattern of ECMA-262, run by RE2/J in linear time, or else as a {@link BacktrackingRegex}. One
+ * that neither takes is not run at all: schemas may have it, but no string passes it.
  */
 final class Regex {
   static final int MAX_CHARACTERS = 4096;
@@ -30,7 +30,7 @@ final class Regex {
   static final class NotRunnable extends RuntimeException {
     NotRunnable(String pattern) {
       super(
-          "the pattern " + pattern + " is too large, or needs more than RE2 can do",
+          "the pattern " + pattern + " has an unsupported syntax, or repeats a group too often",
           null,
           false,
           false);
@@ -39,6 +39,7 @@ final class Regex {
 
   private final String source;
   private final com.google.re2j.@Nullable Pattern compiled;
+  private final @Nullable BacktrackingRegex fallback;
   private final long size;
 
   Regex(String source) {
@@ -46,11 +47,12 @@ final class Regex {
     String translated = translate(source);
     long estimate = size(source);
     compiled = estimate > MAX_SIZE || mayFoldForever(source) ? null : compile(translated);
-    size = compiled == null ? 0 : estimate;
+    fallback = compiled == null ? BacktrackingRegex.of(translated).orElse(null) : null;
+    size = compiled == null ? (fallback == null ? 0 : 2L * translated.length()) : estimate;
   }
 
   boolean isRunnable() {
-    return compiled != null;
+    return compiled != null || fallback != null;
   }
 
   /** Whether it is a pattern at all. The JDK only parses it. */
@@ -79,11 +81,23 @@ final class Regex {
 
   boolean find(String text, Budget budget) {
     if (compiled == null) {
-      throw new NotRunnable(source);
+      return backtrack(text, budget);
     }
     // At worst the matcher has a thread for each instruction, at each character.
     budget.spend(1 + (text.length() + 1L) * size / 32);
     return compiled.matcher(text).find();
+  }
+
+  private boolean backtrack(String text, Budget budget) {
+    if (fallback == null) {
+      throw new NotRunnable(source);
+    }
+    try {
+      return fallback.find(text, budget);
+    } catch (StackOverflowError _) {
+      // The JDK recurses for each repeat of a group. Its matcher shares no state.
+      throw new NotRunnable(source);
+    }
   }
 
   private static com.google.re2j.@Nullable Pattern compile(String pattern) {

@@ -11,23 +11,30 @@ import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Descriptors.FileDescriptor;
 import com.google.protobuf.Descriptors.MethodDescriptor;
 import com.google.protobuf.Descriptors.ServiceDescriptor;
+import com.google.protobuf.Message;
 
 /** Completes a descriptor that was read from text: full names for types, and encoded options. */
 final class ProtoLinker {
   private final ProtoOptions options;
+  private final boolean strict;
 
-  private ProtoLinker(FileDescriptor draft) {
+  private ProtoLinker(FileDescriptor draft, boolean strict) {
+    this.strict = strict;
     options = new ProtoOptions(draft);
   }
 
-  static FileDescriptorProto link(FileDescriptor draft) {
-    return new ProtoLinker(draft).file(draft);
+  static FileDescriptorProto link(FileDescriptor draft, boolean strict) {
+    return new ProtoLinker(draft, strict).file(draft);
+  }
+
+  private void interpret(Message.Builder values, String scope) {
+    options.interpret(values, scope, strict);
   }
 
   private FileDescriptorProto file(FileDescriptor draft) {
     FileDescriptorProto.Builder file = draft.toProto().toBuilder();
     if (file.hasOptions()) {
-      options.interpret(file.getOptionsBuilder(), draft.getPackage());
+      interpret(file.getOptionsBuilder(), draft.getPackage());
     }
     draft
         .getMessageTypes()
@@ -46,7 +53,7 @@ final class ProtoLinker {
 
   private void message(Descriptor draft, DescriptorProto.Builder message) {
     if (message.hasOptions()) {
-      options.interpret(message.getOptionsBuilder(), draft.getFullName());
+      interpret(message.getOptionsBuilder(), draft.getFullName());
     }
     draft
         .getNestedTypes()
@@ -60,12 +67,12 @@ final class ProtoLinker {
         .forEach(field -> field(field, message.getExtensionBuilder(field.getIndex())));
     for (var oneof : message.getOneofDeclBuilderList()) {
       if (oneof.hasOptions()) {
-        options.interpret(oneof.getOptionsBuilder(), draft.getFullName());
+        interpret(oneof.getOptionsBuilder(), draft.getFullName());
       }
     }
     for (var range : message.getExtensionRangeBuilderList()) {
       if (range.hasOptions()) {
-        options.interpret(range.getOptionsBuilder(), draft.getFullName());
+        interpret(range.getOptionsBuilder(), draft.getFullName());
       }
     }
   }
@@ -78,31 +85,31 @@ final class ProtoLinker {
       field.setExtendee("." + draft.getContainingType().getFullName());
     }
     if (field.hasOptions()) {
-      options.interpret(field.getOptionsBuilder(), draft.getFullName());
+      interpret(field.getOptionsBuilder(), draft.getFullName());
     }
   }
 
   private void enumeration(EnumDescriptor draft, EnumDescriptorProto.Builder type) {
     if (type.hasOptions()) {
-      options.interpret(type.getOptionsBuilder(), draft.getFullName());
+      interpret(type.getOptionsBuilder(), draft.getFullName());
     }
     for (var value : type.getValueBuilderList()) {
       if (value.hasOptions()) {
-        options.interpret(value.getOptionsBuilder(), draft.getFullName());
+        interpret(value.getOptionsBuilder(), draft.getFullName());
       }
     }
   }
 
   private void service(ServiceDescriptor draft, ServiceDescriptorProto.Builder service) {
     if (service.hasOptions()) {
-      options.interpret(service.getOptionsBuilder(), draft.getFullName());
+      interpret(service.getOptionsBuilder(), draft.getFullName());
     }
     for (MethodDescriptor rpc : draft.getMethods()) {
       var method = service.getMethodBuilder(rpc.getIndex());
       method.setInputType("." + rpc.getInputType().getFullName());
       method.setOutputType("." + rpc.getOutputType().getFullName());
       if (method.hasOptions()) {
-        options.interpret(method.getOptionsBuilder(), rpc.getFullName());
+        interpret(method.getOptionsBuilder(), rpc.getFullName());
       }
     }
   }

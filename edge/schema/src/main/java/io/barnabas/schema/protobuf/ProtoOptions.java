@@ -11,7 +11,6 @@ import com.google.protobuf.ExtensionRegistry;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Message;
 import com.google.protobuf.TextFormat;
-import com.google.protobuf.UnknownFieldSet;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.util.ArrayList;
@@ -26,7 +25,8 @@ import java.util.regex.Pattern;
 
 /**
  * Converts options between text and their encoding in a descriptor, by the extensions that a file
- * and its imports define. An option that nothing defines is kept as text.
+ * and its imports define. An option that nothing defines is kept if it is text, and dropped if it
+ * is encoded, since it has no name then.
  */
 final class ProtoOptions {
   private static final String UNINTERPRETED = "uninterpreted_option";
@@ -60,8 +60,11 @@ final class ProtoOptions {
     }
   }
 
-  /** Encodes the options that are still text. {@code scope} is the full name of their owner. */
-  void interpret(Message.Builder options, String scope) {
+  /**
+   * Encodes the options that are still text. {@code scope} is the full name of their owner. Unless
+   * {@code strict}, one with an invalid value stays text.
+   */
+  void interpret(Message.Builder options, String scope, boolean strict) {
     admit(options.buildPartial(), scope);
     Descriptor type = options.getDescriptorForType();
     FieldDescriptor uninterpreted = type.findFieldByName(UNINTERPRETED);
@@ -72,9 +75,7 @@ final class ProtoOptions {
       for (Object element : given) {
         UninterpretedOption option = (UninterpretedOption) element;
         Optional<String> text = inTextFormat(option, type, scope);
-        if (text.isPresent()) {
-          TextFormat.merge(text.get(), registry, values);
-        } else {
+        if (text.isEmpty() || !merge(text.get(), values, strict)) {
           options.addRepeatedField(uninterpreted, option);
         }
       }
@@ -82,6 +83,19 @@ final class ProtoOptions {
     } catch (IOException e) {
       throw new IllegalArgumentException(
           "an option of " + owner(scope) + " has an invalid value: " + e.getMessage(), e);
+    }
+  }
+
+  private boolean merge(String text, DynamicMessage.Builder values, boolean strict)
+      throws TextFormat.ParseException {
+    try {
+      TextFormat.merge(text, registry, values);
+      return true;
+    } catch (TextFormat.ParseException e) {
+      if (strict) {
+        throw e;
+      }
+      return false;
     }
   }
 
@@ -158,7 +172,7 @@ final class ProtoOptions {
                 ? "(" + unambiguous(field.getFullName(), scope) + ")"
                 : field.getName();
         values(field, option.getValue())
-            .forEach(value -> printed.add(name + " = " + literal(value, scope)));
+            .forEach(value -> printed.add(name + " = " + literal(value)));
       }
     }
     return printed;
@@ -181,7 +195,6 @@ final class ProtoOptions {
     try {
       DynamicMessage.Builder decoded = DynamicMessage.newBuilder(options.getDescriptorForType());
       decoded.mergeFrom(options.toByteString(), registry);
-      refuseUnknown(decoded.getUnknownFields(), scope);
       return decoded.buildPartial();
     } catch (InvalidProtocolBufferException e) {
       throw new IllegalArgumentException(
@@ -189,26 +202,25 @@ final class ProtoOptions {
     }
   }
 
-  static String literal(Object value, String scope) {
+  static String literal(Object value) {
     return switch (value) {
       case String text -> ProtoTokens.quote(text);
       case ByteString bytes -> ProtoTokens.quote(bytes);
       case EnumValueDescriptor constant ->
           constant.getIndex() < 0 ? Integer.toString(constant.getNumber()) : constant.getName();
-      case Message message -> aggregate(message, scope);
+      case Message message -> aggregate(message);
       default -> value.toString().replace("Infinity", "inf").replace("NaN", "nan");
     };
   }
 
-  private static String aggregate(Message message, String scope) {
-    refuseUnknown(message.getUnknownFields(), scope);
+  private static String aggregate(Message message) {
     StringBuilder text = new StringBuilder("{ ");
     for (Map.Entry<FieldDescriptor, Object> member : message.getAllFields().entrySet()) {
       FieldDescriptor field = member.getKey();
       String name = field.isExtension() ? "[" + field.getFullName() + "]" : field.getName();
       List<String> literals = new ArrayList<>();
       for (Object value : values(field, member.getValue())) {
-        literals.add(literal(value, scope));
+        literals.add(literal(value));
       }
       if (field.isMapField()) {
         Collections.sort(literals);
@@ -230,16 +242,6 @@ final class ProtoOptions {
           values.stream().map(bits -> new BigInteger(Long.toUnsignedString((Long) bits))).toList();
       default -> values;
     };
-  }
-
-  private static void refuseUnknown(UnknownFieldSet unknown, String scope) {
-    if (!unknown.asMap().isEmpty()) {
-      throw new IllegalArgumentException(
-          "no import defines the option numbers "
-              + unknown.asMap().keySet()
-              + " of "
-              + owner(scope));
-    }
   }
 
   private static String owner(String scope) {

@@ -26,27 +26,33 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
- * Prints a file, with full names for types. Messages keep their order, also among the entries of
- * maps, since a record names its message by position. Stored ids depend on this text: keep it.
+ * Prints a file, with full names for types. Every message keeps its index. Stored ids depend on the
+ * canonical text: keep it.
  */
 final class ProtoPrinter {
   private final StringBuilder out = new StringBuilder();
   private final ProtoOptions options;
+  private final MapEntries entries;
+
   private final boolean normalize;
   private final boolean proto3;
   private int depth;
 
-  private ProtoPrinter(FileDescriptor file, boolean normalize) {
+  private ProtoPrinter(FileDescriptor file, MapEntries entries, boolean normalize) {
+    this.entries = entries;
     this.normalize = normalize;
     options = new ProtoOptions(file);
     proto3 = file.toProto().getSyntax().equals("proto3");
+    file(file);
   }
 
-  /** To {@code normalize} is to sort all whose order has no meaning. */
-  static String print(FileDescriptor file, boolean normalize) {
-    ProtoPrinter printer = new ProtoPrinter(file, normalize);
-    printer.file(file);
-    return printer.out.toString();
+  /** Fields, oneofs and nested messages keep their places among each other. */
+  static String canonical(FileDescriptor file, MapEntries entries) {
+    return new ProtoPrinter(file, entries, false).out.toString();
+  }
+
+  static String normalized(FileDescriptor file) {
+    return new ProtoPrinter(file, MapEntries.NONE, true).out.toString();
   }
 
   private void file(FileDescriptor file) {
@@ -114,17 +120,18 @@ final class ProtoPrinter {
 
   /** A map field declares its entry, so the messages before that entry are printed before it. */
   private void members(Descriptor message) {
-    Set<Descriptor> entries =
+    Set<Descriptor> implied =
         message.getFields().stream()
-            .filter(ProtoPrinter::isMap)
+            .filter(this::isMap)
             .map(FieldDescriptor::getMessageType)
             .collect(Collectors.toSet());
-    Queue<Descriptor> nested = new ArrayDeque<>(message.getNestedTypes());
+    Queue<Descriptor> nested =
+        new ArrayDeque<>(!normalize ? message.getNestedTypes() : entries.nested(message));
     Set<OneofDescriptor> printed = new HashSet<>();
     for (FieldDescriptor field : byNumber(message.getFields())) {
       OneofDescriptor oneof = field.getRealContainingOneof();
       if (isMap(field)) {
-        for (Descriptor next = nested.remove(); !entries.contains(next); next = nested.remove()) {
+        for (Descriptor next = nested.remove(); !implied.contains(next); next = nested.remove()) {
           message(next);
         }
       }
@@ -140,9 +147,10 @@ final class ProtoPrinter {
     nested.forEach(this::message);
   }
 
-  /** Confluent's Java client spells entries out; under another name they have to stay so. */
-  private static boolean isMap(FieldDescriptor field) {
+  /** An entry stays declared where an index counts it, or where it has a name of its own. */
+  private boolean isMap(FieldDescriptor field) {
     return field.isMapField()
+        && entries.isImplied(field.getMessageType())
         && !field.isExtension()
         && field.getContainingType().equals(field.getMessageType().getContainingType())
         && field.getMessageType().getName().equals(ProtoText.entryName(field.getName()));
@@ -152,7 +160,7 @@ final class ProtoPrinter {
     List<String> settings = new ArrayList<>();
     if (field.hasDefaultValue()) {
       Object value = ProtoOptions.values(field, field.getDefaultValue()).getFirst();
-      settings.add("default = " + ProtoOptions.literal(value, field.getFullName()));
+      settings.add("default = " + ProtoOptions.literal(value));
     }
     if (!field.getJsonName().equals(ProtoText.camelCase(field.getName()))) {
       settings.add("json_name = " + ProtoTokens.quote(field.getJsonName()));

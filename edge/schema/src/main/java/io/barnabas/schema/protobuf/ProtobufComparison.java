@@ -1,5 +1,7 @@
 package io.barnabas.schema.protobuf;
 
+import static io.barnabas.schema.protobuf.MapEntries.isEntry;
+
 import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.EnumValueDescriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
@@ -19,7 +21,7 @@ import java.util.stream.Collectors;
 
 /**
  * Protobuf's rules for updating a message, and those that Confluent's registry adds: the package
- * and the names of messages stay, and a oneof keeps its fields.
+ * and the names of messages stay, a oneof keeps its fields, and no required field goes.
  */
 public final class ProtobufComparison {
   private record Pair(Descriptor reader, Descriptor writer) {}
@@ -101,6 +103,9 @@ public final class ProtobufComparison {
     Set<String> oneofs =
         reader.getRealOneofs().stream().map(OneofDescriptor::getName).collect(Collectors.toSet());
     for (FieldDescriptor field : writer.getFields()) {
+      if (field.isRequired() && reader.findFieldByNumber(field.getNumber()) == null) {
+        refuse(field, "the writer requires it, and the reader lacks it (REQUIRED_FIELD_REMOVED)");
+      }
       OneofDescriptor oneof = field.getRealContainingOneof();
       if (oneof != null
           && oneofs.contains(oneof.getName())
@@ -183,10 +188,6 @@ public final class ProtobufComparison {
       case STRING, BYTES -> FieldDescriptor.Type.BYTES;
       case FLOAT, DOUBLE, MESSAGE, GROUP -> type;
     };
-  }
-
-  private static boolean isEntry(Descriptor message) {
-    return message.toProto().getOptions().getMapEntry();
   }
 
   private static String slot(FieldDescriptor field) {

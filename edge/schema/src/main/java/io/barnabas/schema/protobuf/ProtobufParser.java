@@ -1,11 +1,13 @@
 package io.barnabas.schema.protobuf;
 
 import com.google.protobuf.DescriptorProtos.FileDescriptorProto;
+import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.DescriptorValidationException;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Descriptors.FileDescriptor;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Message;
+import io.barnabas.environment.Internal;
 import io.barnabas.schema.InvalidSchemaException;
 import io.barnabas.schema.limit.Limits;
 import java.util.Base64;
@@ -15,7 +17,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /** Builds a file and its imports, each from text or from a descriptor in Base64. */
 public final class ProtobufParser {
@@ -27,7 +31,10 @@ public final class ProtobufParser {
   public record Parsed(
       FileDescriptor descriptor, String canonical, String normalized, long heapBytes) {}
 
+  private record Built(FileDescriptor file, MapEntries entries) {}
+
   private final Map<String, String> referenced;
+  private final Set<String> missing = new TreeSet<>();
   private final Map<String, FileDescriptor> built = new HashMap<>();
   private final Set<String> importing = new HashSet<>();
   private final ProtoSize importsSize = new ProtoSize();
@@ -36,35 +43,51 @@ public final class ProtobufParser {
     this.referenced = referenced;
   }
 
-  /** If {@code strict}, the file must also obey the rules that do not matter for reading data. */
+  /**
+   * @deprecated it does not say which map entries the message indexes count; use {@link
+   *     io.barnabas.schema.SchemaParser}
+   */
+  @Deprecated
   public static Parsed parse(String text, Map<String, String> referenced, boolean strict)
       throws InvalidSchemaException {
+    ProtoFile file = read(text, referenced, strict);
+    return new Parsed(file.descriptor(), file.canonical(), file.normalized(), file.heapBytes());
+  }
+
+  /** If {@code strict}, the file must also obey the rules that do not matter for reading data. */
+  @Internal
+  public static ProtoFile read(String text, Map<String, String> referenced, boolean strict)
+      throws InvalidSchemaException {
     try {
-      return new ProtobufParser(referenced).parse(text, strict);
+      return new ProtobufParser(referenced).read(text, strict);
     } catch (RuntimeException e) {
       throw invalid(e);
     }
   }
 
-  private Parsed parse(String text, boolean strict) throws InvalidSchemaException {
+  private ProtoFile read(String text, boolean strict) throws InvalidSchemaException {
     ProtoSize size = new ProtoSize();
-    FileDescriptor file = build(NAME, text, size, strict);
-    String canonical = ProtoPrinter.print(file, false);
+    Built built = build(NAME, text, size, strict);
+    FileDescriptor file = built.file();
+    String canonical = ProtoPrinter.canonical(file, built.entries());
     if (!canonical.equals(text)) {
-      // What is stored is read here once, so that all forms of a schema behave alike.
-      file = build(NAME, canonical, new ProtoSize(), strict);
+      // The canonical text is read here once, so that all forms of a schema behave alike.
+      file = build(NAME, canonical, new ProtoSize(), strict).file();
     }
     long heapBytes = importsSize.heapBytes() + size.heapBytes() + 4L * canonical.length();
-    return new Parsed(file, canonical, ProtoPrinter.print(file, true), heapBytes);
+    return new ProtoFile(file, built.entries(), text, canonical, missing, heapBytes);
   }
 
-  private FileDescriptor build(String name, String text, ProtoSize size, boolean strict)
+  static boolean isSerialized(String text) {
+    return BASE64.matcher(text.strip()).matches() && !text.stripLeading().startsWith("//");
+  }
+
+  private Built build(String name, String text, ProtoSize size, boolean strict)
       throws InvalidSchemaException {
     if (text.isBlank()) {
       throw new InvalidSchemaException("The schema is empty");
     }
-    boolean serialized =
-        BASE64.matcher(text.strip()).matches() && !text.stripLeading().startsWith("//");
+    boolean serialized = isSerialized(text);
     FileDescriptorProto proto =
         (serialized ? deserialize(text) : ProtoText.read(text)).toBuilder().setName(name).build();
     size.add(proto);
@@ -73,37 +96,44 @@ public final class ProtobufParser {
       imports[i] = imported(proto.getDependency(i));
     }
     try {
-      FileDescriptor file = FileDescriptor.buildFrom(proto, imports);
-      if (!serialized) {
-        file = FileDescriptor.buildFrom(ProtoLinker.link(file), imports);
-      }
+      FileDescriptor draft = FileDescriptor.buildFrom(proto, imports);
+      FileDescriptor file =
+          serialized ? draft : FileDescriptor.buildFrom(ProtoLinker.link(draft, strict), imports);
       ProtoRules.check(file, strict);
-      return file;
+      // A text's own map_entry option is not yet interpreted in the draft.
+      Set<String> implied =
+          ProtoRules.messages(draft).stream()
+              .filter(it -> !serialized && MapEntries.isEntry(it))
+              .map(Descriptor::getFullName)
+              .collect(Collectors.toSet());
+      return new Built(file, MapEntries.of(file, it -> !implied.contains(it.getFullName())));
     } catch (DescriptorValidationException e) {
-      throw invalid(e);
+      throw missing.isEmpty()
+          ? invalid(e)
+          : new InvalidSchemaException(
+              "%s The import \"%s\" is neither a standard file nor the name of a reference"
+                  .formatted(invalid(e).getMessage(), String.join("\", \"", missing)));
     }
   }
 
+  /** Files that only define options are rarely registered, so an unknown import is empty. */
   private FileDescriptor imported(String path) throws InvalidSchemaException {
     FileDescriptor known = StandardImports.compiled(path).orElse(built.get(path));
     if (known != null) {
       return known;
     }
     String text =
-        Optional.ofNullable(referenced.get(path))
-            .or(() -> StandardImports.text(path))
-            .orElseThrow(
-                () ->
-                    new InvalidSchemaException(
-                        "The import \""
-                            + path
-                            + "\" is neither a standard file nor the name of a reference"));
+        Optional.ofNullable(referenced.get(path)).or(() -> StandardImports.text(path)).orElse(null);
+    if (text == null) {
+      missing.add(path);
+      text = "syntax = \"proto3\";";
+    }
     if (!importing.add(path)) {
       throw new InvalidSchemaException("The import \"" + path + "\" is cyclic");
     }
     Limits.check(importing.size(), Limits.MAX_REFERENCE_DEPTH, "nested imports");
     try {
-      FileDescriptor file = build(path, text, importsSize, false);
+      FileDescriptor file = build(path, text, importsSize, false).file();
       built.put(path, file);
       importing.remove(path);
       return file;
@@ -139,9 +169,18 @@ public final class ProtobufParser {
     return file.toBuilder().clearSourceCodeInfo().build();
   }
 
-  /** Without the options that no import defines: they have no encoding, and clients refuse them. */
+  /**
+   * @deprecated it may move messages from their indexes; use {@link
+   *     io.barnabas.schema.ParsedSchema#formatted}
+   */
+  @Deprecated
   public static String serialize(FileDescriptor file) {
-    return Base64.getEncoder().encodeToString(withoutTextOptions(file.toProto()).toByteArray());
+    return serialize(file.toProto());
+  }
+
+  /** Without the options that no import defines: they have no encoding, and clients refuse them. */
+  static String serialize(FileDescriptorProto file) {
+    return Base64.getEncoder().encodeToString(withoutTextOptions(file).toByteArray());
   }
 
   private static Message withoutTextOptions(Message message) {

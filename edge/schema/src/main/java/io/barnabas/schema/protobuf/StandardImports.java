@@ -27,7 +27,10 @@ import java.util.stream.Stream;
 final class StandardImports {
   private static final Set<String> BUNDLED =
       Stream.concat(
-              Stream.of("confluent/meta.proto", "confluent/type/decimal.proto"),
+              Stream.of(
+                  "confluent/meta.proto",
+                  "confluent/type/decimal.proto",
+                  "confluent/type/variant.proto"),
               Stream.of(
                       "calendar_period",
                       "color",

@@ -123,7 +123,16 @@ class PayloadDecoderTest {
     assertThat(read(stored, "00 00000001 04 00 08 1005", "")).isEqualTo("{'d':5}");
     assertThat(read(stored, "00 00000001 04 00 02 0805", "")).isEqualTo("{'b':5}");
     assertThat(read(stored, "00 00000001 04 00 04 1005", "")).isEqualTo("{'c':5}");
-    assertThatThrownBy(() -> read(stored, "00 00000001 04 00 06 1005", ""))
+    assertThat(read(stored, "00 00000001 04 00 06 1005", "")).isEqualTo("{'c':5}");
+    ParsedSchema ofFirstRelease =
+        parse(
+            SchemaType.PROTOBUF,
+            parse(
+                    SchemaType.PROTOBUF,
+                    "message M { map<int32, int32> m = 1; message C { optional int32 c = 2; } message D { optional int32 d = 2; } }")
+                .canonical()
+                .schema());
+    assertThatThrownBy(() -> read(ofFirstRelease, "00 00000001 04 00 02 1005", ""))
         .hasMessageContaining("M.C or M.D");
   }
 

@@ -1,0 +1,110 @@
+package io.barnabas.schema.json;
+
+import io.barnabas.schema.limit.Budget;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.regex.PatternSyntaxException;
+
+/**
+ * A pattern that RE2 can't run, such as one with look-ahead. The JDK runs it on a text that charges
+ * each access to a budget. A pattern can also backtrack without reading, so everything that may
+ * match nothing gets an empty look-ahead, at which the JDK asks for the text's length.
+ */
+final class BacktrackingRegex {
+  private static final String PROBE = "(?=)";
+  private static final Pattern TOKEN =
+      Pattern.compile(
+          """
+          (?<repeat> (?: [*+?] | \\{\\d++(?:,\\d*+)?} ) \\?? )
+          | (?<branch> \\| | \\( (?: \\?(?: [:=!] | <[=!] | <\\w++> ) | (?!\\?) ) )
+          | (?<empty> [\\^$] | \\\\(?: [bB] | [1-9]\\d*+ | k<\\w++> ) )
+          | (?<one> \\[ (?: [^\\]\\\\]++ | \\\\[^c] )*+ ]
+              | \\\\(?: [pPx]\\{[\\w=]++} | x\\p{XDigit}{2} | [dDwWtnrf\\W_] )
+              | [^\\\\(\\[] )
+          """,
+          Pattern.COMMENTS | Pattern.DOTALL);
+
+  private final Pattern compiled;
+
+  /** A class is a chain of tests, so a long pattern pays more for a character. */
+  private final int stepsPerAccess;
+
+  private BacktrackingRegex(String probed, int length) {
+    compiled = Pattern.compile(probed);
+    stepsPerAccess = 1 + length / 256;
+  }
+
+  /** Empty for a syntax whose work is not known to be counted, which ECMA-262 does not have. */
+  static Optional<BacktrackingRegex> of(String pattern) {
+    StringBuilder probed = new StringBuilder(PROBE);
+    Matcher token = TOKEN.matcher(pattern);
+    boolean isRepeatable = false;
+    for (int at = 0; at < pattern.length(); at = token.end()) {
+      if (!token.region(at, pattern.length()).lookingAt()
+          || (token.group("repeat") != null && !isRepeatable)) {
+        return Optional.empty();
+      }
+      isRepeatable = token.group("one") != null || token.group("empty") != null;
+      probed.append(forJdk(token));
+    }
+    try {
+      return Optional.of(new BacktrackingRegex(probed.toString(), pattern.length()));
+    } catch (PatternSyntaxException _) {
+      return Optional.empty();
+    }
+  }
+
+  private static String forJdk(Matcher token) {
+    String text = token.group();
+    if (token.group("branch") != null) {
+      return text + PROBE;
+    }
+    if (token.group("empty") != null) {
+      return "(?:" + PROBE + (text.equals("$") ? "\\z" : text) + ")";
+    }
+    return switch (text) {
+      case "." -> "[^\\n\\r\\u2028\\u2029]";
+      case "{" -> "\\{";
+      case ")" -> PROBE + ")";
+      default -> text.replace("&&", "&\\&");
+    };
+  }
+
+  /** Throws {@link Budget.Exceeded}, and {@link StackOverflowError} for a group's many repeats. */
+  boolean find(String text, Budget budget) {
+    return compiled.matcher(new Metered(text, budget)).useTransparentBounds(true).find();
+  }
+
+  private final class Metered implements CharSequence {
+    private final String text;
+    private final Budget budget;
+
+    Metered(String text, Budget budget) {
+      this.text = text;
+      this.budget = budget;
+    }
+
+    @Override
+    public int length() {
+      budget.spend(1);
+      return text.length();
+    }
+
+    @Override
+    public char charAt(int index) {
+      budget.spend(stepsPerAccess);
+      return text.charAt(index);
+    }
+
+    @Override
+    public CharSequence subSequence(int start, int end) {
+      return text.subSequence(start, end);
+    }
+
+    @Override
+    public String toString() {
+      return text;
+    }
+  }
+}

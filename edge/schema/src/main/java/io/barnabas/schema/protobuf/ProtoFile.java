@@ -1,0 +1,103 @@
+package io.barnabas.schema.protobuf;
+
+import com.google.protobuf.DescriptorProtos.FileDescriptorProto;
+import com.google.protobuf.Descriptors.Descriptor;
+import com.google.protobuf.Descriptors.FileDescriptor;
+import io.barnabas.environment.Internal;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/** A parsed file, and the forms in which it is stored, served and compared. Immutable. */
+@Internal
+public final class ProtoFile {
+  private final FileDescriptor descriptor;
+  private final MapEntries entries;
+  private final String text;
+  private final String canonical;
+  private final String normalized;
+  private final Set<String> missingImports;
+  private final long heapBytes;
+
+  /** Whether protoc gives some message another place than its index. */
+  private final boolean isShifted;
+
+  ProtoFile(
+      FileDescriptor descriptor,
+      MapEntries entries,
+      String text,
+      String canonical,
+      Set<String> missingImports,
+      long heapBytes) {
+    this.descriptor = descriptor;
+    this.entries = entries;
+    this.text = text;
+    this.canonical = canonical;
+    this.normalized = ProtoPrinter.normalized(descriptor);
+    this.missingImports = Set.copyOf(missingImports);
+    this.heapBytes = heapBytes;
+    this.isShifted = !MapEntries.of(descriptor, _ -> true).equals(entries);
+  }
+
+  public FileDescriptor descriptor() {
+    return descriptor;
+  }
+
+  public String canonical() {
+    return canonical;
+  }
+
+  /** It declares no entry: a serializer that asks for normalization does not count them. */
+  public String normalized() {
+    return normalized;
+  }
+
+  public long heapBytes() {
+    return heapBytes;
+  }
+
+  /**
+   * Whether it is unknown if records count this text's map entries. The first release stored a
+   * canonical text with {@code map<K, V>}, also for a writer that had declared them.
+   */
+  public boolean hasUnknownIndexes() {
+    return isShifted && text.equals(canonical);
+  }
+
+  /** The message that a path of indexes names; empty if there is none, or that is unknown. */
+  public Optional<Descriptor> messageAt(List<Integer> path) {
+    List<Descriptor> choices = descriptor.getMessageTypes();
+    Descriptor found = null;
+    for (int index : path) {
+      if (index < 0 || index >= choices.size()) {
+        return Optional.empty();
+      }
+      found = choices.get(index);
+      choices = entries.nested(found);
+    }
+    return Optional.ofNullable(found).filter(it -> !MapEntries.isEntry(it) && !hasUnknownIndexes());
+  }
+
+  /** The descriptor in Base64, with each message at its index and only imports that exist. */
+  public String serialized() {
+    FileDescriptorProto parsed = descriptor.toProto();
+    FileDescriptorProto.Builder file =
+        parsed.toBuilder().clearDependency().clearPublicDependency().clearWeakDependency();
+    for (int i = 0; i < parsed.getDependencyCount(); i++) {
+      if (!missingImports.contains(parsed.getDependency(i))) {
+        if (parsed.getPublicDependencyList().contains(i)) {
+          file.addPublicDependency(file.getDependencyCount());
+        } else if (parsed.getWeakDependencyList().contains(i)) {
+          file.addWeakDependency(file.getDependencyCount());
+        }
+        file.addDependency(parsed.getDependency(i));
+      }
+    }
+    if (!hasUnknownIndexes()) {
+      descriptor
+          .getMessageTypes()
+          .forEach(it -> file.setMessageType(it.getIndex(), entries.arranged(it)));
+    }
+    return ProtobufParser.serialize(file.build());
+  }
+}
