@@ -9,6 +9,7 @@ import io.barnabas.console.login.Logins;
 import io.barnabas.console.metrics.PrometheusText;
 import io.barnabas.console.remote.ClusterAddress;
 import io.barnabas.console.web.Answer;
+import io.barnabas.console.web.Endpoint;
 import io.barnabas.console.web.Routes;
 import io.barnabas.console.web.WebServer;
 import java.io.IOException;
@@ -37,7 +38,7 @@ public final class Console implements AutoCloseable {
 
   private Console(ConsoleConfig config, ConsoleHost host, List<ClusterAddress> configured)
       throws IOException {
-    server = WebServer.open(config);
+    server = WebServer.open((Endpoint) config);
     logins =
         new Logins(
             new Administrator(config.file("console.password")),

@@ -5,6 +5,7 @@ import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import com.sun.net.httpserver.HttpsExchange;
 import io.barnabas.client.ClientException;
+import io.barnabas.console.ConsoleConfig;
 import io.barnabas.network.ProcessResources;
 import io.barnabas.network.tls.TlsContext;
 import java.io.BufferedOutputStream;
@@ -67,6 +68,17 @@ public final class WebServer implements AutoCloseable {
         }
       }
     }
+  }
+
+  /**
+   * For programs that were compiled against this signature.
+   *
+   * @deprecated use {@link #open(Endpoint)}
+   */
+  @Deprecated
+  @SuppressWarnings("InlineMeSuggester") // its annotation is not on the class path
+  public static WebServer open(ConsoleConfig config) throws IOException {
+    return open((Endpoint) config);
   }
 
   private static HttpServer create(InetSocketAddress address, Optional<TlsContext> tls)
