@@ -15,6 +15,11 @@ import org.jspecify.annotations.Nullable;
 /**
  * Says how a client reaches brokers, by the settings that Kafka's clients have.
  *
+ * <pre>{@code
+ * Map<String, String> settings = Map.of("security.protocol", "SSL");
+ * ClientSecurity security = ClientSecurity.from(settings::get);
+ * }</pre>
+ *
  * @param tls empty for plaintext
  * @param credentials empty where nobody logs in
  */
