@@ -11,10 +11,12 @@ import io.barnabas.schema.ReferenceResolver;
 import io.barnabas.schema.SchemaParser;
 import io.barnabas.schema.SchemaText;
 import io.barnabas.schema.SchemaType;
+import io.barnabas.schema.protobuf.ProtoFile;
 import java.io.IOException;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeSet;
 
 /** A {@code .proto} file that a user gives to a topic. It is kept as what protoc would make. */
 record ProtoText(FileDescriptor file) {
@@ -24,8 +26,14 @@ record ProtoText(FileDescriptor file) {
   static ProtoText parse(String text) throws IOException {
     try {
       SchemaText schema = new SchemaText(SchemaType.PROTOBUF, text, List.of());
-      return new ProtoText(
-          ((ProtobufSchema) SchemaParser.parse(schema, ReferenceResolver.NONE)).descriptor());
+      ProtoFile parsed =
+          ((ProtobufSchema) SchemaParser.parse(schema, ReferenceResolver.NONE)).file();
+      if (!parsed.missingImports().isEmpty()) {
+        throw new InvalidSchemaException(
+            "it imports more than the standard files: "
+                + String.join(", ", new TreeSet<>(parsed.missingImports())));
+      }
+      return new ProtoText(parsed.descriptor());
     } catch (InvalidSchemaException e) {
       throw new IOException("this is no complete .proto file: " + e.getMessage(), e);
     }

@@ -52,6 +52,11 @@ public final class ProtoFile {
     return normalized;
   }
 
+  /** The imports that are neither standard files nor references, and were taken as empty. */
+  public Set<String> missingImports() {
+    return missingImports;
+  }
+
   public long heapBytes() {
     return heapBytes;
   }
