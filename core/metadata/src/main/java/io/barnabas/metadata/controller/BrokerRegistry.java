@@ -69,7 +69,7 @@ final class BrokerRegistry {
       record.brokerEpoch(image.offset() + 1).fenced(true);
       if (known != null) {
         records.addAll(leftBy(known, request.previousBrokerEpoch()));
-        records.addAll(newEpochs(known));
+        records.addAll(newEpochs(known, request.previousBrokerEpoch()));
       }
     }
     return new ControllerResult<>(
@@ -106,8 +106,9 @@ final class BrokerRegistry {
   }
 
   /** A node that is a cluster by itself has begun them before it opened its logs. */
-  private List<Message> newEpochs(BrokerRegistration known) {
-    return known.isInControlledShutdown() || known.id() == loneNodeId
+  private List<Message> newEpochs(BrokerRegistration known, long rememberedEpoch) {
+    return (known.isInControlledShutdown() && rememberedEpoch == known.epoch())
+            || known.id() == loneNodeId
         ? List.of()
         : NewEpochs.of(image, known.id());
   }

@@ -20,8 +20,10 @@ import io.barnabas.protocol.message.BrokerRegistrationRequest.Feature;
 import io.barnabas.protocol.message.BrokerRegistrationResponse;
 import io.barnabas.protocol.primitive.Uuid;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Makes this broker known to the controller. To be used on the home shard. */
 final class BrokerIdentity {
@@ -32,6 +34,7 @@ final class BrokerIdentity {
   private final BrokerConfig config;
   private final LogDirs logDirs;
   private final ControllerLink controller;
+  private List<FeatureRange> diskFeatures = List.of();
 
   BrokerIdentity(BrokerConfig config, LogDirs logDirs, ControllerLink controller) {
     this.config = config;
@@ -47,8 +50,20 @@ final class BrokerIdentity {
    * @param incarnation this run of the process
    */
   CompletionStage<Long> register(Shard home, List<Listener> advertised, Uuid incarnation) {
-    BrokerRegistrationRequest request =
-        describe(advertised, incarnation).previousBrokerEpoch(rememberedEpoch());
+    BrokerRegistration lastRun = logDirs.losses().assessedRun();
+    long previousEpoch = rememberedEpoch(lastRun);
+    CompletionStage<?> begun =
+        config.cluster().isAlone()
+            ? CompletableFuture.completedStage(null)
+            : logDirs
+                .losses()
+                .beginRun(lastRun == null ? -1 : lastRun.epoch(), incarnation)
+                .thenAccept(features -> diskFeatures = features);
+    return begun.thenCompose(
+        _ -> register(home, describe(advertised, incarnation).previousBrokerEpoch(previousEpoch)));
+  }
+
+  private CompletionStage<Long> register(Shard home, BrokerRegistrationRequest request) {
     return Patience.of(config, home)
         .untilAnswered(
             () -> controller.submit(new Command.RegisterBroker(request)).thenApply(this::epochOf));
@@ -71,8 +86,7 @@ final class BrokerIdentity {
    * journal that is provably whole, or the logs were closed in order. Else -1, and others lead what
    * this broker led.
    */
-  private long rememberedEpoch() {
-    BrokerRegistration lastRun = controller.image().brokers().get(config.nodeId());
+  private long rememberedEpoch(@Nullable BrokerRegistration lastRun) {
     return lastRun != null
             && hasDisksOf(lastRun)
             && logDirs.losses().isEmpty()
@@ -119,7 +133,10 @@ final class BrokerIdentity {
 
   private List<Feature> features() {
     return Stream.of(
-            FeatureRange.ofThisRelease(), List.of(JOURNAL), new FailureDetection(config).features())
+            FeatureRange.ofThisRelease(),
+            List.of(JOURNAL),
+            diskFeatures,
+            new FailureDetection(config).features())
         .flatMap(List::stream)
         .map(
             it ->

@@ -1,29 +1,41 @@
 package io.barnabas.broker.storage;
 
 import io.barnabas.broker.partition.Partitions;
+import io.barnabas.environment.Internal;
 import io.barnabas.environment.Lane;
 import io.barnabas.environment.Shard;
 import io.barnabas.log.DataLoss;
+import io.barnabas.log.FileChange;
 import io.barnabas.log.directory.DataLossMarker;
+import io.barnabas.log.directory.IncarnationFile;
 import io.barnabas.log.directory.LogDirectory;
 import io.barnabas.metadata.image.BrokerRegistration;
+import io.barnabas.metadata.image.FeatureRange;
+import io.barnabas.protocol.primitive.Uuid;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Knows which log directories may have lost records before this start. To be used on the home
  * shard.
  */
 public final class DirectoryLosses {
+  private static final Logger LOG = LoggerFactory.getLogger(DirectoryLosses.class);
   private static final long LOOK_EVERY_MS = 1_000;
+  private static final FeatureRange INCARNATION_FILE =
+      new FeatureRange("barnabas.incarnation.file", (short) 0, (short) 1);
 
   private final Shard home;
   private final LogDirs logDirs;
   private final Map<Path, DataLoss> losses = new TreeMap<>();
+  private @Nullable BrokerRegistration assessedRun;
   private boolean isClosed;
 
   DirectoryLosses(Shard home, LogDirs logDirs) {
@@ -31,27 +43,73 @@ public final class DirectoryLosses {
     this.logDirs = logDirs;
   }
 
-  /**
-   * Goes by the journals, and by whether a directory has taken the place of one of the last run.
-   */
+  /** Goes by the journals, and by whether each directory is the one that the last run left. */
   public CompletionStage<?> assess(@Nullable BrokerRegistration lastRun) {
+    assessedRun = lastRun;
     logDirs.journals().byDirectory().forEach((path, journal) -> losses.put(path, journal.loss()));
     losses.values().removeIf(DataLoss::isNone);
     CompletionStage<?> marked = CompletableFuture.completedStage(null);
-    for (LogDirectory directory : logDirs.directories()) {
-      Path path = directory.path();
-      if (lastRun != null
-          && !logDirs.directoryIds().containsAll(lastRun.logDirs())
-          && !lastRun.logDirs().contains(logDirs.directoryId(path))) {
-        DataLoss wiped = DataLoss.likely(path + " was wiped or replaced");
-        marked =
-            marked
-                .thenCompose(
-                    _ -> lane(path).submit(volume -> new DataLossMarker(path).add(volume, wiped)))
-                .thenAccept(loss -> losses.put(path, loss));
+    if (lastRun != null) {
+      for (LogDirectory directory : logDirs.directories()) {
+        marked = marked.thenCompose(_ -> assess(directory, lastRun));
       }
     }
     return marked;
+  }
+
+  private CompletionStage<Void> assess(LogDirectory directory, BrokerRegistration lastRun) {
+    Path path = directory.path();
+    if (!lastRun.logDirs().contains(logDirs.directoryId(path))) {
+      return logDirs.directoryIds().containsAll(lastRun.logDirs())
+          ? CompletableFuture.completedStage(null)
+          : mark(path, DataLoss.likely(path + " was wiped or replaced"));
+    }
+    if (!lastRun.features().contains(INCARNATION_FILE)) {
+      return CompletableFuture.completedStage(null);
+    }
+    // A snapshot from the last run has its incarnation, but not its end.
+    DataLoss unfinished =
+        lastRun.isInControlledShutdown() && !directory.wasCleanShutdown()
+            ? DataLoss.possible(path + " has not seen the broker's last shutdown")
+            : DataLoss.NONE;
+    IncarnationFile file = new IncarnationFile(path);
+    return lane(path)
+        .submit(volume -> file.check(volume, lastRun.epoch(), lastRun.incarnationId()))
+        .exceptionally(failure -> DataLoss.possible(path + " can't be read: " + failure))
+        .thenCompose(found -> mark(path, found.or(unfinished)));
+  }
+
+  private CompletionStage<Void> mark(Path path, DataLoss found) {
+    if (found.isNone()) {
+      return CompletableFuture.completedStage(null);
+    }
+    if (found.isLikely()) {
+      LOG.error("Log directory {} may have lost acknowledged records: {}", path, found.reason());
+    }
+    return lane(path)
+        .submit(volume -> new DataLossMarker(path).add(volume, found))
+        .thenAccept(loss -> losses.put(path, loss));
+  }
+
+  /**
+   * Writes a run's incarnation into all directories, before it registers. Completes with the
+   * features that tell the next start to look for it: none if a full disk has refused it.
+   */
+  @Internal
+  public CompletionStage<List<FeatureRange>> beginRun(long previousEpoch, Uuid incarnation) {
+    CompletionStage<?> written = CompletableFuture.completedStage(null);
+    for (LogDirectory directory : logDirs.directories()) {
+      IncarnationFile file = new IncarnationFile(directory.path());
+      FileChange write = volume -> file.write(volume, previousEpoch, incarnation);
+      written = written.thenCompose(_ -> lane(directory.path()).submit(FileChange.work(write)));
+    }
+    return written.handle((_, failure) -> failure == null ? List.of(INCARNATION_FILE) : List.of());
+  }
+
+  /** The registration that the directories were compared with; they prove no later one. */
+  @Internal
+  public @Nullable BrokerRegistration assessedRun() {
+    return assessedRun;
   }
 
   public DataLoss of(Path directory) {

@@ -32,6 +32,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /** One partition on three simulated brokers, of which broker 1 leads at first. */
@@ -198,6 +199,25 @@ final class ReplicatedTopic {
       volume.restart();
     }
     return volume;
+  }
+
+  Map<Path, byte[]> backUp(int node) throws IOException {
+    Map<Path, byte[]> files = new TreeMap<>();
+    for (Path file : disk(node).fileSizes().keySet()) {
+      files.put(file, disk(node).content(file));
+    }
+    return files;
+  }
+
+  void restore(int node, Map<Path, byte[]> files) throws IOException {
+    SimulatedVolume volume = disk(node);
+    for (Volume.Entry entry : volume.list(SimulatedBroker.ROOT)) {
+      volume.deleteRecursively(SimulatedBroker.ROOT.resolve(entry.name()));
+    }
+    for (Map.Entry<Path, byte[]> file : files.entrySet()) {
+      volume.createDirectoriesDurably(file.getKey().getParent());
+      volume.replace(file.getKey(), ByteBuffer.wrap(file.getValue()));
+    }
   }
 
   List<Path> quarantined(int node) throws IOException {
