@@ -18,6 +18,15 @@ public interface Disk {
    */
   Lane coldLane(int key);
 
+  /**
+   * For how long the oldest call to the device that is under way has lasted; 0 without one. A disk
+   * that can't tell says {@link Long#MAX_VALUE}.
+   */
+  @Internal
+  default long longestCallMs() {
+    return Long.MAX_VALUE;
+  }
+
   /** Makes a lane of its own for commits, which all shards may use. */
   <E, R> CommitLane<E, R> commitLane(CommitWork<E, R> work);
 }

@@ -1,5 +1,6 @@
 package io.barnabas.log;
 
+import io.barnabas.log.integrity.Corruption;
 import io.barnabas.log.integrity.LogIntegrity;
 
 /**
@@ -11,9 +12,9 @@ record IntegrityReports(PartitionLog log, LogState state, LogListener listener)
   @Override
   public void report(Throwable failure) {
     if (isCurrent()) {
-      LogIntegrity.corruptionIn(failure)
+      Corruption.in(failure)
           .ifPresentOrElse(
-              found -> listener.onCorruption(log, String.valueOf(found.getMessage())),
+              found -> listener.onCorruption(log, found),
               () -> listener.onReadFailure(log, failure));
     }
   }

@@ -4,6 +4,7 @@ import io.barnabas.environment.DiskWork;
 import io.barnabas.environment.ReserveFile;
 import io.barnabas.environment.Volume;
 import io.barnabas.log.compaction.CleanerProgress;
+import io.barnabas.log.integrity.Corruption;
 import io.barnabas.log.integrity.LogIntegrity;
 import io.barnabas.log.integrity.MissingSegments;
 import io.barnabas.log.journal.RecoveredLog;
@@ -72,7 +73,7 @@ final class LogLife {
     LogIntegrity integrityOf(LogState state);
 
     /** Reading the files anew has shown corruption. */
-    void onCorruption(String finding);
+    void onCorruption(Corruption found);
   }
 
   private LogParts partsOf(LogState state, long recoveryPoint) {
@@ -245,7 +246,9 @@ final class LogLife {
       journaled.limitTo(state.logEndOffset());
     }
     unavailable = null;
-    Optional<String> corruption = loaded.corruption().or(() -> lostEnd(known, state));
+    Optional<Corruption> corruption =
+        Optional.ofNullable(loaded.damage())
+            .or(() -> lostEnd(known, state).map(Corruption.WholeLog::new));
     corruption.ifPresent(owner::onCorruption);
     boolean endedEarlier =
         truncationOffset != Long.MAX_VALUE && state.logEndOffset() < truncationOffset;

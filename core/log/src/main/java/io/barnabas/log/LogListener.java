@@ -1,5 +1,8 @@
 package io.barnabas.log;
 
+import io.barnabas.environment.Internal;
+import io.barnabas.log.integrity.Corruption;
+
 /** Hears what happens to a log. All calls come on the log's shard. */
 public interface LogListener {
   /**
@@ -16,6 +19,12 @@ public interface LogListener {
 
   /** The files are not what was written. The log goes on serving what is intact. */
   default void onCorruption(PartitionLog log, String finding) {}
+
+  /** The log calls this one, which tells where the corruption is. */
+  @Internal
+  default void onCorruption(PartitionLog log, Corruption found) {
+    onCorruption(log, found.text());
+  }
 
   /** The disk failed a read. */
   default void onReadFailure(PartitionLog log, Throwable failure) {}

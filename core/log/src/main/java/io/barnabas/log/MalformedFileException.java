@@ -1,5 +1,7 @@
 package io.barnabas.log;
 
+import io.barnabas.environment.Internal;
+import io.barnabas.log.integrity.Corruption;
 import java.io.IOException;
 import java.nio.file.Path;
 
@@ -7,7 +9,20 @@ import java.nio.file.Path;
 public final class MalformedFileException extends IOException {
   private static final long serialVersionUID = 1L;
 
+  private final transient Corruption corruption;
+
   public MalformedFileException(Path file, String problem) {
-    super(file + ": " + problem);
+    this(Corruption.of(file, file + ": " + problem));
+  }
+
+  @Internal
+  public MalformedFileException(Corruption corruption) {
+    super(corruption.text());
+    this.corruption = corruption;
+  }
+
+  @Internal
+  public Corruption corruption() {
+    return corruption;
   }
 }

@@ -4,6 +4,7 @@ import io.barnabas.environment.Lane;
 import io.barnabas.environment.Shard;
 import io.barnabas.log.compaction.CleanerLimits;
 import io.barnabas.log.compaction.CleaningPlan;
+import io.barnabas.log.integrity.Corruption;
 import io.barnabas.log.integrity.LogIntegrity;
 import io.barnabas.log.integrity.LogScrub;
 import io.barnabas.log.journal.RecoveredLog;
@@ -99,7 +100,7 @@ public final class PartitionLog {
             loaded -> {
               PartitionLog opened =
                   new PartitionLog(shard, identity, config, loaded, start, listener, journal);
-              loaded.corruption().ifPresent(finding -> listener.onCorruption(opened, finding));
+              Optional.ofNullable(loaded.damage()).ifPresent(opened.new LifeOwner()::onCorruption);
               opened.life.noteRecovered(content);
               boolean wasSynced = !content.isCut() || config.flush().journaled();
               opened.flushedBeforeOpening = wasSynced ? content.flushedOffset() : 0;
@@ -140,8 +141,8 @@ public final class PartitionLog {
     }
 
     @Override
-    public void onCorruption(String finding) {
-      listener.onCorruption(PartitionLog.this, finding);
+    public void onCorruption(Corruption found) {
+      listener.onCorruption(PartitionLog.this, found);
     }
   }
 

@@ -1,9 +1,29 @@
 package io.barnabas.replication;
 
+import io.barnabas.environment.Internal;
+import io.barnabas.protocol.message.FetchResponse.PartitionData;
+import io.barnabas.replication.fetch.FetchPartition;
+import java.io.IOException;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
+
 /** Has partitions fetched from their leaders. To be used on one shard. */
 public interface LeaderFetches {
   /** Fetches for a follower until it is taken back. */
   void begin(PartitionFollower follower);
 
   void end(PartitionFollower follower);
+
+  /**
+   * One fetch from any broker, outside the sessions. Its bytes are valid until their use is done.
+   */
+  @Internal
+  default <T> CompletionStage<T> read(
+      int broker,
+      Reader reader,
+      FetchPartition wanted,
+      Function<PartitionData, CompletionStage<T>> use) {
+    return CompletableFuture.failedStage(new IOException("no other broker can be reached"));
+  }
 }

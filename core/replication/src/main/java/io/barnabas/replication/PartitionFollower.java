@@ -42,6 +42,7 @@ public final class PartitionFollower implements Role {
   private long backoffMs = FIRST_BACKOFF_MS;
   private long notBeforeNs;
   private long leadersHighWatermark;
+  private boolean isConfirmed;
   private boolean asked;
   private boolean ended;
 
@@ -107,7 +108,8 @@ public final class PartitionFollower implements Role {
             log.writtenOffset(),
             log.leaderEpochs().latest().orElse(-1),
             log.logStartOffset(),
-            maxBytes);
+            maxBytes,
+            isConfirmed ? -1 : log.highWatermark());
   }
 
   /** Replicas in sync are never held back: producers wait for them. */
@@ -136,6 +138,7 @@ public final class PartitionFollower implements Role {
       return Replica.done();
     }
     leadersHighWatermark = answer.highWatermark();
+    isConfirmed |= answer.divergingEpoch().epoch() < 0;
     CompletionStage<Void> done =
         answer.divergingEpoch().epoch() >= 0
             ? cut(answer.divergingEpoch())

@@ -257,13 +257,16 @@ public final class PartitionLeader implements Role {
     if (reader.isFollower() && !inSync.hasReplica(reader.brokerId())) {
       return unknownReplica(wanted, reader);
     }
-    if (!reader.isFollower() || !replica.mayHaveLostStart()) {
+    if (!replica.mayHaveLostStart()) {
       return serve(wanted, reading, reader);
     }
     // Followers may have what was lost here, and would delete all before this log's start.
-    return wanted.fetchOffset() < log().logStartOffset()
-        ? refused(ErrorCode.CORRUPT_MESSAGE, "the first segment of the leader's log is missing")
-        : serve(wanted, reading, reader).thenApply(ReplicaRead::withoutLogStart);
+    if (wanted.fetchOffset() < log().logStartOffset() && replica.awaitsLostStart()) {
+      return refused(
+          ErrorCode.KAFKA_STORAGE_ERROR, "the first segment of the leader's log is missing");
+    }
+    return serve(wanted, reading, reader)
+        .thenApply(read -> reader.isFollower() ? read.withoutLogStart() : read);
   }
 
   private CompletionStage<ReplicaRead> serve(

@@ -1,5 +1,6 @@
 package io.barnabas.replication;
 
+import io.barnabas.environment.Internal;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -14,12 +15,20 @@ public record Reader(int brokerId, long brokerEpoch, @Nullable String rack) {
   /** One of before KIP-392. */
   public static final Reader CONSUMER = new Reader(-1, -1, null);
 
+  /** A replica that fetches what is damaged in its log. Kafka serves this id in any role too. */
+  public static final Reader REPAIR = new Reader(-3, -1, null);
+
   public static Reader follower(int brokerId, long brokerEpoch) {
     return new Reader(brokerId, brokerEpoch, null);
   }
 
   public static Reader consumerIn(String rack) {
     return new Reader(-1, -1, rack);
+  }
+
+  @Internal
+  public boolean isRepair() {
+    return brokerId == REPAIR.brokerId;
   }
 
   public boolean isFollower() {

@@ -1,13 +1,16 @@
 package io.barnabas.replication;
 
+import io.barnabas.environment.Internal;
 import io.barnabas.log.LogException.StorageFailure;
 import io.barnabas.log.LogIdentity;
 import io.barnabas.log.LogListener;
 import io.barnabas.log.PartitionLog;
 import io.barnabas.log.StartPoint;
+import io.barnabas.log.integrity.Corruption;
 import io.barnabas.log.write.ShardJournal;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.RefusedException;
+import io.barnabas.replication.fetch.FetchPartition;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
@@ -65,6 +68,12 @@ public final class Replica {
     /** Whether the log's start offset may come from a lost segment, and not from a deletion. */
     default boolean mayHaveLostStart() {
       return false;
+    }
+
+    /** Whether those who read below such a start are to wait for a replica that has the segment. */
+    @Internal
+    default boolean awaitsLostStart() {
+      return true;
     }
 
     /** The follower has all that its leader calls committed. */
@@ -135,8 +144,8 @@ public final class Replica {
     }
 
     @Override
-    public void onCorruption(PartitionLog log, String finding) {
-      owner.onCorruption(log, finding);
+    public void onCorruption(PartitionLog log, Corruption found) {
+      owner.onCorruption(log, found);
     }
 
     @Override
@@ -164,6 +173,16 @@ public final class Replica {
 
   boolean mayHaveLostStart() {
     return owner.mayHaveLostStart();
+  }
+
+  boolean awaitsLostStart() {
+    return owner.awaitsLostStart();
+  }
+
+  /** Reads up to the written offset, whatever the role is. */
+  @Internal
+  public CompletionStage<ReplicaRead> readStored(FetchPartition wanted) {
+    return LogReads.read(log, wanted, Reading.AS_STORED, log.writtenOffset(), 0);
   }
 
   void noteReplicated(int bytes) {

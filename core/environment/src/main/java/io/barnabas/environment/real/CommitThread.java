@@ -22,20 +22,23 @@ final class CommitThread<E, R> implements CommitLane<E, R>, Runnable {
   private final Volume volume;
   private final CommitWork<E, R> work;
   private final CommitPriority priority;
+  private final CallClock clock;
   private final Thread thread;
   private final Inbox<Waiting<E, R>> inbox = new Inbox<>();
   private volatile boolean finishing;
 
-  private CommitThread(String name, Volume volume, CommitWork<E, R> work) {
+  private CommitThread(String name, Volume volume, CommitWork<E, R> work, CallClock clock) {
     this.volume = volume;
+    this.clock = clock;
     this.work = work;
     priority = volume instanceof NioVolume real ? real.priority() : new CommitPriority();
     thread = Thread.ofPlatform().name(name).daemon().unstarted(this);
     inbox.takenBy(thread);
   }
 
-  static <E, R> CommitThread<E, R> start(String name, Volume volume, CommitWork<E, R> work) {
-    CommitThread<E, R> started = new CommitThread<>(name, volume, work);
+  static <E, R> CommitThread<E, R> start(
+      String name, Volume volume, CommitWork<E, R> work, CallClock clock) {
+    CommitThread<E, R> started = new CommitThread<>(name, volume, work, clock);
     started.thread.start();
     return started;
   }
@@ -61,10 +64,13 @@ final class CommitThread<E, R> implements CommitLane<E, R>, Runnable {
   @Override
   public void run() {
     TransferBuffer.reserve();
+    clock.attach();
     List<Waiting<E, R>> group = new ArrayList<>();
     while (true) {
       if (inbox.drain(group::add)) {
+        clock.start();
         commit(group);
+        clock.stop();
         group = new ArrayList<>();
       } else if (!finishing) {
         inbox.await(Long.MAX_VALUE);

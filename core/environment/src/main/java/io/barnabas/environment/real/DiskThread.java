@@ -19,11 +19,13 @@ final class DiskThread implements Runnable {
   private final Thread thread;
   private final Inbox<DiskTask<?>> inbox = new Inbox<>();
   private final List<ShardLane> lanesWithResults = new ArrayList<>();
+  private final CallClock clock;
   private long heldSinceNs;
   private volatile boolean finishing;
 
-  DiskThread(String name, Volume volume) {
+  DiskThread(String name, Volume volume, CallClock clock) {
     this.volume = volume;
+    this.clock = clock;
     thread = Thread.ofPlatform().name(name).daemon().unstarted(this);
     inbox.takenBy(thread);
   }
@@ -50,6 +52,7 @@ final class DiskThread implements Runnable {
   @Override
   public void run() {
     TransferBuffer.reserve();
+    clock.attach();
     while (true) {
       if (inbox.drain(this::perform)) {
         handOver();
@@ -62,7 +65,9 @@ final class DiskThread implements Runnable {
   }
 
   private void perform(DiskTask<?> task) {
+    clock.start();
     task.perform(volume);
+    clock.stop();
     if (lanesWithResults.isEmpty()) {
       heldSinceNs = System.nanoTime();
     }

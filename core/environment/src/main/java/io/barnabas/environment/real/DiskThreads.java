@@ -8,6 +8,7 @@ import io.barnabas.environment.Shard;
 import io.barnabas.environment.Volume;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
@@ -22,6 +23,7 @@ public final class DiskThreads implements AutoCloseable {
   private final List<DiskThread> threads = new ArrayList<>();
   private final List<DiskThread> coldThreads = new ArrayList<>();
   private final AtomicInteger commitThreads = new AtomicInteger();
+  private final List<CallClock> clocks = new CopyOnWriteArrayList<>();
 
   /** Starts {@code count} threads that work on a volume, and those for cold reads. */
   public DiskThreads(Volume volume, int count) {
@@ -30,13 +32,19 @@ public final class DiskThreads implements AutoCloseable {
     }
     this.volume = volume;
     for (int index = 0; index < count; index++) {
-      threads.add(new DiskThread("disk-" + index, volume));
+      threads.add(new DiskThread("disk-" + index, volume, newClock()));
     }
     for (int index = 0; index < COLD_THREADS; index++) {
-      coldThreads.add(new DiskThread("cold-" + index, volume));
+      coldThreads.add(new DiskThread("cold-" + index, volume, newClock()));
     }
     threads.forEach(DiskThread::start);
     coldThreads.forEach(DiskThread::start);
+  }
+
+  private CallClock newClock() {
+    CallClock clock = new CallClock();
+    clocks.add(clock);
+    return clock;
   }
 
   /** The disk of a shard: its work is done here and completed there. */
@@ -65,7 +73,12 @@ public final class DiskThreads implements AutoCloseable {
     @Override
     public <E, R> CommitLane<E, R> commitLane(CommitWork<E, R> work) {
       return CommitThread.start(
-          "commit-" + owner.commitThreads.incrementAndGet(), owner.volume, work);
+          "commit-" + owner.commitThreads.incrementAndGet(), owner.volume, work, owner.newClock());
+    }
+
+    @Override
+    public long longestCallMs() {
+      return owner.clocks.stream().mapToLong(CallClock::elapsedMs).max().orElse(0);
     }
 
     @Override

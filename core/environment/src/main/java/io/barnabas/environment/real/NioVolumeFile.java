@@ -59,6 +59,9 @@ public final class NioVolumeFile implements VolumeFile {
     private final FileChannel channel;
 
     private Lease(boolean mayWait) throws IOException {
+      if (mayWait) {
+        CallClock.onNextCall();
+      }
       channel = descriptors.lease(handle, mayWait);
     }
 

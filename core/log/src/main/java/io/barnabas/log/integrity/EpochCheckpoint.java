@@ -1,5 +1,6 @@
 package io.barnabas.log.integrity;
 
+import io.barnabas.environment.Internal;
 import io.barnabas.environment.Volume;
 import io.barnabas.environment.Volume.OpenMode;
 import io.barnabas.environment.VolumeFile;
@@ -73,10 +74,21 @@ public record EpochCheckpoint(Volume volume, Path folder) {
   }
 
   /**
+   * @deprecated the product uses {@link #mismatch}
+   */
+  @Deprecated
+  @SuppressWarnings("InlineMeSuggester")
+  public Optional<String> contradiction(
+      LeaderEpochs epochs, List<Segment> segments, long logEndOffset) throws IOException {
+    return mismatch(epochs, segments, logEndOffset).map(Corruption::text);
+  }
+
+  /**
    * Compares the bounds of the latest epoch, by which replicas truncate. The scrub compares the
    * rest.
    */
-  public Optional<String> contradiction(
+  @Internal
+  public Optional<Corruption> mismatch(
       LeaderEpochs epochs, List<Segment> segments, long logEndOffset) throws IOException {
     List<LeaderEpochs.Entry> entries = epochs.entries();
     Set<Long> offsets = new TreeSet<>(List.of(logEndOffset - 1));
@@ -87,7 +99,7 @@ public record EpochCheckpoint(Volume volume, Path folder) {
       Segment segment = new Segments(segments).floor(offset);
       RecordBatch batch = segment.sizeBytes() == 0 ? null : batchAt(segment, offset);
       if (batch != null && SegmentCheck.contradicts(epochs, batch)) {
-        return Optional.ofNullable(SegmentCheck.wrongEpoch(segment.paths(), batch).getMessage());
+        return Optional.of(SegmentCheck.wrongEpoch(segment.paths(), batch).corruption());
       }
     }
     return Optional.empty();

@@ -1,5 +1,6 @@
 package io.barnabas.log.integrity;
 
+import io.barnabas.environment.Internal;
 import io.barnabas.environment.Volume;
 import io.barnabas.log.LeaderEpochs;
 import io.barnabas.log.MalformedFileException;
@@ -15,6 +16,8 @@ import java.util.List;
 import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.TreeSet;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * Notices segments whose log file was removed. Loading clears their traces away, so the finding is
@@ -25,6 +28,12 @@ public final class MissingSegments {
   public static final String FILE_NAME = "missing-segments";
 
   private static final String FINDING_END = " is missing";
+
+  /** The file's format: the folder, then this, an offset, and {@link #FINDING_END}. */
+  private static final String FINDING_START = ": the segment with offset ";
+
+  private static final Pattern STORED =
+      Pattern.compile(".*" + FINDING_START + "(\\d{1,18})" + FINDING_END);
 
   private MissingSegments() {}
 
@@ -52,11 +61,38 @@ public final class MissingSegments {
                     offset == startOffset
                         || start.cleanShutdown()
                         || offset < start.recoveryPoint())
-            .map(offset -> folder + ": the segment with offset " + offset + FINDING_END);
+            .map(offset -> folder + FINDING_START + offset + FINDING_END);
     if (finding.isPresent()) {
       volume.replace(marker, StandardCharsets.UTF_8.encode(finding.get()));
     }
     return finding;
+  }
+
+  /** As {@link #find}, with the place. */
+  @Internal
+  public static Optional<Corruption> locate(
+      Volume volume, Path folder, StartPoint start, LeaderEpochs epochs) throws IOException {
+    Optional<String> finding = find(volume, folder, start, epochs);
+    if (finding.isEmpty()) {
+      return Optional.empty();
+    }
+    Matcher stored = STORED.matcher(finding.get());
+    if (!stored.matches()) {
+      return Optional.of(new Corruption.WholeLog(finding.get()));
+    }
+    long offset = Long.parseLong(stored.group(1));
+    Long before = SegmentPatch.logFiles(volume, folder).floorKey(offset);
+    return Optional.of(
+        before == null
+            ? new Corruption.MissingStart(offset, finding.get())
+            : new Corruption.InSegment(offset, finding.get()));
+  }
+
+  /** Durably: the segments are back, or given up. */
+  @Internal
+  public static void forget(Volume volume, Path folder) throws IOException {
+    volume.delete(folder.resolve(FILE_NAME));
+    volume.syncDirectory(folder);
   }
 
   /** The log's first, or one whose index is left. The last is missed by the recovery point. */
@@ -75,7 +111,10 @@ public final class MissingSegments {
         .findFirst();
   }
 
-  /** Whether a finding of corruption is one of this class. */
+  /**
+   * @deprecated a {@link Corruption} has a type
+   */
+  @Deprecated
   public static boolean isFinding(String finding) {
     return finding.endsWith(FINDING_END);
   }
@@ -94,7 +133,10 @@ public final class MissingSegments {
   public static IOException explain(Volume volume, SegmentPaths paths, NoSuchFileException missing)
       throws IOException {
     return volume.exists(paths.folder().resolveSibling(MetaProperties.FILE_NAME))
-        ? new MalformedFileException(paths.folder(), missing.getFile() + FINDING_END)
+        ? new MalformedFileException(
+            Corruption.of(
+                Path.of(String.valueOf(missing.getFile())),
+                paths.folder() + ": " + missing.getFile() + FINDING_END))
         : missing;
   }
 }

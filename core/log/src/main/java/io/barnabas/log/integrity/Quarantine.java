@@ -1,11 +1,18 @@
 package io.barnabas.log.integrity;
 
+import io.barnabas.environment.Internal;
 import io.barnabas.environment.Volume;
+import io.barnabas.environment.VolumeFile;
 import io.barnabas.log.FileChange;
 import io.barnabas.log.LogIdentity;
+import io.barnabas.log.segment.FileCopy;
+import io.barnabas.log.segment.LogFolder;
+import io.barnabas.log.segment.SegmentPaths;
 import java.io.IOException;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.Locale;
+import java.util.NavigableMap;
 import java.util.regex.Pattern;
 
 /**
@@ -47,6 +54,52 @@ public record Quarantine(LogIdentity log, Reason reason, long timeMs) implements
       volume.move(log.folder(), folder());
     }
     volume.syncDirectory(log.directory());
+  }
+
+  /**
+   * As {@link #make(Volume)}, but leaves room to fetch the log again: where that is short, the
+   * segments that the leader has are not kept.
+   *
+   * @param ownFromOffset from here on the leader lacks the records
+   */
+  @Internal
+  public void make(Volume volume, long ownFromOffset, long roomBytes) throws IOException {
+    make(volume);
+    if (!volume.exists(folder())) {
+      return;
+    }
+    NavigableMap<Long, Long> sizes = SegmentPatch.logFiles(volume, folder());
+    if (!fits(sizes.values().stream().mapToLong(it -> it).sum(), roomBytes)) {
+      Long kept =
+          reason == Reason.CORRUPT ? Long.valueOf(Long.MAX_VALUE) : sizes.floorKey(ownFromOffset);
+      for (long base : sizes.headMap(kept == null ? 0 : kept, false).keySet()) {
+        LogFolder.deleteSegment(volume, new SegmentPaths(folder(), base));
+      }
+    }
+  }
+
+  /** What is set aside takes no more than half of the room that is left. */
+  private static boolean fits(long bytes, long roomBytes) {
+    return bytes <= roomBytes / 2;
+  }
+
+  /** Keeps a copy of one segment's file, if there is room for it . */
+  @Internal
+  public void copy(Volume volume, long baseOffset, long roomBytes) throws IOException {
+    try (VolumeFile from =
+        volume.open(new SegmentPaths(log.folder(), baseOffset).log(), Volume.OpenMode.READ)) {
+      if (fits(from.size(), roomBytes)) {
+        volume.createDirectoriesDurably(folder());
+        try (VolumeFile to =
+            volume.open(new SegmentPaths(folder(), baseOffset).log(), Volume.OpenMode.TRUNCATE)) {
+          FileCopy.copy(from, 0, from.size(), to, 0);
+          to.sync();
+        }
+        volume.syncDirectory(folder());
+      }
+    } catch (NoSuchFileException e) {
+      // The file is what is missing.
+    }
   }
 
   /** Deletes the partition's earlier corrupt folders; for a replica that is complete again. */

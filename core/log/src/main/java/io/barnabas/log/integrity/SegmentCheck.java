@@ -101,9 +101,14 @@ public record SegmentCheck(
 
   static MalformedFileException wrongEpoch(SegmentPaths paths, RecordBatch batch) {
     return new MalformedFileException(
-        paths.log(),
-        "leader epoch %d at offset %d contradicts %s"
-            .formatted(batch.partitionLeaderEpoch(), batch.baseOffset(), LeaderEpochs.FILE_NAME));
+        new Corruption.EpochMismatch(
+            paths.baseOffset(),
+            "%s: leader epoch %d at offset %d contradicts %s"
+                .formatted(
+                    paths.log(),
+                    batch.partitionLeaderEpoch(),
+                    batch.baseOffset(),
+                    LeaderEpochs.FILE_NAME)));
   }
 
   /**

@@ -9,6 +9,7 @@ import io.barnabas.log.LogIdentity;
 import io.barnabas.log.MalformedFileException;
 import io.barnabas.log.StartPoint;
 import io.barnabas.log.directory.PartitionMetadata;
+import io.barnabas.log.integrity.Corruption;
 import io.barnabas.log.integrity.EpochCheckpoint;
 import io.barnabas.log.integrity.MissingSegments;
 import io.barnabas.log.journal.JournalSpan;
@@ -86,7 +87,7 @@ public final class LogLoader {
     boolean isClaimed = claimFolder(volume);
     EpochCheckpoint checkpoint = new EpochCheckpoint(volume, identity.folder());
     LeaderEpochs epochs = checkpoint.read();
-    Optional<String> missing = MissingSegments.find(volume, identity.folder(), start, epochs);
+    Optional<Corruption> missing = MissingSegments.locate(volume, identity.folder(), start, epochs);
     LogFolder folder = LogFolder.inspect(volume, identity.folder());
     if (isClaimed && !(folder.segmentBytes().isEmpty() && journaled.appends().isEmpty())) {
       syncClaim(volume);
@@ -124,7 +125,7 @@ public final class LogLoader {
     ProducerRecovery recovery = new ProducerRecovery(volume, folder, transactions);
     ProducerStates producers =
         recovery.recover(segments.loaded().getFirst().baseOffset(), logEndOffset);
-    Optional<String> finding =
+    Optional<Corruption> finding =
         missing.isPresent() ? missing : recovery.corruption(start.cleanedOffset());
     transactions.finish(segments.loaded(), logEndOffset);
     return new LoadedLog(
@@ -135,9 +136,10 @@ public final class LogLoader {
         logEndOffset,
         epochs,
         producers,
-        finding.isPresent()
-            ? finding
-            : checkpoint.contradiction(epochs, segments.loaded(), logEndOffset));
+        (finding.isPresent()
+                ? finding
+                : checkpoint.mismatch(epochs, segments.loaded(), logEndOffset))
+            .orElse(null));
   }
 
   /**

@@ -6,6 +6,7 @@ import io.barnabas.environment.VolumeFile;
 import io.barnabas.log.AbortedTransaction;
 import io.barnabas.log.LeaderEpochs;
 import io.barnabas.log.MalformedFileException;
+import io.barnabas.log.integrity.Corruption;
 import io.barnabas.log.integrity.SegmentCheck;
 import io.barnabas.log.producer.ProducerSnapshot;
 import io.barnabas.log.producer.ProducerStates;
@@ -66,7 +67,7 @@ final class ProducerRecovery {
    * What is wrong with the sealed segments that {@link #recover} has read. States that lack a batch
    * would have a leader refuse a producer's next one, or take a duplicate.
    */
-  Optional<String> corruption(long cleanedOffset) throws IOException {
+  Optional<Corruption> corruption(long cleanedOffset) throws IOException {
     for (long base : suspects) {
       SegmentPaths paths = folder.paths(base);
       long nextBase = Objects.requireNonNull(folder.segmentBytes().higherKey(base));
@@ -74,11 +75,11 @@ final class ProducerRecovery {
         var check = new SegmentCheck(paths, log.size(), true, nextBase, new LeaderEpochs());
         SegmentCheck.Result result = check.run(log, 0, log.size(), base);
         if (result.corruption() != null) {
-          return Optional.of(String.valueOf(result.corruption().getMessage()));
+          return Corruption.in(result.corruption());
         }
         check.requireNoGap(volume, result.nextOffset(), cleanedOffset);
       } catch (MalformedFileException e) {
-        return Optional.of(String.valueOf(e.getMessage()));
+        return Optional.of(e.corruption());
       }
     }
     return Optional.empty();

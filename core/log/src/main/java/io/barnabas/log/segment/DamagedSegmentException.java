@@ -1,5 +1,7 @@
 package io.barnabas.log.segment;
 
+import io.barnabas.environment.Internal;
+import io.barnabas.log.integrity.Corruption;
 import java.io.IOException;
 import java.nio.file.Path;
 
@@ -7,9 +9,17 @@ import java.nio.file.Path;
 public final class DamagedSegmentException extends IOException {
   private static final long serialVersionUID = 1L;
 
+  private final transient Path file;
+
   public DamagedSegmentException(Path file, long position, long offset) {
     super(
         "%s is corrupt at position %d: corrupt batch at or after offset %d"
             .formatted(file, position, offset));
+    this.file = file;
+  }
+
+  @Internal
+  public Corruption corruption() {
+    return Corruption.of(file, String.valueOf(getMessage()));
   }
 }

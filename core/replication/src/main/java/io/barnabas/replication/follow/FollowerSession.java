@@ -42,13 +42,14 @@ final class FollowerSession {
         .forgottenTopicsData(forget(forgotten));
   }
 
-  private static FetchRequest.FetchPartition wire(FetchPartition partition) {
+  static FetchRequest.FetchPartition wire(FetchPartition partition) {
     return new FetchRequest.FetchPartition()
         .partition(partition.key().partition())
         .currentLeaderEpoch(partition.currentLeaderEpoch())
         .fetchOffset(partition.fetchOffset())
         .lastFetchedEpoch(partition.lastFetchedEpoch())
         .logStartOffset(partition.logStartOffset())
+        .highWatermark(partition.highWatermark() < 0 ? Long.MAX_VALUE : partition.highWatermark())
         .partitionMaxBytes(partition.maxBytes());
   }
 

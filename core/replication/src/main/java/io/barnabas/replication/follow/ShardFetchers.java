@@ -1,12 +1,18 @@
 package io.barnabas.replication.follow;
 
+import io.barnabas.environment.Internal;
 import io.barnabas.environment.Shard;
 import io.barnabas.environment.Transport;
+import io.barnabas.protocol.message.FetchResponse.PartitionData;
 import io.barnabas.replication.Brokers;
 import io.barnabas.replication.LeaderFetches;
 import io.barnabas.replication.PartitionFollower;
+import io.barnabas.replication.Reader;
+import io.barnabas.replication.fetch.FetchPartition;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
 
 /** Fetches for the followers of one shard, with one fetcher for each leader. */
 public final class ShardFetchers implements LeaderFetches {
@@ -15,6 +21,7 @@ public final class ShardFetchers implements LeaderFetches {
   private final Brokers brokers;
   private final FetchSettings settings;
   private final Map<Integer, LeaderFetcher> byLeader = new HashMap<>();
+  private final Map<Integer, PeerReader> readers = new HashMap<>();
 
   public ShardFetchers(Shard shard, Transport transport, Brokers brokers, FetchSettings settings) {
     this.shard = shard;
@@ -30,6 +37,18 @@ public final class ShardFetchers implements LeaderFetches {
             follower.leader(),
             leader -> new LeaderFetcher(shard, transport, brokers, settings, leader))
         .add(follower);
+  }
+
+  @Internal
+  @Override
+  public <T> CompletionStage<T> read(
+      int broker,
+      Reader reader,
+      FetchPartition wanted,
+      Function<PartitionData, CompletionStage<T>> use) {
+    return readers
+        .computeIfAbsent(broker, peer -> new PeerReader(shard, transport, brokers, settings, peer))
+        .read(reader, wanted, use);
   }
 
   @Override

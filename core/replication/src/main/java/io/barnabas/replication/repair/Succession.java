@@ -1,6 +1,8 @@
 package io.barnabas.replication.repair;
 
+import io.barnabas.log.DataLoss;
 import io.barnabas.log.LogIdentity;
+import io.barnabas.log.integrity.Corruption;
 import io.barnabas.replication.Assignment;
 import io.barnabas.replication.InSyncChanges;
 import io.barnabas.replication.Reader;
@@ -12,8 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
-import java.util.function.IntPredicate;
-import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -32,7 +33,27 @@ final class Succession {
   private final Map<Integer, Candidate> candidates = new TreeMap<>();
   private boolean isProposing;
 
-  record Candidate(Reader follower, LogEnd end) {}
+  private record Candidate(Reader follower, LogEnd end) {}
+
+  /** The leader's own log, and what is wrong with it. */
+  record Own(LogEnd end, boolean isOpen, DataLoss loss, @Nullable Corruption corruption) {
+    /**
+     * A later epoch may consist of records that were never committed, so a doubt does not yield to
+     * it.
+     */
+    boolean yieldsTo(LogEnd other, boolean isUnclean) {
+      if (corruption == null) {
+        return other.covers(end)
+            && other.offset() > end.offset()
+            && (loss.isLikely() || end.epoch() < 0 || other.epoch() == end.epoch());
+      }
+      // As long a log that ends in an earlier epoch has diverged, unless this epoch is the fault.
+      return (corruption instanceof Corruption.EpochMismatch
+              ? other.offset() >= end.offset()
+              : other.covers(end))
+          || (!isOpen && isUnclean);
+    }
+  }
 
   Succession(ReplicaWorld world, LogIdentity log) {
     this.world = world;
@@ -46,28 +67,37 @@ final class Succession {
     return candidates.put(follower.brokerId(), new Candidate(follower, end)) == null;
   }
 
-  boolean hasHeard(IntPredicate awaited, Assignment assignment) {
+  /**
+   * Nominates the best log, when enough replicas are heard. True if they are, and none is better.
+   */
+  boolean findsNoneBetter(Own own, Assignment assignment) {
+    if (!hasHeardEnough(own, assignment)) {
+      return false;
+    }
+    Optional<Candidate> best =
+        candidates.values().stream()
+            .filter(it -> assignment.replicas().contains(it.follower().brokerId()))
+            .filter(it -> own.yieldsTo(it.end(), assignment.eligibility().allowsUnclean()))
+            .max(
+                Comparator.comparing(Candidate::end, LogEnd.ORDER)
+                    .thenComparing(it -> world.brokers().isInService(it.follower().brokerId())));
+    best.ifPresent(it -> nominate(it, assignment));
+    return best.isEmpty();
+  }
+
+  /** Where records are likely gone, the replica that was not heard may be the one that has them. */
+  private boolean hasHeardEnough(Own own, Assignment assignment) {
+    boolean isUnclean = assignment.eligibility().allowsUnclean();
+    boolean needsAll = !isUnclean && (own.loss().isLikely() || !own.isOpen());
     return assignment.replicas().stream()
-        .allMatch(
-            id -> id == assignment.leader() || candidates.containsKey(id) || !awaited.test(id));
-  }
-
-  boolean isOverdue() {
-    return world.shard().clock().monotonicNs() - beganNs > PATIENCE_NS;
-  }
-
-  Optional<Candidate> longest(Predicate<LogEnd> isEnough, Assignment assignment) {
-    return candidates.values().stream()
-        .filter(
-            it ->
-                assignment.replicas().contains(it.follower().brokerId()) && isEnough.test(it.end()))
-        .max(
-            Comparator.comparing(Candidate::end, LogEnd.ORDER)
-                .thenComparing(it -> world.brokers().isInService(it.follower().brokerId())));
+            .filter(
+                id -> id != assignment.leader() && (!isUnclean || world.brokers().isInService(id)))
+            .allMatch(candidates::containsKey)
+        || (!needsAll && world.shard().clock().monotonicNs() - beganNs > PATIENCE_NS);
   }
 
   /** The metadata tell whether it has worked; until then it may be repeated. */
-  void nominate(Candidate candidate, Assignment assignment) {
+  private void nominate(Candidate candidate, Assignment assignment) {
     if (isProposing) {
       return;
     }

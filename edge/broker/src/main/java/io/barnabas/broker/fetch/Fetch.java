@@ -141,7 +141,7 @@ public final class Fetch {
   /** Whether the topic of a name may be read; a follower may follow all or none. */
   private Predicate<String> isAllowed(Reader reader) {
     Rights rights = call.rights();
-    if (reader.isFollower()) {
+    if (reader.isFollower() || reader.isRepair()) {
       boolean mayFollow = rights.allow(CLUSTER_ACTION, CLUSTER, CLUSTER_NAME);
       return _ -> mayFollow;
     }
@@ -151,6 +151,9 @@ public final class Fetch {
   /** Followers say who they are in a place of its own from version 15 on (KIP-903). */
   private static Reader reader(FetchRequest request, FetchFormat format) {
     int since15 = request.replicaState().replicaId();
+    if (since15 == Reader.REPAIR.brokerId()) {
+      return Reader.REPAIR;
+    }
     if (since15 >= 0) {
       return Reader.follower(since15, request.replicaState().replicaEpoch());
     }

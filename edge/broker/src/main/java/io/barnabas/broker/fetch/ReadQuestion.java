@@ -5,7 +5,7 @@ import io.barnabas.replication.PartitionFollower;
 import io.barnabas.replication.PartitionLeader;
 import io.barnabas.replication.ReplicaRead;
 import io.barnabas.replication.fetch.FetchPartition;
-import io.barnabas.replication.repair.ReplicaRepair;
+import io.barnabas.replication.repair.ReplicaLifecycle;
 import java.util.concurrent.CompletionStage;
 
 /** Reads one partition of a fetch, whatever the role of the replica is. */
@@ -22,9 +22,10 @@ record ReadQuestion(FetchPartition wanted, FetchLimits limits)
   }
 
   @Override
-  public void introduceTo(ReplicaRepair repair) {
+  public CompletionStage<ReplicaRead> putTo(ReplicaLifecycle replica) {
     if (limits.reader().isFollower()) {
-      repair.onFetch(limits.reader(), wanted);
+      replica.onFetch(limits.reader(), wanted);
     }
+    return limits.reader().isRepair() ? replica.readForRepair(wanted) : replica.ask(this::attempt);
   }
 }

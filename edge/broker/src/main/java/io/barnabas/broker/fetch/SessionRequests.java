@@ -40,7 +40,8 @@ final class SessionRequests {
                 partition.fetchOffset(),
                 partition.lastFetchedEpoch(),
                 partition.logStartOffset(),
-                partition.partitionMaxBytes()));
+                partition.partitionMaxBytes(),
+                partition.highWatermark() == Long.MAX_VALUE ? -1 : partition.highWatermark()));
       }
     }
     return wanted;

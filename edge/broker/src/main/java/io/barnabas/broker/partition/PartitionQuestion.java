@@ -1,11 +1,12 @@
 package io.barnabas.broker.partition;
 
+import io.barnabas.environment.Internal;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.RefusedException;
 import io.barnabas.replication.PartitionFollower;
 import io.barnabas.replication.PartitionLeader;
 import io.barnabas.replication.Role;
-import io.barnabas.replication.repair.ReplicaRepair;
+import io.barnabas.replication.repair.ReplicaLifecycle;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
@@ -30,8 +31,17 @@ public interface PartitionQuestion<R> {
 
   CompletionStage<R> ask(PartitionLeader leader);
 
-  /** Tells a repair how far the asker is, whether or not the replica can answer. */
-  default void introduceTo(ReplicaRepair repair) {}
+  /**
+   * @deprecated not called any more: {@link #putTo} sees the replica in any state
+   */
+  @Deprecated
+  default void introduceTo(io.barnabas.replication.repair.ReplicaRepair repair) {}
+
+  /** Asks a replica, which may have the question wait or refuse it. */
+  @Internal
+  default CompletionStage<R> putTo(ReplicaLifecycle replica) {
+    return replica.ask(this::attempt);
+  }
 
   default CompletionStage<R> ask(PartitionFollower follower) {
     return CompletableFuture.failedStage(

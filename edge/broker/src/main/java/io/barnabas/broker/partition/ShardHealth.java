@@ -41,10 +41,12 @@ final class ShardHealth {
   private void check() {
     start();
     long maxStalledChecks = CheckPeriod.of(partitions.size()).checksFor(diskTimeoutMs);
+    // Work that only waits in our queues says nothing about the device.
+    boolean isDeviceStuck = shard.disk().longestCallMs() >= diskTimeoutMs / 2;
     Set<HostedPartition> stalled = new HashSet<>();
     Set<Path> directories = new TreeSet<>();
     for (HostedPartition partition : partitions) {
-      if (partition.health().disk().countCheck(partition.log()) >= maxStalledChecks) {
+      if (partition.countCheck() >= maxStalledChecks && isDeviceStuck) {
         stalled.add(partition);
         partition.log().ifPresent(log -> directories.add(log.identity().directory()));
       }
@@ -52,13 +54,11 @@ final class ShardHealth {
     report(directories);
     for (HostedPartition partition : partitions) {
       partition
-          .health()
-          .disk()
-          .noteHung(
+          .life()
+          .check(
               !stalled.isEmpty()
                   && (stalled.contains(partition)
                       || hung.contains(partition.identity().directory())));
-      partition.check();
     }
   }
 

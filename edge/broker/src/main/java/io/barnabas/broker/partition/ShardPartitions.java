@@ -101,7 +101,7 @@ public final class ShardPartitions {
   }
 
   public OpeningProgress openingProgress() {
-    int settled = (int) partitions.values().stream().filter(HostedPartition::isSettled).count();
+    int settled = (int) partitions.values().stream().filter(it -> it.life().isSettled()).count();
     return new OpeningProgress(settled, partitions.size());
   }
 
@@ -151,12 +151,12 @@ public final class ShardPartitions {
 
   /** A log directory has become full, or has room again. */
   public void checkRoom() {
-    partitions.values().forEach(HostedPartition::check);
+    partitions.values().forEach(it -> it.life().checkRoom());
   }
 
   /** Whether a log here has yet to be compared with its replicas. */
   public boolean hasLogsInDoubt() {
-    return partitions.values().stream().anyMatch(it -> it.health().repair().isInDoubt());
+    return partitions.values().stream().anyMatch(it -> it.life().isInDoubt());
   }
 
   /** Compacts the logs here that are to be compacted, from now on. */
@@ -214,7 +214,7 @@ public final class ShardPartitions {
   public void follow(PartitionListener listener) {
     listeners.add(listener);
     partitions.values().stream()
-        .filter(HostedPartition::isElected)
+        .filter(hosted -> hosted.life().isElected())
         .forEach(hosted -> listener.onElected(hosted.topicPartition()));
     leaders().forEach(listener::onLed);
   }
@@ -232,7 +232,7 @@ public final class ShardPartitions {
     }
     HostedPartition hosted = new HostedPartition(world, place, terms, new Listening());
     partitions.put(hosted.topicPartition(), hosted);
-    if (hosted.isElected()) {
+    if (hosted.life().isElected()) {
       listeners.onElected(hosted.topicPartition());
     }
   }
@@ -309,13 +309,13 @@ public final class ShardPartitions {
   public void move(MoveOrder order) {
     HostedPartition hosted = partitions.get(order.target().topicPartition());
     if (hosted != null && hosted.identity().topicId().equals(order.target().topicId())) {
-      hosted.move().order(order);
+      hosted.move(order);
     }
   }
 
   /** The copies of logs that are to be in another directory. */
   public List<FutureReplica> futureReplicas() {
-    return partitions.values().stream().flatMap(hosted -> hosted.move().future().stream()).toList();
+    return partitions.values().stream().flatMap(hosted -> hosted.future().stream()).toList();
   }
 
   /** Refuses what is asked of a partition whose log is in no directory that works. */
@@ -340,7 +340,7 @@ public final class ShardPartitions {
     if (hosted != null && hosted.identity().equals(expected)) {
       deletions
           .getOrDefault(partition, CompletableFuture.completedStage(true))
-          .thenRun(hosted::open);
+          .thenRun(hosted.life()::open);
     }
   }
 
@@ -360,7 +360,8 @@ public final class ShardPartitions {
       listeners.onEnded(partition);
       CompletionStage<Boolean> before =
           deletions.getOrDefault(partition, CompletableFuture.completedStage(true));
-      CompletionStage<Boolean> deletion = hosted.delete().thenCombine(before, Boolean::logicalAnd);
+      CompletionStage<Boolean> deletion =
+          hosted.life().delete().thenCombine(before, Boolean::logicalAnd);
       deletions.put(partition, deletion);
       deletion.thenRun(() -> deletions.remove(partition, deletion));
     }
@@ -375,7 +376,7 @@ public final class ShardPartitions {
 
   <R> CompletionStage<R> ask(TopicPartition partition, PartitionQuestion<R> question) {
     HostedPartition hosted = partitions.get(partition);
-    return hosted != null ? hosted.ask(question) : notHere(partition);
+    return hosted != null ? question.putTo(hosted.life()) : notHere(partition);
   }
 
   private <R> CompletionStage<R> notHere(TopicPartition partition) {

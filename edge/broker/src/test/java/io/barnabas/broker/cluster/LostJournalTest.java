@@ -98,7 +98,7 @@ class LostJournalTest {
     assertThat(topic.read(1)).isEqualTo(topic.acknowledged);
   }
 
-  /** Nothing on the leader's disk tells of the loss, as after an old backup was put back. */
+  /** Nothing on the leader's disk tells of the loss, and it commits before a follower does. */
   @ParameterizedTest
   @CsvSource({"false, 1", "true, 0"})
   void aFollowerKeepsCommittedRecordsAsideUnlessUncleanElectionsAreAllowed(String unclean, int kept)
@@ -113,8 +113,11 @@ class LostJournalTest {
     topic.damage(1, SimulatedBroker.LOG_DIR.resolve("recovery-point-offset-checkpoint"), "delete");
     topic.damage(1, SimulatedBroker.LOG_DIR.resolve("replication-offset-checkpoint"), "delete");
 
-    topic.start(1, 2, 3);
+    topic.start(1);
+    topic.pass(1);
     topic.acknowledged.clear();
+    topic.produce(21);
+    topic.start(2, 3);
     topic.assertHealed();
 
     assertThat(topic.quarantined(2)).hasSize(kept);

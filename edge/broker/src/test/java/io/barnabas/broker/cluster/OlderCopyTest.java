@@ -17,7 +17,10 @@ class OlderCopyTest {
     "2, 1, stopped, kill",
     "2, 2, stopped, stop",
     "2, 1, running, stop",
-    "1, 1, running, stop"
+    "1, 1, running, stop",
+    "2, 1, running, kill",
+    "1, 1, running, kill",
+    "2, 2, running, kill"
   })
   void theOthersKeepAllRecords(int minInSync, int node, String copied, String end)
       throws IOException {
@@ -32,7 +35,7 @@ class OlderCopyTest {
       topic.assertHealed();
     }
     topic.produce(6);
-    topic.pass(1);
+    topic.pass(7); // for the checkpoint of the high watermark
     if (end.equals("stop")) {
       topic.stop(3, 2, 1);
     } else {

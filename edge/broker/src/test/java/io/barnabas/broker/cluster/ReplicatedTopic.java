@@ -47,6 +47,9 @@ final class ReplicatedTopic {
   private final Map<String, String> settings = new HashMap<>();
   private ClusterImage image;
 
+  /** Makes records larger. */
+  int paddingBytes;
+
   ReplicatedTopic(Map<String, String> topicConfigs, Map<String, String> brokerSettings) {
     settings.put("metadata.log.dir", SimulatedBroker.ROOT.resolve("metadata").toString());
     settings.putAll(brokerSettings);
@@ -128,7 +131,9 @@ final class ReplicatedTopic {
     long nowMs = cluster.world().nowNs() / 1_000_000;
     return new RecordBatchBuilder()
         .add(
-            nowMs, StandardCharsets.UTF_8.encode("key"), StandardCharsets.UTF_8.encode(nextValue()))
+            nowMs,
+            StandardCharsets.UTF_8.encode("key" + " ".repeat(paddingBytes)),
+            StandardCharsets.UTF_8.encode(nextValue()))
         .build();
   }
 
@@ -164,13 +169,17 @@ final class ReplicatedTopic {
 
   /** What a replica serves before its first error; no batch of it may be corrupt. */
   List<String> read(int node) {
+    return read(node, 0);
+  }
+
+  List<String> read(int node, long from) {
     List<String> values = new ArrayList<>();
-    for (long offset = 0; ; ) {
+    for (long offset = from; ; ) {
       FetchResponse.PartitionData read = fetch(node, offset);
       if (read.errorCode() != 0 || read.records().sizeBytes() == 0) {
         return values;
       }
-      for (RecordBatch batch : RecordBatches.whole(read.records().bytes())) {
+      for (RecordBatch batch : RecordBatches.withPartialTail(read.records().bytes())) {
         assertThat(batch.isCrcValid()).isTrue();
         batch
             .records(1 << 20)

@@ -1,0 +1,46 @@
+package io.barnabas.log.integrity;
+
+import io.barnabas.environment.Internal;
+import io.barnabas.log.MalformedFileException;
+import io.barnabas.log.segment.DamagedSegmentException;
+import io.barnabas.log.segment.SegmentPaths;
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.OptionalLong;
+import org.jspecify.annotations.Nullable;
+
+/** What is wrong with a log's files. Code branches on the type; the text is for the operator. */
+@Internal
+public sealed interface Corruption {
+  String text();
+
+  /** Batches or indexes of one segment are corrupt, or offsets in or behind it are missing. */
+  record InSegment(long baseOffset, String text) implements Corruption {}
+
+  /** The first segments are gone; the log began at this offset. The rest is intact. */
+  record MissingStart(long offset, String text) implements Corruption {}
+
+  /** A batch of a segment and the leader epoch checkpoint disagree; either may be wrong. */
+  record EpochMismatch(long baseOffset, String text) implements Corruption {}
+
+  /** The log as a whole can't be believed. */
+  record WholeLog(String text) implements Corruption {}
+
+  /** Of the segment that a file belongs to; of the whole log for any other file. */
+  static Corruption of(Path file, String text) {
+    String name = String.valueOf(file.getFileName());
+    OptionalLong base =
+        SegmentPaths.baseOffsetOf(name, name.substring(Math.max(0, name.indexOf('.'))));
+    return base.isPresent() ? new InSegment(base.getAsLong(), text) : new WholeLog(text);
+  }
+
+  /** What makes a failure one that trying again does not cure, if anything does. */
+  static Optional<Corruption> in(@Nullable Throwable failure) {
+    return switch (failure) {
+      case null -> Optional.empty();
+      case DamagedSegmentException damaged -> Optional.of(damaged.corruption());
+      case MalformedFileException malformed -> Optional.of(malformed.corruption());
+      default -> in(failure.getCause());
+    };
+  }
+}

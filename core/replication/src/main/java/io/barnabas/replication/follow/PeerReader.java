@@ -1,0 +1,109 @@
+package io.barnabas.replication.follow;
+
+import io.barnabas.environment.Shard;
+import io.barnabas.environment.Timers.Timer;
+import io.barnabas.environment.Transport;
+import io.barnabas.protocol.channel.ChannelSettings;
+import io.barnabas.protocol.channel.RequestChannel;
+import io.barnabas.protocol.message.FetchRequest;
+import io.barnabas.protocol.message.FetchRequest.FetchTopic;
+import io.barnabas.protocol.message.FetchRequest.ReplicaState;
+import io.barnabas.protocol.message.FetchResponse;
+import io.barnabas.protocol.message.FetchResponse.PartitionData;
+import io.barnabas.replication.Brokers;
+import io.barnabas.replication.Reader;
+import io.barnabas.replication.fetch.FetchPartition;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.util.ArrayDeque;
+import java.util.List;
+import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Makes single fetches from one broker for the repairs of a shard. One is under way at a time, with
+ * the use of its bytes, so any number of repairs take the memory of one and advance in turn.
+ */
+final class PeerReader {
+  private static final int IDLE_MS = 5_000;
+
+  private final Shard shard;
+  private final Transport transport;
+  private final Brokers brokers;
+  private final FetchSettings settings;
+  private final int peer;
+  private final Queue<Runnable> waiting = new ArrayDeque<>();
+  private @Nullable RequestChannel channel;
+  private @Nullable Timer idle;
+
+  PeerReader(Shard shard, Transport transport, Brokers brokers, FetchSettings settings, int peer) {
+    this.shard = shard;
+    this.transport = transport;
+    this.brokers = brokers;
+    this.settings = settings;
+    this.peer = peer;
+  }
+
+  <T> CompletionStage<T> read(
+      Reader reader, FetchPartition wanted, Function<PartitionData, CompletionStage<T>> use) {
+    CompletableFuture<Void> turn = new CompletableFuture<>();
+    CompletionStage<T> done =
+        turn.thenCompose(_ -> fetch(reader, wanted))
+            .thenCompose(use)
+            .whenComplete((_, _) -> shard.execute(this::next));
+    waiting.add(() -> turn.complete(null));
+    if (waiting.size() == 1) {
+      if (idle != null) {
+        idle.cancel();
+      }
+      turn.complete(null);
+    }
+    return done;
+  }
+
+  /** The head of the queue is the one under way. */
+  private void next() {
+    waiting.remove();
+    if (waiting.isEmpty()) {
+      idle = shard.timers().schedule(IDLE_MS, this::disconnect);
+    } else {
+      waiting.element().run();
+    }
+  }
+
+  private void disconnect() {
+    if (channel != null) {
+      channel.close();
+      channel = null;
+    }
+  }
+
+  private CompletionStage<PartitionData> fetch(Reader reader, FetchPartition wanted) {
+    InetSocketAddress address = brokers.addressOf(peer);
+    if (address == null || !brokers.isInService(peer)) {
+      return CompletableFuture.failedStage(new IOException("broker " + peer + " is fenced"));
+    }
+    if (channel == null || !channel.address().equals(address)) {
+      disconnect();
+      channel =
+          new RequestChannel(
+              shard, transport, address, ChannelSettings.of("broker-" + brokers.self()));
+    }
+    FetchTopic topic =
+        new FetchTopic()
+            .topicId(wanted.key().topicId())
+            .partitions(List.of(FollowerSession.wire(wanted.upTo(settings.partitionMaxBytes()))));
+    FetchRequest request =
+        new FetchRequest()
+            .replicaState(
+                new ReplicaState().replicaId(reader.brokerId()).replicaEpoch(reader.brokerEpoch()))
+            .maxBytes(settings.maxBytes())
+            .topics(List.of(topic));
+    return channel
+        .ask(request, FetchResponse.class, settings.timeoutMs())
+        .thenApply(response -> response.responses().getFirst().partitions().getFirst());
+  }
+}

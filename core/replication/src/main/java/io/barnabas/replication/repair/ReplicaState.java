@@ -1,0 +1,26 @@
+package io.barnabas.replication.repair;
+
+/** Where a replica is in its life; {@link ReplicaLifecycle} has the chart. */
+sealed interface ReplicaState {
+  /** Requests wait for the log. */
+  record Opening() implements ReplicaState {}
+
+  record Online() implements ReplicaState {}
+
+  /** Others serve, where there are any, until the disk works again. */
+  record Suspended(Fault fault) implements ReplicaState {}
+
+  /** It neither leads nor fetches until it is known whether a peer has a better log. */
+  record AwaitingComparison(Fault fault) implements ReplicaState {}
+
+  /** It is damaged, but no peer is known to have a better copy. It leads and follows as usual. */
+  record LastCopy(Fault fault) implements ReplicaState {}
+
+  /** It fetches what was damaged, and catches up. */
+  record Repairing(Fault fault) implements ReplicaState {}
+
+  /** Requests wait while the log changes its directory. */
+  record Moving() implements ReplicaState {}
+
+  record Closed(String why) implements ReplicaState {}
+}
