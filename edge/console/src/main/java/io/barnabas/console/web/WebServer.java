@@ -114,7 +114,7 @@ public final class WebServer implements AutoCloseable {
         user,
         () ->
             user == null
-                ? Answer.refusal(401, "log in first")
+                ? Answer.refusal(401, whyLogIn(exchange))
                 : answer(
                         exchange,
                         isFirst ? first : later.get(),
@@ -127,6 +127,13 @@ public final class WebServer implements AutoCloseable {
     // Not after a failure: the server then drops the connection, so that no partial export looks
     // whole.
     exchange.close();
+  }
+
+  private static String whyLogIn(HttpExchange exchange) {
+    return SiteGuard.showsProxy(exchange.getProtocol(), exchange.getRequestHeaders())
+        ? "log in first: a request through a proxy, or in HTTP/1.0, always needs a login."
+            + " If there is no password yet, run bin/barnabas password on the broker's machine"
+        : "log in first";
   }
 
   /** A whole response is sent within its turn, as it holds memory; a stream takes another. */
@@ -158,7 +165,8 @@ public final class WebServer implements AutoCloseable {
     Headers headers = exchange.getRequestHeaders();
     return new Visitor(
         address.getHostAddress(),
-        SiteGuard.isFromHere(address, exchange.getLocalAddress().getAddress(), headers),
+        SiteGuard.isFromHere(
+            address, exchange.getLocalAddress().getAddress(), exchange.getProtocol(), headers),
         SessionCookie.in(headers),
         Objects.requireNonNullElse(headers.getFirst("Authorization"), ""));
   }

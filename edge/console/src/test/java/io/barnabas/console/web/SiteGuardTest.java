@@ -41,7 +41,7 @@ class SiteGuardTest {
       given.set(headers[i], headers[i + 1]);
     }
     return SiteGuard.isFromHere(
-        InetAddress.getByName(visitor), InetAddress.getByName("192.0.2.1"), given);
+        InetAddress.getByName(visitor), InetAddress.getByName("192.0.2.1"), "HTTP/1.1", given);
   }
 
   @Test

@@ -4,6 +4,7 @@ import com.sun.net.httpserver.Headers;
 import java.net.InetAddress;
 import java.net.URI;
 import java.util.Set;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -14,8 +15,8 @@ public final class SiteGuard {
   private static final Set<String> READING = Set.of("GET", "HEAD");
   private static final Set<String> OWN_NAMES = Set.of("localhost", "127.0.0.1", "[::1]");
 
-  private static final Set<String> PROXY_HEADERS =
-      Set.of("Forwarded", "Via", "X-Forwarded-For", "X-Real-IP");
+  private static final Pattern PROXY_HEADER =
+      Pattern.compile("Forwarded|Via|X-Real-IP|X-Forwarded-.*", Pattern.CASE_INSENSITIVE);
 
   private static final String POLICY =
       "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self' data:;"
@@ -63,12 +64,19 @@ public final class SiteGuard {
    *
    * @param own the address that the request came to
    */
-  static boolean isFromHere(InetAddress visitor, InetAddress own, Headers headers) {
+  static boolean isFromHere(
+      InetAddress visitor, InetAddress own, String protocol, Headers headers) {
     String host = headers.getFirst("Host");
     return (visitor.isLoopbackAddress() || visitor.equals(own))
         && host != null
         && (OWN_NAMES.contains(withoutPort(host)) || withoutPort(host).equals(own.getHostAddress()))
-        && PROXY_HEADERS.stream().noneMatch(headers::containsKey);
+        && !showsProxy(protocol, headers);
+  }
+
+  /** A bare {@code proxy_pass} of nginx adds no header; only its HTTP/1.0 gives it away. */
+  static boolean showsProxy(String protocol, Headers headers) {
+    return !protocol.equals("HTTP/1.1")
+        || headers.keySet().stream().anyMatch(PROXY_HEADER.asMatchPredicate());
   }
 
   private static String withoutPort(String host) {
