@@ -3,6 +3,7 @@ package io.barnabas.console.post;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -25,6 +26,9 @@ public final class Courier implements AutoCloseable {
 
   private static final long PACE_MS = 1_000;
 
+  /** A quarter of an hour, which outlasts greylisting. */
+  private static final int DEFERRED_ATTEMPTS = 30;
+
   private final Outbox outbox;
   private final String label;
   private final Runnable onDelivered;
@@ -32,6 +36,9 @@ public final class Courier implements AutoCloseable {
   private final CountDownLatch closed = new CountDownLatch(1);
   private final Set<Channel> served = new HashSet<>();
   private final Map<Channel, String> failures = new HashMap<>();
+
+  /** Receivers that the last mail did not reach; shown until one reaches all. */
+  private final Map<Channel, String> refusals = new HashMap<>();
 
   /** Waits between messages; ends early when the latch opens. */
   interface Pause {
@@ -60,6 +67,7 @@ public final class Courier implements AutoCloseable {
 
   /** To be called when the outbox has new notices or channels. */
   public synchronized void wake() {
+    refusals.keySet().retainAll(outbox.channels());
     for (Channel channel : outbox.channels()) {
       if (outbox.waiting(channel) > 0 && served.add(channel)) {
         Thread.ofVirtual().name("alert").start(() -> serve(channel));
@@ -69,7 +77,7 @@ public final class Courier implements AutoCloseable {
 
   /** Why the last attempt failed; empty if it did not. */
   public synchronized String failure(Channel channel) {
-    return failures.getOrDefault(channel, "");
+    return failures.getOrDefault(channel, refusals.getOrDefault(channel, ""));
   }
 
   private void serve(Channel channel) {
@@ -107,14 +115,51 @@ public final class Courier implements AutoCloseable {
   }
 
   private void deliver(Bundle bundle) throws IOException {
-    Post.to(bundle.channel(), bundle.text(), bundle.notices());
+    String refusal = "";
+    try {
+      Post.to(bundle.channel(), bundle.text(), bundle.notices());
+    } catch (PartialDeliveryException e) {
+      refusal = String.valueOf(e.getMessage());
+      Thread.ofVirtual().name("alert").start(() -> retry(bundle, e.deferred()));
+    }
     outbox.delivered(bundle);
     synchronized (this) {
+      if (!refusal.equals(refusals.put(bundle.channel(), refusal)) && !refusal.isEmpty()) {
+        log.warn("Alert delivery to {}: {}", bundle.channel(), refusal);
+      }
       if (failures.remove(bundle.channel()) != null) {
         log.info("Alert delivery to {} works again", bundle.channel());
       }
     }
     onDelivered.run();
+  }
+
+  /** On its own thread, so that the other receivers wait for nobody; the pace bounds how many. */
+  private void retry(Bundle bundle, List<String> deferred) {
+    List<String> left = deferred;
+    try {
+      for (int attempt = 0; attempt < DEFERRED_ATTEMPTS && !left.isEmpty(); attempt++) {
+        pause.await(closed, MAX_RETRY_MS);
+        if (closed.getCount() == 0 || !outbox.channels().contains(bundle.channel())) {
+          return;
+        }
+        left = stillDeferred(bundle, left);
+      }
+      if (!left.isEmpty()) {
+        log.warn("Alert delivery to {} has given up on {}", bundle.channel(), left);
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  private static List<String> stillDeferred(Bundle bundle, List<String> receivers) {
+    try {
+      Post.toSome(bundle.channel(), receivers, bundle.text());
+      return List.of();
+    } catch (IOException e) {
+      return e instanceof PartialDeliveryException partial ? partial.deferred() : receivers;
+    }
   }
 
   /** One line for an outage, however long it is. */

@@ -1,7 +1,9 @@
 package io.barnabas.console.post;
 
+import jakarta.mail.Address;
 import jakarta.mail.Message;
 import jakarta.mail.MessagingException;
+import jakarta.mail.SendFailedException;
 import jakarta.mail.Session;
 import jakarta.mail.Transport;
 import jakarta.mail.internet.InternetAddress;
@@ -9,8 +11,12 @@ import jakarta.mail.internet.MimeMessage;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Properties;
+import java.util.stream.Stream;
 import javax.net.ssl.SSLSocketFactory;
+import org.jspecify.annotations.Nullable;
 
 /** Sends mail by SMTP. A password is sent only over TLS, to a server with a valid certificate. */
 final class Mail {
@@ -22,6 +28,7 @@ final class Mail {
   /**
    * Sends one text; its first line is the subject.
    *
+   * @throws PartialDeliveryException if only some receivers got it
    * @throws IOException if the server can't be reached or refuses something; the message says so
    */
   static void send(MailAddress address, String text, Duration timeout) throws IOException {
@@ -41,8 +48,26 @@ final class Mail {
           logsIn ? address.password() : null);
       transport.sendMessage(message, message.getAllRecipients());
     } catch (MessagingException e) {
+      if (e instanceof SendFailedException some && !names(some.getValidSentAddresses()).isEmpty()) {
+        throw partial(address, some);
+      }
       throw new IOException(address.server() + ": " + reason(e), e);
     }
+  }
+
+  private static PartialDeliveryException partial(MailAddress address, SendFailedException e) {
+    List<String> deferred = names(e.getValidUnsentAddresses());
+    List<String> refused = new ArrayList<>(names(e.getInvalidAddresses()));
+    refused.addAll(deferred);
+    String reply = e.getNextException() instanceof MessagingException first ? reason(first) : "";
+    return new PartialDeliveryException(
+        "all receivers got it but %s; %s: %s"
+            .formatted(String.join(", ", refused), address.server(), reply),
+        deferred);
+  }
+
+  private static List<String> names(Address @Nullable [] addresses) {
+    return addresses == null ? List.of() : Stream.of(addresses).map(Address::toString).toList();
   }
 
   private static Properties settings(MailAddress address, Duration timeout, SSLSocketFactory tls) {
@@ -56,6 +81,7 @@ final class Mail {
     settings.put("mail.smtp.socketFactory.fallback", false);
     settings.put("mail.smtp.connectiontimeout", (int) timeout.toMillis());
     settings.put("mail.smtp.timeout", (int) timeout.toMillis());
+    settings.put("mail.smtp.sendpartial", true);
     settings.put("mail.smtp.quitwait", false);
     // Given, so that the machine's name is not looked up.
     settings.put("mail.smtp.localhost", "barnabas");

@@ -65,6 +65,10 @@ record MailAddress(
         receivers);
   }
 
+  MailAddress only(List<String> receivers) {
+    return new MailAddress(server, port, isEncrypted, user, password, from, receivers);
+  }
+
   /** Without the password. */
   @Override
   public String toString() {

@@ -60,6 +60,11 @@ public final class Post {
     Webhook.post(channel, body, TIMEOUT);
   }
 
+  /** Mails a text to some of a channel's receivers. */
+  static void toSome(Channel channel, List<String> receivers, String text) throws IOException {
+    Mail.send(MailAddress.parse(channel.target()).only(receivers), text, TIMEOUT);
+  }
+
   private static Map<String, Object> fieldsOf(Notice notice) {
     return Map.of(
         "kind", notice.kind(),

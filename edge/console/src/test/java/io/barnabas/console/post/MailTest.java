@@ -21,7 +21,10 @@ import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.Properties;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLSocketFactory;
@@ -38,6 +41,8 @@ class MailTest {
   private static SSLSocketFactory tls = (SSLSocketFactory) SSLSocketFactory.getDefault();
 
   private final ServerSocket server = new ServerSocket(0, 1, InetAddress.ofLiteral("127.0.0.1"));
+
+  private final Set<String> greylisted = ConcurrentHashMap.newKeySet();
 
   private enum Offer {
     NO_TLS,
@@ -93,8 +98,8 @@ class MailTest {
   }
 
   /** True if TLS is to begin. */
-  private static boolean converse(
-      Socket client, boolean offersTls, String replyToMail, List<String> told) throws IOException {
+  private boolean converse(Socket client, boolean offersTls, String replyToMail, List<String> told)
+      throws IOException {
     BufferedReader in = new BufferedReader(new InputStreamReader(client.getInputStream(), UTF_8));
     boolean isData = false;
     for (String line = in.readLine(); line != null; line = in.readLine()) {
@@ -111,6 +116,7 @@ class MailTest {
             case "STARTTLS" -> "220 go on";
             case "AUTH" -> "235 welcome";
             case "MAIL" -> replyToMail;
+            case "RCPT" -> replyToReceiver(line);
             case "DATA" -> "354 go on";
             default -> "250 ok";
           });
@@ -119,6 +125,13 @@ class MailTest {
       }
     }
     return false;
+  }
+
+  private String replyToReceiver(String line) {
+    if (line.contains("nobody@")) {
+      return "550 no such user";
+    }
+    return line.contains("grey@") && greylisted.add(line) ? "450 come back later" : "250 ok";
   }
 
   private static void reply(Socket client, String line) throws IOException {
@@ -191,5 +204,39 @@ class MailTest {
     serve(Offer.NO_TLS, "550 not from you");
     assertThatThrownBy(() -> send("smtp://127.0.0.1"))
         .hasMessageStartingWith("127.0.0.1: 550 not from you");
+  }
+
+  @Test
+  void anUnknownReceiverKeepsTheMailFromNobodyElse() {
+    CompletableFuture<List<String>> visit = serve(Offer.NO_TLS, "250 ok");
+    Channel channel =
+        new Channel(1, Channel.Kind.EMAIL, url("smtp://127.0.0.1") + ",nobody@example.org");
+    assertThatThrownBy(() -> Post.test(channel))
+        .hasMessage("all receivers got it but nobody@example.org; 127.0.0.1: 550 no such user");
+    assertThat(visit.join()).contains("RCPT TO:<ann@example.org>", "DATA");
+  }
+
+  @Test
+  void onlyADeferredReceiverIsTriedAgainAndTheRefusalIsShown() throws Exception {
+    Channel channel =
+        new Channel(
+            1,
+            Channel.Kind.EMAIL,
+            url("smtp://127.0.0.1") + ",nobody@example.org,grey@example.org");
+    Outbox outbox = new Outbox(Outbox.Saved.EMPTY);
+    outbox.setChannels(List.of(channel));
+    outbox.add(List.of(new Notice("n", "K", "", false, 0, "alert", "", false)));
+    CompletableFuture<Boolean> delivered = new CompletableFuture<>();
+    try (Courier courier = new Courier(outbox, "", () -> delivered.complete(true), (_, _) -> {})) {
+      courier.wake();
+      assertThat(serve(Offer.NO_TLS, "250 ok").get(1, TimeUnit.MINUTES)).contains("DATA");
+      assertThat(serve(Offer.NO_TLS, "250 ok").get(1, TimeUnit.MINUTES))
+          .contains("DATA")
+          .filteredOn(line -> line.startsWith("RCPT"))
+          .containsExactly("RCPT TO:<grey@example.org>");
+      delivered.get(1, TimeUnit.MINUTES);
+      assertThat(outbox.waiting(channel)).isZero();
+      assertThat(courier.failure(channel)).contains("but nobody@example.org");
+    }
   }
 }

@@ -113,7 +113,7 @@ const Alert = ({ alert, act }) => html`
 const Channel = ({ channel, delivery, act }) => html`
   <tr><td>${kinds[channel.kind]}</td>
     <td><div class="mono address">${channel.url}</div>
-      ${delivery.failure && html`<div class="small"><span class="tag bad">${t('{n} queued, retrying', { n: number(delivery.waiting) })}</span> ${delivery.failure}</div>`}</td>
+      ${delivery.failure && html`<div class="small">${delivery.waiting > 0 && html`<span class="tag bad">${t('{n} queued, retrying', { n: number(delivery.waiting) })}</span>`} ${delivery.failure}</div>`}</td>
     <td class="num">
       <button class="button quiet" onClick=${() => act('POST', `/api/alerts/channels/${channel.id}/test`, {}, t('It has arrived.'))}>${t('Test')}</button>
       ${channel.id < 0
