@@ -17,11 +17,12 @@ import io.barnabas.schema.SchemaType;
 import java.io.IOException;
 import java.net.URLEncoder;
 import java.net.http.HttpResponse;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Reads a registry through Confluent's API. It changes nothing there. */
+/** Reads a registry through the part of Confluent's API that it has. It changes nothing there. */
 record RegistryClient(RegistryConnection connection) implements SchemaCatalog {
   private static final int SCHEMA_BYTES = Math.min(ConsoleMemory.MESSAGE_BYTES, 8 << 20);
   private static final int LIST_BYTES = Math.clamp(ConsoleMemory.SHARE / 8, 8 << 20, 32 << 20);
@@ -70,9 +71,17 @@ record RegistryClient(RegistryConnection connection) implements SchemaCatalog {
 
   @Override
   public List<String> subjectsOf(int id) throws IOException {
-    return elements(find("/schemas/ids/" + id + "/subjects?deleted=true")).stream()
-        .map(JsonNode::asText)
-        .toList();
+    String schema = "/schemas/ids/" + id;
+    HttpResponse<byte[]> response =
+        connection.call(schema + "/subjects?deleted=true", null, SCHEMA_BYTES);
+    if (lacksRoute(response)) {
+      // Karapace names them only with their versions.
+      return elements(find(schema + "/versions?deleted=true")).stream()
+          .map(it -> it.path("subject").asText())
+          .distinct()
+          .toList();
+    }
+    return elements(found(response)).stream().map(JsonNode::asText).toList();
   }
 
   @Override
@@ -100,17 +109,14 @@ record RegistryClient(RegistryConnection connection) implements SchemaCatalog {
   @Override
   public List<String> whyIncompatible(String subject, SchemaText candidate)
       throws IOException, InvalidSchemaException {
-    HttpResponse<byte[]> response =
-        connection.call(
-            "/compatibility/subjects/" + segment(subject) + "/versions?verbose=true",
-            Json.bytes(
-                Map.of(
-                    "schemaType", candidate.type(),
-                    "schema", candidate.schema(),
-                    "references", candidate.references())),
-            SCHEMA_BYTES);
-    if (response.statusCode() == INVALID && errorOf(response).has("error_code")) {
-      throw new InvalidSchemaException(errorOf(response).path("message").asText());
+    String versions = "/compatibility/subjects/" + segment(subject) + "/versions";
+    HttpResponse<byte[]> response = post(versions + "?verbose=true", candidate);
+    if (lacksRoute(response)) {
+      // Karapace wants a version.
+      response = post(versions + "/latest?verbose=true", candidate);
+      if (found(response).isEmpty()) {
+        return List.of();
+      }
     }
     JsonNode verdict = bodyOf(response);
     if (!verdict.path("is_compatible").isBoolean()) {
@@ -123,6 +129,22 @@ record RegistryClient(RegistryConnection connection) implements SchemaCatalog {
     return reasons.isEmpty() ? List.of("the registry gives no reason") : reasons;
   }
 
+  private HttpResponse<byte[]> post(String path, SchemaText schema)
+      throws IOException, InvalidSchemaException {
+    Map<String, Object> body =
+        new HashMap<>(Map.of("schemaType", schema.type(), "schema", schema.schema()));
+    if (!schema.references().isEmpty()) {
+      body.put("references", schema.references());
+    }
+    HttpResponse<byte[]> response = connection.call(path, Json.bytes(body), SCHEMA_BYTES);
+    if (response.statusCode() == INVALID && errorOf(response).has("error_code")) {
+      JsonNode message = errorOf(response).path("message");
+      throw new InvalidSchemaException(
+          message.isContainerNode() ? message.toString() : message.asText());
+    }
+    return response;
+  }
+
   /** A name stays one segment of the path, and dots do not lead out of it. */
   private static String segment(String name) throws IOException {
     if (name.matches("\\.{0,2}")) {
@@ -131,13 +153,20 @@ record RegistryClient(RegistryConnection connection) implements SchemaCatalog {
     return URLEncoder.encode(name, UTF_8).replace("+", "%20");
   }
 
-  /** A bare 404 is a wrong address; a registry names what it lacks, as in 40403. */
   private Optional<JsonNode> find(String path) throws IOException {
-    HttpResponse<byte[]> response = connection.call(path, null, SCHEMA_BYTES);
-    return response.statusCode() == NOT_FOUND
-            && errorOf(response).path("error_code").asInt() / 100 == NOT_FOUND
+    return found(connection.call(path, null, SCHEMA_BYTES));
+  }
+
+  private Optional<JsonNode> found(HttpResponse<byte[]> response) throws IOException {
+    return response.statusCode() == NOT_FOUND && !lacksRoute(response)
         ? Optional.empty()
         : Optional.of(bodyOf(response));
+  }
+
+  /** A bare 404 is about the path; a registry names what it lacks, as in 40403. */
+  private static boolean lacksRoute(HttpResponse<byte[]> response) {
+    return response.statusCode() == NOT_FOUND
+        && errorOf(response).path("error_code").asInt() / 100 != NOT_FOUND;
   }
 
   private static JsonNode errorOf(HttpResponse<byte[]> response) {

@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.sun.net.httpserver.HttpsConfigurator;
 import com.sun.net.httpserver.HttpsServer;
+import io.barnabas.schema.SchemaText;
+import io.barnabas.schema.SchemaType;
 import java.io.IOException;
 import java.net.http.HttpClient;
 import java.nio.file.Path;
@@ -158,5 +160,35 @@ class RegistryClientTest {
     SSLContext context = SSLContext.getInstance("TLS");
     context.init(keys.getKeyManagers(), trust.getTrustManagers(), null);
     return context;
+  }
+
+  @Test
+  void karapaceNamesTheSubjectsOfASchemaWithTheirVersions() throws IOException {
+    registry.on("/schemas/ids/1/subjects", 404, "'Not Found'");
+    registry.on(
+        "/schemas/ids/1/versions",
+        200,
+        "[{'subject':'a','version':1},{'subject':'a','version':3}]");
+    assertThat(registry.client().subjectsOf(1)).containsExactly("a");
+  }
+
+  @Test
+  void karapaceChecksASchemaAgainstTheLatestVersion() throws Exception {
+    String versions = "/compatibility/subjects/a/versions";
+    SchemaText schema = new SchemaText(SchemaType.AVRO, "\"int\"", List.of());
+    registry.on(versions, 404, "'Not Found'");
+    registry.on(versions + "/latest", 200, "{'is_compatible':false,'messages':['no default']}");
+    assertThat(registry.client().whyIncompatible("a", schema)).containsExactly("no default");
+
+    registry.on(versions + "/latest", 404, "{'error_code':40401}");
+    assertThat(registry.client().whyIncompatible("a", schema)).isEmpty();
+
+    registry.on(versions + "/latest", 422, "{'error_code':422,'message':[{'msg':'bad field'}]}");
+    assertThatThrownBy(() -> registry.client().whyIncompatible("a", schema))
+        .hasMessageContaining("bad field");
+
+    registry.on(versions + "/latest", 404, "'Not Found'");
+    assertThatThrownBy(() -> registry.client().whyIncompatible("a", schema))
+        .hasMessageContaining("HTTP 404");
   }
 }
