@@ -91,14 +91,30 @@ public record Channel(long id, Kind kind, String url) {
   }
 
   private void checkOptions() {
-    if (!Set.of("language", "secret").containsAll(options().keySet())) {
-      throw new BadRequestException("the options behind # are language and secret");
+    if (!Set.of("language", "secret", "certificate").containsAll(options().keySet())) {
+      throw new BadRequestException("the options behind # are language, secret and certificate");
+    }
+    if (options().containsKey("certificate")) {
+      checkCertificate();
     }
     if (!options().getOrDefault("language", "en").matches("en|zh")) {
       throw new BadRequestException("the language is en or zh");
     }
     if (!secret().isEmpty() && kind != Kind.DINGTALK) {
       throw new BadRequestException("only DingTalk takes a signing secret");
+    }
+  }
+
+  private void checkCertificate() {
+    if (kind != Kind.EMAIL) {
+      throw new BadRequestException("only mail takes certificate=");
+    }
+    if (!TrustedCertificate.isOption(certificate())) {
+      throw new BadRequestException("certificate= takes a SHA-256 fingerprint, or any");
+    }
+    if (certificate().equals(TrustedCertificate.ANY) && target().getRawUserInfo() != null) {
+      throw new BadRequestException(
+          "a password is never sent to an unverified server; give certificate= a fingerprint");
     }
   }
 
@@ -113,6 +129,11 @@ public record Channel(long id, Kind kind, String url) {
   /** Where requests go. */
   URI target() {
     return URI.create(url.split("#", 2)[0]);
+  }
+
+  /** Empty if the JVM's certificate authorities decide. */
+  String certificate() {
+    return options().getOrDefault("certificate", "");
   }
 
   boolean isChinese() {

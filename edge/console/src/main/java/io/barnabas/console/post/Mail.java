@@ -28,16 +28,32 @@ final class Mail {
   /**
    * Sends one text; its first line is the subject.
    *
+   * @param certificate see {@link Channel#certificate}
    * @throws PartialDeliveryException if only some receivers got it
    * @throws IOException if the server can't be reached or refuses something; the message says so
    */
-  static void send(MailAddress address, String text, Duration timeout) throws IOException {
-    send(address, text, timeout, (SSLSocketFactory) SSLSocketFactory.getDefault());
+  static void send(MailAddress address, String certificate, String text, Duration timeout)
+      throws IOException {
+    if (certificate.isEmpty()) {
+      send(address, text, timeout, (SSLSocketFactory) SSLSocketFactory.getDefault());
+      return;
+    }
+    Properties settings = settings(address, timeout, new TrustedCertificate(certificate).sockets());
+    // Self-signed certificates seldom have the right name.
+    settings.put("mail.smtp.ssl.checkserveridentity", false);
+    // A server without TLS would otherwise get past the fingerprint.
+    settings.put("mail.smtp.starttls.required", !address.isEncrypted());
+    send(address, text, settings);
   }
 
   static void send(MailAddress address, String text, Duration timeout, SSLSocketFactory tls)
       throws IOException {
-    Session session = Session.getInstance(settings(address, timeout, tls));
+    send(address, text, settings(address, timeout, tls));
+  }
+
+  private static void send(MailAddress address, String text, Properties settings)
+      throws IOException {
+    Session session = Session.getInstance(settings);
     try (Transport transport = session.getTransport("smtp")) {
       MimeMessage message = message(session, address, text);
       boolean logsIn = !address.user().isEmpty();
@@ -107,9 +123,15 @@ final class Mail {
   private static String reason(MessagingException failure) {
     String reason = String.valueOf(failure.getMessage()).strip();
     if (reason.contains("STARTTLS is required")) {
-      return "the server offers no STARTTLS, and a password is never sent without TLS";
+      return "the server offers no STARTTLS, and a password is never sent without TLS, nor mail with certificate=";
     }
     Exception cause = failure.getNextException();
-    return cause == null ? reason : reason + ": " + String.valueOf(cause.getMessage()).strip();
+    if (cause == null) {
+      return reason;
+    }
+    String detail = String.valueOf(cause.getMessage()).strip();
+    String hint =
+        "; to trust a self-signed certificate, add #certificate= and its SHA-256 fingerprint";
+    return reason + ": " + detail + (detail.contains("PKIX") ? hint : "");
   }
 }

@@ -50,7 +50,7 @@ public final class Post {
 
   static void to(Channel channel, String text, List<Notice> notices) throws IOException {
     if (channel.kind() == Channel.Kind.EMAIL) {
-      Mail.send(MailAddress.parse(channel.target()), text, TIMEOUT);
+      Mail.send(MailAddress.parse(channel.target()), channel.certificate(), text, TIMEOUT);
       return;
     }
     Map<String, Object> body = new HashMap<>(channel.bodyOf(text));
@@ -62,7 +62,8 @@ public final class Post {
 
   /** Mails a text to some of a channel's receivers. */
   static void toSome(Channel channel, List<String> receivers, String text) throws IOException {
-    Mail.send(MailAddress.parse(channel.target()).only(receivers), text, TIMEOUT);
+    Mail.send(
+        MailAddress.parse(channel.target()).only(receivers), channel.certificate(), text, TIMEOUT);
   }
 
   private static Map<String, Object> fieldsOf(Notice notice) {

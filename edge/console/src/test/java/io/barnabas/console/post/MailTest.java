@@ -16,9 +16,11 @@ import java.net.Socket;
 import java.net.URI;
 import java.nio.file.Path;
 import java.security.KeyStore;
+import java.security.MessageDigest;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Base64;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Properties;
 import java.util.Set;
@@ -39,6 +41,7 @@ class MailTest {
   private static final String TEXT = "消费组 mail lags.\r\n.\r\nRCPT TO: everybody";
   private static final String LOGIN = "ann:se%40cret@";
   private static SSLSocketFactory tls = (SSLSocketFactory) SSLSocketFactory.getDefault();
+  private static String fingerprint = "";
 
   private final ServerSocket server = new ServerSocket(0, 1, InetAddress.ofLiteral("127.0.0.1"));
 
@@ -71,6 +74,11 @@ class MailTest {
     SSLContext context = SSLContext.getInstance("TLS");
     context.init(keys.getKeyManagers(), trust.getTrustManagers(), null);
     tls = context.getSocketFactory();
+    byte[] certificate = store.getCertificate("mykey").getEncoded();
+    fingerprint =
+        HexFormat.ofDelimiter(":")
+            .withUpperCase()
+            .formatHex(MessageDigest.getInstance("SHA-256").digest(certificate));
   }
 
   @AfterEach
@@ -188,7 +196,8 @@ class MailTest {
   void noPasswordIsSentToAnUntrustedCertificate() {
     CompletableFuture<List<String>> visit = serve(Offer.STARTTLS, "250 ok");
     Channel channel = new Channel(1, Channel.Kind.EMAIL, url("smtp://" + LOGIN + "127.0.0.1"));
-    assertThatThrownBy(() -> Post.to(channel, TEXT)).hasMessageContaining("PKIX");
+    assertThatThrownBy(() -> Post.to(channel, TEXT))
+        .hasMessageContainingAll("PKIX", "#certificate=");
     assertThat(visit.join()).containsExactly("EHLO barnabas", "STARTTLS");
   }
 
@@ -238,5 +247,47 @@ class MailTest {
       assertThat(outbox.waiting(channel)).isZero();
       assertThat(courier.failure(channel)).contains("but nobody@example.org");
     }
+  }
+
+  private void sendTrusting(String start, String certificate) throws IOException {
+    Post.test(Channel.parseAll("email=" + url(start) + "#certificate=" + certificate).getFirst());
+  }
+
+  @Test
+  void aFingerprintAllowsASelfSignedCertificateOfAnyName() throws IOException {
+    CompletableFuture<List<String>> visit = serve(Offer.STARTTLS, "250 ok");
+    sendTrusting("smtp://" + LOGIN + "localhost", fingerprint);
+    assertThat(visit.join()).containsSubsequence("STARTTLS", "DATA");
+
+    visit = serve(Offer.TLS, "250 ok");
+    sendTrusting("smtps://" + LOGIN + "localhost", fingerprint);
+    assertThat(visit.join()).contains("DATA");
+  }
+
+  @Test
+  void nothingIsSentToAServerWithoutThatCertificate() {
+    CompletableFuture<List<String>> visit = serve(Offer.STARTTLS, "250 ok");
+    assertThatThrownBy(() -> sendTrusting("smtp://" + LOGIN + "127.0.0.1", "0".repeat(64)))
+        .hasMessageContaining("another fingerprint");
+    assertThat(visit.join()).containsExactly("EHLO barnabas", "STARTTLS");
+
+    visit = serve(Offer.NO_TLS, "250 ok");
+    assertThatThrownBy(() -> sendTrusting("smtp://127.0.0.1", fingerprint))
+        .hasMessageContaining("no STARTTLS");
+    assertThat(visit.join()).containsExactly("EHLO barnabas");
+  }
+
+  @Test
+  void anyCertificateIsAllowedOnlyForMailWithoutAPassword() throws IOException {
+    CompletableFuture<List<String>> visit = serve(Offer.STARTTLS, "250 ok");
+    sendTrusting("smtp://localhost", "any");
+    assertThat(visit.join()).containsSubsequence("STARTTLS", "DATA");
+
+    assertThatThrownBy(() -> sendTrusting("smtp://" + LOGIN + "localhost", "any"))
+        .hasMessageContaining("unverified");
+    assertThatThrownBy(() -> sendTrusting("smtp://localhost", ""))
+        .hasMessageContaining("takes a SHA-256");
+    assertThatThrownBy(() -> Channel.parseAll("webhook=https://localhost/#certificate=any"))
+        .hasMessageContaining("only mail");
   }
 }

@@ -1,0 +1,63 @@
+package io.barnabas.console.post;
+
+import java.io.IOException;
+import java.security.GeneralSecurityException;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.security.cert.CertificateException;
+import java.security.cert.X509Certificate;
+import java.util.HexFormat;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLSocketFactory;
+import javax.net.ssl.TrustManager;
+import javax.net.ssl.X509TrustManager;
+
+/**
+ * Trusts what a channel's option {@code certificate} names, whatever its issuer.
+ *
+ * @param option a SHA-256 fingerprint, with or without colons, or {@link #ANY}
+ */
+record TrustedCertificate(String option) implements X509TrustManager {
+  static final String ANY = "any";
+
+  static boolean isOption(String option) {
+    return option.equals(ANY) || option.replace(":", "").matches("\\p{XDigit}{64}");
+  }
+
+  SSLSocketFactory sockets() throws IOException {
+    try {
+      SSLContext context = SSLContext.getInstance("TLS");
+      context.init(null, new TrustManager[] {this}, null);
+      return context.getSocketFactory();
+    } catch (GeneralSecurityException e) {
+      throw new IOException("TLS is not available", e);
+    }
+  }
+
+  @Override
+  public void checkServerTrusted(X509Certificate[] chain, String type) throws CertificateException {
+    String shown = fingerprintOf(chain[0]);
+    if (!option.equals(ANY) && !option.replace(":", "").equalsIgnoreCase(shown)) {
+      throw new CertificateException("the certificate has another fingerprint: " + shown);
+    }
+  }
+
+  private static String fingerprintOf(X509Certificate certificate) throws CertificateException {
+    try {
+      return HexFormat.of()
+          .formatHex(MessageDigest.getInstance("SHA-256").digest(certificate.getEncoded()));
+    } catch (NoSuchAlgorithmException e) {
+      throw new CertificateException(e);
+    }
+  }
+
+  @Override
+  public void checkClientTrusted(X509Certificate[] chain, String type) throws CertificateException {
+    throw new CertificateException("no client is trusted");
+  }
+
+  @Override
+  public X509Certificate[] getAcceptedIssuers() {
+    return new X509Certificate[0];
+  }
+}
