@@ -4,6 +4,7 @@ import io.barnabas.client.Cluster;
 import io.barnabas.console.audit.AuditedRoutes;
 import io.barnabas.console.cluster.Clients;
 import io.barnabas.console.schema.Decoding;
+import io.barnabas.console.schema.Encoding;
 import io.barnabas.console.schema.Schemas;
 import io.barnabas.console.web.Answer;
 import io.barnabas.console.web.Csv;
@@ -70,6 +71,12 @@ public final class MessageRoutes {
     return schemas.decoding(request.name("topic"), request.permit());
   }
 
+  private Encoding encoding(Request request) throws IOException {
+    return request.flag("plain")
+        ? Encoding.PLAIN
+        : schemas.encoding(request.name("topic"), request.permit());
+  }
+
   private Answer events(Request request, Telling telling) {
     return new Answer.Events(
         events ->
@@ -109,15 +116,19 @@ public final class MessageRoutes {
             }));
   }
 
-  private Answer send(Request request) {
+  private Answer send(Request request) throws IOException {
+    Encoding encoding = encoding(request);
     Sending.Draft draft = request.body(Sending.Draft.class);
     return done(
-        client -> Sending.send(client, target(client, request, request.name("topic")), draft));
+        client ->
+            Sending.send(client, target(client, request, request.name("topic")), draft, encoding));
   }
 
-  private Answer resend(Request request) {
+  private Answer resend(Request request) throws IOException {
+    Encoding encoding = encoding(request);
     Sending.Edits edits = request.body(Sending.Edits.class);
-    return done(client -> Sending.resend(client, OneMessage.find(client, request), edits));
+    return done(
+        client -> Sending.resend(client, OneMessage.find(client, request), edits, encoding));
   }
 
   private Answer copy(Request request) {

@@ -10,12 +10,16 @@ import io.barnabas.client.produce.Producer;
 import io.barnabas.client.produce.ProducerRecord;
 import io.barnabas.client.produce.RecordMetadata;
 import io.barnabas.console.figures.ConsoleMemory;
+import io.barnabas.console.schema.Encoding;
 import io.barnabas.console.web.BadRequestException;
 import io.barnabas.record.RecordHeader;
+import io.barnabas.schema.decode.Framed;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** Sends messages that a person has written. */
@@ -86,6 +90,10 @@ public final class Sending {
 
   /** Sends one message, and waits until it is written. */
   public static void send(Cluster cluster, String topic, Draft draft) {
+    send(cluster, topic, draft, Encoding.PLAIN);
+  }
+
+  static void send(Cluster cluster, String topic, Draft draft, Encoding encoding) {
     List<RecordHeader> headers = new ArrayList<>();
     if (draft.headers() != null) {
       draft
@@ -95,31 +103,39 @@ public final class Sending {
     if (draft.headerList() != null) {
       draft.headerList().forEach(header -> headers.add(header.among(List.of())));
     }
-    send(
-        cluster,
-        new ProducerRecord<>(
-            topic,
-            draft.partition(),
-            null,
-            encodeOrNull(draft.key()),
-            encodeOrNull(draft.value()),
-            headers));
+    ByteBuffer key = encodeOrNull(draft.key(), encoding::key, Framed.KEY_HEADER, headers);
+    ByteBuffer value = encodeOrNull(draft.value(), encoding::value, Framed.VALUE_HEADER, headers);
+    send(cluster, new ProducerRecord<>(topic, draft.partition(), null, key, value, headers));
   }
 
   /** Sends a message again, with the present time. Only a new key may change its partition. */
   static void resend(
-      Cluster cluster, ConsumerRecord<ByteBuffer, ByteBuffer> original, Edits edits) {
+      Cluster cluster,
+      ConsumerRecord<ByteBuffer, ByteBuffer> original,
+      Edits edits,
+      Encoding encoding) {
+    List<RecordHeader> headers =
+        new ArrayList<>(
+            edits.headers() == null
+                ? original.headers()
+                : edits.headers().stream().map(it -> it.among(original.headers())).toList());
+    ByteBuffer key =
+        edits.key() == null
+            ? original.key()
+            : encodeOrNull(edits.key().text(), encoding::key, Framed.KEY_HEADER, headers);
+    ByteBuffer value =
+        edits.value() == null
+            ? original.value()
+            : encodeOrNull(edits.value().text(), encoding::value, Framed.VALUE_HEADER, headers);
     send(
         cluster,
         new ProducerRecord<>(
             original.topic(),
             edits.key() == null ? original.partition().partition() : null,
             null,
-            edits.key() == null ? original.key() : encodeOrNull(edits.key().text()),
-            edits.value() == null ? original.value() : encodeOrNull(edits.value().text()),
-            edits.headers() == null
-                ? original.headers()
-                : edits.headers().stream().map(it -> it.among(original.headers())).toList()));
+            key,
+            value,
+            headers));
   }
 
   static void send(Cluster cluster, ProducerRecord<ByteBuffer, ByteBuffer> record) {
@@ -134,6 +150,21 @@ public final class Sending {
 
   private static @Nullable ByteBuffer encodeOrNull(@Nullable String text) {
     return text == null ? null : encode(text);
+  }
+
+  /** A schema id in a header would overrule the one before the new bytes, so it is removed. */
+  private static @Nullable ByteBuffer encodeOrNull(
+      @Nullable String text,
+      Function<String, Optional<ByteBuffer>> bySchema,
+      String idHeader,
+      List<RecordHeader> headers) {
+    if (text == null) {
+      return null;
+    }
+    ByteBuffer plain = encode(text);
+    Optional<ByteBuffer> encoded = bySchema.apply(text);
+    headers.removeIf(it -> encoded.isPresent() && it.key().equals(idHeader));
+    return encoded.orElse(plain);
   }
 
   /** Half of a surrogate pair is refused; it would become a question mark. */

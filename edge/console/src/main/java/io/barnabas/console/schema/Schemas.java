@@ -1,9 +1,11 @@
 package io.barnabas.console.schema;
 
 import io.barnabas.console.registry.ShownRegistry;
+import io.barnabas.console.registry.SubjectEncoder;
 import io.barnabas.console.web.BadRequestException;
 import io.barnabas.console.web.Json;
 import io.barnabas.console.web.Permit;
+import io.barnabas.environment.Internal;
 import io.barnabas.environment.text.UserText;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -114,6 +116,12 @@ public final class Schemas {
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
+  }
+
+  /** What writes the keys and values of a topic for one request. */
+  @Internal
+  public Encoding encoding(String topic, Permit permit) throws IOException {
+    return new Encoding(registry.map(it -> new SubjectEncoder(it, permit)), topic, nameOf(topic));
   }
 
   /** What reads the keys and values of a topic for one request. */

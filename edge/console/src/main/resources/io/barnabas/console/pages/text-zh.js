@@ -263,6 +263,7 @@ export const zh = {
   'A header needs a colon: {line}': '消息头缺少冒号：{line}',
   'It can’t be edited here, and is sent byte for byte.': '此处无法编辑，将按原始字节发送。',
   'What you leave alone keeps its bytes. With the same key it goes to partition {partition} again.': '未修改的部分保持原始字节。键不变时仍写入分区 {partition}。',
+  'Plain text, even if the topic has a schema': '即使主题有 Schema，也按纯文本发送',
   'Tombstone (null value)': '墓碑消息（值为 null）',
   'Let the key choose the partition instead of keeping it': '按键重新选择分区，而不保留原分区',
   'aborted': '已中止',

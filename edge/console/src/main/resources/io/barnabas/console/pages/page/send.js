@@ -52,17 +52,19 @@ export const SendDialog = ({ topic, original, onClose, onSent }) => {
   const [headers, setHeaders] = useState(null);
   const wasTombstone = original?.value.kind === 'none';
   const [isTombstone, setTombstone] = useState(wasTombstone);
+  const [isPlain, setPlain] = useState(false);
+  const query = isPlain ? '?plain=true' : '';
   const submit = async () => {
     const headerList = headers === null ? null : headersOf(headers, original?.headers ?? []);
     const text = isTombstone ? null : (value ?? '');
     if (original) {
-      await send('POST', `${pathOf(topic, original)}/resend`, {
+      await send('POST', `${pathOf(topic, original)}/resend${query}`, {
         key: key === null ? null : { text: key || null },
         value: value === null && isTombstone === wasTombstone ? null : { text },
         headers: headerList,
       });
     } else {
-      await send('POST', pathOf(topic), { key: key || null, value: text, headerList });
+      await send('POST', pathOf(topic) + query, { key: key || null, value: text, headerList });
     }
     tell(t('Sent.'));
     onSent();
@@ -81,6 +83,7 @@ export const SendDialog = ({ topic, original, onClose, onSent }) => {
         <textarea name="value" data-first disabled=${isValueKept || isTombstone} value=${value ?? original?.value.text ?? ''}
           onInput=${(/** @type {Input} */ event) => setValue(event.target.value)}></textarea><//>
       <${Check} name="tombstone" checked=${isTombstone} onChange=${setTombstone}>${t('Tombstone (null value)')}<//>
+      <${Check} name="plain" checked=${isPlain} onChange=${setPlain}>${t('Plain text, even if the topic has a schema')}<//>
       <${Field} name=${t('Headers')} note=${areHeadersKept ? kept : t('One a line, as name: value.')}>
         <textarea name="headers" rows="2" disabled=${areHeadersKept} value=${headers ?? original?.headers.map(lineOf).join('\n') ?? ''}
           onInput=${(/** @type {Input} */ event) => setHeaders(event.target.value)}></textarea><//>

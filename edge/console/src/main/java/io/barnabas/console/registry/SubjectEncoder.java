@@ -1,0 +1,78 @@
+package io.barnabas.console.registry;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.TextNode;
+import io.barnabas.console.figures.ConsoleMemory;
+import io.barnabas.console.web.BadRequestException;
+import io.barnabas.console.web.Json;
+import io.barnabas.console.web.Permit;
+import io.barnabas.environment.Internal;
+import io.barnabas.schema.InvalidSchemaException;
+import io.barnabas.schema.SchemaCatalog;
+import io.barnabas.schema.encode.EncodingBudget;
+import io.barnabas.schema.encode.EncodingException;
+import io.barnabas.schema.encode.PayloadEncoder;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.List;
+import java.util.Optional;
+
+/** Encodes what a person has typed with the latest schema of a subject, as a serializer would. */
+@Internal
+public record SubjectEncoder(ShownRegistry registry, Permit permit) {
+  /**
+   * The bytes in Confluent's wire format; empty if there is no such subject.
+   *
+   * @throws BadRequestException if the text does not fit, or the registry can't tell
+   */
+  public Optional<ByteBuffer> encode(String subject, String text) {
+    if (!Subjects.isSeen(subject, permit)) {
+      throw new BadRequestException("the subject " + subject + " needs DESCRIBE on its topic");
+    }
+    try {
+      SchemaCatalog catalog = registry.catalog();
+      List<Integer> versions = catalog.versions(subject);
+      if (versions.isEmpty()) {
+        return Optional.empty();
+      }
+      SchemaCatalog.Version latest =
+          catalog
+              .version(subject, versions.getLast())
+              .orElseThrow(() -> new IOException("its latest version was just deleted"));
+      byte[] encoded = encode(new PayloadEncoder(catalog.parse(latest.text())), text);
+      return Optional.of(ByteBuffer.wrap(PayloadEncoder.framed(latest.id(), encoded)));
+    } catch (EncodingException e) {
+      throw new BadRequestException(
+          "nothing was sent: the text does not fit the schema of %s: %s"
+              .formatted(subject, e.getMessage()));
+    } catch (IOException | InvalidSchemaException e) {
+      throw new BadRequestException(
+          "nothing was sent: the schema of %s can't be read: %s. Plain text needs none"
+              .formatted(subject, e.getMessage()));
+    }
+  }
+
+  /** People type a string without its quotes, also one that looks like a number. */
+  private static byte[] encode(PayloadEncoder encoder, String text) throws EncodingException {
+    JsonNode json;
+    try {
+      json = Json.read(text.getBytes(UTF_8), JsonNode.class);
+    } catch (BadRequestException _) {
+      if (text.strip().startsWith("{") || text.strip().startsWith("[")) {
+        throw new BadRequestException("nothing was sent: the text is not valid JSON");
+      }
+      json = TextNode.valueOf(text);
+    }
+    try {
+      return encoder.encode(json, new EncodingBudget(ConsoleMemory.MESSAGE_BYTES));
+    } catch (EncodingException e) {
+      if (!json.isNumber() && !json.isBoolean()) {
+        throw e;
+      }
+      return encoder.encode(
+          TextNode.valueOf(text), new EncodingBudget(ConsoleMemory.MESSAGE_BYTES));
+    }
+  }
+}
