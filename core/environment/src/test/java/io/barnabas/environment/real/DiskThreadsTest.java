@@ -49,6 +49,32 @@ class DiskThreadsTest {
     assertThat(completed).isEqualTo(expected);
   }
 
+  /** Work that waits behind others, however long, makes no call look slow. */
+  @Test
+  void onlyTheCallUnderWayIsTimed() throws Exception {
+    assertThat(first.disk().longestCallMs()).isZero();
+    CompletableFuture<Void> device = new CompletableFuture<>();
+    CompletableFuture<Long> releasedNs = new CompletableFuture<>();
+    CompletableFuture<Boolean> isTimedAnew = new CompletableFuture<>();
+    first.execute(
+        () -> {
+          Lane lane = first.disk().lane(7);
+          CompletionStage<Void> _ = lane.submit(_ -> device.join());
+          CompletionStage<Boolean> _ =
+              lane.submit(
+                  _ ->
+                      isTimedAnew.complete(
+                          first.disk().longestCallMs()
+                              <= (System.nanoTime() - releasedNs.join()) / 1_000_000));
+        });
+    while (second.disk().longestCallMs() < 50) {
+      Thread.onSpinWait();
+    }
+    releasedNs.complete(System.nanoTime());
+    device.complete(null);
+    assertThat(isTimedAnew.get()).isTrue();
+  }
+
   @Test
   void coldReadsThatWaitHoldUpNothingElse() throws Exception {
     CompletableFuture<Void> device = new CompletableFuture<>();

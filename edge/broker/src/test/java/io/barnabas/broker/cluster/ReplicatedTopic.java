@@ -45,19 +45,26 @@ final class ReplicatedTopic {
   final List<String> acknowledged = new ArrayList<>();
   private final Map<Integer, Broker> brokers = new HashMap<>();
   private final Map<String, String> settings = new HashMap<>();
+  private final String name;
   private ClusterImage image;
 
   /** Makes records larger. */
   int paddingBytes;
 
   ReplicatedTopic(Map<String, String> topicConfigs, Map<String, String> brokerSettings) {
+    this("t", topicConfigs, brokerSettings);
+  }
+
+  ReplicatedTopic(
+      String name, Map<String, String> topicConfigs, Map<String, String> brokerSettings) {
+    this.name = name;
     settings.put("metadata.log.dir", SimulatedBroker.ROOT.resolve("metadata").toString());
     settings.putAll(brokerSettings);
     start(1, 2, 3, 4);
     brokers.get(4).follow(it -> image = it);
     CreatableTopic topic =
         new CreatableTopic()
-            .name("t")
+            .name(name)
             .numPartitions(-1)
             .replicationFactor((short) -1)
             .assignments(List.of(new CreatableReplicaAssignment().brokerIds(List.of(1, 2, 3))))
@@ -116,7 +123,7 @@ final class ReplicatedTopic {
   }
 
   PartitionImage partition() {
-    return image.topics().find("t").partitions().getFirst();
+    return image.topics().find(name).partitions().getFirst();
   }
 
   /** Of another topic. */
@@ -143,7 +150,7 @@ final class ReplicatedTopic {
 
   ErrorCode tryProduce() {
     return Topics.error(
-        new Topics(cluster.connect(partition().leader())).produce("t", 0, nextBatch()));
+        new Topics(cluster.connect(partition().leader())).produce(name, 0, nextBatch()));
   }
 
   void produce(int count) {
@@ -156,7 +163,7 @@ final class ReplicatedTopic {
   FetchResponse.PartitionData fetch(int node, long offset) {
     FetchRequest.FetchTopic wanted =
         new FetchRequest.FetchTopic()
-            .topic("t")
+            .topic(name)
             .partitions(
                 List.of(
                     new FetchRequest.FetchPartition()

@@ -151,8 +151,8 @@ class SelfRepairTest {
   }
 
   /** Broker 2 was the last in sync. Broker 1 has a longer log, with other records from offset 5. */
-  private static ReplicatedTopic diverged() {
-    ReplicatedTopic topic = new ReplicatedTopic(Map.of("segment.ms", "1000"), Map.of());
+  private static ReplicatedTopic diverged(String name) {
+    ReplicatedTopic topic = new ReplicatedTopic(name, Map.of("segment.ms", "1000"), Map.of());
     topic.produce(5);
     topic.pass(2);
     topic.kill(3);
@@ -160,7 +160,7 @@ class SelfRepairTest {
     topic.cluster.link(1, 2).cut();
     WireClient client = topic.cluster.connect(1);
     for (int i = 0; i < 5; i++) {
-      client.ask(9, Topics.request(1, "t", Map.of(0, topic.nextBatch())));
+      client.ask(9, Topics.request(1, name, Map.of(0, topic.nextBatch())));
     }
     topic.kill(1);
     topic.cluster.link(2, 1).heal();
@@ -173,7 +173,7 @@ class SelfRepairTest {
 
   @Test
   void aLongerLogThatHasDivergedCostsNoCommittedRecord() throws IOException {
-    ReplicatedTopic topic = diverged();
+    ReplicatedTopic topic = diverged("t");
     topic.damage(2, FIRST_SEGMENT, "delete");
 
     topic.start(1, 2, 3);
@@ -181,10 +181,13 @@ class SelfRepairTest {
     topic.assertHealed();
   }
 
-  @Test
-  void aLongerLogThatHasDivergedDoesNotReplaceALastCopyThatDoesNotOpen() throws IOException {
-    ReplicatedTopic topic = diverged();
-    topic.damage(2, ReplicatedTopic.FOLDER.resolve("00000000000000000005.log"), "flip -3");
+  @ParameterizedTest
+  @ValueSource(strings = {"t", "leader-epoch-checkpoint"})
+  void aLongerLogThatHasDivergedDoesNotReplaceALastCopyThatDoesNotOpen(String name)
+      throws IOException {
+    ReplicatedTopic topic = diverged(name);
+    topic.damage(
+        2, SimulatedBroker.LOG_DIR.resolve(name + "-0/00000000000000000005.log"), "flip -3");
 
     topic.start(1, 2, 3);
     topic.pass(40);

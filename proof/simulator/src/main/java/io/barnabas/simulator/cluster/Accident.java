@@ -25,7 +25,9 @@ interface Accident {
     SLOW_SYNCS(() -> Accidents::slowSyncs),
     ONE_WAY_PARTITION(() -> Accidents::oneWayPartition),
     CLOCK_JUMP(() -> Accidents::clockJump),
-    FULL_CONTROLLER_DISK(() -> Accidents::fullControllerDisk);
+    FULL_CONTROLLER_DISK(() -> Accidents::fullControllerDisk),
+    REVERTED_FOLDER(() -> Accidents::revertedFolder),
+    SAME_FILES_DELETED(() -> Accidents::sameFilesDeleted);
 
     @SuppressWarnings("ImmutableEnumChecker") // it has no state
     private final Supplier<Accident> factory;

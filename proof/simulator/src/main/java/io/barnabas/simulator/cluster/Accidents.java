@@ -2,7 +2,9 @@ package io.barnabas.simulator.cluster;
 
 import io.barnabas.environment.simulated.SimulatedNetwork;
 import io.barnabas.simulator.cluster.Accident.Scene;
+import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 
 /** The accidents that need no state. They last longer than the {@link Troubles} of their kind. */
 final class Accidents {
@@ -55,6 +57,62 @@ final class Accidents {
     scene.pass(500, 1_500);
     node.jumpClock(-byMs);
     scene.pass(0, 500);
+  }
+
+  /**
+   * A broker starts first, on a copy from its run before the last. A voter keeps its metadata log:
+   * Raft counts on that.
+   */
+  static void revertedFolder(Scene scene) {
+    List<ClusterNode> brokers = scene.cluster().brokers();
+    ClusterNode node = scene.chance().oneOf(brokers);
+    node.end(false);
+    Map<Path, byte[]> files = DiskCopy.of(node.volume(), ClusterNode.ROOT).files();
+    node.start();
+    scene.patience().poll(node::isReady, () -> node + " does not start");
+    scene.pass(500, 1_500);
+    for (ClusterNode other : brokers) {
+      if (other != node) {
+        other.end(false);
+        scene.pass(0, 500);
+      }
+    }
+    node.end(false);
+    if (scene.cluster().shape().isController(node.id())) {
+      Map<Path, byte[]> current = DiskCopy.of(node.volume(), ClusterNode.ROOT).files();
+      current.keySet().removeIf(file -> !isMetadata(file));
+      files.keySet().removeIf(Accidents::isMetadata);
+      files.putAll(current);
+    }
+    new DiskCopy(ClusterNode.ROOT, files).restoreTo(node.volume());
+    node.start();
+    scene.pass(500, 1_500);
+  }
+
+  private static boolean isMetadata(Path file) {
+    return file.toString().contains("__cluster_metadata");
+  }
+
+  /** All brokers lose all files of one kind that holds no records. */
+  static void sameFilesDeleted(Scene scene) {
+    String ending =
+        scene
+            .chance()
+            .oneOf(
+                List.of(
+                    ".index",
+                    ".timeindex",
+                    ".snapshot",
+                    "leader-epoch-checkpoint",
+                    "offset-checkpoint",
+                    "journal-checkpoint",
+                    "broker-incarnation"));
+    scene.cluster().brokers().forEach(node -> node.end(false));
+    for (ClusterNode node : scene.cluster().brokers()) {
+      DiskCopy rest = DiskCopy.of(node.volume(), ClusterNode.ROOT);
+      rest.files().keySet().removeIf(file -> file.toString().endsWith(ending) && !isMetadata(file));
+      rest.restoreTo(node.volume());
+    }
   }
 
   /** A broker's restart gives the controller something to write. */
