@@ -12,6 +12,7 @@ import static io.barnabas.metadata.acl.ResourceType.CLUSTER;
 import io.barnabas.broker.controller.DescribeControllerHandler;
 import io.barnabas.broker.controller.EnvelopeHandler;
 import io.barnabas.broker.controller.QuorumHandler;
+import io.barnabas.broker.request.ApiHandler;
 import io.barnabas.metadata.controller.Command;
 import io.barnabas.protocol.ApiKey;
 import io.barnabas.protocol.message.AddRaftVoterResponse;
@@ -19,6 +20,7 @@ import io.barnabas.protocol.message.AllocateProducerIdsResponse;
 import io.barnabas.protocol.message.AlterPartitionResponse;
 import io.barnabas.protocol.message.AssignReplicasToDirsResponse;
 import io.barnabas.protocol.message.BeginQuorumEpochResponse;
+import io.barnabas.protocol.message.BrokerHeartbeatRequest;
 import io.barnabas.protocol.message.BrokerHeartbeatResponse;
 import io.barnabas.protocol.message.BrokerRegistrationResponse;
 import io.barnabas.protocol.message.ControllerRegistrationResponse;
@@ -53,15 +55,7 @@ final class ControllerApis {
                           it.home(),
                           e -> new BrokerRegistrationResponse().errorCode(e)))
               .needs(CLUSTER_ACTION, CLUSTER),
-          controller(
-                  ApiKey.BROKER_HEARTBEAT,
-                  it ->
-                      asking(
-                          CLUSTER_ACTION,
-                          it.sessions()::heartbeat,
-                          it.home(),
-                          e -> new BrokerHeartbeatResponse().errorCode(e)))
-              .needs(CLUSTER_ACTION, CLUSTER),
+          controller(ApiKey.BROKER_HEARTBEAT, it -> heartbeats(it)).needs(CLUSTER_ACTION, CLUSTER),
           controller(
                   ApiKey.ALTER_PARTITION,
                   it ->
@@ -178,4 +172,16 @@ final class ControllerApis {
               .needs(CLUSTER_ACTION, CLUSTER));
 
   private ControllerApis() {}
+
+  private static ApiHandler<BrokerHeartbeatRequest> heartbeats(ControllerParts parts) {
+    return call -> {
+      long connection = call.connection().id();
+      asking(
+              CLUSTER_ACTION,
+              (BrokerHeartbeatRequest request) -> parts.sessions().heartbeat(request, connection),
+              parts.home(),
+              e -> new BrokerHeartbeatResponse().errorCode(e))
+          .handle(call);
+    };
+  }
 }

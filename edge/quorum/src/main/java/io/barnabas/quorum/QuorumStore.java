@@ -231,6 +231,7 @@ public final class QuorumStore implements SharedStore {
   }
 
   /** The id of the active controller, -1 where none is known. Any thread. */
+  @Override
   public int leaderId() {
     return leaderId;
   }

@@ -119,6 +119,11 @@ public final class ZooKeeperStore implements SharedStore {
     return followed().map(Leader::address);
   }
 
+  @Override
+  public int leaderId() {
+    return controllerId;
+  }
+
   /** The id of the active controller, -1 where none is known. Any thread. */
   public int controllerId() {
     return controllerId;

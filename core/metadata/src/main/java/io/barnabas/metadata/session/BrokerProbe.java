@@ -57,22 +57,40 @@ public final class BrokerProbe {
     return probe(broker).thenApply(result -> result == Result.ALIVE);
   }
 
-  /** A dedicated controller may not know the listener's name: then all have to refuse. */
   CompletionStage<Result> probe(BrokerRegistration broker) {
+    return probe(broker, MAX_TRIES);
+  }
+
+  /** For a broker that is known to live: tells whether its listener refuses this node anyway. */
+  CompletionStage<Result> probeOnce(BrokerRegistration broker) {
+    return probe(broker, 1);
+  }
+
+  /** Whether nobody listens at an address. */
+  public CompletionStage<Boolean> refuses(InetSocketAddress address) {
+    return probe(address, MAX_TRIES).thenApply(result -> result == Result.GONE);
+  }
+
+  /** A dedicated controller may not know the listener's name: then all have to refuse. */
+  private CompletionStage<Result> probe(BrokerRegistration broker, int tries) {
     Endpoint named = broker.endpoint(listener);
     CompletionStage<Result> result = CompletableFuture.completedStage(Result.GONE);
     for (Endpoint endpoint : named == null ? broker.endpoints() : List.of(named)) {
+      InetSocketAddress address =
+          InetSocketAddress.createUnresolved(endpoint.host(), endpoint.port());
       result =
           result.thenCompose(
               last ->
-                  last == Result.GONE ? probe(endpoint) : CompletableFuture.completedStage(last));
+                  last == Result.GONE
+                      ? probe(address, tries)
+                      : CompletableFuture.completedStage(last));
     }
     return result;
   }
 
-  private CompletionStage<Result> probe(Endpoint endpoint) {
+  private CompletionStage<Result> probe(InetSocketAddress address, int tries) {
     CompletableFuture<Result> answer = new CompletableFuture<>();
-    look(InetSocketAddress.createUnresolved(endpoint.host(), endpoint.port()), 1, answer);
+    look(address, tries, answer);
     return answer;
   }
 
@@ -99,12 +117,12 @@ public final class BrokerProbe {
       @Nullable Throwable failure) {
     if (failure == null) {
       answer.complete(Result.ALIVE);
-    } else if (failure instanceof RequestTimeoutException || tries == MAX_TRIES) {
-      answer.complete(Result.UNKNOWN);
     } else if (failure instanceof ConnectException) {
       answer.complete(Result.GONE);
+    } else if (failure instanceof RequestTimeoutException || tries == 1) {
+      answer.complete(Result.UNKNOWN);
     } else {
-      shard.timers().schedule(RETRY_MS, () -> look(address, tries + 1, answer));
+      shard.timers().schedule(RETRY_MS, () -> look(address, tries - 1, answer));
     }
   }
 }

@@ -13,6 +13,7 @@ import io.barnabas.protocol.message.BrokerRegistrationRequest;
 import io.barnabas.protocol.message.BrokerRegistrationResponse;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -22,8 +23,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Listens for the heartbeats of brokers in other processes, and fences those that are silent for
- * too long. One whose connection closes is looked at: if nobody listens at its address any more,
- * its process is dead, and it is fenced at once. To be used on the controller's shard.
+ * too long. One whose connections close is probed: if a listener that worked refuses now, its
+ * process is dead, and it is fenced at once. To be used on the controller's shard.
  */
 public final class BrokerSessions {
   private static final Logger log = LoggerFactory.getLogger(BrokerSessions.class);
@@ -89,8 +90,27 @@ public final class BrokerSessions {
     followedNs = shard.clock().monotonicNs();
     for (BrokerRegistration broker : controller.image().brokers().values()) {
       if (!broker.isFenced() && broker.id() != own) {
-        probe(broker, sessionOf(broker));
+        note(broker, probe.probe(broker));
       }
+    }
+  }
+
+  /**
+   * Names the active controller before this one. Its broker need not look for the successor.
+   *
+   * @param isGone whether the address at which this node followed it refuses connections
+   */
+  public void onPredecessor(int node, CompletionStage<Boolean> isGone) {
+    BrokerSession session = sessions.get(node);
+    if (session != null) {
+      session.markPredecessor();
+      isGone.thenAccept(
+          refuses -> {
+            if (refuses) {
+              session.onControllerGone();
+              fenceIfDead(node, session);
+            }
+          });
     }
   }
 
@@ -100,7 +120,8 @@ public final class BrokerSessions {
   public void onSilentPredecessor(int node) {
     BrokerRegistration broker = controller.image().brokers().get(node);
     if (broker != null && isFast(broker)) {
-      sessionOf(broker).pass(FailureDetection.FAST_SESSION_MS - GRACE_MS);
+      sessionOf(broker).markPredecessor();
+      sessionOf(broker).shortenBy(FailureDetection.FAST_SESSION_MS - GRACE_MS);
     }
   }
 
@@ -127,19 +148,30 @@ public final class BrokerSessions {
       BrokerRegistrationRequest request, boolean isOwn) {
     BrokerRegistration known = controller.image().brokers().get(request.brokerId());
     BrokerSession session = sessions.get(request.brokerId());
-    boolean isTaken =
-        known != null
-            && session != null
-            && !known.isFenced()
-            && !known.incarnationId().equals(request.incarnationId())
-            && (session.isHeard()
-                || session.isLookingForController()
-                || !(isOwn || isSameNode(known, request)));
-    return isTaken
-        ? CompletableFuture.completedStage(
-            new BrokerRegistrationResponse()
-                .errorCode(ErrorCode.DUPLICATE_BROKER_REGISTRATION.code()))
-        : controller.submit(new Command.RegisterBroker(request));
+    if (known == null || session == null || !isTaken(known, session, request, isOwn)) {
+      return controller.submit(new Command.RegisterBroker(request));
+    }
+    session.onRejected(request.incarnationId());
+    return CompletableFuture.completedStage(
+        new BrokerRegistrationResponse().errorCode(ErrorCode.DUPLICATE_BROKER_REGISTRATION.code()));
+  }
+
+  /** Fencing early moves leaders. It does not hand the id to another node before Kafka would. */
+  private boolean isTaken(
+      BrokerRegistration known,
+      BrokerSession session,
+      BrokerRegistrationRequest request,
+      boolean isOwn) {
+    if (known.incarnationId().equals(request.incarnationId()) || known.epoch() != session.epoch()) {
+      return false;
+    }
+    boolean isReturning = isOwn || isSameNode(known, request);
+    if (!known.isFenced()) {
+      return session.isHeard() || session.isLookingForController() || !isReturning;
+    }
+    return !known.isInControlledShutdown()
+        && session.sinceHeartbeatMs() < timeoutMs
+        && (session.isDuplicate(request.incarnationId()) || !(isReturning || session.isDead()));
   }
 
   private static boolean isSameNode(BrokerRegistration known, BrokerRegistrationRequest request) {
@@ -150,8 +182,14 @@ public final class BrokerSessions {
             .equals(known.endpoints());
   }
 
-  /** Takes a sign of life. */
+  /** Takes a sign of life from the broker in this process. */
   public CompletionStage<BrokerHeartbeatResponse> heartbeat(BrokerHeartbeatRequest request) {
+    return heartbeat(request, BrokerSession.IN_PROCESS);
+  }
+
+  /** Takes a sign of life. No probe fences the broker while that connection is open. */
+  public CompletionStage<BrokerHeartbeatResponse> heartbeat(
+      BrokerHeartbeatRequest request, long connection) {
     CompletionStage<BrokerHeartbeatResponse> response =
         controller.submit(
             new Command.BrokerHeartbeat(isStalled(request) ? request.wantFence(true) : request));
@@ -160,7 +198,10 @@ public final class BrokerSessions {
       return response.whenComplete((_, _) -> watch(request.brokerId()));
     }
     BrokerSession session = sessionOf(broker);
-    session.onHeartbeat();
+    session.onHeartbeat(connection);
+    if (session.isDueForProbe()) {
+      note(broker, probe.probeOnce(broker));
+    }
     heartbeatNs.put(broker.id(), shard.clock().monotonicNs());
     return response.whenComplete((_, _) -> session.onHeartbeatAnswered());
   }
@@ -225,22 +266,35 @@ public final class BrokerSessions {
     heartbeatNs.keySet().retainAll(brokers.keySet());
     for (BrokerRegistration broker : brokers.values()) {
       BrokerSession session = sessions.get(broker.id());
-      if (session != null && !broker.isFenced()) {
-        if (isOver(broker, session)) {
+      if (session != null) {
+        if (!broker.isFenced() && isOver(broker, session)) {
           fence(broker.id(), session, "silent for " + session.silentMs() + " ms");
         }
-        session.pass(listenedMs);
+        session.pass(listenedMs, broker.isFenced());
       }
     }
   }
 
   private boolean isOver(BrokerRegistration broker, BrokerSession session) {
-    long overdueMs = session.silentMs() - FailureDetection.FAST_SESSION_MS;
+    // On a slow link every heartbeat is late.
+    long overdueMs =
+        session.silentMs()
+            - Math.max(FailureDetection.FAST_SESSION_MS, 2 * session.lastIntervalMs());
     return session.silentMs() >= timeoutMs
         || (overdueMs >= 0
             && isFast(broker)
-            && !session.isLookingForController()
+            && hasShortSession(session)
             && overdueMs >= partitionCount() / PARTITIONS_PER_TICK * TICK_MS);
+  }
+
+  /** One that has not found this controller yet has the long session, unless it looks dead. */
+  private boolean hasShortSession(BrokerSession session) {
+    if (session.isHeard() || session.isLookingForController()) {
+      return session.isHeard();
+    }
+    return session.isPredecessor()
+        || (session.isRefused()
+            && sessions.values().stream().anyMatch(BrokerSession::provesProbes));
   }
 
   private boolean isFast(BrokerRegistration broker) {
@@ -262,7 +316,7 @@ public final class BrokerSessions {
       return;
     }
     log.warn("Broker {} is fenced: {}", id, why);
-    session.renew();
+    session.onFencing();
     BrokerHeartbeatRequest wish =
         new BrokerHeartbeatRequest().brokerId(id).brokerEpoch(session.epoch()).wantFence(true);
     controller
@@ -297,25 +351,30 @@ public final class BrokerSessions {
 
   /** A connection has closed, of a broker or of somebody else. */
   public void onConnectionClosed(long connection) {
-    Integer id = followers.remove(connection);
-    @Nullable BrokerRegistration broker = id == null ? null : controller.image().brokers().get(id);
-    if (id != null && broker != null && !broker.isFenced() && sessions.containsKey(id)) {
-      probe(broker, sessionOf(broker));
+    Integer follower = followers.remove(connection);
+    for (BrokerRegistration broker : controller.image().brokers().values()) {
+      BrokerSession session = sessions.get(broker.id());
+      if (session != null
+          && (session.onConnectionClosed(connection) || Objects.equals(follower, broker.id()))
+          && !(broker.isFenced() && broker.isInControlledShutdown())) {
+        note(broker, probe.probe(broker));
+      }
     }
   }
 
-  private void probe(BrokerRegistration broker, BrokerSession session) {
-    probe
-        .probe(broker)
-        .thenAccept(
-            result -> {
-              if (result == BrokerProbe.Result.ALIVE) {
-                session.onProbedAlive();
-              } else if (result == BrokerProbe.Result.GONE
-                  && sessions.get(broker.id()) == session) {
-                fence(broker.id(), session, "its listener refuses connections");
-              }
-            });
+  private void note(BrokerRegistration broker, CompletionStage<BrokerProbe.Result> probed) {
+    BrokerSession session = sessionOf(broker);
+    probed.thenAccept(
+        result -> {
+          session.onProbed(result);
+          fenceIfDead(broker.id(), session);
+        });
+  }
+
+  private void fenceIfDead(int id, BrokerSession session) {
+    if (sessions.get(id) == session && session.isDead() && !session.isFencing()) {
+      fence(id, session, "its listener refuses connections");
+    }
   }
 
   /** Fences nobody any more, until it begins anew. */

@@ -19,6 +19,11 @@ public interface SharedStore extends MetadataStore {
   /** Where the active controller listens, if there is one and it is not this node. */
   Optional<InetSocketAddress> leader();
 
+  /** The node id of the active controller, -1 where none is known. */
+  default int leaderId() {
+    return -1;
+  }
+
   /** Has something done whenever {@link #leader} may have changed. */
   void onOtherLeader(Runnable action);
 

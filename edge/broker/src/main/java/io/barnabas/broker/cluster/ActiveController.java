@@ -36,6 +36,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -70,7 +71,11 @@ public final class ActiveController implements ControllerLink {
    */
   private final Map<Traffic, RequestChannel> channels = new EnumMap<>(Traffic.class);
 
+  private @Nullable Followed followed;
   private boolean closed;
+
+  /** The last other node that was the active controller. */
+  private record Followed(int node, InetSocketAddress address) {}
 
   private enum Traffic {
     HEARTBEATS,
@@ -175,18 +180,31 @@ public final class ActiveController implements ControllerLink {
     own.addLeadershipListener(
         isLeading -> {
           if (isLeading) {
-            sessions.begin(BrokerSessions.NONE);
-            store.silentPredecessor().ifPresent(sessions::onSilentPredecessor);
+            beginSessions();
           } else {
             sessions.end();
           }
         });
-    store.onOtherLeader(this::leaveFormerLeader);
+    store.onOtherLeader(
+        () -> {
+          store.leader().ifPresent(address -> followed = new Followed(store.leaderId(), address));
+          leaveFormerLeader();
+        });
     if (new FailureDetection(config).shortensFetchTimeout()) {
       store.giveUpEarlyOn(node -> FailureDetection.isFast(own.image().brokers().get(node)));
     }
     Timer impatience = home.timers().schedule(FIRST_WORD_MS, this::tellThatItWaits);
     return own.open().whenComplete((_, _) -> impatience.cancel());
+  }
+
+  private void beginSessions() {
+    sessions.begin(BrokerSessions.NONE);
+    store.silentPredecessor().ifPresent(sessions::onSilentPredecessor);
+    if (followed != null) {
+      sessions.onPredecessor(
+          followed.node(), new BrokerProbe(home, transport).refuses(followed.address()));
+      followed = null;
+    }
   }
 
   /**

@@ -46,6 +46,7 @@ final class Heartbeats {
   private Supplier<List<Uuid>> failedDirectories = List::of;
   private boolean isLeaving;
   private boolean isFailing;
+  private boolean isReplaced;
   private boolean ended;
   private @Nullable Timer next;
 
@@ -129,6 +130,7 @@ final class Heartbeats {
       return;
     }
     if (answer == null || answer.errorCode() != ErrorCode.NONE.code()) {
+      tellIfReplaced();
       complain(
           answer == null ? String.valueOf(failure) : "" + ErrorCode.forCode(answer.errorCode()));
       again(Math.min(intervalMs, 500));
@@ -161,6 +163,17 @@ final class Heartbeats {
       next.cancel();
     }
     next = home.timers().schedule(delayMs, this::beat);
+  }
+
+  private void tellIfReplaced() {
+    BrokerRegistration holder = controller.image().brokers().get(nodeId);
+    if (!isReplaced && holder != null && holder.epoch() > epoch) {
+      isReplaced = true;
+      log.error(
+          "Another process has registered as broker {}, at {}. This one is no longer part of the cluster. Stop the process that has the wrong node.id; if that is the other one, restart this one",
+          nodeId,
+          holder.endpoints().stream().map(it -> it.host() + ":" + it.port()).toList());
+    }
   }
 
   /** One line for an outage, however long it is. */

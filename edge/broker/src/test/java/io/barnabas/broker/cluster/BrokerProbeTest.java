@@ -1,5 +1,6 @@
 package io.barnabas.broker.cluster;
 
+import static io.barnabas.broker.simulated.SimulatedCluster.CONTROLLER;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.barnabas.broker.simulated.SimulatedCluster;
@@ -12,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The first advertised listener refuses the controller. All times are simulated ones. */
+/** A refused connection fences a dead broker, and no live one. All times are simulated ones. */
 class BrokerProbeTest {
   private static final long MS_NS = 1_000_000;
   private static final List<Integer> NODES = List.of(1, 2, 3);
@@ -77,6 +78,32 @@ class BrokerProbeTest {
     assertThat(warnings.with("is fenced")).hasSize(1);
   }
 
+  @ParameterizedTest
+  @ValueSource(ints = {1, 2, 3})
+  void whereEveryListenerRefusesTheSessionDecides(int killed) {
+    SimulatedQuorum cluster = combined(UNMAPPED + 10);
+    cluster.kill(killed);
+
+    cluster.world().runFor(3_000 * MS_NS);
+    assertThat(warnings.with("Broker " + killed + " is fenced")).hasSize(1);
+    cluster.world().runFor(12_000 * MS_NS);
+    assertThat(warnings.with("is fenced")).hasSize(1);
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {10_000, UNMAPPED + 10})
+  void aControllersRestartFencesNobodyWhoIsSlowToFindIt(int internalPorts) {
+    SimulatedCluster cluster = dedicated(internalPorts);
+    cluster.link(1, CONTROLLER).cut();
+    cluster.kill(CONTROLLER);
+    cluster.start(CONTROLLER);
+    cluster.world().runFor(4_000 * MS_NS);
+    cluster.link(1, CONTROLLER).heal();
+    cluster.world().runFor(12_000 * MS_NS);
+
+    assertThat(warnings.with("is fenced")).isEmpty();
+  }
+
   @Test
   void aDedicatedControllerFindsTheListenerThatItReaches() {
     SimulatedCluster cluster = dedicated(10_000);
@@ -84,5 +111,55 @@ class BrokerProbeTest {
     cluster.world().runFor(500 * MS_NS);
 
     assertThat(warnings.with("is fenced")).singleElement().asString().contains("Broker 2");
+  }
+
+  @Test
+  void aDedicatedControllerNeedsNoProtocolForTheBrokersListeners() {
+    SimulatedCluster cluster = dedicated(10_000);
+    cluster.kill(CONTROLLER);
+    cluster.await(
+        cluster.begin(
+            CONTROLLER, Map.of("listener.security.protocol.map", "CONTROLLER:PLAINTEXT")));
+    cluster.world().runFor(2_000 * MS_NS);
+    cluster.kill(2);
+    cluster.world().runFor(500 * MS_NS);
+
+    assertThat(warnings.with("is fenced")).singleElement().asString().contains("Broker 2");
+  }
+
+  @Test
+  void aBrokerThatDiedWithTheControllerHasTheShortSessionWhereProbesWork() {
+    SimulatedCluster cluster = dedicated(10_000);
+    cluster.kill(CONTROLLER);
+    cluster.kill(2);
+    cluster.start(CONTROLLER);
+    cluster.world().runFor(2_500 * MS_NS);
+
+    assertThat(warnings.with("is fenced")).singleElement().asString().contains("Broker 2");
+  }
+
+  /** Broker 1 advertises the port of broker 3, which stands for a proxy that goes away. */
+  @Test
+  void aRefusalDoesNotOutweighHeartbeats() {
+    SimulatedCluster cluster = new SimulatedCluster(7);
+    cluster.await(cluster.begin(3, listeners(3, 10_003, "")));
+    cluster.await(cluster.begin(1, listeners(1, 11_003, "")));
+    cluster.world().runFor(2_000 * MS_NS);
+    cluster.kill(3);
+    // The connection by which it fetches metadata times out, and is closed.
+    cluster.stallSyncs(CONTROLLER, 5_000 * MS_NS);
+    cluster.world().runFor(12_000 * MS_NS);
+
+    assertThat(warnings.with("Broker 1 is fenced")).isEmpty();
+  }
+
+  @Test
+  void aSlowLinkDoesNotFenceABrokerAgainAndAgain() {
+    SimulatedCluster cluster = dedicated(10_000);
+    cluster.link(1, CONTROLLER).slowBy(900 * MS_NS);
+    cluster.link(CONTROLLER, 1).slowBy(900 * MS_NS);
+    cluster.world().runFor(40_000 * MS_NS);
+
+    assertThat(warnings.with("is fenced")).hasSizeLessThan(2);
   }
 }

@@ -70,6 +70,44 @@ class DuplicateBrokerTest {
     assertThat(warnings.with("is fenced")).isEmpty();
   }
 
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void theShortSessionDoesNotGiveTheIdAway(boolean hasSameDirectory) throws IOException {
+    CompletableFuture<Broker> second = startWithDuplicate(hasSameDirectory, 2);
+    cluster.link(1, CONTROLLER).cut();
+    pass(6_000);
+    cluster.link(1, CONTROLLER).heal();
+    pass(12_000);
+
+    assertThat(warnings.with("Broker 1 is fenced")).hasSize(1);
+    assertThat(second).isNotDone();
+  }
+
+  @Test
+  void aBrokerThatIsSilentForAWholeSessionIsReplacedAndSaysSo() throws IOException {
+    CompletableFuture<Broker> second = startWithDuplicate(false, 2);
+    cluster.link(1, CONTROLLER).cut();
+    pass(11_000);
+    assertThat(second).isCompleted();
+    cluster.link(1, CONTROLLER).heal();
+    pass(3_000);
+
+    assertThat(warnings.with("Another process has registered as broker 1")).hasSize(1);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"false, 2", "true, 1"})
+  void aKilledBrokerComesBackAheadOfTheWaitingDuplicate(boolean hasSameDirectory, int advertised)
+      throws IOException {
+    CompletableFuture<Broker> second = startWithDuplicate(hasSameDirectory, advertised);
+    cluster.kill(1);
+    pass(5_000);
+    cluster.start(1);
+    pass(12_000);
+
+    assertThat(second).isNotDone();
+  }
+
   @Test
   void brokersThatComeBackFromAPowerCutWaitForNoSession() {
     cluster.start(1, 2);
