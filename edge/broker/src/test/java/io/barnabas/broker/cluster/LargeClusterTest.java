@@ -9,6 +9,7 @@ import io.barnabas.metadata.image.BrokerRegistration;
 import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.metadata.image.KnownFeature;
 import io.barnabas.protocol.message.BrokerHeartbeatRequest;
+import io.barnabas.protocol.message.BrokerHeartbeatResponse;
 import io.barnabas.protocol.message.BrokerRegistrationRequest;
 import io.barnabas.protocol.message.BrokerRegistrationResponse;
 import io.barnabas.protocol.message.CreateTopicsRequest;
@@ -55,9 +56,12 @@ class LargeClusterTest {
         .as("bytes allocated for a topic")
         .isLessThan(smallBytes * 3 / 2);
 
-    // The successor finds no broker alive, and so changes each partition three times.
+    // The successor fences all brokers, and so changes each partition three times.
     cluster.kill(active);
     cluster.await(begin(active));
+    for (BrokerRegistration broker : images.get(active).brokers().values()) {
+      cluster.await(() -> IntStream.rangeClosed(1, 3).anyMatch(node -> fences(node, broker)));
+    }
     cluster.await(
         () ->
             images.get(active).brokers().values().stream().allMatch(BrokerRegistration::isFenced));
@@ -112,6 +116,18 @@ class LargeClusterTest {
             .brokerId(broker)
             .brokerEpoch(answer.brokerEpoch())
             .currentMetadataOffset(Long.MAX_VALUE));
+    return answer.errorCode() == 0;
+  }
+
+  private boolean fences(int controller, BrokerRegistration broker) {
+    BrokerHeartbeatResponse answer =
+        new WireClient(cluster.world(), SimulatedQuorum.controllerPort(controller))
+            .ask(
+                1,
+                new BrokerHeartbeatRequest()
+                    .brokerId(broker.id())
+                    .brokerEpoch(broker.epoch())
+                    .wantFence(true));
     return answer.errorCode() == 0;
   }
 
