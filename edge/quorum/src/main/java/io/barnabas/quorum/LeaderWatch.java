@@ -11,10 +11,16 @@ final class LeaderWatch {
   /** An idle leader holds a fetch for 500 ms; the rest is for its disk. */
   private static final long SILENCE_MS = 1_300;
 
+  /** On a slow link, a fetch may take this much longer than the last one did. */
+  private static final long MARGIN_MS = 800;
+
+  private static final long MS_NS = 1_000_000;
+
   private final Shard home;
   private final Runnable giveUp;
   private IntPredicate watched = _ -> false;
   private int leader = -1;
+  private long lastFetchMs;
   private boolean isSilent;
 
   LeaderWatch(Shard home, Runnable giveUp) {
@@ -38,12 +44,15 @@ final class LeaderWatch {
 
   void onFetch(int node, CompletionStage<?> response) {
     if (node == leader && watched.test(node)) {
-      Timer timer = home.timers().schedule(SILENCE_MS, () -> onSilence(node));
+      long sentNs = home.clock().monotonicNs();
+      long patienceMs = Math.max(SILENCE_MS, lastFetchMs + MARGIN_MS);
+      Timer timer = home.timers().schedule(patienceMs, () -> onSilence(node));
       response.whenComplete(
           (_, failure) -> {
             timer.cancel();
             if (failure == null && node == leader) {
               isSilent = false;
+              lastFetchMs = (home.clock().monotonicNs() - sentNs) / MS_NS;
             }
           });
     }

@@ -67,6 +67,9 @@ final class RaftNode implements RaftThread.Pollable {
 
   private static final long TURN_MS = 100;
 
+  /** An election that fails may have failed for another voter's slow disk: the next allows more. */
+  private static final long WRITE_MS_PER_FAILED_ELECTION = 500;
+
   private final QuorumMember member;
   private final Peers peers;
   private final Inbox inbox;
@@ -80,6 +83,16 @@ final class RaftNode implements RaftThread.Pollable {
   private @Nullable RepairGuard guard;
   private Optional<InetSocketAddress> toldAddress = Optional.empty();
   private long endAtStart;
+
+  /** When the election state was last written, and how long such a write is taken to last. */
+  private long writtenAtMs;
+
+  private long writeMs;
+
+  /** The end of what is committed, and the epoch in which this node learnt of it. */
+  private long committedEnd = -1;
+
+  private int epochOfCommit;
   private boolean isCaughtUp;
   private int epochGivenUp = -1;
   private volatile short kraftVersion;
@@ -196,8 +209,20 @@ final class RaftNode implements RaftThread.Pollable {
     long startMs = time.milliseconds();
     client().poll();
     long nowMs = time.milliseconds();
-    if (guard().file().writes() != writes && nowMs > startMs) {
-      RaftAccess.allowForDisk(client(), nowMs, nowMs - startMs);
+    int epoch = client().leaderAndEpoch().epoch();
+    if (committed.nextOffset() != committedEnd) {
+      committedEnd = committed.nextOffset();
+      epochOfCommit = epoch;
+    }
+    if (guard().file().writes() != writes) {
+      writtenAtMs = nowMs;
+      writeMs =
+          Math.max(nowMs - startMs, (epoch - epochOfCommit - 1) * WRITE_MS_PER_FAILED_ELECTION);
+      RaftAccess.allowForDisk(client(), nowMs, writeMs);
+    }
+    if (writeMs > 0) {
+      RaftAccess.allowForFollowers(
+          client(), nowMs, writtenAtMs, writeMs, member.settings().fetchTimeoutMs());
     }
     Objects.requireNonNull(log).requireReadable();
     RaftAccess.rereadVotersAfterTruncation(client());

@@ -17,7 +17,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Controllers on slow disks and links. All times are simulated ones. */
 class SlowSyncTest {
   private static final long MS_NS = 1_000_000;
-  private static final int SEEDS = Integer.getInteger("seeds", 3);
+  private static final int SEEDS = Integer.getInteger("seeds", 4);
 
   private final Warnings warnings = new Warnings();
 
@@ -45,7 +45,7 @@ class SlowSyncTest {
 
   /** The sync times are those of the two nodes that are left. */
   @ParameterizedTest
-  @CsvSource({"300, 300, 15000", "0, 300, 15000", "600, 600, 30000"})
+  @CsvSource({"300, 300, 15000", "0, 300, 15000", "0, 500, 20000", "600, 600, 30000"})
   void aControllerIsElectedAndCommits(int firstMs, int secondMs, int limitMs) {
     for (int seed = 0; seed < SEEDS; seed++) {
       SimulatedQuorum cluster = started(seed);
@@ -78,8 +78,9 @@ class SlowSyncTest {
     assertThat(warnings.with("is fenced")).isEmpty();
   }
 
+  /** With Kafka's fetch timeout, a leader lasts up to a round trip of 1.5 s. */
   @ParameterizedTest
-  @ValueSource(ints = {300})
+  @ValueSource(ints = {300, 500})
   void slowLinksDeposeNobody(int eachWayMs) {
     SimulatedQuorum cluster = started(7);
     int epoch = quorum(cluster, 1).leaderEpoch();

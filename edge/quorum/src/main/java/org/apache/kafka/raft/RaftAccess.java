@@ -34,6 +34,8 @@ public final class RaftAccess {
 
   private static final VarHandle UNATTACHED_TIMER =
       field(UnattachedState.class, "electionTimer", Timer.class);
+  private static final VarHandle PROSPECTIVE_TIMER =
+      field(ProspectiveState.class, "electionTimer", Timer.class);
   private static final VarHandle CANDIDATE_TIMER =
       field(CandidateState.class, "electionTimer", Timer.class);
   private static final VarHandle LEADER_TIMER =
@@ -134,10 +136,27 @@ public final class RaftAccess {
       follower.overrideFetchTimeout(nowMs, extended(follower.remainingFetchTimeMs(nowMs), writeMs));
     } else if (quorum.isCandidate()) {
       extend((Timer) CANDIDATE_TIMER.get(quorum.candidateStateOrThrow()), nowMs, writeMs);
-    } else if (quorum.isUnattachedAndVoted()) {
+    } else if (quorum.isProspective()) {
+      extend((Timer) PROSPECTIVE_TIMER.get(quorum.prospectiveStateOrThrow()), nowMs, writeMs);
+    } else if (quorum.isUnattached()) {
       extend((Timer) UNATTACHED_TIMER.get(quorum.unattachedStateOrThrow()), nowMs, writeMs);
-    } else if (quorum.isLeader()) {
-      extend((Timer) LEADER_TIMER.get(quorum.leaderStateOrThrow()), nowMs, writeMs);
+    }
+  }
+
+  /**
+   * The same for a leader, after each poll: a follower's first fetch restarts the timer, and the
+   * follower may have its own write still before it.
+   */
+  public static void allowForFollowers(
+      KafkaRaftClient<?> client, long nowMs, long writtenAtMs, long writeMs, long fetchTimeoutMs) {
+    if (client.quorum().isLeader()) {
+      long timeoutMs = (long) (fetchTimeoutMs * LeaderState.CHECK_QUORUM_TIMEOUT_FACTOR);
+      long leftMs = writtenAtMs + extended(timeoutMs, writeMs) - nowMs;
+      Timer timer = (Timer) LEADER_TIMER.get(client.quorum().leaderStateOrThrow());
+      timer.update(nowMs);
+      if (leftMs > timer.remainingMs()) {
+        timer.reset(leftMs);
+      }
     }
   }
 
