@@ -111,7 +111,12 @@ public final class LogScrub {
   /** Retention and compaction may have taken the file away meanwhile. */
   private long onFailed(Throwable failure) {
     if (state.segments().holds(segment) && state.segments().replacement() == null) {
-      isDone = true;
+      // Damage that no peer can repair must not hide the damage behind it.
+      Segment next = Corruption.in(failure).isPresent() ? state.segments().after(segment) : null;
+      isDone = next == null;
+      if (next != null) {
+        begin(next);
+      }
       state.integrity().report(failure);
     }
     return 0;

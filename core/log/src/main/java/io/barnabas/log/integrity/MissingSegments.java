@@ -88,6 +88,15 @@ public final class MissingSegments {
             : new Corruption.InSegment(offset, finding.get()));
   }
 
+  /** Whether the file names a segment at an offset or later. */
+  static boolean isNotedFrom(Volume volume, Path folder, long offset) throws IOException {
+    Path marker = folder.resolve(FILE_NAME);
+    Matcher stored =
+        STORED.matcher(
+            volume.exists(marker) ? StandardCharsets.UTF_8.decode(volume.readFully(marker)) : "");
+    return stored.matches() && Long.parseLong(stored.group(1)) >= offset;
+  }
+
   /** Durably: the segments are back, or given up. */
   @Internal
   public static void forget(Volume volume, Path folder) throws IOException {

@@ -57,14 +57,13 @@ public record Quarantine(LogIdentity log, Reason reason, long timeMs) implements
   }
 
   /**
-   * As {@link #make(Volume)}, but leaves room to fetch the log again: where that is short, the
-   * segments that the leader has are not kept.
+   * Leaves room to fetch the log again: where that is short, the segments that the leader has are
+   * not kept.
    *
    * @param ownFromOffset from here on the leader lacks the records
    */
   @Internal
-  public void make(Volume volume, long ownFromOffset, long roomBytes) throws IOException {
-    make(volume);
+  public void shrink(Volume volume, long ownFromOffset, long roomBytes) throws IOException {
     if (!volume.exists(folder())) {
       return;
     }

@@ -201,7 +201,11 @@ public final class SegmentPatch {
     } else {
       deleteLaterSnapshots(volume);
     }
-    MissingSegments.forget(volume, folder);
+    if (range.place() == Place.BEFORE_START
+        || MissingSegments.isNotedFrom(volume, folder, range.start())) {
+      MissingSegments.forget(volume, folder);
+    }
+    volume.syncDirectory(folder);
   }
 
   /** Their producer states may have been read from the damaged batches. */

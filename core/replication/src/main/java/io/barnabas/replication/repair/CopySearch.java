@@ -44,13 +44,16 @@ final class CopySearch {
   /**
    * This replica's log.
    *
+   * @param isSound whether it has opened, and is intact but for a segment
    * @param mayPatch false for a compacted one: segments that replicas have compacted at different
    *     times don't fit together, and deleted keys could come back
    */
   record Own(
       LogIdentity identity,
       Corruption corruption,
+      boolean isSound,
       LeaderEpochs epochs,
+      long startOffset,
       long endOffset,
       long highWatermark,
       long segmentBytes,
@@ -88,20 +91,46 @@ final class CopySearch {
     Path folder = own.identity().folder();
     return lane.submit(
             volume -> SegmentPatch.rangeOf(volume, folder, own.corruption(), own.endOffset()))
-        .thenCompose(range -> range.map(it -> askEach(peers, it)).orElseGet(this::askLeader))
+        .thenCompose(
+            range ->
+                range.map(it -> askEach(peers, it)).orElseGet(() -> askForAll(assignment.leader())))
         .exceptionally(_ -> new Result.NotFound(hasLeaderAnswered));
   }
 
-  /** Where all is to be fetched again, the leader must be one that serves. */
-  private CompletionStage<Result> askLeader() {
-    return fetch(assignment.leader(), own.highWatermark(), CompletableFuture::completedStage)
+  /** A whole log is given up only for one that was read to its end. */
+  private CompletionStage<Result> askForAll(int peer) {
+    CompletionStage<ErrorCode> read =
+        own.isSound()
+            ? pass(peer, patchOf(allFrom(own.startOffset()), false))
+            : CompletableFuture.completedStage(ErrorCode.OFFSET_OUT_OF_RANGE);
+    return read.thenCompose(
+            error ->
+                error == ErrorCode.OFFSET_OUT_OF_RANGE
+                    ? readFromItsStart(peer)
+                    : CompletableFuture.completedStage(error))
         .thenApply(
+            error ->
+                serves(error) ? new Result.Replaceable() : new Result.NotFound(hasLeaderAnswered));
+  }
+
+  private CompletionStage<ErrorCode> readFromItsStart(int peer) {
+    return fetch(peer, own.highWatermark(), CompletableFuture::completedStage)
+        .thenCompose(
             answer ->
-                switch (errorOf(assignment.leader(), answer)) {
-                  case NONE, OFFSET_OUT_OF_RANGE, CORRUPT_MESSAGE, TOPIC_AUTHORIZATION_FAILED ->
-                      new Result.Replaceable();
-                  default -> new Result.NotFound(hasLeaderAnswered);
-                });
+                errorOf(peer, answer) == ErrorCode.NONE
+                    ? pass(peer, patchOf(allFrom(answer.logStartOffset()), false))
+                    : CompletableFuture.completedStage(errorOf(peer, answer)));
+  }
+
+  private Range allFrom(long offset) {
+    return new Range(offset, own.endOffset(), 0, Place.LAST);
+  }
+
+  /** Kafka wants the right to read the topic for such a fetch, which a follower may lack. */
+  private static boolean serves(ErrorCode error) {
+    return error == ErrorCode.NONE
+        || error == ErrorCode.OFFSET_OUT_OF_RANGE
+        || error == ErrorCode.TOPIC_AUTHORIZATION_FAILED;
   }
 
   private CompletionStage<Result> askEach(List<Integer> peers, Range range) {
@@ -116,7 +145,11 @@ final class CopySearch {
         .thenCompose(
             found ->
                 found
-                    .map(CompletableFuture::completedStage)
+                    .map(
+                        it ->
+                            it instanceof Result.Replaceable
+                                ? askForAll(peers.getFirst())
+                                : CompletableFuture.completedStage(it))
                     .orElseGet(() -> askEach(peers.subList(1, peers.size()), range)));
   }
 
@@ -158,14 +191,9 @@ final class CopySearch {
     if (error == ErrorCode.NONE && own.mayPatch() && (exact >= range.end() || hasCommitted)) {
       return Optional.of(new Result.Patchable(peer, range.upTo(exact), trial.addedBytes()));
     }
-    // Kafka wants the right to read the topic for such a fetch, which a follower may lack.
-    boolean serves =
-        error == ErrorCode.NONE
-            || error == ErrorCode.OFFSET_OUT_OF_RANGE
-            || error == ErrorCode.TOPIC_AUTHORIZATION_FAILED;
     boolean wouldLead =
         assignment.leader() == world.brokers().self() && assignment.isr().contains(peer);
-    if (serves && (isLeader || wouldLead)) {
+    if (serves(error) && (isLeader || wouldLead)) {
       return Optional.of(new Result.Replaceable());
     }
     if (error == ErrorCode.CORRUPT_MESSAGE

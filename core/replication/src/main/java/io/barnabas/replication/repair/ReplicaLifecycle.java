@@ -35,9 +35,12 @@ import io.barnabas.replication.repair.Verdict.Peers;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
@@ -112,6 +115,9 @@ public final class ReplicaLifecycle {
   private @Nullable Damage damage;
   private @Nullable Succession comparison;
 
+  /** When the open log was found to lack its first segments; other damage may come after that. */
+  private OptionalLong lostStartMs = OptionalLong.empty();
+
   /** The leader epoch in which this log may lack what others have: by request, or as compared. */
   private int lossAcceptedEpoch = -1;
 
@@ -119,6 +125,9 @@ public final class ReplicaLifecycle {
   private boolean isBusy;
 
   private long nextSearchNs;
+
+  /** Damaged ones that no peer had. Reads report them again and again, and must not hide others. */
+  private Set<Long> soughtSegments = Set.of();
 
   /**
    * A segment that is corrupt again after its repair has a fault that fetching it does not cure.
@@ -214,6 +223,11 @@ public final class ReplicaLifecycle {
           : new Corruption.WholeLog(fault.text());
     }
 
+    /** From here on the leader lacks this log's records. */
+    long ownFromOffset() {
+      return fault instanceof Fault.Diverged(long offset, String _) ? offset : Long.MAX_VALUE;
+    }
+
     /** Whether the log's end and epochs are sound, so that it can follow a leader as it is. */
     boolean isLocal() {
       return epochs == null && (isAtStart() || corruption() instanceof Corruption.InSegment);
@@ -304,7 +318,7 @@ public final class ReplicaLifecycle {
   }
 
   private Verdict verdict() {
-    return Verdict.of(finding(), Peers.of(assignment(), self), replica != null);
+    return Verdict.of(finding(), Peers.of(assignment(), self, staysEligible()), replica != null);
   }
 
   private @Nullable Fault logFault() {
@@ -345,7 +359,7 @@ public final class ReplicaLifecycle {
         case ACCEPT -> accept();
         case COMPARE -> compare();
         case KEEP, REPAIR -> search();
-        case CATCH_UP -> endRepairIf(Peers.of(assignment(), self) == Peers.BEHIND);
+        case CATCH_UP -> catchUp();
       }
     }
   }
@@ -426,7 +440,7 @@ public final class ReplicaLifecycle {
               ? Standing.SUSPENDED
               : Standing.ONLINE;
       case ReplicaState.AwaitingComparison _, ReplicaState.Repairing _ ->
-          isReplaceable() ? Standing.LOST : Standing.ONLINE;
+          !isReplaceable() ? Standing.ONLINE : staysEligible() ? Standing.SUSPENDED : Standing.LOST;
       case ReplicaState.Opening _,
           ReplicaState.Online _,
           ReplicaState.LastCopy _,
@@ -434,6 +448,11 @@ public final class ReplicaLifecycle {
           ReplicaState.Closed _ ->
           Standing.ONLINE;
     };
+  }
+
+  /** A log that lacks only its start has all recent records, and may lead if its peers fail. */
+  private boolean staysEligible() {
+    return damage != null && isLostStart(damage.fault()) && !isInDoubt();
   }
 
   private void publish(boolean isOverdue) {
@@ -557,7 +576,7 @@ public final class ReplicaLifecycle {
   }
 
   private boolean hasLostStart() {
-    return damage != null && damage.isAtStart();
+    return lostStartMs.isPresent();
   }
 
   // Events
@@ -568,7 +587,12 @@ public final class ReplicaLifecycle {
       comparison = null;
     }
     if (next.assignment().partitionEpoch() != assignment().partitionEpoch()) {
-      nextSearchNs = shard.clock().monotonicNs(); // another replica may have come
+      // Another replica may have come. Those that lack their start fetch it one after the other.
+      int turn =
+          staysEligible() && finding() == Finding.KEPT
+              ? next.assignment().replicas().indexOf(self)
+              : 0;
+      nextSearchNs = shard.clock().monotonicNs() + turn * FIRST_RETRY_MS * NS_PER_MS;
     }
     terms = next;
     noteUnclean();
@@ -646,6 +670,9 @@ public final class ReplicaLifecycle {
    * @param epochs of a log that does not open; else null
    */
   private void noteDamage(Fault fault, @Nullable LeaderEpochs epochs) {
+    if (isLostStart(fault) && !hasLostStart()) {
+      lostStartMs = OptionalLong.of(shard.clock().wallMs());
+    }
     Damage known = damage;
     boolean isNews = known == null || known.finding() == Finding.REPAIRED;
     if (isNews) {
@@ -656,14 +683,19 @@ public final class ReplicaLifecycle {
           fault instanceof Fault.Diverged ? "diverged" : "corrupt",
           fault.text(),
           isReplaceable()
-              ? "It is repaired from a replica that has these records"
+              ? "Its files stay as they are until a replica is found that has these records"
               : "No other replica is known to be complete, so its files stay as they are; see bin/barnabas verify");
     }
     Finding finding = Finding.DAMAGED;
     if (known != null && !isNews && epochs == null && !(fault instanceof Fault.Diverged)) {
       // A peer may have the segment that is found later, though none has the earlier one.
-      if (known.epochs() == null && (known.isAtStart() || known.finding() != Finding.KEPT)) {
+      if (known.epochs() == null
+          && (known.finding() != Finding.KEPT
+              || (wasSought(fault) && !wasSought(known.fault()) && !known.isAtStart()))) {
         return;
+      }
+      if (known.isAtStart()) {
+        nextSearchNs = shard.clock().monotonicNs();
       }
       finding = known.finding();
     } else if (epochs == null && replica != null && replica.leader() != null && !isReplaceable()) {
@@ -671,6 +703,15 @@ public final class ReplicaLifecycle {
     }
     long foundMs = known == null || isNews ? shard.clock().wallMs() : known.foundMs();
     damage = new Damage(fault, finding, foundMs, epochs, 0);
+  }
+
+  private boolean wasSought(Fault fault) {
+    return fault instanceof Fault.Corrupt(Corruption.InSegment found)
+        && soughtSegments.contains(found.baseOffset());
+  }
+
+  private static boolean isLostStart(Fault fault) {
+    return fault instanceof Fault.Corrupt(Corruption.MissingStart _);
   }
 
   /** Hears of the open log and its role. */
@@ -704,6 +745,9 @@ public final class ReplicaLifecycle {
 
     @Override
     public void onLogStartOffset(PartitionLog log, long logStartOffset) {
+      if (hasLostStart()) {
+        acceptStart("the records before it were deleted");
+      }
       host.onLogStartOffset();
     }
 
@@ -724,7 +768,8 @@ public final class ReplicaLifecycle {
 
     @Override
     public boolean awaitsLostStart() {
-      return damage != null && shard.clock().wallMs() - damage.foundMs() < LOST_START_PATIENCE_MS;
+      return hasLostStart()
+          && shard.clock().wallMs() - lostStartMs.getAsLong() < LOST_START_PATIENCE_MS;
     }
 
     @Override
@@ -1051,7 +1096,9 @@ public final class ReplicaLifecycle {
     return new CopySearch.Own(
         identity(),
         sought.corruption(),
+        sought.isLocal(),
         ownEpochs(),
+        known.start().logStartOffset(),
         ownEnd().offset(),
         known.highWatermark(),
         config.segments().bytes(),
@@ -1069,6 +1116,10 @@ public final class ReplicaLifecycle {
       acceptStart(hasRoom ? "no replica has its first segment" : "its disk lacks room for more");
     } else if (!hasRoom || result instanceof Result.NotFound) {
       boolean isDecided = !result.equals(new Result.NotFound(false));
+      if (sought.corruption() instanceof Corruption.InSegment found) {
+        soughtSegments = new HashSet<>(soughtSegments);
+        soughtSegments.add(found.baseOffset());
+      }
       if (!hasRoom) {
         LOG.warn("The repair of {} waits for {} bytes of disk space", partition(), neededBytes);
       }
@@ -1078,7 +1129,7 @@ public final class ReplicaLifecycle {
         search.reportEmpty();
       }
     } else if (sought.finding() == Finding.KEPT) {
-      if (hasInSyncPeer()) {
+      if (hasInSyncPeer() && (!sought.isAtStart() || isSpare())) {
         damage = sought.as(Finding.DAMAGED);
         nextSearchNs = shard.clock().monotonicNs();
       }
@@ -1089,25 +1140,29 @@ public final class ReplicaLifecycle {
     }
   }
 
+  /** Whether writes go on without this replica, or never could. */
+  private boolean isSpare() {
+    return assignment().isr().size() > terms.minInsyncReplicas()
+        || assignment().isr().size() == assignment().replicas().size();
+  }
+
   private boolean isWorking() {
     return replica == null || replica.log().unavailable().isEmpty();
   }
 
-  /** As Kafka does from the beginning. */
+  /**
+   * As Kafka does from the beginning. If the marker can't be deleted, the next start asks again.
+   */
   private void acceptStart(String why) {
     Path folder = identity().folder();
-    isBusy = true;
+    long offset = Objects.requireNonNull(replica).log().logStartOffset();
+    LOG.warn("Partition {} now starts at offset {}: {}", partition(), offset, why);
+    lostStartMs = OptionalLong.empty();
+    if (damage != null && damage.isAtStart()) {
+      damage = null;
+    }
     onLane(FileChange.work(volume -> MissingSegments.forget(volume, folder)))
-        .whenComplete(
-            (_, failure) -> {
-              isBusy = false;
-              if (failure == null && hasLostStart()) {
-                long offset = stored().start().logStartOffset();
-                LOG.warn("Partition {} now starts at offset {}: {}", partition(), offset, why);
-                damage = null;
-                review();
-              }
-            });
+        .whenComplete((_, _) -> review());
   }
 
   private void patch(CopySearch search, Damage sought, Result.Patchable found) {
@@ -1131,8 +1186,8 @@ public final class ReplicaLifecycle {
               if (failure != null) {
                 LOG.warn("The repair of {} failed: {}", partition(), Fault.textOf(failure));
               }
-              patchedSegment = range.start();
               if (failure == null) {
+                patchedSegment = range.start();
                 damage = repaired;
                 stored = afterPatch(range);
                 nextSearchNs = shard.clock().monotonicNs();
@@ -1175,8 +1230,7 @@ public final class ReplicaLifecycle {
         identity().folder(),
         aside.folder(),
         assignment().leader());
-    long ownFrom =
-        sought.fault() instanceof Fault.Diverged(long offset, String _) ? offset : Long.MAX_VALUE;
+
     endForRepair(PartitionLog::discard, () -> forgetJournal(true))
         .whenComplete(
             (_, _) -> {
@@ -1190,7 +1244,12 @@ public final class ReplicaLifecycle {
                     return shard
                         .disk()
                         .lane(shard.index())
-                        .submit(FileChange.work(it -> aside.make(it, ownFrom, roomBytes)))
+                        .submit(
+                            FileChange.work(
+                                volume -> {
+                                  aside.make(volume);
+                                  aside.shrink(volume, sought.ownFromOffset(), roomBytes);
+                                }))
                         .thenRun(() -> stored = new Stored(identity(), StartPoint.UNKNOWN, 0))
                         .thenCompose(_ -> host.checkpoint());
                   });
@@ -1222,6 +1281,8 @@ public final class ReplicaLifecycle {
     isBusy = true;
     replica = null;
     opening = none;
+    soughtSegments = Set.of();
+    lostStartMs = OptionalLong.empty();
     return end(old, false, why, how, _ -> unopened.get())
         .whenComplete((_, _) -> none.completeExceptionally(storageError(why)));
   }
@@ -1231,6 +1292,18 @@ public final class ReplicaLifecycle {
     if (!isClosed()) {
       load(preparation);
     }
+  }
+
+  /** Repairs that began together have each counted on the same free space. */
+  private void catchUp() {
+    Damage repaired = Objects.requireNonNull(damage);
+    if (refusedBytes >= 0) {
+      Quarantine aside = quarantine(repaired);
+      isBusy = true;
+      onLane(FileChange.work(volume -> aside.shrink(volume, repaired.ownFromOffset(), 0)))
+          .whenComplete((_, _) -> isBusy = false);
+    }
+    endRepairIf(Peers.of(assignment(), self) == Peers.BEHIND);
   }
 
   private void endRepairIf(boolean isCaughtUp) {

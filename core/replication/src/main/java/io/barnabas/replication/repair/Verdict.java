@@ -43,6 +43,13 @@ enum Verdict {
     LEADING;
 
     static Peers of(Assignment assignment, int self) {
+      return of(assignment, self, false);
+    }
+
+    /**
+     * @param staysEligible whether the replica steps back as suspended, and not as lost
+     */
+    static Peers of(Assignment assignment, int self, boolean staysEligible) {
       if (assignment.replicas().size() == 1) {
         return NONE;
       }
@@ -50,7 +57,9 @@ enum Verdict {
         return assignment.hasCompleteReplicaBesides(self) ? UNDECIDED : BEHIND;
       }
       boolean hasHandedOver =
-          assignment.eligibility().lost().contains(self)
+          (staysEligible
+                  ? assignment.eligibility().isOffline(self)
+                  : assignment.eligibility().lost().contains(self))
               && !assignment.isr().contains(self)
               && assignment.leader() != Assignment.NO_LEADER;
       return hasHandedOver ? LEADING : UNDECIDED;
