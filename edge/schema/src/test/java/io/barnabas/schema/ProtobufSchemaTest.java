@@ -39,8 +39,12 @@ class ProtobufSchemaTest {
   void textAndProtocsDescriptorAreOneSchema(String name) throws Exception {
     ProtobufSchema text = resource(name + ".proto");
     ProtobufSchema compiled = resource(name + ".base64");
-    assertThat(text.normalized()).isEqualTo(compiled.normalized());
+    var printed = (ProtobufSchema) SchemaParser.parse(compiled.canonical(), protobuf);
+    var uncounted =
+        new SchemaText(SchemaType.PROTOBUF, printed.file().asNormalizingWriterCounts(), List.of());
+    assertThat(SchemaParser.parse(uncounted, protobuf).normalized()).isEqualTo(text.normalized());
     // Only a descriptor declares the entries of maps, and shop has messages behind them.
+    assertThat(text.normalized().equals(compiled.normalized())).isEqualTo(name.equals("legacy"));
     assertThat(text.canonical().equals(compiled.canonical())).isEqualTo(name.equals("legacy"));
     assertThat(protobuf.parse(compiled.formatted("serialized")).canonical())
         .isEqualTo(compiled.canonical());

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.barnabas.schema.CompatibilityLevel;
 import io.barnabas.schema.InvalidSchemaException;
 import io.barnabas.schema.ParsedSchema;
+import io.barnabas.schema.ProtobufSchema;
 import io.barnabas.schema.SchemaReference;
 import io.barnabas.schema.SchemaText;
 import java.util.ArrayList;
@@ -33,18 +34,36 @@ final class Candidate {
     this.config = Settings.config(state, subject);
     this.isNormalized = submission.normalize() || config.path("normalize").asBoolean();
     Optional<SchemaContent> latest = state.latest(subject, false).map(StoredVersion::content);
+    SchemaText given =
+        submission.text() == null
+            ? latest.map(SchemaContent::text).orElse(null)
+            : submission.text();
+    if (given == null) {
+      throw RegistryError.INVALID_SCHEMA.because("schema is missing");
+    }
+    ParsedSchema read = parse(given);
     this.parsed =
-        parse(
-            Optional.ofNullable(submission.text())
-                .or(() -> latest.map(SchemaContent::text))
-                .orElseThrow(() -> RegistryError.INVALID_SCHEMA.because("schema is missing")));
+        submission.normalize() && submission.text() != null && read instanceof ProtobufSchema proto
+            ? parse(withSchema(read.canonical(), proto.file().asNormalizingWriterCounts()))
+            : read;
     // An import is to be the same as at its source.
     Optional<SchemaContent> base = latest.filter(_ -> submission.id() == 0);
     this.content =
         new SchemaContent(
-            spelling(parsed),
+            textToStore(),
             orInherited(submission.metadata(), base, SchemaContent::metadata),
             orInherited(submission.ruleSet(), base, SchemaContent::ruleSet));
+  }
+
+  /** A file is kept as it was sent where printing would leave its message indexes in doubt. */
+  private SchemaText textToStore() {
+    return !isNormalized && parsed instanceof ProtobufSchema proto && proto.file().isShifted()
+        ? withSchema(parsed.canonical(), proto.file().source())
+        : spelling(parsed);
+  }
+
+  private static SchemaText withSchema(SchemaText text, String schema) {
+    return new SchemaText(text.type(), schema, text.references());
   }
 
   private static String orInherited(
@@ -106,6 +125,10 @@ final class Candidate {
     return content;
   }
 
+  StoredVersion stored(int version, int id) {
+    return StoredVersion.of(subject, version, id, content, content.text().equals(spelling(parsed)));
+  }
+
   ObjectNode config() {
     return config;
   }
@@ -121,7 +144,10 @@ final class Candidate {
             .filter(it -> isOpenOr(submission.ruleSet(), it.content().ruleSet()))
             .toList();
     return possible.stream()
-        .filter(it -> it.content().text().equals(content.text()))
+        .filter(
+            it ->
+                it.content().text().equals(content.text())
+                    || it.content().text().equals(spelling(parsed)))
         .findFirst()
         .or(() -> possible.stream().filter(this::isSpeltOtherwise).findFirst());
   }
@@ -143,7 +169,7 @@ final class Candidate {
     try {
       return (isNormalized || !stored.isCanonical())
           && text.type() == content.text().type()
-          && spelling(schemas.parse(state, text)).equals(content.text());
+          && spelling(schemas.parse(state, text)).equals(spelling(parsed));
     } catch (InvalidSchemaException _) {
       return false;
     }

@@ -21,6 +21,10 @@ import org.jspecify.annotations.Nullable;
 final class RecordFormat {
   private static final String HIGHEST_ID = "__barnabas.highest.id";
   private static final String HIGHEST_VERSION = "__barnabas.highest.version:";
+
+  /** Marks a text that Barnabas wrote but did not print. */
+  private static final String AS_SENT = "asSent";
+
   private static final List<String> SCHEMA_FIELDS =
       List.of(
           "subject",
@@ -31,7 +35,8 @@ final class RecordFormat {
           "metadata",
           "ruleSet",
           "schema",
-          "deleted");
+          "deleted",
+          AS_SENT);
 
   private RecordFormat() {}
 
@@ -87,6 +92,9 @@ final class RecordFormat {
             .put("subject", stored.subject())
             .put("version", stored.version())
             .put("id", stored.id());
+    if (!stored.isCanonical()) {
+      value.put(AS_SENT, true);
+    }
     return StoredJson.put(value, stored.content())
         .put("deleted", stored.isDeleted())
         .setAll(StoredJson.object(stored.otherFields()));
@@ -131,6 +139,7 @@ final class RecordFormat {
     ObjectNode value = value(bytes);
     int id = StoredJson.number(value, "id");
     boolean isDeleted = value.path("deleted").asBoolean();
+    boolean isCanonical = isOurs && !value.path(AS_SENT).asBoolean();
     SchemaContent content =
         new SchemaContent(
             StoredJson.schemaText(value),
@@ -139,7 +148,7 @@ final class RecordFormat {
     UUID guid =
         value.hasNonNull("guid") ? UUID.fromString(StoredJson.text(value, "guid")) : content.guid();
     String others = value.remove(SCHEMA_FIELDS).isEmpty() ? "" : value.toString();
-    return new StoredVersion(subject, version, id, guid, content, isDeleted, isOurs, others);
+    return new StoredVersion(subject, version, id, guid, content, isDeleted, isCanonical, others);
   }
 
   /** The id in a record that could not be decoded, which is taken all the same; else 0. */

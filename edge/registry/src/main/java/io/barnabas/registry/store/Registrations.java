@@ -122,7 +122,7 @@ public final class Registrations {
               .formatted(subject, candidate.level(), String.join("; ", violations)));
     }
     int id = idOf(state, candidate.content()).orElseGet(() -> after(state.highestId(), "ids"));
-    return StoredVersion.of(subject, version, id, candidate.content());
+    return candidate.stored(version, id);
   }
 
   private static Optional<Integer> idOf(RegistryState state, SchemaContent content) {
@@ -149,7 +149,7 @@ public final class Registrations {
       throw RegistryError.NOT_PERMITTED.because(
           "Id " + submission.id() + " belongs to another schema, and can't be overwritten");
     }
-    return StoredVersion.of(subject, version, submission.id(), candidate.content());
+    return candidate.stored(version, submission.id());
   }
 
   private static void requireSupported(JsonNode config) {

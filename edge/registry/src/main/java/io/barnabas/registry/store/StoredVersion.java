@@ -6,7 +6,7 @@ import java.util.UUID;
  * A version of a subject.
  *
  * @param isDeleted soft-deleted: its id is still served
- * @param isCanonical false where another registry spelt the text
+ * @param isCanonical false where the text is as a client or another registry spelt it
  * @param otherFields of its record, as a JSON object, to be written again with it; empty for none
  */
 public record StoredVersion(
@@ -23,7 +23,12 @@ public record StoredVersion(
   private static final int FIXED_BYTES = 700;
 
   static StoredVersion of(String subject, int version, int id, SchemaContent content) {
-    return new StoredVersion(subject, version, id, content.guid(), content, false, true, "");
+    return of(subject, version, id, content, true);
+  }
+
+  static StoredVersion of(
+      String subject, int version, int id, SchemaContent content, boolean isCanonical) {
+    return new StoredVersion(subject, version, id, content.guid(), content, false, isCanonical, "");
   }
 
   StoredVersion deleted() {

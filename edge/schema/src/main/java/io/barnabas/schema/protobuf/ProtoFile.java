@@ -33,7 +33,7 @@ public final class ProtoFile {
     this.entries = entries;
     this.text = text;
     this.canonical = canonical;
-    this.normalized = ProtoPrinter.normalized(descriptor);
+    this.normalized = ProtoPrinter.normalized(descriptor, entries);
     this.missingImports = Set.copyOf(missingImports);
     this.heapBytes = heapBytes;
     this.isShifted = !MapEntries.of(descriptor, _ -> true).equals(entries);
@@ -47,7 +47,6 @@ public final class ProtoFile {
     return canonical;
   }
 
-  /** It declares no entry: a serializer that asks for normalization does not count them. */
   public String normalized() {
     return normalized;
   }
@@ -55,6 +54,26 @@ public final class ProtoFile {
   /** The imports that are neither standard files nor references, and were taken as empty. */
   public Set<String> missingImports() {
     return missingImports;
+  }
+
+  /**
+   * The text as a writer means it that asks for normalization. Java's serializer then skips the
+   * entries that it declares. Those that send descriptors count them all the same.
+   */
+  public String asNormalizingWriterCounts() {
+    return entries.counted().isEmpty() || ProtobufParser.isSerialized(text)
+        ? text
+        : ProtoPrinter.normalized(descriptor, MapEntries.NONE);
+  }
+
+  /** Whether its canonical text would be taken for one with {@link #hasUnknownIndexes}. */
+  public boolean isShifted() {
+    return isShifted;
+  }
+
+  /** What was sent, as text. Java's parser refuses a byte order mark. */
+  public String source() {
+    return ProtobufParser.isSerialized(text) ? canonical : text.replaceFirst("^\\uFEFF", "");
   }
 
   public long heapBytes() {

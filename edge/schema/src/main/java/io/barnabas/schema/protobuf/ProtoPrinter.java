@@ -51,8 +51,8 @@ final class ProtoPrinter {
     return new ProtoPrinter(file, entries, false).out.toString();
   }
 
-  static String normalized(FileDescriptor file) {
-    return new ProtoPrinter(file, MapEntries.NONE, true).out.toString();
+  static String normalized(FileDescriptor file, MapEntries entries) {
+    return new ProtoPrinter(file, entries, true).out.toString();
   }
 
   private void file(FileDescriptor file) {
