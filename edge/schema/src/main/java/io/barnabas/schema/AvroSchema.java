@@ -36,6 +36,23 @@ public final class AvroSchema implements ParsedSchema {
     return normalized;
   }
 
+  /** Properties have no order, and generated classes carry the types of references in place. */
+  @Override
+  public boolean mayBeStoredAs(ParsedSchema stored) {
+    if (!(stored instanceof AvroSchema other)) {
+      return false;
+    }
+    if (!canonical.references().isEmpty() || other.canonical.references().isEmpty()) {
+      return normalized.equals(other.normalized);
+    }
+    try {
+      return normalized.schema().equals(AvroNormalizer.normalize(other.avro.toString()));
+    } catch (InvalidSchemaException _) {
+      // In one piece it is beyond the limits, which this one is not.
+      return false;
+    }
+  }
+
   /** The format {@code resolved} defines the types of references in place. */
   @Override
   public String formatted(String format) {

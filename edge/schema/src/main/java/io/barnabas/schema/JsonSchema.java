@@ -39,6 +39,13 @@ public final class JsonSchema implements ParsedSchema {
     return normalized;
   }
 
+  /** Karapace sorts all keys. */
+  @Override
+  public boolean mayBeStoredAs(ParsedSchema stored) {
+    return normalized.equals(stored.normalized())
+        && normalized.schema().equals(stored.canonical().schema());
+  }
+
   @Override
   public String formatted(String format) {
     return canonical.schema();

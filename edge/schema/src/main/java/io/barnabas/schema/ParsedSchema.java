@@ -1,5 +1,6 @@
 package io.barnabas.schema;
 
+import io.barnabas.environment.Internal;
 import java.util.List;
 
 /** A valid schema with all that it refers to. Immutable. */
@@ -9,6 +10,13 @@ public sealed interface ParsedSchema permits AvroSchema, ProtobufSchema, JsonSch
 
   /** The same for schemas that differ only in an order or a spelling that has no meaning. */
   SchemaText normalized();
+
+  /**
+   * Whether another registry might have stored this schema as that one. Never true for Protobuf
+   * files whose message indexes differ.
+   */
+  @Internal
+  boolean mayBeStoredAs(ParsedSchema stored);
 
   /**
    * The text in a {@code format} of the registry's API, such as Protobuf's {@code serialized}. A

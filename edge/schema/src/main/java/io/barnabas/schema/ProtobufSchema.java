@@ -42,6 +42,14 @@ public final class ProtobufSchema implements ParsedSchema {
     return normalized;
   }
 
+  /** Confluent prints oneofs behind the other fields. */
+  @Override
+  public boolean mayBeStoredAs(ParsedSchema stored) {
+    return stored instanceof ProtobufSchema other
+        && normalized.equals(other.normalized)
+        && file.withOneofsLast().equals(other.file.withOneofsLast());
+  }
+
   /** The format {@code serialized} is the file's descriptor in Base64. */
   @Override
   public String formatted(String format) {

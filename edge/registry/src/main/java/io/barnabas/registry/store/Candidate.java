@@ -7,10 +7,13 @@ import io.barnabas.schema.ParsedSchema;
 import io.barnabas.schema.ProtobufSchema;
 import io.barnabas.schema.SchemaReference;
 import io.barnabas.schema.SchemaText;
+import io.barnabas.schema.SchemaType;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** A submission that has been parsed for a subject. It lives within one turn of the parser. */
@@ -23,6 +26,7 @@ final class Candidate {
   private final Submission submission;
   private final ObjectNode config;
   private final boolean isNormalized;
+  private final SchemaText sent;
   private final ParsedSchema parsed;
   private final SchemaContent content;
 
@@ -32,7 +36,7 @@ final class Candidate {
     this.subject = subject;
     this.submission = submission;
     this.config = Settings.config(state, subject);
-    this.isNormalized = submission.normalize() || config.path("normalize").asBoolean();
+    this.isNormalized = isNormalized(submission, config);
     Optional<SchemaContent> latest = state.latest(subject, false).map(StoredVersion::content);
     SchemaText given =
         submission.text() == null
@@ -41,11 +45,16 @@ final class Candidate {
     if (given == null) {
       throw RegistryError.INVALID_SCHEMA.because("schema is missing");
     }
-    ParsedSchema read = parse(given);
-    this.parsed =
-        submission.normalize() && submission.text() != null && read instanceof ProtobufSchema proto
-            ? parse(withSchema(read.canonical(), proto.file().asNormalizingWriterCounts()))
-            : read;
+    SchemaText pinned =
+        new SchemaText(
+            given.type(), given.schema(), given.references().stream().map(this::pin).toList());
+    this.sent =
+        submission.normalize()
+                && submission.text() != null
+                && parse(pinned) instanceof ProtobufSchema proto
+            ? withSchema(pinned, proto.file().asNormalizingWriterCounts())
+            : pinned;
+    this.parsed = parse(sent);
     // An import is to be the same as at its source.
     Optional<SchemaContent> base = latest.filter(_ -> submission.id() == 0);
     this.content =
@@ -55,10 +64,16 @@ final class Candidate {
             orInherited(submission.ruleSet(), base, SchemaContent::ruleSet));
   }
 
-  /** A file is kept as it was sent where printing would leave its message indexes in doubt. */
+  private static boolean isNormalized(Submission submission, ObjectNode config) {
+    return submission.normalize() || config.path("normalize").asBoolean();
+  }
+
+  /** A file is kept as sent in an import, and where printing would leave its indexes in doubt. */
   private SchemaText textToStore() {
-    return !isNormalized && parsed instanceof ProtobufSchema proto && proto.file().isShifted()
-        ? withSchema(parsed.canonical(), proto.file().source())
+    return !isNormalized
+            && parsed instanceof ProtobufSchema proto
+            && (submission.id() != 0 || proto.file().isShifted())
+        ? withSchema(sent, proto.file().source())
         : spelling(parsed);
   }
 
@@ -72,9 +87,8 @@ final class Candidate {
   }
 
   private ParsedSchema parse(SchemaText text) {
-    List<SchemaReference> pinned = text.references().stream().map(this::pin).toList();
     try {
-      return schemas.parse(state, new SchemaText(text.type(), text.schema(), pinned));
+      return schemas.parse(state, text);
     } catch (InvalidSchemaException e) {
       throw invalid(e);
     }
@@ -121,35 +135,65 @@ final class Candidate {
     return isNormalized ? schema.normalized() : schema.canonical();
   }
 
-  SchemaContent content() {
-    return content;
+  /** As a version with an id that is new. */
+  StoredVersion stored(int version, int id) {
+    boolean isCanonical = submission.id() == 0 && content.text().equals(spelling(parsed));
+    return StoredVersion.of(subject, version, id, content, isCanonical);
   }
 
-  StoredVersion stored(int version, int id) {
-    return StoredVersion.of(subject, version, id, content, content.text().equals(spelling(parsed)));
+  /** A version, of any subject, whose id this is to share. */
+  Optional<StoredVersion> twin() {
+    SchemaContent exact = new SchemaContent(sent, content.metadata(), content.ruleSet());
+    return (isNormalized ? Optional.<StoredVersion>empty() : holder(exact))
+        .or(() -> holder(content));
+  }
+
+  private Optional<StoredVersion> holder(SchemaContent wanted) {
+    return state.withGuid(wanted.guid()).stream()
+        .filter(it -> it.content().equals(wanted))
+        .map(StoredVersion::id)
+        .distinct()
+        .sorted()
+        .map(id -> state.withId(id).getLast())
+        .filter(it -> it.content().equals(wanted))
+        .findFirst();
   }
 
   ObjectNode config() {
     return config;
   }
 
-  /** The newest version of the subject that is this schema, and has what else was submitted. */
+  /** Finds a version by its very text, unparsed: its writer may have accepted more than we do. */
+  static Optional<StoredVersion> registeredAsSent(
+      RegistryState state, String subject, Submission submission, boolean withDeleted) {
+    return isNormalized(submission, Settings.config(state, subject))
+        ? Optional.empty()
+        : possible(state, subject, submission, withDeleted)
+            .filter(it -> it.content().text().equals(submission.text()))
+            .findFirst();
+  }
+
+  /** The version of the subject that is most like this schema; of several, the newest. */
   Optional<StoredVersion> registered(boolean withDeleted) {
-    List<StoredVersion> possible =
-        state.versions(subject).reversed().stream()
-            .filter(it -> withDeleted || it.isLive())
-            .filter(it -> submission.id() == 0 || submission.id() == it.id())
-            .filter(it -> submission.version() == 0 || submission.version() == it.version())
-            .filter(it -> isOpenOr(submission.metadata(), it.content().metadata()))
-            .filter(it -> isOpenOr(submission.ruleSet(), it.content().ruleSet()))
-            .toList();
-    return possible.stream()
-        .filter(
-            it ->
-                it.content().text().equals(content.text())
-                    || it.content().text().equals(spelling(parsed)))
-        .findFirst()
-        .or(() -> possible.stream().filter(this::isSpeltOtherwise).findFirst());
+    List<StoredVersion> possible = possible(state, subject, submission, withDeleted).toList();
+    return Stream.<Predicate<StoredVersion>>of(
+            it -> it.content().text().equals(isNormalized ? content.text() : sent),
+            it -> it.content().text().equals(isNormalized ? sent : spelling(parsed)),
+            this::isSpeltOtherwise,
+            this::isStoredOtherwise)
+        .flatMap(isMatch -> possible.stream().filter(isMatch).findFirst().stream())
+        .findFirst();
+  }
+
+  /** The versions that have what was submitted beside the text, newest first. */
+  private static Stream<StoredVersion> possible(
+      RegistryState state, String subject, Submission submission, boolean withDeleted) {
+    return state.versions(subject).reversed().stream()
+        .filter(it -> withDeleted || it.isLive())
+        .filter(it -> submission.id() == 0 || submission.id() == it.id())
+        .filter(it -> submission.version() == 0 || submission.version() == it.version())
+        .filter(it -> isOpenOr(submission.metadata(), it.content().metadata()))
+        .filter(it -> isOpenOr(submission.ruleSet(), it.content().ruleSet()));
   }
 
   private static boolean isOpenOr(@Nullable String submitted, String stored) {
@@ -158,18 +202,35 @@ final class Candidate {
 
   /** Whether a stored version, of any subject, may have the same id as this. */
   boolean isSameAs(StoredVersion stored) {
-    return stored.content().equals(content)
-        || (stored.content().metadata().equals(content.metadata())
-            && stored.content().ruleSet().equals(content.ruleSet())
-            && isSpeltOtherwise(stored));
+    SchemaContent other = stored.content();
+    return other.metadata().equals(content.metadata())
+        && other.ruleSet().equals(content.ruleSet())
+        && (other.text().equals(spelling(parsed)) || isSpeltOtherwise(stored));
   }
 
   private boolean isSpeltOtherwise(StoredVersion stored) {
+    return (isNormalized || !stored.isCanonical())
+        && matches(stored, it -> spelling(it).equals(spelling(parsed)));
+  }
+
+  /** Most of what we printed need not be parsed: another order leaves the length as it is. */
+  private boolean isStoredOtherwise(StoredVersion stored) {
+    SchemaText text = stored.content().text();
+    boolean mayBeReordered =
+        text.type() != SchemaType.JSON
+            && text.schema().length() == parsed.canonical().schema().length();
+    boolean mayBeInPlace =
+        text.type() == SchemaType.AVRO
+            && sent.references().isEmpty()
+            && !text.references().isEmpty();
+    return (!stored.isCanonical() || mayBeReordered || mayBeInPlace)
+        && matches(stored, parsed::mayBeStoredAs);
+  }
+
+  private boolean matches(StoredVersion stored, Predicate<ParsedSchema> test) {
     SchemaText text = stored.content().text();
     try {
-      return (isNormalized || !stored.isCanonical())
-          && text.type() == content.text().type()
-          && spelling(schemas.parse(state, text)).equals(spelling(parsed));
+      return text.type() == sent.type() && test.test(schemas.parse(state, text));
     } catch (InvalidSchemaException _) {
       return false;
     }

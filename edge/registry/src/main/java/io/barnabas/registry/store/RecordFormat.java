@@ -10,7 +10,9 @@ import io.barnabas.registry.store.SchemaRecord.Setting;
 import io.barnabas.registry.store.SchemaRecord.SubjectDeletion;
 import io.barnabas.registry.store.SchemaRecord.VersionTombstone;
 import java.nio.ByteBuffer;
+import java.util.Base64;
 import java.util.List;
+import java.util.Optional;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
@@ -145,10 +147,22 @@ final class RecordFormat {
             StoredJson.schemaText(value),
             StoredJson.sorted(value, "metadata"),
             StoredJson.sorted(value, "ruleSet"));
-    UUID guid =
-        value.hasNonNull("guid") ? UUID.fromString(StoredJson.text(value, "guid")) : content.guid();
+    UUID guid = statedGuid(value).orElseGet(() -> StoredVersion.guidOf(content, isCanonical));
     String others = value.remove(SCHEMA_FIELDS).isEmpty() ? "" : value.toString();
     return new StoredVersion(subject, version, id, guid, content, isDeleted, isCanonical, others);
+  }
+
+  private static Optional<UUID> statedGuid(ObjectNode value) {
+    if (value.hasNonNull("guid")) {
+      return Optional.of(UUID.fromString(StoredJson.text(value, "guid")));
+    }
+    try {
+      return Optional.ofNullable(value.path("md5").textValue())
+          .map(md5 -> SchemaContent.uuid(Base64.getDecoder().decode(md5)));
+    } catch (IllegalArgumentException _) {
+      // The schema is served all the same.
+      return Optional.empty();
+    }
   }
 
   /** The id in a record that could not be decoded, which is taken all the same; else 0. */

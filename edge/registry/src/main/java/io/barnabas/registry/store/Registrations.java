@@ -2,7 +2,6 @@ package io.barnabas.registry.store;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.Function;
 
 /** Registers schemas, looks them up, and tests whether they would be accepted. */
@@ -44,28 +43,41 @@ public final class Registrations {
   public Registered register(String subject, Submission submission) {
     return log.write(
         state ->
-            with(
-                state,
-                subject,
-                submission,
-                candidate ->
-                    candidate
-                        .registered(false)
-                        .map(known -> Change.none(new Registered(known, false)))
-                        .orElseGet(() -> add(state, subject, submission, candidate))));
+            Candidate.registeredAsSent(state, subject, submission, false)
+                .map(Registrations::known)
+                .orElseGet(
+                    () ->
+                        with(
+                            state,
+                            subject,
+                            submission,
+                            candidate ->
+                                candidate
+                                    .registered(false)
+                                    .map(Registrations::known)
+                                    .orElseGet(() -> add(state, subject, submission, candidate)))));
+  }
+
+  private static Change<Registered> known(StoredVersion version) {
+    return Change.none(new Registered(version, false));
   }
 
   public StoredVersion lookUp(String subject, Submission submission, boolean withDeleted) {
     RegistryState state = log.current();
     state.require(subject, -1, withDeleted);
-    return with(state, subject, submission, candidate -> candidate.registered(withDeleted))
+    return Candidate.registeredAsSent(state, subject, submission, withDeleted)
+        .or(() -> with(state, subject, submission, candidate -> candidate.registered(withDeleted)))
         .orElseThrow(() -> RegistryError.SCHEMA_NOT_FOUND.because("Schema not found"));
   }
 
   /** Why the subject would refuse a schema; empty if it would take it, or has it. */
   public List<String> violations(String subject, Submission submission) {
+    RegistryState state = log.current();
+    if (Candidate.registeredAsSent(state, subject, submission, false).isPresent()) {
+      return List.of();
+    }
     return with(
-        log.current(),
+        state,
         subject,
         submission,
         candidate -> candidate.registered(false).isPresent() ? List.of() : candidate.violations());
@@ -121,17 +133,10 @@ public final class Registrations {
           "The schema is incompatible with an earlier schema of subject '%s' at level %s. %s"
               .formatted(subject, candidate.level(), String.join("; ", violations)));
     }
-    int id = idOf(state, candidate.content()).orElseGet(() -> after(state.highestId(), "ids"));
-    return candidate.stored(version, id);
-  }
-
-  private static Optional<Integer> idOf(RegistryState state, SchemaContent content) {
-    return state.withGuid(content.guid()).stream()
-        .filter(it -> it.content().equals(content))
-        .map(StoredVersion::id)
-        .distinct()
-        .filter(id -> state.withId(id).getLast().content().equals(content))
-        .min(Integer::compare);
+    return candidate
+        .twin()
+        .map(twin -> twin.sharedWith(subject, version))
+        .orElseGet(() -> candidate.stored(version, after(state.highestId(), "ids")));
   }
 
   private static StoredVersion imported(
@@ -149,7 +154,9 @@ public final class Registrations {
       throw RegistryError.NOT_PERMITTED.because(
           "Id " + submission.id() + " belongs to another schema, and can't be overwritten");
     }
-    return candidate.stored(version, submission.id());
+    return holders.isEmpty()
+        ? candidate.stored(version, submission.id())
+        : holders.getLast().sharedWith(subject, version);
   }
 
   private static void requireSupported(JsonNode config) {

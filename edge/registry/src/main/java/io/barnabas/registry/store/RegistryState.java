@@ -75,7 +75,7 @@ public final class RegistryState {
     remove(added.subject(), added.version());
     subjects.computeIfAbsent(added.subject(), _ -> new TreeMap<>()).put(added.version(), added);
     byId.add(added.id(), added);
-    byGuid.add(added.guid(), added);
+    added.guids().forEach(guid -> byGuid.add(guid, added));
     referenced(added).forEach(key -> referrers.add(key, added));
     heapBytes += added.heapBytes();
     noteId(added.id());
@@ -91,7 +91,7 @@ public final class RegistryState {
       subjects.remove(subject);
     }
     byId.remove(removed.id(), removed);
-    byGuid.remove(removed.guid(), removed);
+    removed.guids().forEach(guid -> byGuid.remove(guid, removed));
     referenced(removed).forEach(key -> referrers.remove(key, removed));
     heapBytes -= removed.heapBytes();
   }

@@ -21,6 +21,33 @@ public record SchemaContent(SchemaText text, String metadata, String ruleSet) {
 
   /** The MD5 hash of all parts. It finds contents; equality is never concluded from it. */
   UUID guid() {
+    MessageDigest digest = digestOfText();
+    digest.update(metadata.getBytes(UTF_8));
+    digest.update(ruleSet.getBytes(UTF_8));
+    return uuid(digest.digest());
+  }
+
+  /** The GUID that Confluent gives it. It is {@link #guid} unless there is a contract. */
+  UUID foreignGuid() {
+    ContractHash hash = new ContractHash(digestOfText());
+    hash.addMetadata(StoredJson.object(metadata));
+    hash.addRuleSet(StoredJson.object(ruleSet));
+    return uuid(hash.digest().digest());
+  }
+
+  boolean hasContract() {
+    return !metadata.isEmpty() || !ruleSet.isEmpty();
+  }
+
+  static UUID uuid(byte[] md5) {
+    if (md5.length != 2 * Long.BYTES) {
+      throw new IllegalArgumentException("md5 must have 16 bytes");
+    }
+    ByteBuffer hash = ByteBuffer.wrap(md5);
+    return new UUID(hash.getLong(), hash.getLong());
+  }
+
+  private MessageDigest digestOfText() {
     MessageDigest digest = md5();
     digest.update(text.schema().getBytes(UTF_8));
     for (SchemaReference reference : text.references()) {
@@ -28,9 +55,7 @@ public record SchemaContent(SchemaText text, String metadata, String ruleSet) {
       digest.update(reference.subject().getBytes(UTF_8));
       digest.update(ByteBuffer.allocate(Integer.BYTES).putInt(reference.version()).array());
     }
-    digest.update(metadata.getBytes(UTF_8));
-    ByteBuffer hash = ByteBuffer.wrap(digest.digest(ruleSet.getBytes(UTF_8)));
-    return new UUID(hash.getLong(), hash.getLong());
+    return digest;
   }
 
   private static MessageDigest md5() {

@@ -1,6 +1,8 @@
 package io.barnabas.registry.store;
 
+import java.util.List;
 import java.util.UUID;
+import java.util.stream.Stream;
 
 /**
  * A version of a subject.
@@ -22,13 +24,33 @@ public record StoredVersion(
   /** Its objects, its entries in all indexes, and a subject of its own. */
   private static final int FIXED_BYTES = 700;
 
+  private static final int OTHER_GUIDS_BYTES = 250;
+
   static StoredVersion of(String subject, int version, int id, SchemaContent content) {
     return of(subject, version, id, content, true);
   }
 
   static StoredVersion of(
       String subject, int version, int id, SchemaContent content, boolean isCanonical) {
-    return new StoredVersion(subject, version, id, content.guid(), content, false, isCanonical, "");
+    return new StoredVersion(
+        subject, version, id, guidOf(content, isCanonical), content, false, isCanonical, "");
+  }
+
+  /** What came from elsewhere keeps the GUID that it had there. */
+  static UUID guidOf(SchemaContent content, boolean isCanonical) {
+    return isCanonical || !content.hasContract() ? content.guid() : content.foreignGuid();
+  }
+
+  /** All that records may name it by. */
+  List<UUID> guids() {
+    return content.hasContract()
+        ? Stream.of(guid, content.guid(), content.foreignGuid()).distinct().toList()
+        : List.of(guid);
+  }
+
+  /** Another version with this id, which keeps its text. */
+  StoredVersion sharedWith(String otherSubject, int otherVersion) {
+    return of(otherSubject, otherVersion, id, content, isCanonical);
   }
 
   StoredVersion deleted() {
@@ -41,6 +63,7 @@ public record StoredVersion(
 
   long heapBytes() {
     return FIXED_BYTES
+        + (content.hasContract() ? OTHER_GUIDS_BYTES : 0)
         + SchemaContent.bytesOf(subject)
         + SchemaContent.bytesOf(otherFields)
         + content.heapBytes();

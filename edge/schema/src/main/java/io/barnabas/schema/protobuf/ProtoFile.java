@@ -56,6 +56,11 @@ public final class ProtoFile {
     return missingImports;
   }
 
+  /** For comparison only. */
+  public String withOneofsLast() {
+    return ProtoPrinter.withOneofsLast(descriptor, entries);
+  }
+
   /**
    * The text as a writer means it that asks for normalization. Java's serializer then skips the
    * entries that it declares. Those that send descriptors count them all the same.

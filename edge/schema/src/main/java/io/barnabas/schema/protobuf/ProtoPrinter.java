@@ -30,17 +30,22 @@ import java.util.stream.Collectors;
  * canonical text: keep it.
  */
 final class ProtoPrinter {
+  private enum Order {
+    GIVEN,
+    ONEOFS_LAST,
+    SORTED
+  }
+
   private final StringBuilder out = new StringBuilder();
   private final ProtoOptions options;
   private final MapEntries entries;
-
-  private final boolean normalize;
+  private final Order order;
   private final boolean proto3;
   private int depth;
 
-  private ProtoPrinter(FileDescriptor file, MapEntries entries, boolean normalize) {
+  private ProtoPrinter(FileDescriptor file, MapEntries entries, Order order) {
     this.entries = entries;
-    this.normalize = normalize;
+    this.order = order;
     options = new ProtoOptions(file);
     proto3 = file.toProto().getSyntax().equals("proto3");
     file(file);
@@ -48,11 +53,15 @@ final class ProtoPrinter {
 
   /** Fields, oneofs and nested messages keep their places among each other. */
   static String canonical(FileDescriptor file, MapEntries entries) {
-    return new ProtoPrinter(file, entries, false).out.toString();
+    return new ProtoPrinter(file, entries, Order.GIVEN).out.toString();
+  }
+
+  static String withOneofsLast(FileDescriptor file, MapEntries entries) {
+    return new ProtoPrinter(file, entries, Order.ONEOFS_LAST).out.toString();
   }
 
   static String normalized(FileDescriptor file, MapEntries entries) {
-    return new ProtoPrinter(file, entries, true).out.toString();
+    return new ProtoPrinter(file, entries, Order.SORTED).out.toString();
   }
 
   private void file(FileDescriptor file) {
@@ -126,9 +135,9 @@ final class ProtoPrinter {
             .map(FieldDescriptor::getMessageType)
             .collect(Collectors.toSet());
     Queue<Descriptor> nested =
-        new ArrayDeque<>(!normalize ? message.getNestedTypes() : entries.nested(message));
+        new ArrayDeque<>(order == Order.GIVEN ? message.getNestedTypes() : entries.nested(message));
     Set<OneofDescriptor> printed = new HashSet<>();
-    for (FieldDescriptor field : byNumber(message.getFields())) {
+    for (FieldDescriptor field : inOrder(message.getFields())) {
       OneofDescriptor oneof = field.getRealContainingOneof();
       if (isMap(field)) {
         for (Descriptor next = nested.remove(); !implied.contains(next); next = nested.remove()) {
@@ -140,7 +149,7 @@ final class ProtoPrinter {
       } else if (printed.add(oneof)) {
         open("oneof " + oneof.getName());
         statements(oneof.toProto().getOptions(), message.getFullName()).forEach(this::line);
-        byNumber(oneof.getFields()).forEach(this::field);
+        inOrder(oneof.getFields()).forEach(this::field);
         close();
       }
     }
@@ -273,12 +282,16 @@ final class ProtoPrinter {
     return first == last ? Integer.toString(first) : first + " to " + (last >= max ? "max" : last);
   }
 
-  private List<FieldDescriptor> byNumber(List<FieldDescriptor> fields) {
-    return ordered(fields, Comparator.comparingInt(FieldDescriptor::getNumber));
+  private List<FieldDescriptor> inOrder(List<FieldDescriptor> fields) {
+    return order == Order.ONEOFS_LAST
+        ? fields.stream()
+            .sorted(Comparator.comparing(it -> it.getRealContainingOneof() != null))
+            .toList()
+        : ordered(fields, Comparator.comparingInt(FieldDescriptor::getNumber));
   }
 
-  private <T> List<T> ordered(List<T> elements, Comparator<? super T> order) {
-    return normalize ? elements.stream().sorted(order).toList() : elements;
+  private <T> List<T> ordered(List<T> elements, Comparator<? super T> by) {
+    return order == Order.SORTED ? elements.stream().sorted(by).toList() : elements;
   }
 
   private void paragraph(List<String> lines) {

@@ -1,0 +1,151 @@
+package io.barnabas.registry;
+
+import static io.barnabas.registry.RegistryCalls.avro;
+import static io.barnabas.registry.RegistryCalls.body;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.barnabas.registry.RegistryCalls.Reply;
+import io.barnabas.registry.store.StoreConfig;
+import java.nio.ByteBuffer;
+import java.nio.file.Path;
+import java.security.MessageDigest;
+import java.util.Map;
+import java.util.UUID;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Producers find the ids that another registry gave. Each test has subjects and ids of its own. */
+class MigrationTest {
+  private static final String PROTOBUF = "'schemaType':'PROTOBUF'";
+  private static final String JSON = "'schemaType':'JSON'";
+  private static final String ONEOF_FIRST =
+      "syntax = 'proto3'; message M { oneof o { int32 a = 1; } int32 b = 2; int32 c = 3; }";
+  private static final String ONEOF_LAST =
+      "syntax = 'proto3'; message M { int32 b = 2; int32 c = 3; oneof o { int32 a = 1; } }";
+
+  private static RegistryNode node;
+  private static RegistryCalls api;
+
+  @BeforeAll
+  static void start(@TempDir Path folder) {
+    node = new RegistryNode(folder, Map.of());
+    api = node.serve(new StoreConfig(true, 3, 512 << 20));
+    api.put("/config", "{'compatibility':'NONE'}").json();
+  }
+
+  @AfterAll
+  static void stop() {
+    node.close();
+  }
+
+  private static void foreign(String subject, int version, int id, String schema, String... more) {
+    node.produce(
+        0,
+        "{'keytype':'SCHEMA','subject':'%s','version':%d,'magic':1}".formatted(subject, version),
+        body(schema, more)
+            .put("subject", subject)
+            .put("version", version)
+            .put("id", id)
+            .toString());
+  }
+
+  private static Reply lookUp(String subject, String schema, String... more) {
+    return api.post("/subjects/" + subject, body(schema, more));
+  }
+
+  private static void assertFound(int id, String subject, String schema, String... more) {
+    assertThat(lookUp(subject, schema, more).id()).isEqualTo(id);
+    assertThat(api.register(subject, schema, more).id()).isEqualTo(id);
+  }
+
+  private static String md5(String text) throws Exception {
+    var hash = ByteBuffer.wrap(MessageDigest.getInstance("MD5").digest(text.getBytes(UTF_8)));
+    return new UUID(hash.getLong(), hash.getLong()).toString();
+  }
+
+  @Test
+  void aOneofMayStandAnywhereButOtherFieldsKeepTheirOrder() {
+    foreign("oneof", 1, 1000, ONEOF_LAST, PROTOBUF);
+    assertFound(1000, "oneof", ONEOF_FIRST, PROTOBUF);
+    assertFound(api.register("own", ONEOF_FIRST, PROTOBUF).id(), "own", ONEOF_LAST, PROTOBUF);
+
+    String swapped = ONEOF_LAST.replace("b = 2; int32 c = 3", "c = 3; int32 b = 2");
+    assertThat(lookUp("oneof", swapped, PROTOBUF).error()).isEqualTo(40403);
+  }
+
+  @Test
+  void theExactTextWinsOverALaterVersionOfTheSameMeaning() {
+    String relative = "syntax = 'proto3'; message M { M next = 1; }";
+    String absolute = relative.replace("M next", ".M next");
+    foreign("spelt", 1, 2000, relative, PROTOBUF);
+    foreign("spelt", 2, 2001, absolute, PROTOBUF);
+    api.put("/mode/imported", "{'mode':'IMPORT'}").json();
+    api.register("imported", relative, PROTOBUF, "'id':2000").json();
+    api.register("imported", absolute, PROTOBUF, "'id':2001").json();
+
+    for (String subject : new String[] {"spelt", "imported", "new-subject"}) {
+      assertThat(api.register(subject, relative, PROTOBUF).id()).isEqualTo(2000);
+      assertFound(2000, subject, relative, PROTOBUF);
+    }
+    assertFound(2001, "spelt", absolute, PROTOBUF);
+    assertFound(2001, "imported", absolute, PROTOBUF);
+  }
+
+  @Test
+  void aStoredTextIsFoundEvenIfItCannotBeParsed() {
+    String edition = "edition = '2023'; message M {}";
+    foreign("edition", 1, 3000, edition, PROTOBUF);
+    assertFound(3000, "edition", edition, PROTOBUF);
+  }
+
+  @Test
+  void keysThatWereSortedAreFoundInAnyOrder() {
+    foreign("json", 1, 4000, "{'properties':{'a':{},'b':{}},'type':'object'}", JSON);
+    assertFound(4000, "json", "{'type':'object','properties':{'b':{},'a':{}}}", JSON);
+    foreign("avro", 1, 4001, "{'a':1,'b':2,'fields':[],'name':'R','type':'record'}");
+    assertFound(4001, "avro", "{'type':'record','name':'R','fields':[],'b':2,'a':1}");
+    assertThat(lookUp("avro", "{'type':'record','name':'R','fields':[],'b':1,'a':2}").error())
+        .isEqualTo(40403);
+  }
+
+  @Test
+  void aReferenceIsFoundWithItsTypeInPlace() {
+    String outer = "{'type':'record','name':'Outer','fields':[{'name':'i','type':%s}]}";
+    api.register("inner", avro("Inner", "x")).json();
+    String references = "'references':[{'name':'Inner','subject':'inner','version':1}]";
+    int id = api.register("outer", outer.formatted("'Inner'"), references).id();
+
+    assertFound(id, "outer", outer.formatted(avro("Inner", "x")));
+    assertThat(lookUp("outer", outer.formatted(avro("Inner", "y"))).error()).isEqualTo(40403);
+  }
+
+  @Test
+  void aGuidCoversTheValuesOfMetadataAndRules() throws Exception {
+    String metadata =
+        "'metadata':{'sensitive':['z','y'],'properties':{'k':'v'},'tags':{'p':['U','T']}}";
+    String rules =
+        "'ruleSet':{'domainRules':[{'type':'CEL','name':'n','expr':'e','disabled':true}]}";
+    foreign("guid", 1, 5000, "'int'", metadata, rules);
+    String guid = md5("\"int\"pTUkvyznTRANSFORMWRITEREADCELe\1");
+    // The first release hashed their JSON, and records may carry that GUID.
+    String first =
+        "'int'{'properties':{'k':'v'},'sensitive':['z','y'],'tags':{'p':['U','T']}}"
+            + "{'domainRules':[{'disabled':true,'expr':'e','name':'n','type':'CEL'}]}";
+
+    api.delete("/subjects/guid/versions/1").json();
+    for (String known : new String[] {guid, md5(first.replace('\'', '"'))}) {
+      assertThat(api.get("/schemas/guids/" + known).json().get("guid").asText()).isEqualTo(guid);
+    }
+    api.delete("/subjects/guid/versions/1?permanent=true").json();
+    assertThat(api.get("/schemas/guids/" + guid).error()).isEqualTo(40403);
+  }
+
+  @Test
+  void aRecordMayStateItsHash() {
+    foreign("md5", 1, 6000, "'long'", "'md5':'AAAAAAAAAAEAAAAAAAAAAg=='");
+    assertThat(api.get("/schemas/guids/" + new UUID(1, 2) + "/ids").text()).contains("6000");
+  }
+}
