@@ -2,6 +2,7 @@ package io.barnabas.registry;
 
 import io.barnabas.client.ClientException;
 import io.barnabas.client.Cluster;
+import io.barnabas.environment.Internal;
 import io.barnabas.registry.store.Deletions;
 import io.barnabas.registry.store.ParsedSchemas;
 import io.barnabas.registry.store.Registrations;
@@ -85,6 +86,16 @@ public final class Registry implements SchemaCatalog, AutoCloseable {
 
   public SchemaLog log() {
     return log;
+  }
+
+  /** The id of the Kafka cluster. */
+  @Internal
+  public String clusterId() {
+    try {
+      return Objects.requireNonNullElse(cluster.view().clusterId(), "");
+    } catch (ClientException e) {
+      throw RegistryError.UNAVAILABLE.because("The cluster is out of reach: " + e.getMessage());
+    }
   }
 
   /** A stored schema's text in a {@code format} of the API. */

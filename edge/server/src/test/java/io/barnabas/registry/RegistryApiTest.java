@@ -70,6 +70,29 @@ class RegistryApiTest {
   }
 
   @Test
+  void anIdComesWithOneOfItsVersions() {
+    api.register("use-a", avro("Use")).json();
+    int id = api.register("use-a", avro("Use", "x?")).id();
+    api.register("use-b", avro("Use", "x?")).json();
+    String path = "/schemas/ids/" + id;
+
+    assertThat(api.get(path).text()).contains("'subject':'use-b','version':1");
+    assertThat(api.get(path).json().get("ts").longValue()).isPositive();
+    assertThat(api.get(path + "?subject=use-a").text()).contains("'subject':'use-a','version':2");
+    api.delete("/subjects/use-b").json();
+    assertThat(api.get(path + "?subject=other").text()).contains("'subject':'use-a','version':2");
+  }
+
+  @Test
+  void theServerNamesItsClusterAndVersion() {
+    assertThat(api.get("/v1/metadata/id").json().at("/scope/clusters/kafka-cluster").textValue())
+        .isNotEmpty()
+        .isEqualTo(node.cluster().view().clusterId());
+    assertThat(api.get("/v1/metadata/version").json().get("version").textValue())
+        .matches("\\d+\\.\\d+.*");
+  }
+
+  @Test
   void listsAreFilteredAndPaged() {
     for (String subject : List.of("list-c", "list-a", "list-b")) {
       api.register(subject, avro("L")).json();

@@ -20,9 +20,12 @@ public final class RegistryApi {
   private RegistryApi() {}
 
   public static Routes routes(Registry registry) {
+    ServerMetadata server = new ServerMetadata(registry);
     Routes routes =
         new Routes()
             .get("/", _ -> Response.json(Map.of()))
+            .get("/v1/metadata/id", handle(_ -> server.id()))
+            .get("/v1/metadata/version", _ -> server.version())
             .get("/contexts", request -> Page.of(request).respond(Stream.of(".")))
             .get("/schemas/types", _ -> Response.json(SchemaType.values()));
     addReads(routes, new SubjectReads(registry), new SchemaReads(registry));

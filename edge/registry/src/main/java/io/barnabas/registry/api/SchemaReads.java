@@ -45,11 +45,27 @@ record SchemaReads(Registry registry) {
   }
 
   Response byId(Request request) {
-    ObjectNode json = new SchemaJson(registry, request).content(withId(request).getLast());
+    ObjectNode json = described(request, withId(request));
     if (request.flag("fetchMaxId")) {
       json.put("maxId", registry.log().current().highestId());
     }
     return Response.json(json);
+  }
+
+  /** A schema with one of its versions: of the subject that is asked for, and live, if possible. */
+  private ObjectNode described(Request request, List<StoredVersion> versions) {
+    String subject = SubjectNames.prefix(request.parameter("subject").orElse(""));
+    StoredVersion last = versions.getLast();
+    StoredVersion use =
+        versions.reversed().stream()
+            .filter(it -> it.content().equals(last.content()))
+            .max(
+                Comparator.comparing((StoredVersion it) -> it.subject().equals(subject))
+                    .thenComparing(StoredVersion::isLive))
+            .orElseThrow();
+    ObjectNode json = new SchemaJson(registry, request).content(last);
+    json.put("subject", use.subject()).put("version", use.version());
+    return use.timestampMs() < 0 ? json : json.put("ts", use.timestampMs());
   }
 
   Response text(Request request) {
@@ -75,7 +91,7 @@ record SchemaReads(Registry registry) {
   }
 
   Response byGuid(Request request) {
-    return Response.json(new SchemaJson(registry, request).content(withGuid(request).getLast()));
+    return Response.json(described(request, withGuid(request)));
   }
 
   Response idsOfGuid(Request request) {
@@ -85,7 +101,7 @@ record SchemaReads(Registry registry) {
             id -> StoredJson.object().put("context", ".").put("id", id));
   }
 
-  /** The parameter {@code subject} only chooses the context, of which there is one. */
+  /** The parameter {@code subject} excludes no version, since there is one context. */
   private List<StoredVersion> withId(Request request) {
     request.parameter("subject").ifPresent(SubjectNames::prefix);
     int id = parsed(request.path("id"), Integer::parseInt);

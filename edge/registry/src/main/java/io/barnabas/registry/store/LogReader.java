@@ -190,7 +190,7 @@ final class LogReader {
       return skip(record, "only the default context is supported");
     }
     try {
-      SchemaRecord decoded = RecordFormat.decode(key, record.value(), isOurs);
+      SchemaRecord decoded = RecordFormat.decode(key, record.value(), record.timestampMs(), isOurs);
       otherKeys.note(decoded, keyBytes, record.value() == null, isOurs);
       return decoded;
     } catch (IllegalArgumentException e) {

@@ -108,10 +108,11 @@ final class RecordFormat {
    * @param isOurs whether Barnabas wrote it
    * @throws IllegalArgumentException if it is malformed
    */
-  static SchemaRecord decode(ObjectNode key, @Nullable ByteBuffer bytes, boolean isOurs) {
+  static SchemaRecord decode(
+      ObjectNode key, @Nullable ByteBuffer bytes, long timestampMs, boolean isOurs) {
     String type = StoredJson.text(key, "keytype");
     return switch (type) {
-      case "SCHEMA" -> schema(key, bytes, isOurs);
+      case "SCHEMA" -> schema(key, bytes, timestampMs, isOurs);
       case "DELETE_SUBJECT" -> new SubjectDeletion(StoredJson.text(key, "subject"), version(bytes));
       case "CONFIG", "MODE" ->
           new Setting(
@@ -132,7 +133,8 @@ final class RecordFormat {
         : new Noop();
   }
 
-  private static SchemaRecord schema(ObjectNode key, @Nullable ByteBuffer bytes, boolean isOurs) {
+  private static SchemaRecord schema(
+      ObjectNode key, @Nullable ByteBuffer bytes, long timestampMs, boolean isOurs) {
     String subject = StoredJson.text(key, "subject");
     int version = StoredJson.number(key, "version");
     if (bytes == null) {
@@ -149,7 +151,8 @@ final class RecordFormat {
             StoredJson.sorted(value, "ruleSet"));
     UUID guid = statedGuid(value).orElseGet(() -> StoredVersion.guidOf(content, isCanonical));
     String others = value.remove(SCHEMA_FIELDS).isEmpty() ? "" : value.toString();
-    return new StoredVersion(subject, version, id, guid, content, isDeleted, isCanonical, others);
+    return new StoredVersion(
+        subject, version, id, guid, content, isDeleted, isCanonical, others, timestampMs);
   }
 
   private static Optional<UUID> statedGuid(ObjectNode value) {

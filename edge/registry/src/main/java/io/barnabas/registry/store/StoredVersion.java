@@ -10,6 +10,7 @@ import java.util.stream.Stream;
  * @param isDeleted soft-deleted: its id is still served
  * @param isCanonical false where the text is as a client or another registry spelt it
  * @param otherFields of its record, as a JSON object, to be written again with it; empty for none
+ * @param timestampMs of its record; -1 if that has none, or is not written yet
  */
 public record StoredVersion(
     String subject,
@@ -19,12 +20,30 @@ public record StoredVersion(
     SchemaContent content,
     boolean isDeleted,
     boolean isCanonical,
-    String otherFields)
+    String otherFields,
+    long timestampMs)
     implements SchemaRecord {
   /** Its objects, its entries in all indexes, and a subject of its own. */
   private static final int FIXED_BYTES = 700;
 
   private static final int OTHER_GUIDS_BYTES = 250;
+
+  /**
+   * @deprecated it has no timestamp; use the canonical constructor
+   */
+  @Deprecated
+  @SuppressWarnings("InlineMeSuggester")
+  public StoredVersion(
+      String subject,
+      int version,
+      int id,
+      UUID guid,
+      SchemaContent content,
+      boolean isDeleted,
+      boolean isCanonical,
+      String otherFields) {
+    this(subject, version, id, guid, content, isDeleted, isCanonical, otherFields, -1);
+  }
 
   static StoredVersion of(String subject, int version, int id, SchemaContent content) {
     return of(subject, version, id, content, true);
@@ -33,7 +52,7 @@ public record StoredVersion(
   static StoredVersion of(
       String subject, int version, int id, SchemaContent content, boolean isCanonical) {
     return new StoredVersion(
-        subject, version, id, guidOf(content, isCanonical), content, false, isCanonical, "");
+        subject, version, id, guidOf(content, isCanonical), content, false, isCanonical, "", -1);
   }
 
   /** What came from elsewhere keeps the GUID that it had there. */
@@ -54,7 +73,8 @@ public record StoredVersion(
   }
 
   StoredVersion deleted() {
-    return new StoredVersion(subject, version, id, guid, content, true, isCanonical, otherFields);
+    return new StoredVersion(
+        subject, version, id, guid, content, true, isCanonical, otherFields, timestampMs);
   }
 
   public boolean isLive() {

@@ -1,0 +1,30 @@
+package io.barnabas.registry.api;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.barnabas.registry.Registry;
+import io.barnabas.registry.http.Response;
+import io.barnabas.registry.store.StoredJson;
+import java.util.ResourceBundle;
+
+/** The routes under {@code /v1/metadata}. */
+record ServerMetadata(Registry registry) {
+  /** The default name of a group of Confluent's registries. */
+  private static final String REGISTRY_CLUSTER = "schema-registry";
+
+  Response id() {
+    ObjectNode json = StoredJson.object().put("id", "");
+    ObjectNode scope = json.putObject("scope");
+    scope.putArray("path");
+    scope
+        .putObject("clusters")
+        .put("kafka-cluster", registry.clusterId())
+        .put("schema-registry-cluster", REGISTRY_CLUSTER);
+    return Response.json(json);
+  }
+
+  Response version() {
+    String version =
+        ResourceBundle.getBundle("io.barnabas.registry.api.version").getString("barnabas");
+    return Response.json(StoredJson.object().put("version", version).put("commitId", "unknown"));
+  }
+}
