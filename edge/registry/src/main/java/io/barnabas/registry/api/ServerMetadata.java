@@ -1,10 +1,10 @@
 package io.barnabas.registry.api;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.barnabas.observability.BuildInfo;
 import io.barnabas.registry.Registry;
 import io.barnabas.registry.http.Response;
 import io.barnabas.registry.store.StoredJson;
-import java.util.ResourceBundle;
 
 /** The routes under {@code /v1/metadata}. */
 record ServerMetadata(Registry registry) {
@@ -23,8 +23,8 @@ record ServerMetadata(Registry registry) {
   }
 
   Response version() {
-    String version =
-        ResourceBundle.getBundle("io.barnabas.registry.api.version").getString("barnabas");
-    return Response.json(StoredJson.object().put("version", version).put("commitId", "unknown"));
+    BuildInfo build = BuildInfo.CURRENT;
+    return Response.json(
+        StoredJson.object().put("version", build.version()).put("commitId", build.commit()));
   }
 }
