@@ -22,8 +22,8 @@ final class Accidents {
       }
     }
     scene.pass(0, 1_000);
-    scene.restartActiveController();
     long offset = scene.cluster().image().offset();
+    scene.restartActiveController();
     scene
         .patience()
         .poll(() -> scene.cluster().image().offset() > offset, () -> "No metadata is committed");
