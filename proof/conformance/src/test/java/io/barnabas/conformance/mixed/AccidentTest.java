@@ -90,6 +90,28 @@ class AccidentTest {
         "writes");
   }
 
+  @Test
+  void aCorruptSegmentIsFetchedFromKafkaUnderKafkasController() throws Exception {
+    String segment = "orders-0/00000000000000000000.log";
+    try (AccidentRun run = new AccidentRun(folder, KafkaServer.V4_3.make(), BOTH, "broker")) {
+      run.begin(1);
+      run.cluster.begin(2, BARNABAS);
+      run.create(ORDERS, 2, 1);
+      run.write(ORDERS, 6_000);
+      run.stop(2);
+      run.shell(2, "printf rot | dd of=data/" + segment + " bs=1 seek=2000000 conv=notrunc");
+      run.cluster.start(2, BARNABAS);
+      run.expect(
+          "the same bytes",
+          () ->
+              assertThat(Files.mismatch(run.data(2).resolve(segment), run.data(1).resolve(segment)))
+                  .isEqualTo(-1));
+      expectFullService(run);
+      assertThat(run.missed).isEmpty();
+      run.shell(2, "test \"$(ls data/orders-0.corrupt*-stray)\" = 00000000000000000000.log");
+    }
+  }
+
   private void compare(String[] roles, Accident accident, String... kafkaMayMiss) throws Exception {
     Map<String, String> kafka = missed("Kafka", KafkaServer.V4_3.make(), roles, accident);
     Map<String, String> ours = missed("Barnabas", BARNABAS, roles, accident);
