@@ -335,8 +335,17 @@ class LeaderElectionTest {
 
     unfence(2);
     fixture.run(new Command.BrokerHeartbeat(heartbeat(2, epochOf(2)).wantShutDown(true)));
-    fixture.run(registration(2));
+    Command.RegisterBroker afterCleanShutdown = registration(2);
+    afterCleanShutdown.request().previousBrokerEpoch(epochOf(2));
+    fixture.run(afterCleanShutdown);
     assertThat(partition().leaderEpoch()).isEqualTo(epoch + 1);
+
+    unfence(2);
+    fixture.run(new Command.BrokerHeartbeat(heartbeat(2, epochOf(2)).wantShutDown(true)));
+    restart(2, -1);
+    assertThat(partition().leaderEpoch())
+        .as("a clean shutdown that the disk does not prove, as with an older copy")
+        .isEqualTo(epoch + 2);
   }
 
   @Test
