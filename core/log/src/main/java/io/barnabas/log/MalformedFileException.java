@@ -6,7 +6,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 
 /** A file of ours does not have the content it should have. */
-public final class MalformedFileException extends IOException {
+public final class MalformedFileException extends IOException implements Corruption.Source {
   private static final long serialVersionUID = 1L;
 
   private final transient Corruption corruption;
@@ -22,6 +22,7 @@ public final class MalformedFileException extends IOException {
   }
 
   @Internal
+  @Override
   public Corruption corruption() {
     return corruption;
   }

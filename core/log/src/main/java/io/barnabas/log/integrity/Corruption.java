@@ -1,8 +1,6 @@
 package io.barnabas.log.integrity;
 
 import io.barnabas.environment.Internal;
-import io.barnabas.log.MalformedFileException;
-import io.barnabas.log.segment.DamagedSegmentException;
 import io.barnabas.log.segment.SegmentPaths;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -26,6 +24,11 @@ public sealed interface Corruption {
   /** The log as a whole can't be believed. */
   record WholeLog(String text) implements Corruption {}
 
+  /** An exception that is thrown for corrupt files. */
+  interface Source {
+    Corruption corruption();
+  }
+
   /** Of the segment that a file belongs to; of the whole log for any other file. */
   static Corruption of(Path file, String text) {
     String name = String.valueOf(file.getFileName());
@@ -38,8 +41,7 @@ public sealed interface Corruption {
   static Optional<Corruption> in(@Nullable Throwable failure) {
     return switch (failure) {
       case null -> Optional.empty();
-      case DamagedSegmentException damaged -> Optional.of(damaged.corruption());
-      case MalformedFileException malformed -> Optional.of(malformed.corruption());
+      case Source source -> Optional.of(source.corruption());
       default -> in(failure.getCause());
     };
   }

@@ -6,7 +6,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 
 /** A segment holds something else than was once durable in it: bit rot, or a hand in the file. */
-public final class DamagedSegmentException extends IOException {
+public final class DamagedSegmentException extends IOException implements Corruption.Source {
   private static final long serialVersionUID = 1L;
 
   private final transient Path file;
@@ -19,6 +19,7 @@ public final class DamagedSegmentException extends IOException {
   }
 
   @Internal
+  @Override
   public Corruption corruption() {
     return Corruption.of(file, String.valueOf(getMessage()));
   }
