@@ -82,7 +82,7 @@ public record Quarantine(LogIdentity log, Reason reason, long timeMs) implements
     return bytes <= roomBytes / 2;
   }
 
-  /** Keeps a copy of one segment's file, if there is room for it . */
+  /** Keeps a copy of one segment's file, if there is room for it. */
   @Internal
   public void copy(Volume volume, long baseOffset, long roomBytes) throws IOException {
     try (VolumeFile from =

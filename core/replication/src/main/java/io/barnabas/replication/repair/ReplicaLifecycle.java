@@ -329,8 +329,11 @@ public final class ReplicaLifecycle {
   }
 
   private Fault.@Nullable OfDisk diskFault() {
-    if (diskFailure != null || isHung) {
-      return diskFailure != null ? diskFailure : Fault.OfDisk.HUNG;
+    if (diskFailure != null) {
+      return diskFailure;
+    }
+    if (isHung) {
+      return Fault.OfDisk.HUNG;
     }
     if (refusedBytes >= 0) {
       return Fault.OfDisk.FULL;
@@ -394,8 +397,11 @@ public final class ReplicaLifecycle {
     if (ofDisk != null) {
       return new ReplicaState.Suspended(ofDisk);
     }
-    if (isMoving || replica == null) {
-      return isMoving ? new ReplicaState.Moving() : new ReplicaState.Opening();
+    if (isMoving) {
+      return new ReplicaState.Moving();
+    }
+    if (replica == null) {
+      return new ReplicaState.Opening();
     }
     return ofLog != null ? new ReplicaState.LastCopy(ofLog) : new ReplicaState.Online();
   }
@@ -503,8 +509,11 @@ public final class ReplicaLifecycle {
   public <R> CompletionStage<R> ask(Function<Role, CompletionStage<R>> request) {
     RefusedException refusal =
         state instanceof ReplicaState.Closed(String why) ? goodbye(why) : steppedBack();
-    if (refusal != null || moveFailure != null) {
-      return CompletableFuture.failedStage(refusal != null ? refusal : moveFailure);
+    if (refusal != null) {
+      return CompletableFuture.failedStage(refusal);
+    }
+    if (moveFailure != null) {
+      return CompletableFuture.failedStage(moveFailure);
     }
     if (replica != null && !isMoving) {
       return request.apply(replica.role());
@@ -1185,8 +1194,7 @@ public final class ReplicaLifecycle {
             (_, failure) -> {
               if (failure != null) {
                 LOG.warn("The repair of {} failed: {}", partition(), Fault.textOf(failure));
-              }
-              if (failure == null) {
+              } else {
                 patchedSegment = range.start();
                 damage = repaired;
                 stored = afterPatch(range);
