@@ -222,13 +222,15 @@ final class LogLife {
     StartPoint start =
         new StartPoint(state.logStartOffset(), recoveryPoint(), cleanedOffset(), false);
     LogLoader loader = new LogLoader(identity, start, state.config(), RecoveredLog.NOTHING);
-    return LogOpening.load(lanes.write(), how.apply(loader))
+    return LogOpening.load(
+            lanes.write(),
+            volume -> new LogOpening.Opened(how.apply(loader).run(volume), loader.damage()))
         .handle((loaded, error) -> onReloaded(before, loaded, error))
         .thenCompose(stage -> stage);
   }
 
   private CompletionStage<Void> onReloaded(
-      LogParts before, @Nullable LoadedLog loaded, @Nullable Throwable error) {
+      LogParts before, LogOpening.@Nullable Opened loaded, @Nullable Throwable error) {
     if (loaded == null) {
       boolean wasTruncating = !(unavailable instanceof LogException.StorageFailure);
       unavailable = LogOpening.failure(error);
@@ -239,7 +241,7 @@ final class LogLife {
     }
     LogState known = before.state();
     LogState state =
-        new LogState(known.shard(), identity, known.config(), loaded, owner::integrityOf);
+        new LogState(known.shard(), identity, known.config(), loaded.log(), owner::integrityOf);
     state.raiseHighWatermark(known.highWatermark());
     parts = partsOf(state, before.flusher().recoveryPoint());
     if (journaled != null) {
@@ -247,8 +249,7 @@ final class LogLife {
     }
     unavailable = null;
     Optional<Corruption> corruption =
-        Optional.ofNullable(loaded.damage())
-            .or(() -> lostEnd(known, state).map(Corruption.WholeLog::new));
+        loaded.damage().or(() -> lostEnd(known, state).map(Corruption.WholeLog::new));
     corruption.ifPresent(owner::onCorruption);
     boolean endedEarlier =
         truncationOffset != Long.MAX_VALUE && state.logEndOffset() < truncationOffset;

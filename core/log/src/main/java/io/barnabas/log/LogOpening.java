@@ -3,6 +3,7 @@ package io.barnabas.log;
 import io.barnabas.environment.DiskWork;
 import io.barnabas.environment.Lane;
 import io.barnabas.environment.ReserveFile;
+import io.barnabas.log.integrity.Corruption;
 import io.barnabas.log.journal.JournalSpill;
 import io.barnabas.log.journal.RecoveredLog;
 import io.barnabas.log.recovery.LoadedLog;
@@ -16,36 +17,33 @@ import org.jspecify.annotations.Nullable;
 final class LogOpening {
   private LogOpening() {}
 
+  /** A log, and what is wrong with its files though it could be loaded. */
+  record Opened(LoadedLog log, Optional<Corruption> damage) {}
+
   /**
    * Fails with {@link LogException}.
    *
    * @param lane behind what is still being done to the files
    */
-  static CompletionStage<LoadedLog> load(Lane lane, DiskWork<LoadedLog> work) {
+  static CompletionStage<Opened> load(Lane lane, DiskWork<Opened> work) {
     return lane.submit(work).exceptionallyCompose(e -> CompletableFuture.failedFuture(failure(e)));
   }
 
   /** Opens a log with what the journal has of it, or has spilled into its folder. */
-  static DiskWork<LoadedLog> of(
+  static DiskWork<Opened> of(
       LogIdentity identity, StartPoint start, LogConfig config, RecoveredLog journaled) {
     return volume -> {
       JournalSpill spill = new JournalSpill(volume, identity.folder());
       Optional<RecoveredLog> spilled = spill.read();
       RecoveredLog content = spilled.orElse(journaled);
-      LoadedLog loaded =
-          new ReserveFile(identity.directory())
-              .retryForLog(
-                  volume,
-                  new LogLoader(
-                          identity,
-                          start.withRecoveryPoint(content.recoveryPoint()),
-                          config,
-                          content)
-                      ::open);
+      LogLoader loader =
+          new LogLoader(
+              identity, start.withRecoveryPoint(content.recoveryPoint()), config, content);
+      LoadedLog loaded = new ReserveFile(identity.directory()).retryForLog(volume, loader::open);
       if (spilled.isPresent()) {
         spill.delete();
       }
-      return loaded;
+      return new Opened(loaded, loader.damage());
     };
   }
 

@@ -76,11 +76,11 @@ public final class MissingSegments {
     if (finding.isEmpty()) {
       return Optional.empty();
     }
-    Matcher stored = STORED.matcher(finding.get());
-    if (!stored.matches()) {
+    long offset = offsetIn(finding.get());
+    if (offset < 0) {
       return Optional.of(new Corruption.WholeLog(finding.get()));
     }
-    long offset = Long.parseLong(stored.group(1));
+
     Long before = SegmentPatch.logFiles(volume, folder).floorKey(offset);
     return Optional.of(
         before == null
@@ -91,10 +91,14 @@ public final class MissingSegments {
   /** Whether the file names a segment at an offset or later. */
   static boolean isNotedFrom(Volume volume, Path folder, long offset) throws IOException {
     Path marker = folder.resolve(FILE_NAME);
-    Matcher stored =
-        STORED.matcher(
-            volume.exists(marker) ? StandardCharsets.UTF_8.decode(volume.readFully(marker)) : "");
-    return stored.matches() && Long.parseLong(stored.group(1)) >= offset;
+    return volume.exists(marker)
+        && offsetIn(StandardCharsets.UTF_8.decode(volume.readFully(marker))) >= offset;
+  }
+
+  /** -1 if the file's content names none. */
+  private static long offsetIn(CharSequence content) {
+    Matcher stored = STORED.matcher(content);
+    return stored.matches() ? Long.parseLong(stored.group(1)) : -1;
   }
 
   /** Durably: the segments are back, or given up. */

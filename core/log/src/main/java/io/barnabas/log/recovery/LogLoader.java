@@ -1,5 +1,6 @@
 package io.barnabas.log.recovery;
 
+import io.barnabas.environment.Internal;
 import io.barnabas.environment.Volume;
 import io.barnabas.environment.Volume.OpenMode;
 import io.barnabas.environment.VolumeFile;
@@ -39,6 +40,7 @@ public final class LogLoader {
   private final StartPoint start;
   private final LogConfig config;
   private final RecoveredLog journaled;
+  private Optional<Corruption> damage = Optional.empty();
 
   /**
    * @param journaled what only the journal may have of the log
@@ -128,6 +130,10 @@ public final class LogLoader {
     Optional<Corruption> finding =
         missing.isPresent() ? missing : recovery.corruption(start.cleanedOffset());
     transactions.finish(segments.loaded(), logEndOffset);
+    damage =
+        finding.isPresent()
+            ? finding
+            : checkpoint.mismatch(epochs, segments.loaded(), logEndOffset);
     return new LoadedLog(
         segments.loaded(),
         last.index(),
@@ -136,10 +142,13 @@ public final class LogLoader {
         logEndOffset,
         epochs,
         producers,
-        (finding.isPresent()
-                ? finding
-                : checkpoint.mismatch(epochs, segments.loaded(), logEndOffset))
-            .orElse(null));
+        damage.map(Corruption::text));
+  }
+
+  /** The {@link LoadedLog#corruption} of the last load, with its type. */
+  @Internal
+  public Optional<Corruption> damage() {
+    return damage;
   }
 
   /**

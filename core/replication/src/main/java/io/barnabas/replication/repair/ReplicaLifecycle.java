@@ -106,7 +106,7 @@ public final class ReplicaLifecycle {
   private @Nullable Replica replica;
 
   /** Requests, in the order in which they came: an idempotent producer needs that. */
-  private List<Runnable> waiting = new ArrayList<>();
+  private List<CompletableFuture<Void>> waiting = new ArrayList<>();
 
   private boolean isMoving;
   private @Nullable RefusedException moveFailure;
@@ -521,25 +521,15 @@ public final class ReplicaLifecycle {
     if (opening != null && opening.isCompletedExceptionally()) {
       return CompletableFuture.failedStage(opening.exceptionNow());
     }
-    CompletableFuture<R> answer = new CompletableFuture<>();
-    waiting.add(
-        () ->
-            ask(request)
-                .whenComplete(
-                    (result, failure) -> {
-                      if (failure == null) {
-                        answer.complete(result);
-                      } else {
-                        answer.completeExceptionally(failure);
-                      }
-                    }));
-    return answer;
+    CompletableFuture<Void> turn = new CompletableFuture<>();
+    waiting.add(turn);
+    return turn.thenCompose(_ -> ask(request));
   }
 
   private void askWaiting() {
-    List<Runnable> all = waiting;
+    List<CompletableFuture<Void>> all = waiting;
     waiting = new ArrayList<>();
-    all.forEach(Runnable::run);
+    all.forEach(turn -> turn.complete(null));
   }
 
   /** Learns from a follower's fetch how far its log is, whether or not the fetch is served. */
