@@ -28,25 +28,39 @@ public record ReserveFile(Path directory) {
 
   /**
    * Grows towards a base size and what recovery would write, up to an eighth of the file system and
-   * as far as there is room. Never fails.
+   * as far as there is room. Never fails; returns whether it has the size that is wanted.
    */
-  public void grow(Volume volume, long recoveryBytes) {
+  public boolean grow(Volume volume, long recoveryBytes) {
     try {
       long totalBytes = volume.totalBytes(directory);
       if (totalBytes == Long.MAX_VALUE) {
-        return; // an elastic file system
+        return true; // an elastic file system
       }
       long room = Math.min(BASE_BYTES, volume.usableBytes(directory) - 4 * headroom(volume));
       try (VolumeFile file = volume.open(path(), Volume.OpenMode.WRITE)) {
         long wanted = Math.min(totalBytes / 8, BASE_BYTES + recoveryBytes);
         long end = Math.min(wanted, file.size() + room);
-        for (long at = file.size(); at + STEP_BYTES <= end; at += STEP_BYTES) {
-          file.write(at, noise(at));
+        long size = file.size();
+        if (size < 2 * BASE_BYTES || !allocate(volume, file, size, end)) {
+          for (long at = size; at + STEP_BYTES <= end; at += STEP_BYTES) {
+            file.write(at, noise(at));
+          }
         }
+        return end == wanted || size >= wanted;
       }
     } catch (IOException e) {
       LOG.debug("{} can't grow: {}", path(), e.toString());
+      return false;
     }
+  }
+
+  /** Spares the device the writes. A file system that copies on write may take no space for it. */
+  private boolean allocate(Volume volume, VolumeFile file, long start, long end)
+      throws IOException {
+    long usableBytes = volume.usableBytes(directory);
+    return start < end
+        && file.allocate(start, end - start)
+        && volume.usableBytes(directory) < usableBytes;
   }
 
   /** Zeros take no space on a file system that compresses. */

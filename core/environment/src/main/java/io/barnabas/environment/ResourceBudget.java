@@ -64,7 +64,7 @@ public record ResourceBudget(long heapBytes, long directBytes, long descriptors,
     SOCKETS(Resource.DESCRIPTORS, 55),
     /** Descriptors: segment and index files. */
     OPEN_FILES(Resource.DESCRIPTORS, 35),
-    /** Direct memory: large writes, and old data on its way to readers, past the page cache. */
+    /** Direct memory: large writes and the scrub's reads, past the page cache. */
     DIRECT_IO(Resource.DIRECT, 12);
 
     final Resource resource;

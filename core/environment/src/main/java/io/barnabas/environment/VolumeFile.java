@@ -50,8 +50,8 @@ public interface VolumeFile extends Closeable {
   }
 
   /**
-   * Reads a range that is not in the page cache into lent memory, and reads ahead of a reader that
-   * goes through the file in order. Empty where the page cache had better do it.
+   * Reads a range that is not in the page cache into lent memory, and leaves it out of that cache.
+   * Empty where the page cache had better do it.
    *
    * @param stableBytes so much of the file does not change any more; the range lies within it
    */
@@ -64,6 +64,24 @@ public interface VolumeFile extends Closeable {
    * leave a part written.
    */
   void write(long position, ByteBuffer... sources) throws IOException;
+
+  /** As {@link #write}, for bytes that readers need not verify while the page cache holds them. */
+  @Internal
+  default void writeVerified(long position, ByteBuffer... sources) throws IOException {
+    write(position, sources);
+  }
+
+  /** The first call should follow the opening closely: it identifies the file by its name. */
+  @Internal
+  default FileCache cache() {
+    return FileCache.UNKNOWN;
+  }
+
+  /** Takes disk space for a range without writing it; false where that has to be written. */
+  @Internal
+  default boolean allocate(long position, long sizeBytes) {
+    return false;
+  }
 
   /** Makes all that was written durable (data and size). */
   void sync() throws IOException;

@@ -42,6 +42,13 @@ final class HotChunks {
     seen.set(chunk, nowNs == 0 ? 1 : nowNs);
   }
 
+  /** Notes the chunks that lie wholly in a range. */
+  void noteHot(long start, long end, long nowNs) {
+    for (int chunk = chunkOf(start + CHUNK_BYTES - 1); startOf(chunk + 1) <= end; chunk++) {
+      noteHot(chunk, nowNs);
+    }
+  }
+
   private static AtomicLongArray grown(AtomicLongArray old, int chunk) {
     AtomicLongArray grown = new AtomicLongArray(Integer.highestOneBit(chunk) * 2);
     for (int i = 0; i < old.length(); i++) {

@@ -32,7 +32,8 @@ public final class NioVolume implements Volume {
   private final DescriptorCache descriptors;
   private final AlignedBuffer aligned;
   private final CommitPriority priority = new CommitPriority();
-  private final ColdMemory coldMemory;
+
+  private final CachedFile.Memory verified = new CachedFile.Memory();
   private final AtomicBoolean toldOfFallback = new AtomicBoolean();
 
   /** A volume whose open files keep their descriptors until the process runs out of them. */
@@ -45,14 +46,11 @@ public final class NioVolume implements Volume {
     this(maxDescriptors, 0);
   }
 
-  /**
-   * The same with so much direct memory for I/O past the page cache: a quarter for writes, the rest
-   * for {@link VolumeFile#readCold}.
-   */
+  /** The same with so much direct memory for I/O past the page cache. */
   public NioVolume(long maxDescriptors, long directIoBytes) {
     descriptors = new DescriptorCache(maxDescriptors);
-    coldMemory = new ColdMemory(directIoBytes - directIoBytes / 4, priority);
-    aligned = new AlignedBuffer(directIoBytes / 4);
+
+    aligned = new AlignedBuffer(directIoBytes, priority);
   }
 
   @Override
@@ -67,7 +65,7 @@ public final class NioVolume implements Volume {
       if (mode != OpenMode.READ) {
         SecretFiles.restrictIfMetadata(file);
       }
-      return new NioVolumeFile(file, descriptors, handle, null, coldMemory);
+      return new NioVolumeFile(file, descriptors, handle, false, aligned, verified);
     } finally {
       descriptors.release(handle);
     }
@@ -80,8 +78,9 @@ public final class NioVolume implements Volume {
           file,
           descriptors,
           descriptors.open(file, () -> openChannel(file, OpenMode.DIRECT)),
+          true,
           aligned,
-          coldMemory);
+          verified);
     } catch (UnsupportedOperationException | IOException e) {
       // What else may be wrong shows in the second attempt too.
       DescriptorCache.Handle buffered =
@@ -90,7 +89,7 @@ public final class NioVolume implements Volume {
         LOG.info(
             "No direct I/O for {} ({}): using buffered writes with fsync", file, e.getMessage());
       }
-      return new NioVolumeFile(file, descriptors, buffered, null, coldMemory);
+      return new NioVolumeFile(file, descriptors, buffered, false, aligned, verified);
     }
   }
 

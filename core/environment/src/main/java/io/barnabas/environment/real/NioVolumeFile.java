@@ -1,5 +1,6 @@
 package io.barnabas.environment.real;
 
+import io.barnabas.environment.FileCache;
 import io.barnabas.environment.MemoryFile;
 import io.barnabas.environment.Owners;
 import io.barnabas.environment.Volume;
@@ -27,29 +28,32 @@ public final class NioVolumeFile implements VolumeFile {
   private final DescriptorCache descriptors;
   private final DescriptorCache.Handle handle;
   private final FileChannel firstChannel;
-  private final @Nullable AlignedBuffer aligned;
+  private final boolean isDirect;
+  private final AlignedBuffer aligned;
   private final HotChunks hot = new HotChunks();
   private final Owners owners;
-  private final ColdMemory coldMemory;
-  private volatile @Nullable DirectReads cold;
-  private boolean hasTriedCold;
+
+  private final CachedFile.Memory verified;
+  private volatile @Nullable CachedFile cache;
 
   /**
-   * @param aligned null unless writes must be of whole blocks from aligned memory
+   * @param isDirect whether writes must be of whole blocks from aligned memory
    */
   NioVolumeFile(
       Path path,
       DescriptorCache descriptors,
       DescriptorCache.Handle handle,
-      @Nullable AlignedBuffer aligned,
-      ColdMemory coldMemory)
+      boolean isDirect,
+      AlignedBuffer aligned,
+      CachedFile.Memory verified)
       throws IOException {
     this.path = path;
     owners = new Owners(path);
     this.descriptors = descriptors;
     this.handle = handle;
     this.aligned = aligned;
-    this.coldMemory = coldMemory;
+    this.isDirect = isDirect;
+    this.verified = verified;
     firstChannel = descriptors.lease(handle, true);
     descriptors.release(handle);
   }
@@ -118,11 +122,7 @@ public final class NioVolumeFile implements VolumeFile {
 
   @Override
   public int read(ByteBuffer target, long position) throws IOException {
-    DirectReads known = cold;
-    int sizeBytes = target.remaining();
-    if (known != null && known.copyTo(target, position)) {
-      return sizeBytes;
-    }
+
     try (Lease lease = new Lease(true)) {
       return target.isDirect()
           ? readDirect(lease.channel, target, position)
@@ -152,24 +152,25 @@ public final class NioVolumeFile implements VolumeFile {
 
   @Override
   public Optional<MemoryFile> readCold(long position, int sizeBytes, long stableBytes) {
-    DirectReads file =
-        sizeBytes < MIN_COLD_BYTES || isInMemory(position, sizeBytes) ? null : cold();
-    return file == null ? Optional.empty() : file.read(position, sizeBytes, stableBytes);
-  }
-
-  /** Null where the file has lost its name, or the file system has no direct I/O. */
-  private synchronized @Nullable DirectReads cold() {
-    if (!hasTriedCold) {
-      hasTriedCold = true;
-      try {
-        DescriptorCache.Handle direct = descriptors.openAgain(handle, DirectOption.forReading());
-        descriptors.release(direct);
-        cold = new DirectReads(path, coldMemory, descriptors, direct);
-      } catch (IOException | UnsupportedOperationException e) {
-        return null;
-      }
+    if (sizeBytes < MIN_COLD_BYTES || isInMemory(position, sizeBytes)) {
+      return Optional.empty();
     }
-    return cold;
+    try {
+      DescriptorCache.Handle direct = descriptors.openAgain(handle, DirectOption.forReading());
+      try {
+        descriptors.release(direct);
+        FileChannel channel = descriptors.lease(direct, true);
+        try {
+          return aligned.read(path, channel, position, sizeBytes);
+        } finally {
+          descriptors.release(direct);
+        }
+      } finally {
+        descriptors.close(direct);
+      }
+    } catch (IOException | UnsupportedOperationException e) {
+      return Optional.empty(); // what is wrong with the file shows when the page cache tries
+    }
   }
 
   @Override
@@ -203,6 +204,19 @@ public final class NioVolumeFile implements VolumeFile {
     }
   }
 
+  /** Asks the system whatever it said a moment ago; false where it does not tell. */
+  boolean isInMemoryNow(long start, long end) {
+    try (Lease lease = lease()) {
+      boolean isLoaded = isLoaded(lease.channel, start, end);
+      if (isLoaded) {
+        hot.noteHot(start, end, System.nanoTime());
+      }
+      return isLoaded;
+    } catch (IOException | UnsupportedOperationException e) {
+      return false;
+    }
+  }
+
   /** Asks mincore(2), by a mapping that is never touched. */
   private static boolean isLoaded(FileChannel channel, long start, long end) throws IOException {
     if (start >= end) {
@@ -233,6 +247,15 @@ public final class NioVolumeFile implements VolumeFile {
     }
   }
 
+  /** What fails here shows when the range is read. */
+  void advise(long position, int sizeBytes) {
+    try (Lease lease = new Lease(true)) {
+      advise(lease.channel, position, sizeBytes);
+    } catch (IOException e) {
+      return;
+    }
+  }
+
   private static void advise(FileChannel channel, long position, int sizeBytes) throws IOException {
     try (Arena arena = Arena.ofConfined()) {
       ReadAdvice.willNeed(channel.map(MapMode.READ_ONLY, position, sizeBytes, arena));
@@ -249,16 +272,51 @@ public final class NioVolumeFile implements VolumeFile {
   }
 
   private void write(FileChannel channel, long position, ByteBuffer[] sources) throws IOException {
-    if (aligned != null) {
+    if (isDirect) {
       aligned.write(channel, position, sources);
       return;
     }
-    long end = position;
-    for (ByteBuffer source : sources) {
-      end += source.remaining();
-    }
+    long end = position + sizeOf(sources);
     TransferBuffer.get().write(channel, position, sources);
     hot.onWrite(position, end, System.nanoTime());
+  }
+
+  /** A small write is not worth asking the system, and so counts as somebody else's. */
+  @Override
+  public void writeVerified(long position, ByteBuffer... sources) throws IOException {
+    long sizeBytes = sizeOf(sources);
+    if (sizeBytes < FileCache.MIN_VERIFIED_BYTES) {
+      write(position, sources);
+    } else {
+      cachedFile().write(position, sizeBytes, sources);
+    }
+  }
+
+  private static long sizeOf(ByteBuffer[] sources) {
+    long sizeBytes = 0;
+    for (ByteBuffer source : sources) {
+      sizeBytes += source.remaining();
+    }
+    return sizeBytes;
+  }
+
+  @Override
+  public FileCache cache() {
+    return cachedFile();
+  }
+
+  private CachedFile cachedFile() {
+    CachedFile known = cache;
+    if (known == null) {
+      known = new CachedFile(this, verified);
+      cache = known;
+    }
+    return known;
+  }
+
+  @Override
+  public boolean allocate(long position, long sizeBytes) {
+    return LinuxCalls.allocate(path, position, sizeBytes);
   }
 
   /** The size is made durable too: fdatasync omits only what is not needed to read the data. */
@@ -289,10 +347,7 @@ public final class NioVolumeFile implements VolumeFile {
   @Override
   public void close() throws IOException {
     if (owners.remove()) {
-      DirectReads known = cold;
-      if (known != null) {
-        known.close();
-      }
+
       descriptors.close(handle);
     }
   }

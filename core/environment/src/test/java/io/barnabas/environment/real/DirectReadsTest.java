@@ -31,7 +31,7 @@ class DirectReadsTest {
     return bytes;
   }
 
-  /** Written past the page cache, as segments are. */
+  /** Written past the page cache. */
   private VolumeFile cold(Volume volume, String name, byte[] bytes) throws IOException {
     try (VolumeFile file = volume.open(folder.resolve(name), OpenMode.DIRECT)) {
       file.write(0, ByteBuffer.wrap(bytes));
@@ -57,12 +57,11 @@ class DirectReadsTest {
   }
 
   @Test
-  void aFileOfSeveralTimesTheMemoryIsReadPastThePageCacheOnce() throws IOException {
+  void aFileOfSeveralTimesTheMemoryIsReadPastThePageCache() throws IOException {
     try (VolumeFile file = cold(new NioVolume(100, 9 << 20), "a", content)) {
       readThrough(file, FILE_BYTES - 777);
 
       assertThat(file.isInMemory(0, 4096)).isFalse();
-      assertThat(file.readCold(0, FETCH_BYTES, FILE_BYTES)).as("a second reader").isEmpty();
     }
   }
 
@@ -104,11 +103,12 @@ class DirectReadsTest {
   void aReadGoesOnThroughADeletionWithFewDescriptors() throws IOException {
     Volume volume = new NioVolume(1, 16 << 20);
     try (VolumeFile file = cold(volume, "a", content)) {
-      file.readCold(0, FETCH_BYTES, FILE_BYTES).orElseThrow().close();
-      volume.delete(folder.resolve("a"));
-      cold(volume, "a", bytes(2)).close();
-
-      readThrough(file, FILE_BYTES);
+      try (MemoryFile held = file.readCold(0, FETCH_BYTES, FILE_BYTES).orElseThrow()) {
+        volume.delete(folder.resolve("a"));
+        cold(volume, "a", bytes(2)).close();
+        assertHolds(held, 0, FETCH_BYTES);
+        assertHolds(file, FETCH_BYTES, FETCH_BYTES);
+      }
     }
   }
 

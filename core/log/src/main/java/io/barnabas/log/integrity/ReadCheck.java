@@ -1,23 +1,33 @@
 package io.barnabas.log.integrity;
 
+import io.barnabas.environment.FileCache;
 import io.barnabas.environment.FileSlice;
+import io.barnabas.environment.Internal;
 import io.barnabas.environment.Lane;
-import io.barnabas.environment.MemoryFile;
 import io.barnabas.environment.Shard;
+import io.barnabas.environment.Volume;
 import io.barnabas.environment.VolumeFile;
 import io.barnabas.log.LeaderEpochs;
 import io.barnabas.log.LogState;
 import io.barnabas.log.segment.Segment;
 import java.io.IOException;
 import java.util.concurrent.CompletionStage;
+import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /** Verifies a range of a segment's file before it is sent. Made on the log's shard, used on any. */
 public final class ReadCheck {
+  /**
+   * The device reads one step while another is verified. Left to itself the system may read 8 MB at
+   * once, and a commit would wait behind that.
+   */
+  private static final int COLD_STEP_BYTES = 512 << 10;
+
   private final Shard owner;
   private final LogIntegrity integrity;
   private final boolean isReplaceable;
   private final SegmentCheck check;
+  private @Nullable Runnable onIntact;
 
   public ReadCheck(LogState state, Segment segment) {
     this.owner = state.shard();
@@ -28,46 +38,65 @@ public final class ReadCheck {
             state, segment, isReplaceable ? state.epochs().forChecks() : new LeaderEpochs());
   }
 
-  /**
-   * Completes with the slice, or with its part before the first corrupt batch. Where there is none,
-   * it closes the file and fails with {@link LogException}. Cold data may come back in memory; then
-   * the file is closed too.
-   */
-  public CompletionStage<FileSlice> verify(Lane lane, FileSlice slice) {
-    return lane.submit(_ -> run(slice))
-        .handle(
-            (checked, failure) ->
-                checked == null
-                    ? intactPart(slice, 0, failure)
-                    : intactPart(
-                        checked.slice(),
-                        checked.result().position() - slice.position(),
-                        checked.result().corruption()));
+  /** Has a task run on the log's shard when a slice has passed. */
+  @Internal
+  public ReadCheck then(Runnable task) {
+    onIntact = task;
+    return this;
   }
 
-  private record Checked(FileSlice slice, SegmentCheck.Result result) {}
+  /**
+   * Completes with the slice, or with its part before the first corrupt batch. Where there is none,
+   * it closes the file and fails with {@link LogException}.
+   */
+  public CompletionStage<FileSlice> verify(Lane lane, FileSlice slice) {
+    return lane.submit(volume -> run(volume, slice))
+        .handle(
+            (result, failure) ->
+                result == null
+                    ? intactPart(slice, 0, failure)
+                    : intactPart(slice, result.position() - slice.position(), result.corruption()));
+  }
 
-  private Checked run(FileSlice slice) throws IOException {
+  /**
+   * Verifies a slice, and has the file remember how far it is intact. That takes the whole of the
+   * last batch, even if the slice has only a part. Blocking.
+   */
+  @Internal
+  public SegmentCheck.Result run(Volume volume, FileSlice slice) throws IOException {
     VolumeFile file = slice.file();
-    long start = slice.position();
-    long end = start + slice.sizeBytes();
-    MemoryFile held = file.readCold(start, slice.sizeBytes(), check.fileBytes()).orElse(null);
-    SegmentCheck.Result result;
-    try {
-      result = check.run(file, held, start, end, check.paths().baseOffset());
-    } catch (IOException | RuntimeException e) {
-      Segment.close(held);
-      throw e;
+    FileCache cache = file.cache();
+    long end = slice.position() + slice.sizeBytes();
+    if (slice.sizeBytes() < FileCache.MIN_VERIFIED_BYTES) {
+      cache.beforeRead(slice.position());
+      return check.run(file, slice.position(), end, check.paths().baseOffset());
     }
-    if (held == null) {
-      return new Checked(slice, result);
+    LongConsumer verified = cache.verifying(slice.position());
+    boolean isCold = !file.isInMemory(slice.position(), slice.sizeBytes());
+    int stepBytes = isCold ? COLD_STEP_BYTES : slice.sizeBytes();
+    var result = new SegmentCheck.Result(slice.position(), check.paths().baseOffset(), null);
+    long advised = slice.position();
+    for (long at = -1;
+        result.position() > at && result.position() < end && result.corruption() == null; ) {
+      at = result.position();
+      long adviceEnd = Math.min(check.fileBytes(), at + 2L * COLD_STEP_BYTES);
+      if (isCold && adviceEnd > advised) {
+        volume.yieldToCommits();
+        advised = Math.max(advised, at);
+        cache.willRead(advised, (int) (adviceEnd - advised));
+        advised = adviceEnd;
+      }
+      result = check.run(file, at, Math.min(end, at + stepBytes), result.nextOffset());
     }
-    Segment.close(file);
-    return new Checked(new FileSlice(held, start, slice.sizeBytes()), result);
+    verified.accept(result.position());
+    return result;
   }
 
   private FileSlice intactPart(FileSlice slice, long intactBytes, @Nullable Throwable failure) {
     if (failure == null) {
+      if (onIntact != null && slice.sizeBytes() >= FileCache.MIN_VERIFIED_BYTES) {
+        owner.execute(onIntact);
+      }
       return slice;
     }
     owner.execute(() -> integrity.report(failure));

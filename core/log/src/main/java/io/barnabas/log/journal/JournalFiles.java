@@ -29,6 +29,10 @@ final class JournalFiles {
   private long lastSequence;
   private long previousEnd;
   private long committedBytes;
+
+  /** What the reserve was seen to cover. A full disk shrinks it, so each file looks again. */
+  private long reservedBytes;
+
   private int lastNumber;
   private @Nullable JournalFile current;
   private boolean hasUnsyncedName;
@@ -73,6 +77,7 @@ final class JournalFiles {
   }
 
   private JournalFile begin(Volume volume, ByteBuffer buffer) throws IOException {
+    reservedBytes = 0;
     checkpointFreeFiles(volume);
     Path known = free.pollFirst();
     Path path = known != null ? known : folder.resolve(++lastNumber + JournalFormat.SUFFIX);
@@ -120,7 +125,10 @@ final class JournalFiles {
     if (committedBytes / RESERVE_STEP_BYTES > step) {
       long logs = inUse.stream().mapToInt(file -> file.keys().size()).max().orElse(0);
       long journalBytes = Math.min(committedBytes, terms.fileBytes() * terms.fileCount());
-      new ReserveFile(folder).grow(volume, Math.min(journalBytes, logs * REPLAY_BYTES_PER_LOG));
+      long recoveryBytes = Math.min(journalBytes, logs * REPLAY_BYTES_PER_LOG);
+      if (recoveryBytes > reservedBytes && new ReserveFile(folder).grow(volume, recoveryBytes)) {
+        reservedBytes = recoveryBytes;
+      }
     }
   }
 

@@ -34,6 +34,7 @@ import org.jspecify.annotations.Nullable;
 public final class LogReader {
   private final LogState state;
   private final Lane lane;
+  private final ReadAheadCheck ahead;
   private final LongSupplier cleanedOffset;
   private final Supplier<CompletionStage<Void>> settle;
 
@@ -53,11 +54,19 @@ public final class LogReader {
     this.cleanedOffset = cleanedOffset;
     this.state = state;
     this.lane = lane;
+    this.ahead = new ReadAheadCheck(state);
     this.settle = settle;
   }
 
   /** The offset must be in the log, the upper bound not above what is written. */
   public CompletionStage<ReadResult> read(ReadRequest request) {
+    return read(request, true);
+  }
+
+  /**
+   * @param mayWait for a verification ahead of a reader, which is likely to be this one
+   */
+  private CompletionStage<ReadResult> read(ReadRequest request, boolean mayWait) {
     if (request.offset() >= request.upperBoundOffset()) {
       return CompletableFuture.completedFuture(ReadResult.EMPTY);
     }
@@ -72,7 +81,18 @@ public final class LogReader {
       return replacement.thenCompose(_ -> readAgain(request));
     }
     SegmentLookup lookup = SegmentLookup.of(segment, withinSegment(segment, request));
-    return lane.submit(lookup::run)
+    VolumeFile file = segment.file();
+    SegmentSpan cached =
+        file == null ? null : new CachedLookup(lookup, file).find(segment.indexFile());
+    if (file != null && cached != null) {
+      return done(segment, slice(segment, file.retain(), cached, request, true), request);
+    }
+    CompletionStage<?> verification = mayWait ? ahead.of(segment) : null;
+    if (verification != null) {
+      return verification.thenCompose(_ -> readAgain(request, false));
+    }
+    VolumeFile lent = file == null ? null : file.retain();
+    return lane.submit(volume -> lookup.run(volume, lent))
         .handle((answer, error) -> onAnswer(segment, lookup, request, answer, error))
         .thenCompose(stage -> stage);
   }
@@ -121,8 +141,14 @@ public final class LogReader {
     }
     VolumeFile file = segment.file();
     boolean isInFile = span.start() + span.firstBatchBytes() <= segment.fileBytes();
-    return file != null && isInFile
-        ? slice(segment, file.retain(), span.endingBy(segment.fileBytes()), request)
+    if (file == null || !isInFile) {
+      return null;
+    }
+    SegmentSpan inFile = span.endingBy(segment.fileBytes());
+    boolean isVerified =
+        file.cache().isVerified(span.start(), span.start() + inFile.sizeBytes(request));
+    return isVerified || ahead.of(segment) == null
+        ? slice(segment, file.retain(), inFile, request, isVerified)
         : null;
   }
 
@@ -158,6 +184,7 @@ public final class LogReader {
       return onError(segment, request, error);
     }
     segment.adopt(answer.file());
+    segment.keepIndex(answer.index());
     state.segments().noteUse(segment);
     if (request.offset() < state.logStartOffset()) {
       Segment.close(answer.file());
@@ -165,7 +192,8 @@ public final class LogReader {
     }
     SegmentSpan span = answer.span();
     if (span != null) {
-      return done(segment, slice(segment, answer.file(), span, request), request);
+      return done(
+          segment, slice(segment, answer.file(), span, request, answer.isVerified()), request);
     }
     Segment.close(answer.file());
     if (!state.segments().holds(segment)) {
@@ -217,8 +245,12 @@ public final class LogReader {
 
   /** Looks where the offset is now, if it is still in the log. */
   private CompletionStage<ReadResult> readAgain(ReadRequest request) {
+    return readAgain(request, true);
+  }
+
+  private CompletionStage<ReadResult> readAgain(ReadRequest request, boolean mayWait) {
     return request.offset() >= state.logStartOffset()
-        ? read(request)
+        ? read(request, mayWait)
         : CompletableFuture.failedFuture(
             new LogException.OffsetOutOfRange(
                 request.offset(), state.logStartOffset(), state.logEndOffset()));
@@ -273,17 +305,22 @@ public final class LogReader {
 
   /** Takes over a reference to the file. */
   private ReadResult slice(
-      Segment segment, VolumeFile file, SegmentSpan span, ReadRequest request) {
+      Segment segment, VolumeFile file, SegmentSpan span, ReadRequest request, boolean isVerified) {
     int sizeBytes = span.sizeBytes(request);
     if (sizeBytes == 0) {
       Segment.close(file);
       return ReadResult.EMPTY;
     }
     FileSlice slice = new FileSlice(file, span.start(), sizeBytes);
+    Runnable readAhead = () -> ahead.follow(segment, slice.position(), sizeBytes);
+    if (isVerified) {
+      readAhead.run();
+      return ReadResult.of(slice, span.firstBatchBytes());
+    }
     return new ReadResult(
         new Outbound.FileBytes(slice),
         span.firstBatchBytes(),
         List.of(),
-        new ReadCheck(state, segment));
+        new ReadCheck(state, segment).then(readAhead));
   }
 }

@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  *     is none
  * @param aborted the aborted transactions that the data may have records of, where the reader wants
  *     to know
- * @param check to be passed before the data is used; null for data that was never on the disk
+ * @param check to be passed before the data is used; null for data that is verified
  */
 public record ReadResult(
     Outbound.Piece data,

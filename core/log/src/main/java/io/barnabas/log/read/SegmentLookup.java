@@ -1,5 +1,6 @@
 package io.barnabas.log.read;
 
+import io.barnabas.environment.FileCache;
 import io.barnabas.environment.Volume;
 import io.barnabas.environment.Volume.OpenMode;
 import io.barnabas.environment.VolumeFile;
@@ -22,20 +23,22 @@ import org.slf4j.LoggerFactory;
 /**
  * A question to the files of one segment: where is what a reader wants?
  *
- * @param file the log file if it is open; the lookup owns a reference to it
  * @param fileBytes how much of the file counts; what is still in memory lies behind it
  * @param isAllInFile whether nothing of the segment is in memory only
  * @param indexPosition where the scan for the offset begins, if memory told, else {@link
  *     OffsetIndex#ASK_FILE}
  * @param maxIndexEntries how much of the index file counts
+ * @param belowBound all batches before this position are below the request's upper bound
+ * @param wantsIndex whether the index file is to stay open for {@link CachedLookup}
  */
 record SegmentLookup(
     SegmentPaths paths,
-    @Nullable VolumeFile file,
     long fileBytes,
     boolean isAllInFile,
     int indexPosition,
     int maxIndexEntries,
+    int belowBound,
+    boolean wantsIndex,
     ReadRequest request) {
 
   private static final Logger LOG = LoggerFactory.getLogger(SegmentLookup.class);
@@ -45,46 +48,67 @@ record SegmentLookup(
    *
    * @param file the log file, of which the receiver owns a reference
    * @param span null when the segment holds nothing at or after the offset
+   * @param index the offset index's file, likewise owned; null unless it is worth keeping open
    */
-  record Answer(VolumeFile file, @Nullable SegmentSpan span) {}
+  record Answer(
+      VolumeFile file,
+      @Nullable SegmentSpan span,
+      boolean isVerified,
+      @Nullable VolumeFile index) {}
 
   static SegmentLookup of(Segment segment, ReadRequest request) {
     SegmentIndex index = segment.index();
-    VolumeFile file = segment.file();
     return new SegmentLookup(
         segment.paths(),
-        file == null ? null : file.retain(),
         segment.fileBytes(),
         segment.fileBytes() == segment.writtenBytes(),
         index == null ? OffsetIndex.ASK_FILE : index.offsets().floorPosition(request.offset()),
         index == null ? Integer.MAX_VALUE : index.offsets().fileEntries(),
+        index == null || request.upperBoundOffset() == Long.MAX_VALUE
+            ? 0
+            : index.offsets().floorPosition(request.upperBoundOffset() - 1),
+        segment.indexFile() == null && request.maxBytes() >= FileCache.MIN_VERIFIED_BYTES,
         request);
   }
 
-  /** Blocking. */
-  Answer run(Volume volume) throws IOException {
+  /**
+   * Blocking.
+   *
+   * @param file a reference to the log file that this takes over; null unless that is open
+   */
+  Answer run(Volume volume, @Nullable VolumeFile file) throws IOException {
     try {
-      return openAndFind(volume);
+      return openAndFind(volume, file);
     } catch (NoSuchFileException e) {
       throw MissingSegments.explain(volume, paths, e);
     }
   }
 
-  private Answer openAndFind(Volume volume) throws IOException {
+  private Answer openAndFind(Volume volume, @Nullable VolumeFile file) throws IOException {
     VolumeFile opened = file != null ? file : volume.open(paths.log(), OpenMode.READ);
     try {
-      return new Answer(opened, find(volume, opened));
+      long from =
+          indexPosition == OffsetIndex.ASK_FILE
+              ? IndexFile.floorPosition(volume, paths, maxIndexEntries, request.offset())
+              : indexPosition;
+      SegmentSpan cached = new CachedLookup(this, opened).findFrom(from);
+      if (cached != null) {
+        boolean keepsIndex = wantsIndex && indexPosition == OffsetIndex.ASK_FILE;
+        return new Answer(opened, cached, true, keepsIndex ? openIndex(volume) : null);
+      }
+      opened.cache().beforeRead(Math.max(0, from));
+      return new Answer(opened, find(volume, opened, from), false, null);
     } catch (IOException | RuntimeException e) {
       opened.close();
       throw e;
     }
   }
 
-  private @Nullable SegmentSpan find(Volume volume, VolumeFile log) throws IOException {
-    long from = indexPosition;
-    if (indexPosition == OffsetIndex.ASK_FILE) {
-      from = IndexFile.floorPosition(volume, paths, maxIndexEntries, request.offset());
-    }
+  private VolumeFile openIndex(Volume volume) throws IOException {
+    return volume.open(paths.offsetIndex(), OpenMode.READ);
+  }
+
+  private @Nullable SegmentSpan find(Volume volume, VolumeFile log, long from) throws IOException {
     boolean isFromFile = indexPosition == OffsetIndex.ASK_FILE;
     boolean isInside = !isFromFile || (from >= 0 && from < fileBytes);
     BatchScanner scanner = new BatchScanner(log, isInside ? from : 0, fileBytes);
@@ -158,9 +182,12 @@ record SegmentLookup(
   }
 
   /** Scans no further for the upper bound than the reader wants bytes. */
-  private long end(long start, BatchScanner scanner) throws IOException {
+  long end(long start, BatchScanner scanner) throws IOException {
     if (request.upperBoundOffset() == Long.MAX_VALUE) {
       return fileBytes;
+    }
+    if (belowBound - start >= request.maxBytes() && belowBound >= scanner.end()) {
+      return Math.min(belowBound, fileBytes);
     }
     long end = scanner.end();
     while (end - start < request.maxBytes()) {

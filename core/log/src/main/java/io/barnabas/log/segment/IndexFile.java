@@ -1,5 +1,6 @@
 package io.barnabas.log.segment;
 
+import io.barnabas.environment.Internal;
 import io.barnabas.environment.Volume;
 import io.barnabas.environment.Volume.OpenMode;
 import io.barnabas.environment.VolumeFile;
@@ -36,9 +37,23 @@ public final class IndexFile implements Closeable {
   public static int floorPosition(Volume volume, SegmentPaths paths, int maxEntries, long offset)
       throws IOException {
     try (IndexFile index = open(volume, paths.offsetIndex(), OffsetIndex.ENTRY_BYTES)) {
-      int floor = index.floor(offset - paths.baseOffset(), ByteBuffer::getInt, maxEntries);
-      return floor < 0 ? 0 : index.entry(floor).getInt(Integer.BYTES);
+      return index.floorPosition(offset - paths.baseOffset(), maxEntries);
     }
+  }
+
+  /** The same in an open file, without waiting for the device; -1 if that would be needed. */
+  @Internal
+  public static int cachedFloorPosition(
+      VolumeFile file, SegmentPaths paths, int maxEntries, long offset) throws IOException {
+    IndexFile index = new IndexFile(file, OffsetIndex.ENTRY_BYTES);
+    return file.isInMemory(0, index.entries * OffsetIndex.ENTRY_BYTES)
+        ? index.floorPosition(offset - paths.baseOffset(), maxEntries)
+        : -1;
+  }
+
+  private int floorPosition(long relativeOffset, int maxEntries) throws IOException {
+    int floor = floor(relativeOffset, ByteBuffer::getInt, maxEntries);
+    return floor < 0 ? 0 : entry(floor).getInt(Integer.BYTES);
   }
 
   /** The offset of the last entry whose timestamp is not above the one given. */

@@ -1,5 +1,6 @@
 package io.barnabas.log.segment;
 
+import io.barnabas.environment.Internal;
 import io.barnabas.environment.VolumeFile;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
@@ -17,6 +18,7 @@ public final class Segment {
   private long fileBytes;
   private @Nullable SegmentIndex index;
   private @Nullable VolumeFile file;
+  private @Nullable VolumeFile indexFile;
   private @Nullable SegmentTail tail;
   private boolean retired;
 
@@ -108,11 +110,29 @@ public final class Segment {
     }
   }
 
-  /** Closes the file; slices of it that are on their way stay good. */
+  /** The offset index's file if it is open. */
+  @Internal
+  public @Nullable VolumeFile indexFile() {
+    return indexFile;
+  }
+
+  /** Takes over a reference to that file, and keeps it for as long as the log file. */
+  @Internal
+  public void keepIndex(@Nullable VolumeFile opened) {
+    if (indexFile == null && file != null) {
+      indexFile = opened;
+    } else {
+      close(opened);
+    }
+  }
+
+  /** Closes the files; slices that are on their way stay good. */
   void release() {
     VolumeFile opened = file;
     file = null;
     close(opened);
+    close(indexFile);
+    indexFile = null;
   }
 
   /** Closes the file for good: the segment is not part of the log any more. */

@@ -61,7 +61,7 @@ public final class BypassWriter implements LogWriter {
     return reserved;
   }
 
-  /** The copy in memory is for readers, as the page cache gets none. */
+  /** The copy in memory is for readers at the end, as the page cache may get none. */
   private CompletionStage<Void> writeAndSync(WriteStep.Group group) {
     isWaiting = false;
     tails.tailAt(group.segment(), group.position()).append(group.batches());

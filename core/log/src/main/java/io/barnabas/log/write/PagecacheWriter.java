@@ -46,12 +46,13 @@ public final class PagecacheWriter implements LogWriter {
       ByteBuffer[] batches)
       throws IOException {
     if (lent != null) {
-      lent.write(position, batches);
+      lent.writeVerified(position, batches);
       return lent;
     }
     VolumeFile opened = volume.open(paths.log(), OpenMode.WRITE);
     try {
-      opened.write(position, batches);
+
+      opened.writeVerified(position, batches);
       return opened;
     } catch (IOException | RuntimeException e) {
       opened.close();

@@ -11,7 +11,8 @@ import java.nio.ByteBuffer;
 import java.util.List;
 
 /**
- * Writes bytes to a segment's file: whole blocks past the page cache, the ends through it.
+ * Writes batches to a segment's file through the page cache, where readers find them. While that is
+ * too costly, whole blocks go past it.
  *
  * @param bytes consumed by the write
  * @param minDirectBytes less than this is not worth another open file
@@ -34,16 +35,22 @@ record SegmentWrite(SegmentPaths paths, long position, List<ByteBuffer> bytes, i
     TailPieces pieces = new TailPieces(bytes);
     try (VolumeFile file = volume.open(paths.log(), OpenMode.WRITE)) {
       long at = position;
-      if (bodyEnd - bodyStart >= minDirectBytes) {
+      boolean isLarge = bodyEnd - bodyStart >= minDirectBytes;
+      if (isLarge && !file.cache().takesWrites()) {
         write(file, at, bodyStart, pieces);
         try (VolumeFile direct = volume.open(paths.log(), OpenMode.DIRECT)) {
           write(direct, bodyStart, bodyEnd, pieces);
         }
         at = bodyEnd;
       }
-      write(file, at, end, pieces);
+      if (end > at) {
+        file.writeVerified(at, pieces.next(end - at));
+      }
       if (syncs) {
         file.sync();
+      } else if (isLarge && at < bodyEnd) {
+        // Dirty pages that piled up until the next sync would then hold up the journal's commits.
+        file.cache().startWriteBack(at, end - at);
       }
     }
   }

@@ -14,8 +14,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Brings the end of a log from memory into its file: in large pieces past the page cache as it
- * grows, to the last byte when somebody needs it there. At any time one segment has such an end.
+ * Brings the end of a log from memory into its file: in large pieces as it grows, to the last byte
+ * when somebody needs it there. At any time one segment has such an end.
  */
 public final class TailWriter {
   private static final long MAX_PIECES = 4;

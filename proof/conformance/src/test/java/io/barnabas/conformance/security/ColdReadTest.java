@@ -1,6 +1,7 @@
 package io.barnabas.conformance.security;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.barnabas.conformance.client.Topics;
 import io.barnabas.conformance.group.Eventually;
@@ -9,7 +10,11 @@ import io.barnabas.environment.Volume.OpenMode;
 import io.barnabas.environment.VolumeFile;
 import io.barnabas.environment.real.NioVolume;
 import java.io.IOException;
+import java.io.RandomAccessFile;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -29,8 +34,9 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
-/** Data that is in no cache reaches readers past the page cache. */
+/** Readers get their data from the page cache, and what the device gave is verified first. */
 class ColdReadTest {
   private static final int RECORDS = 400;
   private static final int VALUE_BYTES = 50_001;
@@ -62,20 +68,96 @@ class ColdReadTest {
     return settings;
   }
 
-  @ParameterizedTest
-  @EnumSource(names = {"PLAINTEXT", "SSL"})
-  void aBacklogIsReadWholeAndOnlyASecondReaderFillsThePageCache(Protocol protocol)
-      throws Exception {
+  private static Path segmentOf(String topic) {
+    return folder.resolve("data/" + topic + "-0/" + "0".repeat(20) + ".log");
+  }
+
+  private static String filledTopic() {
     String topic = Topics.create(broker.at(Protocol.PLAINTEXT), "backlog", 1, Map.of());
     produce(topic);
-    Path segment = folder.resolve("data/" + topic + "-0/" + "0".repeat(20) + ".log");
-    Assumptions.assumeTrue(cachedShare(segment) < 0.5, "no direct I/O in " + folder);
+    return topic;
+  }
 
+  @ParameterizedTest
+  @EnumSource(names = {"PLAINTEXT", "SSL"})
+  void freshDataIsCachedAndColdDataIsCachedByItsFirstReader(Protocol protocol) throws Exception {
+    String topic = filledTopic();
+    assertThat(cachedShare(segmentOf(topic))).isEqualTo(1);
     consume(protocol, topic);
-    assertThat(cachedShare(segment)).isLessThan(0.5);
 
+    evict(segmentOf(topic));
     consume(protocol, topic);
-    assertThat(cachedShare(segment)).isGreaterThan(0.5);
+
+    assertThat(cachedShare(segmentOf(topic))).isGreaterThan(0.9);
+  }
+
+  /** How a byte goes bad after it was verified. */
+  enum Damage {
+    ANOTHER_WRITER,
+    /** The device's copy changes, and the file system does not know. */
+    ROT_AFTER_EVICTION
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void aByteThatGoesBadAfterItWasVerifiedReachesNoConsumer(Damage damage) throws Exception {
+    String topic = filledTopic();
+    consume(Protocol.PLAINTEXT, topic);
+    Path segment = segmentOf(topic);
+    FileTime modified = Files.getLastModifiedTime(segment);
+    try (RandomAccessFile file = new RandomAccessFile(segment.toFile(), "rw")) {
+      file.seek(100L * VALUE_BYTES + VALUE_BYTES / 2);
+      int intact = file.read();
+      file.seek(file.getFilePointer() - 1);
+      file.write(~intact);
+    }
+    if (damage == Damage.ROT_AFTER_EVICTION) {
+      Files.setLastModifiedTime(segment, modified);
+      evict(segment);
+    }
+
+    try (var consumer = consumerOf(Protocol.PLAINTEXT, topic, Map.of())) {
+      assertThatThrownBy(
+              () -> Eventually.holds(() -> pollWhileThereIsMore(consumer) == RECORDS, () -> topic))
+          .hasStackTraceContaining("corrupt");
+      assertThat(consumer.position(new TopicPartition(topic, 0))).isBetween(80L, 100L);
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {1, 60_000, 1 << 20, 8 << 20})
+  void readersStartAnywhereAndStopBeforeAnOpenTransaction(int fetchBytes) throws Exception {
+    String topic = filledTopic();
+    Map<String, Object> settings = settings(Protocol.PLAINTEXT);
+    settings.put("transactional.id", topic);
+    var limits =
+        Map.<String, Object>of(
+            "max.partition.fetch.bytes", fetchBytes, "isolation.level", "read_committed");
+    try (var producer =
+            new KafkaProducer<>(settings, new ByteArraySerializer(), new ByteArraySerializer());
+        var consumer = consumerOf(Protocol.PLAINTEXT, topic, limits)) {
+      producer.initTransactions();
+      producer.beginTransaction();
+      for (int i = 0; i < 60; i++) {
+        var _ = producer.send(new ProducerRecord<>(topic, new byte[VALUE_BYTES]));
+      }
+      producer.flush();
+
+      for (int offset : new int[] {RECORDS - 1, 13, 14, 207, 0}) {
+        consumer.seek(new TopicPartition(topic, 0), offset);
+        Eventually.holds(() -> pollWhileThereIsMore(consumer) == RECORDS, () -> topic);
+      }
+    }
+  }
+
+  /** GNU dd asks for it by posix_fadvise(2) when it is to copy nothing. */
+  private static void evict(Path segment) throws Exception {
+    try (FileChannel channel = FileChannel.open(segment)) {
+      channel.force(false);
+    }
+    Process dd = new ProcessBuilder("dd", "if=" + segment, "iflag=nocache", "count=0").start();
+    Assumptions.assumeTrue(
+        dd.waitFor() == 0 && cachedShare(segment) < 0.5, "files stay in memory in " + folder);
   }
 
   private static void produce(String topic) {
@@ -84,17 +166,26 @@ class ColdReadTest {
     try (var producer =
         new KafkaProducer<>(settings, new ByteArraySerializer(), new ByteArraySerializer())) {
       for (int i = 0; i < RECORDS; i++) {
-        producer.send(new ProducerRecord<>(topic, value(i)));
+        var _ = producer.send(new ProducerRecord<>(topic, value(i)));
       }
     }
   }
 
+  /** It checks no checksums, so that only the broker stands between it and a corrupt byte. */
+  private static KafkaConsumer<byte[], byte[]> consumerOf(
+      Protocol protocol, String topic, Map<String, Object> more) {
+    Map<String, Object> settings = settings(protocol);
+    settings.putAll(Map.of("check.crcs", false, "fetch.max.wait.ms", 10));
+    settings.putAll(more);
+    var consumer =
+        new KafkaConsumer<>(settings, new ByteArrayDeserializer(), new ByteArrayDeserializer());
+    consumer.assign(List.of(new TopicPartition(topic, 0)));
+    consumer.seekToBeginning(List.of());
+    return consumer;
+  }
+
   private static void consume(Protocol protocol, String topic) {
-    try (var consumer =
-        new KafkaConsumer<>(
-            settings(protocol), new ByteArrayDeserializer(), new ByteArrayDeserializer())) {
-      consumer.assign(List.of(new TopicPartition(topic, 0)));
-      consumer.seekToBeginning(List.of());
+    try (var consumer = consumerOf(protocol, topic, Map.of())) {
       Eventually.holds(() -> pollWhileThereIsMore(consumer) == RECORDS, () -> topic);
     }
   }

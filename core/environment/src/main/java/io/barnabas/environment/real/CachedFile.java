@@ -1,0 +1,140 @@
+package io.barnabas.environment.real;
+
+import io.barnabas.environment.FileCache;
+import java.io.IOException;
+import java.lang.management.ManagementFactory;
+import java.nio.ByteBuffer;
+import java.nio.file.Files;
+import java.nio.file.attribute.BasicFileAttributes;
+import java.nio.file.attribute.FileTime;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.function.LongConsumer;
+import org.jspecify.annotations.Nullable;
+
+/** Joins an open file to what is remembered of it, which its writer and its readers share. */
+final class CachedFile implements FileCache, VerifiedRanges.Probe {
+  private final NioVolumeFile file;
+  private final Memory memory;
+
+  /** The inode: the name may be another file's by now. Null where the system has none. */
+  private final @Nullable Object key;
+
+  /** What a volume's files share; it has the ranges of those used most recently. */
+  static final class Memory {
+    private static final int MAX_FILES = 4096;
+
+    private final Map<Object, VerifiedRanges> ranges = new LinkedHashMap<>(16, 0.75f, true);
+
+    private final FillAllowance allowance =
+        new FillAllowance(Runtime.getRuntime().availableProcessors(), System.nanoTime());
+
+    private synchronized @Nullable VerifiedRanges find(@Nullable Object key) {
+      return ranges.get(key);
+    }
+
+    private synchronized VerifiedRanges of(Object key) {
+      VerifiedRanges found = ranges.computeIfAbsent(key, unknown -> new VerifiedRanges());
+      if (ranges.size() > MAX_FILES) {
+        ranges.remove(ranges.keySet().iterator().next());
+      }
+      return found;
+    }
+  }
+
+  private record Version(FileTime modified, long sizeBytes) {}
+
+  CachedFile(NioVolumeFile file, Memory memory) {
+    this.file = file;
+    this.memory = memory;
+    BasicFileAttributes attributes = attributesOf(file);
+    this.key = attributes == null ? null : attributes.fileKey();
+  }
+
+  private static @Nullable BasicFileAttributes attributesOf(NioVolumeFile file) {
+    try {
+      return Files.readAttributes(file.path(), BasicFileAttributes.class);
+    } catch (IOException e) {
+      return null; // nothing of it counts as verified
+    }
+  }
+
+  @Override
+  public @Nullable Object version() {
+    BasicFileAttributes now = attributesOf(file);
+    return now != null && key != null && key.equals(now.fileKey())
+        ? new Version(now.lastModifiedTime(), now.size())
+        : null;
+  }
+
+  @Override
+  public boolean isCached(long start, long end) {
+    return start == end || file.isInMemoryNow(start, end);
+  }
+
+  @Override
+  public long verifiedEnd(long position) {
+    VerifiedRanges ranges = memory.find(key);
+    return ranges == null ? position : ranges.endOf(position, System.nanoTime());
+  }
+
+  @Override
+  public boolean isVerified(long start, long end) {
+    VerifiedRanges ranges = memory.find(key);
+    return ranges != null && ranges.covers(this, start, end, System.nanoTime());
+  }
+
+  @Override
+  public void beforeRead(long position) {
+    VerifiedRanges ranges = memory.find(key);
+    if (ranges != null) {
+      ranges.beforeRead(this, position, System.nanoTime());
+    }
+  }
+
+  @Override
+  public LongConsumer verifying(long start) {
+    return key == null
+        ? FileCache.super.verifying(start)
+        : memory.of(key).verifying(this, start, System.nanoTime());
+  }
+
+  void write(long position, long sizeBytes, ByteBuffer[] sources) throws IOException {
+    if (key == null) {
+      file.write(position, sources);
+      return;
+    }
+    VerifiedRanges ranges = memory.of(key);
+    long end = position;
+    long startNs = System.nanoTime();
+    long cpuNs = cpuNs();
+    ranges.beginWrite(this);
+    try {
+      file.write(position, sources);
+      end += sizeBytes;
+    } finally {
+      ranges.endWrite(this, position, end, startNs);
+      memory.allowance.charge(cpuNs() - cpuNs);
+    }
+  }
+
+  /** Waiting for a core or for the device is no cost of the page cache. */
+  private static long cpuNs() {
+    return ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime();
+  }
+
+  @Override
+  public boolean takesWrites() {
+    return memory.allowance.allows(System.nanoTime());
+  }
+
+  @Override
+  public void willRead(long position, int sizeBytes) {
+    file.advise(position, sizeBytes);
+  }
+
+  @Override
+  public void startWriteBack(long position, long sizeBytes) {
+    LinuxCalls.startWriteBack(file.path(), position, sizeBytes);
+  }
+}

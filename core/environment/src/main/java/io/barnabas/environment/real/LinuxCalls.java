@@ -1,0 +1,78 @@
+package io.barnabas.environment.real;
+
+import static java.lang.foreign.ValueLayout.ADDRESS;
+import static java.lang.foreign.ValueLayout.JAVA_INT;
+import static java.lang.foreign.ValueLayout.JAVA_LONG;
+
+import java.lang.foreign.Arena;
+import java.lang.foreign.FunctionDescriptor;
+import java.lang.foreign.Linker;
+import java.lang.foreign.MemoryLayout;
+import java.lang.invoke.MethodHandle;
+import java.nio.file.Path;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * File calls of Linux that the JDK lacks. It gives out no descriptors, so each call opens the file
+ * by its name. Each returns false where it has failed or does not exist. Blocking.
+ */
+final class LinuxCalls {
+  private static final int WRITE_ONLY_CLOSE_ON_EXEC = 0x80001;
+  private static final int SYNC_FILE_RANGE_WRITE = 2;
+
+  private static final @Nullable MethodHandle OPEN = find("open", ADDRESS, JAVA_INT);
+  private static final @Nullable MethodHandle CLOSE = find("close", JAVA_INT);
+  private static final @Nullable MethodHandle SYNC_FILE_RANGE =
+      find("sync_file_range", JAVA_INT, JAVA_LONG, JAVA_LONG, JAVA_INT);
+  private static final @Nullable MethodHandle FALLOCATE =
+      find("fallocate", JAVA_INT, JAVA_INT, JAVA_LONG, JAVA_LONG);
+
+  private LinuxCalls() {}
+
+  @SuppressWarnings("restricted") // the signatures are those of the manual pages
+  private static @Nullable MethodHandle find(String name, MemoryLayout... parameters) {
+    if (!System.getProperty("os.name", "").equals("Linux")) {
+      return null;
+    }
+    Linker linker = Linker.nativeLinker();
+    return linker
+        .defaultLookup()
+        .find(name)
+        .map(address -> linker.downcallHandle(address, FunctionDescriptor.of(JAVA_INT, parameters)))
+        .orElse(null);
+  }
+
+  /** It does not wait for the device, and so leaves a write error for the next sync to report. */
+  static boolean startWriteBack(Path file, long position, long sizeBytes) {
+    return call(
+        SYNC_FILE_RANGE,
+        file,
+        (it, fd) -> (int) it.invokeExact(fd, position, sizeBytes, SYNC_FILE_RANGE_WRITE));
+  }
+
+  static boolean allocate(Path file, long position, long sizeBytes) {
+    return call(FALLOCATE, file, (it, fd) -> (int) it.invokeExact(fd, 0, position, sizeBytes));
+  }
+
+  private interface Call {
+    int make(MethodHandle function, int descriptor) throws Throwable;
+  }
+
+  private static boolean call(@Nullable MethodHandle function, Path file, Call call) {
+    if (function == null || OPEN == null || CLOSE == null) {
+      return false;
+    }
+    try (Arena arena = Arena.ofConfined()) {
+      int descriptor =
+          (int) OPEN.invokeExact(arena.allocateFrom(file.toString()), WRITE_ONLY_CLOSE_ON_EXEC);
+      if (descriptor < 0) {
+        return false;
+      }
+      int result = call.make(function, descriptor);
+      int ignored = (int) CLOSE.invokeExact(descriptor);
+      return result == 0;
+    } catch (Throwable e) {
+      throw new IllegalStateException("A system call for " + file + " can't be made", e);
+    }
+  }
+}

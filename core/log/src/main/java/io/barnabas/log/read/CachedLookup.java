@@ -1,0 +1,60 @@
+package io.barnabas.log.read;
+
+import io.barnabas.environment.FileCache;
+import io.barnabas.environment.VolumeFile;
+import io.barnabas.log.segment.BatchScanner;
+import io.barnabas.log.segment.IndexFile;
+import io.barnabas.log.segment.OffsetIndex;
+import io.barnabas.record.RecordBatch;
+import java.io.IOException;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Answers a look-up from verified pages of the page cache. That needs no device, so a shard may do
+ * it, and the batches need no check. Whatever is unusual is left to {@link SegmentLookup}.
+ */
+record CachedLookup(SegmentLookup question, VolumeFile log) {
+  /** For the batches between an index entry and the one that is wanted. */
+  private static final int LEAD_BYTES = 64 << 10;
+
+  /**
+   * Null where the page cache can't tell.
+   *
+   * @param index the offset index's file, null unless it is open
+   */
+  @Nullable SegmentSpan find(@Nullable VolumeFile index) {
+    try {
+      long from = question.indexPosition();
+      if (from == OffsetIndex.ASK_FILE && index != null) {
+        from =
+            IndexFile.cachedFloorPosition(
+                index, question.paths(), question.maxIndexEntries(), question.request().offset());
+      }
+      return findFrom(from);
+    } catch (IOException e) {
+      return null;
+    }
+  }
+
+  @Nullable SegmentSpan findFrom(long from) throws IOException {
+    ReadRequest request = question.request();
+    FileCache cache = log.cache();
+    long wantedEnd = from + 2L * request.maxBytes() + LEAD_BYTES;
+    long limit = Math.min(Math.min(wantedEnd, question.fileBytes()), cache.verifiedEnd(from));
+    if (from < 0 || !cache.isVerified(from, limit)) {
+      return null;
+    }
+    BatchScanner scanner = new BatchScanner(log, from, limit);
+    RecordBatch first = SegmentLookup.scanHolding(scanner, request.offset());
+    if (first == null
+        || first.baseOffset() > request.offset()
+        || first.lastOffset() >= request.upperBoundOffset()) {
+      return null;
+    }
+    long start = scanner.position();
+    int firstBytes = first.sizeBytes();
+    return Math.min(start + request.maxBytes(), question.fileBytes()) > limit
+        ? null
+        : new SegmentSpan(start, firstBytes, question.end(start, scanner)).endingBy(limit);
+  }
+}
