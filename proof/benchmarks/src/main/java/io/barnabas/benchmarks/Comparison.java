@@ -5,6 +5,7 @@ import io.barnabas.benchmarks.row.Row;
 import io.barnabas.benchmarks.row.Session;
 import io.barnabas.benchmarks.server.BrokerProcess;
 import io.barnabas.benchmarks.server.Contestant;
+import io.barnabas.benchmarks.server.DeviceFigures;
 import io.barnabas.benchmarks.server.Profiler;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -45,5 +46,7 @@ record Comparison(
         row.measure(session);
       }
     }
+    BrokerProcess.writeBackDirtyPages(data);
+    DeviceFigures.awaitIdle(data);
   }
 }

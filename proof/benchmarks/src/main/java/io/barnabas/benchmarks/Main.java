@@ -2,6 +2,8 @@ package io.barnabas.benchmarks;
 
 import io.barnabas.benchmarks.report.MachineFacts;
 import io.barnabas.benchmarks.report.MarkdownTable;
+import io.barnabas.benchmarks.report.Metric;
+import io.barnabas.benchmarks.report.RatioChart;
 import io.barnabas.benchmarks.report.Results;
 import io.barnabas.benchmarks.row.Row;
 import io.barnabas.benchmarks.row.Rows;
@@ -37,9 +39,28 @@ import picocli.CommandLine.ParameterException;
     sortOptions = false)
 public final class Main implements Callable<Integer> {
   private static final Duration QUICK = Duration.ofSeconds(3);
+  private static final List<Metric> CHARTED =
+      List.of(
+          Metric.PRODUCER_TOOL,
+          Metric.CONSUMER_TOOL,
+          Metric.FRESH,
+          Metric.FRESH_LARGE,
+          Metric.UNCACHED,
+          Metric.FETCH,
+          Metric.JOURNAL_MANY,
+          Metric.LARGE,
+          Metric.MEDIUM,
+          Metric.SMALL,
+          Metric.PIPELINED);
 
   @Option(names = "--quick", description = "One round of windows of 3 seconds.")
   private boolean quick;
+
+  @Option(
+      names = "--headline",
+      description =
+          "The table of docs/benchmarks.md, for all four brokers. Its chart goes to proof/benchmarks/target/benchmarks.svg.")
+  private boolean isHeadline;
 
   @Option(
       names = "--ordinary-disk",
@@ -126,6 +147,9 @@ public final class Main implements Callable<Integer> {
     if (isOrdinaryDisk) {
       brokers = List.of("kafka", "kafka-sync", "barnabas");
     }
+    if (isHeadline) {
+      brokers = List.of("kafka", "kafka-sync", "barnabas", "barnabas-pagecache");
+    }
     List<Contestant> contestants = contestants(target);
     try {
       for (Part part : parts()) {
@@ -140,6 +164,11 @@ public final class Main implements Callable<Integer> {
     double stolen = MachineFacts.Ticks.now().stolenShareSince(before);
     System.out.printf(Locale.ROOT, "%s- steal time %.0f %%%n%n", facts, 100 * stolen);
     System.out.println(table(contestants, results).render());
+    if (isHeadline) {
+      Files.writeString(
+          target.resolve("benchmarks.svg"),
+          new RatioChart(results, CHARTED, Contestant.APACHE_KAFKA, Contestant.BARNABAS).render());
+    }
     System.out.println("The load generator's share of one core, at most:");
     results
         .generatorShares()
@@ -153,6 +182,9 @@ public final class Main implements Callable<Integer> {
 
   private List<Part> parts() {
     int count = quick ? 1 : rounds;
+    if (isHeadline && (isOrdinaryDisk || !only.isEmpty())) {
+      throw new ParameterException(new CommandLine(this), "--headline chooses its rows itself");
+    }
     if (!isOrdinaryDisk) {
       return List.of(new Part(rows(), count));
     }
@@ -202,10 +234,15 @@ public final class Main implements Callable<Integer> {
 
   private List<Row> rows() {
     Rows all = new Rows(coldGigabytes, restartGigabytes);
-    if (only.isEmpty()) {
+    if (only.isEmpty() && !isHeadline) {
       return all.everyday();
     }
     Map<String, Row> known = all.all().stream().collect(Collectors.toMap(Row::name, row -> row));
+    if (isHeadline) {
+      return Rows.HEADLINE.stream()
+          .map(name -> known(known.get(name), "--headline", name))
+          .toList();
+    }
     only.forEach(name -> known(known.get(name), "--only", name));
     return all.all().stream().filter(row -> only.contains(row.name())).toList();
   }

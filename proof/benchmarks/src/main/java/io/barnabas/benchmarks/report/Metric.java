@@ -6,6 +6,18 @@ import java.util.List;
 
 /** The figures of the table, in its order. A GB is 10^9 bytes, an MB 10^6. */
 public enum Metric {
+  PRODUCER_TOOL(
+      "kafka-producer-perf-test, 1 GB of 1 KB records", "MB/s", 0, Kind.AT_LEAST_TIMES, 1.2),
+  CONSUMER_TOOL(
+      "kafka-consumer-perf-test, the same just written", "MB/s", 0, Kind.AT_LEAST_TIMES, 1.1),
+  CONSUMER_TOOL_READ("… read from the device", "MB", 0, Kind.NONE, 0),
+  FRESH("first fetch of 1 GB just written", "MB/s", 0, Kind.AT_LEAST_TIMES, 1.25),
+  FRESH_READ("… device bytes read per stored byte", "B/B", 2, Kind.NONE, 0),
+  FRESH_LARGE(
+      "first fetch of 3 GB just written, 2 connections", "MB/s", 0, Kind.AT_LEAST_TIMES, 1.25),
+  FRESH_LARGE_READ("… device bytes read per stored byte", "B/B", 2, Kind.NONE, 0),
+  UNCACHED("fetch of 1 GB that is in no cache, 2 connections", "MB/s", 0, Kind.AT_LEAST_TIMES, 1),
+  UNCACHED_READ("… device bytes read per stored byte", "B/B", 2, Kind.NONE, 0),
   BATCHES(
       "produce, 160 × 100 B per batch, 6 partitions, 4 connections, 5 in flight, acks=all",
       "records/s",
@@ -27,9 +39,8 @@ public enum Metric {
   SINGLES_4(
       "produce, 1 × 100 B, 4 connections, 20 in flight", "requests/s", 0, Kind.AT_LEAST_TIMES, 3),
   BATCHES_CPU("broker CPU per GB produced in batches", "s/GB", 2, Kind.AT_MOST_TIMES, 0.25),
-  FETCH(
-      "fetch of the same data, 1 MB per fetch, 4 connections", "MB/s", 0, Kind.AT_LEAST_TIMES, 1.2),
-  FETCH_CPU("broker CPU per GB fetched", "s/GB", 2, Kind.NONE, 0),
+  FETCH("fetch from the page cache, 4 connections", "MB/s", 0, Kind.AT_LEAST_TIMES, 1.3),
+  FETCH_CPU("… broker CPU", "s/GB", 2, Kind.AT_MOST_TIMES, 0.6),
   TLS_PRODUCE("produce in batches over TLS", "records/s", 0, Kind.NONE, 0),
   TLS_PRODUCE_CPU("broker CPU per GB produced over TLS", "s/GB", 2, Kind.AT_MOST_TIMES, 0.67),
   TLS_FETCH("fetch over TLS", "MB/s", 0, Kind.NONE, 0),
@@ -152,18 +163,10 @@ public enum Metric {
       new Target(
           Kind.AT_LEAST_TIMES, 0.6, new Yardstick.OtherFigure(DISK_GROWN, "a growing file"))),
   JOURNAL_MANY(
-      "produce, 10 × 100 B per batch, 200 partitions on 200 connections, 5 in flight, acks=all",
-      "records/s",
-      0,
-      new Target(Kind.AT_LEAST_TIMES, 3),
-      new Target(Kind.AT_LEAST_TIMES, 20, Brokers.SYNCING)),
+      "produce, 200 partitions on 200 connections", "records/s", 0, Kind.AT_LEAST_TIMES, 1.5),
   DISK_WRITES("the disk itself: 4 GB written, 1 MB at a time", "MB/s", 0, Kind.NONE, 0),
   DISK_READS("the disk itself: the same read", "MB/s", 0, Kind.NONE, 0),
-  LARGE(
-      "produce, 1 MB batches",
-      "MB/s",
-      0,
-      new Target(Kind.AT_LEAST_TIMES, 0.8, new Yardstick.OtherFigure(DISK_WRITES, "the disk"))),
+  LARGE("produce, 1 MB batches", "MB/s", 0, Kind.AT_LEAST_TIMES, 1),
   LARGE_AMPLIFICATION("… device bytes per acknowledged byte", "B/B", 2, Kind.AT_MOST, 1.15),
   LARGE_WRITES("… device writes", "1/s", 0, Kind.NONE, 0),
   DISK_BEYOND("the disk itself: 1.2 × the memory written, once", "MB/s", 0, Kind.NONE, 0),
@@ -172,13 +175,13 @@ public enum Metric {
       "MB/s",
       0,
       new Target(Kind.AT_LEAST_TIMES, 0.8, new Yardstick.OtherFigure(DISK_BEYOND, "the disk"))),
-  MEDIUM("produce, 160 × 100 B batches", "records/s", 0, Kind.AT_LEAST_TIMES, 2),
+  MEDIUM("produce, 16 KB batches of 160 records", "records/s", 0, Kind.AT_LEAST_TIMES, 1.5),
   MEDIUM_AMPLIFICATION("… device bytes per acknowledged byte", "B/B", 2, Kind.NONE, 0),
   MEDIUM_WRITES("… device writes", "1/s", 0, Kind.NONE, 0),
-  SMALL("produce, single records, 32 connections", "requests/s", 0, Kind.AT_LEAST_TIMES, 1.5),
+  SMALL("produce, single records, 32 connections", "requests/s", 0, Kind.AT_LEAST_TIMES, 2),
   SMALL_AMPLIFICATION("… device bytes per acknowledged byte", "B/B", 2, Kind.NONE, 0),
   SMALL_WRITES("… device writes", "1/s", 0, Kind.NONE, 0),
-  PIPELINED("produce, single records, pipelined", "requests/s", 0, Kind.AT_LEAST_TIMES, 5),
+  PIPELINED("produce, single records, pipelined", "requests/s", 0, Kind.AT_LEAST_TIMES, 6),
   ZERO_FILL("zeros written to journal files in all of these", "MB", 0, Kind.NONE, 0),
   CATCH_UP(
       "first read of 4 GB produced a moment ago",
@@ -262,8 +265,7 @@ public enum Metric {
 
   /** The brokers that some targets are about. */
   private static final class Brokers {
-    static final Yardstick SYNCING =
-        new Yardstick.OtherBroker(Contestant.KAFKA_SYNCING, "syncing Kafka");
+
     static final Yardstick OWN_PAGECACHE =
         new Yardstick.OtherBroker(Contestant.BARNABAS_PAGECACHE, "own pagecache");
   }

@@ -118,6 +118,34 @@ public record Rows(int coldGigabytes, int restartGigabytes) {
           new BacklogRow(CATCH_UP_GIGABYTES * GIGABYTE),
           new TailLatencyRow());
 
+  /**
+   * What a new user measures first. Gigabytes come late, as a virtual disk stays busy after them.
+   */
+  public static final List<String> HEADLINE =
+      List.of(
+          "start",
+          "memory-idle",
+          "warm-up",
+          "quiet-p99",
+          "singles",
+          "singles-pipelined",
+          "journal-200",
+          "perf-tools",
+          "batches-16kb",
+          "fetch",
+          "fresh-1gb",
+          "batches-1mb",
+          "fresh-3gb",
+          "uncached");
+
+  private static final List<Row> FIRST_READS =
+      List.of(
+          new PerfToolsRow(),
+          new FirstReadRow("fresh-1gb", GIGABYTE, 1, false, Metric.FRESH, Metric.FRESH_READ),
+          new FirstReadRow(
+              "fresh-3gb", 3 * GIGABYTE, 2, false, Metric.FRESH_LARGE, Metric.FRESH_LARGE_READ),
+          new FirstReadRow("uncached", GIGABYTE, 2, true, Metric.UNCACHED, Metric.UNCACHED_READ));
+
   /** Apart from the others, whose data would not leave it enough disk. */
   public static final Row CLIENTS = new ClientsRow();
 
@@ -144,7 +172,13 @@ public record Rows(int coldGigabytes, int restartGigabytes) {
             new ClusterRow(),
             new ManyPartitionsRow("partitions-20000", 2, 10_000));
     return Stream.of(
-            EVERYDAY, ENCRYPTED, DURABLE, ORDINARY_DISK, List.of(CLIENTS, BEYOND_MEMORY), restarts)
+            EVERYDAY,
+            ENCRYPTED,
+            DURABLE,
+            ORDINARY_DISK,
+            FIRST_READS,
+            List.of(CLIENTS, BEYOND_MEMORY),
+            restarts)
         .flatMap(List::stream)
         .toList();
   }

@@ -152,7 +152,7 @@ public final class BrokerProcess implements AutoCloseable {
   }
 
   /** Runs a command that ends by itself; throws with what it printed if it fails. */
-  static void runToEnd(List<String> command, Path output) throws IOException {
+  public static void runToEnd(List<String> command, Path output) throws IOException {
     Process process =
         new ProcessBuilder(command)
             .redirectErrorStream(true)

@@ -4,6 +4,8 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 
 /**
  * What the block device under a folder has written so far, by Linux's own count. That includes the
@@ -13,6 +15,20 @@ public record DeviceFigures(long writes, long writtenBytes) {
   private static final int WRITES = 4;
   private static final int WRITTEN_SECTORS = 6;
   private static final int SECTOR_BYTES = 512;
+  private static final int IDLE_WRITES = 20;
+
+  /** Waits until the device writes next to nothing for a second, for ten seconds at most. */
+  public static void awaitIdle(Path folder) throws IOException {
+    long before = -IDLE_WRITES;
+    for (int second = 0; second < 10; second++) {
+      long writes = under(folder).map(DeviceFigures::writes).orElse(before);
+      if (writes - before < IDLE_WRITES) {
+        return;
+      }
+      before = writes;
+      LockSupport.parkNanos(TimeUnit.SECONDS.toNanos(1));
+    }
+  }
 
   /** Empty where no device has the folder, as in an overlay. */
   public static Optional<DeviceFigures> under(Path folder) throws IOException {

@@ -50,6 +50,14 @@ public final class ProcessFigures {
     return residentBytes(Files.readString(folder.resolve("status")));
   }
 
+  /** What it has made the device read so far, read-ahead included. */
+  public long deviceBytesRead() throws IOException {
+    try (Stream<String> lines = Files.lines(folder.resolve("io"))) {
+      String line = lines.filter(it -> it.startsWith("read_bytes:")).findFirst().orElseThrow();
+      return Long.parseLong(line.replaceAll("\\D", ""));
+    }
+  }
+
   /** How many files and sockets it has open. */
   public long openFiles() throws IOException {
     try (Stream<Path> descriptors = Files.list(folder.resolve("fd"))) {

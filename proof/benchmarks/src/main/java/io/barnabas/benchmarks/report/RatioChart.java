@@ -1,0 +1,61 @@
+package io.barnabas.benchmarks.report;
+
+import java.util.List;
+import java.util.Locale;
+
+/** Draws our rates as multiples of another broker's, a bar for each metric, as SVG. */
+public record RatioChart(Results results, List<Metric> metrics, String theirs, String ours) {
+  private static final int WIDTH = 860;
+  private static final int LABEL_WIDTH = 420;
+  private static final int BARS_WIDTH = 380;
+  private static final int ROW_HEIGHT = 26;
+  private static final int TOP = 34;
+
+  public String render() {
+    double most = Math.max(1, metrics.stream().mapToDouble(this::ratio).max().orElse(1));
+    int bottom = TOP + ROW_HEIGHT * metrics.size();
+    StringBuilder svg = new StringBuilder();
+    svg.append(
+        line(
+            "<svg xmlns='http://www.w3.org/2000/svg' viewBox='0 0 %d %d' font-family='sans-serif'"
+                + " font-size='13'><rect width='100%%' height='100%%' fill='white'/>",
+            WIDTH, bottom + 8));
+    int y = TOP;
+    for (Metric metric : metrics) {
+      double width = BARS_WIDTH * ratio(metric) / most;
+      svg.append(
+          line(
+              "<text x='%d' y='%d' text-anchor='end'>%s</text>"
+                  + "<rect x='%d' y='%d' width='%.0f' height='18' fill='%s'/>"
+                  + "<text x='%.0f' y='%d'>%.2f</text>",
+              LABEL_WIDTH - 8,
+              y + 14,
+              metric.title(),
+              LABEL_WIDTH,
+              y,
+              width,
+              ratio(metric) < 1 ? "#c9772b" : "#2f6fad",
+              LABEL_WIDTH + Math.max(width, BARS_WIDTH / most) + 6,
+              y + 14,
+              ratio(metric)));
+      y += ROW_HEIGHT;
+    }
+    double even = LABEL_WIDTH + BARS_WIDTH / most;
+    svg.append(line("<path d='M%.0f %dV%d' stroke='black'/>", even, TOP - 8, bottom));
+    return svg.append(
+            line(
+                "<text x='%.0f' y='%d' text-anchor='middle'>%s = 1</text></svg>",
+                even, TOP - 14, theirs))
+        .toString();
+  }
+
+  private double ratio(Metric metric) {
+    return results.median(metric, ours).orElseThrow()
+        / results.median(metric, theirs).orElseThrow();
+  }
+
+  @SuppressWarnings("AnnotateFormatMethod")
+  private static String line(String format, Object... values) {
+    return String.format(Locale.ROOT, format, values) + "\n";
+  }
+}

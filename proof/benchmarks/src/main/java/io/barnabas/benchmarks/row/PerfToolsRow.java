@@ -1,0 +1,72 @@
+package io.barnabas.benchmarks.row;
+
+import io.barnabas.benchmarks.report.Metric;
+import io.barnabas.benchmarks.server.BrokerProcess;
+import io.barnabas.benchmarks.wire.AdminConnection;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** Runs Kafka's own two performance tools with their defaults, on a gigabyte of 1 KB records. */
+record PerfToolsRow() implements Row {
+  private static final int RECORDS = 1_000_000;
+  private static final int RECORD_BYTES = 1024;
+
+  /** The tools count in MiB. */
+  private static final double MB_PER_MIB = 1.048576;
+
+  private static final Pattern PRODUCED =
+      Pattern.compile("(?m)^" + RECORDS + " records sent, [\\d.]+ records/sec \\(([\\d.]+) MB/sec");
+
+  /** The ninth column leaves out the time that the group takes to form. */
+  private static final Pattern CONSUMED =
+      Pattern.compile("(?m)^\\d{4}-(?:[^,]*, ){4}" + RECORDS + ", (?:[^,]*, ){3}([\\d.]+),");
+
+  @Override
+  public String name() {
+    return "perf-tools";
+  }
+
+  @Override
+  public void measure(Session session) throws IOException {
+    try (AdminConnection admin = session.admin()) {
+      admin.createTopic(name(), ProduceRow.PARTITIONS);
+      admin.awaitReady(name(), ProduceRow.PARTITIONS);
+    }
+    String records = " --num-records " + RECORDS;
+    String producing = "ProducerPerformance --throughput -1 --record-size " + RECORD_BYTES;
+    session.record(Metric.PRODUCER_TOOL, run(session, producing + records, PRODUCED));
+    long readBefore = session.broker().figures().deviceBytesRead();
+    session.record(Metric.CONSUMER_TOOL, run(session, "ConsumerPerformance" + records, CONSUMED));
+    session.record(
+        Metric.CONSUMER_TOOL_READ,
+        (session.broker().figures().deviceBytesRead() - readBefore) / 1e6);
+  }
+
+  private double run(Session session, String tool, Pattern rate) throws IOException {
+    List<String> command =
+        new ArrayList<>(
+            List.of(
+                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "-Xmx512M",
+                "-XX:+UseG1GC",
+                "-Duser.language=en",
+                "-cp",
+                session.data().resolveSibling("kafka/libs/*").toString()));
+    String server = " --bootstrap-server localhost:" + session.broker().address().getPort();
+    command.addAll(
+        List.of(("org.apache.kafka.tools." + tool + " --topic " + name() + server).split(" ")));
+    Path output = session.broker().folder().resolve("tool.out");
+    BrokerProcess.runToEnd(command, output);
+    String printed = Files.readString(output);
+    Matcher found = rate.matcher(printed);
+    if (!found.find()) {
+      throw new IOException(tool + " has not handled all records: " + printed);
+    }
+    return Double.parseDouble(found.group(1)) * MB_PER_MIB;
+  }
+}
