@@ -3,11 +3,19 @@ package io.barnabas.tidy;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.sun.net.httpserver.HttpsConfigurator;
+import com.sun.net.httpserver.HttpsServer;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.nio.file.Path;
+import java.security.KeyStore;
 import java.util.Map;
 import java.util.Set;
+import javax.net.ssl.KeyManagerFactory;
+import javax.net.ssl.SSLContext;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -16,7 +24,7 @@ class ToolchainTest {
   private static final String LAY_OUT =
       """
       mkdir -p bin build path maven/bin
-      cp "$CHECKOUT/mvnw" .; cp "$CHECKOUT/bin/select-jdk" bin; cp -r "$CHECKOUT/build/toolchain" build
+      cp "$CHECKOUT/mvnw" .; cp "$CHECKOUT"/bin/select-* bin; cp -r "$CHECKOUT/build/toolchain" build
       for program in cut dirname grep gzip ln mkdir mktemp rm sha256sum tar uname "$JAVA_HOME/bin/java"; do
         ln -s "$(command -v "$program")" path
       done
@@ -24,6 +32,30 @@ class ToolchainTest {
       tar -czf maven.tgz maven
       echo "maven any $(sha256sum < maven.tgz | cut -d ' ' -f 1) file://$PWD/maven.tgz" > build/toolchain/pins
       """;
+
+  /** A JDK of links to this one. Its home is the link that fetch makes. */
+  private static final String PIN_JDK =
+      """
+      cp -Rs "$JAVA_HOME" jdk; rm jdk/bin/java; ln -s "$CHECKOUT/edge" .
+      printf '#!/bin/sh\\nexec "%s" -XX:TieredStopAtLevel=1 "-Djava.home=${0%%/bin/java}" "$@"\\n' "$JAVA_HOME/bin/java" > jdk/bin/java
+      chmod +x jdk/bin/java; tar -czf jdk.tgz jdk
+      echo "jdk any $(sha256sum < jdk.tgz | cut -d ' ' -f 1) file://$PWD/jdk.tgz" > build/toolchain/pins
+      """;
+
+  /** Writes where conda's clients do by default, unless their variables say otherwise. */
+  private static final String CONDA =
+      """
+      cat > path/micromamba <<'END'
+      #!/bin/sh
+      while [ "$1" != --prefix ]; do shift; done
+      mkdir -p "$2/opt" "${CONDA_PKGS_DIRS:-$HOME/pkgs}/maven" "${MAMBA_ROOT_PREFIX:-$HOME/mamba}" "$XDG_CACHE_HOME/mamba"
+      [ "${CONDA_REGISTER_ENVS:-}" = false ] || mkdir -p "$HOME/.conda"
+      tar -zxf maven.tgz -C "$2/opt"
+      END
+      chmod +x path/micromamba; mkdir home
+      echo "maven any 0 file://$PWD/gone.tgz maven=3" > build/toolchain/pins
+      """;
+
   private static final String MVNW = "PATH=$PWD/path ./mvnw verify";
 
   @TempDir Path folder;
@@ -36,7 +68,7 @@ class ToolchainTest {
   /** JUnit would warn of each link. */
   @AfterEach
   void removeLinks() throws Exception {
-    shell(0, "rm -r path");
+    shell(0, "find . -type l -delete");
   }
 
   @Test
@@ -61,6 +93,54 @@ class ToolchainTest {
   void downloadsCanBeForbidden() throws Exception {
     assertThat(shell(1, "BARNABAS_NO_DOWNLOAD=1 " + MVNW)).contains("Put mvn on the PATH");
     assertThat(folder.resolve("my cache")).doesNotExist();
+  }
+
+  @Test
+  void condaLeavesNothingButTheTool() throws Exception {
+    assertThat(shell(0, CONDA + "HOME=$PWD/home " + MVNW)).endsWith("Maven runs verify\n");
+    assertThat(folder.resolve("home")).isEmptyDirectory();
+    assertThat(shell(0, "ls 'my cache' 'my cache'/barnabas/maven-0.*/ | grep -v : | xargs"))
+        .isEqualTo("barnabas conda\n");
+  }
+
+  @Test
+  @Tag("long")
+  void aFetchedJdkTrustsWhatTheSystemTrustsNow() throws Exception {
+    shell(0, PIN_JDK);
+    HttpsServer server = serveWithPrivateCertificate();
+    try {
+      String download =
+          "\"$(SSL_CERT_FILE=system.pem build/toolchain/fetch jdk)/bin/java\" build/toolchain/Download.java https://localhost:%d/ got"
+              .formatted(server.getAddress().getPort());
+      assertThat(shell(1, "touch system.pem; " + download)).contains("PKIX path building failed");
+
+      String broken = "# Café\n-----BEGIN CERTIFICATE-----\nAAAA\n-----END CERTIFICATE-----";
+      assertThat(shell(0, "echo '" + broken + "' | cat - private.pem > system.pem; " + download))
+          .contains("Skipping certificate 1 of system.pem");
+      assertThat(folder.resolve("got")).exists();
+    } finally {
+      server.stop(0);
+    }
+  }
+
+  private HttpsServer serveWithPrivateCertificate() throws Exception {
+    shell(
+        0,
+        """
+        keytool() { "$JAVA_HOME/bin/keytool" -J-XX:TieredStopAtLevel=1 -keystore keys -storepass secret "$@"; }
+        keytool -genkeypair -keyalg EC -dname CN=localhost; keytool -exportcert -rfc -file private.pem
+        """);
+    char[] password = "secret".toCharArray();
+    KeyManagerFactory keys = KeyManagerFactory.getInstance("PKIX");
+    keys.init(KeyStore.getInstance(folder.resolve("keys").toFile(), password), password);
+    SSLContext tls = SSLContext.getInstance("TLS");
+    tls.init(keys.getKeyManagers(), null, null);
+    HttpsServer server =
+        HttpsServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+    server.setHttpsConfigurator(new HttpsConfigurator(tls));
+    server.createContext("/", exchange -> exchange.sendResponseHeaders(200, -1));
+    server.start();
+    return server;
   }
 
   private String shell(int exitCode, String script) throws Exception {

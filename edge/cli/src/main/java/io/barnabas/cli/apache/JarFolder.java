@@ -12,6 +12,7 @@ import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.security.GeneralSecurityException;
 import java.time.Duration;
 import java.util.List;
 import java.util.UUID;
@@ -19,6 +20,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Keeps jars in a folder, and fetches those that are missing. A jar gets its name only after its
@@ -30,14 +32,17 @@ final class JarFolder {
 
   private final Path folder;
   private final List<URI> repositories;
+  private final @Nullable Path certificates;
 
   /**
    * @param repositories Maven repositories, each ending in a slash; the first that has a jar gives
    *     it
+   * @param certificates a PEM file of authorities to trust beside the JVM's own
    */
-  JarFolder(Path folder, List<URI> repositories) {
+  JarFolder(Path folder, List<URI> repositories, @Nullable Path certificates) {
     this.folder = folder;
     this.repositories = repositories;
+    this.certificates = certificates;
   }
 
   /** Fetches what is missing, and tells of it. */
@@ -48,7 +53,7 @@ final class JarFolder {
     }
     Files.createDirectories(folder);
     progress.printf("Fetching %d jars of Apache Kafka (first use only)", missing.size());
-    try (HttpClient client = HttpClient.newBuilder().followRedirects(Redirect.NORMAL).build();
+    try (HttpClient client = client();
         ExecutorService threads = Executors.newFixedThreadPool(DOWNLOADS_AT_ONCE)) {
       List<Future<Path>> downloads =
           missing.stream().map(jar -> threads.submit(() -> fetch(client, jar))).toList();
@@ -63,6 +68,16 @@ final class JarFolder {
       } finally {
         progress.println();
       }
+    }
+  }
+
+  private HttpClient client() throws IOException {
+    HttpClient.Builder client = HttpClient.newBuilder().followRedirects(Redirect.NORMAL);
+    try {
+      return (certificates == null ? client : client.sslContext(SystemTrust.context(certificates)))
+          .build();
+    } catch (GeneralSecurityException e) {
+      throw new UsageException("can't use the certificates in " + certificates + ": " + e);
     }
   }
 

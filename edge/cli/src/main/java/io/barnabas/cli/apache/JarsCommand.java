@@ -12,7 +12,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** Prints the class path of Apache Kafka's own programs, after fetching what it lacks. */
@@ -28,6 +30,12 @@ public final class JarsCommand implements Callable<Integer> {
   @Parameters(paramLabel = "FOLDER", description = "Where the jars are kept.")
   private Path folder = Path.of("");
 
+  @Option(
+      names = "--certificates",
+      paramLabel = "FILE",
+      description = "A PEM file of certificate authorities to trust beside Java's own.")
+  private @Nullable Path certificates;
+
   private JarsCommand(Console console) {
     this.console = console;
   }
@@ -40,7 +48,7 @@ public final class JarsCommand implements Callable<Integer> {
   @Override
   public Integer call() throws IOException, InterruptedException {
     List<Jar> jars = Jar.all();
-    JarFolder kept = new JarFolder(writable(folder), repositories());
+    JarFolder kept = new JarFolder(writable(folder), repositories(), certificates);
     kept.complete(jars, console.err());
     console
         .out()
