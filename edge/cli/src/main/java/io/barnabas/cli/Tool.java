@@ -44,6 +44,13 @@ public final class Tool {
       return line.execute(ZooKeeperOption.replaced(List.of(arguments)).toArray(String[]::new));
     } catch (UsageException e) {
       return usageError(console, line, e);
+    } catch (OutOfMemoryError e) {
+      console
+          .err()
+          .printf(
+              "%s: out of memory with a heap of %d MB (%s). Give it more with KAFKA_HEAP_OPTS=-Xmx...%n",
+              line.getCommandName(), Runtime.getRuntime().maxMemory() >> 20, e.getMessage());
+      return FAILED;
     }
   }
 

@@ -3,9 +3,13 @@ package io.barnabas.cli.performance;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.barnabas.cli.UsageException;
+import io.barnabas.environment.text.UserLines;
 import io.barnabas.environment.text.UserText;
+import java.io.FileInputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.regex.Pattern;
@@ -42,15 +46,7 @@ interface Payloads {
    */
   static Payloads ofFile(Path file, String delimiter) {
     try {
-      List<byte[]> pieces =
-          Pattern.compile(Pattern.quote(delimiter))
-              .splitAsStream(
-                  delimiter.equals("\n")
-                      ? UserText.read(file)
-                      : UserText.decodeKeepingLineEnds(UserText.bytes(file), file.toString()))
-              .filter(piece -> !piece.isEmpty())
-              .map(piece -> piece.getBytes(UTF_8))
-              .toList();
+      List<byte[]> pieces = delimiter.equals("\n") ? lines(file) : split(file, delimiter);
       if (pieces.isEmpty()) {
         throw new UsageException(file + " is empty: there is nothing to send");
       }
@@ -59,5 +55,27 @@ interface Payloads {
     } catch (IOException e) {
       throw new UsageException("can't read the payload file " + e.getMessage());
     }
+  }
+
+  /** Streamed, so that the file may be nearly as large as the heap. */
+  private static List<byte[]> lines(Path file) throws IOException {
+    List<byte[]> lines = new ArrayList<>();
+    try (InputStream in = new FileInputStream(file.toFile())) {
+      UserLines text = new UserLines(in, file.toString());
+      for (String line = text.next(); line != null; line = text.next()) {
+        if (!line.isEmpty()) {
+          lines.add(line.getBytes(UTF_8));
+        }
+      }
+    }
+    return lines;
+  }
+
+  private static List<byte[]> split(Path file, String delimiter) throws IOException {
+    return Pattern.compile(Pattern.quote(delimiter))
+        .splitAsStream(UserText.decodeKeepingLineEnds(UserText.bytes(file), file.toString()))
+        .filter(piece -> !piece.isEmpty())
+        .map(piece -> piece.getBytes(UTF_8))
+        .toList();
   }
 }
