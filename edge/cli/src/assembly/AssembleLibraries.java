@@ -47,6 +47,7 @@ final class AssembleLibraries {
     Path to = Path.of(arguments[1]);
     assemble(from.resolve("zookeeper"), to.resolve("zookeeper"), zooKeeper(from), licences);
     assemble(from, to, jars, licences);
+    NativeLibraries.unpack(jars.stream().map(to::resolve).toList(), to.resolve("native"));
     Files.writeString(to.resolve("class-path"), String.join(":", jars) + "\n");
   }
 
@@ -94,10 +95,14 @@ final class AssembleLibraries {
         && Files.getLastModifiedTime(jar).compareTo(Files.getLastModifiedTime(present)) <= 0) {
       return;
     }
-    byte[] fitted = fitted(jar);
-    if (!Files.exists(present) || !Arrays.equals(Files.readAllBytes(present), fitted)) {
-      Path whole = Files.write(to.resolve("part"), fitted);
-      Files.move(whole, present, StandardCopyOption.ATOMIC_MOVE);
+    replace(present, fitted(jar));
+  }
+
+  /** Only if it differs, and never in place: a running broker may have the file open. */
+  static void replace(Path file, byte[] content) throws IOException {
+    if (!Files.exists(file) || !Arrays.equals(Files.readAllBytes(file), content)) {
+      Path whole = Files.write(file.resolveSibling("part"), content);
+      Files.move(whole, file, StandardCopyOption.ATOMIC_MOVE);
     }
   }
 
