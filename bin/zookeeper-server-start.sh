@@ -21,19 +21,35 @@ config=$(readlink -f "$1")
 # A dataDir without a slash in front is in the installation, wherever the script is called from.
 cd "$root" || exit 1
 data=$(setting "$config" dataDir)
+opened=
 if [ -n "$(setting "$config" 'server[.][0-9]+')" ]; then
   id=$(text_of "$data/myid" 2> /dev/null | awk 'NF { print $1; exit }')
   if [ -z "$(setting "$config" "server[.]${id:-none}")" ]; then
     echo "$data/myid says '$id', and $config has no line server.$id=. Change one of the two." >&2
     exit 1
   fi
-  if [ "$(setting "$config" clientPortAddress)" = 127.0.0.1 ]; then
-    echo "Note: only this machine reaches this server. For brokers elsewhere, remove clientPortAddress from $config." >&2
+  if [ "$(setting "$config" clientPortAddress)" = 127.0.0.1 ] &&
+    ! setting "$config" "server[.]$id" | grep -Eiq '^(localhost|127[.0-9]+|\[::1]):'; then
+    opened=$(setting "$config" ensembleClientPortAddress)
+    if [ -z "$opened" ]; then
+      echo "Note: only this machine reaches this server. For brokers elsewhere, remove clientPortAddress from $config." >&2
+    else
+      echo "Note: as a member of an ensemble, this server accepts clients at $opened. It asks them for no password." >&2
+    fi
   fi
   # ZooKeeper takes nothing but digits there.
   if [ "$(head -n 1 "$data/myid" | tr -d '\r' | tr '\000' ' ')" != "$id" ]; then
     echo "$id" > "$data/myid" || exit 1
   fi
+fi
+# ZooKeeper takes the address from its file only, so it gets a copy. With reconfiguration it would save its changes there.
+if [ -n "$opened" ]; then
+  if [ "$(setting "$config" reconfigEnabled)" = true ] ||
+    ! (umask 077 && { text_of "$config" && printf '\nclientPortAddress=%s\n' "$opened"; } > "$(clean_copy_of "$config")"); then
+    echo "ensembleClientPortAddress needs a writable folder, and no reconfigEnabled. Remove clientPortAddress from $config." >&2
+    exit 1
+  fi
+  config=$(clean_copy_of "$config")
 fi
 # ZooKeeper would miss the first line behind a byte order mark, and all of UTF-16.
 case $(first_bytes "$config") in

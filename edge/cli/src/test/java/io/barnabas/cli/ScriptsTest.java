@@ -3,10 +3,13 @@ package io.barnabas.cli;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.StringReader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.Properties;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -49,6 +52,54 @@ class ScriptsTest {
 
     assertThat(sh("bin/zkServer.sh start-foreground")).isEqualTo(text);
     assertThat(id).hasContent("1");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "conf/zoo_sample.cfg, '', 127.0.0.1",
+    "conf/zoo_sample.cfg, server.2=node2:2888:3888, 0.0.0.0",
+    "config/zookeeper.properties, server.2 = [fd00::2]:2888:3888;2181, 0.0.0.0",
+    "conf/zoo_sample.cfg, server.2=127.example.org:2888:3888, 0.0.0.0",
+    "conf/zoo_sample.cfg, server.2=localhost:2888:3888, 127.0.0.1",
+    "conf/zoo_sample.cfg, server.2=127.0.0.2:2888:3888, 127.0.0.1",
+    "conf/zoo_sample.cfg, server.2=[::1]:2888:3888, 127.0.0.1",
+    "conf/zoo_sample.cfg, server.2=node2:2888:3888\\nclientPortAddress=10.0.0.2, 10.0.0.2",
+    "conf/zoo_sample.cfg, server.2=node2:2888:3888\\nensembleClientPortAddress=, 127.0.0.1"
+  })
+  void zooKeeperLeavesLoopbackOnlyInAnEnsembleOfSeveralMachines(
+      String sample, String added, String address) throws Exception {
+    String given =
+        sh(
+            """
+            mkdir -p data/zookeeper; echo 2 > data/zookeeper/myid
+            { cat '%s'; printf '%s'; } > conf/zoo.cfg
+            bin/zkServer.sh start-foreground 2> /dev/null
+            """
+                .formatted(Path.of("../..", sample).toAbsolutePath(), added));
+
+    Properties settings = new Properties();
+    settings.load(new StringReader(given));
+    assertThat(settings).containsEntry("clientPortAddress", address);
+  }
+
+  @Test
+  void aLongStepShowsItsProgressUntilItEnds() throws Exception {
+    String output =
+        sh(
+            """
+            . '%s' 2> /dev/null
+            sleep() { command sleep 0.05; }
+            work() {
+              printf 'Step 1\\nStep 2\\nnoise\\n'
+              timeout 60 sh -c 'until grep -q "Step 2" shown; do sleep 0.05; done'
+              return 3
+            }
+            with_progress log 'Step .*' work 2> shown; echo "ended with $?"
+            wait; tail -n 1 shown
+            """
+                .formatted(Path.of("../../build/archive/progress").toAbsolutePath()));
+
+    assertThat(output).matches("ended with 3\n +\\d+ s: Step 2\n");
   }
 
   @ParameterizedTest

@@ -42,10 +42,17 @@ public final class Rehearsal {
     try {
       failures.addAll(rehearse(server, Path.of(arguments[0])));
     } finally {
+      announce(3, "writing the broker's cache");
       end(broker);
     }
+    announce(4, "writing the tools' cache");
     failures.forEach(System.err::println);
     System.exit(failures.isEmpty() ? 0 : 1);
+  }
+
+  /** build/archive/prepare shows the last such line to whoever waits. */
+  private static void announce(int step, String what) {
+    System.out.printf("Step %d of 4: %s%n", step, what);
   }
 
   private static int freePort() throws IOException {
@@ -62,7 +69,9 @@ public final class Rehearsal {
   }
 
   private static List<String> rehearse(String server, Path folder) {
+    announce(1, "running the tools");
     List<String> failures = new ArrayList<>(new ToolRehearsal(server, folder).run());
+    announce(2, "producing and consuming");
     try (Cluster cluster = new Cluster(ClientConfig.of(server, "rehearsal"))) {
       new Scenes(cluster, Scenes.ENOUGH).play();
     } catch (ClientException e) {

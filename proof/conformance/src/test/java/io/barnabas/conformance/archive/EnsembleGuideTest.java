@@ -60,6 +60,33 @@ class EnsembleGuideTest {
     assertThat(terminal.running()).hasSize(2);
   }
 
+  /** In namespaces of its own, where 10.0.0.N are this machine's. Needs root and iproute2. */
+  @Test
+  void theSampleWithServerLinesIsReachableAtTheirAddresses() {
+    String guide =
+        """
+        ip link set lo up
+        for n in 1 2; do
+          ip address add 10.0.0.$n dev lo; mkdir member$n; echo $n > member$n/myid
+          { cat conf/zoo_sample.cfg; echo dataDir=member$n; echo clientPort=228$n
+            echo server.1=10.0.0.1:2888:3888; echo server.2=10.0.0.2:2888:3888; } > conf/member$n.cfg
+          bin/zkServer.sh start member$n.cfg
+        done
+        until bin/zkServer.sh status member1.cfg; do sleep 1; done
+        bin/zkCli.sh -server 10.0.0.1:2281 create /village near
+        bin/zkCli.sh -server 10.0.0.2:2282 ls /
+        bin/zkServer.sh stop member2.cfg
+        """;
+
+    assertThat(
+            terminal
+                .begin(
+                    "unshare --net --pid --fork --kill-child --mount-proc timeout 200 sh -ec '%s'"
+                        .formatted(guide))
+                .awaitExit(0))
+        .contains("[village, zookeeper]", "STOPPED");
+  }
+
   @Test
   void anIdThatIsNotAmongTheServersIsNamed() {
     assertThat(terminal.refusal("bin/zookeeper-server-start.sh ./zoo4.cfg"))
