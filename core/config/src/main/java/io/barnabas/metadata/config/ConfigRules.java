@@ -124,17 +124,29 @@ public final class ConfigRules {
 
   /** Refuses a file with a setting that can be neither honoured nor safely ignored. */
   static void checkFile(Map<String, String> properties) {
+    List<String> refusals = refusals(properties);
+    if (!refusals.isEmpty()) {
+      throw new InvalidConfigException(refusals.getFirst());
+    }
+  }
+
+  /** A line for each setting in a broker's file that can be neither honoured nor safely ignored. */
+  public static List<String> refusals(Map<String, String> properties) {
+    List<String> refusals = new ArrayList<>();
     new TreeMap<>(properties)
         .forEach(
             (name, value) -> {
-              checkPlugin(name, value);
               ConfigKey key = ConfigTable.BROKER.findPrefixed(name);
-              if (key != null
+              Optional<String> plugin = SecurityPlugins.refusal(name, value);
+              if (plugin.isPresent()) {
+                refusals.add(plugin.get());
+              } else if (key != null
                   && key.stateOf(value) == Support.State.REFUSED
                   && !ConfigWarnings.isLeftOver(name, properties)) {
-                throw key.unsupported();
+                refusals.add(String.valueOf(key.unsupported().getMessage()));
               }
             });
+    return refusals;
   }
 
   private static void checkPlugin(String name, String value) {

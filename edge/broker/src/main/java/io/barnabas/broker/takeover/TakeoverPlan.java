@@ -97,7 +97,7 @@ public record TakeoverPlan(
   /**
    * Whether Kafka's cluster has another controller, or another broker that lives or has replicas.
    */
-  boolean hasOtherNodes() {
+  public boolean hasOtherNodes() {
     Stream<Integer> brokers =
         image.topics().all().stream()
             .flatMap(topic -> topic.partitions().stream())

@@ -6,14 +6,21 @@ import io.barnabas.broker.takeover.TakeoverRefusedException;
 import io.barnabas.cli.Console;
 import io.barnabas.cli.UsageException;
 import io.barnabas.cli.storage.ServerConfigFile;
+import io.barnabas.client.ClientConfig;
 import io.barnabas.client.ClientException;
+import io.barnabas.client.ClientProperties;
+import io.barnabas.client.Cluster;
+import io.barnabas.client.network.BrokerAddress;
 import io.barnabas.environment.real.NioVolume;
+import io.barnabas.log.LogException;
+import io.barnabas.metadata.config.BrokerConfig;
 import io.barnabas.metadata.config.InvalidConfigException;
 import io.barnabas.metadata.store.MetadataStoreException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -25,22 +32,22 @@ import picocli.CommandLine.Parameters;
     name = "import-kafka",
     sortOptions = false,
     description = {
-      "Look at the log directories of an Apache Kafka that is stopped, say what a broker would take"
-          + " over from them, and change nothing.",
+      "Say whether an Apache Kafka can be migrated, and change nothing. There is no import to be"
+          + " run: a broker is started on Kafka's own settings and data.",
       "",
-      "There is no import to be run: the broker itself takes Kafka's directories over when it is"
-          + " started on them. It must have been a single node, broker and controller in one"
-          + " process (KRaft), of Kafka 3.9 or 4. Kafka's own metadata log is kept aside.",
+      "For a running KRaft cluster, give --bootstrap-server, a node's server.properties, or both.",
+      "",
+      "For a single KRaft node of Kafka 3.9 or 4 that is stopped, name its log directories.",
       "",
       "For a Kafka with ZooKeeper, 0.11 to 3.9 and of any size, name its server.properties. It may be running meanwhile."
     },
     footer = {
       "",
-      "The exit code is 0 if the directories can be taken over, else 1.",
+      "The exit code is 0 if nothing stands in the way, else 1.",
       "",
-      "Example:",
-      "  barnabas import-kafka --check /var/lib/kafka/data",
-      "  kafka-server-start.sh --override log.dirs=/var/lib/kafka/data"
+      "Examples:",
+      "  barnabas import-kafka --check --bootstrap-server host1:9092",
+      "  barnabas import-kafka --check /var/lib/kafka/data"
     })
 final class ImportKafkaCommand implements Callable<Integer> {
   private static final int POSSIBLE = 0;
@@ -50,9 +57,8 @@ final class ImportKafkaCommand implements Callable<Integer> {
 
   @Parameters(
       paramLabel = "DIR",
-      arity = "1..*",
-      description =
-          "All of Kafka's log.dirs, in its order; or, with ZooKeeper, its server.properties.")
+      arity = "0..*",
+      description = "All of Kafka's log.dirs, in its order; or its server.properties.")
   private List<Path> logDirs = List.of();
 
   @Option(
@@ -66,6 +72,19 @@ final class ImportKafkaCommand implements Callable<Integer> {
       description = "Kafka's metadata.log.dir, where it is not the first of log.dirs.")
   private @Nullable Path metadataDir;
 
+  @Option(
+      names = "--bootstrap-server",
+      paramLabel = "HOST:PORT",
+      description =
+          "A broker of a running KRaft cluster. By default, the one of server.properties.")
+  private @Nullable String bootstrapServer;
+
+  @Option(
+      names = "--command-config",
+      paramLabel = "FILE",
+      description = "A properties file with settings for the client.")
+  private @Nullable Path commandConfig;
+
   ImportKafkaCommand(Console console) {
     this.console = console;
   }
@@ -76,28 +95,79 @@ final class ImportKafkaCommand implements Callable<Integer> {
       throw new UsageException(
           "say --check; to take the directories over, start the broker on them: kafka-server-start.sh --override log.dirs=...");
     }
+    return isPossible() ? POSSIBLE : IMPOSSIBLE;
+  }
+
+  private boolean isPossible() {
     if (logDirs.size() == 1 && Files.isRegularFile(logDirs.getFirst())) {
-      return checkWithZooKeeper(logDirs.getFirst());
+      return checkFile(logDirs.getFirst());
+    }
+    if (logDirs.isEmpty() == (bootstrapServer == null)) {
+      throw new UsageException(
+          "name Kafka's server.properties, or its log directories, or give --bootstrap-server");
+    }
+    return bootstrapServer == null ? checkDirectories() : checkRunning(bootstrapServer, null);
+  }
+
+  private boolean checkDirectories() {
+    if (commandConfig != null) {
+      throw new UsageException("--command-config is for a running KRaft cluster");
     }
     List<Path> paths = logDirs.stream().map(ImportKafkaCommand::existing).toList();
     Path metadata = metadataDir == null ? paths.getFirst() : existing(metadataDir);
     try {
       TakeoverPlan plan = TakeoverPlan.check(new NioVolume(), paths, metadata);
+      if (plan.hasOtherNodes()) {
+        return new KraftCheck(console.out()).run(plan);
+      }
       new PlanReport(console.out()).print(plan, paths);
-      return plan.isPossible() ? POSSIBLE : IMPOSSIBLE;
+      return plan.isPossible();
     } catch (TakeoverRefusedException | IOException e) {
+      String hint =
+          e.getCause() instanceof LogException.StorageFailure
+              ? ". To check a KRaft cluster while it runs, give --bootstrap-server instead"
+              : "";
+      throw new ClientException(e.getMessage() + hint, e);
+    }
+  }
+
+  private boolean checkFile(Path file) {
+    try {
+      BrokerConfig config = ServerConfigFile.read(file);
+      if (config.cluster().zooKeeper().isEmpty()) {
+        BrokerConfig.checkStart(config);
+        return checkRunning(bootstrapServer == null ? addressIn(config) : bootstrapServer, config);
+      }
+      if (bootstrapServer != null || commandConfig != null) {
+        throw new UsageException(
+            file + " has zookeeper.connect: leave out --bootstrap-server and --command-config");
+      }
+      return new ZooKeeperCheck(console.out(), file, config).run();
+    } catch (InvalidConfigException | MetadataStoreException | ForeignDirectoryException e) {
       throw new ClientException(String.valueOf(e.getMessage()), e);
     }
   }
 
-  private int checkWithZooKeeper(Path file) {
-    try {
-      return new ZooKeeperCheck(console.out(), file, ServerConfigFile.read(file)).run()
-          ? POSSIBLE
-          : IMPOSSIBLE;
-    } catch (InvalidConfigException | MetadataStoreException | ForeignDirectoryException e) {
-      throw new ClientException(String.valueOf(e.getMessage()), e);
+  private boolean checkRunning(String servers, @Nullable BrokerConfig file) {
+    ClientProperties settings =
+        commandConfig == null
+            ? new ClientProperties(Map.of())
+            : ClientProperties.load(commandConfig);
+    ClientProperties all = settings.overriddenBy(Map.of("bootstrap.servers", servers));
+    try (Cluster cluster = new Cluster(ClientConfig.from(all, "barnabas-cli"))) {
+      return new KraftCheck(console.out()).run(cluster, file);
     }
+  }
+
+  /** Where the other brokers reach this one. */
+  private static String addressIn(BrokerConfig config) {
+    return config.listeners().advertised().stream()
+        .filter(it -> config.cluster().isBroker() && it.name().equals(config.interBrokerListener()))
+        .map(it -> new BrokerAddress(it.host().isEmpty() ? "localhost" : it.host(), it.port()))
+        .findFirst()
+        .orElseThrow(
+            () -> new UsageException("the file names no broker's address: add --bootstrap-server"))
+        .toString();
   }
 
   private static Path existing(Path path) {

@@ -1,7 +1,6 @@
 package io.barnabas.cli.front;
 
 import io.barnabas.broker.takeover.ZooKeeperCluster;
-import io.barnabas.cli.UsageException;
 import io.barnabas.client.ClientException;
 import io.barnabas.environment.real.NioVolume;
 import io.barnabas.log.directory.MetaProperties;
@@ -24,14 +23,7 @@ import java.util.stream.Stream;
 record ZooKeeperCheck(PrintStream out, Path file, BrokerConfig config) {
   /** Returns whether it can be taken over. */
   boolean run() {
-    ZooKeeperSettings settings =
-        config
-            .cluster()
-            .zooKeeper()
-            .orElseThrow(
-                () ->
-                    new UsageException(
-                        file + " has no zookeeper.connect: name the log directories instead"));
+    ZooKeeperSettings settings = config.cluster().zooKeeper().orElseThrow();
     try (Znodes znodes = Znodes.visit(settings)) {
       String clusterId =
           new ZooKeeperCluster(new NioVolume(), config)

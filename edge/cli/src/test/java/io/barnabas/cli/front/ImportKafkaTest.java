@@ -3,6 +3,7 @@ package io.barnabas.cli.front;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.barnabas.cli.ToolRun;
+import io.barnabas.cli.endtoend.TestBroker;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
@@ -61,15 +62,46 @@ class ImportKafkaTest {
   }
 
   @Test
-  void what_stands_in_the_way_is_listed() throws IOException {
+  void what_stands_in_the_way_of_a_node_of_a_cluster_is_listed() throws IOException {
     quorum("{\"leaderId\":5,\"data_version\":1}");
-    Files.delete(data.resolve(".kafka_cleanshutdown"));
     ToolRun run = check();
     assertThat(run.exitCode()).isEqualTo(1);
     assertThat(run.out())
-        .contains("not shut down cleanly", "stands in the way", "controllers [5]", "node 4")
-        .endsWith(
-            "It can't be taken over like this. Nothing was changed." + System.lineSeparator());
+        .contains("node 4", "has other nodes", "stands in the way", "metadata.version is below")
+        .endsWith("It can't be migrated like this. Nothing was changed." + System.lineSeparator());
+  }
+
+  @Test
+  void an_unclean_shutdown_is_told() throws IOException {
+    Files.delete(data.resolve(".kafka_cleanshutdown"));
+    assertThat(check().out()).contains("not shut down cleanly");
+  }
+
+  @Test
+  void a_running_single_node_is_sent_to_the_take_over(@TempDir Path ours) {
+    try (TestBroker broker = TestBroker.start(ours)) {
+      ToolRun run =
+          ToolRun.of(
+              BarnabasCommand::create,
+              "import-kafka",
+              "--check",
+              "--bootstrap-server",
+              broker.server());
+      assertThat(run.err()).isEmpty();
+      assertThat(run.exitCode()).isZero();
+      assertThat(run.out()).contains("running: brokers [", "This is a single node");
+    }
+  }
+
+  @Test
+  void a_file_that_no_broker_would_start_with_is_told_before_anybody_is_asked() throws IOException {
+    Path file =
+        Files.writeString(data.resolve("server.properties"), "authorizer.class.name=my.Own");
+    ToolRun run = ToolRun.of(BarnabasCommand::create, "import-kafka", "--check", file.toString());
+    assertThat(run.exitCode()).isEqualTo(1);
+    assertThat(run.err()).contains("my.Own", "line 1");
+    assertThat(ToolRun.of(BarnabasCommand::create, "import-kafka", "--check").err())
+        .contains("--bootstrap-server");
   }
 
   @Test
@@ -79,7 +111,8 @@ class ImportKafkaTest {
                 data.resolve(".lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
         FileLock lock = file.lock()) {
       assertThat(lock.isValid()).isTrue();
-      assertThat(check().err()).contains(data + " is in use by a broker: stop it first");
+      assertThat(check().err())
+          .contains(data + " is in use by a broker: stop it first", "--bootstrap-server");
     }
   }
 

@@ -62,6 +62,7 @@ class KraftPageTest {
 
   private void replaceAndRollBack() throws Exception {
     cluster.awaitWhole();
+    assertThat(page.type("import-kafka")).contains("Replace one node at a time");
     assertThat(page.type("--under-replicated-partitions")).isEmpty();
     assertThat(page.type("describe --replication")).contains("Lag", "Leader");
     replace(1);
