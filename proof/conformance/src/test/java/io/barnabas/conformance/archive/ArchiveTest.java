@@ -178,6 +178,10 @@ class ArchiveTest {
     assertThat(folder.resolve("etc/barnabas/server.properties"))
         .content()
         .contains("\nlog.dirs=/var/lib/barnabas\n");
+    assertThat(folder.resolve("usr/share/doc/barnabas/README.md"))
+        .content()
+        .contains("systemctl stop barnabas")
+        .doesNotContain("bin/", "kafka-server-start.sh");
     Archive installed = Archive.in(folder.resolve("usr"), folder).with(NOTHING_IS_PREPARED_HERE);
     assertThat(installed.run("", "kafka-topics.sh", "--version").output()).startsWith("Barnabas ");
   }
