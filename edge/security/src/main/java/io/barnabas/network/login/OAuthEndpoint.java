@@ -16,6 +16,8 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import javax.net.ssl.HttpsURLConnection;
 import javax.net.ssl.SSLSocketFactory;
 import org.jspecify.annotations.Nullable;
@@ -29,6 +31,7 @@ public final class OAuthEndpoint {
   private static final int MAX_BYTES = 1 << 20;
   private static final int TIMEOUT_MS = 10_000;
   private static final int TOO_MANY_REQUESTS = 429;
+  private static final Pattern ERROR_CODE = Pattern.compile("\"error\"\\s*:\\s*\"([a-z_]{1,40})\"");
 
   private final URL url;
   private final @Nullable SSLSocketFactory tls;
@@ -65,7 +68,7 @@ public final class OAuthEndpoint {
     try {
       return URI.create(text).toURL();
     } catch (IOException | IllegalArgumentException e) {
-      throw new InvalidLoginException("Invalid value " + text + " for configuration " + setting);
+      throw new InvalidLoginException("Invalid value for configuration " + setting + ": not a URL");
     }
   }
 
@@ -127,6 +130,9 @@ public final class OAuthEndpoint {
       try {
         request.send(http);
         status = http.getResponseCode();
+        if (status / 100 != 2) {
+          throw new IOException("HTTP " + status + errorCodeOf(http));
+        }
         return read(http.getInputStream());
       } catch (IOException e) {
         long leftMs = maxBackoffMs - TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNs);
@@ -140,6 +146,17 @@ public final class OAuthEndpoint {
       } finally {
         http.disconnect();
       }
+    }
+  }
+
+  /** Only the code of RFC 6749, 5.2: a description may quote what was sent. */
+  private String errorCodeOf(HttpURLConnection http) {
+    try {
+      InputStream body = http.getErrorStream();
+      Matcher code = ERROR_CODE.matcher(read(body == null ? http.getInputStream() : body));
+      return code.find() ? " " + code.group(1) : "";
+    } catch (IOException noBody) {
+      return "";
     }
   }
 
@@ -179,8 +196,9 @@ public final class OAuthEndpoint {
     }
   }
 
+  /** Without credentials and query, since it gets into logs. */
   @Override
   public String toString() {
-    return url.toString();
+    return url.toString().replaceFirst("[?#].*", "").replaceFirst("//[^/]*@", "//");
   }
 }

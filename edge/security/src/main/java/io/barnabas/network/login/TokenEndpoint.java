@@ -50,13 +50,21 @@ final class TokenEndpoint implements FetchedLogins {
     BinaryOperator<String> either =
         (setting, option) ->
             Objects.requireNonNullElse(
-                settings.apply(PREFIX + setting), options.getOrDefault(option, ""));
+                    settings.apply(PREFIX + setting), options.getOrDefault(option, ""))
+                .strip();
     endpoint = new OAuthEndpoint(PREFIX + "token.endpoint.url", "sasl.login.", options, settings);
-    boolean encodes = Boolean.parseBoolean(settings.apply(PREFIX + "header.urlencode"));
+    boolean encodes =
+        Boolean.parseBoolean(String.valueOf(settings.apply(PREFIX + "header.urlencode")).strip());
+    String id = either.apply("client.credentials.client.id", "clientId");
+    String secret = either.apply("client.credentials.client.secret", "clientSecret");
+    if (!endpoint.isFile() && (id.isEmpty() || secret.isEmpty())) {
+      throw new InvalidLoginException(
+          "OAUTHBEARER needs "
+              + PREFIX
+              + "client.credentials.client.id and .secret, or the options clientId and clientSecret");
+    }
     account =
-        Stream.of(
-                either.apply("client.credentials.client.id", "clientId"),
-                either.apply("client.credentials.client.secret", "clientSecret"))
+        Stream.of(id, secret)
             .map(part -> encodes ? URLEncoder.encode(part, UTF_8) : part)
             .collect(Collectors.joining(":"));
     scope = either.apply("scope", "scope");

@@ -59,8 +59,9 @@ public final class JdkTls {
     try {
       return new JdkTls(settings);
     } catch (UnrecoverableKeyException e) {
-      throw new InvalidTlsException(
-          "ssl.key.password does not open the key in " + settings.keys(), e);
+      boolean hasNone = settings.keys().password() == null && settings.keys().keyPassword() == null;
+      String what = hasNone ? "Set ssl.keystore.password for" : "ssl.key.password does not open";
+      throw new InvalidTlsException(what + " the key in " + settings.keys(), e);
     } catch (GeneralSecurityException | IllegalArgumentException e) {
       throw new InvalidTlsException("TLS can't be set up", e);
     }

@@ -25,6 +25,8 @@ import org.jspecify.annotations.Nullable;
 public final class PemText {
   private static final Pattern BLOCK =
       Pattern.compile("-++BEGIN\\s++([A-Z0-9 ]+?) *+-++((?:[^-]++|-(?!-|END))*+)(-++END)?");
+  private static final Pattern CUT_BEGIN =
+      Pattern.compile("-----BEGIN[A-Z0-9 ]*+(?:\\z|\\R-----BEGIN)");
   private static final List<String> KEY_ALGORITHMS =
       List.of("RSA", "EC", "EdDSA", "RSASSA-PSS", "DSA");
 
@@ -56,6 +58,9 @@ public final class PemText {
                 .formatted(matcher.group(1), text.substring(0, matcher.start(1)).lines().count()));
       }
       blocks.add(new Block(matcher.group(1), matcher.group(2)));
+    }
+    if (CUT_BEGIN.matcher(text).find()) {
+      throw new IllegalArgumentException("a BEGIN line is cut short");
     }
     return blocks;
   }
@@ -112,7 +117,14 @@ public final class PemText {
     if (password == null) {
       throw new InvalidKeySpecException("the key is encrypted: set ssl.key.password");
     }
-    EncryptedPrivateKeyInfo encrypted = new EncryptedPrivateKeyInfo(content);
+    EncryptedPrivateKeyInfo encrypted;
+    try {
+      encrypted = new EncryptedPrivateKeyInfo(content);
+    } catch (IOException e) {
+      throw new InvalidKeySpecException(
+          "the key is damaged, or Java lacks its encryption; convert it: openssl pkcs8 -topk8 -v2 aes256 -in KEY",
+          e);
+    }
     // For PBES2 the parameters name the scheme, and the algorithm only its family.
     String scheme =
         !encrypted.getAlgName().equals("PBES2")
@@ -139,6 +151,9 @@ public final class PemText {
         // It is of another algorithm.
       }
     }
-    throw new InvalidKeySpecException("the key is of none of " + KEY_ALGORITHMS);
+    throw new InvalidKeySpecException(
+        "the key is of none of "
+            + KEY_ALGORITHMS
+            + "; EC needs the named curve P-256, P-384 or P-521");
   }
 }

@@ -1,6 +1,9 @@
 package io.barnabas.network.tls;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
 import io.barnabas.environment.text.UserText;
+import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
@@ -8,6 +11,7 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
+import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
 import java.util.List;
 import java.util.Objects;
@@ -31,6 +35,7 @@ public record StoreSettings(
     @Nullable String key,
     @Nullable String certificates) {
   private static final char[] IN_MEMORY = "".toCharArray();
+  private static final int SNIFFED_BYTES = 256;
 
   /** Whether there is anything to read. */
   boolean isSet() {
@@ -53,6 +58,10 @@ public record StoreSettings(
       throw new InvalidTlsException(
           "Set ssl.keystore.location, or ssl.keystore.key and ssl.keystore.certificate.chain, not both");
     }
+    if (location == null
+        && (certificates == null || (key == null && !certificates.contains("PRIVATE KEY")))) {
+      throw new InvalidTlsException("Set both ssl.keystore.key and ssl.keystore.certificate.chain");
+    }
     return read(
         () -> {
           String text = pem();
@@ -64,6 +73,7 @@ public record StoreSettings(
               new PemText(certificates == null ? text : certificates)
                   .certificates()
                   .toArray(X509Certificate[]::new);
+          checkOrder(chain);
           store.setKeyEntry(
               "key",
               new PemText(key == null ? text : key).key(chars(keyPassword)),
@@ -71,6 +81,15 @@ public record StoreSettings(
               chain);
           return store;
         });
+  }
+
+  private static void checkOrder(X509Certificate[] chain) throws CertificateException {
+    for (int i = 1; i < chain.length; i++) {
+      if (!chain[i - 1].getIssuerX500Principal().equals(chain[i].getSubjectX500Principal())) {
+        throw new CertificateException(
+            "a key's chain has its own certificate first, and each one's issuer after it");
+      }
+    }
   }
 
   /**
@@ -130,7 +149,17 @@ public record StoreSettings(
 
   private KeyStore fromFile() throws GeneralSecurityException, IOException {
     KeyStore store = KeyStore.getInstance(type);
-    try (var in = Files.newInputStream(Path.of(Objects.requireNonNull(location)))) {
+    try (var in =
+        new BufferedInputStream(Files.newInputStream(Path.of(Objects.requireNonNull(location))))) {
+      in.mark(SNIFFED_BYTES);
+      String start = new String(in.readNBytes(SNIFFED_BYTES), ISO_8859_1);
+      in.reset();
+      if (start.isEmpty() && type.matches("JKS|PKCS12")) {
+        throw new IOException("the file is empty");
+      }
+      if (start.contains("-----BEGIN ") && type.matches("JKS|PKCS12")) {
+        throw new IOException("the file is PEM; set its type to PEM");
+      }
       store.load(in, chars(password));
     } catch (NoSuchFileException | AccessDeniedException e) {
       throw new IOException(
