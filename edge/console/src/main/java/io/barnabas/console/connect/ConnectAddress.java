@@ -1,54 +1,29 @@
 package io.barnabas.console.connect;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
-import java.net.URI;
-import java.net.URISyntaxException;
-import java.util.Base64;
+import io.barnabas.console.outgoing.Url;
+import java.util.List;
 
 /**
  * Where the operator says that a Connect cluster's REST API is.
  *
- * @param url without credentials or a slash at its end
- * @param authorization the header for them, empty for none
+ * @param url without credentials or a slash at its end; those of several workers have commas
+ * @param authorization the header for the first one's credentials, empty for none
+ * @param servers each worker in full
  */
-public record ConnectAddress(String url, String authorization) {
+public record ConnectAddress(String url, String authorization, List<Url> servers) {
+  public ConnectAddress(String url, String authorization) {
+    this(url, authorization, Url.parseServers(url));
+  }
+
   /**
-   * Reads {@code http(s)://[user:password@]host[:port][/path]}.
+   * Reads {@code http(s)://[user:password@]host[:port][/path][#certificate=...]}, or several with
+   * commas between them.
    *
    * @throws IllegalArgumentException if it is something else; the message does not repeat it
    */
   public static ConnectAddress parse(String text) {
-    URI uri;
-    try {
-      uri = new URI(text.strip());
-    } catch (URISyntaxException e) {
-      throw invalid();
-    }
-    boolean isHttp =
-        "http".equalsIgnoreCase(uri.getScheme()) || "https".equalsIgnoreCase(uri.getScheme());
-    if (!isHttp
-        || uri.getHost() == null
-        || uri.getPort() > 65_535
-        || uri.getRawQuery() != null
-        || uri.getRawFragment() != null) {
-      throw invalid();
-    }
-    String url =
-        uri.getScheme()
-            + "://"
-            + uri.getHost()
-            + (uri.getPort() < 0 ? "" : ":" + uri.getPort())
-            + uri.getRawPath().replaceAll("/+$", "");
-    String login = uri.getUserInfo();
-    return new ConnectAddress(
-        url,
-        login == null ? "" : "Basic " + Base64.getEncoder().encodeToString(login.getBytes(UTF_8)));
-  }
-
-  private static IllegalArgumentException invalid() {
-    return new IllegalArgumentException(
-        "expected one URL such as http://localhost:8083 or https://user:password@host:8083");
+    List<Url> servers = Url.parseServers(text);
+    return new ConnectAddress(Url.shown(servers), servers.getFirst().authorization(), servers);
   }
 
   @Override

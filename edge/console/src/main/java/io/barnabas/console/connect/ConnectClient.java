@@ -5,16 +5,15 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.barnabas.client.ClientException;
 import io.barnabas.console.figures.ConsoleMemory;
+import io.barnabas.console.outgoing.HttpCaller;
 import io.barnabas.console.web.BadRequestException;
 import io.barnabas.console.web.Json;
-import java.net.URI;
+import java.io.IOException;
 import java.net.URLEncoder;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
+import java.time.Duration;
 
 /** Calls Connect's REST API at the configured address only: no redirect is followed. */
 record ConnectClient(ConnectAddress address) {
@@ -48,13 +47,13 @@ record ConnectClient(ConnectAddress address) {
 
   private byte[] call(String method, String path) {
     HttpRequest.Builder request =
-        HttpRequest.newBuilder(URI.create(address.url() + path))
+        HttpRequest.newBuilder()
             .header("Content-Type", "application/json")
             .method(method, HttpRequest.BodyPublishers.noBody());
-    if (!address.authorization().isEmpty()) {
+    if (!address.authorization().isEmpty() && address.servers().size() == 1) {
       request.header("Authorization", address.authorization());
     }
-    HttpResponse<byte[]> response = send(request.build());
+    HttpResponse<byte[]> response = send(request, path);
     if (response.statusCode() / 100 != 2) {
       // Its body could quote a config.
       throw new ClientException(
@@ -66,6 +65,7 @@ record ConnectClient(ConnectAddress address) {
 
   private static String hintFor(int status) {
     return switch (status) {
+      case 301, 302, 303, 307, 308 -> ": redirects are not followed";
       case 401, 403 -> ": authentication failed";
       case 404 -> ": no such connector, task or path";
       case 409 -> ": a rebalance is in progress; try again";
@@ -73,29 +73,17 @@ record ConnectClient(ConnectAddress address) {
     };
   }
 
-  private HttpResponse<byte[]> send(HttpRequest request) {
-    HttpClient http =
-        HttpClient.newBuilder()
-            .version(HttpClient.Version.HTTP_1_1)
-            .proxy(HttpClient.Builder.NO_PROXY)
-            .build();
-    try {
-      return http.sendAsync(
-              request,
-              HttpResponse.BodyHandlers.limiting(
-                  HttpResponse.BodyHandlers.ofByteArray(), ConsoleMemory.MESSAGE_BYTES))
-          .get(TIMEOUT_SECONDS, TimeUnit.SECONDS);
-    } catch (ExecutionException e) {
-      throw new ClientException(
-          "the request to Kafka Connect at " + address + " failed: " + e.getCause(), e);
-    } catch (TimeoutException e) {
-      throw new ClientException(
-          "Kafka Connect at %s did not respond in %d s".formatted(address, TIMEOUT_SECONDS), e);
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw new ClientException("the console is closing", e);
-    } finally {
-      http.shutdownNow();
+  private HttpResponse<byte[]> send(HttpRequest.Builder request, String path) {
+    HttpClient.Builder http = HttpClient.newBuilder().proxy(HttpClient.Builder.NO_PROXY);
+    try (HttpCaller caller =
+        new HttpCaller(address.servers(), http, Duration.ofSeconds(TIMEOUT_SECONDS))) {
+      return caller.send(
+          request,
+          path,
+          HttpResponse.BodyHandlers.limiting(
+              HttpResponse.BodyHandlers.ofByteArray(), ConsoleMemory.MESSAGE_BYTES));
+    } catch (IOException e) {
+      throw new ClientException("Kafka Connect at " + address + " " + e.getMessage(), e);
     }
   }
 }

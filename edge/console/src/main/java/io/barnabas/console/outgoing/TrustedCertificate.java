@@ -1,6 +1,7 @@
-package io.barnabas.console.post;
+package io.barnabas.console.outgoing;
 
 import java.io.IOException;
+import java.net.Socket;
 import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
@@ -8,27 +9,32 @@ import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
 import java.util.HexFormat;
 import javax.net.ssl.SSLContext;
-import javax.net.ssl.SSLSocketFactory;
+import javax.net.ssl.SSLEngine;
 import javax.net.ssl.TrustManager;
-import javax.net.ssl.X509TrustManager;
+import javax.net.ssl.X509ExtendedTrustManager;
 
-/**
- * Trusts what a channel's option {@code certificate} names, whatever its issuer.
- *
- * @param option a SHA-256 fingerprint, with or without colons, or {@link #ANY}
- */
-record TrustedCertificate(String option) implements X509TrustManager {
+/** Trusts what the option {@code certificate} of an address names, whatever its issuer and host. */
+public final class TrustedCertificate extends X509ExtendedTrustManager {
   static final String ANY = "any";
+
+  private final String option;
+
+  /**
+   * @param option a SHA-256 fingerprint, with or without colons, or {@link #ANY}
+   */
+  public TrustedCertificate(String option) {
+    this.option = option;
+  }
 
   static boolean isOption(String option) {
     return option.equals(ANY) || option.replace(":", "").matches("\\p{XDigit}{64}");
   }
 
-  SSLSocketFactory sockets() throws IOException {
+  public SSLContext context() throws IOException {
     try {
       SSLContext context = SSLContext.getInstance("TLS");
       context.init(null, new TrustManager[] {this}, null);
-      return context.getSocketFactory();
+      return context;
     } catch (GeneralSecurityException e) {
       throw new IOException("TLS is not available", e);
     }
@@ -40,6 +46,18 @@ record TrustedCertificate(String option) implements X509TrustManager {
     if (!option.equals(ANY) && !option.replace(":", "").equalsIgnoreCase(shown)) {
       throw new CertificateException("the certificate has another fingerprint: " + shown);
     }
+  }
+
+  @Override
+  public void checkServerTrusted(X509Certificate[] chain, String type, Socket socket)
+      throws CertificateException {
+    checkServerTrusted(chain, type);
+  }
+
+  @Override
+  public void checkServerTrusted(X509Certificate[] chain, String type, SSLEngine engine)
+      throws CertificateException {
+    checkServerTrusted(chain, type);
   }
 
   private static String fingerprintOf(X509Certificate certificate) throws CertificateException {
@@ -54,6 +72,18 @@ record TrustedCertificate(String option) implements X509TrustManager {
   @Override
   public void checkClientTrusted(X509Certificate[] chain, String type) throws CertificateException {
     throw new CertificateException("no client is trusted");
+  }
+
+  @Override
+  public void checkClientTrusted(X509Certificate[] chain, String type, Socket socket)
+      throws CertificateException {
+    checkClientTrusted(chain, type);
+  }
+
+  @Override
+  public void checkClientTrusted(X509Certificate[] chain, String type, SSLEngine engine)
+      throws CertificateException {
+    checkClientTrusted(chain, type);
   }
 
   @Override

@@ -1,11 +1,8 @@
 package io.barnabas.console.post;
 
+import io.barnabas.console.outgoing.Url;
 import io.barnabas.console.web.BadRequestException;
-import java.net.URI;
-import java.net.URLDecoder;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -22,6 +19,9 @@ import java.util.Set;
 public record Channel(long id, Kind kind, String url) {
   /** As much as the database's column holds. */
   private static final int MAX_URL_CHARS = 2_000;
+
+  /** A comma and white space before a mail address begin no new channel. */
+  private static final String BETWEEN_RECEIVERS = "[,;]\\s+(?=[^\\s=:@]+@)";
 
   /** What the other side understands. */
   public enum Kind {
@@ -41,7 +41,7 @@ public record Channel(long id, Kind kind, String url) {
    */
   public static List<Channel> parseAll(String setting) {
     List<Channel> channels = new ArrayList<>();
-    for (String entry : setting.strip().split("\\s+", -1)) {
+    for (String entry : setting.strip().replaceAll(BETWEEN_RECEIVERS, ",").split("\\s+", -1)) {
       if (!entry.isEmpty()) {
         channels.add(parse(channels.size() + 1, entry));
       }
@@ -78,24 +78,21 @@ public record Channel(long id, Kind kind, String url) {
       throw new BadRequestException("an address has " + MAX_URL_CHARS + " characters at most");
     }
     try {
+      Url target = target();
       if (kind == Kind.EMAIL) {
-        MailAddress.parse(target());
-      } else if (!url.matches("https?://.*") || target().getHost() == null) {
-        throw new BadRequestException("an address begins with http:// or https:// and a host");
+        MailAddress.parse(target);
+      } else if (target.path().matches("(?i).*[,;]((%20)*|\\w+=)https?://.*")) {
+        throw new BadRequestException("a channel has one address; add a channel for each");
       }
       checkOptions();
     } catch (IllegalArgumentException e) {
-      // Its message repeats the address, which may have a password.
-      throw new BadRequestException("this is no address: percent-encode its special characters");
+      throw new BadRequestException(String.valueOf(e.getMessage()));
     }
   }
 
   private void checkOptions() {
     if (!Set.of("language", "secret", "certificate").containsAll(options().keySet())) {
       throw new BadRequestException("the options behind # are language, secret and certificate");
-    }
-    if (options().containsKey("certificate")) {
-      checkCertificate();
     }
     if (!options().getOrDefault("language", "en").matches("en|zh")) {
       throw new BadRequestException("the language is en or zh");
@@ -105,35 +102,23 @@ public record Channel(long id, Kind kind, String url) {
     }
   }
 
-  private void checkCertificate() {
-    if (kind != Kind.EMAIL) {
-      throw new BadRequestException("only mail takes certificate=");
-    }
-    if (!TrustedCertificate.isOption(certificate())) {
-      throw new BadRequestException("certificate= takes a SHA-256 fingerprint, or any");
-    }
-    if (certificate().equals(TrustedCertificate.ANY) && target().getRawUserInfo() != null) {
-      throw new BadRequestException(
-          "a password is never sent to an unverified server; give certificate= a fingerprint");
-    }
-  }
-
   /** As it may be shown: without a password. */
   public Channel withoutPassword() {
     return new Channel(
         id,
         kind,
-        url.replaceFirst("//([^:/@]*):[^@/]*@", "//$1:…@").replaceAll("([#&]secret=)[^&]*", "$1…"));
+        url.replaceFirst("//([^:/?#]*):[^/?#]*@", "//$1:…@")
+            .replaceAll("([#&]secret=)[^&]*", "$1…"));
   }
 
   /** Where requests go. */
-  URI target() {
-    return URI.create(url.split("#", 2)[0]);
+  Url target() {
+    return Url.parse(url, kind == Kind.EMAIL ? "smtp" : "http");
   }
 
   /** Empty if the JVM's certificate authorities decide. */
   String certificate() {
-    return options().getOrDefault("certificate", "");
+    return target().certificate();
   }
 
   boolean isChinese() {
@@ -146,16 +131,7 @@ public record Channel(long id, Kind kind, String url) {
   }
 
   private Map<String, String> options() {
-    Map<String, String> options = new HashMap<>();
-    int start = url.indexOf('#');
-    if (start >= 0 && start + 1 < url.length()) {
-      for (String option : url.substring(start + 1).split("&", -1)) {
-        String[] pair = option.replace("+", "%2B").split("=", 2);
-        options.put(
-            pair[0], pair.length < 2 ? "" : URLDecoder.decode(pair[1], StandardCharsets.UTF_8));
-      }
-    }
-    return options;
+    return Url.optionsOf(url.contains("#") ? url.split("#", 2)[1] : "");
   }
 
   /** The body for a text, in the form that this kind wants. */

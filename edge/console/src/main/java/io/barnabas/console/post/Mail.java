@@ -1,5 +1,8 @@
 package io.barnabas.console.post;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.barnabas.console.outgoing.TrustedCertificate;
 import jakarta.mail.Address;
 import jakarta.mail.Message;
 import jakarta.mail.MessagingException;
@@ -38,7 +41,9 @@ final class Mail {
       send(address, text, timeout, (SSLSocketFactory) SSLSocketFactory.getDefault());
       return;
     }
-    Properties settings = settings(address, timeout, new TrustedCertificate(certificate).sockets());
+    Properties settings =
+        settings(
+            address, timeout, new TrustedCertificate(certificate).context().getSocketFactory());
     // Self-signed certificates seldom have the right name.
     settings.put("mail.smtp.ssl.checkserveridentity", false);
     // A server without TLS would otherwise get past the fingerprint.

@@ -1,13 +1,12 @@
 package io.barnabas.console.post;
 
+import io.barnabas.console.outgoing.Url;
 import io.barnabas.console.web.BadRequestException;
-import java.net.URI;
-import java.net.URLDecoder;
-import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
-import java.util.Objects;
+import java.util.stream.Stream;
 
 /**
  * A mail server, and who gets the mail.
@@ -26,6 +25,7 @@ record MailAddress(
     List<String> to) {
   private static final int SMTP_PORT = 587;
   private static final int SMTPS_PORT = 465;
+  private static final String NOT_PLAIN = "(?s).*[\\s<>].*";
 
   /**
    * Reads {@code smtp://user:password@server:port/?to=a@example.org,b@example.org&from=...}, or the
@@ -33,34 +33,36 @@ record MailAddress(
    *
    * @throws BadRequestException if something is missing
    */
-  static MailAddress parse(URI address) {
-    boolean isEncrypted = "smtps".equals(address.getScheme()) || address.getPort() == SMTPS_PORT;
-    if (!String.valueOf(address.getScheme()).matches("smtps?") || address.getHost() == null) {
-      throw new BadRequestException(
-          "a mail address is written smtp://user:password@server:587/?to=somebody@example.org");
-    }
+  static MailAddress parse(Url address) {
+    boolean isEncrypted = address.scheme().equals("smtps") || address.port() == SMTPS_PORT;
     Map<String, String> query = new HashMap<>();
-    for (String pair : Objects.requireNonNullElse(address.getRawQuery(), "").split("&", -1)) {
+    for (String pair : address.query().split("[?&]", -1)) {
       int equals = pair.indexOf('=');
       if (equals > 0) {
-        query.put(pair.substring(0, equals), decode(pair.substring(equals + 1)));
+        query.merge(
+            pair.substring(0, equals).toLowerCase(Locale.ROOT),
+            Url.decode(pair.substring(equals + 1)),
+            (first, second) -> first + "," + second);
       }
     }
-    String to = query.getOrDefault("to", "");
-    if (to.indexOf('@') <= 0 || to.matches("(?s).*[\\s<>].*")) {
+    List<String> receivers =
+        Stream.of(query.getOrDefault("to", "").split(" *[,;] *", -1))
+            .filter(it -> !it.isEmpty())
+            .toList();
+    if (receivers.isEmpty()
+        || receivers.getFirst().indexOf('@') <= 0
+        || receivers.stream().anyMatch(it -> it.matches(NOT_PLAIN))) {
       throw new BadRequestException("who is to get the mail? Add ?to=somebody@example.org");
     }
-    if (query.getOrDefault("from", "").matches("(?s).*[\\s<>].*")) {
+    if (query.getOrDefault("from", "").matches(NOT_PLAIN)) {
       throw new BadRequestException("from= is a plain address, as barnabas@example.org");
     }
-    String[] login = Objects.requireNonNullElse(address.getRawUserInfo(), "").split(":", 2);
-    List<String> receivers = List.of(to.split(",", -1));
     return new MailAddress(
-        address.getHost(),
-        address.getPort() > 0 ? address.getPort() : isEncrypted ? SMTPS_PORT : SMTP_PORT,
+        address.host().replaceAll("[\\[\\]]", ""),
+        address.port() > 0 ? address.port() : isEncrypted ? SMTPS_PORT : SMTP_PORT,
         isEncrypted,
-        decode(login[0]),
-        login.length > 1 ? decode(login[1]) : "",
+        address.user(),
+        address.password(),
         query.getOrDefault("from", receivers.getFirst()),
         receivers);
   }
@@ -73,9 +75,5 @@ record MailAddress(
   @Override
   public String toString() {
     return server + ":" + port;
-  }
-
-  private static String decode(String text) {
-    return URLDecoder.decode(text.replace("+", "%2B"), StandardCharsets.UTF_8);
   }
 }

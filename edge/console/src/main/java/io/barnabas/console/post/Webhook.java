@@ -1,10 +1,11 @@
 package io.barnabas.console.post;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.barnabas.console.outgoing.HttpCaller;
+import io.barnabas.console.outgoing.Url;
 import io.barnabas.console.web.Json;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.net.URI;
 import java.net.URLEncoder;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -14,10 +15,9 @@ import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.time.Duration;
 import java.util.Base64;
+import java.util.List;
 import java.util.Set;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 
@@ -39,33 +39,25 @@ final class Webhook {
    * @throws IOException if the other side can't be reached or refuses it; the message says so
    */
   static void post(Channel channel, Object body, Duration timeout) throws IOException {
-    URI target = signed(channel.target(), channel.secret(), System.currentTimeMillis());
-    HttpRequest request =
-        HttpRequest.newBuilder(target)
+    Url target = channel.target();
+    String query = signed(target.query(), channel.secret(), System.currentTimeMillis());
+    HttpRequest.Builder request =
+        HttpRequest.newBuilder()
             .header("Content-Type", "application/json; charset=utf-8")
-            .POST(HttpRequest.BodyPublishers.ofByteArray(Json.bytes(body)))
-            .build();
+            .POST(HttpRequest.BodyPublishers.ofByteArray(Json.bytes(body)));
     ByteArrayOutputStream start = new ByteArrayOutputStream();
-    HttpClient client = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
-    try {
-      HttpResponse<Void> response =
-          client
-              .sendAsync(
-                  request,
-                  BodyHandlers.ofByteArrayConsumer(part -> part.ifPresent(it -> keep(start, it))))
-              .get(timeout.toMillis(), TimeUnit.MILLISECONDS);
-      checkStatus(target.getHost(), response);
-      checkBody(start.toByteArray());
-    } catch (ExecutionException e) {
-      throw new IOException(target.getHost() + " can't be reached: " + e.getCause(), e);
-    } catch (TimeoutException e) {
-      throw new IOException(target.getHost() + " timed out after " + timeout.toSeconds() + " s", e);
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw new IOException("interrupted", e);
-    } finally {
-      client.shutdownNow();
+    HttpResponse<Void> response;
+    try (HttpCaller caller = new HttpCaller(List.of(target), HttpClient.newBuilder(), timeout)) {
+      response =
+          caller.send(
+              request,
+              query,
+              BodyHandlers.ofByteArrayConsumer(part -> part.ifPresent(it -> keep(start, it))));
+    } catch (IOException e) {
+      throw new IOException(target.host() + " " + e.getMessage(), e);
     }
+    checkStatus(target.host(), response);
+    checkBody(start.toByteArray());
   }
 
   private static void keep(ByteArrayOutputStream start, byte[] part) {
@@ -73,9 +65,9 @@ final class Webhook {
   }
 
   /** DingTalk's signature is valid for an hour, so each attempt has its own. */
-  static URI signed(URI target, String secret, long nowMs) throws IOException {
+  static String signed(String query, String secret, long nowMs) throws IOException {
     if (secret.isEmpty()) {
-      return target;
+      return query;
     }
     try {
       Mac mac = Mac.getInstance("HmacSHA256");
@@ -83,8 +75,8 @@ final class Webhook {
       byte[] signature = mac.doFinal((nowMs + "\n" + secret).getBytes(StandardCharsets.UTF_8));
       String sign =
           URLEncoder.encode(Base64.getEncoder().encodeToString(signature), StandardCharsets.UTF_8);
-      String separator = target.getRawQuery() == null ? "?" : "&";
-      return URI.create(target + separator + "timestamp=" + nowMs + "&sign=" + sign);
+      String separator = query.isEmpty() ? "?" : "&";
+      return query + separator + "timestamp=" + nowMs + "&sign=" + sign;
     } catch (GeneralSecurityException e) {
       throw new IOException("the request can't be signed", e);
     }
@@ -104,7 +96,8 @@ final class Webhook {
           status, TimeUnit.SECONDS.toMillis(Math.clamp(seconds, 1, MAX_RATE_LIMIT_SECONDS)));
     }
     if (response.statusCode() >= 300) {
-      throw new IOException(status);
+      throw new IOException(
+          status + (response.statusCode() < 400 ? ": redirects are not followed" : ""));
     }
   }
 

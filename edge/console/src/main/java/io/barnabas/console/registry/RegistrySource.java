@@ -1,7 +1,9 @@
 package io.barnabas.console.registry;
 
 import io.barnabas.console.connect.ConnectAddress;
+import io.barnabas.console.outgoing.Url;
 import io.barnabas.schema.SchemaCatalog;
+import java.util.List;
 
 /** Where the schemas of a cluster are. */
 public sealed interface RegistrySource {
@@ -11,33 +13,23 @@ public sealed interface RegistrySource {
   /**
    * Any registry with Confluent's API.
    *
-   * @param url without credentials or a slash at its end
-   * @param authorization the header for them, empty for none
+   * @param url without credentials or a slash at its end; those of several servers have commas
+   * @param authorization the header for the first one's credentials, empty for none
+   * @param servers each server in full
    */
-  record Outside(String url, String authorization) implements RegistrySource {
+  record Outside(String url, String authorization, List<Url> servers) implements RegistrySource {
+    public Outside(String url, String authorization) {
+      this(url, authorization, Url.parseServers(url));
+    }
+
     /**
-     * Reads {@code http(s)://[user:password@]host[:port][/path]}.
+     * Reads what {@link ConnectAddress#parse} reads.
      *
      * @throws IllegalArgumentException if it is something else; the message does not repeat it
      */
     public static Outside parse(String text) {
-      ConnectAddress address;
-      try {
-        address = ConnectAddress.parse(text);
-      } catch (IllegalArgumentException _) {
-        throw invalid();
-      }
-      // Clients take a list, whose rest would become a path here, with its password in it.
-      if (address.url().contains(",") || address.url().contains("@")) {
-        throw invalid();
-      }
-      return new Outside(address.url(), address.authorization());
-    }
-
-    private static IllegalArgumentException invalid() {
-      return new IllegalArgumentException(
-          "expected one URL such as http://localhost:8081 or https://user:password@host:8081;"
-              + " percent-encode special characters in the password");
+      ConnectAddress address = ConnectAddress.parse(text);
+      return new Outside(address.url(), address.authorization(), address.servers());
     }
 
     @Override

@@ -4,7 +4,6 @@ import io.barnabas.console.figures.ConsoleMemory;
 import io.barnabas.console.web.Permit;
 import io.barnabas.schema.SchemaCatalog;
 import io.barnabas.schema.decode.DecoderCache;
-import java.net.http.HttpClient;
 import java.time.Duration;
 import java.time.InstantSource;
 
@@ -22,9 +21,7 @@ public final class ShownRegistry implements AutoCloseable {
         switch (source) {
           case RegistrySource.Own own -> own.catalog();
           case RegistrySource.Outside outside ->
-              new RegistryClient(
-                  new RegistryConnection(
-                      outside, HttpClient.newBuilder(), DEADLINE, InstantSource.system()));
+              new RegistryClient(new RegistryConnection(outside, DEADLINE, InstantSource.system()));
         };
     this.url = source instanceof RegistrySource.Outside outside ? outside.url() : "";
     this.decoders = new DecoderCache(catalog, CACHE_BYTES, InstantSource.system());

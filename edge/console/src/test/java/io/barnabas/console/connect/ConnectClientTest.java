@@ -86,7 +86,7 @@ class ConnectClientTest {
         "ftp://s3cret@h",
         "http://",
         "http://a:s3cret@h/?x",
-        "http://a,http://b",
+        "http://a,b",
         "http://a:s3cret b@h"
       })
   void anAddressThatIsNoneIsRefusedWithoutBeingRepeated(String text) {

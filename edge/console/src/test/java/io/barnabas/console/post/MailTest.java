@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.barnabas.console.outgoing.Url;
 import jakarta.mail.Session;
 import jakarta.mail.internet.MimeMessage;
 import java.io.BufferedReader;
@@ -13,7 +14,6 @@ import java.io.InputStreamReader;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
-import java.net.URI;
 import java.nio.file.Path;
 import java.security.KeyStore;
 import java.security.MessageDigest;
@@ -151,7 +151,7 @@ class MailTest {
   }
 
   private void send(String start) throws IOException {
-    Mail.send(MailAddress.parse(URI.create(url(start))), TEXT, Duration.ofSeconds(30), tls);
+    Mail.send(MailAddress.parse(Url.parse(url(start), "smtp")), TEXT, Duration.ofSeconds(30), tls);
   }
 
   @Test
@@ -287,7 +287,7 @@ class MailTest {
         .hasMessageContaining("unverified");
     assertThatThrownBy(() -> sendTrusting("smtp://localhost", ""))
         .hasMessageContaining("takes a SHA-256");
-    assertThatThrownBy(() -> Channel.parseAll("webhook=https://localhost/#certificate=any"))
-        .hasMessageContaining("only mail");
+    assertThatThrownBy(() -> Channel.parseAll("webhook=http://localhost/#certificate=any"))
+        .hasMessageContaining("needs https://");
   }
 }

@@ -6,21 +6,16 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.sun.net.httpserver.HttpsConfigurator;
 import com.sun.net.httpserver.HttpsServer;
+import io.barnabas.console.outgoing.ServerIdentity;
 import io.barnabas.schema.SchemaText;
 import io.barnabas.schema.SchemaType;
 import java.io.IOException;
-import java.net.http.HttpClient;
 import java.nio.file.Path;
-import java.security.KeyStore;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import javax.net.ssl.KeyManagerFactory;
-import javax.net.ssl.SSLContext;
-import javax.net.ssl.TrustManagerFactory;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -52,14 +47,14 @@ class RegistryClientTest {
   @ValueSource(
       strings = {
         "ftp://ann:s3cret@host",
-        "http://ann:s3cret@one:8081,http://ann:s3cret@two:8081",
-        "http://one/,http://ann:s3cret@two",
+        "http://ann:s3cret@one:8081,two:8081",
+        "http://one/,ann:s3cret@two",
         "http://ann:123/s3cret@host",
         "http://ann:s3cret @host"
       })
   void aBadUrlIsRefusedWithoutBeingRepeated(String url) {
     assertThatThrownBy(() -> RegistrySource.Outside.parse(url))
-        .hasMessageContaining("expected one URL")
+        .hasMessageMatching(".*(an address|percent-encode).*")
         .hasMessageNotContaining("s3cret");
   }
 
@@ -121,8 +116,7 @@ class RegistryClientTest {
   @Test
   void afterATimeoutNobodyAsksForAWhile() {
     registry.on("/schemas/ids/1", it -> it.sendResponseHeaders(200, 100));
-    RegistryClient client =
-        registry.client("http", HttpClient.newBuilder(), Duration.ofMillis(200));
+    RegistryClient client = registry.client("http", "", Duration.ofMillis(200));
     assertThatThrownBy(() -> client.byId(1)).hasMessageContaining("did not respond");
     assertThatThrownBy(() -> client.byId(2)).hasMessageContaining("did not respond");
     assertThat(registry.asked).doesNotContain("/schemas/ids/2");
@@ -131,35 +125,19 @@ class RegistryClientTest {
   @Test
   @Tag("long")
   void httpsNeedsATrustedCertificate(@TempDir Path folder) throws Exception {
-    SSLContext tls = selfSigned(folder.resolve("registry.p12"));
+    ServerIdentity identity = ServerIdentity.selfSigned(folder);
     HttpsServer server = HttpsServer.create();
-    server.setHttpsConfigurator(new HttpsConfigurator(tls));
+    server.setHttpsConfigurator(new HttpsConfigurator(identity.context()));
     try (StubRegistry secure = new StubRegistry(server)) {
       Duration deadline = Duration.ofMinutes(1);
       secure.on("/subjects", 200, "['a']");
-      assertThatThrownBy(secure.client("https", HttpClient.newBuilder(), deadline)::subjects)
+      assertThatThrownBy(secure.client("https", "", deadline)::subjects)
           .hasMessageContaining("TLS handshake");
       assertThat(secure.asked).isEmpty();
       assertThat(
-              secure.client("https", HttpClient.newBuilder().sslContext(tls), deadline).subjects())
+              secure.client("https", "#certificate=" + identity.fingerprint(), deadline).subjects())
           .containsExactly("a");
     }
-  }
-
-  private static SSLContext selfSigned(Path file) throws Exception {
-    String options = "-genkeypair -keyalg EC -dname CN=r -ext san=ip:127.0.0.1 -storepass secret";
-    List<String> command = new ArrayList<>(List.of(options.split(" ")));
-    command.addFirst(System.getProperty("java.home") + "/bin/keytool");
-    command.addAll(List.of("-keystore", file.toString()));
-    assertThat(new ProcessBuilder(command).start().waitFor()).isZero();
-    KeyStore store = KeyStore.getInstance(file.toFile(), "secret".toCharArray());
-    KeyManagerFactory keys = KeyManagerFactory.getInstance("PKIX");
-    keys.init(store, "secret".toCharArray());
-    TrustManagerFactory trust = TrustManagerFactory.getInstance("PKIX");
-    trust.init(store);
-    SSLContext context = SSLContext.getInstance("TLS");
-    context.init(keys.getKeyManagers(), trust.getTrustManagers(), null);
-    return context;
   }
 
   @Test

@@ -8,7 +8,6 @@ import com.sun.net.httpserver.HttpServer;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.http.HttpClient;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -63,13 +62,12 @@ final class StubRegistry implements InstantSource, AutoCloseable {
   }
 
   RegistryClient client() {
-    return client("http", HttpClient.newBuilder(), Duration.ofMinutes(1));
+    return client("http", "", Duration.ofMinutes(1));
   }
 
-  RegistryClient client(String scheme, HttpClient.Builder http, Duration deadline) {
-    String url = scheme + "://ann:s3%2Fcret@127.0.0.1:" + server.getAddress().getPort();
-    connections.add(
-        new RegistryConnection(RegistrySource.Outside.parse(url), http, deadline, this));
+  RegistryClient client(String scheme, String options, Duration deadline) {
+    String url = scheme + "://ann:s3%2Fcret@127.0.0.1:" + server.getAddress().getPort() + options;
+    connections.add(new RegistryConnection(RegistrySource.Outside.parse(url), deadline, this));
     return new RegistryClient(connections.getLast());
   }
 

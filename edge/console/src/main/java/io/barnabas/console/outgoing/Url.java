@@ -1,0 +1,220 @@
+package io.barnabas.console.outgoing;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.net.IDN;
+import java.net.URI;
+import java.net.URISyntaxException;
+import java.net.URLDecoder;
+import java.net.URLEncoder;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * An address as users type it. {@link URI} alone finds no host in {@code schema_registry}, nor
+ * behind a user name with an {@code @}. No message repeats the text, which may have a password.
+ *
+ * @param scheme in lower case
+ * @param user empty for none
+ * @param host in lower case; an IPv6 address has its brackets
+ * @param port -1 for the scheme's own
+ * @param path percent-encoded, as is the query
+ * @param query with its question mark; empty for none
+ * @param options what follows a {@code #}, and is never sent
+ */
+public record Url(
+    String scheme,
+    String user,
+    String password,
+    String host,
+    int port,
+    String path,
+    String query,
+    Map<String, String> options) {
+  public static final String CERTIFICATE = "certificate";
+
+  private static final int MAX_PORT = 65_535;
+  private static final Pattern FORM =
+      Pattern.compile("(?s)([A-Za-z]+)://(?:([^/?#]*)@)?([^/?#]*)([^?#]*)([^#]*)(?:#(.*))?");
+  private static final Pattern SERVER = Pattern.compile("(\\[[^\\]]+]|[^:\\[\\]]*)(?::([^:]*))?");
+  private static final Pattern NEEDS_ESCAPE =
+      Pattern.compile("%(?!\\p{XDigit}{2})|[^\\w%.~!$&'()*+,;=:@/?-]");
+  private static final Pattern NEXT_IN_LIST = Pattern.compile("(?i)\\s*,\\s*(?=https?://|$)");
+  private static final String ENCODE = "percent-encode spaces and / ? # in a password";
+
+  /**
+   * Reads {@code scheme://[user:password@]host[:port][/path][?query][#options]}.
+   *
+   * @param plain the scheme without TLS; with an s at its end it has TLS
+   * @throws IllegalArgumentException with what is wrong
+   */
+  public static Url parse(String text, String plain) {
+    Matcher form = FORM.matcher(text.strip());
+    require(
+        form.matches() && form.group(1).matches("(?i)" + plain + "s?"),
+        "an address begins with %s:// or %<ss://".formatted(plain));
+    String login = Objects.requireNonNullElse(form.group(2), "");
+    require(
+        (login + form.group(3) + form.group(4)).chars().noneMatch(Character::isWhitespace),
+        "an address has no white space; write a space as %20");
+    Matcher server = SERVER.matcher(form.group(3));
+    require(
+        server.matches() && !form.group(3).contains(","),
+        "an address has one host and one port, and an IPv6 address is in brackets; " + ENCODE);
+    String[] account = login.split(":", 2);
+    Url url =
+        new Url(
+            form.group(1).toLowerCase(Locale.ROOT),
+            decode(account[0]),
+            account.length > 1 ? decode(account[1]) : "",
+            hostOf(server.group(1)),
+            portOf(server.group(2)),
+            escape(form.group(4)),
+            escape(form.group(5)),
+            optionsOf(Objects.requireNonNullElse(form.group(6), "")));
+    url.checkCertificate();
+    return url;
+  }
+
+  /**
+   * Reads the servers of one HTTP API, with commas between them, as Confluent's clients take them.
+   * Their paths have no slash at the end.
+   *
+   * @throws IllegalArgumentException with what is wrong
+   */
+  public static List<Url> parseServers(String text) {
+    List<Url> urls = new ArrayList<>();
+    for (String one : NEXT_IN_LIST.splitAsStream(text.strip()).toList()) {
+      Url it = parse(one, "http");
+      // Otherwise a part of a password would be sent as a path, and shown.
+      require(!it.path.contains("@"), ENCODE);
+      require(
+          !it.path.matches(".*(,|://).*"),
+          "a list has commas, and http:// or https:// before each address");
+      require(it.query.length() <= 1, "the address of an API has no query; " + ENCODE);
+      require(
+          Set.of(CERTIFICATE).containsAll(it.options.keySet()),
+          "the only option behind # is certificate; " + ENCODE);
+      String base = it.path.replaceAll("/+$", "");
+      urls.add(new Url(it.scheme, it.user, it.password, it.host, it.port, base, "", it.options));
+    }
+    require(!urls.isEmpty(), "there is no address");
+    return List.copyOf(urls);
+  }
+
+  /** A list as pages and messages show it. */
+  public static String shown(List<Url> servers) {
+    return servers.stream().map(Url::toString).collect(Collectors.joining(","));
+  }
+
+  private static void require(boolean condition, String otherwise) {
+    if (!condition) {
+      throw new IllegalArgumentException(otherwise);
+    }
+  }
+
+  private static String hostOf(String text) {
+    String host;
+    try {
+      host =
+          text.startsWith("[")
+              ? new URI("//" + text.replace("%25", "%")).getHost()
+              : IDN.toASCII(text).toLowerCase(Locale.ROOT);
+    } catch (URISyntaxException | IllegalArgumentException _) {
+      host = "";
+    }
+    require(
+        host.matches("\\[.*|\\w[\\w.-]*"), "an address has a host name or an IP address after //");
+    return host;
+  }
+
+  private static int portOf(@Nullable String text) {
+    if (text == null || text.isEmpty()) {
+      return -1;
+    }
+    int port = text.matches("\\d{1,5}") ? Integer.parseInt(text) : 0;
+    require(port > 0 && port <= MAX_PORT, "a port is a number from 1 to 65535; " + ENCODE);
+    return port;
+  }
+
+  private static String escape(String text) {
+    return NEEDS_ESCAPE
+        .matcher(text)
+        .replaceAll(it -> URLEncoder.encode(it.group(), UTF_8).replace("+", "%20"));
+  }
+
+  /** A plus stays one, and so does a percent sign that begins no escape. */
+  public static String decode(String text) {
+    return URLDecoder.decode(
+        text.replaceAll("%(?!\\p{XDigit}{2})", "%25").replace("+", "%2B"), UTF_8);
+  }
+
+  /** Reads what follows the {@code #}. */
+  public static Map<String, String> optionsOf(String fragment) {
+    Map<String, String> options = new HashMap<>();
+    for (String option : fragment.isEmpty() ? new String[0] : fragment.split("&", -1)) {
+      String[] pair = option.split("=", 2);
+      options.put(pair[0], pair.length < 2 ? "" : decode(pair[1]));
+    }
+    return Map.copyOf(options);
+  }
+
+  private void checkCertificate() {
+    if (options.containsKey(CERTIFICATE)) {
+      require(!scheme.equals("http"), "certificate= needs https://");
+      require(
+          TrustedCertificate.isOption(certificate()),
+          "certificate= takes a SHA-256 fingerprint, or any");
+      require(
+          !certificate().equals(TrustedCertificate.ANY) || !hasLogin(),
+          "a password is never sent to an unverified server; give certificate= a fingerprint");
+    } else {
+      require(
+          !scheme.equals("https") || hasStandardHost(),
+          "Java checks no certificate against such a host name; use another name, or add"
+              + " #certificate= and the certificate's SHA-256 fingerprint");
+    }
+  }
+
+  /** Empty if the JVM's certificate authorities decide. */
+  public String certificate() {
+    return options.getOrDefault(CERTIFICATE, "");
+  }
+
+  private boolean hasLogin() {
+    return !user.isEmpty() || !password.isEmpty();
+  }
+
+  /** The header for basic authentication; empty for none. */
+  public String authorization() {
+    return hasLogin()
+        ? "Basic " + Base64.getEncoder().encodeToString((user + ":" + password).getBytes(UTF_8))
+        : "";
+  }
+
+  /** False for a name that RFC 2396 does not allow, as one with an underscore. */
+  boolean hasStandardHost() {
+    return URI.create("//" + host).getHost() != null;
+  }
+
+  /** Scheme and port, around this or another spelling of the host. */
+  String origin(String hostText) {
+    return scheme + "://" + hostText + (port < 0 ? "" : ":" + port);
+  }
+
+  /** Without credentials, query and options. */
+  @Override
+  public String toString() {
+    return origin(host) + path;
+  }
+}
