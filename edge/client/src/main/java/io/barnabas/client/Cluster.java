@@ -14,6 +14,7 @@ import io.barnabas.client.network.BrokerConnection;
 import io.barnabas.client.network.ClientLoop;
 import io.barnabas.client.network.ConnectionException;
 import io.barnabas.client.network.Connections;
+import io.barnabas.environment.Internal;
 import io.barnabas.protocol.Message;
 import io.barnabas.protocol.channel.ChannelSettings;
 import io.barnabas.protocol.message.DescribeClusterRequest;
@@ -178,6 +179,13 @@ public final class Cluster implements AutoCloseable {
   public <V> SortedMap<TopicPartition, Outcome<V>> askLeaders(
       Collection<TopicPartition> partitions, Leaders.Question<?, V> question) {
     return loop.call(() -> new Leaders(brokers, retries).ask(partitions, question));
+  }
+
+  /** Asks the leaders that some metadata names, which saves reading it again. */
+  @Internal
+  public <V> SortedMap<TopicPartition, Outcome<V>> askLeaders(
+      ClusterView known, Collection<TopicPartition> partitions, Leaders.Question<?, V> question) {
+    return loop.call(() -> new Leaders(brokers, retries, known).ask(partitions, question));
   }
 
   /** The coordinator of a group or of a transactional id, to be asked within {@link #repeat}. */

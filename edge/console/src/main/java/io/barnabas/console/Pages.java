@@ -21,7 +21,6 @@ import io.barnabas.console.figures.ConsoleHost;
 import io.barnabas.console.figures.ObservedBroker;
 import io.barnabas.console.figures.ObservedCluster;
 import io.barnabas.console.group.GroupLag;
-import io.barnabas.console.group.GroupReading;
 import io.barnabas.console.group.LagCsv;
 import io.barnabas.console.group.OffsetReset;
 import io.barnabas.console.message.MessageRoutes;
@@ -77,8 +76,7 @@ final class Pages {
     this.watch = watch;
     this.schemas = schemas;
     this.cluster = new Recent<>(KEPT_MS, () -> clients.ask(ClusterReading::of));
-    this.groups =
-        new Recent<>(KEPT_MS, () -> clients.ask(client -> new GroupReading(client).all()));
+    this.groups = new Recent<>(KEPT_MS, watch::currentGroups);
   }
 
   Routes routes(Optional<ConnectAddress> connect, Optional<ShownRegistry> registry) {

@@ -17,6 +17,7 @@ final class TrafficSampler {
   private final TrafficHistory history;
   private final OffsetGrowth growth = new OffsetGrowth();
   private boolean countsOffsets;
+  private long ownBytes;
 
   TrafficSampler(ObservedCluster observed, Clients clients, TrafficHistory history) {
     this.observed = observed;
@@ -25,6 +26,10 @@ final class TrafficSampler {
   }
 
   void sample() {
+    if (isIdle() && !history.isWatched()) {
+      history.skip();
+      return;
+    }
     if (observed instanceof RemoteCluster remote) {
       history.add(remote.sample(), null, System.currentTimeMillis(), System.nanoTime());
       return;
@@ -39,10 +44,21 @@ final class TrafficSampler {
       }
     }
     BrokerTraffic own = observed.traffic();
+    ownBytes = bytesOf(own);
     if (countsOffsets) {
       history.add(growth.last(), own.allTopics(), System.currentTimeMillis(), System.nanoTime());
     } else {
       history.add(own, System.currentTimeMillis(), System.nanoTime());
     }
+  }
+
+  private boolean isIdle() {
+    return observed instanceof RemoteCluster remote
+        ? remote.isIdle()
+        : growth.isIdle() && bytesOf(observed.traffic()) == ownBytes;
+  }
+
+  private static long bytesOf(BrokerTraffic traffic) {
+    return traffic.allTopics().bytesIn() + traffic.allTopics().bytesOut();
   }
 }

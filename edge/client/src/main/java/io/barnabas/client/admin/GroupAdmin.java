@@ -6,7 +6,6 @@ import io.barnabas.client.cluster.Coordinator;
 import io.barnabas.protocol.message.DeleteGroupsRequest;
 import io.barnabas.protocol.message.DeleteGroupsResponse;
 import io.barnabas.protocol.message.ListGroupsRequest;
-import io.barnabas.protocol.message.ListGroupsResponse;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -37,18 +36,10 @@ public final class GroupAdmin {
         new ListGroupsRequest().statesFilter(List.copyOf(states)).typesFilter(List.copyOf(types));
     List<ListedGroup> groups = new ArrayList<>();
     for (int broker : cluster.view().nodes().keySet()) {
-      ListGroupsResponse response =
-          new BrokerCoordinators(cluster, broker)
-              .ask(request, ListGroupsResponse.class, ListGroupsResponse::errorCode);
-      response.groups().stream().map(GroupAdmin::listed).forEach(groups::add);
+      groups.addAll(new BrokerGroups(cluster, broker).list(request));
     }
     groups.sort(Comparator.comparing(ListedGroup::id));
     return groups;
-  }
-
-  private static ListedGroup listed(ListGroupsResponse.ListedGroup group) {
-    return new ListedGroup(
-        group.groupId(), group.protocolType(), group.groupState(), group.groupType());
   }
 
   /** Deletes a group that has no members, with its offsets. */

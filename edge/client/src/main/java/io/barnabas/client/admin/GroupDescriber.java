@@ -55,7 +55,8 @@ public final class GroupDescriber {
             coordinator.ask(
                 request,
                 ConsumerGroupDescribeResponse.class,
-                (node, answer) -> Optional.ofNullable(described(groupId, node, answer))));
+                (node, answer) ->
+                    Optional.ofNullable(described(groupId, node, answer.groups().getFirst()))));
   }
 
   private GroupDescription asClassicGroup(String groupId, Coordinator coordinator) {
@@ -65,12 +66,11 @@ public final class GroupDescriber {
             coordinator.ask(
                 request,
                 DescribeGroupsResponse.class,
-                (node, answer) -> described(groupId, node, answer)));
+                (node, answer) -> described(groupId, node, answer.groups().getFirst())));
   }
 
-  private static @Nullable GroupDescription described(
-      String groupId, Node coordinator, ConsumerGroupDescribeResponse answer) {
-    ConsumerGroupDescribeResponse.DescribedGroup group = answer.groups().getFirst();
+  static @Nullable GroupDescription described(
+      String groupId, Node coordinator, ConsumerGroupDescribeResponse.DescribedGroup group) {
     // A broker whose new protocol is switched off has the API all the same.
     if (group.errorCode() == ErrorCode.GROUP_ID_NOT_FOUND.code()
         || group.errorCode() == ErrorCode.UNSUPPORTED_VERSION.code()) {
@@ -107,9 +107,8 @@ public final class GroupDescriber {
         .toList();
   }
 
-  private static GroupDescription described(
-      String groupId, Node coordinator, DescribeGroupsResponse answer) {
-    DescribeGroupsResponse.DescribedGroup group = answer.groups().getFirst();
+  static GroupDescription described(
+      String groupId, Node coordinator, DescribeGroupsResponse.DescribedGroup group) {
     boolean notFound = group.errorCode() == ErrorCode.GROUP_ID_NOT_FOUND.code();
     if (notFound || group.groupState().equals(DEAD)) {
       throw ServerErrorException.of(

@@ -4,9 +4,12 @@ import io.barnabas.client.ClientException;
 import io.barnabas.client.Cluster;
 import io.barnabas.client.TopicPartition;
 import io.barnabas.client.cluster.Leaders;
+import io.barnabas.client.metadata.ClusterView;
 import io.barnabas.client.metadata.Outcome;
+import io.barnabas.environment.Internal;
 import io.barnabas.protocol.message.ListOffsetsRequest;
 import io.barnabas.protocol.message.ListOffsetsResponse;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -50,6 +53,24 @@ public final class OffsetLookup {
       Map<TopicPartition, OffsetSpec> specs, boolean readCommitted) {
     return cluster.askLeaders(
         specs.keySet(), question(specs, readCommitted, cluster.config().requestTimeoutMs()));
+  }
+
+  /** One kind of offset of those partitions whose leaders, as some metadata has them, report it. */
+  @Internal
+  public Map<TopicPartition, Long> findAvailable(
+      ClusterView known, Collection<TopicPartition> partitions, OffsetSpec spec) {
+    Map<TopicPartition, OffsetSpec> specs = new HashMap<>();
+    partitions.forEach(partition -> specs.put(partition, spec));
+    Map<TopicPartition, Long> found = new HashMap<>();
+    cluster
+        .askLeaders(known, partitions, question(specs, false, cluster.config().requestTimeoutMs()))
+        .forEach(
+            (partition, outcome) -> {
+              if (outcome instanceof Outcome.Answered<ListedOffset>(ListedOffset listed)) {
+                found.put(partition, listed.offset());
+              }
+            });
+    return found;
   }
 
   /** The question itself, for code that runs on the client's loop and can't wait. */

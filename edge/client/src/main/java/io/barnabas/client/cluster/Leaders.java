@@ -2,8 +2,10 @@ package io.barnabas.client.cluster;
 
 import io.barnabas.client.ClientException;
 import io.barnabas.client.TopicPartition;
+import io.barnabas.client.metadata.ClusterView;
 import io.barnabas.client.metadata.MetadataReading;
 import io.barnabas.client.metadata.Outcome;
+import io.barnabas.environment.Internal;
 import io.barnabas.protocol.Message;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -15,6 +17,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 import java.util.function.ToIntFunction;
 import java.util.stream.Collectors;
@@ -35,10 +38,7 @@ public final class Leaders {
     this.brokers = brokers;
     this.retries = retries;
     this.directory =
-        names ->
-            brokers
-                .describe(MetadataReading.of(names, false))
-                .thenApply(view -> one -> view.existing(one.topic()).leaderOf(one.partition()));
+        names -> brokers.describe(MetadataReading.of(names, false)).thenApply(Leaders::leadersIn);
   }
 
   /**
@@ -53,6 +53,24 @@ public final class Leaders {
             topics
                 .refresh()
                 .thenApply(ignored2 -> one -> topics.found(one.topic()).leaderOf(one.partition()));
+  }
+
+  /** Goes by metadata that the caller has just read, and asks for it anew only to retry. */
+  @Internal
+  public Leaders(Brokers brokers, Retries retries, ClusterView known) {
+    Leaders asking = new Leaders(brokers, retries);
+    AtomicBoolean isFirst = new AtomicBoolean(true);
+    this.brokers = brokers;
+    this.retries = retries;
+    this.directory =
+        names ->
+            isFirst.getAndSet(false)
+                ? CompletableFuture.completedStage(leadersIn(known))
+                : asking.directory.apply(names);
+  }
+
+  private static ToIntFunction<TopicPartition> leadersIn(ClusterView view) {
+    return one -> view.existing(one.topic()).leaderOf(one.partition());
   }
 
   /**

@@ -1,19 +1,17 @@
 package io.barnabas.client.group;
 
-import io.barnabas.client.ClientProperties;
 import io.barnabas.client.Cluster;
-import io.barnabas.client.Deserializer;
 import io.barnabas.client.TopicPartition;
-import io.barnabas.client.consume.Consumer;
-import io.barnabas.client.consume.ConsumerRecord;
-import io.barnabas.client.consume.StartPosition;
-import java.nio.ByteBuffer;
+import io.barnabas.client.admin.OffsetLookup;
+import io.barnabas.client.admin.OffsetSpec;
+import io.barnabas.client.metadata.ClusterView;
+import io.barnabas.record.RecordBatch;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
-import java.util.Set;
 
 /**
  * Tells how old the oldest record is that a group has not read, which is its lag in time. It reads
@@ -25,12 +23,6 @@ import java.util.Set;
  * }</pre>
  */
 public final class UnreadAges {
-  private static final ClientProperties FEW_BYTES =
-      new ClientProperties(
-          Map.of("max.partition.fetch.bytes", "65536", "auto.offset.reset", "earliest"));
-
-  private static final Duration PATIENCE = Duration.ofSeconds(1);
-
   private final Cluster cluster;
   private final InstantSource clock;
 
@@ -49,34 +41,34 @@ public final class UnreadAges {
 
   /** The ages, of the partitions that have unread records. */
   public Map<TopicPartition, Duration> of(Map<TopicPartition, Unread> partitions) {
-    Map<TopicPartition, StartPosition> open = new HashMap<>();
-    Map<TopicPartition, Long> ends = new HashMap<>();
+    if (partitions.isEmpty()) {
+      return Map.of();
+    }
+    ClusterView view =
+        cluster.describeTopics(
+            partitions.keySet().stream().map(TopicPartition::topic).distinct().toList(), false);
+    Map<TopicPartition, Long> starts =
+        new OffsetLookup(cluster).findAvailable(view, partitions.keySet(), OffsetSpec.EARLIEST);
+    List<RecordTimes.Range> ranges = new ArrayList<>();
     partitions.forEach(
         (partition, unread) -> {
-          if (unread.end() > unread.next()) {
-            open.put(partition, new StartPosition.AtOffset(unread.next()));
-            ends.put(partition, unread.end());
+          long from = Math.max(unread.next(), starts.getOrDefault(partition, 0L));
+          if (from < unread.end()) {
+            ranges.add(new RecordTimes.Range(partition, from, unread.end()));
           }
         });
     Map<TopicPartition, Duration> ages = new HashMap<>();
-    try (Consumer<ByteBuffer, ByteBuffer> consumer =
-        Consumer.open(cluster, FEW_BYTES, Deserializer.buffers(), Deserializer.buffers())) {
-      consumer.assign(open);
-      Set<TopicPartition> left = new HashSet<>(open.keySet());
-      while (!left.isEmpty()) {
-        consumer.poll(PATIENCE).forEach(one -> ages.putIfAbsent(one.partition(), age(one)));
-        left.removeIf(
-            partition ->
-                ages.containsKey(partition)
-                    || consumer.position(partition) >= ends.getOrDefault(partition, 0L));
-        consumer.assign(left);
-      }
-    }
+    new RecordTimes(cluster, view)
+        .of(ranges)
+        .forEach(
+            (range, outcome) -> {
+              long timestampMs = outcome.orThrow();
+              if (timestampMs != RecordBatch.NO_TIMESTAMP) {
+                ages.put(
+                    range.partition(),
+                    Duration.ofMillis(Math.max(0, clock.millis() - timestampMs)));
+              }
+            });
     return ages;
-  }
-
-  private Duration age(ConsumerRecord<?, ?> record) {
-    Duration age = Duration.ofMillis(clock.millis() - record.timestampMs());
-    return age.isNegative() ? Duration.ZERO : age;
   }
 }

@@ -9,7 +9,7 @@ import io.barnabas.console.figures.ObservedBroker;
 import io.barnabas.console.figures.ObservedCluster;
 import io.barnabas.console.figures.ObservedNode;
 import io.barnabas.console.group.GroupLag;
-import io.barnabas.console.group.GroupReading;
+import io.barnabas.console.group.LagTracker;
 import io.barnabas.console.history.History;
 import io.barnabas.console.history.HistoryAddress;
 import io.barnabas.console.history.HistoryConnection;
@@ -17,10 +17,12 @@ import io.barnabas.console.post.Channel;
 import io.barnabas.console.post.Notice;
 import io.barnabas.console.post.Post;
 import io.barnabas.console.web.BadRequestException;
+import io.barnabas.environment.Internal;
 import java.io.IOException;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -48,6 +50,7 @@ public final class Watch implements AutoCloseable {
   private final QueueCheck queueCheck = new QueueCheck();
   private final Alerting alerting;
   private final Channels channels;
+  private final LagTracker tracker = new LagTracker(InstantSource.system());
   private final LagSampler lag;
   private final AtomicBoolean hasLoadedChannels = new AtomicBoolean();
   private final CompletableFuture<Boolean> firstCheck = new CompletableFuture<>();
@@ -190,7 +193,7 @@ public final class Watch implements AutoCloseable {
     boolean mayHaveGroups =
         !(cluster instanceof ObservedNode node)
             || (node.isBroker() && (hasOtherBrokers(cluster) || cluster.hasGroups()));
-    return mayHaveGroups ? clients.ask(client -> new GroupReading(client).all()) : List.of();
+    return mayHaveGroups ? clients.ask(tracker::sample) : List.of();
   }
 
   /** Whether a broker sees only a part of its cluster's groups and traffic. */
@@ -221,6 +224,12 @@ public final class Watch implements AutoCloseable {
   /** How far groups were behind at the last sample. */
   public List<GroupLag> groups() {
     return lag.groups();
+  }
+
+  /** Reads how far groups are behind now, with what the samples have learnt. */
+  @Internal
+  public List<GroupLag> currentGroups() {
+    return clients.ask(tracker::read);
   }
 
   /** What goes wrong now. */

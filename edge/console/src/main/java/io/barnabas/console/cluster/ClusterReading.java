@@ -96,7 +96,10 @@ public final class ClusterReading {
         }
       }
     }
-    return new OffsetLookup(cluster).findEach(wanted, false);
+    return cluster.askLeaders(
+        view,
+        wanted.keySet(),
+        OffsetLookup.question(wanted, false, cluster.config().requestTimeoutMs()));
   }
 
   private static long offset(@Nullable Outcome<ListedOffset> outcome) {

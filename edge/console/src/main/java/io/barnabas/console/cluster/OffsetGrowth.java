@@ -11,6 +11,8 @@ import io.barnabas.client.metadata.PartitionView;
 import io.barnabas.client.metadata.TopicView;
 import io.barnabas.console.figures.BrokerTraffic;
 import io.barnabas.console.figures.Traffic;
+import io.barnabas.environment.Internal;
+import java.time.InstantSource;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
@@ -26,6 +28,7 @@ public final class OffsetGrowth {
 
   private Map<TopicPartition, Long> ends = Map.of();
   private boolean knowsEnds;
+  private final IdleBackoff backoff = new IdleBackoff(InstantSource.system());
   private Sample last = Sample.unknown(new BrokerTraffic(Map.of(), Traffic.NONE));
 
   /**
@@ -45,6 +48,12 @@ public final class OffsetGrowth {
     return last;
   }
 
+  /** Whether the last sample found nothing new, and the next can wait. */
+  @Internal
+  public boolean isIdle() {
+    return !backoff.isDue();
+  }
+
   /**
    * Takes a sample, and gives the metadata that it is of.
    *
@@ -55,6 +64,7 @@ public final class OffsetGrowth {
       return clients.ask(this::read);
     } catch (RuntimeException e) {
       knowsEnds = false;
+      backoff.onPolled(0, true);
       last = Sample.unknown(last.traffic());
       throw e;
     }
@@ -96,6 +106,7 @@ public final class OffsetGrowth {
           last.traffic().topics().getOrDefault(topic.name(), Traffic.NONE).plus(growth));
       all = topic.internal() ? all : all.plus(growth);
     }
+    backoff.onPolled(now.size(), !now.equals(ends));
     ends = now;
     knowsEnds = true;
     last =

@@ -11,7 +11,6 @@ import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 
@@ -27,14 +26,14 @@ public final class History implements AutoCloseable {
   private static final int MAX_GROUP_CHARS = 500;
   private static final int PATIENCE_SECONDS = 5;
 
-  /** A chart has no use for more. */
-  private static final int MAX_POINTS = 600;
-
   private final Connection database;
   private final Tables tables;
 
   /** The first write forgets too, or a console that restarts often never would. */
   private int addedRows = MAX_ROWS;
+
+  private long forgotMs;
+  private Plateaus plateaus = Plateaus.NONE;
 
   private History(Connection database, Tables tables) {
     this.database = database;
@@ -74,28 +73,37 @@ public final class History implements AutoCloseable {
     return text.replaceAll("[\\x00\\p{Cs}]", "?");
   }
 
-  /** Notes how far groups are behind; forgets what is too old or too much from time to time. */
+  /**
+   * Notes the lag of all groups, where it has changed; forgets what is too old or too much from
+   * time to time.
+   */
   public synchronized void add(long atMs, List<GroupLag> groups) throws SQLException {
-    // One commit for all rows: a server flushes its log at each.
-    database.setAutoCommit(false);
-    try {
-      insert(atMs, groups);
-    } finally {
-      database.setAutoCommit(true);
+    Plateaus next = plateaus.after(atMs, groups);
+    if (!next.due().isEmpty()) {
+      // One commit for all rows: a server flushes its log at each.
+      database.setAutoCommit(false);
+      try {
+        insert(next.due());
+      } finally {
+        database.setAutoCommit(true);
+      }
     }
-    if (addedRows > MAX_ROWS / 100) {
+    plateaus = next;
+    if (addedRows > MAX_ROWS / 100 || atMs - forgotMs > Plateaus.MAX_GAP_MS) {
       addedRows = 0;
+      forgotMs = atMs;
       forget(atMs - KEPT_MS);
     }
   }
 
-  private void insert(long atMs, List<GroupLag> groups) throws SQLException {
+  private void insert(List<Plateaus.Sample> samples) throws SQLException {
     try (PreparedStatement row =
         database.prepareStatement("insert into " + tables.lag() + " values (?, ?, ?, ?, ?, ?)")) {
-      for (GroupLag group : groups) {
-        for (PartitionLag partition : group.partitions()) {
-          row.setLong(1, atMs);
-          row.setString(2, cut(group.id()));
+      for (Plateaus.Sample sample : samples) {
+        String group = cut(sample.group().id());
+        for (PartitionLag partition : sample.group().partitions()) {
+          row.setLong(1, sample.atMs());
+          row.setString(2, group);
           row.setString(3, partition.topic());
           row.setInt(4, partition.partition());
           row.setLong(5, Math.max(0, partition.lag()));
@@ -149,58 +157,42 @@ public final class History implements AutoCloseable {
   /** The same in some topics only. */
   public synchronized Series of(String group, long sinceMs, Predicate<String> topics)
       throws SQLException {
-    SortedMap<Long, SortedMap<String, long[]>> byTime = new TreeMap<>();
+    LagChart chart = new LagChart();
     try (PreparedStatement rows =
         database.prepareStatement(
             "select at, topic, place, behind, behind_ms, consumer from "
                 + tables.lag()
                 + " where consumer = ? and at >= ?")) {
       rows.setString(1, cut(group));
-      rows.setLong(2, sinceMs);
+      rows.setLong(2, lastRowBefore(group, sinceMs));
       ResultSet found = rows.executeQuery();
       while (found.next()) {
         // MySQL compares without trailing spaces.
-        if (!topics.test(found.getString(2)) || !cut(group).equals(found.getString(6))) {
-          continue;
+        if (topics.test(found.getString(2)) && cut(group).equals(found.getString(6))) {
+          chart.add(
+              found.getLong(1),
+              found.getString(2),
+              found.getInt(3),
+              found.getLong(4),
+              found.getLong(5));
         }
-        byTime
-            .computeIfAbsent(found.getLong(1), _ -> new TreeMap<>())
-            .put(
-                found.getString(2) + "-" + found.getInt(3),
-                new long[] {found.getLong(4), found.getLong(5)});
       }
     }
-    return seriesOf(byTime);
+    plateaus.unwritten(group).ifPresent(latest -> chart.add(latest, topics));
+    return chart.since(sinceMs);
   }
 
-  private static Series seriesOf(SortedMap<Long, SortedMap<String, long[]>> byTime) {
-    Series series =
-        new Series(new ArrayList<>(), new ArrayList<>(), new ArrayList<>(), new TreeMap<>());
-    byTime
-        .values()
-        .forEach(
-            at -> at.keySet().forEach(name -> series.partitions().put(name, new ArrayList<>())));
-    int step = Math.ceilDiv(Math.max(1, byTime.size()), MAX_POINTS);
-    int index = 0;
-    for (var entry : byTime.entrySet()) {
-      if (index++ % step != 0) {
-        continue;
-      }
-      series.times().add(TimeUnit.MILLISECONDS.toSeconds(entry.getKey()));
-      series.messages().add(entry.getValue().values().stream().mapToLong(lag -> lag[0]).sum());
-      series
-          .seconds()
-          .add(
-              entry.getValue().values().stream().mapToLong(lag -> lag[1]).max().orElse(0) / 1000.0);
-      series
-          .partitions()
-          .forEach(
-              (name, values) -> {
-                long[] lag = entry.getValue().get(name);
-                values.add(lag == null ? 0 : lag[0]);
-              });
+  /** Where a plateau may begin that reaches past a time; that time if there is no such row. */
+  private long lastRowBefore(String group, long atMs) throws SQLException {
+    try (PreparedStatement rows =
+        database.prepareStatement(
+            "select max(at) from " + tables.lag() + " where consumer = ? and at < ? and at >= ?")) {
+      rows.setString(1, cut(group));
+      rows.setLong(2, atMs);
+      rows.setLong(3, atMs - Plateaus.MAX_GAP_MS);
+      ResultSet found = rows.executeQuery();
+      return found.next() && found.getObject(1) != null ? found.getLong(1) : atMs;
     }
-    return series;
   }
 
   /** Where alerts are sent to. */

@@ -3,6 +3,7 @@ package io.barnabas.console.overview;
 import io.barnabas.console.cluster.OffsetGrowth;
 import io.barnabas.console.figures.BrokerTraffic;
 import io.barnabas.console.figures.Traffic;
+import io.barnabas.environment.Internal;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -29,6 +30,7 @@ public final class TrafficHistory {
   private final Deque<Sample> samples = new ArrayDeque<>();
   private final Deque<Point> points = new ArrayDeque<>();
   private long addedNs;
+  private long readNs = System.nanoTime() - STALE_NS;
 
   private record Sample(long atNs, OffsetGrowth.Sample messages, @Nullable Traffic bytes) {
     Traffic of(String topic) {
@@ -81,7 +83,8 @@ public final class TrafficHistory {
               rate(last.messages().traffic().allTopics(), all, Traffic::messagesIn, ns),
               rate(last.bytes(), bytes, Traffic::bytesIn, ns),
               rate(last.bytes(), bytes, Traffic::bytesOut, ns)));
-      if (points.size() > MAX_POINTS) {
+      while (points.size() > MAX_POINTS
+          || points.getLast().second() - points.getFirst().second() > MAX_POINTS * STEP_SECONDS) {
         points.remove();
       }
     }
@@ -101,12 +104,25 @@ public final class TrafficHistory {
     return Math.max(0, count.applyAsLong(now) - count.applyAsLong(before)) / seconds;
   }
 
+  /** An idle cluster is sampled less often; the last sample still stands. */
+  @Internal
+  public synchronized void skip() {
+    addedNs = System.nanoTime();
+  }
+
+  /** Whether a page has shown these rates lately. */
+  @Internal
+  public synchronized boolean isWatched() {
+    return System.nanoTime() - readNs < STALE_NS;
+  }
+
   private boolean isStale() {
     return samples.isEmpty() || System.nanoTime() - addedNs > STALE_NS;
   }
 
   /** Messages that came to a topic in a second, lately; or {@link #UNKNOWN}. */
   public synchronized double messagesPerSecond(String topic) {
+    readNs = System.nanoTime();
     if (isStale()) {
       return UNKNOWN;
     }
@@ -124,6 +140,7 @@ public final class TrafficHistory {
   }
 
   public synchronized Series series() {
+    readNs = System.nanoTime();
     List<Point> all = new ArrayList<>(points);
     if (!all.isEmpty() && isStale()) {
       all.add(new Point(all.getLast().second() + STEP_SECONDS, null, null, null));

@@ -12,6 +12,7 @@ import io.barnabas.console.figures.BrokerTraffic;
 import io.barnabas.console.figures.ClusterFigures;
 import io.barnabas.console.figures.ConsoleMemory;
 import io.barnabas.console.figures.ObservedCluster;
+import io.barnabas.environment.Internal;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -63,6 +64,12 @@ public final class RemoteCluster implements ObservedCluster, AutoCloseable {
   @Override
   public BrokerTraffic traffic() {
     return sample().traffic();
+  }
+
+  /** See {@link OffsetGrowth#isIdle}. */
+  @Internal
+  public boolean isIdle() {
+    return growth.isIdle();
   }
 
   /** Takes a sample that says what of it is not known. */

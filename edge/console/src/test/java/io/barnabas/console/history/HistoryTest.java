@@ -37,6 +37,38 @@ class HistoryTest {
   }
 
   @Test
+  void aLagThatStaysTheSameIsWrittenWhenItBeginsAndWhenItEnds(@TempDir Path folder)
+      throws SQLException {
+    try (History history = History.open(addressIn(folder))) {
+      for (long atMs = 10_000; atMs <= 1_000_000; atMs += 10_000) {
+        history.add(atMs, groupWithLags(5, 7));
+      }
+      assertThat(history.of("mail", 0).times()).containsExactly(10L, 1_000L);
+      assertThat(history.of("mail", 500_000).times()).containsExactly(500L, 1_000L);
+      assertThat(history.of("mail", 0, topic -> !topic.equals("orders")).times()).isEmpty();
+      history.add(1_010_000, groupWithLags(0, 0));
+      history.add(1_020_000, groupWithLags(0, 0));
+      history.add(1_030_000, List.of());
+    }
+    try (History history = History.open(addressIn(folder))) {
+      History.Series series = history.of("mail", 500_000);
+      assertThat(series.times()).containsExactly(500L, 1_000L, 1_010L, 1_020L);
+      assertThat(series.messages()).containsExactly(12L, 12L, 0L, 0L);
+    }
+  }
+
+  @Test
+  void aLongSeriesIsThinnedOutButKeepsTheEndsOfItsPlateaus(@TempDir Path folder)
+      throws SQLException {
+    try (History history = History.open(addressIn(folder))) {
+      for (int second = 1; second <= 2_000; second++) {
+        history.add(second * 1_000L, groupWithLags(Math.min(second, 1_001), 0));
+      }
+      assertThat(history.of("mail", 0).times()).hasSizeBetween(300, 600).endsWith(1_001L, 2_000L);
+    }
+  }
+
+  @Test
   void whatWasNotedIsThereAfterARestart(@TempDir Path folder) throws SQLException {
     try (History history = History.open(addressIn(folder))) {
       history.add(10_000, groupWithLags(5, 7));

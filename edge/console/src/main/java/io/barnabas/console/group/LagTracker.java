@@ -1,0 +1,87 @@
+package io.barnabas.console.group;
+
+import io.barnabas.client.Cluster;
+import io.barnabas.client.TopicPartition;
+import io.barnabas.client.admin.GroupMember;
+import io.barnabas.console.cluster.IdleBackoff;
+import io.barnabas.console.group.CommittedGroups.Group;
+import io.barnabas.environment.Internal;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedSet;
+import java.util.TreeSet;
+
+/**
+ * Follows the lag of a cluster's groups, and reads again only what may have changed. Any thread:
+ * each reading builds on a finished one, and none waits for another.
+ */
+@Internal
+public final class LagTracker {
+  private final InstantSource clock;
+  private final IdleBackoff backoff;
+  private volatile Reading last = new Reading(CommittedGroups.NONE, LogPositions.NONE);
+
+  private record Reading(CommittedGroups committed, LogPositions positions) {}
+
+  public LagTracker(InstantSource clock) {
+    this.clock = clock;
+    this.backoff = new IdleBackoff(clock);
+  }
+
+  /**
+   * All groups of consumers as they are now; one that goes away meanwhile is left out.
+   *
+   * @throws ClientException if one can't be read: a shorter list would pass for all
+   */
+  public List<GroupLag> read(Cluster cluster) {
+    return read(cluster, true);
+  }
+
+  /**
+   * As {@link #read}, but an idle cluster's end offsets may be as old as {@link IdleBackoff} lets
+   * them.
+   */
+  public List<GroupLag> sample(Cluster cluster) {
+    return read(cluster, backoff.isDue());
+  }
+
+  private List<GroupLag> read(Cluster cluster, boolean readsEnds) {
+    Reading before = last;
+    CommittedGroups committed = before.committed().update(cluster);
+    List<Group> groups = committed.groups();
+    boolean haveMoved = !groups.equals(before.committed().groups());
+    LogPositions positions = before.positions();
+    if (readsEnds || haveMoved) {
+      positions = positions.update(cluster, groups);
+      backoff.onPolled(positions.ends().size(), haveMoved || !positions.equals(before.positions()));
+    }
+    Reading now = new Reading(committed, positions);
+    last = now;
+    long nowMs = clock.millis();
+    return groups.stream().map(group -> lagOf(group, now.positions(), nowMs)).toList();
+  }
+
+  private static GroupLag lagOf(Group group, LogPositions positions, long nowMs) {
+    Map<TopicPartition, String> readers = new HashMap<>();
+    List<GroupLag.Member> members = new ArrayList<>();
+    for (GroupMember it : group.members()) {
+      it.assigned().forEach(partition -> readers.put(partition, it.id()));
+      members.add(new GroupLag.Member(it.id(), it.clientId(), it.host(), it.assigned().size()));
+    }
+    SortedSet<TopicPartition> all = new TreeSet<>(group.offsets().keySet());
+    all.addAll(readers.keySet());
+    List<PartitionLag> partitions = new ArrayList<>();
+    for (TopicPartition it : all) {
+      long next = group.offsets().getOrDefault(it, LogPositions.UNKNOWN);
+      long end = positions.end(it);
+      long lag = next < 0 || end < 0 ? LogPositions.UNKNOWN : Math.max(0, end - next);
+      long lagMs = lag > 0 ? positions.ageMs(it, next, nowMs) : 0;
+      partitions.add(
+          new PartitionLag(it.topic(), it.partition(), next, end, lag, lagMs, readers.get(it)));
+    }
+    return new GroupLag(group.id(), group.state(), group.protocol(), members, partitions);
+  }
+}
