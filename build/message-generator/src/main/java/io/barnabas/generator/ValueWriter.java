@@ -57,6 +57,10 @@ final class ValueWriter {
 
   private void writeValue(FieldSchema field, String flexible) {
     String value = "this." + field.name();
+    if (isErrorCode(field)) {
+      out.line("out.writeErrorCode(%s);", value);
+      return;
+    }
     if (!(field.type() instanceof FieldType.Array array)) {
       out.line(single(field.type(), value, flexible));
       return;
@@ -67,6 +71,11 @@ final class ValueWriter {
     out.line("out.writeArrayLength(length, %s);", flexible);
     out.open("for (int i = 0; i < length; i++)");
     out.line(single(array.element(), "list.get(i)", flexible)).close().close();
+  }
+
+  private boolean isErrorCode(FieldSchema field) {
+    return message.identity().kind().equals("response")
+        && field.name().matches("errorCode|.*ErrorCode");
   }
 
   private static String single(FieldType type, String value, String flexible) {

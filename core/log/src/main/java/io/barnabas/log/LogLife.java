@@ -1,9 +1,12 @@
 package io.barnabas.log;
 
 import io.barnabas.environment.DiskWork;
+import io.barnabas.environment.Lane;
 import io.barnabas.environment.ReserveFile;
 import io.barnabas.environment.Volume;
+import io.barnabas.log.compaction.CleanerLimits;
 import io.barnabas.log.compaction.CleanerProgress;
+import io.barnabas.log.compaction.CleaningPlan;
 import io.barnabas.log.integrity.Corruption;
 import io.barnabas.log.integrity.LogIntegrity;
 import io.barnabas.log.integrity.MissingSegments;
@@ -22,6 +25,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -133,6 +137,22 @@ final class LogLife {
 
   long cleanedOffset() {
     return progress.cleanedOffset();
+  }
+
+  boolean isUncleanable() {
+    return progress.isUncleanable();
+  }
+
+  CompletionStage<Optional<CleaningPlan>> planCleaning(Lane lane) {
+    return unavailable() == null
+        ? parts().cleaner().plan(lane)
+        : CompletableFuture.completedFuture(Optional.empty());
+  }
+
+  CompletionStage<Boolean> clean(CleaningPlan plan, Lane lane, Supplier<CleanerLimits> limits) {
+    return unavailable() == null
+        ? parts().cleaner().clean(plan, lane, limits)
+        : CompletableFuture.completedFuture(false);
   }
 
   /** Cuts a log that reaches beyond an offset, see {@link PartitionLog#truncateTo}. */

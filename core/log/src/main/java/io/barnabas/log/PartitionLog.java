@@ -416,9 +416,12 @@ public final class PartitionLog {
 
   /** What compaction would do now, if that is worth the work. */
   public CompletionStage<Optional<CleaningPlan>> planCleaning(Lane lane) {
-    return life.unavailable() == null
-        ? life.parts().cleaner().plan(lane)
-        : CompletableFuture.completedFuture(Optional.empty());
+    return life.planCleaning(lane);
+  }
+
+  @io.barnabas.environment.Internal
+  public boolean isUncleanable() {
+    return life.isUncleanable();
   }
 
   /** Compacts the log as was planned; true if it came to its end. Never fails. */
@@ -429,9 +432,7 @@ public final class PartitionLog {
   /** The same, under limits that may change meanwhile. */
   public CompletionStage<Boolean> clean(
       CleaningPlan plan, Lane lane, Supplier<CleanerLimits> limits) {
-    return life.unavailable() == null
-        ? life.parts().cleaner().clean(plan, lane, limits)
-        : CompletableFuture.completedFuture(false);
+    return life.clean(plan, lane, limits);
   }
 
   /** Makes everything that is written durable; the recovery point follows, near enough. */

@@ -1,5 +1,6 @@
 package io.barnabas.protocol;
 
+import io.barnabas.environment.Internal;
 import io.barnabas.environment.Outbound;
 import io.barnabas.protocol.message.ResponseHeader;
 import io.barnabas.protocol.primitive.MessageWriter;
@@ -21,7 +22,13 @@ public final class ResponseFrame {
    */
   public static Outbound encode(
       int correlationId, ApiKey apiKey, short version, Message body, long maxBytes) {
-    MessageWriter out = MessageWriter.within(maxBytes);
+    return encode(correlationId, apiKey, version, body, MessageWriter.within(maxBytes));
+  }
+
+  /** Encodes with a writer that is still empty. */
+  @Internal
+  public static Outbound encode(
+      int correlationId, ApiKey apiKey, short version, Message body, MessageWriter out) {
     new ResponseHeader()
         .correlationId(correlationId)
         .write(out, apiKey.responseHeaderVersion(version));

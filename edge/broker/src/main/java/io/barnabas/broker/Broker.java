@@ -9,6 +9,7 @@ import io.barnabas.broker.console.InnerClients;
 import io.barnabas.broker.console.InnerView;
 import io.barnabas.broker.handler.ListenerNames;
 import io.barnabas.broker.metrics.BrokerMetrics;
+import io.barnabas.broker.metrics.CountedListener;
 import io.barnabas.broker.metrics.ShardMetrics;
 import io.barnabas.broker.quota.AddressQuota;
 import io.barnabas.broker.request.ApiTable;
@@ -142,9 +143,12 @@ public final class Broker {
             config.listeners().bound(),
             network,
             listener ->
-                new AddressQuota(
-                    apis.quotas(),
-                    entrance.of(listener, controller.beside(service, listener, access))))
+                new CountedListener(
+                    listener.name(),
+                    metrics::of,
+                    new AddressQuota(
+                        apis.quotas(),
+                        entrance.of(listener, controller.beside(service, listener, access)))))
         .thenApply(
             _ ->
                 new Broker(

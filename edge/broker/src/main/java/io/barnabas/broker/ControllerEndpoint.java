@@ -8,6 +8,7 @@ import io.barnabas.broker.cluster.ControllerClient;
 import io.barnabas.broker.cluster.ControllerIdentity;
 import io.barnabas.broker.cluster.InternalTopics;
 import io.barnabas.broker.controller.SharedListener;
+import io.barnabas.broker.metrics.CountedListener;
 import io.barnabas.broker.metrics.ShardMetrics;
 import io.barnabas.broker.request.ApiTable;
 import io.barnabas.broker.security.ClientService;
@@ -120,7 +121,10 @@ final class ControllerEndpoint implements ClusterMember.Door {
     }
     listeners.serve();
     return listeners.open(
-        config.listeners().controllers(), network, listener -> entrance.of(listener, service));
+        config.listeners().controllers(),
+        network,
+        listener ->
+            new CountedListener(listener.name(), this::metricsOf, entrance.of(listener, service)));
   }
 
   /**

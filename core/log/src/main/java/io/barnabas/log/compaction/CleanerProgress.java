@@ -1,5 +1,7 @@
 package io.barnabas.log.compaction;
 
+import io.barnabas.environment.Internal;
+
 /** Remembers how far a log's compaction has come, for as long as the log is open. */
 public final class CleanerProgress {
   private long cleanedOffset;
@@ -24,7 +26,8 @@ public final class CleanerProgress {
   }
 
   /** Whether damage was found, so that it is of no use to try again. */
-  boolean isUncleanable() {
+  @Internal
+  public boolean isUncleanable() {
     return uncleanable;
   }
 

@@ -2,6 +2,7 @@ package io.barnabas.protocol.primitive;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.barnabas.environment.Internal;
 import io.barnabas.environment.Outbound;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.RefusedException;
@@ -13,6 +14,8 @@ import java.nio.ByteOrder;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.IntConsumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Writes the protocol's types into memory that grows, in one pass. Records are not copied: their
@@ -32,6 +35,7 @@ public final class MessageWriter {
   private final long maxBytes;
   private byte[] memory;
   private int size;
+  private @Nullable IntConsumer errorCodes;
   private final List<Splice> splices = new ArrayList<>(0);
 
   /** A piece of records that comes behind so many bytes of the memory. */
@@ -89,6 +93,21 @@ public final class MessageWriter {
     reserve(Short.BYTES);
     SHORTS.set(memory, size, value);
     size += Short.BYTES;
+  }
+
+  /** From now on passes each error code of a response to a counter, that of success too. */
+  @Internal
+  public MessageWriter reportErrorCodesTo(IntConsumer counter) {
+    errorCodes = counter;
+    return this;
+  }
+
+  @Internal
+  public void writeErrorCode(short code) {
+    if (errorCodes != null) {
+      errorCodes.accept(code);
+    }
+    writeShort(code);
   }
 
   /** Writes a value from 0 to 65535. */

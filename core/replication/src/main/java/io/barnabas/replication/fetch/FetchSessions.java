@@ -1,6 +1,7 @@
 package io.barnabas.replication.fetch;
 
 import io.barnabas.environment.Clock;
+import io.barnabas.environment.Internal;
 import io.barnabas.environment.Randomness;
 import io.barnabas.protocol.ErrorCode;
 import java.util.Collection;
@@ -30,6 +31,7 @@ public final class FetchSessions {
   private final Map<Integer, FetchSession> sessions = new LinkedHashMap<>();
   private final long maxPartitions;
   private long partitions;
+  private long evictions;
 
   /**
    * @param maxSessions how many sessions are kept; a client that finds no place gets full answers
@@ -48,6 +50,16 @@ public final class FetchSessions {
 
   public int size() {
     return sessions.size();
+  }
+
+  @Internal
+  public long partitionCount() {
+    return partitions;
+  }
+
+  @Internal
+  public long evictions() {
+    return evictions;
   }
 
   /** Finds out what a request means in the light of its session. */
@@ -141,6 +153,7 @@ public final class FetchSessions {
       return false;
     }
     remove(oldest.id());
+    evictions++;
     return true;
   }
 

@@ -56,6 +56,7 @@ public final class Fetch {
     List<FetchQueue> queues = partitions.shards().stream().map(FetchQueue::new).toList();
     return call -> {
       FetchSessions sessions = sessionsByShard.get(call.shard().index());
+      call.metrics().watch(sessions);
       new Fetch(call, sessions, image.get(), partitions, maxBytes)
           .start(queues.get(call.shard().index()), conversions.get(call.shard().index()));
     };

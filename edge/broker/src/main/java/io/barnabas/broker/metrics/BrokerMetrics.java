@@ -41,6 +41,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /** Adds up what all shards count, when somebody asks. */
 public final class BrokerMetrics {
@@ -56,7 +57,7 @@ public final class BrokerMetrics {
   private final List<ShardMetrics> shards;
   private final ClusterEvents events;
   private final QuorumContact contact;
-  private volatile Function<Shard, ShardMetrics> connections = this::of;
+  private volatile @Nullable Function<Shard, ShardMetrics> ofController;
   private volatile MetricSource process = _ -> {};
   private volatile Supplier<ShareFigures> shares = () -> ShareFigures.NONE;
 
@@ -108,9 +109,7 @@ public final class BrokerMetrics {
 
   /** A dedicated controller has no requests but those of its controller listener. */
   public void countControllerRequests(Function<Shard, ShardMetrics> ofController) {
-    if (!config.cluster().isBroker()) {
-      connections = ofController;
-    }
+    this.ofController = ofController;
   }
 
   /**
@@ -141,7 +140,7 @@ public final class BrokerMetrics {
     List<MetricSource> sources = new ArrayList<>(List.of(controller, process));
     sources.add(out -> totals.writeTo(out, isBroker));
     if (isBroker) {
-      sources.add(new LogDirMetrics(member.logDirWatch()));
+      sources.add(new LogDirMetrics(member.logDirWatch(), totals.uncleanable));
       sources.add(out -> writeBrokerEvents(out, controller.events()));
     }
     return new BrokerFigures(
@@ -200,9 +199,15 @@ public final class BrokerMetrics {
   }
 
   private Totals totalsOf(ShardPartitions owner, Set<String> topics, ReplicaCount replicas) {
-    ShardMetrics metrics = connections.apply(owner.shard());
+    Function<Shard, ShardMetrics> controller = ofController;
+    boolean isBroker = config.cluster().isBroker();
+    ShardMetrics metrics =
+        isBroker || controller == null ? of(owner.shard()) : controller.apply(owner.shard());
     metrics.keepOnly(topics);
     Totals totals = metrics.totals();
+    if (isBroker && controller != null) {
+      controller.apply(owner.shard()).addConnectionsTo(totals);
+    }
     replicas.addTo(totals, owner);
     CoordinatorCensus<GroupCoordinator> census = groups.census(owner.shard());
     totals.coordinators.putAll(

@@ -8,11 +8,14 @@ import io.barnabas.broker.storage.LogDirWatch;
 import io.barnabas.log.directory.DiskSpace;
 import io.barnabas.observability.metrics.MetricSource;
 import io.barnabas.observability.metrics.MetricWriter;
+import java.nio.file.Path;
 import java.util.Collection;
+import java.util.Collections;
+import java.util.List;
 import java.util.function.ToLongFunction;
 
 /** The state of the log directories, as they were last looked at. */
-record LogDirMetrics(LogDirWatch watch) implements MetricSource {
+record LogDirMetrics(LogDirWatch watch, List<Path> uncleanable) implements MetricSource {
   private static final String LABEL = "logDirectory";
 
   @Override
@@ -36,6 +39,14 @@ record LogDirMetrics(LogDirWatch watch) implements MetricSource {
                 LOG_DIRECTORY,
                 "Full",
                 watch.isFull(it.path()) ? 1 : 0,
+                LABEL,
+                it.path().toString()));
+    states.forEach(
+        it ->
+            out.gauge(
+                MetricTypes.CLEANER,
+                "uncleanable-partitions-count",
+                Collections.frequency(uncleanable, it.path()),
                 LABEL,
                 it.path().toString()));
     space(out, states, "UsableBytes", DiskSpace::usableBytes);

@@ -14,6 +14,11 @@ final class MetricTypes {
   static final MetricType GROUPS =
       new MetricType("kafka.coordinator.group", "GroupMetadataManager");
   static final MetricType LOGS = new MetricType("kafka.log", "LogManager");
+  static final MetricType CLEANER = new MetricType("kafka.log", "LogCleanerManager");
+  static final MetricType FETCH_SESSIONS = new MetricType("kafka.server", "FetchSessionCache");
+  static final MetricType HANDLERS = new MetricType("kafka.server", "KafkaRequestHandlerPool");
+  static final MetricType CONNECTIONS = new MetricType("kafka.server", "socket-server-metrics");
+  static final MetricType CHANNEL = new MetricType("kafka.network", "RequestChannel");
   static final MetricType SOCKETS = new MetricType("kafka.network", "SocketServer");
   static final MetricType REQUESTS = new MetricType("kafka.network", "RequestMetrics");
   static final MetricType CONTROLLER = new MetricType("kafka.controller", "KafkaController");

@@ -25,6 +25,7 @@ public final class ProcessMetrics implements MetricSource {
   private long sampledNs = System.nanoTime();
   private long sampledCpuNs;
   private double idle = Double.NaN;
+  private long idleNs;
 
   public ProcessMetrics(
       List<? extends Shard> shards, LongSupplier usedRequestBytes, long maxRequestBytes) {
@@ -41,7 +42,7 @@ public final class ProcessMetrics implements MetricSource {
     long used = usedRequestBytes.getAsLong();
     out.gauge(MetricTypes.SOCKETS, "MemoryPoolUsed", used);
     out.gauge(MetricTypes.SOCKETS, "MemoryPoolAvailable", Math.max(0, maxRequestBytes - used));
-    out.gauge(MetricTypes.SOCKETS, "NetworkProcessorAvgIdlePercent", idle());
+    writeIdle(out);
     for (String line : diskCounters()) {
       String[] field = line.split(": ", 2);
       if (field[0].equals("read_bytes") || field[0].equals("write_bytes")) {
@@ -53,8 +54,15 @@ public final class ProcessMetrics implements MetricSource {
     }
   }
 
+  /** The event loops are Kafka's network threads and its request handlers in one. */
+  private synchronized void writeIdle(MetricWriter out) {
+    double recent = idle();
+    out.gauge(MetricTypes.SOCKETS, "NetworkProcessorAvgIdlePercent", recent);
+    out.timeShare(MetricTypes.HANDLERS, "RequestHandlerAvgIdlePercent", idleNs, recent);
+  }
+
   /** From 0 to 1 despite Kafka's name: the time in which the event loops used no processor. */
-  private synchronized double idle() {
+  private double idle() {
     long nowNs = System.nanoTime();
     if (nowNs - sampledNs >= MIN_SAMPLE_NS || Double.isNaN(idle)) {
       long cpuNs =
@@ -63,6 +71,7 @@ public final class ProcessMetrics implements MetricSource {
               .sum();
       double capacityNs = (double) Math.max(1, nowNs - sampledNs) * Math.max(1, loopThreads.size());
       idle = Math.clamp(1 - (cpuNs - sampledCpuNs) / capacityNs, 0.0, 1.0);
+      idleNs += (long) (idle * (nowNs - sampledNs));
       sampledNs = nowNs;
       sampledCpuNs = cpuNs;
     }

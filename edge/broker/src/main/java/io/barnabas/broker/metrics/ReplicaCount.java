@@ -35,6 +35,9 @@ record ReplicaCount(ClusterImage image, Set<Integer> unreachable, long lateBefor
     totals.partitions.add(figuresOf(replica, partition));
     totals.maxLag = Math.max(totals.maxLag, replica.lag());
     totals.add(Sum.PRODUCER_IDS, log.producers().count());
+    if (log.isUncleanable()) {
+      totals.uncleanable.add(log.identity().directory());
+    }
     if (hasLateTransaction(log)) {
       totals.add(Sum.LATE_TRANSACTIONS, 1);
     }

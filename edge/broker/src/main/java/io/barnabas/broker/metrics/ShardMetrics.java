@@ -3,17 +3,21 @@ package io.barnabas.broker.metrics;
 import io.barnabas.broker.partition.ReplicatedBytes;
 import io.barnabas.console.figures.RequestFigures;
 import io.barnabas.console.figures.Traffic;
+import io.barnabas.environment.Internal;
 import io.barnabas.environment.Shard;
 import io.barnabas.protocol.ApiKey;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.RefusedException;
 import io.barnabas.record.InvalidBatchException;
+import io.barnabas.replication.fetch.FetchSessions;
 import java.util.Collection;
 import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.IntConsumer;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /** Counts what the connections of one shard do. To be used on the shard; nothing is shared. */
 public final class ShardMetrics {
@@ -29,6 +33,10 @@ public final class ShardMetrics {
   private final Map<ApiKey, RecentSamples> conversions = new EnumMap<>(ApiKey.class);
   private final Map<Sum, Long> sums = new EnumMap<>(Sum.class);
   private final ReplicatedBytes replicatedOut = new ReplicatedBytes();
+  private final Map<ApiKey, ErrorCounts> errors = new EnumMap<>(ApiKey.class);
+  private final Map<String, ConnectionCounts> listeners = new HashMap<>();
+  private long queuedRequests;
+  private @Nullable FetchSessions fetchSessions;
 
   /** Counters whose topics nobody asks for: they are dropped when there are many. */
   public ShardMetrics(Shard shard) {
@@ -50,6 +58,35 @@ public final class ShardMetrics {
       requests.put(api, times);
     }
     times.add(version, nowNs - receivedNs, nowNs);
+  }
+
+  /** Takes the error codes of an API's responses. */
+  @Internal
+  public IntConsumer errorsOf(ApiKey api) {
+    return errors.computeIfAbsent(api, _ -> new ErrorCounts());
+  }
+
+  /** So many more requests have been read and wait for their handler, or fewer. */
+  @Internal
+  public void onQueued(int requestCount) {
+    queuedRequests += requestCount;
+  }
+
+  /** Reports these sessions, which are the shard's, from now on. */
+  @Internal
+  public void watch(FetchSessions sessions) {
+    fetchSessions = sessions;
+  }
+
+  ConnectionCounts connectionsOf(String listener) {
+    return listeners.computeIfAbsent(listener, _ -> new ConnectionCounts(nowNs()));
+  }
+
+  /** A node's controller has counters of its own, of which only these join the broker's. */
+  void addConnectionsTo(Totals totals) {
+    listeners.forEach(
+        (listener, counts) ->
+            totals.addConnections(listener, shard.index(), counts.snapshot(nowNs())));
   }
 
   /** The shard's monotonic time. */
@@ -178,6 +215,14 @@ public final class ShardMetrics {
       totals.add("MessageConversionsTimeMs", api.apiName(), conversionsOf(api).snapshot(nowNs));
     }
     sums.forEach(totals::add);
+    errors.forEach((api, counts) -> counts.addTo(totals, api));
+    addConnectionsTo(totals);
+    totals.add(Sum.QUEUED_REQUESTS, queuedRequests);
+    if (fetchSessions != null) {
+      totals.add(Sum.FETCH_SESSIONS, fetchSessions.size());
+      totals.add(Sum.FETCH_SESSION_PARTITIONS, fetchSessions.partitionCount());
+      totals.add(Sum.FETCH_SESSION_EVICTIONS, fetchSessions.evictions());
+    }
     totals.add(Sum.REPLICATION_OUT, replicatedOut.all());
     totals.add(Sum.REASSIGNMENT_OUT, replicatedOut.reassigned());
     return totals;

@@ -20,6 +20,11 @@ enum Sum {
   LATE_TRANSACTIONS(MetricTypes.REPLICAS, "PartitionsWithLateTransactionsCount"),
   REASSIGNING(MetricTypes.REPLICAS, "ReassigningPartitions"),
   GROUP_OFFSETS(MetricTypes.GROUPS, "NumOffsets"),
+  FETCH_SESSIONS(MetricTypes.FETCH_SESSIONS, "NumIncrementalFetchSessions"),
+  FETCH_SESSION_PARTITIONS(MetricTypes.FETCH_SESSIONS, "NumIncrementalFetchPartitionsCached"),
+  FETCH_SESSION_EVICTIONS(
+      MetricTypes.FETCH_SESSIONS, "IncrementalFetchSessionEvictionsPerSec", "evictions"),
+  QUEUED_REQUESTS(MetricTypes.CHANNEL, "RequestQueueSize"),
   EXPIRED_CONNECTIONS(MetricTypes.SOCKETS, "ExpiredConnectionsKilledCount");
 
   private final String domain;
@@ -41,7 +46,7 @@ enum Sum {
   }
 
   boolean isOfBrokersOnly() {
-    return this != EXPIRED_CONNECTIONS;
+    return this != EXPIRED_CONNECTIONS && this != QUEUED_REQUESTS;
   }
 
   void write(MetricWriter out, long value) {

@@ -6,9 +6,11 @@ import io.barnabas.console.figures.RequestFigures;
 import io.barnabas.console.figures.Traffic;
 import io.barnabas.observability.metrics.MetricWriter;
 import io.barnabas.observability.metrics.Samples;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -25,12 +27,35 @@ final class Totals {
   /** Partitions of the offsets topic, by their state. */
   final Map<String, Integer> coordinators = new TreeMap<>();
 
+  /** The directory of each log whose compaction has failed for good. */
+  final List<Path> uncleanable = new ArrayList<>();
+
   Traffic allTopics = Traffic.NONE;
   long maxLag;
   private final Map<Sum, Long> sums = new EnumMap<>(Sum.class);
 
   /** By the metric's name, then by the request's. */
   private final Map<String, Map<String, Samples>> phases = new TreeMap<>();
+
+  /** By the request's name, then by the error's. */
+  private final Map<String, Map<String, Long>> errors = new TreeMap<>();
+
+  /** By attribute, then by Kafka's labels for a listener on a shard. */
+  private final Map<String, Map<List<String>, Number>> connections = new TreeMap<>();
+
+  void addErrors(String request, String error, long count) {
+    errors.computeIfAbsent(request, _ -> new TreeMap<>()).merge(error, count, Long::sum);
+  }
+
+  void addConnections(String listener, int shard, Map<String, Number> attributes) {
+    List<String> labels =
+        List.of("listener", listener, "networkProcessor", Integer.toString(shard));
+    attributes.forEach((name, value) -> connectionsBy(name).put(labels, value));
+  }
+
+  private Map<List<String>, Number> connectionsBy(String attribute) {
+    return connections.computeIfAbsent(attribute, _ -> new LinkedHashMap<>());
+  }
 
   void add(Sum sum, long value) {
     sums.merge(sum, value, Long::sum);
@@ -50,6 +75,9 @@ final class Totals {
     allTopics = allTopics.plus(other.allTopics);
     maxLag = Math.max(maxLag, other.maxLag);
     other.sums.forEach(this::add);
+    uncleanable.addAll(other.uncleanable);
+    other.errors.forEach((api, it) -> it.forEach((error, count) -> addErrors(api, error, count)));
+    other.connections.forEach((attribute, values) -> connectionsBy(attribute).putAll(values));
     other.phases.forEach(
         (metric, byRequest) -> byRequest.forEach((request, it) -> add(metric, request, it)));
   }
@@ -61,6 +89,22 @@ final class Totals {
             byRequest.forEach(
                 (request, it) ->
                     out.histogram(MetricTypes.REQUESTS, metric, it, "request", request)));
+    errors.forEach(
+        (api, byError) ->
+            byError.forEach(
+                (error, count) ->
+                    out.meter(
+                        MetricTypes.REQUESTS,
+                        "ErrorsPerSec",
+                        count,
+                        "requests",
+                        List.of("request", api, "error", error))));
+    connections.forEach(
+        (attribute, values) ->
+            values.forEach(
+                (labels, value) ->
+                    out.attribute(
+                        MetricTypes.CONNECTIONS, attribute, value, labels.toArray(String[]::new))));
     Stream.of(Sum.values())
         .filter(sum -> isBroker || !sum.isOfBrokersOnly())
         .forEach(sum -> sum.write(out, sums.getOrDefault(sum, 0L)));

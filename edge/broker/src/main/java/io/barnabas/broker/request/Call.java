@@ -22,6 +22,7 @@ import io.barnabas.protocol.RefusedException;
 import io.barnabas.protocol.RequestFrame;
 import io.barnabas.protocol.ResponseFrame;
 import io.barnabas.protocol.Throttled;
+import io.barnabas.protocol.primitive.MessageWriter;
 import java.util.Objects;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
@@ -270,9 +271,10 @@ public final class Call<Q extends Message> {
     Outbound frame;
     try {
       long maxBytes = shard().budget().heapBytes() / HEAP_BYTES_PER_RESPONSE_BYTE;
+      MessageWriter out =
+          MessageWriter.within(maxBytes).reportErrorCodesTo(metrics().errorsOf(info.apiKey()));
       frame =
-          ResponseFrame.encode(
-              info.correlationId(), info.apiKey(), info.version(), response, maxBytes);
+          ResponseFrame.encode(info.correlationId(), info.apiKey(), info.version(), response, out);
     } catch (RefusedException e) {
       log.warn(
           "Closing the connection of {}: the response to {} {}",

@@ -19,6 +19,7 @@ final class CallTurns {
   }
 
   void add(Call<?> call, Runnable handling) {
+    call.metrics().onQueued(1);
     waiting.add(() -> take(call, handling));
     if (!isTaken) {
       passOn();
@@ -26,6 +27,7 @@ final class CallTurns {
   }
 
   private void take(Call<?> call, Runnable handling) {
+    call.metrics().onQueued(-1);
     Timer overdue = shard.timers().schedule(LONGEST_TURN_MS, this::passOn);
     call.onEnd(
         () -> {

@@ -1,5 +1,6 @@
 package io.barnabas.broker.request;
 
+import io.barnabas.broker.metrics.ShardMetrics;
 import io.barnabas.environment.Connection;
 import io.barnabas.environment.Exchange;
 import java.util.ArrayDeque;
@@ -13,6 +14,7 @@ import java.util.function.Consumer;
 final class Pace {
   private final Connection connection;
   private final Consumer<Exchange> next;
+  private final ShardMetrics metrics;
   private final Queue<Exchange> held = new ArrayDeque<>();
   private long goesOnNs;
   private boolean isPaused;
@@ -21,7 +23,8 @@ final class Pace {
   /**
    * @param next takes the requests, each in its turn
    */
-  Pace(Connection connection, Consumer<Exchange> next) {
+  Pace(Connection connection, Consumer<Exchange> next, ShardMetrics metrics) {
+    this.metrics = metrics;
     this.connection = connection;
     this.next = next;
   }
@@ -29,6 +32,7 @@ final class Pace {
   void onFrame(Exchange exchange) {
     if (isPaused) {
       held.add(exchange);
+      metrics.onQueued(1);
     } else {
       next.accept(exchange);
     }
@@ -55,12 +59,14 @@ final class Pace {
     }
     isPaused = false;
     while (!isPaused && !held.isEmpty()) {
+      metrics.onQueued(-1);
       next.accept(held.remove());
     }
   }
 
   void onClosed() {
     isClosed = true;
+    metrics.onQueued(-held.size());
     held.forEach(Exchange::complete);
     held.clear();
   }

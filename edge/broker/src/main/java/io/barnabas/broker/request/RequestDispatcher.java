@@ -56,7 +56,7 @@ public final class RequestDispatcher implements FrameHandler {
             apis,
             new CallActions(),
             new CallActions(),
-            new Pace(connection, this::take),
+            new Pace(connection, this::take, metrics),
             metrics,
             new AtomicReference<>());
   }

@@ -1,5 +1,6 @@
 package io.barnabas.console.metrics;
 
+import com.sun.management.UnixOperatingSystemMXBean;
 import java.lang.management.GarbageCollectorMXBean;
 import java.lang.management.ManagementFactory;
 import java.lang.management.MemoryMXBean;
@@ -33,6 +34,12 @@ final class JvmMetrics {
     RuntimeMXBean runtime = ManagementFactory.getRuntimeMXBean();
     page.begin("process_start_time_seconds");
     page.gauge(runtime.getStartTime() / MS_IN_SECOND);
+    if (ManagementFactory.getOperatingSystemMXBean() instanceof UnixOperatingSystemMXBean system) {
+      page.begin("process_open_fds");
+      page.gauge(system.getOpenFileDescriptorCount());
+      page.begin("process_max_fds");
+      page.gauge(system.getMaxFileDescriptorCount());
+    }
     ProcessHandle.current()
         .info()
         .totalCpuDuration()

@@ -112,6 +112,12 @@ public final class KafkaBeans implements AutoCloseable {
     }
 
     @Override
+    public void timeShare(MetricType type, String name, long totalNs, double recent) {
+      begin(type.domain(), type.type(), name);
+      bean().timeShare(totalNs, recent);
+    }
+
+    @Override
     public void text(MetricType type, String name, String value) {
       begin(type.domain(), type.type(), name);
       bean().value(value);

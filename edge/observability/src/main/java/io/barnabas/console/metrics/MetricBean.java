@@ -5,6 +5,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import javax.management.Attribute;
 import javax.management.AttributeList;
 import javax.management.AttributeNotFoundException;
@@ -18,12 +19,16 @@ import org.jspecify.annotations.Nullable;
 /** One metric as an MBean. Renewed on one thread, read on any. */
 final class MetricBean implements DynamicMBean {
 
+  private static final double NS_IN_SECOND = 1e9;
+
   private final long startedNs = System.nanoTime();
   private final MovingRate oneMinute = new MovingRate(1);
   private final MovingRate fiveMinutes = new MovingRate(5);
   private final MovingRate fifteenMinutes = new MovingRate(15);
   private final Map<String, MovingRate> rates = new HashMap<>();
   private long lastCount;
+  private double shareSum;
+  private long shareSteps;
   private boolean isRegistered;
   private volatile Map<String, Object> attributes = Map.of();
 
@@ -73,6 +78,23 @@ final class MetricBean implements DynamicMBean {
     renewed.put("FiveMinuteRate", fiveMinutes.perSecond());
     renewed.put("FifteenMinuteRate", fifteenMinutes.perSecond());
     attributes = renewed;
+  }
+
+  /** A step is never exactly five seconds, so the share is averaged and not the count. */
+  void timeShare(long totalNs, double recent) {
+    long cameNs = (long) (recent * MovingRate.STEP_SECONDS * NS_IN_SECOND);
+    Stream.of(oneMinute, fiveMinutes, fifteenMinutes).forEach(rate -> rate.step(cameNs));
+    shareSum += recent;
+    shareSteps++;
+    attributes =
+        Map.of(
+            "Count", totalNs,
+            "EventType", "percent",
+            "RateUnit", TimeUnit.NANOSECONDS,
+            "MeanRate", shareSum / shareSteps,
+            "OneMinuteRate", oneMinute.perSecond() / NS_IN_SECOND,
+            "FiveMinuteRate", fiveMinutes.perSecond() / NS_IN_SECOND,
+            "FifteenMinuteRate", fifteenMinutes.perSecond() / NS_IN_SECOND);
   }
 
   void samples(Samples samples) {

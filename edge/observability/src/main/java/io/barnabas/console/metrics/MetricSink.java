@@ -37,7 +37,12 @@ interface MetricSink extends MetricWriter {
 
   @Override
   default void meter(MetricType type, String name, long count, String unit) {
+    meter(type, name, count, unit, List.of());
+  }
+
+  @Override
+  default void meter(MetricType type, String name, long count, String unit, List<String> labels) {
     begin(type.domain(), type.type(), name);
-    counter(count, unit);
+    counter(count, unit, labels.toArray(String[]::new));
   }
 }

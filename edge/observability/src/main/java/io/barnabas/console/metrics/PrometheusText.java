@@ -22,6 +22,9 @@ public final class PrometheusText implements MetricSink {
   private String name = "";
   private boolean typed;
 
+  /** Where the lines of the current name begin. */
+  private int nameStart;
+
   /** How the partitions are written behind each name; they are the greatest part of the page. */
   private List<String> partitionLabels = List.of();
 
@@ -40,14 +43,14 @@ public final class PrometheusText implements MetricSink {
     KafkaMetrics.tell(figures, page);
     GroupTexts.tell(figures, groups, page);
     JvmMetrics.tell(page);
-    return page.text.toString();
+    return page.end();
   }
 
   /** The part of that page about share groups. */
   public static String of(ShareFigures shares) {
     PrometheusText page = new PrometheusText(1_024);
     new ShareMetrics(shares, page).tell();
-    return page.text.toString();
+    return page.end();
   }
 
   @Override
@@ -62,8 +65,31 @@ public final class PrometheusText implements MetricSink {
 
   /** Begins a metric that has no MBean. */
   void begin(String prometheusName) {
-    typed &= name.equals(prometheusName);
-    name = prometheusName;
+    if (!name.equals(prometheusName)) {
+      repeatUnderOtherNames();
+      name = prometheusName;
+      nameStart = text.length();
+      typed = false;
+    }
+  }
+
+  private String end() {
+    begin("");
+    return text.toString();
+  }
+
+  /** Confluent's rules leave a meter's type open; Prometheus wants a counter to end in _total. */
+  private void repeatUnderOtherNames() {
+    int end = text.length();
+    for (String other : DashboardNames.othersOf(name)) {
+      for (String line : text.substring(nameStart, end).lines().toList()) {
+        if (line.startsWith("#")) {
+          text.append("# TYPE ").append(other).append(" untyped\n");
+        } else {
+          text.append(other).append(line, name.length(), line.length()).append('\n');
+        }
+      }
+    }
   }
 
   private static String nameOf(String domain, String type, String metric) {

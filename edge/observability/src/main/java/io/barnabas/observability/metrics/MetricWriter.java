@@ -1,5 +1,8 @@
 package io.barnabas.observability.metrics;
 
+import io.barnabas.environment.Internal;
+import java.util.List;
+
 /**
  * Takes metrics for JMX or Prometheus. All series of one name must follow each other. Labels are
  * names and values in turn, in the order of Kafka's MBeans.
@@ -16,6 +19,21 @@ public interface MetricWriter {
    * @param unit what is counted, as Kafka's EventType says it
    */
   void meter(MetricType type, String name, long count, String unit);
+
+  /** One of several meters of a name. A writer that has no labels for meters leaves it out. */
+  @Internal
+  default void meter(MetricType type, String name, long count, String unit, List<String> labels) {}
+
+  /**
+   * The share of time that something takes, which Kafka has as a meter of nanoseconds.
+   *
+   * @param totalNs since the start
+   * @param recent from 0 to 1
+   */
+  @Internal
+  default void timeShare(MetricType type, String name, long totalNs, double recent) {
+    gauge(type, name, recent);
+  }
 
   void histogram(MetricType type, String name, Samples samples, String... labels);
 

@@ -91,6 +91,25 @@ class MBeansTest {
     assertThat(read(beans, "kafka.server:type=raft-metrics", "current-leader")).isEqualTo(1);
     assertThat(read(beans, "kafka.server:type=group-coordinator-metrics", "offset-commit-count"))
         .isEqualTo(1);
+    assertThat(
+            read(
+                beans,
+                "kafka.network:type=RequestMetrics,name=ErrorsPerSec,request=Produce,error=MESSAGE_TOO_LARGE",
+                "Count"))
+        .isEqualTo(1);
+    assertThat(
+            read(
+                beans,
+                "kafka.server:type=socket-server-metrics,listener=PLAINTEXT,networkProcessor=0",
+                "connection-creation-total"))
+        .isPositive();
+    assertThat(
+            (Double)
+                beans.getAttribute(
+                    new ObjectName(
+                        "kafka.server:type=KafkaRequestHandlerPool,name=RequestHandlerAvgIdlePercent"),
+                    "OneMinuteRate"))
+        .isBetween(0.001, 1.0);
     compare(served(beans));
   }
 
