@@ -60,6 +60,8 @@ public final class HttpCaller implements AutoCloseable {
   }
 
   /**
+   * Sends a request, with the credentials of the server that gets it.
+   *
    * @param target what follows the server's own path
    * @throws CallException of the last server that was tried
    */
