@@ -4,6 +4,7 @@ import io.barnabas.environment.simulated.SeededRandomness;
 import io.barnabas.environment.simulated.SimulatedWorld;
 import io.barnabas.simulator.Patience;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.function.Supplier;
 
 /**
@@ -27,7 +28,8 @@ interface Accident {
     CLOCK_JUMP(() -> Accidents::clockJump),
     FULL_CONTROLLER_DISK(() -> Accidents::fullControllerDisk),
     REVERTED_FOLDER(() -> Accidents::revertedFolder),
-    SAME_FILES_DELETED(() -> Accidents::sameFilesDeleted);
+    SAME_FILES_DELETED(() -> Accidents::sameFilesDeleted),
+    OLDEST_SEGMENT_DELETED(() -> Accidents::oldestSegmentDeleted);
 
     @SuppressWarnings("ImmutableEnumChecker") // it has no state
     private final Supplier<Accident> factory;
@@ -45,6 +47,7 @@ interface Accident {
    * What an accident works with.
    *
    * @param dataDirectory where the brokers have their partitions
+   * @param plainPartitions those whose checks can be told that records were deleted
    */
   record Scene(
       SimulatedWorld world,
@@ -52,7 +55,8 @@ interface Accident {
       QuorumWitness quorum,
       Patience patience,
       SeededRandomness chance,
-      Path dataDirectory) {
+      Path dataDirectory,
+      List<SimulatedPartition> plainPartitions) {
     void pass(int minMs, int maxMs) {
       patience.waitFor(() -> false, (minMs + chance.nextInt(maxMs - minMs)) * 1_000_000L);
     }

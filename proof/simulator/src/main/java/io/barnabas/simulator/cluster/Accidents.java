@@ -115,6 +115,35 @@ final class Accidents {
     }
   }
 
+  /**
+   * The first aid for full disks. Replicas roll at their own pace, so they lose different offsets.
+   * Nobody deletes a partition's only segment.
+   */
+  static void oldestSegmentDeleted(Scene scene) {
+    if (scene.chance().chance(500)) {
+      scene.cluster().stopBrokers(scene.patience());
+    }
+    scene.cluster().brokers().forEach(node -> node.end(false));
+    String ending = scene.chance().chance(500) ? ".log" : "";
+    for (ClusterNode node : scene.cluster().brokers()) {
+      DiskCopy rest = DiskCopy.of(node.volume(), ClusterNode.ROOT);
+      for (SimulatedPartition partition : scene.plainPartitions()) {
+        Path folder = scene.dataDirectory().resolve(partition.toString());
+        List<String> baseOffsets =
+            rest.files().keySet().stream()
+                .filter(file -> file.startsWith(folder) && file.toString().endsWith(".log"))
+                .map(file -> folder.relativize(file).toString().replace(".log", ""))
+                .toList();
+        if (baseOffsets.size() > 1) {
+          String oldest = folder.resolve(baseOffsets.getFirst() + ending).toString();
+          rest.files().keySet().removeIf(file -> file.toString().startsWith(oldest));
+          partition.history().deletionAsked(Long.parseLong(baseOffsets.get(1)));
+        }
+      }
+      rest.restoreTo(node.volume());
+    }
+  }
+
   /** A broker's restart gives the controller something to write. */
   static void fullControllerDisk(Scene scene) {
     ClusterNode active = scene.quorum().activeController();

@@ -160,9 +160,7 @@ final class MixedRun {
 
   private List<ClusterWorkload> workloads() {
     List<ClusterWorkload> workloads = new ArrayList<>();
-    workloads.add(
-        new PlainWorkload(
-            clients, partitions.subList(0, PlainWorkload.PARTITIONS), mix.has(Feature.RETENTION)));
+    workloads.add(new PlainWorkload(clients, plainPartitions(), mix.has(Feature.RETENTION)));
     if (mix.has(Feature.COMPACTION)) {
       workloads.add(keyed);
     }
@@ -188,6 +186,10 @@ final class MixedRun {
       workloads.add(shares);
     }
     return workloads;
+  }
+
+  private List<SimulatedPartition> plainPartitions() {
+    return partitions.subList(0, PlainWorkload.PARTITIONS);
   }
 
   private void sufferAndHeal(BadDisk.Kind kind) {
@@ -228,7 +230,8 @@ final class MixedRun {
     Accident accident = kind.create();
     accidents.add(accident);
     accident.happen(
-        new Accident.Scene(world, cluster, quorum, patience, chance, mix.dataDirectory()));
+        new Accident.Scene(
+            world, cluster, quorum, patience, chance, mix.dataDirectory(), plainPartitions()));
     LOG.info("End of {}", kind);
     new Troubles(world, cluster, quorum).end();
     patience.resolve(this::unhealthy);
@@ -236,7 +239,7 @@ final class MixedRun {
   }
 
   private void requireHandOver(BadDisk disk) {
-    for (SimulatedPartition partition : partitions.subList(0, PlainWorkload.PARTITIONS)) {
+    for (SimulatedPartition partition : plainPartitions()) {
       patience.poll(
           () -> !disk.blocks(partition.image()),
           () -> partition + " is not handed over: " + partition.image());
