@@ -18,6 +18,11 @@ final class LeaderIsolation {
   private long heardNs;
   private boolean isWatching;
 
+  /** Grows with each false alarm: slow links or disks must not make a leader refuse for good. */
+  private long allowedSilenceNs = FOLLOWER_SILENCE_NS;
+
+  private boolean isAlarmed;
+
   /**
    * @param followers their fetches that wait for records
    * @param commits the appends that wait for them
@@ -32,7 +37,12 @@ final class LeaderIsolation {
   }
 
   void onFollowerFetch() {
-    heardNs = world.shard().clock().monotonicNs();
+    long nowNs = world.shard().clock().monotonicNs();
+    if (isAlarmed) {
+      isAlarmed = false;
+      allowedSilenceNs = 2 * (nowNs - heardNs);
+    }
+    heardNs = nowNs;
   }
 
   /** A fetch may wait for longer than a follower may be silent. */
@@ -45,9 +55,12 @@ final class LeaderIsolation {
   /** The only replica in sync has no successor, and serves on. */
   boolean isIsolated() {
     noteWaitingFetches();
-    return inSync.size() > 1
-        && world.shard().clock().monotonicNs() - heardNs > FOLLOWER_SILENCE_NS
-        && world.inSyncChanges().isOutOfTouch();
+    boolean isIsolated =
+        inSync.size() > 1
+            && world.shard().clock().monotonicNs() - heardNs > allowedSilenceNs
+            && world.inSyncChanges().isOutOfTouch();
+    isAlarmed |= isIsolated;
+    return isIsolated;
   }
 
   static RefusedException refusal() {

@@ -17,6 +17,7 @@ import io.barnabas.protocol.message.CreateTopicsRequest.CreatableTopic;
 import io.barnabas.protocol.message.FindCoordinatorRequest;
 import io.barnabas.protocol.message.FindCoordinatorResponse;
 import io.barnabas.protocol.message.ProduceResponse;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
@@ -198,6 +199,26 @@ class HungNodeTest {
                 .errorCode())
         .isEqualTo(ErrorCode.NOT_LEADER_OR_FOLLOWER.code());
     assertThat(nowMs() - startMs).isLessThan(3_000);
+  }
+
+  /** No controller is elected then. Kafka's leaders go on taking writes, however slowly. */
+  @ParameterizedTest
+  @CsvSource({"1500, 0", "0, 1900"})
+  void leadersLearnThatTheirFollowersAreOnlySlow(int linkMs, int syncMs) {
+    start(Map.of());
+    for (int node : NODES) {
+      cluster.volume(node).slowSyncsBy(syncMs * MS_NS);
+      cluster.link(node, next(node)).slowBy(linkMs * MS_NS);
+      cluster.link(next(node), node).slowBy(linkMs * MS_NS);
+    }
+    WireClient client = cluster.connect(1);
+    List<ErrorCode> outcomes = new ArrayList<>();
+    while (outcomes.size() < 20) {
+      outcomes.add(write(client, 0));
+      pass(1_000);
+    }
+
+    assertThat(outcomes.subList(10, 20)).containsOnly(ErrorCode.NONE);
   }
 
   @ParameterizedTest
