@@ -37,6 +37,7 @@ final class BrokerSession {
 
   private boolean isFencing;
   private boolean isPredecessor;
+  private boolean isProbed;
   private boolean isProbedAlive;
 
   /** Its listener did not always refuse this controller, as one behind NAT does. */
@@ -76,6 +77,11 @@ final class BrokerSession {
     return isProbedAlive && !isHeard();
   }
 
+  /** Whether a probe has ended, with any result. */
+  boolean isProbed() {
+    return isProbed;
+  }
+
   boolean isPredecessor() {
     return isPredecessor;
   }
@@ -104,13 +110,14 @@ final class BrokerSession {
   }
 
   void onProbed(BrokerProbe.Result result) {
+    isProbed = true;
     isProbedAlive |= result == BrokerProbe.Result.ALIVE;
     isReachable |= result != BrokerProbe.Result.GONE;
     isRefused |= result == BrokerProbe.Result.GONE;
   }
 
-  /** The listener of its controller, which this node has followed, refuses. */
-  void onControllerGone() {
+  /** A listener of its process refuses, which this node reached before it was elected. */
+  void onListenerGone() {
     isReachable = true;
     isRefused = true;
   }

@@ -38,6 +38,9 @@ public final class BrokerSessions {
   /** What is left of its session to a broker whose silence has caused the election. */
   private static final long GRACE_MS = 500;
 
+  /** By Kafka's defaults. A controller does not know the interval that a broker was given. */
+  private static final int HEARTBEATS_PER_SESSION = 4;
+
   /**
    * A change of many partitions keeps a healthy broker busy, so the short session grows with them.
    */
@@ -54,6 +57,7 @@ public final class BrokerSessions {
   private final Map<Integer, BrokerSession> sessions = new HashMap<>();
   private final Map<Long, Integer> followers = new HashMap<>();
   private final Map<Integer, Long> heartbeatNs = new HashMap<>();
+  private final ReachedBrokers reached;
   private @Nullable Timer nextTick;
   private long followedNs;
 
@@ -78,6 +82,13 @@ public final class BrokerSessions {
     this.controller = controller;
     this.timeoutMs = timeoutMs;
     this.probe = probe;
+    this.reached = new ReachedBrokers(probe);
+  }
+
+  /** Learns from now on whose listeners this node reaches, for the time when it is elected. */
+  public void prepare() {
+    reached.onBrokers(controller.image().brokers());
+    controller.addListener((_, after, _) -> reached.onBrokers(after.brokers()));
   }
 
   /**
@@ -90,9 +101,29 @@ public final class BrokerSessions {
     followedNs = shard.clock().monotonicNs();
     for (BrokerRegistration broker : controller.image().brokers().values()) {
       if (!broker.isFenced() && broker.id() != own) {
-        note(broker, probe.probe(broker));
+        CompletionStage<BrokerProbe.Result> probed = probe.probe(broker);
+        note(broker, probed);
+        if (reached.contains(broker)) {
+          fenceIfUnheard(broker, probed);
+        }
       }
     }
+  }
+
+  /** A listener that worked refuses. The broker still gets the time for one heartbeat. */
+  private void fenceIfUnheard(
+      BrokerRegistration broker, CompletionStage<BrokerProbe.Result> probed) {
+    BrokerSession session = sessionOf(broker);
+    long intervalMs =
+        isFast(broker) ? FailureDetection.FAST_HEARTBEAT_MS : timeoutMs / HEARTBEATS_PER_SESSION;
+    Runnable decision =
+        () -> {
+          if (session.isRefused() && !session.isHeard()) {
+            session.onListenerGone();
+            fenceIfDead(broker.id(), session);
+          }
+        };
+    shard.timers().schedule(intervalMs, () -> probed.thenRun(decision));
   }
 
   /**
@@ -107,7 +138,7 @@ public final class BrokerSessions {
       isGone.thenAccept(
           refuses -> {
             if (refuses) {
-              session.onControllerGone();
+              session.onListenerGone();
               fenceIfDead(node, session);
             }
           });
@@ -167,7 +198,9 @@ public final class BrokerSessions {
     }
     boolean isReturning = isOwn || isSameNode(known, request);
     if (!known.isFenced()) {
-      return session.isHeard() || session.isLookingForController() || !isReturning;
+      // A clone with the same directories and addresses may be faster than the first probe.
+      boolean mayBeAlive = session.isLookingForController() || !(isOwn || session.isProbed());
+      return session.isHeard() || mayBeAlive || !isReturning;
     }
     return !known.isInControlledShutdown()
         && session.sinceHeartbeatMs() < timeoutMs

@@ -14,7 +14,7 @@ public record FailureDetection(BrokerConfig config) {
   /** The session of a broker that has agreed to it. */
   static final int FAST_SESSION_MS = 2_000;
 
-  private static final int FAST_HEARTBEAT_MS = 250;
+  static final int FAST_HEARTBEAT_MS = 250;
   private static final String HEARTBEAT = "broker.heartbeat.interval.ms";
 
   /** By this a broker agrees. No cluster ever finalizes it. */

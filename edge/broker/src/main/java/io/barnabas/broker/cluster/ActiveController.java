@@ -194,7 +194,14 @@ public final class ActiveController implements ControllerLink {
       store.giveUpEarlyOn(node -> FailureDetection.isFast(own.image().brokers().get(node)));
     }
     Timer impatience = home.timers().schedule(FIRST_WORD_MS, this::tellThatItWaits);
-    return own.open().whenComplete((_, _) -> impatience.cancel());
+    return own.open()
+        .whenComplete(
+            (image, _) -> {
+              impatience.cancel();
+              if (image != null && config.cluster().isQuorum() && config.cluster().isController()) {
+                sessions.prepare();
+              }
+            });
   }
 
   private void beginSessions() {

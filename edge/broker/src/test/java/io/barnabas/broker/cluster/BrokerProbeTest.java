@@ -6,11 +6,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.barnabas.broker.simulated.SimulatedCluster;
 import io.barnabas.broker.simulated.SimulatedQuorum;
 import io.barnabas.broker.simulated.Warnings;
+import io.barnabas.protocol.message.DescribeQuorumRequest;
+import io.barnabas.protocol.message.DescribeQuorumResponse;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A refused connection fences a dead broker, and no live one. All times are simulated ones. */
@@ -136,6 +140,64 @@ class BrokerProbeTest {
     cluster.world().runFor(2_500 * MS_NS);
 
     assertThat(warnings.with("is fenced")).singleElement().asString().contains("Broker 2");
+  }
+
+  /** Three voters, and the brokers 4 to 6. Broker 4 advertises the given port. */
+  private static SimulatedQuorum withObservers(int portOfFour, Map<String, String> settings) {
+    SimulatedQuorum cluster = SimulatedQuorum.ofVoters(7, 3);
+    cluster.start(1, 2, 3);
+    for (int node = 6; node >= 4; node--) {
+      Map<String, String> own = new HashMap<>(settings);
+      own.putAll(listeners(node, node == 4 ? portOfFour : 10_000 + node, ""));
+      own.put("process.roles", "broker");
+      cluster.await(cluster.begin(node, own));
+    }
+    cluster.world().runFor(2_000 * MS_NS);
+    return cluster;
+  }
+
+  private static int activeController(SimulatedQuorum cluster) {
+    DescribeQuorumRequest.TopicData log =
+        new DescribeQuorumRequest.TopicData()
+            .topicName("__cluster_metadata")
+            .partitions(List.of(new DescribeQuorumRequest.PartitionData()));
+    DescribeQuorumResponse quorum =
+        cluster.connect(1).ask(0, new DescribeQuorumRequest().topics(List.of(log)));
+    return quorum.topics().getFirst().partitions().getFirst().leaderId();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"broker.rack, 1200", "broker.heartbeat.interval.ms, 3200"})
+  void aBrokerThatDiedWithTheControllerIsFencedSoonByOneThatHadReachedIt(String setting, int ms) {
+    SimulatedQuorum cluster = withObservers(10_004, Map.of(setting, "2000"));
+    cluster.kill(activeController(cluster));
+    cluster.kill(4);
+
+    cluster.world().runFor(ms * MS_NS);
+    assertThat(warnings.with("Broker 4 is fenced")).hasSize(1);
+    cluster.world().runFor(12_000 * MS_NS);
+    assertThat(warnings.with("is fenced")).hasSize(2);
+  }
+
+  @Test
+  void aListenerThatAlwaysRefusedDoesNotHurryItsBrokerAtAnElection() {
+    SimulatedQuorum cluster = withObservers(UNMAPPED, Map.of());
+    NODES.forEach(voter -> cluster.link(4, voter).slowBy(150 * MS_NS));
+    cluster.kill(activeController(cluster));
+    cluster.world().runFor(12_000 * MS_NS);
+
+    assertThat(warnings.with("Broker 4 is fenced")).isEmpty();
+  }
+
+  /** Broker 5 stands for a proxy in front of broker 4. */
+  @Test
+  void aListenerThatBeganToRefuseDoesNotOutweighTheFirstHeartbeatAfterAnElection() {
+    SimulatedQuorum cluster = withObservers(11_005, Map.of());
+    cluster.kill(5);
+    cluster.kill(activeController(cluster));
+    cluster.world().runFor(12_000 * MS_NS);
+
+    assertThat(warnings.with("Broker 4 is fenced")).isEmpty();
   }
 
   /** Broker 1 advertises the port of broker 3, which stands for a proxy that goes away. */
