@@ -138,17 +138,16 @@ public final class Broker {
                 connection,
                 Principal.ANONYMOUS,
                 new ShardMetrics(connection.shard()));
+    Function<Listener, ConnectionAcceptor> acceptors =
+        listener ->
+            new CountedListener(
+                listener.name(),
+                metrics::of,
+                new AddressQuota(
+                    apis.quotas(),
+                    entrance.of(listener, controller.beside(service, listener, access))));
     return listeners
-        .open(
-            config.listeners().bound(),
-            network,
-            listener ->
-                new CountedListener(
-                    listener.name(),
-                    metrics::of,
-                    new AddressQuota(
-                        apis.quotas(),
-                        entrance.of(listener, controller.beside(service, listener, access)))))
+        .prepare(config, network, acceptors)
         .thenApply(
             _ ->
                 new Broker(
@@ -241,7 +240,7 @@ public final class Broker {
             listeners.addresses(),
             hostName);
     return member
-        .announce(advertised)
+        .announce(advertised, listeners::openDeferred)
         .thenRun(listeners::serve)
         .thenApply(_ -> this)
         .exceptionallyCompose(failure -> closeAfter(failure, listeners));

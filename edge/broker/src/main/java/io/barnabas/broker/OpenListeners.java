@@ -5,6 +5,7 @@ import io.barnabas.broker.security.Network;
 import io.barnabas.environment.Connection;
 import io.barnabas.environment.Transport.ConnectionAcceptor;
 import io.barnabas.environment.Transport.Listening;
+import io.barnabas.metadata.config.BrokerConfig;
 import io.barnabas.metadata.config.Listener;
 import java.net.InetSocketAddress;
 import java.util.List;
@@ -14,12 +15,44 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Function;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /** Opens listeners, and remembers which one each port is. Any thread. */
 final class OpenListeners implements ListenerNames {
   private final Map<Integer, String> nameByPort = new ConcurrentHashMap<>();
   private final List<Listening> opened = new CopyOnWriteArrayList<>();
   private final StartGate gate = new StartGate();
+  private volatile @Nullable Deferred deferred;
+
+  private record Deferred(
+      List<InetSocketAddress> addresses, Supplier<CompletionStage<Void>> opening) {}
+
+  /**
+   * Opens a broker's listeners, or leaves that to {@link #openDeferred}: a quorum may not register
+   * the broker for long, and only a client that is refused tries another one at once. A port that
+   * the system chooses is known only when it is open.
+   */
+  CompletionStage<Void> prepare(
+      BrokerConfig config, Network network, Function<Listener, ConnectionAcceptor> acceptors) {
+    List<Listener> listeners = config.listeners().bound();
+    if (!config.cluster().isQuorum()
+        || listeners.stream().anyMatch(listener -> listener.port() == 0)) {
+      return open(listeners, network, acceptors);
+    }
+    deferred =
+        new Deferred(
+            listeners.stream().map(ListenerAddresses::bindAddress).toList(),
+            () -> open(listeners, network, acceptors));
+    return CompletableFuture.completedStage(null);
+  }
+
+  CompletionStage<Void> openDeferred() {
+    Deferred due = deferred;
+    return due == null
+        ? CompletableFuture.completedStage(null)
+        : due.opening().get().thenRun(() -> deferred = null);
+  }
 
   /** Accepts at addresses, in their order; if one can't be had, none stays open. */
   CompletionStage<Void> open(
@@ -51,7 +84,8 @@ final class OpenListeners implements ListenerNames {
 
   /** Where they listen, in the order in which they were opened. */
   List<InetSocketAddress> addresses() {
-    return opened.stream().map(Listening::address).toList();
+    Deferred due = deferred;
+    return due == null ? opened.stream().map(Listening::address).toList() : due.addresses();
   }
 
   @Override

@@ -33,6 +33,7 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -201,18 +202,26 @@ public final class ClusterMember {
         storage.journalFileBytes(), storage.journalFiles(), storage.journalBypassBytes());
   }
 
+  /** For a broker that listens already. */
+  public CompletionStage<Void> announce(List<Listener> advertised) {
+    return announce(advertised, () -> CompletableFuture.completedStage(null));
+  }
+
   /**
    * Makes this broker known, and open for clients.
    *
    * @param advertised where clients reach it
+   * @param onRegistered completes before the broker asks to be unfenced
    */
-  public CompletionStage<Void> announce(List<Listener> advertised) {
+  public CompletionStage<Void> announce(
+      List<Listener> advertised, Supplier<CompletionStage<Void>> onRegistered) {
     UUID incarnation = home.randomness().nextUuid();
     BrokerIdentity identity = new BrokerIdentity(config, logDirs, controller);
     Uuid run =
         new Uuid(incarnation.getMostSignificantBits(), incarnation.getLeastSignificantBits());
     return identity
         .register(home, advertised, run)
+        .thenCompose(epoch -> onRegistered.get().thenApply(_ -> epoch))
         .thenCompose(
             epoch -> {
               if (!config.cluster().isAlone()) {

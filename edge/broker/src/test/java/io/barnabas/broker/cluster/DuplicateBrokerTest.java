@@ -8,6 +8,8 @@ import io.barnabas.broker.simulated.SimulatedBroker;
 import io.barnabas.broker.simulated.SimulatedCluster;
 import io.barnabas.broker.simulated.SimulatedQuorum;
 import io.barnabas.broker.simulated.Warnings;
+import io.barnabas.protocol.message.MetadataRequest;
+import io.barnabas.protocol.message.MetadataResponse;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;
@@ -53,6 +55,20 @@ class DuplicateBrokerTest {
     }
     pass(3_000);
     return second;
+  }
+
+  /** A client whose request waited there would try the next broker only after its time-out. */
+  @Test
+  void theOtherRefusesConnectionsWhileItWaitsForTheId() throws IOException {
+    CompletableFuture<Broker> second = startWithDuplicate(false, 2);
+    long startNs = cluster.world().nowNs();
+    cluster.connect(2).awaitClosed();
+    assertThat(cluster.world().nowNs() - startNs).isLessThan(100 * MS_NS);
+
+    cluster.stop(1);
+    cluster.await(second);
+    assertThat(cluster.connect(2).<MetadataResponse>ask(9, new MetadataRequest()).brokers())
+        .hasSize(1);
   }
 
   @ParameterizedTest
