@@ -13,6 +13,7 @@ import io.barnabas.protocol.RefusedException;
 import io.barnabas.replication.fetch.FetchPartition;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -313,12 +314,19 @@ public final class Replica {
   CompletionStage<Void> beginAt(long offset) {
     LOG.info("Truncating {} fully and starting at offset {}", log.topicPartition(), offset);
     StartPoint start = new StartPoint(offset, offset, false);
-    return cutting(log.delete().thenCompose(_ -> openAnew(start)).thenCompose(_ -> owner.onCut()));
+    LogIdentity identity = log.identity();
+    Supplier<CompletionStage<Void>> deletion =
+        () -> PartitionLog.deleteUnopened(world.shard(), identity, owner.journal());
+    return cutting(
+        log.delete()
+            .exceptionallyCompose(_ -> untilDone(deletion))
+            .thenCompose(_ -> untilDone(() -> continueIn(identity, start, owner.journal())))
+            .thenCompose(_ -> owner.onCut()));
   }
 
   /** Tries until it works, as there is no log any more that could be used in place of this one. */
-  private CompletionStage<Void> openAnew(StartPoint start) {
-    return continueIn(log.identity(), start, owner.journal())
+  private CompletionStage<Void> untilDone(Supplier<CompletionStage<Void>> step) {
+    return step.get()
         .exceptionallyCompose(
             failure -> {
               if (ended) {
@@ -327,7 +335,7 @@ public final class Replica {
               LOG.error("Full truncation of {} failed", log.topicPartition(), failure);
               CompletableFuture<Void> pause = new CompletableFuture<>();
               world.shard().timers().schedule(RETRY_MS, () -> pause.complete(null));
-              return pause.thenCompose(_ -> openAnew(start));
+              return pause.thenCompose(_ -> untilDone(step));
             });
   }
 

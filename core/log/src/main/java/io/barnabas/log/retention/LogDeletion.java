@@ -1,11 +1,14 @@
 package io.barnabas.log.retention;
 
 import io.barnabas.environment.Shard;
+import io.barnabas.environment.Volume;
 import io.barnabas.log.FileChange;
 import io.barnabas.log.LogIdentity;
 import io.barnabas.log.LogLanes;
 import io.barnabas.log.directory.PartitionFolder;
 import io.barnabas.log.segment.LogFolder;
+import java.io.IOException;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.concurrent.CompletionStage;
 
@@ -25,7 +28,17 @@ public final class LogDeletion {
             PartitionFolder.deletedName(identity.topicPartition(), shard.randomness().nextUuid()));
     return lanes
         .write()
-        .submit(FileChange.work(volume -> LogFolder.moveDurably(volume, folder, doomed)))
+        .submit(FileChange.work(volume -> moveAway(volume, identity, doomed)))
         .thenAccept(_ -> lanes.flush().submit(volume -> volume.deleteRecursively(doomed)));
+  }
+
+  /** An earlier attempt may have moved the folder, and then failed to make that durable. */
+  private static void moveAway(Volume volume, LogIdentity identity, Path doomed)
+      throws IOException {
+    try {
+      LogFolder.moveDurably(volume, identity.folder(), doomed);
+    } catch (NoSuchFileException moved) {
+      volume.syncDirectory(identity.directory());
+    }
   }
 }

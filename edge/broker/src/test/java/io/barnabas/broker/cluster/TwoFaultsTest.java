@@ -3,11 +3,15 @@ package io.barnabas.broker.cluster;
 import static io.barnabas.broker.cluster.ReplicatedTopic.FIRST_SEGMENT;
 
 import io.barnabas.broker.simulated.SimulatedBroker;
+import io.barnabas.broker.simulated.Warnings;
+import io.barnabas.environment.simulated.FaultPlan;
+import io.barnabas.environment.simulated.FaultPlan.Fault;
 import java.io.IOException;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** Damage meets other damage, or replicas that are behind. */
 class TwoFaultsTest {
@@ -35,6 +39,33 @@ class TwoFaultsTest {
     topic.start(1, 2, 3);
 
     topic.assertHealed();
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"MOVE", "SYNC_FOLDER"})
+  void aFollowerBehindTheLeadersStartCatchesUpThoughItsDiskFailedToDeleteItsLog(
+      FaultPlan.Kind failing) {
+    ReplicatedTopic topic =
+        new ReplicatedTopic(
+            Map.of("segment.ms", "1000", "retention.bytes", "1"),
+            Map.of("log.retention.check.interval.ms", "500"));
+    topic.stop(3);
+    topic.produce(5);
+    topic.pass(2);
+    topic.produce(1);
+    topic.pass(2);
+    topic.cluster.link(3, 1).cut();
+    topic.start(3);
+    topic.pass(1);
+    topic.disk(3).setFaults(it -> it.kind() == failing ? Fault.FAIL : Fault.NONE);
+    topic.cluster.link(3, 1).heal();
+    try (Warnings warnings = new Warnings()) {
+      topic.cluster.await(() -> !warnings.with("Full truncation of t-0 failed").isEmpty());
+    }
+
+    topic.disk(3).setFaults(FaultPlan.NONE);
+
+    topic.cluster.await(() -> topic.partition().isr().size() == 3);
   }
 
   /** Broker 3 has nothing yet. It must not lead with a log that begins behind the loss. */
