@@ -107,7 +107,20 @@ public final class ListOffsetsHandler implements ApiHandler<ListOffsetsRequest> 
                                 current ->
                                     call.version() == 0
                                         ? oldStyle(wanted, current.log(), asked.maxNumOffsets())
-                                        : wanted.findIn(current.log()).thenApply(List::of))));
+                                        : find(wanted, current).thenApply(List::of))));
+  }
+
+  /** The end has the leader's epoch, also before that has a record. */
+  private static CompletionStage<TimestampedOffset> find(
+      WantedOffset wanted, PartitionLeader leader) {
+    return wanted
+        .findIn(leader.log())
+        .thenApply(
+            found ->
+                wanted instanceof WantedOffset.Latest
+                    ? new TimestampedOffset(
+                        found.timestampMs(), found.offset(), leader.leaderEpoch())
+                    : found);
   }
 
   /** Only the start is known for sure to a leader that has just been elected. */

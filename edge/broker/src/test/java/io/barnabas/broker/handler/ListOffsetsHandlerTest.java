@@ -81,6 +81,11 @@ class ListOffsetsHandlerTest {
   }
 
   @Test
+  void theEndOfAnEmptyPartitionHasTheLeadersEpoch() {
+    assertThat(ask(LATEST, partition(1, END)).leaderEpoch()).isZero();
+  }
+
+  @Test
   void noRecordAsNewHasNoOffset() {
     ListOffsetsPartitionResponse answer = ask(LATEST, partition(0, 301));
 
