@@ -3,6 +3,7 @@ package io.barnabas.simulator.cluster;
 import io.barnabas.broker.cluster.InternalTopics;
 import io.barnabas.environment.simulated.SeededRandomness;
 import io.barnabas.environment.simulated.SimulatedWorld;
+import io.barnabas.log.integrity.MissingSegments;
 import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.metadata.image.PartitionImage;
 import io.barnabas.metadata.image.TopicImage;
@@ -26,6 +27,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -212,7 +214,9 @@ final class MixedRun {
     disk.end();
     troubles.end();
     patience.resolve(this::unhealthy);
-    if (badDisks.size() < mix.diskFaults().size() || chance.chance(700)) {
+    // Unnoticed damage and the next fault would be two bad disks at once.
+    boolean isLast = badDisks.size() == mix.diskFaults().size() && mix.accidents().isEmpty();
+    if (!isLast || chance.chance(700)) {
       disk.restartIfUnnoticed();
       patience.resolve(this::unhealthy);
     }
@@ -285,7 +289,16 @@ final class MixedRun {
     List<PartitionImage> before = partitions.stream().map(SimulatedPartition::image).toList();
     patience.waitFor(() -> false, REST_NS);
     return unhealthy().isEmpty()
+        && cluster.brokers().stream().noneMatch(this::lacksSegments)
         && before.equals(partitions.stream().map(SimulatedPartition::image).toList());
+  }
+
+  /** A replica that lacks only its first segments stays in the ISR until its turn to fetch them. */
+  private boolean lacksSegments(ClusterNode node) {
+    Set<Path> files = node.volume().fileSizes().keySet();
+    return partitions.stream()
+        .map(it -> mix.dataDirectory().resolve(it.toString()).resolve(MissingSegments.FILE_NAME))
+        .anyMatch(files::contains);
   }
 
   private void audit() {
