@@ -29,16 +29,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Compares the tables with the definitions of Apache Kafka itself. */
 class KafkaConfigOracleTest {
-  /** Where a default is ours: these depend on the machine, or Kafka has none. */
-  private static final Set<String> OWN_DEFAULTS =
-      Set.of(
-          "broker.id",
-          "controller.listener.names",
-          "log.dir",
-          "node.id",
-          "num.network.threads",
-          "process.roles");
-
   /** What can't be changed here while the broker runs. */
   private static final Set<String> READ_ONLY_HERE =
       Set.of(
@@ -100,8 +90,10 @@ class KafkaConfigOracleTest {
           "x:y",
           " 7 ");
 
-  private static String text(ConfigDef.ConfigKey key) {
-    return key.defaultValue == null ? null : ConfigDef.convertToString(key.defaultValue, key.type);
+  static String text(ConfigDef.ConfigKey key) {
+    return key.defaultValue == null || !key.hasDefault()
+        ? null
+        : ConfigDef.convertToString(key.defaultValue, key.type);
   }
 
   @Test
@@ -115,14 +107,12 @@ class KafkaConfigOracleTest {
     }
   }
 
+  /** {@link DeliberateDifferencesTest} compares the defaults. */
   @Test
-  void brokerConfigsHaveKafkasTypesAndDefaults() {
+  void brokerConfigsHaveKafkasTypes() {
     for (ConfigDef.ConfigKey theirs : AbstractKafkaConfig.CONFIG_DEF.configKeys().values()) {
       ConfigKey ours = ConfigTable.BROKER.require(theirs.name);
       assertThat(ours.type().name()).as(theirs.name).isEqualTo(theirs.type.name());
-      if (!OWN_DEFAULTS.contains(theirs.name)) {
-        assertThat(ours.defaultValue()).as(theirs.name).isEqualTo(text(theirs));
-      }
     }
   }
 

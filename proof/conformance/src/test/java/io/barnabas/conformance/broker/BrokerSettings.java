@@ -48,6 +48,12 @@ public record BrokerSettings(
     return withConfigs(changed);
   }
 
+  public BrokerSettings without(String name) {
+    Map<String, String> changed = new LinkedHashMap<>(configs);
+    changed.remove(name);
+    return withConfigs(changed);
+  }
+
   /** The same with other configs altogether. */
   BrokerSettings withConfigs(Map<String, String> others) {
     return new BrokerSettings(folder, others, jvmOptions, make);

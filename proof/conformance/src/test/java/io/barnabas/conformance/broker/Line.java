@@ -2,17 +2,22 @@ package io.barnabas.conformance.broker;
 
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.OutputStream;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.time.Duration;
+import java.util.Arrays;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 
 /**
  * A way to a broker that can be cut: what runs through it breaks off, and nothing new gets through
  * until it is mended. Clients on it must be told its port by the broker too, so that they do not go
- * round it.
+ * round it. It can also delay responses.
  */
 public final class Line implements AutoCloseable {
   private static final int BUFFER_BYTES = 16 * 1024;
@@ -21,6 +26,7 @@ public final class Line implements AutoCloseable {
   private final int exitPort;
   private final Set<Socket> open = ConcurrentHashMap.newKeySet();
   private volatile boolean isCut;
+  private volatile Duration responseDelay = Duration.ZERO;
 
   private Line(ServerSocket entrance, int exitPort) {
     this.entrance = entrance;
@@ -44,6 +50,11 @@ public final class Line implements AutoCloseable {
     for (Socket socket : open) {
       socket.close();
     }
+  }
+
+  /** From now on each byte from the broker is so late; that does not limit their rate. */
+  public void delayResponses(Duration delay) {
+    responseDelay = delay;
   }
 
   public void mend() {
@@ -71,31 +82,49 @@ public final class Line implements AutoCloseable {
       client.close();
       return;
     }
-    Socket broker = new Socket(InetAddress.getLoopbackAddress(), exitPort);
+    Socket broker;
+    try {
+      broker = new Socket(InetAddress.getLoopbackAddress(), exitPort);
+    } catch (IOException down) {
+      client.close();
+      return;
+    }
     open.add(client);
     open.add(broker);
-    Thread.ofVirtual().start(() -> pump(client, broker));
-    Thread.ofVirtual().start(() -> pump(broker, client));
+    Thread.ofVirtual().start(() -> pump(client, broker, () -> Duration.ZERO));
+    Thread.ofVirtual().start(() -> pump(broker, client, () -> responseDelay));
     if (isCut) {
       cut();
     }
   }
 
-  private void pump(Socket from, Socket to) {
+  private void pump(Socket from, Socket to, Supplier<Duration> delay) {
     byte[] buffer = new byte[BUFFER_BYTES];
     try (from;
-        to) {
+        to;
+        ExecutorService writer = Executors.newSingleThreadExecutor(Thread.ofVirtual().factory())) {
+      to.setTcpNoDelay(true);
       InputStream in = from.getInputStream();
-      OutputStream out = to.getOutputStream();
       int count;
       while ((count = in.read(buffer)) >= 0) {
-        out.write(buffer, 0, count);
+        byte[] bytes = Arrays.copyOf(buffer, count);
+        long dueNs = System.nanoTime() + delay.get().toNanos();
+        writer.execute(() -> deliver(bytes, dueNs, to));
       }
     } catch (IOException cut) {
       // The other end learns of it by the closing of its own socket.
     } finally {
       open.remove(from);
       open.remove(to);
+    }
+  }
+
+  private static void deliver(byte[] bytes, long dueNs, Socket to) {
+    try {
+      TimeUnit.NANOSECONDS.sleep(dueNs - System.nanoTime());
+      to.getOutputStream().write(bytes);
+    } catch (IOException | InterruptedException cut) {
+      // The pump that reads from this socket closes both.
     }
   }
 }

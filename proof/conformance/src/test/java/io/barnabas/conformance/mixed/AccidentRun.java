@@ -48,6 +48,8 @@ final class AccidentRun implements AutoCloseable {
   AccidentRun(Path folder, Make make, String... roles) {
     this.make = make;
     cluster = new MixedCluster(folder, roles).withFixedVoters();
+    // Setting it would turn off the short session, which is ours by default.
+    cluster.unset("broker.heartbeat.interval.ms");
     cluster.set("log.retention.check.interval.ms", "500").set("log.initial.task.delay.ms", "0");
   }
 

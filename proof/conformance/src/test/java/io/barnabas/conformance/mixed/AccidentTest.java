@@ -3,12 +3,15 @@ package io.barnabas.conformance.mixed;
 import static io.barnabas.conformance.mixed.MixedCluster.BARNABAS;
 import static io.barnabas.conformance.mixed.MixedCluster.BOTH;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.barnabas.conformance.broker.Command;
 import io.barnabas.conformance.broker.KafkaServer;
 import io.barnabas.conformance.broker.Make;
 import java.io.Closeable;
+import java.net.ConnectException;
+import java.nio.channels.SocketChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -76,6 +79,13 @@ class AccidentTest {
   void theControllerDiesWhileSyncsAreSlow() throws Exception {
     assumeTrue(Command.run("", List.of("which", "strace")).exitCode() == 0, "needs strace");
     compare(THREE, AccidentTest::slowSyncs);
+  }
+
+  @Test
+  void theDisksAreSlowAndThenTheNetwork() throws Exception {
+    assumeTrue(
+        Command.run("", List.of("which", "strace", "kcat")).exitCode() == 0, "needs strace, kcat");
+    compare(THREE, run -> new SlowDay(run).happen(), "all in sync", "kcat reads all");
   }
 
   @Test
@@ -198,12 +208,15 @@ class AccidentTest {
   }
 
   private static void cloneNode(AccidentRun run) throws Exception {
-    run.cluster.set("broker.heartbeat.interval.ms", "2000").set(3, "node.id", "2");
+    run.cluster.set(3, "node.id", "2");
     run.begin(1, 2);
     run.create(ORDERS, 2);
     run.write(ORDERS, 600);
     run.begin(3);
     Thread.sleep(DWELL_MS / 2);
+    assertThatThrownBy(() -> SocketChannel.open(run.cluster.broker(3).address()).close())
+        .as("the clone refuses clients, which would else wait for their time-out")
+        .isInstanceOf(ConnectException.class);
     run.stop(1);
     run.start(1);
     Thread.sleep(DWELL_MS);

@@ -6,6 +6,7 @@ import io.barnabas.conformance.broker.Broker;
 import io.barnabas.conformance.broker.BrokerProcess;
 import io.barnabas.conformance.broker.BrokerSettings;
 import io.barnabas.conformance.broker.Command;
+import io.barnabas.conformance.broker.Line;
 import io.barnabas.conformance.broker.Make;
 import io.barnabas.conformance.broker.Ports;
 import java.io.IOException;
@@ -48,6 +49,7 @@ final class MixedCluster implements AutoCloseable {
   private final Map<Integer, Broker> brokers = new TreeMap<>();
   private final Map<Integer, BrokerProcess> processes = new TreeMap<>();
   private final List<String> faults = new ArrayList<>();
+  private final List<Line> links = new ArrayList<>();
   private Admin admin;
 
   /** Nodes 1 and on, with these roles; none is formatted yet. */
@@ -91,6 +93,26 @@ final class MixedCluster implements AutoCloseable {
     closeAdmin();
   }
 
+  /** Clients and other nodes reach each listener by a line. The configuration names the voters. */
+  List<Line> behindLines() throws IOException {
+    for (int id : nodes.keySet()) {
+      List<String> advertised = new ArrayList<>();
+      for (String listener : nodes.get(id).configs().get("listeners").split(",", -1)) {
+        Line line = Line.to(Integer.parseInt(listener.replaceFirst(".*:", "")));
+        links.add(line);
+        advertised.add(listener.replaceFirst("//.*", "//" + line.broker().bootstrapServers()));
+        if (listener.startsWith("CONTROLLER")) {
+          controllers.put(id, line.broker().bootstrapServers());
+        } else {
+          brokers.put(id, line.broker());
+        }
+      }
+      set(id, "advertised.listeners", String.join(",", advertised));
+    }
+    withFixedVoters();
+    return links;
+  }
+
   /** The configuration names the voters. */
   MixedCluster withFixedVoters() {
     set("controller.quorum.bootstrap.servers", "");
@@ -121,6 +143,11 @@ final class MixedCluster implements AutoCloseable {
 
   void set(int id, String name, String value) {
     nodes.put(id, nodes.get(id).with(name, value));
+  }
+
+  MixedCluster unset(String name) {
+    nodes.replaceAll((_, settings) -> settings.without(name));
+    return this;
   }
 
   Path folder(int id) {
@@ -301,6 +328,9 @@ final class MixedCluster implements AutoCloseable {
     closeAdmin();
     for (int id : List.copyOf(processes.keySet())) {
       kill(id);
+    }
+    for (Line line : links) {
+      line.close();
     }
     assertThat(faults).isEmpty();
   }
