@@ -30,6 +30,7 @@
     <module>edge/quorum</module>
     <module>edge/zookeeper</module>
     <module>edge/observability</module>
+    <module>edge/http</module>
     <module>edge/schema</module>
     <module>edge/console</module>
     <module>edge/registry</module>
@@ -137,6 +138,7 @@
       <dependency><groupId>io.barnabas</groupId><artifactId>barnabas-simulated-environment</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.barnabas</groupId><artifactId>barnabas-config</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.barnabas</groupId><artifactId>barnabas-observability</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.barnabas</groupId><artifactId>barnabas-http</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.barnabas</groupId><artifactId>barnabas-server</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.barnabas</groupId><artifactId>barnabas-schema</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.barnabas</groupId><artifactId>barnabas-registry</artifactId><version>${project.version}</version></dependency>

@@ -19,6 +19,7 @@
   <dependencies>
     <dependency><groupId>io.barnabas</groupId><artifactId>barnabas-client</artifactId></dependency>
     <dependency><groupId>io.barnabas</groupId><artifactId>barnabas-observability</artifactId></dependency>
+    <dependency><groupId>io.barnabas</groupId><artifactId>barnabas-http</artifactId></dependency>
     <dependency><groupId>io.barnabas</groupId><artifactId>barnabas-network</artifactId></dependency>
     <dependency><groupId>io.barnabas</groupId><artifactId>barnabas-metadata</artifactId></dependency>
     <dependency><groupId>io.barnabas</groupId><artifactId>barnabas-schema</artifactId></dependency>

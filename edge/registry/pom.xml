@@ -15,6 +15,7 @@
     <dependency><groupId>io.barnabas</groupId><artifactId>barnabas-schema</artifactId></dependency>
     <dependency><groupId>io.barnabas</groupId><artifactId>barnabas-client</artifactId></dependency>
     <dependency><groupId>io.barnabas</groupId><artifactId>barnabas-observability</artifactId></dependency>
+    <dependency><groupId>io.barnabas</groupId><artifactId>barnabas-http</artifactId></dependency>
     <dependency><groupId>io.barnabas</groupId><artifactId>barnabas-network</artifactId></dependency>
     <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId></dependency>

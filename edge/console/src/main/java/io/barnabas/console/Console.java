@@ -1,47 +1,37 @@
 package io.barnabas.console;
 
-import io.barnabas.console.access.Sight;
-import io.barnabas.console.alert.Watch;
 import io.barnabas.console.figures.ConsoleHost;
 import io.barnabas.console.figures.ObservedBroker;
 import io.barnabas.console.login.Administrator;
 import io.barnabas.console.login.Logins;
-import io.barnabas.console.metrics.PrometheusText;
 import io.barnabas.console.remote.ClusterAddress;
 import io.barnabas.console.web.Answer;
-import io.barnabas.console.web.Endpoint;
 import io.barnabas.console.web.Routes;
 import io.barnabas.console.web.WebServer;
+import io.barnabas.http.Site;
 import java.io.IOException;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.ScheduledFuture;
-import java.util.concurrent.TimeUnit;
 
 /**
  * Serves the web console, in a broker or by itself. It takes samples from the start, whether
  * anybody looks or not; what the pages need is loaded at the first visit.
  */
 public final class Console implements AutoCloseable {
-  private static final int CERTIFICATE_SECONDS = 5;
 
   private final WebServer server;
   private final Logins logins;
   private final Optional<ShownCluster> own;
   private final OtherClusters others;
-  private final ScheduledExecutorService certificates =
-      Executors.newSingleThreadScheduledExecutor(
-          Thread.ofPlatform().daemon().name("console-certificates").factory());
 
-  private Console(ConsoleConfig config, ConsoleHost host, List<ClusterAddress> configured)
+  private Console(
+      ConsoleConfig config, Site site, ConsoleHost host, List<ClusterAddress> configured)
       throws IOException {
-    server = WebServer.open((Endpoint) config);
+    server = WebServer.open(config, site);
     logins =
         new Logins(
-            new Administrator(config.file("console.password")),
+            new Administrator(config.file(Administrator.FILE)),
             host.accounts(),
             InstantSource.system(),
             host::note);
@@ -50,14 +40,6 @@ public final class Console implements AutoCloseable {
             ? Optional.of(new ShownCluster("", broker, host, config))
             : Optional.empty();
     others = new OtherClusters(host, config, configured);
-    if (config.tls().isPresent()) {
-      ScheduledFuture<?> _ =
-          certificates.scheduleWithFixedDelay(
-              config.tls().get()::refresh,
-              CERTIFICATE_SECONDS,
-              CERTIFICATE_SECONDS,
-              TimeUnit.SECONDS);
-    }
   }
 
   /**
@@ -66,16 +48,22 @@ public final class Console implements AutoCloseable {
    * @throws IOException if the address can't be had
    */
   public static Console start(ConsoleConfig config, ObservedBroker broker) throws IOException {
-    Console console = new Console(config, broker, List.of());
-    Watch watch = console.own.orElseThrow().watch();
+    return start(config, Site.DIRECT, new Probes(broker, Optional::empty));
+  }
+
+  /** As {@link #start(ConsoleConfig, ObservedBroker)}, behind reverse proxies. */
+  public static Console start(ConsoleConfig config, Site site, Probes probes) throws IOException {
+    ObservedBroker broker = probes.broker();
+    Console console = new Console(config, site, broker, List.of());
     return console.serve(
-        new Routes()
-            .get(
-                "/metrics",
-                console.logins.forPrograms(request -> metrics(broker, watch, Sight.of(request))))
-            .get("/health", _ -> probe(broker.whyUnhealthy()))
-            .get("/ready", _ -> probe(broker.whyNotReady()))
+        console
+            .routesOf(probes)
             .get("/api/cluster", _ -> Answer.json(new ClusterName(broker.cluster().clusterId()))));
+  }
+
+  /** The probes with this console's users and its measurements of lag. */
+  public Routes routesOf(Probes probes) {
+    return probes.routes(logins, own.orElseThrow().watch()::groups);
   }
 
   /**
@@ -85,18 +73,13 @@ public final class Console implements AutoCloseable {
    */
   public static Console startAlone(ConsoleConfig config, List<ClusterAddress> clusters)
       throws IOException {
-    return new Console(config, new LoneHost(), clusters).serve(new Routes());
+    return startAlone(config, Site.DIRECT, clusters);
   }
 
-  private static Answer metrics(ObservedBroker broker, Watch watch, Sight sight) {
-    return Answer.text(
-        sight.metrics(
-            PrometheusText.of(broker.figures(), sight.groups(watch.groups()))
-                + PrometheusText.of(sight.shares(broker.shares()))));
-  }
-
-  private static Answer probe(Optional<String> problem) {
-    return problem.map(why -> Answer.refusal(503, why)).orElseGet(() -> Answer.text("ok\n"));
+  /** As {@link #startAlone(ConsoleConfig, List)}, behind reverse proxies. */
+  public static Console startAlone(ConsoleConfig config, Site site, List<ClusterAddress> clusters)
+      throws IOException {
+    return new Console(config, site, new LoneHost(), clusters).serve(new Routes());
   }
 
   private Console serve(Routes forAll) {
@@ -121,7 +104,6 @@ public final class Console implements AutoCloseable {
 
   @Override
   public void close() {
-    certificates.shutdownNow();
     server.close();
     own.ifPresent(ShownCluster::close);
     others.close();

@@ -1,5 +1,8 @@
 package io.barnabas.broker;
 
+import io.barnabas.broker.console.MetricsPort;
+import io.barnabas.console.Console;
+import io.barnabas.console.Probes;
 import io.barnabas.metadata.config.BrokerConfig;
 import io.barnabas.observability.http.ListenerAccess;
 import io.barnabas.registry.Registry;
@@ -14,11 +17,12 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
-/** The schema registry and the HTTP proxy of a node, as far as they are on. */
+/** The schema registry, the HTTP proxy and the metrics port of a node, as far as they are on. */
 final class HttpServers {
   private final Optional<HttpFront> registryFront;
   private final Optional<HttpFront> proxyFront;
 
+  private final Optional<MetricsPort> metrics;
   private volatile Optional<Registry> registry = Optional.empty();
 
   /** Closes what was started behind the fronts. */
@@ -32,6 +36,7 @@ final class HttpServers {
   HttpServers(BrokerConfig config, Consumer<String> warnings) {
     registryFront = config.schemaRegistry().map(it -> new HttpFront("schema registry", it, config));
     proxyFront = config.httpProxy().map(it -> new HttpFront("HTTP proxy", it, config));
+    metrics = config.metrics().map(it -> new MetricsPort(it, config));
     fronts()
         .filter(it -> !it.isLoopback())
         .forEach(it -> it.endpoint().exposure(config).ifPresent(warnings));
@@ -72,15 +77,33 @@ final class HttpServers {
     front.start(proxy.routes(), HttpProxy.MEDIA_TYPE, access);
   }
 
+  void startMetrics(Probes probes, Optional<Console> console) {
+    metrics.ifPresent(it -> it.start(probes, console));
+  }
+
+  /** Why clients should not be sent to the registry or the proxy now. Anybody may read it. */
+  Optional<String> whyNotReady() {
+    return fronts()
+        .flatMap(it -> it.whyNotReady().stream())
+        .findFirst()
+        .or(
+            () ->
+                registry
+                    .filter(it -> it.log().known().isEmpty())
+                    .map(_ -> "the schema registry has not loaded its schemas"));
+  }
+
   /** A line for each, for the operator. */
   List<String> addresses() {
     List<String> lines = new ArrayList<>();
     registryFront.ifPresent(it -> lines.add("The schema registry is at " + it.url()));
     proxyFront.ifPresent(it -> lines.add("The HTTP proxy is at " + it.url()));
+    metrics.ifPresent(it -> lines.add("Health checks and metrics are at " + it.url()));
     return lines;
   }
 
   void close() {
+    metrics.ifPresent(MetricsPort::close);
     fronts().forEach(HttpFront::close);
     closers.reversed().forEach(Runnable::run);
   }

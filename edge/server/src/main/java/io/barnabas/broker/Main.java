@@ -5,7 +5,9 @@ import io.barnabas.broker.console.ConsoleStart;
 import io.barnabas.broker.storage.ForeignDirectoryException;
 import io.barnabas.broker.takeover.TakeoverRefusedException;
 import io.barnabas.console.Console;
+import io.barnabas.console.Probes;
 import io.barnabas.console.metrics.KafkaBeans;
+import io.barnabas.http.Site;
 import io.barnabas.log.LogException;
 import io.barnabas.metadata.config.BrokerConfig;
 import io.barnabas.metadata.config.HostDefaults;
@@ -58,6 +60,7 @@ public final class Main {
           .forEach(warning -> print(logging, LogLevel.WARN, "Warning: " + warning));
       var _ = ConsoleStart.connect(config); // refused before any log is opened
       var _ = ConsoleStart.outsideRegistry(config);
+      var _ = Site.of("console", config);
       Optional<HttpServers> http = openHttp(config, logging);
       BrokerProcess process = BrokerProcess.start(budget);
       // Clients are served from here on, so a signal must find the hook while the console starts.
@@ -68,11 +71,13 @@ public final class Main {
       if (http.isPresent()) {
         http.get().start(process, config);
       }
+      Probes probes = new Probes(process.observed(), () -> http.flatMap(it -> it.whyNotReady()));
       console.complete(
           ConsoleStart.beside(
-              process.observed(),
-              config,
-              http.isEmpty() ? Optional.empty() : http.get().registry()));
+              probes, config, http.isEmpty() ? Optional.empty() : http.get().registry()));
+      if (http.isPresent()) {
+        http.get().startMetrics(probes, console.join());
+      }
       if (Boolean.getBoolean("barnabas.jmx")) {
         KafkaBeans.start(process.observed());
       }
@@ -89,9 +94,11 @@ public final class Main {
     }
   }
 
-  /** Takes the ports before any log is opened. While both servers are off, none of it is loaded. */
+  /** Takes the ports before any log is opened. While all are off, none of it is loaded. */
   private static Optional<HttpServers> openHttp(BrokerConfig config, BrokerLogging logging) {
-    if (config.schemaRegistry().isEmpty() && config.httpProxy().isEmpty()) {
+    if (config.schemaRegistry().isEmpty()
+        && config.httpProxy().isEmpty()
+        && config.metrics().isEmpty()) {
       return Optional.empty();
     }
     return Optional.of(

@@ -295,7 +295,26 @@ public final class BrokerConfig {
                 port,
                 layers.text("console.port") != null,
                 Objects.requireNonNullElse(layers.text("console.history.url"), ""),
-                consoleTls()));
+                tlsListenerOf("console")));
+  }
+
+  /** The port that serves only health checks and metrics, empty while it is off. */
+  public Optional<ConsoleAddress> metrics() {
+    int port = values.intOf("metrics.port");
+    return port < 0
+        ? Optional.empty()
+        : Optional.of(
+            new ConsoleAddress(
+                values.stringOf("metrics.host"), port, true, "", tlsListenerOf("metrics")));
+  }
+
+  /** Whether a listener has SASL, or asks for client certificates. */
+  public boolean authenticatesClients() {
+    return listeners.bound().stream()
+        .anyMatch(
+            it ->
+                it.protocol().hasLogin()
+                    || !HttpEndpoint.clientAuth(this, it).equalsIgnoreCase("none"));
   }
 
   /** Where the schema registry listens, empty while it is off. */
@@ -330,16 +349,16 @@ public final class BrokerConfig {
   }
 
   /** Passwords that a listener keeps secret are not to cross the network openly for the console. */
-  private Optional<String> consoleTls() {
+  private Optional<String> tlsListenerOf(String server) {
     Optional<String> secured =
         listeners.bound().stream()
             .filter(it -> it.protocol().isEncrypted() && it.protocol().hasLogin())
             .map(Listener::name)
             .findFirst();
-    if (values.find("console.tls") instanceof Boolean isWanted) {
-      return Optional.of(secured.orElse("console")).filter(_ -> isWanted);
+    if (values.find(server + ".tls") instanceof Boolean isWanted) {
+      return Optional.of(secured.orElse(server)).filter(_ -> isWanted);
     }
-    return secured.filter(_ -> !OpenListeners.isLoopback(values.stringOf("console.host")));
+    return secured.filter(_ -> !OpenListeners.isLoopback(values.stringOf(server + ".host")));
   }
 
   /** The configs of a topic that sets none of its own. */

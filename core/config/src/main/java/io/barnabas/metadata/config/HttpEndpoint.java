@@ -82,7 +82,7 @@ public record HttpEndpoint(
   }
 
   /** A SASL_SSL listener reads only its own (KIP-684). */
-  private static String clientAuth(BrokerConfig config, Listener listener) {
+  static String clientAuth(BrokerConfig config, Listener listener) {
     String text =
         switch (listener.protocol()) {
           case PLAINTEXT, SASL_PLAINTEXT -> null;

@@ -5,6 +5,7 @@ import io.barnabas.console.web.Permit;
 import io.barnabas.metadata.acl.Authorizer;
 import io.barnabas.metadata.acl.Requester;
 import io.barnabas.metadata.config.BrokerConfig;
+import io.barnabas.metadata.controller.EffectiveConfig;
 import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.protocol.Principal;
 import java.net.InetAddress;
@@ -12,6 +13,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /** Lets users of the broker into its console. There they may do what their ACLs allow. */
 public final class ConsoleAccounts implements Accounts {
@@ -21,6 +23,10 @@ public final class ConsoleAccounts implements Accounts {
 
   /** Turning a mechanism off must not open the console. */
   private final boolean hadPasswords;
+
+  private final BrokerConfig config;
+  private @Nullable Object followed;
+  private boolean authenticates;
 
   /** Those who can log in at any of the listeners. */
   public ConsoleAccounts(BrokerConfig config, Supplier<ClusterImage> image) {
@@ -38,6 +44,8 @@ public final class ConsoleAccounts implements Accounts {
     authorizer = config.authorizer();
     this.image = image;
     hadPasswords = havePasswords();
+    this.config = config;
+    authenticates = config.authenticatesClients();
   }
 
   private boolean havePasswords() {
@@ -63,6 +71,17 @@ public final class ConsoleAccounts implements Accounts {
   @Override
   public boolean isEmpty() {
     return !hadPasswords && !havePasswords();
+  }
+
+  /** Once it has, the console stays closed until the next start. */
+  @Override
+  public synchronized boolean hasAuthentication() {
+    ClusterImage now = image.get();
+    if (!authenticates && now.configs() != followed) {
+      followed = now.configs();
+      authenticates = EffectiveConfig.of(config, now).authenticatesClients();
+    }
+    return authenticates;
   }
 
   @Override

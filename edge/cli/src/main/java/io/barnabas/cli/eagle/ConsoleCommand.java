@@ -8,6 +8,7 @@ import io.barnabas.client.ClientProperties;
 import io.barnabas.console.Console;
 import io.barnabas.console.ConsoleConfig;
 import io.barnabas.console.remote.ClusterAddress;
+import io.barnabas.http.Site;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.net.BindException;
@@ -45,6 +46,7 @@ public final class ConsoleCommand implements Callable<Integer> {
                 .console(Path.of(System.getProperty("barnabas.home", ".")))
                 .withConnect(settings.connect(clusters))
                 .withRegistries(settings.registries(clusters)),
+            settings.site(),
             clusters);
     Runtime.getRuntime().addShutdownHook(new Thread(console::close));
     if (!settings.unused().isEmpty()) {
@@ -57,10 +59,10 @@ public final class ConsoleCommand implements Callable<Integer> {
     return 0;
   }
 
-  private Console start(ConsoleConfig config, List<ClusterAddress> clusters) {
+  private Console start(ConsoleConfig config, Site site, List<ClusterAddress> clusters) {
     try {
       Files.createDirectories(config.logDirs().getFirst());
-      return Console.startAlone(config, clusters);
+      return Console.startAlone(config, site, clusters);
     } catch (BindException e) {
       throw new ClientException(
           "%s:%d can't be had. If a broker runs here, its console is there already; or set efak.webui.port in %s"

@@ -7,6 +7,8 @@ import io.barnabas.console.connect.ConnectAddress;
 import io.barnabas.console.history.HistoryAddress;
 import io.barnabas.console.registry.RegistrySource;
 import io.barnabas.console.remote.ClusterAddress;
+import io.barnabas.http.Site;
+import io.barnabas.metadata.config.InvalidConfigException;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -88,6 +90,15 @@ final class EagleSettings {
         "The history is kept in %s: efak.url has no effect until the jar of %s is in %s"
             .formatted(folder, driver, drivers));
     return new HistoryAddress("", drivers, folder);
+  }
+
+  Site site() {
+    try {
+      return Site.of(
+          "console", text("console.public.url", ""), text("console.trusted.proxies", ""));
+    } catch (InvalidConfigException e) {
+      throw new ClientException(String.valueOf(e.getMessage()), e);
+    }
   }
 
   /** What the operator should know about the settings that were asked for. */

@@ -3,6 +3,8 @@ package io.barnabas.cli.front;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.barnabas.cli.Console;
 import io.barnabas.cli.UsageException;
+import io.barnabas.console.login.Administrator;
+import io.barnabas.console.web.BadRequestException;
 import io.barnabas.environment.text.UserLines;
 import java.io.IOException;
 import java.net.ConnectException;
@@ -10,10 +12,13 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -37,14 +42,42 @@ final class PasswordCommand implements Callable<Integer> {
       description = "The console's address on this machine; http://localhost:8048 if left out.")
   private String address = "http://localhost:8048";
 
+  @Option(
+      names = "--log-dir",
+      paramLabel = "DIR",
+      description =
+          "Write the file into the broker's first log directory, or ke.sh's data directory, without asking the console.")
+  private @Nullable Path logDir;
+
   PasswordCommand(Console console) {
     this.console = console;
   }
 
   @Override
   public Integer call() throws IOException, InterruptedException {
+    UserLines lines = new UserLines(console.in(), "standard input");
+    if (logDir == null) {
+      askConsole(lines);
+    } else {
+      writeFile(logDir, lines);
+    }
+    console.out().println("From now on everybody logs in to the console as admin, with it.");
+    return 0;
+  }
+
+  private void writeFile(Path folder, UserLines lines) throws IOException {
+    if (!Files.isDirectory(folder) || !Files.isWritable(folder)) {
+      throw new UsageException(folder + " is no directory that you may write to");
+    }
+    try {
+      new Administrator(folder.resolve(Administrator.FILE)).set(read(lines, "New password: "));
+    } catch (BadRequestException e) {
+      throw new UsageException(String.valueOf(e.getMessage()));
+    }
+  }
+
+  private void askConsole(UserLines lines) throws IOException, InterruptedException {
     try (HttpClient client = HttpClient.newHttpClient()) {
-      UserLines lines = new UserLines(console.in(), "standard input");
       boolean hasPassword =
           new ObjectMapper()
               .readTree(answerTo(client, HttpRequest.newBuilder(uri("/api/session"))))
@@ -58,8 +91,6 @@ final class PasswordCommand implements Callable<Integer> {
           client,
           HttpRequest.newBuilder(uri("/api/password"))
               .POST(HttpRequest.BodyPublishers.ofString(change)));
-      console.out().println("From now on everybody logs in to the console as admin, with it.");
-      return 0;
     } catch (ConnectException e) {
       throw new UsageException(
           "there is no console at " + address + "; name its address with --console");

@@ -3,7 +3,9 @@ package io.barnabas.console.login;
 import io.barnabas.console.web.BadRequestException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
@@ -17,6 +19,9 @@ import java.util.Set;
  * has forgotten it deletes the file.
  */
 public final class Administrator implements Accounts {
+  /** In the first log directory. */
+  public static final String FILE = "console.password";
+
   static final String NAME = "admin";
   private static final int MIN_LENGTH = 8;
   private static final FileAttribute<Set<PosixFilePermission>> ONLY_OWNER =
@@ -49,12 +54,24 @@ public final class Administrator implements Accounts {
     }
   }
 
+  /** The hash, which has a new salt each time that the password is set. */
+  @Override
+  public Object stampOf(String user) {
+    try {
+      return Files.readString(file, StandardCharsets.ISO_8859_1);
+    } catch (NoSuchFileException none) {
+      return "";
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
   /**
    * Sets the password.
    *
    * @throws BadRequestException if it is too short
    */
-  void set(String password) throws IOException {
+  public void set(String password) throws IOException {
     if (password.length() < MIN_LENGTH) {
       throw new BadRequestException("a password has at least " + MIN_LENGTH + " characters");
     }
@@ -62,6 +79,10 @@ public final class Administrator implements Accounts {
     Files.deleteIfExists(written);
     Files.createFile(written, ONLY_OWNER);
     Files.writeString(written, PasswordHash.of(password).text() + "\n", StandardOpenOption.WRITE);
+    if (System.getProperty("user.name").equals("root")) {
+      // Or a broker that runs as another user could not read it.
+      Files.setOwner(written, Files.getOwner(file.toAbsolutePath().resolveSibling(".")));
+    }
     Files.move(written, file, StandardCopyOption.ATOMIC_MOVE);
   }
 }

@@ -3,7 +3,6 @@ package io.barnabas.console.login;
 import static io.barnabas.metadata.acl.Operation.DESCRIBE;
 import static io.barnabas.metadata.acl.ResourceType.CLUSTER;
 import static io.barnabas.metadata.acl.ResourceType.CLUSTER_NAME;
-import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.barnabas.console.audit.AuditSink;
 import io.barnabas.console.figures.AuditEvent;
@@ -14,16 +13,17 @@ import io.barnabas.console.web.Permit;
 import io.barnabas.console.web.Request;
 import io.barnabas.console.web.Routes;
 import io.barnabas.console.web.Visitor;
+import io.barnabas.http.Credentials;
+import io.barnabas.http.PasswordCheck;
 import java.io.IOException;
 import java.time.InstantSource;
-import java.util.Base64;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Lets visitors in. As long as there is no password, only this machine gets in, and needs none.
- * With one, everybody logs in: a proxy on this machine brings visitors from elsewhere too.
+ * Lets visitors in. As long as nothing has a password or other authentication, only this machine
+ * gets in. With one, everybody logs in: a proxy on this machine brings visitors from elsewhere too.
  */
 public final class Logins implements Entrance {
   /** Whoever uses this machine, while nobody has to log in. */
@@ -34,7 +34,7 @@ public final class Logins implements Entrance {
   private final Administrator administrator;
   private final Accounts users;
   private final Sessions sessions;
-  private final Attempts attempts;
+  private final PasswordCheck<User> passwords;
   private final AuditSink audit;
 
   /**
@@ -44,7 +44,7 @@ public final class Logins implements Entrance {
     this.administrator = administrator;
     this.users = users;
     this.sessions = new Sessions(clock);
-    this.attempts = new Attempts(clock);
+    this.passwords = new PasswordCheck<>(clock);
     this.audit = audit;
   }
 
@@ -89,7 +89,7 @@ public final class Logins implements Entrance {
   @Override
   public @Nullable String nameOf(Visitor visitor) {
     if (isOpen()) {
-      return visitor.isHere() ? SOMEBODY_HERE : null;
+      return isTrusted(visitor) ? SOMEBODY_HERE : null;
     }
     User user = sessions.user(visitor.session());
     return user == null ? null : user.name();
@@ -98,7 +98,7 @@ public final class Logins implements Entrance {
   @Override
   public Permit permitOf(Visitor visitor) {
     if (isOpen()) {
-      return visitor.isHere() ? Permit.EVERYTHING : Permit.NOTHING;
+      return isTrusted(visitor) ? Permit.EVERYTHING : Permit.NOTHING;
     }
     User user = sessions.user(visitor.session());
     return user == null ? Permit.NOTHING : user.permitAt(visitor);
@@ -106,8 +106,8 @@ public final class Logins implements Entrance {
 
   /**
    * Guards a page that programs read. It names topics and groups, so where the broker has users,
-   * other machines send the name and password of one (RFC 7617). The page gets the permit of
-   * whoever has said who it is.
+   * programs send the name and password of one (RFC 7617). The page gets the permit of whoever has
+   * said who it is.
    */
   public Routes.Handler forPrograms(Routes.Handler page) {
     return request -> {
@@ -126,28 +126,23 @@ public final class Logins implements Entrance {
   }
 
   private @Nullable Permit permitOfProgram(Visitor visitor) {
-    String[] login = basicLogin(visitor.authorization());
     User user =
-        login.length == 2 && !isOpen()
-            ? admit(visitor, login[0], login[1])
+        Credentials.parse(visitor.authorization()) instanceof Credentials.Basic login && !isOpen()
+            ? admit(visitor, login.user(), login.password())
             : sessions.user(visitor.session());
     if (user != null) {
       Permit permit = user.permitAt(visitor);
       return permit.allows(DESCRIBE, CLUSTER, CLUSTER_NAME) ? permit : null;
     }
-    if (visitor.isHere()) {
+    if (isTrusted(visitor)) {
       return Permit.EVERYTHING;
     }
     return users.isEmpty() ? users.permitOf("ANONYMOUS", visitor.address()) : null;
   }
 
-  private static String[] basicLogin(String header) {
-    try {
-      return new String(Base64.getDecoder().decode(header.replaceFirst("^Basic ", "")), UTF_8)
-          .split(":", 2);
-    } catch (IllegalArgumentException e) {
-      return new String[0];
-    }
+  /** A tunnel or a proxy may look local, so that counts only where clients prove nothing either. */
+  private boolean isTrusted(Visitor visitor) {
+    return visitor.isHere() && !users.hasAuthentication();
   }
 
   /** Whether nobody could log in. */
@@ -174,19 +169,24 @@ public final class Logins implements Entrance {
     return user;
   }
 
-  /** One at a time: guessing takes one processor at most, and guesses side by side are counted. */
-  private synchronized User check(
-      Visitor visitor, String name, String password, List<Accounts> accounts) {
-    if (attempts.areTooMany(visitor.address())) {
+  private User check(Visitor visitor, String name, String given, List<Accounts> accounts) {
+    String password = Objects.requireNonNullElse(given, "");
+    List<User> candidates = accounts.stream().map(known -> new User(name, known)).toList();
+    PasswordCheck.Verdict<User> verdict =
+        passwords.check(
+            visitor.address(),
+            password,
+            candidates,
+            () ->
+                candidates.stream()
+                    .filter(it -> it.accounts().accepts(name, password))
+                    .findFirst());
+    if (verdict.user().isPresent()) {
+      return verdict.user().get();
+    }
+    if (verdict.result() == PasswordCheck.Result.THROTTLED) {
       throw new BadRequestException("there were too many wrong passwords; try again in a minute");
     }
-    for (Accounts known : accounts) {
-      User user = new User(name, known);
-      if (known.accepts(name, Objects.requireNonNullElse(password, ""))) {
-        return user;
-      }
-    }
-    attempts.failed(visitor.address());
     audit.note(AuditEvent.Kind.NOT_LOGGED_IN, name, visitor.address(), CONSOLE);
     throw new BadRequestException("the name or the password is wrong");
   }
@@ -197,7 +197,8 @@ public final class Logins implements Entrance {
     if (administrator.isEmpty()) {
       if (!request.visitor().isHere() || !request.permit().isOfAdministrator()) {
         throw new BadRequestException(
-            "the first password is set on the broker's own machine, by an administrator");
+            "the first password is set on the broker's own machine, by an administrator."
+                + " Behind a proxy, or where clients authenticate: bin/barnabas password --log-dir DIR");
       }
     } else {
       check(request.visitor(), Administrator.NAME, change.old(), List.of(administrator));

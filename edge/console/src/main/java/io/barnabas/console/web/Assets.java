@@ -1,5 +1,7 @@
 package io.barnabas.console.web;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
@@ -40,12 +42,17 @@ public final class Assets {
     return path.matches("(/page|/lib)?/[^/]*\\.js[^/]*");
   }
 
-  /** The one document; its script shows what the address says. */
-  static Answer page() throws IOException {
-    Answer page = find("/index.html");
-    if (page == null) {
+  /**
+   * The one document; its script shows what the address says.
+   *
+   * @param prefix of the public URL
+   */
+  static Answer page(String prefix) throws IOException {
+    if (!(find("/index.html")
+        instanceof Answer.Content(int status, String type, ByteBuffer body))) {
       throw new IOException("the pages are missing from the class path");
     }
-    return page;
+    String text = UTF_8.decode(body).toString().replace("=\"/", "=\"" + prefix + "/");
+    return new Answer.Content(status, type, ByteBuffer.wrap(text.getBytes(UTF_8)));
   }
 }

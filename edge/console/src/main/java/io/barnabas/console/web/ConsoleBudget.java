@@ -27,7 +27,6 @@ public final class ConsoleBudget {
   static final WorkLimit PAGES = limit("pages", 8 * MB, 4, 32);
   static final WorkLimit STREAMS = limit("live views, searches and exports", 2 * MB, 8, 64);
   static final WorkLimit UPLOADS = limit("uploads", 8L * BODY_BYTES, 1, 2);
-  static final WorkLimit SCRAPES = new WorkLimit("scrapes", 1);
 
   private ConsoleBudget() {}
 

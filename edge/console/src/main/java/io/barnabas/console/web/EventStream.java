@@ -1,16 +1,13 @@
 package io.barnabas.console.web;
 
-import java.io.ByteArrayOutputStream;
+import io.barnabas.http.EventWriter;
 import java.io.IOException;
 import java.io.OutputStream;
-import java.nio.charset.StandardCharsets;
 
 /** Server-sent events on their way to one visitor. */
 public final class EventStream {
-  private static final byte[] END = "\n\n".getBytes(StandardCharsets.US_ASCII);
-  private static final byte[] SIGN_OF_LIFE = ":\n\n".getBytes(StandardCharsets.US_ASCII);
-
   private final OutputStream out;
+  private final EventWriter events;
 
   /** The same stream, ended by what the check throws before any later event. */
   EventStream checkedBy(Runnable check) {
@@ -19,6 +16,7 @@ public final class EventStream {
 
   EventStream(OutputStream out) {
     this.out = out;
+    events = new EventWriter(out);
   }
 
   /**
@@ -27,13 +25,7 @@ public final class EventStream {
    * @throws IOException if the visitor is gone
    */
   public void tell(String name, Object data) throws IOException {
-    // In one piece, so that a stream never ends inside an event.
-    ByteArrayOutputStream event = new ByteArrayOutputStream();
-    event.writeBytes(("event: " + name + "\ndata: ").getBytes(StandardCharsets.UTF_8));
-    event.writeBytes(Json.bytes(data));
-    event.writeBytes(END);
-    event.writeTo(out);
-    out.flush();
+    events.send(name, "", data);
   }
 
   /**
@@ -42,7 +34,6 @@ public final class EventStream {
    * @throws IOException if the visitor is gone
    */
   public void signOfLife() throws IOException {
-    out.write(SIGN_OF_LIFE);
-    out.flush();
+    events.heartbeat();
   }
 }

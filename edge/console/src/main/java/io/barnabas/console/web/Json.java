@@ -4,20 +4,15 @@ import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.StreamReadConstraints;
 import com.fasterxml.jackson.core.exc.StreamConstraintsException;
-import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.json.JsonMapper;
+import io.barnabas.http.JsonCodec;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
 /** Turns records into JSON and back. */
 public final class Json {
-  private static final ObjectMapper MAPPER =
-      JsonMapper.builder(boundedFactory())
-          .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
-          .enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS)
-          .build();
+  private static final ObjectMapper MAPPER = JsonCodec.reader(boundedFactory()).build();
 
   private Json() {}
 
@@ -30,11 +25,7 @@ public final class Json {
   }
 
   public static byte[] bytes(Object data) {
-    try {
-      return MAPPER.writeValueAsBytes(data);
-    } catch (JsonProcessingException e) {
-      throw new IllegalStateException(e);
-    }
+    return JsonCodec.bytes(data);
   }
 
   /**

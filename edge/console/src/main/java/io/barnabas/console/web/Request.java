@@ -1,10 +1,7 @@
 package io.barnabas.console.web;
 
-import java.net.URLDecoder;
 import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
-import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
 
@@ -23,21 +20,6 @@ public record Request(
     Map<String, String> names,
     Map<String, String> query,
     ByteBuffer body) {
-
-  static Map<String, String> parseQuery(String text) {
-    Map<String, String> query = new HashMap<>();
-    for (String pair : text.split("&", -1)) {
-      int equals = pair.indexOf('=');
-      if (equals > 0) {
-        query.put(decode(pair.substring(0, equals)), decode(pair.substring(equals + 1)));
-      }
-    }
-    return query;
-  }
-
-  private static String decode(String text) {
-    return URLDecoder.decode(text, StandardCharsets.UTF_8);
-  }
 
   /** A part of the path by its name in the route. */
   public String name(String name) {

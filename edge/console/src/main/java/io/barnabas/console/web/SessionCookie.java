@@ -1,25 +1,26 @@
 package io.barnabas.console.web;
 
-import com.sun.net.httpserver.Headers;
-import java.util.List;
-import java.util.Objects;
+import io.barnabas.http.Exchange;
+import io.barnabas.http.Sender;
 
 /**
- * Carries a session. Browsers share cookies between ports, so its name has the port by which the
- * visitor knows the console.
+ * Carries a session. Browsers share cookies between ports, so its name has the port and the path by
+ * which the visitor knows the console.
  */
 final class SessionCookie {
   private SessionCookie() {}
 
-  private static String nameFor(Headers request) {
-    String host = Objects.requireNonNullElse(request.getFirst("Host"), "");
-    return "barnabas-" + host.substring(host.lastIndexOf(':') + 1).replaceAll("\\D", "");
+  private static String nameFor(Exchange exchange) {
+    String host = exchange.head().header("Host");
+    return "barnabas-"
+        + host.substring(host.lastIndexOf(':') + 1).replaceAll("\\D", "")
+        + exchange.sender().site().prefix().replace('/', '-');
   }
 
   /** The session that a browser shows, empty for none. */
-  static String in(Headers request) {
-    String start = nameFor(request) + "=";
-    for (String line : request.getOrDefault("Cookie", List.of())) {
+  static String in(Exchange exchange) {
+    for (String line : exchange.head().headers().getAll("Cookie")) {
+      String start = nameFor(exchange) + "=";
       for (String cookie : line.split(";", -1)) {
         if (cookie.strip().startsWith(start)) {
           return cookie.strip().substring(start.length());
@@ -30,17 +31,21 @@ final class SessionCookie {
   }
 
   /**
-   * Gives it to the browser, for as long as that is open; scripts do not see it, and other sites
-   * can't use it.
+   * Gives it to the browser, for as long as that is open; scripts do not see it, other sites can't
+   * use it, and other applications behind the same proxy do not get it.
    */
-  static void set(Headers request, Headers response, String session, boolean isEncrypted) {
-    response.set(
+  static void set(Exchange exchange, String session) {
+    Sender sender = exchange.sender();
+    boolean isBrowser = !exchange.head().header("Origin").isEmpty();
+    exchange.setHeader(
         "Set-Cookie",
-        nameFor(request)
+        nameFor(exchange)
             + "="
             + session
-            + "; Path=/; HttpOnly; SameSite=Strict"
-            + (isEncrypted ? "; Secure" : "")
+            + "; Path="
+            + (isBrowser ? sender.site().prefix() : "")
+            + "/; HttpOnly; SameSite=Strict"
+            + (sender.isEncrypted() ? "; Secure" : "")
             + (session.isEmpty() ? "; Max-Age=0" : ""));
   }
 }

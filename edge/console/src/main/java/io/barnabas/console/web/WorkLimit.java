@@ -1,18 +1,18 @@
 package io.barnabas.console.web;
 
-import java.util.concurrent.Semaphore;
-import java.util.concurrent.TimeUnit;
+import io.barnabas.http.Capacity;
+import java.time.Duration;
 
 /** Lets so many pieces of work run at once; the others wait in the order they came. Any thread. */
 public final class WorkLimit {
-  private static final int MAX_WAIT_SECONDS = 30;
+  private static final Duration MAX_WAIT = Duration.ofSeconds(30);
 
   private final String what;
-  private final Semaphore permits;
+  private final Capacity turns;
 
   WorkLimit(String what, int count) {
     this.what = what;
-    permits = new Semaphore(count, true);
+    turns = new Capacity(count);
   }
 
   /** The right to run, until it is closed. */
@@ -27,13 +27,12 @@ public final class WorkLimit {
    * @throws BadRequestException if none comes in half a minute
    */
   public Lease acquire() {
-    try {
-      if (permits.tryAcquire(MAX_WAIT_SECONDS, TimeUnit.SECONDS)) {
-        return permits::release;
-      }
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-    }
-    throw new BadRequestException("the console is busy with other " + what + "; try again later");
+    return turns
+            .take(1, MAX_WAIT)
+            .orElseThrow(
+                () ->
+                    new BadRequestException(
+                        "the console is busy with other " + what + "; try again later"))
+        ::run;
   }
 }

@@ -12,6 +12,9 @@ export const cluster = new URLSearchParams(location.search).get('cluster') ?? ''
 /** The clusters to choose from. */
 export const clusters = signal({ hasOwn: true, others: [] });
 
+/** The path of the public URL, under which a reverse proxy serves the console; usually empty. */
+export const prefix = new URL('.', import.meta.url).pathname.slice(0, -1);
+
 /** Where the shown cluster answers a path. */
 export const inCluster = (path) =>
   cluster && !/^\/api\/(session|password|clusters)/.test(path) ? `/api/clusters/${encodeURIComponent(cluster)}${path}` : path;
@@ -39,7 +42,7 @@ const noResponse = t('The console does not respond. Its broker may be down; this
 
 const reach = async (path, options) => {
   try {
-    return await fetch(inCluster(path), options);
+    return await fetch(prefix + inCluster(path), options);
   } catch (failure) {
     if (failure.name === 'AbortError') {
       throw failure;
@@ -54,7 +57,8 @@ export const send = async (method, path, body) =>
   answerOf(
     await reach(path, {
       method,
-      headers: { 'Content-Type': 'application/json' },
+      // No other site can set the second, so it proves the origin where a proxy has replaced Host.
+      headers: { 'Content-Type': 'application/json', 'X-Requested-With': 'Barnabas' },
       body: body instanceof Blob ? body : JSON.stringify(body ?? {}),
     }),
   );
@@ -115,7 +119,7 @@ export const useData = (path, everyMs = 0, evenHidden = false) => {
 
 /** Events of a path until it is closed: handlers by their names. */
 export const listen = (path, handlers) => {
-  const source = new EventSource(inCluster(path));
+  const source = new EventSource(prefix + inCluster(path));
   Object.entries(handlers).forEach(([name, handler]) =>
     source.addEventListener(name, (event) => handler(event.data ? JSON.parse(event.data) : null)),
   );

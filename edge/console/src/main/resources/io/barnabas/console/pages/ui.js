@@ -3,10 +3,27 @@ import htm from './lib/htm.js';
 import { h } from './lib/preact.js';
 import { useEffect, useRef, useState } from './lib/hooks.js';
 import { signal } from './lib/signals.js';
-import { cluster } from './api.js';
+import { cluster, prefix } from './api.js';
 import { t } from './text.js';
 
-export const html = htm.bind(h);
+/**
+ * Pages write their links from the root; in an element they get the prefix.
+ * @param {string | Function} type
+ * @param {Record<string, any> | null} props
+ * @param {...any} children
+ */
+const element = (type, props, ...children) => {
+  const link = prefix && typeof type === 'string' && ['href', 'src'].find((name) => props?.[name]?.startsWith('/'));
+  return h(type, link ? { ...props, [link]: prefix + props[link] } : props, ...children);
+};
+
+/** @param {string} address a path, perhaps with a query */
+const withoutPrefix = (address) => {
+  const rest = address.slice(prefix.length);
+  return address.startsWith(prefix) && /^($|[/?])/.test(rest) ? rest.replace(/^\/?/, '/') : address;
+};
+
+export const html = htm.bind(element);
 
 const shapes = {
   overview: 'M2.5 9.5 8 3l5.5 6.5M4.5 8v5h7V8',
@@ -35,7 +52,7 @@ export const Icon = ({ name }) => html`
     stroke-linejoin="round" aria-hidden="true"><path d=${shapes[name]} /></svg>`;
 
 /** Where the visitor is; changes without loading the page anew. */
-export const place = signal(location.pathname + location.search);
+export const place = signal(withoutPrefix(location.pathname + location.search));
 
 /** Addresses name their cluster, so that a bookmark or a second tab never shows another one. */
 const withCluster = (path) => {
@@ -52,12 +69,12 @@ for (const type of ['pointerdown', 'focusin']) {
 }
 
 export const go = (path, replace = false) => {
-  history[replace ? 'replaceState' : 'pushState'](null, '', withCluster(path));
+  history[replace ? 'replaceState' : 'pushState'](null, '', prefix + withCluster(path));
   place.value = path;
 };
 
 addEventListener('popstate', () => {
-  place.value = location.pathname + location.search;
+  place.value = withoutPrefix(location.pathname + location.search);
 });
 
 document.addEventListener('click', (event) => {
@@ -65,7 +82,7 @@ document.addEventListener('click', (event) => {
   const plain = event.button === 0 && !event.metaKey && !event.ctrlKey && !event.shiftKey;
   if (link && plain && !link.target && !link.hasAttribute('download')) {
     event.preventDefault();
-    go(link.getAttribute('href'));
+    go(withoutPrefix(link.getAttribute('href')));
   }
 });
 

@@ -8,6 +8,11 @@ public interface Accounts {
   /** Whether there is nobody yet who could log in. */
   boolean isEmpty();
 
+  /** Whether clients authenticate in any way, also by certificate, ticket or token. */
+  default boolean hasAuthentication() {
+    return !isEmpty();
+  }
+
   /** Whether this is the user's password. It takes its time, so that guessing does too. */
   boolean accepts(String user, String password);
 

@@ -17,7 +17,12 @@ import java.util.function.Supplier;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLParameters;
 
-/** Makes the JDK's HTTP servers of a process: the console's, the registry's and the proxy's. */
+/**
+ * Makes HTTP servers of the JDK.
+ *
+ * @deprecated Barnabas no longer uses them
+ */
+@Deprecated
 public final class JdkServers {
   private static final String MAX_CONNECTIONS = "jdk.httpserver.maxConnections";
   private static final int BACKLOG = 100;

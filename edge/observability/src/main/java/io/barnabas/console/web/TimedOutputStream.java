@@ -8,7 +8,12 @@ import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 
-/** Disconnects a visitor who stops reading, and would hold its turn for ever. */
+/**
+ * Disconnects a visitor who stops reading, and would hold its turn for ever.
+ *
+ * @deprecated for servers of the JDK, which Barnabas no longer uses
+ */
+@Deprecated
 public final class TimedOutputStream extends FilterOutputStream {
   private static final int PIECE_BYTES = 64 << 10;
 

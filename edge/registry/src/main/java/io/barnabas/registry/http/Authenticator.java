@@ -1,10 +1,9 @@
 package io.barnabas.registry.http;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
-import com.sun.net.httpserver.HttpExchange;
-import com.sun.net.httpserver.HttpsExchange;
 import io.barnabas.console.figures.AuditEvent.Kind;
+import io.barnabas.http.Credentials;
+import io.barnabas.http.Exchange;
+import io.barnabas.http.PasswordCheck;
 import io.barnabas.metadata.acl.Requester;
 import io.barnabas.metadata.config.HttpEndpoint;
 import io.barnabas.observability.http.ListenerAccess;
@@ -13,12 +12,9 @@ import io.barnabas.protocol.login.CertificateNames;
 import io.barnabas.protocol.login.LoginRefusedException;
 import java.net.InetAddress;
 import java.time.InstantSource;
-import java.util.Base64;
-import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
-import javax.net.ssl.SSLPeerUnverifiedException;
 
 /** Finds out who sent a request, by the rules of the endpoint's listener. */
 final class Authenticator {
@@ -26,7 +22,7 @@ final class Authenticator {
   private final HttpEndpoint endpoint;
   private final ListenerAccess access;
   private final InstantSource clock;
-  private final PasswordCheck passwords;
+  private final PasswordCheck<String> passwords;
   private final CertificateNames names;
 
   Authenticator(String server, HttpEndpoint endpoint, ListenerAccess access, InstantSource clock) {
@@ -34,7 +30,7 @@ final class Authenticator {
     this.endpoint = endpoint;
     this.access = access;
     this.clock = clock;
-    passwords = new PasswordCheck(access, clock);
+    passwords = new PasswordCheck<>(clock);
     String rules =
         endpoint.listener().protocol().hasLogin() || !endpoint.listener().protocol().isEncrypted()
             ? null
@@ -45,16 +41,14 @@ final class Authenticator {
   /**
    * @throws HttpError 40101, or 42901 after too many wrong passwords
    */
-  Caller callerOf(HttpExchange exchange) {
-    InetAddress address = exchange.getRemoteAddress().getAddress();
-    Optional<String> certified = certifiedName(exchange);
+  Caller callerOf(Exchange exchange) {
+    InetAddress address = exchange.sender().address();
+    Optional<String> certified = exchange.sender().certifiedName();
     if (certified.isEmpty() && endpoint.needsCertificate(access.config())) {
       throw refused(address, "A client certificate is required");
     }
     if (endpoint.listener().protocol().hasLogin()) {
-      return byHeader(
-          address,
-          Objects.requireNonNullElse(exchange.getRequestHeaders().getFirst("Authorization"), ""));
+      return byHeader(address, exchange.head().header("Authorization"));
     }
     if (certified.isEmpty()) {
       return new Caller(Requester.of(Principal.ANONYMOUS, address), access, server, () -> true);
@@ -67,34 +61,28 @@ final class Authenticator {
     return loggedIn(caller(user, address, () -> true));
   }
 
-  private static Optional<String> certifiedName(HttpExchange exchange) {
-    try {
-      return exchange instanceof HttpsExchange tls
-          ? Optional.of(tls.getSSLSession().getPeerPrincipal().getName())
-          : Optional.empty();
-    } catch (SSLPeerUnverifiedException none) {
-      return Optional.empty();
-    }
-  }
-
   private Caller byHeader(InetAddress address, String header) {
-    String[] parts = header.strip().split(" +", 2);
-    return switch (parts.length == 2 ? parts[0].toLowerCase(Locale.ROOT) : "") {
-      case "basic" -> byPassword(address, parts[1]);
-      case "bearer" -> byToken(address, parts[1]);
+    return switch (Credentials.parse(header)) {
+      case Credentials.Basic(String user, String password) -> byPassword(address, user, password);
+      case Credentials.Bearer(String token) -> byToken(address, token);
+      case Credentials.Malformed() ->
+          throw refused(address, "Basic credentials must be user:password in base64");
       // Many clients wait for the challenge before they send a password: no event to audit.
-      default -> throw new HttpError(40101, "Authentication is required");
+      case Credentials.None() -> throw new HttpError(40101, "Authentication is required");
     };
   }
 
-  private Caller byPassword(InetAddress address, String encoded) {
-    String[] login = decode(encoded).split(":", 2);
-    if (login.length != 2) {
-      throw refused(address, "Basic credentials must be user:password in base64");
-    }
-    Object stamp = access.stampOf(login[0]);
-    Caller caller = caller(login[0], address, () -> stamp.equals(access.stampOf(login[0])));
-    return switch (passwords.check(address.getHostAddress(), login[0], login[1], stamp)) {
+  /** Failures count by user and address, so a client with an old password locks out only itself. */
+  private Caller byPassword(InetAddress address, String user, String password) {
+    Object stamp = access.stampOf(user);
+    Caller caller = caller(user, address, () -> stamp.equals(access.stampOf(user)));
+    PasswordCheck.Verdict<String> verdict =
+        passwords.check(
+            address.getHostAddress() + " " + user,
+            password,
+            stamp,
+            () -> Optional.of(user).filter(_ -> access.accepts(user, password)));
+    return switch (verdict.result()) {
       case REMEMBERED -> caller;
       case ACCEPTED -> loggedIn(caller);
       case WRONG -> {
@@ -104,14 +92,6 @@ final class Authenticator {
       case THROTTLED ->
           throw new HttpError(42901, "Too many wrong passwords; try again in a minute", 60);
     };
-  }
-
-  private static String decode(String base64) {
-    try {
-      return new String(Base64.getDecoder().decode(base64), UTF_8);
-    } catch (IllegalArgumentException e) {
-      return "";
-    }
   }
 
   private Caller byToken(InetAddress address, String text) {

@@ -1,31 +1,67 @@
 package io.barnabas.registry.http;
 
-import com.sun.net.httpserver.HttpExchange;
-import com.sun.net.httpserver.HttpHandler;
-import io.barnabas.console.web.SiteGuard;
+import com.fasterxml.jackson.core.JsonGenerator;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.MissingNode;
+import com.sun.net.httpserver.Headers;
+import io.barnabas.http.BrowserGuard;
+import io.barnabas.http.ClientGoneException;
+import io.barnabas.http.EventWriter;
+import io.barnabas.http.Exchange;
+import io.barnabas.http.HttpServer;
+import io.barnabas.http.JsonCodec;
+import io.barnabas.http.RequestHead;
+import io.barnabas.http.Router;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
-import java.util.Objects;
+import java.io.InputStream;
+import java.io.SequenceInputStream;
+import java.nio.ByteBuffer;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.Semaphore;
+import java.util.regex.Pattern;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Takes a request through the guard, authentication and the limits to its route. */
-final class Dispatcher implements HttpHandler {
+/**
+ * Takes a request through the guard, authentication and the limits to its route. Slow senders can
+ * delay other large bodies, but no small one.
+ */
+final class Dispatcher implements HttpServer.Handler {
   private static final Logger log = LoggerFactory.getLogger(Dispatcher.class);
+
+  /** A body of this size needs no turn: the number of connections bounds them. */
+  private static final int SMALL_BYTES = 16 << 10;
+
   private static final int BYTES_PER_REQUEST = 64 << 10;
 
   /** The tree of a body, and what a route makes of it. */
   private static final int BYTES_PER_BODY_BYTE = 16;
 
-  private final SiteGuard guard;
+  /** What a route keeps of an upload, and its copy in the producer's batches. */
+  private static final int BYTES_PER_UPLOAD_BYTE = 3;
+
+  /** What a form in a web page can send is none of these. */
+  private static final Pattern JSON_TYPE =
+      Pattern.compile("application/(json|octet-stream|.*\\+json)");
+
+  private final BrowserGuard guard;
   private final Authenticator authenticator;
   private final Routes routes;
-  private final RequestBodies bodies;
-  private final ResponseWriter writer;
+  private final String mediaType;
+  private final HttpLimits limits;
+  private final MemoryPool bodies;
   private final MemoryPool memory;
+  private final Semaphore streams;
   private final HttpJson json;
 
+  private interface Call {
+    Response run() throws IOException;
+  }
+
   Dispatcher(
-      SiteGuard guard,
+      BrowserGuard guard,
       Authenticator authenticator,
       Routes routes,
       String mediaType,
@@ -33,15 +69,16 @@ final class Dispatcher implements HttpHandler {
     this.guard = guard;
     this.authenticator = authenticator;
     this.routes = routes;
-    bodies = new RequestBodies(limits);
-    writer = new ResponseWriter(mediaType, limits);
+    this.mediaType = mediaType;
+    this.limits = limits;
+    bodies = new MemoryPool("request bodies", limits.memoryBytes() / 4, limits.queueTime());
     memory = new MemoryPool("requests", limits.memoryBytes() * 3 / 8, limits.queueTime());
+    streams = new Semaphore(limits.streams());
     json = new HttpJson(limits.jsonTokens());
   }
 
-  /** After an exception the server drops the connection, so that no partial body looks whole. */
   @Override
-  public void handle(HttpExchange exchange) throws IOException {
+  public void handle(Exchange exchange) throws IOException {
     try {
       serve(exchange);
     } catch (HttpError error) {
@@ -49,76 +86,157 @@ final class Dispatcher implements HttpHandler {
     } catch (RuntimeException | StackOverflowError defect) {
       refuse(exchange, internal(exchange, defect));
     }
-    exchange.close();
   }
 
-  private void serve(HttpExchange exchange) throws IOException {
-    String refusal = guard.refusal(exchange.getRequestMethod(), exchange.getRequestHeaders());
-    if (refusal != null) {
-      throw new HttpError(403, "Forbidden: " + refusal);
+  private void serve(Exchange exchange) throws IOException {
+    RequestHead head = exchange.head();
+    Optional<String> refusal = guard.refusal(head);
+    if (refusal.isPresent()) {
+      throw new HttpError(403, "Forbidden: " + refusal.get());
     }
     Caller caller = authenticator.callerOf(exchange);
-    Routes.Match match =
-        routes.find(
-            exchange.getRequestMethod(),
-            Objects.requireNonNullElse(exchange.getRequestURI().getRawPath(), ""));
-    Response response;
-    try (MemoryPool.Lease _ = bodies.admit(exchange)) {
-      byte[] body = bodies.read(exchange);
-      try (MemoryPool.Lease _ =
-          memory.take(BYTES_PER_REQUEST + (long) BYTES_PER_BODY_BYTE * body.length)) {
-        response = respond(exchange, match, caller, body);
-        if (holdsMemory(response)) {
-          writer.send(exchange, response);
-          return;
+    Router.Match<Routes.Target> match = route(exchange);
+    int maxBytes =
+        match.handler() instanceof Routes.Streamed it ? it.maxBytes() : limits.bodyBytes();
+    long length = head.bodyLength();
+    InputStream body =
+        new LimitedBody(
+            length == 0 ? InputStream.nullInputStream() : exchange.body(), length, maxBytes);
+    requireJson(head);
+    byte[] start =
+        length > SMALL_BYTES
+            ? new byte[0]
+            : body.readNBytes(length < 0 ? SMALL_BYTES + 1 : (int) length);
+    boolean isSmall = length <= SMALL_BYTES && start.length <= SMALL_BYTES;
+    long size = isSmall ? start.length : length < 0 ? maxBytes : length;
+    InputStream whole = new SequenceInputStream(new ByteArrayInputStream(start), body);
+    switch (match.handler()) {
+      case Routes.Streamed(Routes.Upload upload, _) -> {
+        Request request = requestOf(head, caller, match, MissingNode.getInstance(), size);
+        MemoryPool.Lease lease =
+            isSmall ? memoryFor(size) : bodies.take(BYTES_PER_UPLOAD_BYTE * size);
+        respond(exchange, lease, () -> upload.handle(request, whole));
+      }
+      case Routes.Parsed(Routes.Handler handler) -> {
+        try (MemoryPool.Lease _ = bodies.take(isSmall ? 0 : size)) {
+          byte[] bytes = isSmall ? start : whole.readAllBytes();
+          respond(
+              exchange,
+              memoryFor(bytes.length),
+              () -> handler.handle(requestOf(head, caller, match, json.read(bytes), bytes.length)));
         }
       }
     }
-    writer.send(exchange, response);
+  }
+
+  /** The path as it was sent comes first: a prefix may be spelled like the start of a route. */
+  private Router.Match<Routes.Target> route(Exchange exchange) {
+    String method = exchange.head().method();
+    String sent = exchange.head().path();
+    String path = exchange.sender().site().withoutPrefix(sent);
+    Optional<Router.Match<Routes.Target>> match =
+        routes.find(method, sent).or(() -> routes.find(method, path));
+    if (match.isPresent()) {
+      return match.get();
+    }
+    Set<String> allowed = routes.methodsOf(path);
+    if (allowed.isEmpty()) {
+      throw new HttpError(404, "HTTP 404 Not Found");
+    }
+    exchange.setHeader("Allow", String.join(", ", allowed));
+    throw new HttpError(405, "HTTP 405 Method Not Allowed");
+  }
+
+  /** A script of another site can leave the type out too, but not its Origin. */
+  private static void requireJson(RequestHead head) {
+    String type = Request.mediaType(head.header("Content-Type"));
+    if (head.bodyLength() != 0 && !type.isEmpty() && !JSON_TYPE.matcher(type).matches()) {
+      throw new HttpError(
+          415, "Unsupported Content-Type '" + type + "': the body must be JSON, and say so");
+    }
+  }
+
+  private MemoryPool.Lease memoryFor(long bodyBytes) {
+    return memory.take(BYTES_PER_REQUEST + BYTES_PER_BODY_BYTE * bodyBytes);
+  }
+
+  private static Request requestOf(
+      RequestHead head, Caller caller, Router.Match<?> match, JsonNode body, long bodyBytes) {
+    Headers headers = new Headers();
+    head.headers().forEach(it -> headers.add(it.getKey(), it.getValue()));
+    return new Request(caller, match.names(), head.query(), headers, body, (int) bodyBytes);
+  }
+
+  /** The lease ends with the call, or with the response if that holds memory. */
+  private void respond(Exchange exchange, MemoryPool.Lease lease, Call call) throws IOException {
+    try (lease) {
+      Response response;
+      try {
+        response = call.run();
+      } catch (ClientGoneException gone) {
+        throw gone;
+      } catch (IOException failure) {
+        throw internal(exchange, failure);
+      }
+      if (!holdsMemory(response)) {
+        lease.close();
+      }
+      send(exchange, response);
+    }
   }
 
   private static boolean holdsMemory(Response response) {
     return switch (response) {
-      case Response.Whole whole -> whole.body().remaining() > RequestBodies.SMALL_BYTES;
+      case Response.Whole whole -> whole.body().remaining() > SMALL_BYTES;
       case Response.Chunked _ -> true;
       case Response.Events _, Response.Leased _ -> false;
     };
   }
 
-  private Response respond(HttpExchange exchange, Routes.Match match, Caller caller, byte[] body) {
-    Request request =
-        new Request(
-            caller,
-            match.names(),
-            Request.parseQuery(exchange.getRequestURI().getRawQuery()),
-            exchange.getRequestHeaders(),
-            json.read(body),
-            body.length);
-    try {
-      return match.handler().handle(request);
-    } catch (IOException failure) {
-      throw internal(exchange, failure);
+  private void send(Exchange exchange, Response response) throws IOException {
+    switch (response) {
+      case Response.Whole(int status, ByteBuffer body) -> exchange.send(status, mediaType, body);
+      case Response.Leased(ByteBuffer body, MemoryPool.Lease lease) -> {
+        try (lease) {
+          exchange.send(200, mediaType, body);
+        }
+      }
+      case Response.Chunked(Response.JsonWriting writing) ->
+          exchange.sendChunked(
+              mediaType,
+              out -> {
+                try (JsonGenerator generator = JsonCodec.generator(out)) {
+                  writing.writeTo(generator);
+                }
+              });
+      case Response.Events(Response.Source source) -> {
+        if (!streams.tryAcquire()) {
+          throw new HttpError(503, "The limit of " + limits.streams() + " open streams is reached");
+        }
+        try {
+          exchange.stream(EventWriter.MEDIA_TYPE, source::writeTo);
+        } finally {
+          streams.release();
+        }
+      }
     }
   }
 
-  private static HttpError internal(HttpExchange exchange, Throwable failure) {
-    log.warn("{} failed", exchange.getRequestURI().getRawPath(), failure);
+  private static HttpError internal(Exchange exchange, Throwable failure) {
+    log.warn("{} failed", exchange.head().path(), failure);
     return new HttpError(500, "Internal error; the broker's log has the cause");
   }
 
-  private void refuse(HttpExchange exchange, HttpError error) throws IOException {
-    if (exchange.getResponseCode() >= 0) {
+  private void refuse(Exchange exchange, HttpError error) throws IOException {
+    if (exchange.hasBegun()) {
       throw new IOException("The response has begun", error);
     }
-    bodies.discard(exchange);
     if (error.status() == 401) {
-      exchange
-          .getResponseHeaders()
-          .set("WWW-Authenticate", "Basic realm=\"Barnabas\", charset=\"UTF-8\"");
+      exchange.setHeader("WWW-Authenticate", "Basic realm=\"Barnabas\", charset=\"UTF-8\"");
     }
     if (error.retryAfterSeconds() > 0) {
-      exchange.getResponseHeaders().set("Retry-After", Integer.toString(error.retryAfterSeconds()));
+      exchange.setHeader("Retry-After", Integer.toString(error.retryAfterSeconds()));
     }
-    writer.send(exchange, Response.json(error.status(), Response.bodyOf(error)));
+    send(exchange, Response.json(error.status(), Response.bodyOf(error)));
   }
 }

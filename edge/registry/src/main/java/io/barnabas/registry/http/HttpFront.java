@@ -1,9 +1,10 @@
 package io.barnabas.registry.http;
 
-import com.sun.net.httpserver.HttpServer;
-import io.barnabas.console.web.JdkServers;
-import io.barnabas.console.web.SiteGuard;
 import io.barnabas.environment.ResourceBudget;
+import io.barnabas.http.BrowserGuard;
+import io.barnabas.http.HttpServer;
+import io.barnabas.http.ServerLimits;
+import io.barnabas.http.Site;
 import io.barnabas.metadata.config.BrokerConfig;
 import io.barnabas.metadata.config.HttpEndpoint;
 import io.barnabas.metadata.config.InvalidConfigException;
@@ -15,27 +16,23 @@ import io.barnabas.observability.http.ListenerAccess;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Optional;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
+import java.util.Set;
 import java.util.function.Supplier;
 
 /**
- * Serves routes on the JDK's HTTP server, each request on a virtual thread. It takes its port
- * before the broker starts, and responds once it is started itself.
+ * Puts routes on an {@link HttpServer}. It takes its port before the broker starts, and responds
+ * once it is started itself.
  */
 public final class HttpFront implements AutoCloseable {
-  private static final Duration CERTIFICATE_CHECK = Duration.ofSeconds(5);
-
   private final String name;
   private final HttpEndpoint endpoint;
+  private final Site site;
   private final Optional<TlsContext> tls;
   private final HttpServer server;
+  private final ServerLimits serverLimits;
   private final HttpLimits limits;
-  private final ExecutorService threads =
-      Executors.newThreadPerTaskExecutor(Thread.ofVirtual().name("http-", 0).factory());
   private volatile Supplier<BrokerConfig> config;
 
   /**
@@ -49,8 +46,9 @@ public final class HttpFront implements AutoCloseable {
     this.endpoint = endpoint;
     config = () -> started;
     ResourceBudget budget = ProcessResources.budget(1);
-    JdkServers.configure(budget);
-    limits = HttpLimits.of(budget, JdkServers.maxConnections());
+    serverLimits = ServerLimits.of(budget);
+    limits = HttpLimits.of(budget, serverLimits.connections());
+    site = Site.of(endpoint.prefix(), started);
     tls = endpoint.hasTls() ? Optional.of(loadTls()) : Optional.empty();
     server = bind(endpoint, tls);
   }
@@ -74,10 +72,7 @@ public final class HttpFront implements AutoCloseable {
     try {
       InetSocketAddress address =
           new InetSocketAddress(InetAddress.getByName(endpoint.host()), endpoint.port());
-      return tls.isEmpty()
-          ? JdkServers.plain(address)
-          : JdkServers.encrypted(
-              address, tls.get().forJdkServer(), tls.get()::parametersWithClientAuth);
+      return new HttpServer(address, tls.map(it -> new HttpServer.Tls(it, true)));
     } catch (IOException e) {
       throw new InvalidConfigException(
           "%s.port: %s:%d is not available (%s)"
@@ -99,29 +94,18 @@ public final class HttpFront implements AutoCloseable {
   void start(Routes routes, String mediaType, ListenerAccess access, HttpLimits within) {
     config = access::config;
     tls.ifPresent(TlsContext::refresh);
-    tls.ifPresent(context -> threads.execute(() -> followFiles(context)));
     Authenticator authenticator = new Authenticator(name, endpoint, access, InstantSource.system());
-    server.setExecutor(threads);
-    server.createContext(
-        "/",
-        new Dispatcher(
-            new SiteGuard(server.getAddress().getAddress()),
-            authenticator,
-            routes,
-            mediaType,
-            within));
-    server.start();
+    BrowserGuard guard = new BrowserGuard(server.host(), site, endpoint.prefix());
+    server.start(
+        new Dispatcher(guard, authenticator, routes, mediaType, within),
+        site,
+        serverLimits.withTimes(within.transferTime(), within.transferTime()),
+        Set.of());
   }
 
-  private static void followFiles(TlsContext context) {
-    try {
-      while (true) {
-        Thread.sleep(CERTIFICATE_CHECK);
-        context.refresh();
-      }
-    } catch (InterruptedException closed) {
-      Thread.currentThread().interrupt();
-    }
+  /** Empty while it accepts connections. */
+  public Optional<String> whyNotReady() {
+    return server.isServing() ? Optional.empty() : Optional.of("the " + name + " is not serving");
   }
 
   public HttpEndpoint endpoint() {
@@ -134,16 +118,15 @@ public final class HttpFront implements AutoCloseable {
 
   /** Whether only this machine reaches it. */
   public boolean isLoopback() {
-    return server.getAddress().getAddress().isLoopbackAddress();
+    return server.host().isLoopbackAddress();
   }
 
   public String url() {
-    return JdkServers.url(server);
+    return server.url();
   }
 
   @Override
   public void close() {
-    server.stop(0);
-    threads.shutdownNow();
+    server.close();
   }
 }

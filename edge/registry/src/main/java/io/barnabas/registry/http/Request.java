@@ -2,16 +2,11 @@ package io.barnabas.registry.http;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.sun.net.httpserver.Headers;
-import java.net.URLDecoder;
-import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import org.jspecify.annotations.Nullable;
 
 /**
  * An authenticated request.
@@ -74,31 +69,10 @@ public record Request(
 
   /** In lower case and without parameters; empty if there is none. */
   public String contentType() {
-    return contentType(headers);
+    return mediaType(header("Content-Type").orElse(""));
   }
 
-  static String contentType(Headers headers) {
-    return Objects.requireNonNullElse(headers.getFirst("Content-Type"), "")
-        .split(";", 2)[0]
-        .strip()
-        .toLowerCase(Locale.ROOT);
-  }
-
-  /** The server has refused malformed escapes. */
-  static Map<String, List<String>> parseQuery(@Nullable String raw) {
-    Map<String, List<String>> query = new HashMap<>();
-    for (String pair : Objects.requireNonNullElse(raw, "").split("&", -1)) {
-      String[] parts = pair.split("=", 2);
-      if (!pair.isEmpty()) {
-        query
-            .computeIfAbsent(decode(parts[0]), _ -> new ArrayList<>())
-            .add(parts.length == 2 ? decode(parts[1]) : "");
-      }
-    }
-    return query;
-  }
-
-  static String decode(String text) {
-    return URLDecoder.decode(text, StandardCharsets.UTF_8);
+  static String mediaType(String contentType) {
+    return contentType.split(";", 2)[0].strip().toLowerCase(Locale.ROOT);
   }
 }

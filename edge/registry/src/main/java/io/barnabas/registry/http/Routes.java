@@ -1,18 +1,17 @@
 package io.barnabas.registry.http;
 
+import io.barnabas.environment.Internal;
+import io.barnabas.http.Router;
 import java.io.IOException;
-import java.util.ArrayList;
-import java.util.Arrays;
-import java.util.HashMap;
-import java.util.List;
-import java.util.Map;
+import java.io.InputStream;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * Finds the handler for a method and a path such as {@code /subjects/{subject}}; the first wins.
  */
 public final class Routes {
-  private final List<Route> routes = new ArrayList<>();
+  private final Router<Target> router = new Router<>();
 
   /** Runs on a virtual thread, and may block. */
   public interface Handler {
@@ -24,25 +23,22 @@ public final class Routes {
     Response handle(Request request) throws IOException;
   }
 
-  record Match(Handler handler, Map<String, String> names) {}
-
-  private record Route(String method, List<String> pattern, Handler handler) {
-    Optional<Match> match(List<String> path) {
-      if (path.size() != pattern.size()) {
-        return Optional.empty();
-      }
-      Map<String, String> names = new HashMap<>();
-      for (int i = 0; i < path.size(); i++) {
-        String wanted = pattern.get(i);
-        if (wanted.startsWith("{") && !path.get(i).isEmpty()) {
-          names.put(wanted.substring(1, wanted.length() - 1), path.get(i));
-        } else if (!wanted.equals(path.get(i))) {
-          return Optional.empty();
-        }
-      }
-      return Optional.of(new Match(handler, names));
-    }
+  /** Reads its body as it arrives; the request's own JSON is missing. */
+  @Internal
+  public interface Upload {
+    /**
+     * The response.
+     *
+     * @throws HttpError for the client; anything else is logged, and becomes a 500
+     */
+    Response handle(Request request, InputStream body) throws IOException;
   }
+
+  sealed interface Target {}
+
+  record Parsed(Handler handler) implements Target {}
+
+  record Streamed(Upload upload, int maxBytes) implements Target {}
 
   public Routes get(String pattern, Handler handler) {
     return add("GET", pattern, handler);
@@ -60,34 +56,27 @@ public final class Routes {
     return add("DELETE", pattern, handler);
   }
 
-  private Routes add(String method, String pattern, Handler handler) {
-    routes.add(new Route(method, segments(pattern), handler));
+  /** A POST that takes a body of up to so many bytes, and keeps no tree of it. */
+  public Routes upload(String pattern, int maxBytes, Upload upload) {
+    router.add("POST", trimmed(pattern), new Streamed(upload, maxBytes));
     return this;
   }
 
-  /**
-   * @throws HttpError 404 or 405
-   */
-  Match find(String method, String rawPath) {
-    List<String> path = segments(rawPath);
-    boolean isKnown = false;
-    for (Route route : routes) {
-      Optional<Match> match = route.match(path);
-      if (match.isPresent() && route.method().equals(method)) {
-        return match.get();
-      }
-      isKnown |= match.isPresent();
-    }
-    throw isKnown
-        ? new HttpError(405, "HTTP 405 Method Not Allowed")
-        : new HttpError(404, "HTTP 404 Not Found");
+  private Routes add(String method, String pattern, Handler handler) {
+    router.add(method, trimmed(pattern), new Parsed(handler));
+    return this;
   }
 
-  /** Without a trailing slash. In a path, a plus is no space. */
-  private static List<String> segments(String path) {
-    String trimmed = path.endsWith("/") ? path.substring(0, path.length() - 1) : path;
-    return Arrays.stream(trimmed.split("/", -1))
-        .map(it -> Request.decode(it.replace("+", "%2B")))
-        .toList();
+  /** No name is empty. */
+  Optional<Router.Match<Target>> find(String method, String rawPath) {
+    return router.find(method, trimmed(rawPath)).filter(it -> !it.names().containsValue(""));
+  }
+
+  Set<String> methodsOf(String rawPath) {
+    return rawPath.contains("//") ? Set.of() : router.methodsOf(trimmed(rawPath));
+  }
+
+  private static String trimmed(String path) {
+    return path.endsWith("/") ? path.substring(0, path.length() - 1) : path;
   }
 }

@@ -1,4 +1,4 @@
-/** The HTTP server of the schema registry and of the proxy: authentication, routes and limits. */
+/** What the routes of the schema registry and of the proxy are written against. */
 @NullMarked
 package io.barnabas.registry.http;
 

@@ -3,6 +3,7 @@ package io.barnabas.registry.proxy;
 import io.barnabas.client.ClientException;
 import io.barnabas.client.admin.OffsetSpec;
 import io.barnabas.client.metadata.TopicView;
+import io.barnabas.http.EventWriter;
 import io.barnabas.metadata.acl.Operation;
 import io.barnabas.metadata.quota.QuotaKey;
 import io.barnabas.registry.http.HttpError;
@@ -46,7 +47,7 @@ final class RecordStream {
   }
 
   void run() throws IOException {
-    events.event("start", position, Map.of("topic", request.path("topic")));
+    events.send("start", position.id(), Map.of("topic", request.path("topic")));
     try {
       while (true) {
         if (round()) {
@@ -57,9 +58,9 @@ final class RecordStream {
         }
       }
     } catch (HttpError e) {
-      events.event("end", position, Response.bodyOf(e));
+      events.send("end", position.id(), Response.bodyOf(e));
     } catch (ClientException e) {
-      events.event("end", position, Response.bodyOf(HttpProxy.errorOf(e)));
+      events.send("end", position.id(), Response.bodyOf(HttpProxy.errorOf(e)));
     }
   }
 
@@ -123,7 +124,7 @@ final class RecordStream {
       route.quotas().charge(request.caller(), QuotaKey.FETCHED_BYTES, page.fetchedBytes());
       for (Page.Line line : page.lines()) {
         position.offsets().put(partition, line.offset() + 1);
-        events.record(position, line.json());
+        events.add("", position.id(), line.json());
       }
       events.flush();
     }
@@ -142,7 +143,7 @@ final class RecordStream {
   private void report(Set<Integer> failed) throws IOException {
     if (!failed.equals(unavailable)) {
       unavailable = failed;
-      events.event("unavailable", position, Map.of("partitions", failed));
+      events.send("unavailable", position.id(), Map.of("partitions", failed));
     }
   }
 }

@@ -2,6 +2,7 @@ package io.barnabas.registry.proxy;
 
 import io.barnabas.client.admin.OffsetSpec;
 import io.barnabas.client.metadata.TopicView;
+import io.barnabas.http.EventWriter;
 import io.barnabas.metadata.acl.Operation;
 import io.barnabas.registry.http.HttpError;
 import io.barnabas.registry.http.Request;

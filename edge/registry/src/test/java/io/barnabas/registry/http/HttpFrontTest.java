@@ -108,7 +108,8 @@ class HttpFrontTest {
   void aWebPageCannotUseIt() throws IOException {
     start(Map.of(), LONG);
     assertThat(post("1", "Content-Type: text/plain")).contains("\"error_code\":415");
-    assertThat(post("1", "Accept: */*")).contains("\"error_code\":415");
+    assertThat(post("1", "Origin: https://site.example")).contains("\"error_code\":403");
+    assertThat(post("1", "Accept: */*")).as("a program may leave the type out").endsWith(",1]");
     assertThat(post("1", JSON + "\r\nOrigin: https://site.example")).contains("\"error_code\":403");
     assertThat(ask("GET /user", "", "Host: rebound.example")).contains("\"error_code\":403");
     assertThat(ask("GET /user", "", HOST, "Sec-Fetch-Site: cross-site"))

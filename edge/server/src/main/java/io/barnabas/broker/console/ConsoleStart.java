@@ -2,12 +2,14 @@ package io.barnabas.broker.console;
 
 import io.barnabas.console.Console;
 import io.barnabas.console.ConsoleConfig;
+import io.barnabas.console.Probes;
 import io.barnabas.console.connect.ConnectAddress;
 import io.barnabas.console.figures.ObservedBroker;
 import io.barnabas.console.history.HistoryAddress;
 import io.barnabas.console.post.Channel;
 import io.barnabas.console.registry.RegistrySource;
 import io.barnabas.console.web.BadRequestException;
+import io.barnabas.http.Site;
 import io.barnabas.metadata.config.BrokerConfig;
 import io.barnabas.metadata.config.ConsoleAddress;
 import io.barnabas.metadata.config.InvalidConfigException;
@@ -41,13 +43,19 @@ public final class ConsoleStart {
    */
   public static Optional<Console> beside(
       ObservedBroker broker, BrokerConfig config, Optional<? extends SchemaCatalog> own) {
+    return beside(new Probes(broker, Optional::empty), config, own);
+  }
+
+  /** As {@link #beside(ObservedBroker, BrokerConfig, Optional)}, with more that must be ready. */
+  public static Optional<Console> beside(
+      Probes probes, BrokerConfig config, Optional<? extends SchemaCatalog> own) {
     Optional<RegistrySource> registry = outsideRegistry(config);
     if (registry.isEmpty() && own.isPresent()) {
       registry = Optional.of(new RegistrySource.Own(own.get()));
     }
     Map<String, RegistrySource> registries =
         registry.isPresent() ? Map.of("", registry.get()) : Map.of();
-    return config.console().flatMap(address -> open(broker, address, config, registries));
+    return config.console().flatMap(address -> open(probes, address, config, registries));
   }
 
   /**
@@ -79,7 +87,7 @@ public final class ConsoleStart {
   }
 
   private static Optional<Console> open(
-      ObservedBroker broker,
+      Probes probes,
       ConsoleAddress address,
       BrokerConfig settings,
       Map<String, RegistrySource> registries) {
@@ -92,12 +100,12 @@ public final class ConsoleStart {
               settings.storage().logDirs().stream().map(Path::of).toList(),
               address.historyUrl(),
               Path.of(System.getProperty("barnabas.home", "."), "drivers"),
-              tls(address, settings),
+              tls("console", address, settings),
               HistoryAddress.Login.NONE,
               alertChannels(settings),
               connect(settings),
               registries);
-      return Optional.of(Console.start(config, broker));
+      return Optional.of(Console.start(config, Site.of("console", settings), probes));
     } catch (IOException | InvalidTlsException e) {
       System.err.printf(
           "Warning: there is no web console: %s:%d is not available (%s)%n",
@@ -127,7 +135,7 @@ public final class ConsoleStart {
     }
   }
 
-  private static Optional<TlsContext> tls(ConsoleAddress address, BrokerConfig config)
+  static Optional<TlsContext> tls(String server, ConsoleAddress address, BrokerConfig config)
       throws IOException {
     Optional<TlsContext> tls =
         address
@@ -136,7 +144,7 @@ public final class ConsoleStart {
                 listener ->
                     new TlsContext(() -> TlsSettings.from(name -> config.textOf(listener, name))));
     if (tls.isPresent() && !tls.get().canListen()) {
-      throw new IOException("console.tls needs a certificate; set ssl.keystore.location");
+      throw new IOException(server + ".tls needs a certificate; set ssl.keystore.location");
     }
     return tls;
   }

@@ -40,12 +40,14 @@ class ArchitectureTest {
           entry("edge/quorum", List.of("config", "metadata")),
           entry("edge/zookeeper", List.of("config", "metadata")),
           entry("edge/observability", List.of("client", "config")),
+          entry("edge/http", List.of("config", "network", "observability")),
           entry("edge/schema", List.of()),
           entry(
               "edge/console",
               List.of(
                   "client",
                   "config",
+                  "http",
                   "metadata",
                   "network",
                   "observability",
@@ -53,7 +55,8 @@ class ArchitectureTest {
                   "security")),
           entry(
               "edge/registry",
-              List.of("client", "config", "network", "observability", "schema", "security")),
+              List.of(
+                  "client", "config", "http", "network", "observability", "schema", "security")),
           entry(
               "edge/broker",
               List.of(

@@ -1,12 +1,12 @@
 import { useState } from '../lib/hooks.js';
-import { cluster, clusters, query, renewSession, send, useData } from '../api.js';
+import { cluster, clusters, prefix, query, renewSession, send, useData } from '../api.js';
 import { t } from '../text.js';
 import { Dialog, Field, Head, html, Icon, Loaded } from '../ui.js';
 
 const homeOf = (name) => query('/', { cluster: name });
 
 export const ClusterChoice = () => clusters.value.others.length > 0 && html`
-  <select aria-label=${t('Cluster')} value=${cluster} onChange=${(event) => location.assign(homeOf(event.target.value))}>
+  <select aria-label=${t('Cluster')} value=${cluster} onChange=${(event) => location.assign(prefix + homeOf(event.target.value))}>
     ${clusters.value.hasOwn && html`<option value="">${t('This cluster')}</option>`}
     ${clusters.value.others.map(({ name }) => html`<option value=${name}>${name}</option>`)}
   </select>`;

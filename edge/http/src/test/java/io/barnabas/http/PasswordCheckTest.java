@@ -1,30 +1,41 @@
-package io.barnabas.registry.http;
+package io.barnabas.http;
 
-import static io.barnabas.registry.http.PasswordCheck.Result.ACCEPTED;
-import static io.barnabas.registry.http.PasswordCheck.Result.REMEMBERED;
-import static io.barnabas.registry.http.PasswordCheck.Result.THROTTLED;
-import static io.barnabas.registry.http.PasswordCheck.Result.WRONG;
+import static io.barnabas.http.PasswordCheck.Result.ACCEPTED;
+import static io.barnabas.http.PasswordCheck.Result.REMEMBERED;
+import static io.barnabas.http.PasswordCheck.Result.THROTTLED;
+import static io.barnabas.http.PasswordCheck.Result.WRONG;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Instant;
-import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 
 class PasswordCheckTest {
-  private final FakeAccess access = new FakeAccess(Map.of());
+  private final AtomicInteger hashes = new AtomicInteger();
+  private String password = "secret";
   private Instant now = Instant.EPOCH;
-  private final PasswordCheck passwords = new PasswordCheck(access, () -> now);
+  private final PasswordCheck<String> passwords = new PasswordCheck<>(() -> now);
 
-  private PasswordCheck.Result check(String user, String password) {
-    return passwords.check("127.0.0.1", user, password, access.stampOf(user));
+  private PasswordCheck.Result check(String user, String given) {
+    return passwords
+        .check(
+            user,
+            given,
+            password,
+            () -> {
+              hashes.incrementAndGet();
+              return Optional.of(user).filter(_ -> given.equals(password));
+            })
+        .result();
   }
 
   @Test
   void aPasswordIsHashedOnceUntilItChanges() {
     assertThat(check("ann", "secret")).isEqualTo(ACCEPTED);
     assertThat(check("ann", "secret")).isEqualTo(REMEMBERED);
-    assertThat(access.hashes).hasValue(1);
-    access.password = "new";
+    assertThat(hashes).hasValue(1);
+    password = "new";
     assertThat(check("ann", "secret")).isEqualTo(WRONG);
     assertThat(check("ann", "new")).isEqualTo(ACCEPTED);
   }
@@ -47,7 +58,7 @@ class PasswordCheckTest {
     for (int i = 0; i < 500; i++) {
       check("user" + i, "guess");
     }
-    assertThat(access.hashes).hasValue(101);
+    assertThat(hashes).hasValue(101);
     assertThat(check("ann", "secret")).isEqualTo(REMEMBERED);
   }
 

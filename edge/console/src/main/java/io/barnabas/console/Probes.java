@@ -1,0 +1,50 @@
+package io.barnabas.console;
+
+import io.barnabas.console.access.Sight;
+import io.barnabas.console.figures.ObservedBroker;
+import io.barnabas.console.group.GroupLag;
+import io.barnabas.console.login.Administrator;
+import io.barnabas.console.login.Logins;
+import io.barnabas.console.metrics.PrometheusText;
+import io.barnabas.console.web.Answer;
+import io.barnabas.console.web.Routes;
+import io.barnabas.environment.Internal;
+import java.nio.file.Path;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/**
+ * A node's {@code /health}, {@code /ready} and {@code /metrics}.
+ *
+ * @param whyServicesNotReady the same as the broker tells of itself, for what runs beside it
+ */
+@Internal
+public record Probes(ObservedBroker broker, Supplier<Optional<String>> whyServicesNotReady) {
+  /** Consumer lag is missing then, since it is the console that measures it. */
+  public Routes withoutConsole(Path logDir) {
+    Administrator administrator = new Administrator(logDir.resolve(Administrator.FILE));
+    return routes(
+        new Logins(administrator, broker.accounts(), InstantSource.system(), broker::note),
+        List::of);
+  }
+
+  Routes routes(Logins logins, Supplier<List<GroupLag>> groups) {
+    return new Routes()
+        .get("/metrics", logins.forPrograms(request -> metrics(groups.get(), Sight.of(request))))
+        .get("/health", _ -> probe(broker.whyUnhealthy()))
+        .get("/ready", _ -> probe(broker.whyNotReady().or(whyServicesNotReady)));
+  }
+
+  private Answer metrics(List<GroupLag> groups, Sight sight) {
+    return Answer.text(
+        sight.metrics(
+            PrometheusText.of(broker.figures(), sight.groups(groups))
+                + PrometheusText.of(sight.shares(broker.shares()))));
+  }
+
+  private static Answer probe(Optional<String> problem) {
+    return problem.map(why -> Answer.refusal(503, why)).orElseGet(() -> Answer.text("ok\n"));
+  }
+}

@@ -1,0 +1,156 @@
+package io.barnabas.console.web;
+
+import io.barnabas.client.ClientException;
+import io.barnabas.http.BrowserGuard;
+import io.barnabas.http.ClientGoneException;
+import io.barnabas.http.Exchange;
+import io.barnabas.http.HttpServer;
+import io.barnabas.http.RequestHead;
+import io.barnabas.http.Router;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Takes a visitor's request through the guard, the login and the limits to its route. A path that
+ * no route knows and that is no file gets the pages' document, which knows what to show.
+ */
+final class PageHandler implements HttpServer.Handler {
+  private static final Logger log = LoggerFactory.getLogger(WebServer.class);
+
+  private final Routes first;
+  private final Supplier<Routes> maker;
+  private final Entrance entrance;
+  private final BrowserGuard guard;
+  private @Nullable Routes others;
+
+  interface Work {
+    Answer answer() throws IOException;
+  }
+
+  PageHandler(Routes first, Supplier<Routes> others, Entrance entrance, BrowserGuard guard) {
+    this.first = first;
+    this.maker = others;
+    this.entrance = entrance;
+    this.guard = guard;
+  }
+
+  private synchronized Routes others() {
+    if (others == null) {
+      others = maker.get();
+    }
+    return others;
+  }
+
+  @Override
+  public void handle(Exchange exchange) throws IOException {
+    RequestHead head = exchange.head();
+    String path = exchange.sender().site().withoutPrefix(head.path());
+    Visitor visitor = visitorOf(exchange);
+    boolean isFirst = first.find(head.method(), path).isPresent();
+    String user = isFirst || !path.startsWith("/api/") ? "" : entrance.nameOf(visitor);
+    Optional<String> refusal = guard.refusal(head);
+    if (user == null) {
+      exchange.sendText(401, whyLogIn(exchange));
+    } else if (refusal.isPresent()) {
+      exchange.sendText(403, refusal.get());
+    } else {
+      sendInTurn(
+          exchange,
+          user,
+          () ->
+              answer(exchange, path, isFirst ? first : others(), visitor, user)
+                  .onlyWhile(
+                      () -> user.isEmpty() || user.equals(entrance.nameOf(visitor)),
+                      "the session has ended; log in again"));
+    }
+  }
+
+  private static String whyLogIn(Exchange exchange) {
+    return exchange.sender().showsProxy()
+        ? "log in first: a request through a proxy, or in HTTP/1.0, always needs a login."
+            + " If there is no password yet, run bin/barnabas password on the broker's machine"
+        : "log in first";
+  }
+
+  /** A whole response is sent within its turn, as it holds memory; a stream takes another. */
+  private static void sendInTurn(Exchange exchange, String user, Work work) throws IOException {
+    try {
+      Answer answer;
+      try (WorkLimit.Lease _ = RequestLimits.admit(exchange.head(), user)) {
+        if (exchange.head().isRead() && !exchange.isOpen()) {
+          return;
+        }
+        answer = orRefusal(exchange.head(), work);
+        if (!(answer instanceof Answer.Events || answer instanceof Answer.Export)) {
+          AnswerWriter.send(exchange, answer);
+          return;
+        }
+      }
+      try (WorkLimit.Lease _ = ConsoleBudget.STREAMS.acquire()) {
+        AnswerWriter.send(exchange, answer);
+      }
+    } catch (BadRequestException busy) {
+      if (exchange.hasBegun()) {
+        throw new IOException("The response has begun", busy);
+      }
+      exchange.sendText(503, String.valueOf(busy.getMessage()));
+    }
+  }
+
+  static Visitor visitorOf(Exchange exchange) {
+    return new Visitor(
+        exchange.sender().address().getHostAddress(),
+        exchange.sender().isLocal(),
+        SessionCookie.in(exchange),
+        exchange.head().header("Authorization"));
+  }
+
+  /** Turns what a route throws into a response. */
+  static Answer orRefusal(RequestHead head, Work work) throws ClientGoneException {
+    try {
+      return work.answer();
+    } catch (ClientGoneException gone) {
+      throw gone;
+    } catch (BadRequestException e) {
+      return Answer.refusal(400, String.valueOf(e.getMessage()));
+    } catch (ClientException e) {
+      return Answer.refusal(422, String.valueOf(e.getMessage()));
+    } catch (IOException | RuntimeException defect) {
+      log.warn("{} {} failed", head.method(), head.path(), defect);
+      return Answer.refusal(500, "this failed, and the broker's log says more: " + defect);
+    }
+  }
+
+  private Answer answer(Exchange exchange, String path, Routes routes, Visitor visitor, String user)
+      throws IOException {
+    Optional<Router.Match<Routes.Handler>> match = routes.find(exchange.head().method(), path);
+    if (match.isEmpty()) {
+      return withoutRoute(exchange, path);
+    }
+    Map<String, String> query = new HashMap<>();
+    exchange.head().query().forEach((name, values) -> query.put(name, values.getLast()));
+    Permit permit = entrance.permitOf(visitor);
+    ByteBuffer body = ByteBuffer.wrap(RequestLimits.bodyOf(exchange, user));
+    return match
+        .get()
+        .handler()
+        .answer(new Request(visitor, user, permit, match.get().names(), query, body));
+  }
+
+  private static Answer withoutRoute(Exchange exchange, String path) throws IOException {
+    Answer file = path.equals("/index.html") ? null : Assets.find(path);
+    if (file != null) {
+      return file;
+    }
+    return exchange.head().isRead() && !path.startsWith("/api/") && !Assets.isForScripts(path)
+        ? Assets.page(exchange.sender().site().prefix())
+        : Answer.refusal(404, "there is nothing at " + path);
+  }
+}

@@ -1,0 +1,101 @@
+package io.barnabas.console.web;
+
+import io.barnabas.http.BrowserGuard;
+import io.barnabas.http.Exchange;
+import io.barnabas.http.HttpServer;
+import io.barnabas.http.RequestHead;
+import io.barnabas.http.Router;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.ArrayDeque;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.Set;
+
+/** Answers health checks and scrapes, which wait for no page, no body and no slow client. */
+final class ProbeHandler implements HttpServer.Handler {
+  private static final String METRICS = "/metrics";
+  static final Set<String> PATHS = Set.of("/health", "/ready", METRICS);
+
+  /** Each holds a page of metrics while its client reads. */
+  private static final int MAX_SENDING = 4;
+
+  private final Routes routes;
+  private final BrowserGuard guard;
+  private final HttpServer.Handler others;
+  private final WorkLimit rendering = new WorkLimit("scrapes", 1);
+  private final Queue<Exchange> sending = new ArrayDeque<>();
+
+  ProbeHandler(Routes routes, BrowserGuard guard, HttpServer.Handler others) {
+    this.routes = routes;
+    this.guard = guard;
+    this.others = others;
+  }
+
+  @Override
+  public void handle(Exchange exchange) throws IOException {
+    RequestHead head = exchange.head();
+    String path = exchange.sender().site().withoutPrefix(head.path());
+    // HAProxy checks with OPTIONS unless it is told otherwise.
+    Optional<Router.Match<Routes.Handler>> match =
+        PATHS.contains(path) && (head.isRead() || head.method().equals("OPTIONS"))
+            ? routes.find("GET", path)
+            : Optional.empty();
+    if (match.isEmpty()) {
+      others.handle(exchange);
+    } else if (path.equals(METRICS)) {
+      scrape(exchange, match.get().handler());
+    } else {
+      // Anybody may read these, by whatever name.
+      AnswerWriter.send(exchange, answer(exchange, match.get().handler()));
+    }
+  }
+
+  private void scrape(Exchange exchange, Routes.Handler handler) throws IOException {
+    Optional<String> refusal = guard.refusal(exchange.head());
+    if (refusal.isPresent()) {
+      exchange.sendText(403, refusal.get());
+      return;
+    }
+    Answer page;
+    try (WorkLimit.Lease _ = rendering.acquire()) {
+      if (!exchange.isOpen()) {
+        return;
+      }
+      page = answer(exchange, handler);
+    } catch (BadRequestException busy) {
+      page = Answer.refusal(503, String.valueOf(busy.getMessage()));
+    }
+    send(exchange, page);
+  }
+
+  /** The slowest reader makes room for a new one. */
+  private void send(Exchange exchange, Answer page) throws IOException {
+    synchronized (sending) {
+      sending.add(exchange);
+      if (sending.size() > MAX_SENDING) {
+        sending.remove().abort();
+      }
+    }
+    try {
+      AnswerWriter.send(exchange, page);
+    } finally {
+      synchronized (sending) {
+        sending.remove(exchange);
+      }
+    }
+  }
+
+  private static Answer answer(Exchange exchange, Routes.Handler handler) throws IOException {
+    Request request =
+        new Request(
+            PageHandler.visitorOf(exchange),
+            "",
+            Permit.NOTHING,
+            Map.of(),
+            Map.of(),
+            ByteBuffer.allocate(0));
+    return PageHandler.orRefusal(exchange.head(), () -> handler.answer(request));
+  }
+}

@@ -1,0 +1,105 @@
+package io.barnabas.http;
+
+import java.net.InetAddress;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BiConsumer;
+import java.util.function.UnaryOperator;
+
+/**
+ * Refuses what other web sites make a visitor's browser ask for, and tells the browser to run and
+ * load nothing but our own files.
+ *
+ * @param address that the server listens on
+ * @param server the prefix of its settings
+ */
+public record BrowserGuard(InetAddress address, Site site, String server) {
+  private static final Set<String> OWN_NAMES = Set.of("localhost", "127.0.0.1", "[::1]");
+  private static final String POLICY =
+      "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self' data:;"
+          + " font-src 'self'; connect-src 'self'; base-uri 'none'; form-action 'none'; frame-ancestors 'none'";
+
+  /** Why a request is refused. */
+  public Optional<String> refusal(RequestHead head) {
+    // Load balancers check so, and no browser does.
+    return head.isHttp10() && head.header("Host").isEmpty()
+        ? Optional.empty()
+        : refusal(head.isRead(), head::header);
+  }
+
+  /**
+   * Why a request is refused.
+   *
+   * @param header gives the first value, empty for none
+   */
+  public Optional<String> refusal(boolean isRead, UnaryOperator<String> header) {
+    String host = header.apply("Host");
+    if (host.isEmpty()) {
+      return Optional.of("the request names no host");
+    }
+    if (address.isLoopbackAddress() && !isOwnName(host, address) && !isPublicName(host)) {
+      // A name of somebody else's that leads here is how a web site gets at what only this
+      // machine may reach (DNS rebinding).
+      return Optional.of("this address is not known here: " + host + hint());
+    }
+    // Who follows a link on another page comes from there, and may look.
+    boolean follows = isRead && header.apply("Sec-Fetch-Mode").equals("navigate");
+    return follows || isSameOrigin(host, header)
+        ? Optional.empty()
+        : Optional.of("requests from other sites are refused" + hint());
+  }
+
+  private String hint() {
+    return ". Behind a proxy, set " + server + ".public.url";
+  }
+
+  /**
+   * A proxy may have replaced Host. Then the browser's own word counts, which it gives only over
+   * HTTPS, or a header that it lets no other site set without CORS, which is never granted.
+   */
+  private boolean isSameOrigin(String host, UnaryOperator<String> header) {
+    String origin = header.apply("Origin");
+    return switch (header.apply("Sec-Fetch-Site")) {
+      case "cross-site", "same-site" -> false;
+      case "same-origin" -> true;
+      default ->
+          isOriginOfHost(origin, host)
+              || origin.equals(site.origin())
+              || (site.origin().isEmpty() && header.apply("X-Requested-With").equals("Barnabas"));
+    };
+  }
+
+  /** Also without an origin. */
+  static boolean isOriginOfHost(String origin, String host) {
+    return origin.isEmpty() || authority(origin).equals(host);
+  }
+
+  private boolean isPublicName(String host) {
+    return !site.origin().isEmpty() && name(authority(site.origin())).equals(name(host));
+  }
+
+  static boolean isOwnName(String host, InetAddress own) {
+    return OWN_NAMES.contains(name(host)) || name(host).equals(own.getHostAddress());
+  }
+
+  private static String authority(String origin) {
+    int slashes = origin.indexOf("://");
+    return slashes < 0 ? "" : origin.substring(slashes + 3);
+  }
+
+  private static String name(String host) {
+    int colon = host.lastIndexOf(':');
+    return (colon > host.lastIndexOf(']') ? host.substring(0, colon) : host)
+        .toLowerCase(Locale.ROOT);
+  }
+
+  /** Sets the headers that every response has. */
+  public static void protect(BiConsumer<String, String> headers) {
+    headers.accept("Content-Security-Policy", POLICY);
+    headers.accept("X-Content-Type-Options", "nosniff");
+    headers.accept("Referrer-Policy", "no-referrer");
+    headers.accept("Cross-Origin-Resource-Policy", "same-origin");
+    headers.accept("Cache-Control", "no-store");
+  }
+}

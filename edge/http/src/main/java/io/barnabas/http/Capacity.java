@@ -1,0 +1,39 @@
+package io.barnabas.http;
+
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+
+/**
+ * Lends turns or bytes to requests in the order they came. One that needs more than all runs alone.
+ * Any thread.
+ */
+public final class Capacity {
+  private final int total;
+  private final Semaphore free;
+
+  public Capacity(long total) {
+    this.total = Math.clamp(total, 1, Integer.MAX_VALUE);
+    free = new Semaphore(this.total, true);
+  }
+
+  public int total() {
+    return total;
+  }
+
+  /** What gives the amount back, and may run twice; empty if it does not come in time. */
+  public Optional<Runnable> take(long amount, Duration patience) {
+    int taken = Math.clamp(amount, 0, total);
+    try {
+      if (taken == 0 || free.tryAcquire(taken, patience.toMillis(), TimeUnit.MILLISECONDS)) {
+        AtomicInteger held = new AtomicInteger(taken);
+        return Optional.of(() -> free.release(held.getAndSet(0)));
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+    return Optional.empty();
+  }
+}

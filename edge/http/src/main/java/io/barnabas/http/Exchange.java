@@ -1,0 +1,258 @@
+package io.barnabas.http;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.netty.buffer.Unpooled;
+import io.netty.channel.ChannelFuture;
+import io.netty.handler.codec.http.DefaultFullHttpResponse;
+import io.netty.handler.codec.http.DefaultHttpContent;
+import io.netty.handler.codec.http.DefaultHttpHeaders;
+import io.netty.handler.codec.http.DefaultHttpResponse;
+import io.netty.handler.codec.http.EmptyHttpHeaders;
+import io.netty.handler.codec.http.FullHttpResponse;
+import io.netty.handler.codec.http.HttpHeaders;
+import io.netty.handler.codec.http.HttpObject;
+import io.netty.handler.codec.http.HttpResponseStatus;
+import io.netty.handler.codec.http.HttpVersion;
+import io.netty.handler.codec.http.LastHttpContent;
+import java.io.BufferedOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.nio.ByteBuffer;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.util.Locale;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * One request and its response, for the virtual thread of its handler. Reads and writes block, each
+ * within the server's limits. A HEAD request gets the headers of whatever is sent.
+ */
+public final class Exchange {
+  private static final Logger log = LoggerFactory.getLogger(Exchange.class);
+  private static final String TEXT = "text/plain; charset=utf-8";
+  private static final DateTimeFormatter DATE =
+      DateTimeFormatter.ofPattern("EEE, dd MMM yyyy HH:mm:ss 'GMT'", Locale.ROOT)
+          .withZone(ZoneOffset.UTC);
+
+  /** The most that a connection has on its way to the socket. */
+  private static final int PIECE_BYTES = 32 << 10;
+
+  private final Connection connection;
+  private final RequestHead head;
+  private final Sender sender;
+  private final ServerLimits limits;
+  private final RequestBody body;
+  private final HttpHeaders responseHeaders = new DefaultHttpHeaders();
+
+  private boolean keepsAlive;
+  private boolean isBodyWanted;
+  private boolean hasBegun;
+  private long writePatienceNs;
+  private @Nullable HttpObject last;
+
+  /** Writes a body of unknown length. */
+  public interface BodyWriter {
+    /** After an exception the connection is dropped, so that no partial body looks whole. */
+    void writeTo(OutputStream out) throws IOException;
+  }
+
+  Exchange(
+      Connection connection,
+      RequestHead head,
+      Sender sender,
+      ServerLimits limits,
+      boolean keepsAlive) {
+    this.connection = connection;
+    this.head = head;
+    this.sender = sender;
+    this.limits = limits;
+    this.keepsAlive = keepsAlive;
+    body = new RequestBody(limits.transferTime(), connection::demand);
+    writePatienceNs = limits.transferTime().toNanos();
+    BrowserGuard.protect(responseHeaders::set);
+  }
+
+  void run(HttpServer.Handler handler) {
+    try {
+      handler.handle(this);
+    } catch (IOException gone) {
+      log.debug("{} {} broke off", head.method(), head.path(), gone);
+    } catch (RuntimeException | StackOverflowError defect) {
+      log.warn("{} {} failed", head.method(), head.path(), defect);
+      if (!hasBegun) {
+        keepsAlive = false;
+        last = refusal(500, "Internal error; the broker's log has the cause");
+      }
+    } finally {
+      connection.finish(last, keepsAlive);
+    }
+  }
+
+  /** The server's own last word on a connection. */
+  static FullHttpResponse refusal(int status, String why) {
+    FullHttpResponse response =
+        new DefaultFullHttpResponse(
+            HttpVersion.HTTP_1_1,
+            HttpResponseStatus.valueOf(status),
+            Unpooled.wrappedBuffer((why + "\n").getBytes(UTF_8)));
+    BrowserGuard.protect(response.headers()::set);
+    response
+        .headers()
+        .set("Content-Type", TEXT)
+        .setInt("Content-Length", response.content().readableBytes())
+        .set("Connection", "close");
+    if (status == 503) {
+      response.headers().set("Retry-After", "1");
+    }
+    return response;
+  }
+
+  public RequestHead head() {
+    return head;
+  }
+
+  public Sender sender() {
+    return sender;
+  }
+
+  RequestBody incoming() {
+    return body;
+  }
+
+  /** Its reads throw {@link ClientGoneException} if the client goes or is too slow. */
+  public InputStream body() {
+    isBodyWanted = true;
+    return body;
+  }
+
+  /** False once the client has reset the connection, so that work for it can be spared. */
+  public boolean isOpen() {
+    return connection.isOpen();
+  }
+
+  /** Drops the connection. Any thread. */
+  public void abort() {
+    connection.abort();
+  }
+
+  public boolean hasBegun() {
+    return hasBegun;
+  }
+
+  public void setHeader(String name, String value) {
+    responseHeaders.set(name, value);
+  }
+
+  public void sendText(int status, String text) throws IOException {
+    send(status, TEXT, ByteBuffer.wrap((text + "\n").getBytes(UTF_8)));
+  }
+
+  /** Sends a response without a body. */
+  public void send(int status) {
+    responseHeaders.setInt("Content-Length", 0);
+    last = whole(status, ByteBuffer.allocate(0));
+  }
+
+  /** Sends a body that is in memory. A small one leaves when the handler returns. */
+  public void send(int status, String type, ByteBuffer content) throws IOException {
+    responseHeaders.set("Content-Type", type).setInt("Content-Length", content.remaining());
+    if (head.isHead() || content.remaining() <= PIECE_BYTES) {
+      last = whole(status, content);
+    } else {
+      write(new DefaultHttpResponse(HttpVersion.HTTP_1_1, begin(status), responseHeaders));
+      write(content);
+      last = LastHttpContent.EMPTY_LAST_CONTENT;
+    }
+  }
+
+  /** Sends a body that holds memory while it is written, and so has a time limit as a whole. */
+  public void sendChunked(String type, BodyWriter writer) throws IOException {
+    responseHeaders.set("Content-Type", type);
+    if (!head.isHttp10()) {
+      responseHeaders.set("Transfer-Encoding", "chunked");
+    }
+    // HTTP/1.0 has no chunks: a close ends the body, and only a reset tells of a failure.
+    keepsAlive &= !head.isHttp10();
+    if (head.isHead()) {
+      responseHeaders.remove("Transfer-Encoding");
+      last = whole(200, ByteBuffer.allocate(0));
+      return;
+    }
+    connection.resetOnClose(head.isHttp10());
+    write(new DefaultHttpResponse(HttpVersion.HTTP_1_1, begin(200), responseHeaders));
+    OutputStream out = new BufferedOutputStream(new Pieces());
+    writer.writeTo(out);
+    out.flush();
+    connection.resetOnClose(false);
+    last = LastHttpContent.EMPTY_LAST_CONTENT;
+  }
+
+  /** Sends a body for as long as the client keeps reading. */
+  public void stream(String type, BodyWriter writer) throws IOException {
+    writePatienceNs = Long.MAX_VALUE;
+    // Or nginx holds events back until its buffer is full.
+    responseHeaders.set("X-Accel-Buffering", "no");
+    sendChunked(type, writer);
+  }
+
+  private FullHttpResponse whole(int status, ByteBuffer content) {
+    return new DefaultFullHttpResponse(
+        HttpVersion.HTTP_1_1,
+        begin(status),
+        head.isHead() ? Unpooled.EMPTY_BUFFER : Unpooled.wrappedBuffer(content),
+        responseHeaders,
+        EmptyHttpHeaders.INSTANCE);
+  }
+
+  private HttpResponseStatus begin(int status) {
+    hasBegun = true;
+    // Without the 100 that it expects, the client may send the body or not.
+    keepsAlive &= isBodyWanted || head.header("Expect").isEmpty();
+    if (!keepsAlive || head.isHttp10()) {
+      responseHeaders.set("Connection", keepsAlive ? "keep-alive" : "close");
+    }
+    responseHeaders.set("Date", DATE.format(Instant.now()));
+    return HttpResponseStatus.valueOf(status);
+  }
+
+  private void write(ByteBuffer content) throws IOException {
+    for (int at = content.position(); at < content.limit(); at += PIECE_BYTES) {
+      ByteBuffer piece = content.slice(at, Math.min(PIECE_BYTES, content.limit() - at));
+      write(new DefaultHttpContent(Unpooled.wrappedBuffer(piece)));
+    }
+  }
+
+  private void write(HttpObject part) throws IOException {
+    long startNs = System.nanoTime();
+    ChannelFuture written = connection.write(part);
+    try {
+      written.await(Math.min(writePatienceNs, limits.stallTime().toNanos()), TimeUnit.NANOSECONDS);
+    } catch (InterruptedException closing) {
+      Thread.currentThread().interrupt();
+    }
+    writePatienceNs -= System.nanoTime() - startNs;
+    if (!written.isSuccess()) {
+      writePatienceNs = 0;
+      connection.abort();
+      throw new ClientGoneException("the client does not take the response");
+    }
+  }
+
+  private final class Pieces extends OutputStream {
+    @Override
+    public void write(int one) throws IOException {
+      write(new byte[] {(byte) one}, 0, 1);
+    }
+
+    @Override
+    public void write(byte[] bytes, int offset, int length) throws IOException {
+      Exchange.this.write(ByteBuffer.wrap(bytes, offset, length));
+    }
+  }
+}

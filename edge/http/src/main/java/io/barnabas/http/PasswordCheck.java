@@ -1,0 +1,113 @@
+package io.barnabas.http;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.barnabas.console.login.Attempts;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.security.SecureRandom;
+import java.time.InstantSource;
+import java.util.HexFormat;
+import java.util.LinkedHashMap;
+import java.util.Optional;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Supplier;
+
+/**
+ * Checks passwords, remembers the right ones, and limits the wrong ones. Those who guess lock out
+ * themselves, and at worst new clients, but none that is remembered.
+ *
+ * @param <U> who a password proves somebody to be
+ */
+public final class PasswordCheck<U> {
+  static final int MAX_REMEMBERED = 4096;
+
+  private final Attempts attempts;
+  private final byte[] salt = new byte[16];
+
+  /** The least recently used first. */
+  private final LinkedHashMap<String, Known<U>> known = new LinkedHashMap<>(16, 0.75f, true);
+
+  /** Guessing takes one processor at most. */
+  private final ReentrantLock hashing = new ReentrantLock(true);
+
+  public enum Result {
+    REMEMBERED,
+    ACCEPTED,
+    WRONG,
+    THROTTLED
+  }
+
+  /** The result, with the user if the password is right. */
+  public record Verdict<U>(Result result, Optional<U> user) {}
+
+  private record Known<U>(String digest, Object stamp, U user) {}
+
+  public PasswordCheck(InstantSource clock) {
+    this.attempts = new Attempts(clock);
+    new SecureRandom().nextBytes(salt);
+  }
+
+  /**
+   * Checks one.
+   *
+   * @param client whose failures are counted together, such as an address
+   * @param stamp differs between the users of one client, and changes with the user's password
+   * @param hash the slow check
+   */
+  public Verdict<U> check(
+      String client, String password, Object stamp, Supplier<Optional<U>> hash) {
+    String key = digest(client);
+    String offered = digest(password);
+    boolean isCounted;
+    synchronized (known) {
+      if (attempts.areTooManyOf(key)) {
+        return new Verdict<>(Result.THROTTLED, Optional.empty());
+      }
+      Known<U> last = known.get(key);
+      isCounted = last != null && last.stamp().equals(stamp);
+      if (last != null && isCounted && last.digest().equals(offered)) {
+        return new Verdict<>(Result.REMEMBERED, Optional.of(last.user()));
+      }
+      // A miss tells that the guess was wrong, so it counts before the next one is compared.
+      if (isCounted) {
+        attempts.failed(key);
+      }
+    }
+    hashing.lock();
+    try {
+      if (attempts.areTooMany(key)) {
+        return new Verdict<>(Result.THROTTLED, Optional.empty());
+      }
+      Optional<U> user = hash.get();
+      if (user.isPresent()) {
+        remember(key, new Known<>(offered, stamp, user.get()));
+      } else if (!isCounted) {
+        attempts.failed(key);
+      }
+      return new Verdict<>(user.isPresent() ? Result.ACCEPTED : Result.WRONG, user);
+    } finally {
+      hashing.unlock();
+    }
+  }
+
+  private void remember(String key, Known<U> login) {
+    synchronized (known) {
+      known.put(key, login);
+      if (known.size() > MAX_REMEMBERED) {
+        known.pollFirstEntry();
+      }
+    }
+  }
+
+  /** Salted, so that the time of a comparison tells nothing. */
+  private String digest(String text) {
+    try {
+      MessageDigest sha = MessageDigest.getInstance("SHA-256");
+      sha.update(salt);
+      return HexFormat.of().formatHex(sha.digest(text.getBytes(UTF_8)));
+    } catch (NoSuchAlgorithmException e) {
+      throw new IllegalStateException(e);
+    }
+  }
+}

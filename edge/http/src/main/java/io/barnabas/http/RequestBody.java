@@ -1,0 +1,96 @@
+package io.barnabas.http;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.ByteBuffer;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Queue;
+import java.util.concurrent.TimeUnit;
+
+/** Hands a body from the event loop to a handler. The socket is read only as fast as that reads. */
+final class RequestBody extends InputStream {
+  static final int AHEAD_BYTES = 16 << 10;
+
+  /** What a piece costs besides its bytes. */
+  private static final int PIECE_BYTES = 96;
+
+  private final Queue<ByteBuffer> pieces = new ArrayDeque<>(2);
+  private final Runnable demand;
+  private long patienceNs;
+  private int queuedBytes;
+  private boolean isComplete;
+  private boolean isBroken;
+  private boolean hasDemanded;
+
+  /**
+   * @param patience how long the reader waits for the client in all
+   * @param demand called when the reader has run dry
+   */
+  RequestBody(Duration patience, Runnable demand) {
+    this.patienceNs = patience.toNanos();
+    this.demand = demand;
+  }
+
+  /** Whether there is room for more. */
+  synchronized boolean offer(byte[] piece, boolean isLast) {
+    if (piece.length > 0) {
+      pieces.add(ByteBuffer.wrap(piece));
+      queuedBytes += piece.length + PIECE_BYTES;
+    }
+    isComplete = isLast;
+    hasDemanded = false;
+    notifyAll();
+    return queuedBytes < AHEAD_BYTES;
+  }
+
+  /** No more will come. */
+  synchronized void breakOff() {
+    isBroken = !isComplete;
+    notifyAll();
+  }
+
+  @Override
+  public int read() throws IOException {
+    byte[] one = new byte[1];
+    return read(one, 0, 1) < 0 ? -1 : one[0] & 0xff;
+  }
+
+  @Override
+  public synchronized int read(byte[] into, int offset, int length) throws IOException {
+    if (length == 0) {
+      return 0;
+    }
+    while (pieces.isEmpty()) {
+      if (isComplete) {
+        return -1;
+      }
+      await();
+    }
+    ByteBuffer piece = pieces.element();
+    int count = Math.min(length, piece.remaining());
+    piece.get(into, offset, count);
+    if (!piece.hasRemaining()) {
+      queuedBytes -= pieces.remove().capacity() + PIECE_BYTES;
+    }
+    return count;
+  }
+
+  private void await() throws IOException {
+    if (isBroken || patienceNs <= 0) {
+      throw new ClientGoneException("the request's body is incomplete");
+    }
+    if (!hasDemanded) {
+      hasDemanded = true;
+      demand.run();
+    }
+    long startNs = System.nanoTime();
+    try {
+      TimeUnit.NANOSECONDS.timedWait(this, patienceNs);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new ClientGoneException("the server is closing");
+    }
+    patienceNs -= System.nanoTime() - startNs;
+  }
+}

@@ -1,0 +1,98 @@
+package io.barnabas.http;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.netty.handler.codec.http.HttpHeaderNames;
+import io.netty.handler.codec.http.HttpHeaders;
+import io.netty.handler.codec.http.HttpRequest;
+import io.netty.handler.codec.http.HttpUtil;
+import io.netty.handler.codec.http.HttpVersion;
+import java.net.URLDecoder;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+
+/**
+ * A request without its body.
+ *
+ * @param path as it was sent, with escapes that are well-formed
+ * @param query decoded
+ * @param bodyLength -1 for a chunked body
+ */
+public record RequestHead(
+    String method,
+    String path,
+    Map<String, List<String>> query,
+    boolean isHttp10,
+    HttpHeaders headers,
+    long bodyLength) {
+  private static final Pattern AUTHORITY = Pattern.compile("^(?i)https?://[^/?]*/?");
+
+  /**
+   * @throws IllegalArgumentException if it is malformed
+   */
+  static RequestHead of(HttpRequest request) {
+    HttpHeaders headers = request.headers();
+    boolean isHttp10 = request.protocolVersion().equals(HttpVersion.HTTP_1_0);
+    if (!isHttp10 && !request.protocolVersion().equals(HttpVersion.HTTP_1_1)) {
+      throw new IllegalArgumentException("only HTTP/1.0 and HTTP/1.1 are served");
+    }
+    List<String> codings = headers.getAll(HttpHeaderNames.TRANSFER_ENCODING);
+    if (!codings.isEmpty()
+        && (isHttp10 || codings.size() > 1 || !codings.getFirst().equalsIgnoreCase("chunked"))) {
+      throw new IllegalArgumentException("the only Transfer-Encoding is chunked, in HTTP/1.1");
+    }
+    if (headers.getAll(HttpHeaderNames.HOST).size() > 1) {
+      throw new IllegalArgumentException("more than one Host");
+    }
+    // curl leaves UTF-8 unescaped.
+    String target = new String(request.uri().getBytes(ISO_8859_1), UTF_8);
+    if (!target.startsWith("/")) {
+      target = AUTHORITY.matcher(target).replaceFirst("/");
+    }
+    int mark = target.indexOf('?');
+    String path = mark < 0 ? target : target.substring(0, mark);
+    var _ = decode(path);
+    return new RequestHead(
+        request.method().name(),
+        path,
+        mark < 0 ? Map.of() : parseQuery(target.substring(mark + 1)),
+        isHttp10,
+        headers,
+        codings.isEmpty() ? HttpUtil.getContentLength(request, 0L) : -1);
+  }
+
+  private static Map<String, List<String>> parseQuery(String raw) {
+    Map<String, List<String>> query = new HashMap<>();
+    for (String pair : raw.split("&", -1)) {
+      String[] parts = pair.split("=", 2);
+      if (!pair.isEmpty()) {
+        query
+            .computeIfAbsent(decode(parts[0]), _ -> new ArrayList<>())
+            .add(parts.length == 2 ? decode(parts[1]) : "");
+      }
+    }
+    return query;
+  }
+
+  static String decode(String text) {
+    return URLDecoder.decode(text, UTF_8);
+  }
+
+  /** The first value, empty for none. */
+  public String header(String name) {
+    return headers.get(name, "");
+  }
+
+  public boolean isHead() {
+    return method.equals("HEAD");
+  }
+
+  /** Whether it is a GET or a HEAD. */
+  public boolean isRead() {
+    return method.equals("GET") || isHead();
+  }
+}

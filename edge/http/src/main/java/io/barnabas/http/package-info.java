@@ -1,0 +1,10 @@
+/**
+ * The HTTP server of the console, the health checks, the schema registry and the proxy. Sockets
+ * belong to one event loop, which is no shard; each request is handled on a virtual thread.
+ */
+@Internal
+@NullMarked
+package io.barnabas.http;
+
+import io.barnabas.environment.Internal;
+import org.jspecify.annotations.NullMarked;
