@@ -11,6 +11,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -335,6 +336,13 @@ public final class BrokerConfig {
   /** Where the HTTP proxy listens, empty while it is off. */
   public Optional<HttpEndpoint> httpProxy() {
     return httpEndpoint("http");
+  }
+
+  /** The largest body of a produce request to the proxy; empty where the heap decides. */
+  public OptionalInt httpMaxBodyBytes() {
+    return values.find("http.max.body.bytes") instanceof Integer bytes
+        ? OptionalInt.of(bytes)
+        : OptionalInt.empty();
   }
 
   private Optional<HttpEndpoint> httpEndpoint(String prefix) {

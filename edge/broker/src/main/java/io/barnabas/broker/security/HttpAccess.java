@@ -92,6 +92,11 @@ public final class HttpAccess implements ListenerAccess {
   }
 
   @Override
+  public Optional<Object> topicStamp(String topic) {
+    return Optional.ofNullable(member.image().get().topics().find(topic));
+  }
+
+  @Override
   public boolean accepts(String user, String password) {
     return mechanisms.isPresent() && mechanisms.get().get().accept(user, password);
   }

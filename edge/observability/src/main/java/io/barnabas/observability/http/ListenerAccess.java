@@ -8,6 +8,7 @@ import io.barnabas.metadata.acl.ResourceType;
 import io.barnabas.metadata.config.BrokerConfig;
 import io.barnabas.metadata.quota.QuotaKey;
 import io.barnabas.protocol.login.TokenVerifier;
+import java.util.Optional;
 
 /**
  * The users of one listener, and the broker's ACLs, quotas and audit log. Any thread but a shard's
@@ -21,6 +22,11 @@ public interface ListenerAccess {
   BrokerConfig config();
 
   boolean isCompacted(String topic);
+
+  /** The same object until this node's metadata of the topic changes; empty if it has none. */
+  default Optional<Object> topicStamp(String topic) {
+    return Optional.empty();
+  }
 
   /** Whether this is the user's password. It may take milliseconds. */
   boolean accepts(String user, String password);

@@ -3,6 +3,8 @@ package io.barnabas.registry.http;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.JsonGenerator;
+import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.StreamReadConstraints;
 import com.fasterxml.jackson.core.StreamReadFeature;
@@ -10,10 +12,14 @@ import com.fasterxml.jackson.core.exc.StreamConstraintsException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.cfg.JsonNodeFeature;
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.fasterxml.jackson.databind.node.MissingNode;
+import io.barnabas.environment.Internal;
 import io.barnabas.http.JsonCodec;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.InputStreamReader;
+import java.io.PushbackInputStream;
 import java.io.Reader;
 import java.nio.charset.CharacterCodingException;
 import java.util.Arrays;
@@ -23,22 +29,30 @@ public final class HttpJson {
   private static final int MAX_DEPTH = 100;
   private static final byte[] MARK = "\ufeff".getBytes(UTF_8);
 
+  private static final JsonFactory STREAMS = factory(-1);
+
+  private final int maxTokens;
   private final JsonMapper reader;
 
   public HttpJson(int maxTokens) {
-    JsonFactory factory =
-        JsonFactory.builder()
-            .streamReadConstraints(
-                StreamReadConstraints.builder()
-                    .maxNestingDepth(MAX_DEPTH)
-                    .maxTokenCount(maxTokens)
-                    .build())
-            .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
-            // The table of names would outlive the request.
-            .disable(JsonFactory.Feature.CANONICALIZE_FIELD_NAMES)
-            .build();
+    this.maxTokens = maxTokens;
     reader =
-        JsonCodec.reader(factory).disable(JsonNodeFeature.STRIP_TRAILING_BIGDECIMAL_ZEROES).build();
+        JsonCodec.reader(factory(maxTokens))
+            .disable(JsonNodeFeature.STRIP_TRAILING_BIGDECIMAL_ZEROES)
+            .build();
+  }
+
+  private static JsonFactory factory(int maxTokens) {
+    return JsonFactory.builder()
+        .streamReadConstraints(
+            StreamReadConstraints.builder()
+                .maxNestingDepth(MAX_DEPTH)
+                .maxTokenCount(maxTokens)
+                .build())
+        .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
+        // The table of names would outlive the request.
+        .disable(JsonFactory.Feature.CANONICALIZE_FIELD_NAMES)
+        .build();
   }
 
   /**
@@ -48,27 +62,72 @@ public final class HttpJson {
    */
   public JsonNode read(byte[] bytes) {
     try {
-      return reader.readTree(strictly(bytes));
-    } catch (CharacterCodingException e) {
-      throw new HttpError(400, "Invalid JSON: not UTF-8");
-    } catch (StreamConstraintsException e) {
-      throw new HttpError(
-          413, "JSON too large: " + e.getOriginalMessage().replaceAll(", from `[^`]*`", ""));
-    } catch (JsonProcessingException e) {
-      throw new HttpError(400, "Invalid JSON: " + e.getOriginalMessage());
+      return bytes.length == 0
+          ? MissingNode.getInstance()
+          : reader.readTree(strictly(new ByteArrayInputStream(bytes)));
     } catch (IOException | NumberFormatException e) {
-      throw new HttpError(400, "Invalid JSON: " + e.getMessage());
+      throw errorOf(e);
     }
   }
 
+  /** Takes a document apart token by token. */
+  @Internal
+  public interface Scan<T> {
+    /** Ends at the document's last token. */
+    T read(JsonParser parser) throws IOException;
+  }
+
+  /**
+   * Reads a document as it arrives. The limit on tokens holds for each value that is copied.
+   *
+   * @throws HttpError as {@link #read}
+   */
+  public <T> T scan(InputStream body, Scan<T> scan) throws IOException {
+    try (JsonParser parser = STREAMS.createParser(strictly(body))) {
+      T result = scan.read(parser);
+      if (parser.nextToken() != null) {
+        throw new HttpError(400, "Invalid JSON: more follows the document");
+      }
+      return result;
+    } catch (JsonProcessingException | CharacterCodingException | NumberFormatException e) {
+      throw errorOf(e);
+    }
+  }
+
+  /** Copies the value that begins at the parser's token, and ends at its last. */
+  public void copy(JsonParser from, JsonGenerator to) throws IOException {
+    int depth = 0;
+    for (int tokens = 1; tokens <= maxTokens; tokens++) {
+      to.copyCurrentEventExact(from);
+      depth += from.currentToken().isStructStart() ? 1 : from.currentToken().isStructEnd() ? -1 : 0;
+      if (depth == 0) {
+        return;
+      }
+      from.nextToken();
+    }
+    throw new HttpError(413, "JSON too large: a value has more than " + maxTokens + " tokens");
+  }
+
+  private static HttpError errorOf(Exception failure) {
+    return switch (failure) {
+      case CharacterCodingException _ -> new HttpError(400, "Invalid JSON: not UTF-8");
+      case StreamConstraintsException e ->
+          new HttpError(
+              413, "JSON too large: " + e.getOriginalMessage().replaceAll(", from `[^`]*`", ""));
+      case JsonProcessingException e ->
+          new HttpError(400, "Invalid JSON: " + e.getOriginalMessage());
+      default -> new HttpError(400, "Invalid JSON: " + failure.getMessage());
+    };
+  }
+
   /** Given bytes, Jackson would guess their encoding, and replace what is malformed. */
-  private static Reader strictly(byte[] bytes) {
-    int start =
-        Arrays.equals(bytes, 0, Math.min(MARK.length, bytes.length), MARK, 0, MARK.length)
-            ? MARK.length
-            : 0;
-    return new InputStreamReader(
-        new ByteArrayInputStream(bytes, start, bytes.length - start), UTF_8.newDecoder());
+  private static Reader strictly(InputStream bytes) throws IOException {
+    PushbackInputStream in = new PushbackInputStream(bytes, MARK.length);
+    byte[] start = in.readNBytes(MARK.length);
+    if (!Arrays.equals(start, MARK)) {
+      in.unread(start);
+    }
+    return new InputStreamReader(in, UTF_8.newDecoder());
   }
 
   /** A tree, map, list, record or scalar as JSON on one line. */

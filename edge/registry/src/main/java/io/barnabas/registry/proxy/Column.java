@@ -6,7 +6,6 @@ import io.barnabas.registry.http.HttpJson;
 import io.barnabas.schema.encode.EncodingBudget;
 import io.barnabas.schema.encode.EncodingException;
 import io.barnabas.schema.encode.PayloadEncoder;
-import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
@@ -21,51 +20,45 @@ record Column(List<byte @Nullable []> payloads, Optional<ProxySchemas.Chosen> sc
   /**
    * Encodes one field of each record.
    *
+   * @param texts JSON; each is replaced by its payload, so that memory holds only one of them
    * @param part "key" or "value"
    * @throws HttpError that names the record and the field
    */
   static Column of(
-      List<JsonNode> records,
+      List<byte @Nullable []> texts,
       String part,
       EmbeddedFormat format,
       Optional<ProxySchemas.Chosen> schema,
+      HttpJson json,
       EncodingBudget budget) {
-    List<byte @Nullable []> payloads = new ArrayList<>();
-    for (JsonNode record : records) {
+    for (int i = 0; format != EmbeddedFormat.JSON && i < texts.size(); i++) {
+      byte[] text = texts.get(i);
       try {
-        payloads.add(
-            record.hasNonNull(part)
-                ? encode(record.path(part), part, format, schema, budget)
-                : null);
+        if (text != null) {
+          JsonNode value = json.read(text);
+          texts.set(
+              i,
+              format == EmbeddedFormat.BINARY
+                  ? base64(value)
+                  : encoderOf(part, schema).encode(value, budget));
+        }
       } catch (EncodingException e) {
         throw new HttpError(
             format == EmbeddedFormat.BINARY ? 422 : 42203,
-            "records[%d].%s%s: %s".formatted(payloads.size(), part, e.path(), e.getMessage()));
+            "records[%d].%s%s: %s".formatted(i, part, e.path(), e.getMessage()));
       }
     }
-    return new Column(payloads, schema);
+    return new Column(texts, schema);
   }
 
-  private static byte[] encode(
-      JsonNode value,
-      String part,
-      EmbeddedFormat format,
-      Optional<ProxySchemas.Chosen> schema,
-      EncodingBudget budget)
-      throws EncodingException {
-    return switch (format) {
-      case JSON -> HttpJson.bytes(value);
-      case BINARY -> base64(value);
-      case AVRO, PROTOBUF, JSONSCHEMA ->
-          schema
-              .orElseThrow(
-                  () ->
-                      new HttpError(
-                          part.equals("key") ? 42201 : 42202,
-                          "Records with a %1$s need %1$s_schema or %1$s_schema_id".formatted(part)))
-              .encoder()
-              .encode(value, budget);
-    };
+  private static PayloadEncoder encoderOf(String part, Optional<ProxySchemas.Chosen> schema) {
+    return schema
+        .orElseThrow(
+            () ->
+                new HttpError(
+                    part.equals("key") ? 42201 : 42202,
+                    "Records with a %1$s need %1$s_schema or %1$s_schema_id".formatted(part)))
+        .encoder();
   }
 
   private static byte[] base64(JsonNode value) throws EncodingException {

@@ -5,13 +5,18 @@ import io.barnabas.client.Cluster;
 import io.barnabas.observability.http.ListenerAccess;
 import io.barnabas.registry.Registry;
 import io.barnabas.registry.http.HttpError;
+import io.barnabas.registry.http.HttpJson;
 import io.barnabas.registry.http.HttpLimits;
+import io.barnabas.registry.http.Response;
 import io.barnabas.registry.http.Routes;
+import java.util.Map;
 import java.util.Optional;
 
 /** The HTTP proxy's routes, and the client behind them. */
 public final class HttpProxy implements AutoCloseable {
   public static final String MEDIA_TYPE = "application/vnd.kafka.v2+json";
+
+  private static final int MB = 1 << 20;
 
   private final Cluster cluster;
   private final Routes routes;
@@ -27,11 +32,26 @@ public final class HttpProxy implements AutoCloseable {
     int bufferBytes =
         Math.clamp(limits.memoryBytes() / 2, 4 * limits.bodyBytes(), Integer.MAX_VALUE);
     ProduceRoute produce =
-        new ProduceRoute(topics, schemas, quotas, new SharedProducer(cluster, bufferBytes));
+        new ProduceRoute(
+            topics,
+            schemas,
+            quotas,
+            new SharedProducer(cluster, bufferBytes),
+            new HttpJson(limits.jsonTokens()));
+    // 16 MB from a heap of 400 MB on.
+    int maxBody =
+        access
+            .config()
+            .httpMaxBodyBytes()
+            .orElse(Math.clamp(limits.memoryBytes() * 4 / 5, 2 * MB, 16 * MB));
+    Routes.Upload upload =
+        (request, body) -> translated(it -> produce.produce(it, body)).handle(request);
     routes =
         new Routes()
-            .post("/topics/{topic}", translated(produce::produce))
-            .post("/topics/{topic}/partitions/{partition}", translated(produce::produce))
+            .get("/", _ -> Response.json(Map.of()))
+            .get("/topics", translated(request -> Response.json(topics.names(request.caller()))))
+            .upload("/topics/{topic}", maxBody, upload)
+            .upload("/topics/{topic}/partitions/{partition}", maxBody, upload)
             .get(
                 "/topics/{topic}/partitions/{partition}/records",
                 translated(new ReadRoute(topics, leaders, pages, schemas, quotas)::read))

@@ -1,70 +1,195 @@
 package io.barnabas.registry.proxy;
 
+import com.fasterxml.jackson.core.JsonGenerator;
+import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.barnabas.http.JsonCodec;
 import io.barnabas.registry.http.HttpError;
+import io.barnabas.registry.http.HttpJson;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.OptionalInt;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
-/** Checks the shape of a produce request. A field that would be ignored is refused. */
+/**
+ * A produce request, read as it arrives. Of each key and value it keeps the JSON text and no tree,
+ * since the schema may follow the records. An unknown field is refused.
+ */
 final class ProduceBody {
-  static final int MAX_RECORDS = 10_000;
+  static final int MAX_RECORDS = 250_000;
 
   private static final List<String> FIELDS =
       List.of("records", "key_schema", "key_schema_id", "value_schema", "value_schema_id");
   private static final List<String> RECORD_FIELDS = List.of("key", "value", "partition");
 
-  private ProduceBody() {}
+  private static final Pattern NUMBER = Pattern.compile("(\\d{1,10})(\\.0+)?");
 
-  /** The records, each an object. */
-  static List<JsonNode> records(JsonNode body) {
-    requireFields(body, "The body", FIELDS);
-    JsonNode array = body.path("records");
-    if (!array.isArray() || array.isEmpty()) {
-      throw new HttpError(422, "records must be an array of at least one record");
-    }
-    if (array.size() > MAX_RECORDS) {
-      throw new HttpError(413, "records exceeds the limit of " + MAX_RECORDS + " records");
-    }
-    List<JsonNode> records = new ArrayList<>();
-    for (JsonNode record : array) {
-      String name = "records[" + records.size() + "]";
-      requireFields(record, name, RECORD_FIELDS);
-      if (!record.has("key") && !record.has("value")) {
-        throw new HttpError(422, name + " has neither key nor value");
-      }
-      records.add(record);
-    }
-    return records;
+  private final HttpJson json;
+  private final JsonParser parser;
+  private final ByteArrayOutputStream text = new ByteArrayOutputStream();
+  private final JsonGenerator copier;
+
+  private final ObjectNode schemas = JsonNodeFactory.instance.objectNode();
+  private final List<byte @Nullable []> keys = new ArrayList<>();
+  private final List<byte @Nullable []> values = new ArrayList<>();
+  private final List<@Nullable Integer> partitions = new ArrayList<>();
+  private long textBytes;
+
+  private ProduceBody(HttpJson json, JsonParser parser) throws IOException {
+    this.json = json;
+    this.parser = parser;
+    copier = JsonCodec.generator(text).setRootValueSeparator(null);
   }
 
-  /** Empty if neither the record nor the path names one. */
-  static OptionalInt partition(JsonNode record, int index, OptionalInt ofPath) {
-    if (!record.hasNonNull("partition")) {
-      return ofPath;
-    }
-    JsonNode partition = record.path("partition");
-    if (!partition.isInt() || partition.intValue() < 0) {
-      throw new HttpError(422, "records[" + index + "].partition must be a number from 0");
-    }
-    if (ofPath.orElse(partition.intValue()) != partition.intValue()) {
-      throw new HttpError(422, "records[" + index + "].partition differs from the path's");
-    }
-    return OptionalInt.of(partition.intValue());
+  /**
+   * @param ofPath the partition of records that name none
+   */
+  static ProduceBody read(InputStream in, HttpJson json, @Nullable Integer ofPath)
+      throws IOException {
+    return json.scan(
+        in,
+        parser -> {
+          ProduceBody body = new ProduceBody(json, parser);
+          body.readFields(ofPath);
+          body.copier.close();
+          return body;
+        });
   }
 
-  private static void requireFields(JsonNode object, String name, List<String> known) {
-    if (!object.isObject()) {
-      throw new HttpError(422, name + " must be an object with " + String.join(", ", known));
+  private void readFields(@Nullable Integer ofPath) throws IOException {
+    if (parser.nextToken() != JsonToken.START_OBJECT) {
+      throw noObject("The body", FIELDS);
     }
-    for (Map.Entry<String, JsonNode> field : object.properties()) {
-      if (!known.contains(field.getKey())) {
-        throw new HttpError(
-            422,
-            "%s has the unknown field '%.100s'; known are %s"
-                .formatted(name, field.getKey(), String.join(", ", known)));
+    for (String field; (field = parser.nextFieldName()) != null; ) {
+      parser.nextToken();
+      switch (field) {
+        case "records" -> readRecords(ofPath);
+        case "key_schema", "value_schema" -> {
+          if (!isBlank()) {
+            schemas.set(field, json.read(copy()));
+          }
+        }
+        case "key_schema_id", "value_schema_id" -> {
+          if (!isBlank()) {
+            schemas.put(field, number(field + " must be a number"));
+          }
+        }
+        default -> throw unknown("The body", field, FIELDS);
       }
     }
+    if (values.isEmpty()) {
+      throw noRecords();
+    }
+  }
+
+  private void readRecords(@Nullable Integer ofPath) throws IOException {
+    if (parser.currentToken() != JsonToken.START_ARRAY) {
+      throw noRecords();
+    }
+    while (parser.nextToken() != JsonToken.END_ARRAY) {
+      if (values.size() == MAX_RECORDS) {
+        throw new HttpError(413, "records exceeds the limit of " + MAX_RECORDS + " records");
+      }
+      readRecord(ofPath);
+    }
+  }
+
+  private void readRecord(@Nullable Integer ofPath) throws IOException {
+    if (parser.currentToken() != JsonToken.START_OBJECT) {
+      throw noObject(record(), RECORD_FIELDS);
+    }
+    byte[] key = null;
+    byte[] value = null;
+    Integer partition = ofPath;
+    for (String field; (field = parser.nextFieldName()) != null; ) {
+      boolean isNull = parser.nextToken() == JsonToken.VALUE_NULL;
+      switch (field) {
+        case "key" -> key = isNull ? null : copy();
+        case "value" -> value = isNull ? null : copy();
+        case "partition" -> {
+          if (!isBlank()) {
+            partition = number(record() + ".partition must be a number from 0");
+          }
+        }
+        default -> throw unknown(record(), field, RECORD_FIELDS);
+      }
+    }
+    keys.add(key);
+    values.add(value);
+    partitions.add(partition);
+  }
+
+  private String record() {
+    return "records[" + values.size() + "]";
+  }
+
+  private byte[] copy() throws IOException {
+    text.reset();
+    json.copy(parser, copier);
+    copier.flush();
+    textBytes += text.size();
+    return text.toByteArray();
+  }
+
+  /** Clients made from templates send an empty text for what they do not have. */
+  private boolean isBlank() throws IOException {
+    return parser.currentToken() == JsonToken.VALUE_NULL
+        || (parser.currentToken() == JsonToken.VALUE_STRING && parser.getText().isBlank());
+  }
+
+  /** Confluent's proxy takes 1, "1" and 1.0 alike. */
+  private int number(String otherwise) throws IOException {
+    Matcher number = NUMBER.matcher(parser.getText().strip());
+    if (!number.matches() || Long.parseLong(number.group(1)) > Integer.MAX_VALUE) {
+      throw new HttpError(422, otherwise);
+    }
+    return Integer.parseInt(number.group(1));
+  }
+
+  private static HttpError noRecords() {
+    return new HttpError(422, "records must be an array of at least one record");
+  }
+
+  private static HttpError noObject(String name, List<String> known) {
+    return new HttpError(422, name + " must be an object with " + String.join(", ", known));
+  }
+
+  private static HttpError unknown(String name, String field, List<String> known) {
+    return new HttpError(
+        422,
+        "%s has the unknown field '%.100s'; known are %s"
+            .formatted(name, field, String.join(", ", known)));
+  }
+
+  /** The fields that name schemas. */
+  JsonNode schemas() {
+    return schemas;
+  }
+
+  /** Null where a record has none. The caller may change the list. */
+  List<byte @Nullable []> keys() {
+    return keys;
+  }
+
+  /** Null for a tombstone. The caller may change the list. */
+  List<byte @Nullable []> values() {
+    return values;
+  }
+
+  /** Null where the producer chooses. */
+  List<@Nullable Integer> partitions() {
+    return partitions;
+  }
+
+  /** Of all keys, values and schemas. */
+  long textBytes() {
+    return textBytes;
   }
 }

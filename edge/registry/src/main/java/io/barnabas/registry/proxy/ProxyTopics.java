@@ -16,16 +16,48 @@ import io.barnabas.protocol.ErrorCode;
 import io.barnabas.registry.http.Caller;
 import io.barnabas.registry.http.HttpError;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 
 /** Finds topics for callers, and creates them where a producer's metadata request would. */
-record ProxyTopics(Cluster cluster, ListenerAccess access) {
+final class ProxyTopics {
   private static final Pattern LEGAL = Pattern.compile("[a-zA-Z0-9._-]{1,249}");
 
   /** No topic can have this name. */
   private static final String METADATA_LOG = "__cluster_metadata";
+
+  private static final int MAX_DESCRIBED = 1_000;
+
+  /** The node that described a topic may have been behind this one. */
+  private static final long DESCRIBED_NS = TimeUnit.SECONDS.toNanos(1);
+
+  private final Cluster cluster;
+  private final ListenerAccess access;
+  private final Map<String, Described> described = new ConcurrentHashMap<>();
+
+  private record Described(TopicView topic, Object stamp, long atNs) {}
+
+  ProxyTopics(Cluster cluster, ListenerAccess access) {
+    this.cluster = cluster;
+    this.access = access;
+  }
+
+  boolean isCompacted(String topic) {
+    return access.isCompacted(topic);
+  }
+
+  /** Those that the caller may describe, but for the coordinators' own. */
+  List<String> names(Caller caller) {
+    return cluster.describeAllTopics().allTopics().stream()
+        .filter(it -> !it.internal() && caller.allows(Operation.DESCRIBE, TOPIC, it.name()))
+        .map(TopicView::name)
+        .sorted()
+        .toList();
+  }
 
   /** A Kafka client needs the topic's metadata too, which an ACL may deny by itself. */
   static void authorize(Caller caller, Operation operation, String topic) {
@@ -37,8 +69,23 @@ record ProxyTopics(Cluster cluster, ListenerAccess access) {
     return find(name).orElseThrow(() -> notFound(name));
   }
 
+  /** Asks the cluster again only when the topic has changed, or after a second. */
   TopicView existingOrCreated(Caller caller, String name) {
-    return find(name).orElseGet(() -> create(caller, name));
+    Optional<Object> stamp = access.topicStamp(name);
+    long nowNs = System.nanoTime();
+    Described known = described.get(name);
+    if (known != null
+        && stamp.isPresent()
+        && known.stamp() == stamp.get()
+        && nowNs - known.atNs() < DESCRIBED_NS) {
+      return known.topic();
+    }
+    TopicView topic = find(name).orElseGet(() -> create(caller, name));
+    if (described.size() >= MAX_DESCRIBED) {
+      described.clear();
+    }
+    stamp.ifPresent(it -> described.put(name, new Described(topic, it, nowNs)));
+    return topic;
   }
 
   private Optional<TopicView> find(String name) {

@@ -5,14 +5,12 @@ import io.barnabas.client.ClientProperties;
 import io.barnabas.client.Cluster;
 import io.barnabas.client.cluster.Brokers;
 import io.barnabas.client.cluster.Topics;
-import io.barnabas.client.metadata.Outcome;
 import io.barnabas.client.metadata.PartitionView;
 import io.barnabas.client.metadata.TopicView;
 import io.barnabas.client.produce.BatchProducer;
 import io.barnabas.client.produce.Partitioner;
 import io.barnabas.client.produce.ProducerConfig;
 import io.barnabas.client.produce.ProducerRecord;
-import io.barnabas.client.produce.RecordMetadata;
 import io.barnabas.client.produce.Sent;
 import io.barnabas.client.produce.SerializedRecord;
 import io.barnabas.environment.Shard;
@@ -24,6 +22,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -35,6 +34,11 @@ final class SharedProducer {
 
   /** A producer never forgets a topic, so after this many another takes over. */
   private static final int MAX_TOPICS = 10_000;
+
+  /** A large request is written in slices, so that it leaves room in the buffer for others. */
+  private static final int SLICE_RECORDS = 10_000;
+
+  private static final int SLICE_BYTES = 2 << 20;
 
   private final Cluster cluster;
   private final ProducerConfig config;
@@ -101,28 +105,32 @@ final class SharedProducer {
   }
 
   /** Returns when it is known what became of each record. */
-  List<Outcome<RecordMetadata>> write(
-      TopicView topic, List<ProducerRecord<byte[], byte[]>> records) {
+  ProduceResults write(
+      TopicView topic, int count, IntFunction<ProducerRecord<byte[], byte[]>> records) {
     Generation generation = generationFor(topic);
     learn(generation.topics(), topic);
-    List<Outcome<RecordMetadata>> outcomes = new ArrayList<>();
-    while (outcomes.size() < records.size()) {
-      List<Sent> taken =
-          sendWhatFits(generation, topic, records.subList(outcomes.size(), records.size()));
-      taken.forEach(sent -> outcomes.add(await(sent)));
-      if (taken.isEmpty() || outcomes.getLast() instanceof Outcome.Failed) {
+    ProduceResults results = new ProduceResults(count);
+    int keyless = somePartition(topic);
+    while (results.count() < count && !results.isStalled()) {
+      List<Sent> taken = sendSlice(generation, topic, keyless, results.count(), count, records);
+      if (taken.isEmpty()) {
         break;
       }
+      taken.forEach(sent -> await(sent, results));
     }
-    ClientException full =
-        new ClientException(
-            ClientException.Kind.BUFFER_FULL,
-            "not written: the proxy's buffer of %d bytes is full"
-                .formatted(config.batching().bufferBytes()));
-    while (outcomes.size() < records.size()) {
-      outcomes.add(new Outcome.Failed<>(full));
+    if (results.count() < count) {
+      ClientException unsent =
+          new ClientException(
+              ClientException.Kind.BUFFER_FULL,
+              results.isStalled()
+                  ? "not written, since the records before it were not"
+                  : "not written: the proxy's buffer of %d bytes is full"
+                      .formatted(config.batching().bufferBytes()));
+      while (results.count() < count) {
+        results.failed(unsent);
+      }
     }
-    return outcomes;
+    return results;
   }
 
   /** The topic may have been created anew, or got more partitions, since the last write. */
@@ -136,12 +144,19 @@ final class SharedProducer {
     }
   }
 
-  private static List<Sent> sendWhatFits(
-      Generation generation, TopicView topic, List<ProducerRecord<byte[], byte[]>> records) {
+  private static List<Sent> sendSlice(
+      Generation generation,
+      TopicView topic,
+      int keyless,
+      int from,
+      int count,
+      IntFunction<ProducerRecord<byte[], byte[]>> records) {
     List<Sent> taken = new ArrayList<>();
-    int keyless = somePartition(topic);
     long nowMs = System.currentTimeMillis();
-    for (ProducerRecord<byte[], byte[]> record : records) {
+    long bytes = 0;
+    for (int i = from; i < Math.min(count, from + SLICE_RECORDS) && bytes < SLICE_BYTES; i++) {
+      ProducerRecord<byte[], byte[]> record = records.apply(i);
+      bytes += length(record.key()) + length(record.value());
       int partition = partitionOf(record, topic, keyless);
       Sent sent =
           generation
@@ -179,11 +194,15 @@ final class SharedProducer {
     return bytes == null ? null : ByteBuffer.wrap(bytes);
   }
 
-  private static Outcome<RecordMetadata> await(Sent sent) {
+  private static int length(byte @Nullable [] bytes) {
+    return bytes == null ? 0 : bytes.length;
+  }
+
+  private static void await(Sent sent, ProduceResults results) {
     try {
-      return new Outcome.Answered<>(sent.await());
+      results.written(sent.await());
     } catch (ClientException e) {
-      return new Outcome.Failed<>(e);
+      results.failed(e);
     }
   }
 }

@@ -138,7 +138,7 @@ class ProxyTest {
             "{'value':'','headers':[]}", "records[1] has the unknown field 'headers'",
             "{'value':'','partition':1}", "has partitions 0 to 0, and no 1",
             "{'value':'','partition':-1}", "records[1].partition",
-            "{}", "records[1] has neither",
+            "[]", "records[1] must be an object",
             "{'value':", "Invalid JSON")
         .forEach(
             (bad, message) ->
@@ -160,6 +160,49 @@ class ProxyTest {
     assertThat(refused.message()).startsWith("records[1].value.celsius: expected an integer");
     assertThat(admin.listTopics().names().get()).doesNotContain("unborn");
     assertThat(registry.get("/subjects/unborn-value/versions").code()).isEqualTo(40401);
+  }
+
+  @Test
+  void whatConfluentsProxyToleratesIsTaken() throws Exception {
+    create("lenient", 2, Map.of());
+    String records = "'records':[{'value':1}]";
+    int id =
+        proxy
+            .produce(
+                "lenient",
+                "avro",
+                "{" + records + ",'key_schema':'','value_schema':" + quoted("'int'") + "}")
+            .written()
+            .json()
+            .path("value_schema_id")
+            .asInt();
+    for (String spelling : List.of("'" + id + "'", id + ".0")) {
+      String body = "{'key_schema_id':'','value_schema_id':" + spelling + "," + records + "}";
+      assertThat(
+              proxy
+                  .produce("lenient", "avro", body)
+                  .written()
+                  .json()
+                  .path("value_schema_id")
+                  .asInt())
+          .isEqualTo(id);
+    }
+    for (String format : List.of("json", "binary")) {
+      String body =
+          "{'key_schema':'','value_schema':'{','value_schema_id':999,'records':[{},{'partition':'1'}]}";
+      JsonNode response = proxy.produce("lenient/partitions/0", format, body).written().json();
+      assertThat(response.findValuesAsText("partition")).containsExactly("0", "1");
+      assertThat(response.path("value_schema_id").isNull()).isTrue();
+    }
+  }
+
+  @Test
+  void theRootAndTheListOfTopicsAreServed() throws Exception {
+    create("listed", 1, Map.of());
+    assertThat(proxy.get("/").json()).isEqualTo(json("{}"));
+    assertThat(proxy.get("/topics").json())
+        .contains(json("'listed'"))
+        .doesNotContain(json("'__transaction_state'"));
   }
 
   @Test
@@ -267,7 +310,7 @@ class ProxyTest {
                 .produce("evolving", "protobuf", "{'value_schema_id':" + id + "," + records)
                 .code())
         .isEqualTo(42205);
-    assertThat(proxy.produce("evolving", "json", "{'value_schema_id':" + id + "," + records).code())
+    assertThat(proxy.produce("evolving", "avro", "{'value_schema_id':'one'," + records).code())
         .isEqualTo(422);
     assertThat(
             proxy

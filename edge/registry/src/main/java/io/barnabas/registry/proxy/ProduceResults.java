@@ -1,0 +1,73 @@
+package io.barnabas.registry.proxy;
+
+import com.fasterxml.jackson.core.JsonGenerator;
+import io.barnabas.client.ClientException;
+import io.barnabas.client.produce.RecordMetadata;
+import java.io.IOException;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/** What became of the records of one request, in their order and in 16 bytes each. */
+final class ProduceResults {
+  private static final int NOT_RETRIABLE = 1;
+  private static final int RETRIABLE = 2;
+
+  private final int[] partitions;
+  private final long[] offsets;
+  private final @Nullable ClientException[] failures;
+  private int count;
+
+  ProduceResults(int records) {
+    partitions = new int[records];
+    offsets = new long[records];
+    failures = new ClientException[records];
+  }
+
+  void written(RecordMetadata record) {
+    partitions[count] = record.partition().partition();
+    offsets[count++] = record.offset();
+  }
+
+  /** Equal failures share one exception, whose stack trace is large. */
+  void failed(ClientException failure) {
+    ClientException last = count == 0 ? null : failures[count - 1];
+    boolean isSame = last != null && Objects.equals(last.getMessage(), failure.getMessage());
+    failures[count++] = isSame ? last : failure;
+  }
+
+  int count() {
+    return count;
+  }
+
+  /** Whether the last record met trouble that the next would meet too. */
+  boolean isStalled() {
+    return count > 0 && isRetriable(failures[count - 1]);
+  }
+
+  private static boolean isRetriable(@Nullable Throwable failure) {
+    return failure instanceof ClientException known
+        && (known.isRetriable() || isRetriable(known.getCause()));
+  }
+
+  /** Writes the response's {@code offsets}. */
+  void writeTo(JsonGenerator json) throws IOException {
+    json.writeArrayFieldStart("offsets");
+    for (int i = 0; i < count; i++) {
+      ClientException failure = failures[i];
+      json.writeStartObject();
+      if (failure == null) {
+        json.writeNumberField("partition", partitions[i]);
+        json.writeNumberField("offset", offsets[i]);
+        json.writeNullField("error_code");
+        json.writeNullField("error");
+      } else {
+        json.writeNullField("partition");
+        json.writeNullField("offset");
+        json.writeNumberField("error_code", isRetriable(failure) ? RETRIABLE : NOT_RETRIABLE);
+        json.writeStringField("error", failure.getMessage());
+      }
+      json.writeEndObject();
+    }
+    json.writeEndArray();
+  }
+}
