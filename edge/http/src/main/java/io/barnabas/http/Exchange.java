@@ -37,7 +37,7 @@ public final class Exchange {
   private static final Logger log = LoggerFactory.getLogger(Exchange.class);
   private static final String TEXT = "text/plain; charset=utf-8";
   private static final DateTimeFormatter DATE =
-      DateTimeFormatter.ofPattern("EEE, dd MMM yyyy HH:mm:ss 'GMT'", Locale.ROOT)
+      DateTimeFormatter.ofPattern("EEE, dd MMM yyyy HH:mm:ss 'GMT'", Locale.US)
           .withZone(ZoneOffset.UTC);
 
   /** The most that a connection has on its way to the socket. */

@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -21,6 +22,9 @@ public final class Assets {
           "svg", "image/svg+xml",
           "woff2", "font/woff2");
 
+  /** Requests for files wait for no turn, so they share one copy. */
+  private static final Map<String, byte[]> READ = new ConcurrentHashMap<>();
+
   private Assets() {}
 
   /** The file of a path, null if it names none. */
@@ -30,11 +34,17 @@ public final class Assets {
     if (type == null) {
       return null;
     }
-    try (InputStream file = Assets.class.getResourceAsStream(FOLDER + path)) {
-      return file == null
-          ? null
-          : new Answer.Content(Answer.OK, type, ByteBuffer.wrap(file.readAllBytes()));
+    byte[] bytes = READ.get(path);
+    if (bytes == null) {
+      try (InputStream file = Assets.class.getResourceAsStream(FOLDER + path)) {
+        if (file == null) {
+          return null;
+        }
+        bytes = file.readAllBytes();
+        READ.put(path, bytes);
+      }
     }
+    return new Answer.Content(Answer.OK, type, ByteBuffer.wrap(bytes));
   }
 
   /** Whether a script would lie there. A page's path can end alike: a topic may be events.js. */

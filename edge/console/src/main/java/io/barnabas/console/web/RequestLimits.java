@@ -8,7 +8,9 @@ import java.io.IOException;
 
 /** Admits HTTP requests within the {@link ConsoleBudget}. */
 final class RequestLimits {
-  /** All that may be sent before a login. */
+  /** All that may be sent before a login: only the number of connections bounds these. */
+  private static final int LOGIN_BYTES = 16 << 10;
+
   private static final int SMALL_BODY_BYTES = 64 << 10;
 
   private RequestLimits() {}
@@ -31,7 +33,7 @@ final class RequestLimits {
     boolean isImport = exchange.head().path().endsWith("/import");
     int maxBytes =
         user.isEmpty()
-            ? SMALL_BODY_BYTES
+            ? LOGIN_BYTES
             : isImport ? ConsoleBudget.BODY_BYTES : ConsoleMemory.MESSAGE_BYTES;
     long length = exchange.head().bodyLength();
     byte[] body =

@@ -75,7 +75,12 @@ public final class TlsContext {
         new SslHandler(loaded.tls().newEngine(address.getHostString(), address.getPort())));
   }
 
-  /** The same certificate for a server of the JDK. It follows {@link #refresh} too. Blocks. */
+  /**
+   * The same certificate for a server of the JDK. It follows {@link #refresh} too. Blocks.
+   *
+   * @deprecated Barnabas no longer uses servers of the JDK
+   */
+  @Deprecated
   public SSLContext forJdkServer() {
     try {
       SSLContext made = SSLContext.getInstance("TLS");
@@ -87,12 +92,22 @@ public final class TlsContext {
     }
   }
 
-  /** The protocols and cipher suites for a connection of {@link #forJdkServer}. */
+  /**
+   * The protocols and cipher suites for a connection of {@link #forJdkServer}.
+   *
+   * @deprecated Barnabas no longer uses servers of the JDK
+   */
+  @Deprecated
   public SSLParameters parametersForJdkServer() {
     return loaded.tls().restrict(new SSLParameters());
   }
 
-  /** The same, asking for a client certificate as {@code ssl.client.auth} says. */
+  /**
+   * The same, asking for a client certificate as {@code ssl.client.auth} says.
+   *
+   * @deprecated Barnabas no longer uses servers of the JDK
+   */
+  @Deprecated
   public SSLParameters parametersWithClientAuth() {
     SSLParameters parameters = parametersForJdkServer();
     switch (loaded.tls().settings().clientAuth()) {

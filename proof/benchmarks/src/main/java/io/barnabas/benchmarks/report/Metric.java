@@ -140,6 +140,10 @@ public enum Metric {
       "ms",
       2,
       new Target(Kind.AT_MOST_TIMES, 1.25, new Yardstick.OtherFigure(REGISTRY_FEW, "10,000"))),
+  HTTP_RATE(
+      "HTTP proxy: 1,000 kept-alive clients, one record a request", "requests/s", 0, Kind.NONE, 0),
+  HTTP_CPU("HTTP proxy: the broker's CPU time for each", "µs", 0, Kind.NONE, 0),
+  HTTP_FAILED("HTTP proxy: failed requests, with the warm-up", "", 0, Kind.AT_MOST, 0),
   JOURNAL_BATCHES(
       "produce, 160 × 100 B per batch, acks=all, as in the first row",
       "records/s",

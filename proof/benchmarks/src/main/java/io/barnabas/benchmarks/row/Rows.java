@@ -167,6 +167,7 @@ public record Rows(int coldGigabytes, int restartGigabytes) {
             new LibraryRow(),
             new QueueRow(),
             new RegistryRow(),
+            new HttpRow(),
             new RestartRow("restart-kill", 1000, restartGigabytes * GIGABYTE, true),
             new RestartRow("restart-2000", 2000, 0, false),
             new ClusterRow(),

@@ -20,6 +20,9 @@ import java.util.regex.Pattern;
  * take a while to appear.
  */
 final class Browser implements AutoCloseable {
+  /** Leads to loopback, which the browser does not know. */
+  static final String OTHER_HOST = "console.test";
+
   private static final Pattern STARTED = Pattern.compile("started successfully on port (\\d+)");
   private static final ObjectMapper JSON = new ObjectMapper();
   private static final int PATIENCE_MS = 20_000;
@@ -38,6 +41,7 @@ final class Browser implements AutoCloseable {
         new ArrayList<>(
             List.of(
                 "--headless=new", "--disable-gpu", "--hide-scrollbars", "--window-size=1280,1000"));
+    arguments.add("--host-resolver-rules=MAP " + OTHER_HOST + " 127.0.0.1");
     if ("root".equals(System.getProperty("user.name"))) {
       arguments.add("--no-sandbox"); // Chromium does not start as root with its sandbox
     }

@@ -5,14 +5,19 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.barnabas.conformance.broker.BrokerProcess;
 import io.barnabas.conformance.broker.BrokerSettings;
+import io.barnabas.conformance.broker.Command;
 import io.barnabas.conformance.broker.Ports;
 import io.barnabas.conformance.group.Eventually;
+import io.barnabas.conformance.http.RawClient;
+import io.barnabas.console.login.Administrator;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
-import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -20,19 +25,27 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A proxy on the broker's machine does not make its visitors administrators. */
+/**
+ * The servers work behind a proxy on the broker's machine, whose visitors are no administrators.
+ */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class ReverseProxyTest {
   private static final String DIRECT = "HTTP/1.1";
 
   private final int consolePort = Ports.free();
+  private final int proxyPort = Ports.free();
   private BrokerProcess broker;
 
   @BeforeAll
   void start(@TempDir Path folder) throws IOException {
-    broker = BrokerProcess.start(BrokerSettings.in(folder).with("console.port", "" + consolePort));
+    broker =
+        BrokerProcess.start(
+            BrokerSettings.in(folder)
+                .with("console.port", "" + consolePort)
+                .with("http.port", "" + proxyPort));
     broker.awaitOutput(Pattern.compile("See http://localhost:" + consolePort));
   }
 
@@ -63,32 +76,151 @@ class ReverseProxyTest {
     assertIsStranger(consolePort, sign);
   }
 
+  private static String pass(String location, int port, String path) {
+    return "location %s { proxy_pass http://127.0.0.1:%d%s; }".formatted(location, port, path);
+  }
+
   @Test
-  @Tag("long")
   void aVisitorOfNginxWithABareProxyPassIsAStranger(@TempDir Path folder) throws Exception {
+    try (ReverseProxy nginx =
+        ReverseProxy.nginx(folder, Ports.free(), pass("/", consolePort, ""))) {
+      assertIsStranger(nginx.port(), DIRECT);
+    }
+  }
+
+  @Test
+  void theProxysStreamFlowsThroughNginx(@TempDir Path folder) throws Exception {
+    try (ReverseProxy nginx = ReverseProxy.nginx(folder, Ports.free(), pass("/", proxyPort, ""));
+        RawClient stream = new RawClient(nginx.port())) {
+      produce(nginx.port(), "flow", "first");
+      stream
+          .send(RawClient.request("GET /topics/flow/stream?format=json", ""))
+          .readTo("event: start");
+      produce(nginx.port(), "flow", "second");
+
+      assertThat(stream.readTo("second")).doesNotContain("first");
+    }
+  }
+
+  private static void produce(int port, String topic, String value) {
+    String body = "{\"records\":[{\"value\":\"" + value + "\"}]}";
+    assertThat(
+            RawClient.ask(
+                port,
+                "POST /topics/" + topic,
+                body,
+                "Content-Type: application/vnd.kafka.json.v2+json"))
+        .contains("\"error\":null");
+  }
+
+  @Test
+  void eachKindOfHaproxysChecksPasses(@TempDir Path folder) throws Exception {
+    List<String> checks =
+        List.of(
+            "GET /ready",
+            "HEAD /health",
+            "/ready",
+            "GET /ready\n  http-check send ver HTTP/1.1 hdr Host balancer.example");
+    String backend =
+        "backend %s\n  option httpchk %s\n  server s 127.0.0.1:%d check inter 200 \n  timeout check 60s\n";
+    StringBuilder backends = new StringBuilder(backend.formatted("proxy", "GET /", proxyPort));
+    checks.forEach(
+        it -> backends.append(backend.formatted("b" + checks.indexOf(it), it, consolePort)));
+    try (ReverseProxy haproxy = ReverseProxy.haproxy(folder, Ports.free(), backends.toString())) {
+      Supplier<String> states = () -> RawClient.ask(haproxy.port(), "GET /stats;csv", "");
+      Eventually.holds(
+          () ->
+              states.get().lines().filter(it -> it.contains("L7OK,200")).count()
+                  == checks.size() + 1,
+          states);
+    }
+  }
+
+  /**
+   * By a name that is no secure context, so that the browser tells the least about its requests.
+   *
+   * @param upstream what nginx puts in the place of the prefix
+   */
+  @ParameterizedTest
+  @CsvSource({"'', ''", "/kafka, ''", "/kafka, /"})
+  @Tag("long")
+  void aBrowserLogsInAndWatchesThroughNginx(String prefix, String upstream, @TempDir Path folder)
+      throws Exception {
+    int console = Ports.free();
+    int proxy = Ports.free();
     int port = Ports.free();
-    Files.writeString(
-        folder.resolve("nginx.conf"),
-        """
-      daemon off; master_process off; pid nginx.pid;
-      events {}
-      http {
-        access_log off;
-        client_body_temp_path tmp; proxy_temp_path tmp; fastcgi_temp_path tmp;
-        uwsgi_temp_path tmp; scgi_temp_path tmp;
-        server { listen 127.0.0.1:%d; location / { proxy_pass http://127.0.0.1:%d; } }
-      }
-      """
-            .formatted(port, consolePort));
-    Process nginx =
-        new ProcessBuilder("nginx", "-p", folder.toString(), "-c", "nginx.conf", "-e", "stderr")
-            .inheritIO()
-            .start();
-    try {
-      Eventually.holds(() -> isListening(port), () -> nginx);
-      assertIsStranger(port, DIRECT);
-    } finally {
-      nginx.destroyForcibly().waitFor();
+    String url = "http://" + Browser.OTHER_HOST + ":" + port + prefix;
+    BrokerSettings settings =
+        BrokerSettings.in(folder).with("console.port", "" + console).with("http.port", "" + proxy);
+    if (!prefix.isEmpty()) {
+      settings = settings.with("console.public.url", url);
+    }
+    try (BrokerProcess behind = BrokerProcess.start(settings);
+        ReverseProxy _ =
+            ReverseProxy.nginx(
+                folder,
+                port,
+                pass(prefix + "/", console, upstream)
+                    + (prefix.isEmpty() ? "" : " location / { return 404; }"));
+        Browser browser = Browser.start()) {
+      behind.awaitReady();
+      new Administrator(settings.dataFolder().resolve(Administrator.FILE)).set("wonderland");
+      produce(proxy, "watched", "before");
+
+      browser.open(url + "/");
+      browser.type("password", "wonderland");
+      browser.click("Log in");
+      browser.clickOn("//nav//a[@href = '" + prefix + "/topics']");
+      browser.click("watched");
+      browser.see("before");
+      assertThat(browser.run("return location.href")).startsWith(url + "/topics/watched");
+      browser.open(browser.run("return location.href"));
+      browser.see("before");
+      produce(proxy, "watched", "meanwhile");
+      browser.see("meanwhile");
+      assertThat(browser.complaints()).isEmpty();
+    }
+  }
+
+  @Test
+  void aTrustedProxyNamesItsVisitorsAndEndsTheTrustInLoopback(@TempDir Path folder)
+      throws Exception {
+    int console = Ports.free();
+    BrokerSettings settings =
+        BrokerSettings.in(folder)
+            .with("console.port", "" + console)
+            .with("console.trusted.proxies", "127.0.0.1");
+    String sections =
+        "  option forwardfor\n  default_backend b\nbackend b\n  server s 127.0.0.1:" + console;
+    try (BrokerProcess behind = BrokerProcess.start(settings);
+        ReverseProxy haproxy = ReverseProxy.haproxy(folder, Ports.free(), sections)) {
+      behind.awaitReady();
+      assertThat(RawClient.ask(console, "GET /api/topics", "")).startsWith("HTTP/1.1 401");
+
+      new Administrator(settings.dataFolder().resolve(Administrator.FILE)).set("wonderland");
+      String url = "http://127.0.0.1:" + haproxy.port();
+      List<String> curl =
+          List.of(
+              "curl",
+              "-s",
+              "--noproxy",
+              "*",
+              "--interface",
+              "127.0.0.7",
+              "-H",
+              "X-Forwarded-For: 192.0.2.7",
+              "-b",
+              folder + "/jar",
+              "-c",
+              folder + "/jar");
+      String login = "{\"user\":\"admin\",\"password\":\"wonderland\"}";
+      Command.run(
+          "", Stream.concat(curl.stream(), Stream.of("-d", login, url + "/api/session")).toList());
+      assertThat(
+              Command.run("", Stream.concat(curl.stream(), Stream.of(url + "/api/audit")).toList())
+                  .output())
+          .contains("\"127.0.0.7\"")
+          .doesNotContain("192.0.2.7");
     }
   }
 
@@ -104,14 +236,6 @@ class ReverseProxyTest {
         .doesNotContain("mine");
     for (String path : new String[] {"/health", "/ready", "/metrics"}) {
       assertThat(send(port, "GET " + path, ending, "")).as(path).startsWith("HTTP/1.1 200");
-    }
-  }
-
-  private static boolean isListening(int port) {
-    try (Socket _ = new Socket(InetAddress.getLoopbackAddress(), port)) {
-      return true;
-    } catch (IOException _) {
-      return false;
     }
   }
 
