@@ -16,7 +16,6 @@ import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.apache.kafka.clients.admin.Admin;
-import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.ScramCredentialInfo;
 import org.apache.kafka.clients.admin.ScramMechanism;
 import org.apache.kafka.clients.admin.UserScramCredentialUpsertion;
@@ -63,7 +62,12 @@ class KeepData {
     try (KeptCluster cluster = new KeptCluster(folder, mode)) {
       cluster.format(release);
       cluster.start(release);
-      writeMetadata(cluster, mode);
+      writeMetadata(cluster);
+      new KeptSchemas(cluster).write();
+      if (cluster.hasShareGroups()) {
+        new KeptShareGroup(cluster).write();
+      }
+      new KeptLargeBatches(cluster).write();
       writeTransactions(cluster);
       Files.writeString(folder.resolve("first-sample"), awaitHistory(cluster));
       if (mode == Mode.ZOOKEEPER) {
@@ -73,13 +77,12 @@ class KeepData {
     pack(folder, System.getProperty("keep.name") + "-" + mode.name().toLowerCase(Locale.ROOT));
   }
 
-  private static void writeMetadata(KeptCluster cluster, Mode mode) throws Exception {
-    var topic =
-        new NewTopic(PARTITION.topic(), 1, mode.nodes).configs(Map.of("retention.ms", "-1"));
+  private static void writeMetadata(KeptCluster cluster) throws Exception {
+    cluster.createTopic(PARTITION.topic());
     var scram = new ScramCredentialInfo(ScramMechanism.SCRAM_SHA_256, 4096);
     var user = new UserScramCredentialUpsertion(KeptCluster.USER, scram, KeptCluster.PASSWORD);
     try (Admin admin = cluster.admin()) {
-      admin.createTopics(List.of(topic)).all().get();
+
       admin.alterUserScramCredentials(List.of(user)).all().get();
       admin.createAcls(List.of(ACL)).all().get();
       admin

@@ -1,5 +1,6 @@
 package io.barnabas.conformance.release;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -8,6 +9,7 @@ import io.barnabas.conformance.broker.BrokerSettings;
 import io.barnabas.conformance.broker.Command;
 import io.barnabas.conformance.broker.Make;
 import io.barnabas.conformance.broker.Ports;
+import io.barnabas.conformance.group.Eventually;
 import io.barnabas.conformance.zookeeper.Ensemble;
 import java.io.IOException;
 import java.net.URI;
@@ -16,15 +18,23 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Base64;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.IntStream;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.ListTopicsOptions;
+import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.clients.admin.TopicDescription;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
 
@@ -52,7 +62,8 @@ final class KeptCluster implements AutoCloseable {
     PLAINTEXT,
     SASL_PLAINTEXT,
     CONTROLLER,
-    CONSOLE
+    CONSOLE,
+    REGISTRY
   }
 
   private final Path folder;
@@ -88,6 +99,37 @@ final class KeptCluster implements AutoCloseable {
     }
   }
 
+  /** Restarts one node after the other, each when all replicas are in sync. */
+  void rollTo(Make make) throws IOException {
+    for (int id = 1; id <= mode.nodes; id++) {
+      awaitInSync();
+      assertThat(processes.get(id - 1).stop()).as("exit code of node %d", id).isIn(0, 143);
+      sessions.remove(id);
+      processes.set(id - 1, BrokerProcess.launch(settings(id).madeBy(make)));
+      processes.get(id - 1).awaitReady();
+    }
+    awaitInSync();
+  }
+
+  void awaitInSync() {
+    try (Admin admin = admin()) {
+      Eventually.holds(() -> underReplicated(admin).isEmpty(), () -> underReplicated(admin));
+    }
+  }
+
+  private List<TopicDescription> underReplicated(Admin admin) {
+    var names = admin.listTopics(new ListTopicsOptions().listInternal(true)).names();
+    return names
+        .toCompletionStage()
+        .thenCompose(it -> admin.describeTopics(it).allTopicNames().toCompletionStage())
+        .toCompletableFuture()
+        .join()
+        .values()
+        .stream()
+        .filter(topic -> topic.partitions().stream().anyMatch(it -> it.isr().size() < mode.nodes))
+        .toList();
+  }
+
   private BrokerSettings settings(int id) {
     String listeners = listener(id, Port.PLAINTEXT) + "," + listener(id, Port.SASL_PLAINTEXT);
     BrokerSettings common =
@@ -95,6 +137,7 @@ final class KeptCluster implements AutoCloseable {
             .with("node.id", "" + id)
             .with("listeners", listeners)
             .with("console.port", "" + port(id, Port.CONSOLE))
+            .with("schema.registry.port", "" + port(id, Port.REGISTRY))
             .with("sasl.enabled.mechanisms", "SCRAM-SHA-256")
             .with(
                 "authorizer.class.name", "org.apache.kafka.metadata.authorizer.StandardAuthorizer")
@@ -105,7 +148,12 @@ final class KeptCluster implements AutoCloseable {
             .with("offsets.topic.replication.factor", "" + mode.nodes)
             .with("transaction.state.log.num.partitions", "1")
             .with("transaction.state.log.replication.factor", "" + mode.nodes)
-            .with("transaction.state.log.min.isr", "1");
+            .with("transaction.state.log.min.isr", "1")
+            .with("share.coordinator.state.topic.num.partitions", "1")
+            .with("share.coordinator.state.topic.replication.factor", "" + mode.nodes)
+            .with("share.coordinator.state.topic.min.isr", "1")
+            .with("group.share.min.heartbeat.interval.ms", "100")
+            .with("group.share.heartbeat.interval.ms", "100");
     return switch (mode) {
       case SINGLE -> common;
       case KRAFT ->
@@ -142,8 +190,36 @@ final class KeptCluster implements AutoCloseable {
     return firstPort + Port.values().length * (id - 1) + port.ordinal();
   }
 
+  /** With ZooKeeper a cluster has the features of Kafka 3.9. */
+  boolean hasShareGroups() {
+    return mode != Mode.ZOOKEEPER;
+  }
+
+  String bootstrapServers() {
+    return address(1, Port.PLAINTEXT);
+  }
+
   Admin admin() {
-    return Admin.create(Map.<String, Object>of("bootstrap.servers", address(1, Port.PLAINTEXT)));
+    return Admin.create(Map.<String, Object>of("bootstrap.servers", bootstrapServers()));
+  }
+
+  /** One partition on all nodes, whose records never expire. */
+  void createTopic(String name) throws Exception {
+    try (Admin admin = admin()) {
+      var topic = new NewTopic(name, 1, mode.nodes).configs(Map.of("retention.ms", "-1"));
+      admin.createTopics(List.of(topic)).all().get();
+    }
+  }
+
+  /** Each value is a batch of its own, not compressed. */
+  void send(String topic, List<String> values) throws Exception {
+    Map<String, Object> settings = Map.of("bootstrap.servers", bootstrapServers());
+    try (var producer =
+        new KafkaProducer<>(settings, new StringSerializer(), new StringSerializer())) {
+      for (String value : values) {
+        producer.send(new ProducerRecord<>(topic, value)).get();
+      }
+    }
   }
 
   /** Always with the same transactional id, so it aborts what the one before has left open. */
@@ -151,7 +227,7 @@ final class KeptCluster implements AutoCloseable {
     Map<String, Object> settings =
         Map.of(
             "bootstrap.servers",
-            address(1, Port.PLAINTEXT),
+            bootstrapServers(),
             "transactional.id",
             "till",
             "transaction.timeout.ms",
@@ -163,8 +239,23 @@ final class KeptCluster implements AutoCloseable {
     return producer;
   }
 
+  /** The values from the partition's start up to {@code last}. */
+  List<String> read(TopicPartition partition, String isolationLevel, String last) {
+    List<String> read = new ArrayList<>();
+    try (var consumer = consumer(isolationLevel)) {
+      consumer.assign(List.of(partition));
+      Eventually.holds(
+          () -> {
+            consumer.poll(Duration.ofMillis(100)).forEach(record -> read.add(record.value()));
+            return read.contains(last);
+          },
+          () -> read.size() + " records");
+    }
+    return read;
+  }
+
   /** Authenticates as the kept SCRAM user. */
-  KafkaConsumer<String, String> consumer(String isolationLevel) {
+  private KafkaConsumer<String, String> consumer(String isolationLevel) {
     Map<String, Object> settings =
         Map.of(
             "bootstrap.servers",
@@ -208,6 +299,24 @@ final class KeptCluster implements AutoCloseable {
       return send(http, HttpRequest.newBuilder(console.resolve(path)).header("Cookie", cookie))
           .body();
     }
+  }
+
+  /** The body of a successful response. A registry that still loads its schemas is asked again. */
+  String askRegistry(String method, String path, String body) {
+    String login = Base64.getEncoder().encodeToString((USER + ":" + PASSWORD).getBytes(UTF_8));
+    HttpRequest.Builder request =
+        HttpRequest.newBuilder(URI.create("http://" + address(1, Port.REGISTRY) + path))
+            .header("Authorization", "Basic " + login)
+            .header("Content-Type", "application/json")
+            .method(method, HttpRequest.BodyPublishers.ofString(body));
+    AtomicReference<HttpResponse<String>> last = new AtomicReference<>();
+    try (HttpClient http = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build()) {
+      Eventually.holds(
+          () -> last.updateAndGet(_ -> send(http, request)).statusCode() != 503,
+          () -> last.get().body());
+    }
+    assertThat(last.get().statusCode()).as("%s: %s", path, last.get().body()).isEqualTo(200);
+    return last.get().body();
   }
 
   private static HttpResponse<String> send(HttpClient http, HttpRequest.Builder request) {

@@ -17,9 +17,26 @@ import java.util.stream.Stream;
  * @param home its unpacked archive
  */
 public record PreviousRelease(Path home) implements Make {
+  /** The commit of the first release. */
+  public static final String FIRST = "105020b3";
+
+  /** The latest release, as the files that are kept of it name it. */
+  static String name() throws IOException {
+    return commit().substring(0, FIRST.length());
+  }
+
+  private static String commit() throws IOException {
+    return Files.readString(Path.of("../../build/previous-release")).strip();
+  }
+
+  public static PreviousRelease build() throws IOException {
+    return build(commit());
+  }
+
   /** Builds it from the Git history; the first call in a checkout takes minutes. */
-  public static synchronized PreviousRelease build() throws IOException {
-    Process script = new ProcessBuilder("./previous-release").redirectErrorStream(true).start();
+  public static synchronized PreviousRelease build(String commit) throws IOException {
+    Process script =
+        new ProcessBuilder("./previous-release", commit).redirectErrorStream(true).start();
     List<String> output = script.inputReader().lines().toList();
     assertThat(script.onExit().join().exitValue()).as("%s", output).isZero();
     return new PreviousRelease(Path.of(output.getLast()));

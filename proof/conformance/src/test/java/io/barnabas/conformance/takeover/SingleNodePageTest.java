@@ -84,11 +84,11 @@ class SingleNodePageTest {
 
   @ParameterizedTest
   @EnumSource(names = {"V3_9", "V4_3"})
-  void afterATakeoverByThePreviousReleaseNoProducerIdIsGivenTwice(KafkaServer release)
+  void afterATakeoverByTheFirstReleaseNoProducerIdIsGivenTwice(KafkaServer release)
       throws Exception {
-    PreviousRelease previous = PreviousRelease.build();
+    PreviousRelease previous = PreviousRelease.build(PreviousRelease.FIRST);
     try (TypedPage page = startAndStop(release)) {
-      writeTo(BrokerProcess.start(settings.madeBy(previous)), "the previous release");
+      writeTo(BrokerProcess.start(settings.madeBy(previous)), "the first release");
       page.type(".kafka");
       page.type("metadata export");
       page.type("metadata import");

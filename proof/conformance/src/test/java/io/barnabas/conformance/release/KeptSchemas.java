@@ -1,0 +1,81 @@
+package io.barnabas.conformance.release;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+
+/** A subject of each schema type, a subject's compatibility level, and a soft-deleted subject. */
+final class KeptSchemas {
+  private static final JsonMapper JSON = new JsonMapper();
+
+  private record Schema(String subject, String type, String text) {}
+
+  /** In the order of their ids. */
+  private static final List<Schema> SCHEMAS =
+      List.of(
+          new Schema("avro", "AVRO", avro("Order")),
+          new Schema(
+              "protobuf", "PROTOBUF", "syntax = \"proto3\"; message Order { string item = 1; }"),
+          new Schema(
+              "json",
+              "JSON",
+              "{\"type\": \"object\", \"properties\": {\"item\": {\"type\": \"string\"}}}"));
+
+  private static final Schema DELETED = new Schema("deleted", "AVRO", avro("Deleted"));
+
+  private final KeptCluster cluster;
+
+  KeptSchemas(KeptCluster cluster) {
+    this.cluster = cluster;
+  }
+
+  void write() throws IOException {
+    for (Schema schema : SCHEMAS) {
+      register(schema);
+    }
+    register(DELETED);
+    ask("DELETE", "/subjects/" + DELETED.subject(), "");
+    ask("PUT", "/config/avro", "{\"compatibility\": \"FULL\"}");
+  }
+
+  /** A producer's schema keeps its id, and no id is given twice. */
+  void writeOnAndCheck(int round) throws IOException {
+    for (int id = 1; id <= SCHEMAS.size(); id++) {
+      Schema schema = SCHEMAS.get(id - 1);
+      assertThat(ask("GET", "/schemas/ids/" + id, "").path("schema").asText()).contains("item");
+      assertThat(idFrom("/subjects/" + schema.subject(), schema)).as("%s", schema).isEqualTo(id);
+      assertThat(register(schema)).as("%s", schema).isEqualTo(id);
+    }
+    assertThat(ask("GET", "/config/avro", "").path("compatibilityLevel").asText())
+        .isEqualTo("FULL");
+    assertThat(ask("GET", "/subjects", "")).map(JsonNode::asText).doesNotContain(DELETED.subject());
+    assertThat(ask("GET", "/subjects?deleted=true", ""))
+        .map(JsonNode::asText)
+        .contains(DELETED.subject());
+    assertThat(register(new Schema("new-" + round, "AVRO", avro("New" + round))))
+        .isEqualTo(SCHEMAS.size() + 1 + round);
+  }
+
+  private static String avro(String name) {
+    return """
+    {"type": "record", "name": "%s", "fields": [{"name": "item", "type": "string"}]}"""
+        .formatted(name);
+  }
+
+  private int register(Schema schema) throws IOException {
+    return idFrom("/subjects/" + schema.subject() + "/versions", schema);
+  }
+
+  private int idFrom(String path, Schema schema) throws IOException {
+    Map<String, String> body = Map.of("schemaType", schema.type(), "schema", schema.text());
+    return ask("POST", path, JSON.writeValueAsString(body)).path("id").asInt();
+  }
+
+  private JsonNode ask(String method, String path, String body) throws IOException {
+    return JSON.readTree(cluster.askRegistry(method, path, body));
+  }
+}
