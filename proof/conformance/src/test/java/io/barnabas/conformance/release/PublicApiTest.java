@@ -16,6 +16,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.spi.ToolProvider;
@@ -40,6 +41,14 @@ class PublicApiTest {
   private static final Pattern PUBLIC_SURFACE =
       Pattern.compile(
           "io\\.barnabas\\.(client|adapter|test|protocol\\.message|environment\\.simulated)\\..*|io\\.barnabas\\.environment\\.Internal");
+
+  /** Known faults, to be mended before the next release. Add none. */
+  private static final List<String> KNOWN_CHANGED_RECORDS =
+      List.of(
+          "io.barnabas.coordinator.group.Requester",
+          "io.barnabas.log.recovery.LoadedLog",
+          "io.barnabas.registry.store.StoredVersion",
+          "io.barnabas.replication.fetch.FetchPartition");
 
   @TempDir static Path folder;
   private static final Map<String, List<JApiClass>> byRelease = new TreeMap<>();
@@ -69,6 +78,17 @@ class PublicApiTest {
     StringBuilder report = new StringBuilder();
     byRelease.forEach((release, classes) -> report.append(incompatibilities(release, classes)));
     assertThat(report.toString()).as("keep what was released, as a @Deprecated delegate").isEmpty();
+  }
+
+  /**
+   * A record pattern lists the components, so no added constructor or accessor keeps it working.
+   * Only the latest release counts: the first two differ, and a record has one list.
+   */
+  @Test
+  void recordPatternsOfThePreviousReleaseStillCompile() throws IOException {
+    assertThat(changedRecords(byRelease.get("api-" + PreviousRelease.name() + ".jar.gz")))
+        .as("keep a released record's components; put what is new into another type")
+        .containsExactlyInAnyOrderElementsOf(KNOWN_CHANGED_RECORDS);
   }
 
   @Test
@@ -117,6 +137,48 @@ class PublicApiTest {
     assertThat(addedPromises(classes)).containsExactly("sample.Server$Added");
   }
 
+  @Test
+  void theMarkOfAPackageCoversItsTypes() throws IOException {
+    JApiCmpArchive old = compiled("class Server {}");
+    String added = "public class Server {}";
+
+    assertThat(addedPromises(compare(old, List.of(compiled(added)))))
+        .containsExactly("sample.Server");
+    assertThat(addedPromises(compare(old, List.of(compiled("@Internal", added))))).isEmpty();
+  }
+
+  @Test
+  void changedRecordComponentsAreNoticed() throws IOException {
+    JApiCmpArchive old =
+        compiled(
+            """
+        public class Server {
+          public record Grown(int a) {}
+          public record Swapped(int a, int b) {}
+          public record Retyped(java.util.List<String> a) {}
+          public record NoRecord(int a) {}
+          public record Renamed(int a) {}
+          @Internal public record NeverPromised(int a) {}
+        }
+        """);
+    JApiCmpArchive current =
+        compiled(
+            """
+        public class Server {
+          public record Grown(int a, int b) { public Grown(int a) { this(a, 0); } }
+          public record Swapped(int b, int a) {}
+          public record Retyped(java.util.List<Long> a) {}
+          public static final class NoRecord {}
+          public record Renamed(int b) { public int a() { return b; } }
+          @Internal public record NeverPromised(long a) {}
+        }
+        """);
+
+    assertThat(changedRecords(compare(old, List.of(current))))
+        .map(name -> name.replace("sample.Server$", ""))
+        .containsExactlyInAnyOrder("Grown", "Swapped", "Retyped", "NoRecord");
+  }
+
   private static List<JApiClass> compare(JApiCmpArchive old, List<JApiCmpArchive> current) {
     Options options = Options.newDefault();
     // Optional dependencies, and libraries that only an old release used.
@@ -143,6 +205,20 @@ class PublicApiTest {
         .map(JApiClass::getFullyQualifiedName)
         .filter(name -> !PUBLIC_SURFACE.matcher(name).matches())
         .toList();
+  }
+
+  private static List<String> changedRecords(List<JApiClass> classes) {
+    List<String> changes = new ArrayList<>();
+    for (JApiClass type : classes) {
+      Optional<RecordComponents> old = type.getOldClass().flatMap(RecordComponents::of);
+      Optional<RecordComponents> current = type.getNewClass().flatMap(RecordComponents::of);
+      if (old.isPresent()
+          && wasPromised(type)
+          && current.filter(old.get()::hasPatternOf).isEmpty()) {
+        changes.add(type.getFullyQualifiedName());
+      }
+    }
+    return changes;
   }
 
   /** No program implements a sealed interface, so a new method in it breaks none. */
@@ -173,10 +249,16 @@ class PublicApiTest {
   }
 
   private static JApiCmpArchive compiled(String source) throws IOException {
+    return compiled("", source);
+  }
+
+  private static JApiCmpArchive compiled(String packageMark, String source) throws IOException {
     Path classes = Files.createTempDirectory(folder, "sample");
     String header = "package sample; import " + Internal.class.getName() + ";";
     Path file = Files.writeString(classes.resolve("Server.java"), header + source);
-    run("javac", "-proc:none", "-cp", ROOT + "/core/environment/target/classes", "" + file);
+    Path info = Files.writeString(classes.resolve("package-info.java"), packageMark + " " + header);
+    String classPath = ROOT + "/core/environment/target/classes";
+    run("javac", "-proc:none", "-cp", classPath, "-d", "" + classes, "" + file, "" + info);
     return jar(classes);
   }
 
