@@ -28,7 +28,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.UUID;
 
 /** Decides CreateTopics. */
 final class TopicCreation {
@@ -108,8 +107,7 @@ final class TopicCreation {
     BrokerConfig effective = EffectiveConfig.of(broker, image);
     Map<String, String> configs = configs(topic, effective);
     List<List<Integer>> replicas = assignment.of(image, topic);
-    UUID random = randomness.nextUuid();
-    Uuid id = new Uuid(random.getMostSignificantBits(), random.getLeastSignificantBits());
+    Uuid id = Uuid.random(randomness::nextUuid);
     List<Message> records = new ArrayList<>();
     records.add(new TopicRecord().name(topic.name()).topicId(id));
     configs.forEach((name, value) -> records.add(configRecord(topic.name(), name, value)));

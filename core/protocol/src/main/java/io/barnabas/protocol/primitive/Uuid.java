@@ -3,6 +3,7 @@ package io.barnabas.protocol.primitive;
 import java.nio.ByteBuffer;
 import java.util.Base64;
 import java.util.UUID;
+import java.util.function.Supplier;
 
 /** 128 bits that name a topic, a directory or a member; shown in URL-safe base64, 22 characters. */
 public record Uuid(long mostSignificantBits, long leastSignificantBits)
@@ -15,6 +16,15 @@ public record Uuid(long mostSignificantBits, long leastSignificantBits)
   /** The same bits. */
   public static Uuid of(UUID id) {
     return new Uuid(id.getMostSignificantBits(), id.getLeastSignificantBits());
+  }
+
+  /** A new id that does not begin with a dash, which tools would take for an option. */
+  public static Uuid random(Supplier<UUID> source) {
+    Uuid id;
+    do {
+      id = of(source.get());
+    } while (id.toString().startsWith("-"));
+    return id;
   }
 
   /** Parses what {@link #toString} gives; anything else is an {@link IllegalArgumentException}. */

@@ -51,7 +51,7 @@ final class ExistingCluster {
   static CompletionStage<Optional<String>> idOf(
       BrokerConfig config, Shard home, Transport transport, InetSocketAddress own) {
     if (config.cluster().zooKeeper().isPresent()) {
-      Uuid proposed = Uuid.of(home.randomness().nextUuid());
+      Uuid proposed = Uuid.random(home.randomness()::nextUuid);
       return home.disk()
           .lane(0)
           .submit(volume -> Optional.of(new ZooKeeperCluster(volume, config).join(proposed)));

@@ -119,6 +119,6 @@ final class LogDirsOpening {
   }
 
   private Uuid uuid() {
-    return Uuid.of(shard.randomness().nextUuid());
+    return Uuid.random(shard.randomness()::nextUuid);
   }
 }

@@ -87,6 +87,18 @@ class LogDirsTest {
     assertThat(second.clusterId()).isEqualTo(first.clusterId());
   }
 
+  /** Tools would take it for an option. One random id in 64 does. */
+  @Test
+  void noNewIdBeginsWithADash() {
+    for (int i = 0; i < 300; i++) {
+      LogDirs dirs = open(3, Path.of("/disk/" + i));
+      close(dirs);
+
+      assertThat(dirs.clusterId()).doesNotStartWith("-");
+      assertThat(dirs.directoryIds()).noneMatch(id -> id.toString().startsWith("-"));
+    }
+  }
+
   @Test
   void aDirectoryAddedLaterJoinsTheCluster() {
     LogDirs first = open(3, A);

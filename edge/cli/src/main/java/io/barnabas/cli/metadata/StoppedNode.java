@@ -150,7 +150,7 @@ final class StoppedNode {
               owner
                   .getValue()
                   .flatMap(MetaProperties::directoryId)
-                  .or(() -> Optional.of(Uuid.of(UUID.randomUUID()))));
+                  .or(() -> Optional.of(Uuid.random(UUID::randomUUID))));
       owner.setValue(Optional.of(label));
       volume.replace(owner.getKey().resolve(MetaProperties.FILE_NAME), label.encode());
     }

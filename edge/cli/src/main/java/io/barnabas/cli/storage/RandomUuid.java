@@ -9,11 +9,6 @@ public final class RandomUuid {
 
   /** A random id that does not begin with a dash, so that it can be given to an option. */
   public static Uuid next() {
-    Uuid id;
-    do {
-      UUID random = UUID.randomUUID();
-      id = new Uuid(random.getMostSignificantBits(), random.getLeastSignificantBits());
-    } while (id.toString().startsWith("-"));
-    return id;
+    return Uuid.random(UUID::randomUUID);
   }
 }

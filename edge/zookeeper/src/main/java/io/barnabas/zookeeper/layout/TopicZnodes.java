@@ -139,7 +139,7 @@ public final class TopicZnodes {
         .filter(json -> json.has(ID))
         .map(json -> json.value(ID, Uuid::parse))
         .findFirst()
-        .orElseGet(() -> Uuid.of(UUID.randomUUID()));
+        .orElseGet(() -> Uuid.random(UUID::randomUUID));
   }
 
   /** The request stays until all else is gone, so that the next controller finishes the work. */
