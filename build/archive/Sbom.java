@@ -22,6 +22,7 @@ import java.util.zip.ZipFile;
  */
 record Sbom(Path checkout, Path archive, ArrayNode components) {
   private static final String COORDINATES = "edge/cli/target/jars/coordinates";
+  private static final String LICENCES = "build/archive/licenses/README.md";
   private static final String SCRIPTS =
       "edge/console/src/main/resources/io/barnabas/console/pages/lib/README.md";
 
@@ -29,7 +30,7 @@ record Sbom(Path checkout, Path archive, ArrayNode components) {
     ObjectNode bom = new ObjectMapper().createObjectNode();
     bom.put("bomFormat", "CycloneDX").put("specVersion", "1.6").put("version", 1);
     ObjectNode product = bom.putObject("metadata").putObject("component");
-    describe(product, "application", "barnabas", arguments[2]);
+    describe(product, "application", "barnabas", arguments[2], "Apache-2.0");
     Sbom sbom = new Sbom(Path.of(arguments[0]), Path.of(arguments[1]), bom.putArray("components"));
     sbom.addRuntime();
     sbom.addJars();
@@ -38,7 +39,8 @@ record Sbom(Path checkout, Path archive, ArrayNode components) {
   }
 
   private void addRuntime() {
-    describe(components.addObject(), "platform", "openjdk", Runtime.version().toString())
+    String licence = "GPL-2.0-only WITH Classpath-exception-2.0";
+    describe(components.addObject(), "platform", "openjdk", Runtime.version().toString(), licence)
         .put("publisher", System.getProperty("java.vendor"));
   }
 
@@ -47,7 +49,8 @@ record Sbom(Path checkout, Path archive, ArrayNode components) {
       for (Path jar : files.filter(Sbom::isThirdPartyJar).sorted().toList()) {
         Artifact artifact = identify(jar);
         byte[] hash = MessageDigest.getInstance("SHA-256").digest(Files.readAllBytes(jar));
-        describe(components.addObject(), "library", artifact.name(), artifact.version())
+        String licence = licenceOf(artifact.name());
+        describe(components.addObject(), "library", artifact.name(), artifact.version(), licence)
             .put("group", artifact.group())
             .put("purl", artifact.purl())
             .putArray("hashes")
@@ -56,6 +59,26 @@ record Sbom(Path checkout, Path archive, ArrayNode components) {
             .put("content", HexFormat.of().formatHex(hash));
       }
     }
+  }
+
+  /** By the archive's table of licences, where a star stands for any end. The longest name wins. */
+  private String licenceOf(String jar) throws IOException {
+    String best = "";
+    String licence = null;
+    for (MatchResult row : find(LICENCES, "(?m)^\\| (`[^|]+) \\| ([^|]+) \\|").toList()) {
+      for (MatchResult quoted : Pattern.compile("`(.+?)`").matcher(row.group(1)).results().toList()) {
+        String name = quoted.group(1);
+        boolean fits = name.endsWith("*") ? jar.startsWith(name.replace("*", "")) : jar.equals(name);
+        if (fits && name.length() > best.length()) {
+          best = name;
+          licence = row.group(2);
+        }
+      }
+    }
+    if (licence == null) {
+      throw new IOException(LICENCES + " has no licence for " + jar);
+    }
+    return licence;
   }
 
   private static boolean isThirdPartyJar(Path file) {
@@ -84,8 +107,10 @@ record Sbom(Path checkout, Path archive, ArrayNode components) {
   }
 
   private void addScripts() throws IOException {
-    for (MatchResult row : find(SCRIPTS, "\\| (\\S+) \\(.*\\) \\| (\\d\\S*) \\|").toList()) {
-      describe(components.addObject(), "library", row.group(1), row.group(2))
+    String columns = "\\| (\\S+) \\(.*\\) \\| (\\d\\S*) \\| ([^|]+) \\|";
+    for (MatchResult row : find(SCRIPTS, columns).toList()) {
+      String licence = row.group(3).replace(' ', '-');
+      describe(components.addObject(), "library", row.group(1), row.group(2), licence)
           .put("purl", "pkg:npm/" + row.group(1).replace("@", "%40") + "@" + row.group(2));
     }
   }
@@ -94,8 +119,12 @@ record Sbom(Path checkout, Path archive, ArrayNode components) {
     return Pattern.compile(pattern).matcher(Files.readString(checkout.resolve(file))).results();
   }
 
-  private static ObjectNode describe(ObjectNode node, String type, String name, String version) {
-    return node.put("type", type).put("name", name).put("version", version);
+  /** The licence is an SPDX expression. */
+  private static ObjectNode describe(
+      ObjectNode node, String type, String name, String version, String licence) {
+    node.put("type", type).put("name", name).put("version", version);
+    node.putArray("licenses").addObject().put("expression", licence);
+    return node;
   }
 
   /** The classifier is null where there is none. */

@@ -70,7 +70,7 @@ final class AssembleLibraries {
 
   /** The page names jars in backticks without their versions; a star stands for any end. */
   private static void requireLicences(List<String> jars, String page) {
-    Pattern named = Pattern.compile("`([A-Za-z0-9-]+)(\\*?)`");
+    Pattern named = Pattern.compile("`([A-Za-z0-9.-]+)(\\*?)`");
     for (String jar : jars) {
       String name = jar.replaceFirst("(-\\d.*)?\\.jar$", "");
       boolean isTold =

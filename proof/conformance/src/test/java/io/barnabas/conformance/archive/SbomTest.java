@@ -7,7 +7,9 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import io.barnabas.conformance.broker.Command;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -28,7 +30,7 @@ class SbomTest {
   }
 
   @Test
-  void everyThirdPartyJarIsListedWithItsHash(@TempDir Path folder) throws IOException {
+  void everyThirdPartyJarIsListedWithItsHashAndLicence(@TempDir Path folder) throws IOException {
     Path home = Archive.unpack(archive, folder).home();
     JsonNode sbom = new ObjectMapper().readTree(home.resolve("sbom.cdx.json").toFile());
     String hashes =
@@ -45,6 +47,21 @@ class SbomTest {
             "pkg:npm/%40preact/signals");
     assertThat(sbom.findValuesAsText("name")).contains("openjdk");
     assertThat(home.resolve("NOTICE")).isNotEmptyFile();
+    assertLicences(sbom);
+  }
+
+  private static void assertLicences(JsonNode sbom) {
+    Map<String, String> licences = new HashMap<>();
+    for (JsonNode component : sbom.path("components")) {
+      licences.put(
+          component.path("name").asText(), component.at("/licenses/0/expression").asText());
+    }
+    assertThat(licences.values()).allMatch(it -> it.matches("[\\w.-]+( (AND|WITH) [\\w.-]+)*"));
+    assertThat(licences)
+        .containsEntry("netty-buffer", "Apache-2.0")
+        .containsEntry("h2", "MPL-2.0")
+        .containsEntry("jakarta.activation-api", "BSD-3-Clause")
+        .containsEntry("@fontsource-variable/inter", "OFL-1.1");
   }
 
   private static String shell(Path folder, String line) throws IOException {
