@@ -1,6 +1,8 @@
 package io.barnabas.broker;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.barnabas.broker.simulated.Topics;
 import io.barnabas.broker.simulated.WireClient;
@@ -16,9 +18,11 @@ import java.io.DataInputStream;
 import java.io.IOException;
 import java.net.Socket;
 import java.nio.ByteBuffer;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -27,6 +31,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Settings that act on real sockets only. */
 @Timeout(120)
 class SocketSettingEffectsTest {
+  private static final Path SS = Path.of("/bin/ss");
   private static final String SASL =
       """
       sasl.enabled.mechanisms=PLAIN
@@ -86,6 +91,34 @@ class SocketSettingEffectsTest {
               .clientSoftwareName("x".repeat(2_000)));
 
       assertThat(receive(socket) > 0).isEqualTo(isAnswered);
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"104857600, true", "1000, false"})
+  void aRequestAboveTheLimitClosesTheConnection(int limit, boolean isAnswered) throws Exception {
+    try (var _ = start("PLAINTEXT", "socket.request.max.bytes=" + limit);
+        Socket socket = connect()) {
+      send(socket, 9, produce(2_000));
+
+      assertThat(receive(socket) > 0).isEqualTo(isAnswered);
+    }
+  }
+
+  /** Linux doubles what it is asked for. */
+  @Test
+  void theKernelGetsTheBufferSizes() throws Exception {
+    assumeTrue(Files.isExecutable(SS), "needs ss of iproute2");
+    try (var _ =
+            start(
+                "PLAINTEXT", "socket.receive.buffer.bytes=30000\nsocket.send.buffer.bytes=40000");
+        Socket socket = connect()) {
+      send(socket, 0, new ApiVersionsRequest());
+      receive(socket);
+
+      Process ss = new ProcessBuilder(SS.toString(), "-tmn", "src", "127.0.0.1:" + port).start();
+      assertThat(new String(ss.getInputStream().readAllBytes(), UTF_8))
+          .contains(",rb60000,", ",tb80000,");
     }
   }
 

@@ -2,6 +2,7 @@ package io.barnabas.metadata.config;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.barnabas.metadata.config.SettingUses.Use;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -9,58 +10,83 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.regex.MatchResult;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** A setting may be marked "works" only with a test. That it tests the effect is for a reviewer. */
+/**
+ * A setting may be marked "works" only if a test runs something with it set to another value than
+ * its default. That the test then asserts the effect is for a reviewer.
+ */
 class TestedSettingsTest {
-  private static final Pattern NAME = Pattern.compile("[A-Za-z][\\w.-]*\\w");
-  private static final Pattern LISTENER_PREFIX =
-      Pattern.compile("^listener\\.name\\.[^.]+\\.((plain|gssapi|oauthbearer|scram-sha-\\d+)\\.)?");
+  private static final Path ROOT = Path.of("../..");
 
   @Test
-  void everySettingThatWorksIsNamedInATest() throws IOException {
-    Set<String> named = new HashSet<>();
-    for (Path source : testSources()) {
-      NAME.matcher(Files.readString(source))
-          .results()
-          .map(MatchResult::group)
-          .filter(it -> !it.startsWith("io.barnabas."))
-          .forEach(it -> named.add(it.startsWith("listener.") ? withoutListener(it) : it));
+  void everySettingThatWorksIsChangedInATestOfBehaviour() throws IOException {
+    Set<Use> uses = new HashSet<>();
+    for (Path file : testFiles()) {
+      uses.addAll(SettingUses.in(ROOT.relativize(file), Files.readString(file)));
     }
 
     assertThat(
             Stream.of(ConfigTable.BROKER, ConfigTable.TOPIC, ConfigTable.GROUP)
                 .flatMap(table -> table.keys().stream())
-                .filter(key -> key.used() && !named.contains(key.name()))
+                .filter(key -> key.used() && uses.stream().noneMatch(use -> use.changes(key)))
                 .map(ConfigKey::name))
-        .as("marked \"works\": test the effect, and spell out the name, or give another state")
+        .as("marked \"works\": set it by its name and test the effect, or give it another state")
         .isEmpty();
   }
 
-  private static String withoutListener(String name) {
-    return LISTENER_PREFIX.matcher(name).replaceFirst("");
+  @Test
+  void onlyGivingAnotherValueCounts() {
+    assertThat(
+            List.of(
+                "set(\"num.partitions\", \"3\")",
+                "set(\"num.partitions\", count)",
+                "start(\"num.partitions=\" + count)",
+                "\"\"\"\nnum.partitions=3\n\"\"\"",
+                "\"\"\"\nnum.partitions | 3\n\"\"\"",
+                "set(\"listener.name.ssl.num.partitions\", \"3\")"))
+        .allMatch(source -> changesPartitions("edge/broker/TopicTest.java", source));
+    assertThat(
+            List.of(
+                "// num.partitions=3",
+                "/** set(\"num.partitions\", \"3\") */",
+                "set(\"num.partitions\", \"1\")",
+                "\"\"\"\nnum.partitions=1\n\"\"\"",
+                "set(\"offsets.topic.num.partitions\", \"3\")",
+                "hasMessageContaining(\"num.partitions\")",
+                "contains(\"a\", \"num.partitions=3\")",
+                "fail(\"raise num.partitions first\")"))
+        .noneMatch(source -> changesPartitions("edge/broker/TopicTest.java", source));
   }
 
-  /** The simulator is a test too. The comparison with Kafka's definitions only lists names. */
-  private static List<Path> testSources() throws IOException {
-    List<Path> folders = new ArrayList<>(List.of(Path.of("../../proof/simulator/src/main/java")));
+  @Test
+  void testsThatOnlyParseOrStoreSettingsDoNotCount() {
+    assertThat(List.of("core/config/HttpEndpointTest.java", "core/metadata/TopicConfigTest.java"))
+        .noneMatch(file -> changesPartitions(file, "parse(\"num.partitions=3\")"));
+  }
+
+  private static boolean changesPartitions(String file, String source) {
+    ConfigKey key = ConfigTable.BROKER.find("num.partitions");
+    return SettingUses.in(Path.of(file), source).stream().anyMatch(use -> use.changes(key));
+  }
+
+  /** The simulator is a test too, and so are the scripts that Kafka has answered. */
+  private static List<Path> testFiles() throws IOException {
+    List<Path> folders = new ArrayList<>();
+    folders.add(ROOT.resolve("proof/simulator/src/main/java"));
+    folders.add(ROOT.resolve("proof/conformance/src/test/resources/answers"));
     for (String layer : List.of("core", "edge", "proof")) {
-      try (Stream<Path> modules = Files.list(Path.of("../..", layer))) {
+      try (Stream<Path> modules = Files.list(ROOT.resolve(layer))) {
         modules.map(it -> it.resolve("src/test/java")).filter(Files::exists).forEach(folders::add);
       }
     }
-    List<Path> sources = new ArrayList<>();
+    List<Path> found = new ArrayList<>();
     for (Path folder : folders) {
       try (Stream<Path> files = Files.walk(folder)) {
-        files
-            .filter(it -> it.toString().endsWith(".java"))
-            .filter(it -> !it.endsWith("KafkaConfigOracleTest.java"))
-            .forEach(sources::add);
+        files.filter(Files::isRegularFile).forEach(found::add);
       }
     }
-    return sources;
+    return found;
   }
 }

@@ -46,6 +46,7 @@ final class DeliveryProbe {
       case "records held" -> held + fetch(0) + fetch(0);
       case "deliveries in 5 s" -> deliveriesWithin(5_000);
       case "redelivered in 20 s" -> fetch(20_000) > 0;
+      case "second session" -> secondSession();
       case "renewal" -> renew();
       case "dead letter topic made" -> isDeadLetterTopicMade();
       case "write on a slow disk" -> writeOnSlowDisk();
@@ -71,6 +72,11 @@ final class DeliveryProbe {
       deliveries++;
     }
     return deliveries;
+  }
+
+  private ErrorCode secondSession() {
+    ShareFetchResponse response = trial.ask(2, request(0).memberId("b").shareSessionEpoch(0));
+    return ErrorCode.forCode(response.errorCode());
   }
 
   private ErrorCode renew() {

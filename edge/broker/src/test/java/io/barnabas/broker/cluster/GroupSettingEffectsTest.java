@@ -94,6 +94,7 @@ deliveries in 5 s | 5 | 2 | group.share.delivery.count.limit=2 | ''
 deliveries in 5 s | 2 | 3 | share.retry.backoff.max.ms=2000 | share.retry.backoff.ms=2000
 records held | 300 | 100 | group.share.partition.max.record.locks=100 | ''
 redelivered in 20 s | false | true | group.share.record.lock.duration.ms=15000 | ''
+second session | NONE | SHARE_SESSION_LIMIT_REACHED | group.share.max.share.sessions=1 | ''
 renewal | NONE | INVALID_RECORD_STATE | share.renew.acknowledge.enable=false | ''
 dead letter topic made | false | true | errors.deadletterqueue.topic.name.prefix=dead. errors.deadletterqueue.topic.name.prefix= | errors.deadletterqueue.auto.create.topics.enable=true errors.deadletterqueue.topic.name=dead.t
 write on a slow disk | NONE | COORDINATOR_NOT_AVAILABLE | share.coordinator.write.timeout.ms=200 | ''

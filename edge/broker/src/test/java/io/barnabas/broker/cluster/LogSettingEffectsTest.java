@@ -41,7 +41,7 @@ disk operations of compaction | more | log.cleaner.io.buffer.load.factor=0.01 | 
 disk operations of compaction | more | log.cleaner.io.buffer.size=0 | cleanup.policy=compact
 bytes in segment files | more | log.tail.cache.bytes=1048576 | log.journal.file.bytes=8388608
 synced segments | more | log.journal.bypass.bytes=1 | ''
-synced segments | more | log.flush.interval.ms=1000 log.flush.scheduler.interval.ms=1000 | log.durability=pagecache
+synced segments | more | log.flush.interval.ms=1000 flush.ms=1000 log.flush.scheduler.interval.ms=1000 | log.durability=pagecache
 future records | more | message.timestamp.after.max.ms=9223372036854775807 message.timestamp.difference.max.ms=86400000 | ''
 past records | less | message.timestamp.before.max.ms=0 message.timestamp.difference.max.ms=60000 | ''
 """)

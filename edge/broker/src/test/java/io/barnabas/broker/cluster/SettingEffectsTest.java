@@ -20,6 +20,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Shows what a client sees without a setting, with it in the file, and with it set at run time. */
 class SettingEffectsTest {
@@ -91,6 +92,21 @@ log.cleanup.policy=compact | log.cleaner.min.compaction.lag.ms=86400000000 | old
     assertThat(observe(started(PropertiesText.parse(first, List.of())), probe)).isEqualTo(without);
     assertThat(observe(started(PropertiesText.parse(first, List.of(second))), probe))
         .isEqualTo(with);
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void aBrokerAdvertisedElsewhereLeavesLoopbackOnlyIfAllowed(boolean isAllowed) {
+    SimulatedBroker broker =
+        new SimulatedBroker(1)
+            .set("host.name", "localhost")
+            .set("advertised.host.name", "192.0.2.1")
+            .set("host.name.auto.expose", "" + isAllowed);
+    broker.unset("listeners");
+    broker.start();
+
+    assertThat(broker.listenedAt().getFirst().getAddress().isAnyLocalAddress())
+        .isEqualTo(isAllowed);
   }
 
   /** People write the largest number for "never" and "no limit"; no deadline may overflow. */

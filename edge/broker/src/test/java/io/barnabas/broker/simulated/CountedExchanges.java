@@ -8,11 +8,14 @@ import io.barnabas.environment.Shard;
 import io.barnabas.environment.Transport;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.CompletionStage;
 
 /** A transport that counts the exchanges which have not been ended. */
 final class CountedExchanges implements Transport {
   private final Transport transport;
+  private final List<InetSocketAddress> listenedAt = new ArrayList<>();
   private int open;
 
   CountedExchanges(Transport transport) {
@@ -23,8 +26,13 @@ final class CountedExchanges implements Transport {
     return open;
   }
 
+  List<InetSocketAddress> listenedAt() {
+    return List.copyOf(listenedAt);
+  }
+
   @Override
   public CompletionStage<Listening> listen(InetSocketAddress address, ConnectionAcceptor acceptor) {
+    listenedAt.add(address);
     return transport.listen(address, connection -> new Counting(acceptor.accept(connection)));
   }
 

@@ -9,8 +9,10 @@ import io.barnabas.environment.simulated.SimulatedVolume;
 import io.barnabas.environment.simulated.SimulatedWorld;
 import io.barnabas.metadata.config.BrokerConfig;
 import io.barnabas.metadata.config.HostDefaults;
+import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -69,6 +71,11 @@ public final class SimulatedBroker {
   /** Requests that have been neither answered nor given up, on connections closed too. */
   public int openExchanges() {
     return exchanges.open();
+  }
+
+  /** The addresses that it asked for; the simulated network has only loopback. */
+  public List<InetSocketAddress> listenedAt() {
+    return exchanges.listenedAt();
   }
 
   /** Starts it; fails as {@link Broker#start} does. */

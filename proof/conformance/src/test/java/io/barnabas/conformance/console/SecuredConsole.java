@@ -107,7 +107,7 @@ abstract class SecuredConsole {
     return read("security/kcat.conf").get("sasl.password");
   }
 
-  private static SSLContext trusting(Path authority) throws Exception {
+  static SSLContext trusting(Path authority) throws Exception {
     KeyStore store = KeyStore.getInstance("PKCS12");
     store.load(null, null);
     store.setCertificateEntry(
