@@ -4,8 +4,15 @@ import com.google.errorprone.ErrorProneJavaCompiler;
 import com.google.errorprone.scanner.BuiltInCheckerSuppliers;
 import com.google.errorprone.scanner.ScannerSupplier;
 import com.uber.nullaway.NullAway;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.stream.Stream;
 import javax.inject.Named;
 import javax.tools.JavaCompiler;
+import org.codehaus.plexus.compiler.CompilerConfiguration;
+import org.codehaus.plexus.compiler.CompilerException;
+import org.codehaus.plexus.compiler.CompilerResult;
 import org.codehaus.plexus.compiler.javac.InProcessCompiler;
 import org.codehaus.plexus.compiler.javac.JavacCompiler;
 import org.codehaus.plexus.compiler.javac.JavaxToolsCompiler;
@@ -16,6 +23,31 @@ import org.codehaus.plexus.compiler.javac.JavaxToolsCompiler;
  */
 @Named("checking")
 public final class CheckingCompiler extends JavacCompiler {
+  /** In tests that were added after it, warnings are errors. Other code has {@code -Werror}. */
+  private static final String EXEMPT_UP_TO = "63fca6a025a208e8a2455d0fccda0c62c97fc9d3";
+
+  @Override
+  public CompilerResult performCompile(CompilerConfiguration config) throws CompilerException {
+    CompilerResult compiled = super.performCompile(config);
+    CompilerResult result =
+        new NewFileWarnings(config.getWorkingDirectory().toPath(), EXEMPT_UP_TO).asErrors(compiled);
+    if (compiled.isSuccess() && !result.isSuccess()) {
+      deleteClasses(Path.of(config.getOutputLocation()));
+    }
+    return result;
+  }
+
+  /** Else the next build would find nothing to compile, and pass. */
+  private static void deleteClasses(Path folder) throws CompilerException {
+    try (Stream<Path> files = Files.walk(folder)) {
+      for (Path file : files.filter(it -> it.toString().endsWith(".class")).toArray(Path[]::new)) {
+        Files.delete(file);
+      }
+    } catch (IOException e) {
+      throw new CompilerException("Could not delete the classes in " + folder, e);
+    }
+  }
+
   @Override
   protected InProcessCompiler inProcessCompiler() {
     return new JavaxToolsCompiler() {
