@@ -94,6 +94,8 @@
     <google-java-format.version>1.36.1</google-java-format.version>
     <spotless.version>3.11.0</spotless.version>
     <test.jvm.arguments/>
+    <!-- JaCoCo's agent, when build/coverage runs the tests. -->
+    <test.coverage/>
     <!-- Most tests end before the second compiler has paid for its work. -->
     <test.compiler>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m</test.compiler>
     <excludedGroups>long</excludedGroups>
@@ -209,6 +211,9 @@
         <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-surefire-plugin</artifactId><version>3.6.1</version></plugin>
         <plugin><groupId>org.codehaus.mojo</groupId><artifactId>exec-maven-plugin</artifactId><version>3.6.4</version></plugin>
         <plugin><groupId>org.codehaus.mojo</groupId><artifactId>build-helper-maven-plugin</artifactId><version>3.6.2</version></plugin>
+        <plugin><groupId>org.jacoco</groupId><artifactId>jacoco-maven-plugin</artifactId><version>0.8.16</version></plugin>
+        <!-- The newest that runs on Maven 3.8. -->
+        <plugin><groupId>org.codehaus.mojo</groupId><artifactId>versions-maven-plugin</artifactId><version>2.23.0</version></plugin>
       </plugins>
     </pluginManagement>
     <plugins>
@@ -244,7 +249,7 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
-          <argLine>--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -Xshare:auto -XX:+UseSerialGC ${test.compiler} ${test.jvm.arguments}</argLine>
+          <argLine>--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -Xshare:auto -XX:+UseSerialGC ${test.compiler} ${test.coverage} ${test.jvm.arguments}</argLine>
           <trimStackTrace>false</trimStackTrace>
         </configuration>
       </plugin>
@@ -317,6 +322,9 @@
                     <arg>-XepDisableWarningsInGeneratedCode</arg>
                     <arg>-XepExcludedPaths:.*/target/generated-.*/.*</arg>
                     <arg>-Xep:NullAway:OFF</arg>
+                    <!-- Warnings fail new tests, so those of old ones must not crowd them out. -->
+                    <arg>-Xmaxwarns</arg>
+                    <arg>100000</arg>
                   </compilerArgs>
                 </configuration>
               </execution>
