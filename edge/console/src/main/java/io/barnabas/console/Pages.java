@@ -9,6 +9,7 @@ import io.barnabas.console.access.UserRoutes;
 import io.barnabas.console.alert.Watch;
 import io.barnabas.console.audit.AuditSink;
 import io.barnabas.console.audit.AuditedRoutes;
+import io.barnabas.console.broker.BrokerAddresses;
 import io.barnabas.console.broker.BrokerPage;
 import io.barnabas.console.cluster.Clients;
 import io.barnabas.console.cluster.ClusterReading;
@@ -58,6 +59,7 @@ final class Pages {
   private final Schemas schemas;
   private final Recent<ClusterState> cluster;
   private final Recent<List<GroupLag>> groups;
+  private final BrokerAddresses addresses;
   private volatile @Nullable Map<String, String> meanings;
 
   Pages(
@@ -76,6 +78,7 @@ final class Pages {
     this.watch = watch;
     this.schemas = schemas;
     this.cluster = new Recent<>(KEPT_MS, () -> clients.ask(ClusterReading::of));
+    this.addresses = new BrokerAddresses(clients);
     this.groups = new Recent<>(KEPT_MS, watch::currentGroups);
   }
 
@@ -84,6 +87,8 @@ final class Pages {
     AuditedRoutes changes = new AuditedRoutes(routes, audit);
 
     routes.get("/api/overview", new OverviewRoute(cluster::get, groups::get, watch, traffic));
+    var features = new FeaturesRoute(clients, observed, registry.isPresent(), connect.isPresent());
+    routes.get("/api/features", features);
     routes.get("/api/brokers", _ -> Answer.json(brokers(cluster.get())));
     addTopics(routes, changes);
     new MessageRoutes(clients, schemas).addTo(routes, changes);
@@ -91,7 +96,9 @@ final class Pages {
     new OperationRoutes(clients, cluster).addTo(routes, changes);
     new QueueRoutes(clients).addTo(routes, changes);
     new ConnectRoutes(connect).addTo(routes, changes);
-    new SubjectRoutes(registry, topic -> cluster.get().topics().containsKey(topic)).addTo(routes);
+    var subjects = new SubjectRoutes(registry, topic -> cluster.get().topics().containsKey(topic));
+    subjects.addTo(routes);
+    subjects.addChangesTo(changes);
     routes.get("/api/audit", _ -> Answer.json(host.audit()));
     addGroups(routes, changes);
     new AlertRoutes(watch).addTo(routes, changes);
@@ -103,10 +110,12 @@ final class Pages {
   }
 
   private BrokerPage brokers(ClusterState state) {
-    return watch
-        .health()
-        .map(health -> BrokerPage.of(state, observed, health))
-        .orElseGet(() -> BrokerPage.of(state, observed));
+    BrokerPage page =
+        watch
+            .health()
+            .map(health -> BrokerPage.of(state, observed, health))
+            .orElseGet(() -> BrokerPage.of(state, observed));
+    return addresses.complete(page, state.brokers());
   }
 
   private ClusterState seenCluster(Request request) {
@@ -239,7 +248,7 @@ final class Pages {
           AuditEvent.Kind.CHANGED,
           request.user(),
           request.visitor().address(),
-          "set the offsets of group %s in %s%s"
+          "reset the offsets of group %s in %s%s"
               .formatted(
                   request.name("group"),
                   wish.topic(),

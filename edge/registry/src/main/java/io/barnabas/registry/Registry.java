@@ -128,6 +128,15 @@ public final class Registry implements SchemaCatalog, AutoCloseable {
   }
 
   @Override
+  public int addVersion(String subject, SchemaText text) throws IOException {
+    try {
+      return register(subject, text);
+    } catch (RegistryException e) {
+      throw new IOException(e.getMessage(), e);
+    }
+  }
+
+  @Override
   public List<String> subjects() throws IOException {
     RegistryState state = current();
     return state.subjects("").filter(state::isLive).toList();

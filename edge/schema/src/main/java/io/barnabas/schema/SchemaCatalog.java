@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A schema registry for those who only read: the one in this process, or another over HTTP. It
- * checks no permission. Calls block, and throw {@link IOException} while it can't answer.
+ * A schema registry: the one in this process, or another over HTTP. It checks no permission. Calls
+ * block, and throw {@link IOException} while it can't answer.
  */
 public interface SchemaCatalog {
   /** A version of a subject. */
@@ -66,4 +66,15 @@ public interface SchemaCatalog {
   /** Why the subject would refuse a schema as its next version; empty if it would take it. */
   List<String> whyIncompatible(String subject, SchemaText candidate)
       throws IOException, InvalidSchemaException;
+
+  /**
+   * Makes a schema the subject's next version, unless the subject has it.
+   *
+   * @return its id
+   * @throws IOException also if the registry refuses it, with the reason
+   */
+  default int addVersion(String subject, SchemaText text)
+      throws IOException, InvalidSchemaException {
+    throw new IOException("this schema registry is read-only");
+  }
 }

@@ -54,20 +54,18 @@ public record BrokerGroups(Cluster cluster, int broker) {
 
   /** By id. A group that has gone since it was listed is left out. */
   public Map<String, GroupDescription> describe(List<ListedGroup> groups) {
-    Map<Boolean, List<String>> byProtocol = new HashMap<>();
-    for (ListedGroup group : groups) {
-      byProtocol
-          .computeIfAbsent(group.type().equals("consumer"), ignored -> new ArrayList<>())
-          .add(group.id());
-    }
+    Map<String, List<String>> byType = new HashMap<>();
+    groups.forEach(it -> byType.computeIfAbsent(it.type(), ignored -> new ArrayList<>()).add(it.id()));
+    Function<String, GroupDescription> one = new GroupDescriber(cluster)::describe;
     Map<String, GroupDescription> found = new HashMap<>();
-    byProtocol.forEach(
-        (isConsumer, ids) ->
+    byType.forEach(
+        (type, ids) ->
             found.putAll(
-                read(
-                    ids,
-                    isConsumer ? this::describeConsumer : this::describeClassic,
-                    new GroupDescriber(cluster)::describe)));
+                switch (type) {
+                  case "consumer" -> read(ids, this::describeConsumer, one);
+                  case "streams" -> read(ids, ignored -> Map.of(), new StreamsGroupDescriber(cluster)::describe);
+                  default -> read(ids, this::describeClassic, one);
+                }));
     return found;
   }
 

@@ -85,6 +85,7 @@ public record Permissions(AuditSink audit) {
     }
     return switch (route) {
       case "GET /api/overview",
+          "GET /api/features",
           "GET /api/brokers",
           "GET /api/quorum",
           "GET /api/reassignments",
@@ -95,8 +96,8 @@ public record Permissions(AuditSink audit) {
           "GET /api/subjects",
           "GET /api/alerts" ->
           Stream.of();
-      case "GET /api/brokers/{broker}/settings" -> onCluster(DESCRIBE_CONFIGS);
-      case "POST /api/brokers/{broker}/settings" -> onCluster(ALTER_CONFIGS);
+      case "GET /api/brokers/{broker}/settings", "GET /api/quotas" -> onCluster(DESCRIBE_CONFIGS);
+      case "POST /api/brokers/{broker}/settings", "POST /api/quotas" -> onCluster(ALTER_CONFIGS);
       case "GET /api/sql" ->
           QueryRun.topicOf(request).stream().flatMap(topic -> on(READ, TOPIC, topic));
       case "POST /api/topics" ->
@@ -114,6 +115,9 @@ public record Permissions(AuditSink audit) {
       case "GET /api/subjects/{subject}", "GET /api/subjects/{subject}/versions/{version}" ->
           onSubject(request.name("subject"));
       case "POST /api/subjects/{subject}/check" -> toCheck(request);
+      case "POST /api/subjects/{subject}/versions" ->
+          Stream.concat(
+              on(WRITE, TOPIC, Subjects.topicOf(request.name("subject"))), toCheck(request));
       default -> onCluster(ALTER);
     };
   }

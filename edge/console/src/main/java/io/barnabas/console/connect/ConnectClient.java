@@ -12,12 +12,14 @@ import java.io.IOException;
 import java.net.URLEncoder;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
+import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.time.Duration;
 
 /** Calls Connect's REST API at the configured address only: no redirect is followed. */
 record ConnectClient(ConnectAddress address) {
   private static final int TIMEOUT_SECONDS = 10;
+  private static final int INVALID = 400;
 
   /** Their states, and their configs, which must not reach a visitor. */
   JsonNode connectors() {
@@ -26,6 +28,28 @@ record ConnectClient(ConnectAddress address) {
       throw new ClientException(address + " does not respond as Kafka Connect 2.3 or later does");
     }
     return all;
+  }
+
+  ConnectorConfig config(String connector) {
+    JsonNode config = Json.boundedDocument(call("GET", pathOf(connector) + "/config"));
+    if (config == null || !config.isObject()) {
+      throw new ClientException(address + " does not respond as Kafka Connect does");
+    }
+    return ConnectorConfig.of(config);
+  }
+
+  /** Connect before 3.8 takes only a whole config, so the present one is read first. */
+  void reconfigure(String connector, ConnectorConfig.Changes changes) {
+    ConnectorConfig config = config(connector).with(changes);
+    HttpResponse<byte[]> response =
+        send(
+            request("PUT", BodyPublishers.ofByteArray(Json.bytes(config.values()))),
+            pathOf(connector) + "/config");
+    JsonNode refusal = response.statusCode() == INVALID ? Json.document(response.body()) : null;
+    if (refusal != null && refusal.path("message").isTextual()) {
+      throw new BadRequestException(config.secrets().hiddenIn(refusal.path("message").asText()));
+    }
+    byte[] _ = bodyOf(response);
   }
 
   void restart(String connector, boolean onlyFailed) {
@@ -46,14 +70,21 @@ record ConnectClient(ConnectAddress address) {
   }
 
   private byte[] call(String method, String path) {
+    return bodyOf(send(request(method, BodyPublishers.noBody()), path));
+  }
+
+  private HttpRequest.Builder request(String method, HttpRequest.BodyPublisher body) {
     HttpRequest.Builder request =
         HttpRequest.newBuilder()
             .header("Content-Type", "application/json")
-            .method(method, HttpRequest.BodyPublishers.noBody());
+            .method(method, body);
     if (!address.authorization().isEmpty() && address.servers().size() == 1) {
       request.header("Authorization", address.authorization());
     }
-    HttpResponse<byte[]> response = send(request, path);
+    return request;
+  }
+
+  private byte[] bodyOf(HttpResponse<byte[]> response) {
     if (response.statusCode() / 100 != 2) {
       // Its body could quote a config.
       throw new ClientException(

@@ -5,13 +5,16 @@ import io.barnabas.console.audit.AuditedRoutes;
 import io.barnabas.console.cluster.Recent;
 import io.barnabas.console.web.Answer;
 import io.barnabas.console.web.BadRequestException;
+import io.barnabas.console.web.Request;
 import io.barnabas.console.web.Routes;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/** Shows and restarts connectors. Connect has no ACLs, so this is for administrators. */
+/**
+ * Shows, configures and restarts connectors. Connect has no ACLs, so this is for administrators.
+ */
 public final class ConnectRoutes {
   private static final int KEPT_MS = 1_000;
 
@@ -35,6 +38,8 @@ public final class ConnectRoutes {
 
   public void addTo(Routes routes, AuditedRoutes changes) {
     routes.get("/api/connectors", _ -> Answer.json(page.get()));
+    routes.get("/api/connectors/{connector}/config", this::config);
+    changes.change("POST", "/api/connectors/{connector}/config", this::inWords, this::reconfigure);
     changes.change(
         "POST",
         "/api/connectors/{connector}/restart",
@@ -49,6 +54,22 @@ public final class ConnectRoutes {
         request ->
             change(
                 client -> client.restartTask(request.name("connector"), request.numberIn("task"))));
+  }
+
+  private Answer config(Request request) {
+    return Answer.json(client().config(request.name("connector")).shown());
+  }
+
+  private Answer reconfigure(Request request) {
+    ConnectorConfig.Changes changes = request.body(ConnectorConfig.Changes.class);
+    return change(client -> client.reconfigure(request.name("connector"), changes));
+  }
+
+  private String inWords(Request request) {
+    return "set %s of connector %s"
+        .formatted(
+            String.join(", ", request.body(ConnectorConfig.Changes.class).values().keySet()),
+            request.name("connector"));
   }
 
   private Page read() {
@@ -67,13 +88,16 @@ public final class ConnectRoutes {
     }
   }
 
+  private ConnectClient client() {
+    return new ConnectClient(
+        address.orElseThrow(
+            () ->
+                new BadRequestException(
+                    "no Kafka Connect is configured; set console.connect.url")));
+  }
+
   private Answer change(Consumer<ConnectClient> change) {
-    change.accept(
-        new ConnectClient(
-            address.orElseThrow(
-                () ->
-                    new BadRequestException(
-                        "no Kafka Connect is configured; set console.connect.url"))));
+    change.accept(client());
     page.forget();
     return Answer.done();
   }

@@ -3,9 +3,7 @@ package io.barnabas.console.connect;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.barnabas.console.web.Secrets;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 
 /**
  * A connector as pages show it. Of its config only the class is here.
@@ -26,12 +24,8 @@ record Connector(String name, String type, String className, Status status, List
 
   /** Reads an element of {@link ConnectClient#connectors}. */
   static Connector of(String name, JsonNode described) {
-    Map<String, String> config = new HashMap<>();
-    described
-        .at("/info/config")
-        .properties()
-        .forEach(it -> config.put(it.getKey(), it.getValue().asText()));
-    Secrets secrets = Secrets.among(config);
+    JsonNode config = described.at("/info/config");
+    Secrets secrets = ConnectorConfig.of(config).secrets();
     JsonNode status = described.path("status");
     List<Task> tasks = new ArrayList<>();
     status
@@ -40,7 +34,7 @@ record Connector(String name, String type, String className, Status status, List
     return new Connector(
         name,
         status.path("type").asText(),
-        config.getOrDefault("connector.class", ""),
+        config.path("connector.class").asText(),
         statusOf(status.path("connector"), secrets),
         tasks);
   }

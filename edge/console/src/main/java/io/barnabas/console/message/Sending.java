@@ -86,7 +86,11 @@ public final class Sending {
   record Edit(@Nullable String text) {}
 
   /** What differs when a message is sent again. A part that is null keeps its bytes. */
-  record Edits(@Nullable Edit key, @Nullable Edit value, @Nullable List<DraftHeader> headers) {}
+  record Edits(
+      @Nullable Edit key,
+      @Nullable Edit value,
+      @Nullable List<DraftHeader> headers,
+      @Nullable Integer partition) {}
 
   /** Sends one message, and waits until it is written. */
   public static void send(Cluster cluster, String topic, Draft draft) {
@@ -108,7 +112,10 @@ public final class Sending {
     send(cluster, new ProducerRecord<>(topic, draft.partition(), null, key, value, headers));
   }
 
-  /** Sends a message again, with the present time. Only a new key may change its partition. */
+  /**
+   * Sends a message again, with the present time. It keeps its partition, unless another is chosen
+   * or its key is new.
+   */
   static void resend(
       Cluster cluster,
       ConsumerRecord<ByteBuffer, ByteBuffer> original,
@@ -127,15 +134,11 @@ public final class Sending {
         edits.value() == null
             ? original.value()
             : encodeOrNull(edits.value().text(), encoding::value, Framed.VALUE_HEADER, headers);
-    send(
-        cluster,
-        new ProducerRecord<>(
-            original.topic(),
-            edits.key() == null ? original.partition().partition() : null,
-            null,
-            key,
-            value,
-            headers));
+    Integer partition = edits.partition();
+    if (partition == null && edits.key() == null) {
+      partition = original.partition().partition();
+    }
+    send(cluster, new ProducerRecord<>(original.topic(), partition, null, key, value, headers));
   }
 
   static void send(Cluster cluster, ProducerRecord<ByteBuffer, ByteBuffer> record) {

@@ -1,5 +1,6 @@
 package io.barnabas.console.operations;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import io.barnabas.client.Cluster;
 import io.barnabas.client.ServerErrorException;
 import io.barnabas.client.admin.AclAdmin;
@@ -12,9 +13,12 @@ import io.barnabas.metadata.acl.ResourceType;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.message.DescribeAclsResponse.AclDescription;
 import io.barnabas.protocol.message.DescribeAclsResponse.DescribeAclsResource;
+import java.util.Arrays;
 import java.util.Comparator;
+import java.util.EnumMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Objects;
 
 /**
@@ -24,6 +28,14 @@ import java.util.Objects;
  */
 record AclList(boolean hasAuthorizer, int total, List<Entry> rows) {
   private static final int MAX_ROWS = 1_000;
+
+  /** Those that a new ACL can have, beside ALL. */
+  @JsonProperty
+  Map<ResourceType, List<Operation>> operations() {
+    Map<ResourceType, List<Operation>> all = new EnumMap<>(ResourceType.class);
+    Arrays.stream(ResourceType.values()).forEach(type -> all.put(type, type.operations()));
+    return all;
+  }
 
   record Entry(
       String principal,

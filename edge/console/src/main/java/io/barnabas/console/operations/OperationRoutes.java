@@ -17,8 +17,9 @@ import io.barnabas.console.web.Routes;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
+import java.util.function.Function;
 
-/** The routes of broker settings, ACLs, the quorum, reassignments and transactions. */
+/** The routes of broker settings, ACLs, quotas, the quorum, reassignments and transactions. */
 public final class OperationRoutes {
   private static final int KEPT_MS = 1_000;
 
@@ -50,6 +51,10 @@ public final class OperationRoutes {
                         idIn(request, "broker"),
                         request.body(BrokerSettings.Changes.class))));
     routes.get("/api/acls", this::acls);
+    changes.change("POST", "/api/acls", aclInWords("create"), this::createAcls);
+    changes.change("POST", "/api/acls/delete", aclInWords("delete"), this::deleteAcls);
+    routes.get("/api/quotas", this::quotas);
+    changes.change("POST", "/api/quotas", it -> it.body(ClientQuota.class).inWords(), this::alter);
     routes.get("/api/quorum", _ -> Answer.json(quorum.get()));
     routes.get(
         "/api/transactions",
@@ -84,6 +89,26 @@ public final class OperationRoutes {
   private Answer acls(Request request) {
     AclList acls = clients.ask(client -> AclList.of(client, request.text("search")));
     return Csv.isWanted(request) ? acls.csv() : acls.page();
+  }
+
+  private static Function<Request, String> aclInWords(String verb) {
+    return request -> verb + " ACL " + request.body(AclChange.class).inWords();
+  }
+
+  private Answer createAcls(Request request) {
+    return change(request.body(AclChange.class)::create);
+  }
+
+  private Answer deleteAcls(Request request) {
+    return change(request.body(AclChange.class)::delete);
+  }
+
+  private Answer quotas(Request request) {
+    return Answer.json(clients.ask(client -> ClientQuota.list(client, request.text("search"))));
+  }
+
+  private Answer alter(Request request) {
+    return change(request.body(ClientQuota.class)::alter);
   }
 
   private Answer reassignments(Request request) {

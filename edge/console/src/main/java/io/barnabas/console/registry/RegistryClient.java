@@ -22,12 +22,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Reads a registry through the part of Confluent's API that it has. It changes nothing there. */
+/** Calls a registry through the part of Confluent's API that it has. */
 record RegistryClient(RegistryConnection connection) implements SchemaCatalog {
   private static final int SCHEMA_BYTES = Math.min(ConsoleMemory.MESSAGE_BYTES, 8 << 20);
   private static final int LIST_BYTES = Math.clamp(ConsoleMemory.SHARE / 8, 8 << 20, 32 << 20);
   private static final int MAX_TOKENS = 250_000;
   private static final int NOT_FOUND = 404;
+  private static final int INCOMPATIBLE = 409;
   private static final int INVALID = 422;
 
   private static final ObjectMapper JSON =
@@ -129,6 +130,16 @@ record RegistryClient(RegistryConnection connection) implements SchemaCatalog {
     return reasons.isEmpty() ? List.of("the registry gives no reason") : reasons;
   }
 
+  @Override
+  public int addVersion(String subject, SchemaText text)
+      throws IOException, InvalidSchemaException {
+    JsonNode id = bodyOf(post("/subjects/" + segment(subject) + "/versions", text)).path("id");
+    if (!id.isInt()) {
+      throw foreign();
+    }
+    return id.asInt();
+  }
+
   private HttpResponse<byte[]> post(String path, SchemaText schema)
       throws IOException, InvalidSchemaException {
     Map<String, Object> body =
@@ -137,7 +148,8 @@ record RegistryClient(RegistryConnection connection) implements SchemaCatalog {
       body.put("references", schema.references());
     }
     HttpResponse<byte[]> response = connection.call(path, Json.bytes(body), SCHEMA_BYTES);
-    if (response.statusCode() == INVALID && errorOf(response).has("error_code")) {
+    int status = response.statusCode();
+    if ((status == INVALID || status == INCOMPATIBLE) && errorOf(response).has("error_code")) {
       JsonNode message = errorOf(response).path("message");
       throw new InvalidSchemaException(
           message.isContainerNode() ? message.toString() : message.asText());

@@ -1,6 +1,7 @@
 package io.barnabas.console.registry;
 
 import io.barnabas.client.ClientException;
+import io.barnabas.console.audit.AuditedRoutes;
 import io.barnabas.console.cluster.Recent;
 import io.barnabas.console.web.Answer;
 import io.barnabas.console.web.BadRequestException;
@@ -19,7 +20,7 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** Shows the subjects of a registry, and checks schemas against them. It changes nothing. */
+/** Shows the subjects of a registry, checks schemas against them, and registers them. */
 public final class SubjectRoutes {
   private static final int KEPT_MS = 2_000;
   private static final int ROWS = 50;
@@ -65,7 +66,7 @@ public final class SubjectRoutes {
      */
     public SchemaText text() {
       if (type == null || schema == null) {
-        throw new BadRequestException("a check needs a type and a schema");
+        throw new BadRequestException("the request needs a type and a schema");
       }
       List<SchemaReference> complete = new ArrayList<>();
       for (SchemaReference it : references == null ? List.<SchemaReference>of() : references) {
@@ -96,6 +97,20 @@ public final class SubjectRoutes {
         subject + "/versions/{version}", request -> Answer.json(ask(it -> version(it, request))));
     routes.add("POST", subject + "/check", request -> Answer.json(ask(it -> check(it, request))));
     routes.get("/api/topics/{topic}/subjects", request -> Answer.json(ofTopic(request)));
+  }
+
+  record Registered(int id) {}
+
+  public void addChangesTo(AuditedRoutes changes) {
+    String what = "register a schema in subject {subject}";
+    changes.change("POST", "/api/subjects/{subject}/versions", what, this::register);
+  }
+
+  private Answer register(Request request) {
+    SchemaText text = request.body(Candidate.class).text();
+    int id = ask(it -> it.addVersion(request.name("subject"), text));
+    subjects.forget();
+    return Answer.json(new Registered(id));
   }
 
   private Page list(Request request) {
@@ -138,14 +153,11 @@ public final class SubjectRoutes {
     return found.orElseThrow(() -> new BadRequestException(subject + " has no version " + version));
   }
 
-  private static Verdict check(SchemaCatalog catalog, Request request) throws IOException {
+  private static Verdict check(SchemaCatalog catalog, Request request)
+      throws IOException, InvalidSchemaException {
     String subject = request.name("subject");
-    try {
-      List<String> reasons = catalog.whyIncompatible(subject, request.body(Candidate.class).text());
-      return new Verdict(catalog.compatibility(subject), reasons);
-    } catch (InvalidSchemaException e) {
-      throw new BadRequestException(String.valueOf(e.getMessage()));
-    }
+    List<String> reasons = catalog.whyIncompatible(subject, request.body(Candidate.class).text());
+    return new Verdict(catalog.compatibility(subject), reasons);
   }
 
   private OfTopic ofTopic(Request request) {
@@ -167,7 +179,7 @@ public final class SubjectRoutes {
   }
 
   private interface Reading<T> {
-    T from(SchemaCatalog catalog) throws IOException;
+    T from(SchemaCatalog catalog) throws IOException, InvalidSchemaException;
   }
 
   private <T> T ask(Reading<T> reading) {
@@ -177,6 +189,8 @@ public final class SubjectRoutes {
     }
     try {
       return reading.from(registry.get().catalog());
+    } catch (InvalidSchemaException e) {
+      throw new BadRequestException(String.valueOf(e.getMessage()));
     } catch (IOException e) {
       throw new ClientException(String.valueOf(e.getMessage()), e);
     }

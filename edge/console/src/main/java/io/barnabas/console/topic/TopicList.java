@@ -45,7 +45,8 @@ public record TopicList(long total, List<TopicRow> rows) {
             "messages",
             "bytes",
             "under-replicated partitions",
-            "offline partitions"),
+            "offline partitions",
+            "replication factor"),
         matching(cluster, perSecond, request)
             .map(
                 it ->
@@ -55,7 +56,8 @@ public record TopicList(long total, List<TopicRow> rows) {
                         it.uncounted() > 0 ? "unknown" : it.messages(),
                         it.uncounted() > 0 ? "unknown" : it.bytes(),
                         it.underReplicated(),
-                        it.withoutLeader())));
+                        it.withoutLeader(),
+                        it.replicationFactor())));
   }
 
   private static Stream<TopicRow> matching(
@@ -75,6 +77,7 @@ public record TopicList(long total, List<TopicRow> rows) {
         switch (request.text("sort")) {
           case "", "name" -> byName;
           case "partitions" -> Comparator.comparingInt(TopicRow::partitions);
+          case "replicationFactor" -> Comparator.comparingInt(TopicRow::replicationFactor);
           case "messages" -> Comparator.comparingLong(TopicRow::messages);
           case "bytes" -> Comparator.comparingLong(TopicRow::bytes);
           case "perSecond" -> Comparator.comparingDouble(TopicRow::perSecond);

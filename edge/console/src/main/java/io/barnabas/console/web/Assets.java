@@ -55,14 +55,17 @@ public final class Assets {
   /**
    * The one document; its script shows what the address says.
    *
-   * @param prefix of the public URL
+   * @param prefix of the public URL. Without one, links lead up from the path to the console's
+   *     root, so they also hold below a prefix that only the proxy knows.
    */
-  static Answer page(String prefix) throws IOException {
+  static Answer page(String prefix, String path) throws IOException {
     if (!(find("/index.html")
         instanceof Answer.Content(int status, String type, ByteBuffer body))) {
       throw new IOException("the pages are missing from the class path");
     }
-    String text = UTF_8.decode(body).toString().replace("=\"/", "=\"" + prefix + "/");
+    int depth = (int) path.chars().skip(1).filter(it -> it == '/').count();
+    String root = prefix.isEmpty() ? "./" + "../".repeat(depth) : prefix + "/";
+    String text = UTF_8.decode(body).toString().replace("=\"/", "=\"" + root);
     return new Answer.Content(status, type, ByteBuffer.wrap(text.getBytes(UTF_8)));
   }
 }

@@ -150,7 +150,7 @@ final class PageHandler implements HttpServer.Handler {
       return file;
     }
     return exchange.head().isRead() && !path.startsWith("/api/") && !Assets.isForScripts(path)
-        ? Assets.page(exchange.sender().site().prefix())
+        ? Assets.page(exchange.sender().site().prefix(), path)
         : Answer.refusal(404, "there is nothing at " + path);
   }
 }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.barnabas.console.ConsoleConfig;
 import io.barnabas.console.access.Permissions;
+import io.barnabas.console.audit.AuditedRoutes;
 import io.barnabas.console.web.Entrance;
 import io.barnabas.console.web.Permit;
 import io.barnabas.console.web.Routes;
@@ -33,8 +34,9 @@ class SubjectPermissionsTest {
         @Override
         public Permit permitOf(Visitor visitor) {
           return (operation, type, name) ->
-              operation == Operation.DESCRIBE
-                  && (type == ResourceType.CLUSTER || name.equals("orders"));
+              (operation == Operation.DESCRIBE
+                      && (type == ResourceType.CLUSTER || name.equals("orders")))
+                  || name.equals("drafts");
         }
       };
 
@@ -50,9 +52,12 @@ class SubjectPermissionsTest {
       registry.on("/subjects", 200, "['orders','orders-key','orders-x','wages-value']");
       registry.on("/subjects/orders-key/versions/1", 200, "{'id':4,'schema':'mine'}");
       Routes routes = new Routes();
-      new SubjectRoutes(
-              Optional.of(new ShownRegistry(new RegistrySource.Own(registry.client()))), _ -> true)
-          .addTo(routes);
+      registry.on("/subjects/drafts-value/versions", 200, "{'id':5}");
+      var pages =
+          new SubjectRoutes(
+              Optional.of(new ShownRegistry(new RegistrySource.Own(registry.client()))), _ -> true);
+      pages.addTo(routes);
+      pages.addChangesTo(new AuditedRoutes(routes, (_, _, _, _) -> {}));
       server.start(
           new Routes(), () -> routes.guarded(new Permissions((_, _, _, _) -> {})::guard), ANN);
 
@@ -70,8 +75,13 @@ class SubjectPermissionsTest {
                   ask(http, subjects + "/wages-value/versions/1", ""),
                   ask(http, subjects + "/wages-value/check", check.formatted("")),
                   ask(http, subjects + "/orders-key/check", check.formatted(ofWages)),
+                  ask(http, subjects + "/drafts-value/versions", check.formatted(ofWages)),
                   ask(http, server.url() + "/api/topics/wages/subjects", "")))
           .allMatch(it -> it.contains("lacks the permission DESCRIBE TOPIC wages"));
+      assertThat(ask(http, subjects + "/orders-key/versions", check.formatted("")))
+          .contains("lacks the permission WRITE TOPIC orders");
+      assertThat(ask(http, subjects + "/drafts-value/versions", check.formatted("")))
+          .isEqualTo("{\"id\":5}");
     }
   }
 

@@ -1,0 +1,62 @@
+package io.barnabas.console.broker;
+
+import io.barnabas.client.ClientException;
+import io.barnabas.client.Cluster;
+import io.barnabas.client.metadata.Node;
+import io.barnabas.client.network.BrokerAddress;
+import io.barnabas.console.cluster.Clients;
+import io.barnabas.console.cluster.Recent;
+import io.barnabas.environment.Internal;
+import io.barnabas.protocol.message.DescribeClusterRequest;
+import io.barnabas.protocol.message.DescribeClusterResponse;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
+
+/**
+ * Finds address and rack of each broker. Metadata leaves out dead ones. DescribeCluster lists them
+ * from Kafka 4.0 on (KIP-1073); elsewhere only what was seen before is known. Any thread.
+ */
+@Internal
+public final class BrokerAddresses {
+  private static final int KEPT_MS = 5_000;
+
+  private final Recent<List<Node>> registered;
+
+  /** Only of the brokers of the latest page. */
+  private final Map<Integer, Node> seen = new ConcurrentHashMap<>();
+
+  public BrokerAddresses(Clients clients) {
+    this.registered = new Recent<>(KEPT_MS, () -> registered(clients));
+  }
+
+  /** The page with what is known of each of its brokers. */
+  public BrokerPage complete(BrokerPage page, Collection<Node> inMetadata) {
+    List<Integer> ids = page.brokers().stream().map(BrokerPage.Row::id).toList();
+    List<Node> others = ids.size() > inMetadata.size() ? registered.get() : List.of();
+    Stream.concat(others.stream(), inMetadata.stream()).forEach(node -> seen.put(node.id(), node));
+    seen.keySet().retainAll(ids);
+    return new BrokerPage(
+        page.brokers().stream().map(row -> row.at(seen.get(row.id()))).toList(),
+        page.self(),
+        page.process(),
+        page.requests());
+  }
+
+  private static List<Node> registered(Clients clients) {
+    try {
+      return clients.ask(BrokerAddresses::withFenced);
+    } catch (ClientException _) {
+      return List.of();
+    }
+  }
+
+  private static List<Node> withFenced(Cluster cluster) {
+    var request = new DescribeClusterRequest().includeFencedBrokers(true);
+    return cluster.askAny(request, DescribeClusterResponse.class).brokers().stream()
+        .map(it -> new Node(it.brokerId(), new BrokerAddress(it.host(), it.port()), it.rack()))
+        .toList();
+  }
+}

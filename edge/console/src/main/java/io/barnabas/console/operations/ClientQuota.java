@@ -1,0 +1,94 @@
+package io.barnabas.console.operations;
+
+import io.barnabas.client.Cluster;
+import io.barnabas.client.ServerErrorException;
+import io.barnabas.client.admin.QuotaAdmin;
+import io.barnabas.console.web.BadRequestException;
+import io.barnabas.protocol.message.AlterClientQuotasRequest;
+import io.barnabas.protocol.message.AlterClientQuotasRequest.OpData;
+import io.barnabas.protocol.message.DescribeClientQuotasRequest;
+import io.barnabas.protocol.message.DescribeClientQuotasResponse;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The quotas of one entity, or a change of them.
+ *
+ * @param entity names by {@code user}, {@code client-id} or {@code ip}; null is the default entity
+ * @param values by their keys; in a change, null removes one
+ */
+record ClientQuota(
+    SortedMap<String, @Nullable String> entity, SortedMap<String, @Nullable Double> values) {
+  private static final int MAX_ROWS = 1_000;
+
+  /**
+   * @param total how many match; there are at most {@link #MAX_ROWS} rows
+   */
+  record Page(int total, List<ClientQuota> rows) {}
+
+  static Page list(Cluster cluster, String search) {
+    DescribeClientQuotasResponse response =
+        cluster.askAny(
+            new DescribeClientQuotasRequest().components(List.of()).strict(false),
+            DescribeClientQuotasResponse.class);
+    ServerErrorException.check(response.errorCode(), response.errorMessage());
+    String wanted = search.strip().toLowerCase(Locale.ROOT);
+    List<DescribeClientQuotasResponse.EntryData> all =
+        Objects.requireNonNullElse(response.entries(), List.of());
+    List<ClientQuota> found =
+        all.stream()
+            .map(ClientQuota::of)
+            .filter(it -> it.entityInWords().toLowerCase(Locale.ROOT).contains(wanted))
+            .sorted(Comparator.comparing(ClientQuota::entityInWords))
+            .toList();
+    return new Page(found.size(), found.stream().limit(MAX_ROWS).toList());
+  }
+
+  private static ClientQuota of(DescribeClientQuotasResponse.EntryData entry) {
+    ClientQuota quota = new ClientQuota(new TreeMap<>(), new TreeMap<>());
+    entry.entity().forEach(part -> quota.entity.put(part.entityType(), part.entityName()));
+    entry.values().forEach(value -> quota.values.put(value.key(), value.value()));
+    return quota;
+  }
+
+  /** The broker checks the names and values. */
+  void alter(Cluster cluster) {
+    if (entity == null || entity.isEmpty() || values == null || values.isEmpty()) {
+      throw new BadRequestException("a change of quotas needs an entity and values");
+    }
+    new QuotaAdmin(cluster)
+        .alter(
+            new AlterClientQuotasRequest.EntryData()
+                .entity(entity.entrySet().stream().map(ClientQuota::part).toList())
+                .ops(values.entrySet().stream().map(ClientQuota::operation).toList()));
+  }
+
+  private static AlterClientQuotasRequest.EntityData part(Map.Entry<String, @Nullable String> it) {
+    return new AlterClientQuotasRequest.EntityData()
+        .entityType(it.getKey())
+        .entityName(it.getValue());
+  }
+
+  private static OpData operation(Map.Entry<String, @Nullable Double> it) {
+    Double value = it.getValue();
+    return new OpData().key(it.getKey()).remove(value == null).value(value == null ? 0 : value);
+  }
+
+  /** For the audit log. */
+  String inWords() {
+    return "set %s of %s".formatted(String.join(", ", values.keySet()), entityInWords());
+  }
+
+  private String entityInWords() {
+    return entity.entrySet().stream()
+        .map(it -> it.getKey() + " " + Objects.requireNonNullElse(it.getValue(), "<default>"))
+        .collect(Collectors.joining(", "));
+  }
+}
