@@ -2,9 +2,12 @@ package io.barnabas.console;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.barnabas.metadata.acl.Operation;
+import io.barnabas.metadata.acl.ResourceType;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.MatchResult;
@@ -20,8 +23,16 @@ class TranslationTest {
   private static final Pattern TRANSLATED = Pattern.compile("(?m)^  '([^']+)': '([^']+)',$");
   private static final Pattern PLACEHOLDER = Pattern.compile("\\{\\w+}");
 
+  /** States and types that pages get from brokers and workers. */
+  private static final String FROM_SERVERS =
+      """
+      Stable Empty Dead PreparingRebalance CompletingRebalance Assigning Reconciling NotReady Unknown
+      classic consumer streams share Ongoing PrepareCommit PrepareAbort PrepareEpochFence
+      RUNNING FAILED PAUSED STOPPED UNASSIGNED RESTARTING UNKNOWN source sink
+      ALLOW DENY LITERAL PREFIXED""";
+
   @Test
-  void everySentenceIsTranslated() throws IOException {
+  void everySentenceAndStateIsTranslatedAndNothingElse() throws IOException {
     Set<String> wanted = new TreeSet<>();
     try (Stream<Path> files = Files.walk(PAGES)) {
       for (Path page : files.filter(TranslationTest::isOurs).toList()) {
@@ -29,7 +40,11 @@ class TranslationTest {
       }
     }
     assertThat(wanted).hasSizeGreaterThan(100);
-    assertThat(translations().stream().map(m -> m.group(1)).toList()).containsAll(wanted);
+    FROM_SERVERS.lines().forEach(line -> wanted.addAll(List.of(line.split(" ", -1))));
+    Stream.of(Operation.values()).forEach(it -> wanted.add(it.name()));
+    Stream.of(ResourceType.values()).forEach(it -> wanted.add(it.name()));
+    assertThat(translations().stream().map(m -> m.group(1)).toList())
+        .containsExactlyInAnyOrderElementsOf(wanted);
   }
 
   @Test

@@ -12,12 +12,18 @@ export const cluster = new URLSearchParams(location.search).get('cluster') ?? ''
 /** The clusters to choose from. */
 export const clusters = signal({ hasOwn: true, others: [] });
 
-/** The path of the public URL, under which a reverse proxy serves the console; usually empty. */
-export const prefix = new URL('.', import.meta.url).pathname.slice(0, -1);
+/** The console's root is where this script lies, which may be below a proxy's prefix. It ends with a slash. */
+export const root = new URL('.', import.meta.url);
 
-/** Where the shown cluster answers a path. */
+/**
+ * The URL of a path. All paths in the pages are relative to the console's root.
+ * @param {string} path begins with a slash
+ */
+export const urlOf = (path) => root.href + path.slice(1);
+
+/** The URL at which the shown cluster serves a path of the API. */
 export const inCluster = (path) =>
-  cluster && !/^\/api\/(session|password|clusters)/.test(path) ? `/api/clusters/${encodeURIComponent(cluster)}${path}` : path;
+  urlOf(cluster && !/^\/api\/(session|password|clusters)/.test(path) ? `/api/clusters/${encodeURIComponent(cluster)}${path}` : path);
 
 export const renewSession = async () => {
   const known = await get('/api/session');
@@ -42,7 +48,7 @@ const noResponse = t('The console does not respond. Its broker may be down; this
 
 const reach = async (path, options) => {
   try {
-    return await fetch(prefix + inCluster(path), options);
+    return await fetch(inCluster(path), options);
   } catch (failure) {
     if (failure.name === 'AbortError') {
       throw failure;
@@ -119,7 +125,7 @@ export const useData = (path, everyMs = 0, evenHidden = false) => {
 
 /** Events of a path until it is closed: handlers by their names. */
 export const listen = (path, handlers) => {
-  const source = new EventSource(prefix + inCluster(path));
+  const source = new EventSource(inCluster(path));
   Object.entries(handlers).forEach(([name, handler]) =>
     source.addEventListener(name, (event) => handler(event.data ? JSON.parse(event.data) : null)),
   );

@@ -2,8 +2,8 @@
 import { render } from './lib/preact.js';
 import { useEffect, useState } from './lib/hooks.js';
 import './lib/signals.js';
-import { cluster, clusters, renewSession, send, session } from './api.js';
-import { html, Icon, place, Toast } from './ui.js';
+import { cluster, clusters, renewSession, send, session, useData } from './api.js';
+import { Brand, html, Icon, place, Toast } from './ui.js';
 import { language, t, toggleLanguage } from './text.js';
 import { toggleTheme } from './theme.js';
 import { Overview } from './page/overview.js';
@@ -21,6 +21,7 @@ import { Reassignments } from './page/reassignments.js';
 import { Transactions } from './page/transactions.js';
 import { Connectors } from './page/connectors.js';
 import { Acls } from './page/acls.js';
+import { Quotas } from './page/quotas.js';
 import { Sql } from './page/sql.js';
 import { Alerts } from './page/alerts.js';
 import { Users } from './page/users.js';
@@ -28,25 +29,48 @@ import { Audit } from './page/audit.js';
 import { ClusterChoice, Clusters } from './page/clusters.js';
 import { Login, PasswordDialog } from './page/login.js';
 
-const clustersPage = { path: '/clusters', icon: 'clusters', name: 'Clusters', page: Clusters, isForAdministrators: true };
+/**
+ * @typedef {object} Entry
+ * @property {string} path
+ * @property {string} icon
+ * @property {string} name
+ * @property {Function} page
+ * @property {Function} [one] the page of one of its items
+ * @property {string} [needs] a feature, without which the menu hides it; its address still works, and says what is missing
+ * @property {boolean} [isForAdministrators]
+ */
 
-const allPages = [
-  { path: '/', icon: 'overview', name: 'Overview', page: Overview },
-  { path: '/topics', icon: 'topics', name: 'Topics', page: Topics, one: Topic },
-  { path: '/schemas', icon: 'schemas', name: 'Schemas', page: Subjects, one: Subject },
-  { path: '/sql', icon: 'sql', name: 'SQL', page: Sql },
-  { path: '/groups', icon: 'groups', name: 'Groups', page: Groups, one: Group },
-  { path: '/queues', icon: 'queues', name: 'Queues', page: Queues },
-  { path: '/brokers', icon: 'brokers', name: 'Brokers', page: Brokers, one: BrokerSettings },
-  { path: '/quorum', icon: 'quorum', name: 'Quorum', page: Quorum },
-  { path: '/reassignments', icon: 'reassignments', name: 'Reassignments', page: Reassignments },
-  { path: '/transactions', icon: 'transactions', name: 'Transactions', page: Transactions },
-  { path: '/connectors', icon: 'connectors', name: 'Connectors', page: Connectors, isForAdministrators: true },
-  { path: '/alerts', icon: 'alerts', name: 'Alerts', page: Alerts },
-  { path: '/users', icon: 'users', name: 'Users', page: Users, isForAdministrators: true },
-  { path: '/acls', icon: 'acls', name: 'ACLs', page: Acls, isForAdministrators: true },
-  { path: '/audit', icon: 'audit', name: 'Audit', page: Audit, isForAdministrators: true },
-  clustersPage,
+const clustersPage = { path: '/clusters', icon: 'clusters', name: t('Clusters'), page: Clusters, isForAdministrators: true };
+
+/** @type {[string, Entry[]][]} */
+const allSections = [
+  ['', [
+    { path: '/', icon: 'overview', name: t('Overview'), page: Overview },
+    { path: '/alerts', icon: 'alerts', name: t('Alerts'), page: Alerts },
+  ]],
+  [t('Data'), [
+    { path: '/topics', icon: 'topics', name: t('Topics'), page: Topics, one: Topic },
+    { path: '/schemas', icon: 'schemas', name: t('Schemas'), page: Subjects, one: Subject, needs: 'registry' },
+    { path: '/sql', icon: 'sql', name: 'SQL', page: Sql },
+  ]],
+  [t('Clients'), [
+    { path: '/groups', icon: 'groups', name: t('Consumer groups'), page: Groups, one: Group },
+    { path: '/queues', icon: 'queues', name: t('Share groups'), page: Queues, needs: 'shareGroups' },
+    { path: '/transactions', icon: 'transactions', name: t('Transactions'), page: Transactions, needs: 'transactions' },
+    { path: '/connectors', icon: 'connectors', name: t('Connectors'), page: Connectors, needs: 'connect', isForAdministrators: true },
+  ]],
+  [t('Cluster'), [
+    { path: '/brokers', icon: 'brokers', name: t('Brokers'), page: Brokers, one: BrokerSettings },
+    { path: '/quorum', icon: 'quorum', name: t('Quorum'), page: Quorum, needs: 'quorum' },
+    { path: '/reassignments', icon: 'reassignments', name: t('Reassignments'), page: Reassignments, needs: 'reassignments' },
+    clustersPage,
+  ]],
+  [t('Security'), [
+    { path: '/users', icon: 'users', name: t('Users'), page: Users, needs: 'authorizer', isForAdministrators: true },
+    { path: '/acls', icon: 'acls', name: t('ACLs'), page: Acls, needs: 'authorizer', isForAdministrators: true },
+    { path: '/quotas', icon: 'quotas', name: t('Quotas'), page: Quotas, needs: 'quotas' },
+    { path: '/audit', icon: 'audit', name: t('Audit log'), page: Audit, isForAdministrators: true },
+  ]],
 ];
 
 const hasCluster = () => (cluster ? clusters.value.others.some((other) => other.name === cluster) : clusters.value.hasOwn);
@@ -62,11 +86,32 @@ const logOut = async () => {
   await renewSession();
 };
 
+/** @param {{ sections: [string, Entry[]][], current: Entry, features?: Record<string, boolean> | null }} props */
+const Menu = ({ sections, current, features }) => {
+  /** @param {Entry} entry */
+  const isShown = ({ needs, isForAdministrators }) =>
+    (session.value.isAdministrator || !isForAdministrators) && (!needs || (features && features[needs] !== false));
+  return html`
+    <nav aria-label=${t('Pages')}>${sections.filter(([, entries]) => entries.some(isShown)).map(([title, entries]) => html`
+      <div role="group" aria-label=${title} key=${title}>${title && html`<span class="section">${title}</span>`}
+        ${entries.filter(isShown).map((entry) => html`
+          <a key=${entry.path} href=${entry.path} aria-current=${entry === current ? 'page' : undefined}><${Icon} name=${entry.icon} />${entry.name}</a>`)}
+      </div>`)}
+    </nav>`;
+};
+
+/** @param {{ current: Entry }} props */
+const ClusterMenu = ({ current }) => {
+  const { data, error } = useData('/api/features', 30000, true);
+  return html`<${ClusterChoice} /><${Menu} sections=${allSections} current=${current} features=${error ? {} : data} />`;
+};
+
 const Shell = () => {
   const [setsPassword, setSetsPassword] = useState(false);
+  const [isMenuOpen, setMenuOpen] = useState(false);
   const [path, search] = place.value.split('?');
-  const pages = hasCluster() ? allPages : [clustersPage];
-  const { found, parts } = pageOf(pages, path);
+  const sections = hasCluster() ? allSections : [['', [clustersPage]]];
+  const { found, parts } = pageOf(sections.flatMap(([, entries]) => entries), path);
   const Page = parts.length && found.one ? found.one : found.page;
   useEffect(() => {
     scrollTo(0, 0);
@@ -75,19 +120,13 @@ const Shell = () => {
   return html`
     <a class="skip" href="#main">${t('Skip to the content')}</a>
     <div class="shell">
-      <div class="side">
-        <a class="brand" href="/"><img src="/icon.svg" alt="" /><span>Barnabas</span></a>
-        ${hasCluster() && html`<${ClusterChoice} />`}
-        <nav aria-label=${t('Pages')}>
-          ${pages.filter((page) => session.value.isAdministrator || !page.isForAdministrators).map(
-            (page) => html`
-              <a href=${page.path} aria-current=${page === found ? 'page' : undefined}>
-                <${Icon} name=${page.icon} />${t(page.name)}</a>`,
-          )}
-        </nav>
+      <div class="side ${isMenuOpen ? 'open' : ''}" onClick=${(event) => event.target.closest('a') && setMenuOpen(false)}>
+        <div class="row spread"><${Brand} />
+          <button class="button toggle" aria-expanded=${isMenuOpen} onClick=${() => setMenuOpen(!isMenuOpen)}><${Icon} name="menu" />${t('Menu')}</button></div>
+        ${hasCluster() ? html`<${ClusterMenu} current=${found} />` : html`<${Menu} sections=${sections} current=${found} />`}
         <div class="foot">
           <div class="row">
-            <button class="button quiet" onClick=${toggleTheme} title=${t('Light or dark')} aria-label=${t('Light or dark')}><${Icon} name="theme" /></button>
+            <button class="button quiet" onClick=${toggleTheme} title=${t('Toggle theme')} aria-label=${t('Toggle theme')}><${Icon} name="theme" /></button>
             <button class="button quiet" onClick=${toggleLanguage}>${language === 'zh' ? 'English' : '中文'}</button>
           </div>
           <div class="row">
@@ -112,6 +151,10 @@ addEventListener('keydown', (event) => {
     }
   }
 });
+
+// A browser resolves the icon's relative URL anew at each change of the address.
+const icon = document.querySelector('link[rel="icon"]');
+icon.setAttribute('href', icon.href);
 
 const Door = () => (session.value.name === null ? html`<${Login} />` : html`<${Shell} />`);
 

@@ -2,7 +2,7 @@
 import { language, t } from './text.js';
 
 const whole = new Intl.NumberFormat(language);
-const short = new Intl.NumberFormat(language === 'zh' ? 'en' : language, { notation: 'compact', maximumSignificantDigits: 3 });
+const short = new Intl.NumberFormat(language, { notation: 'compact', maximumSignificantDigits: 3 });
 
 export const number = (value) => whole.format(Math.round(value));
 export const brief = (value) => (value < 10000 ? whole.format(value < 10 ? Math.round(value * 10) / 10 : Math.round(value)) : short.format(value));
@@ -20,17 +20,17 @@ export const bytes = (value) => {
 };
 
 const steps = [
-  [86400, 'd'],
-  [3600, 'h'],
-  [60, 'min'],
-  [1, 's'],
+  [86400, t('d')],
+  [3600, t('h')],
+  [60, t('min')],
+  [1, t('s')],
 ];
 
 /** A duration in its largest unit, and the next one where that says more. */
 export const duration = (ms) => {
   const seconds = Math.round(ms / 1000);
   if (seconds < 1) {
-    return `${Math.round(ms)} ms`;
+    return `${Math.round(ms)} ${t('ms')}`;
   }
   const at = steps.findIndex(([size]) => seconds >= size);
   const [size, unit] = steps[at];
@@ -39,6 +39,8 @@ export const duration = (ms) => {
   const rest = nextSize && first < 10 ? Math.floor((seconds % size) / nextSize) : 0;
   return rest ? `${first} ${unit} ${rest} ${nextUnit}` : `${first} ${unit}`;
 };
+
+export const rate = (perSecond) => `${brief(perSecond)}/${t('s')}`;
 
 const clock = new Intl.DateTimeFormat(language, { hour: '2-digit', minute: '2-digit', second: '2-digit', hour12: false });
 const day = new Intl.DateTimeFormat(language, { day: 'numeric', month: 'short' });

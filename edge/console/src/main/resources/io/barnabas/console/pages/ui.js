@@ -3,27 +3,22 @@ import htm from './lib/htm.js';
 import { h } from './lib/preact.js';
 import { useEffect, useRef, useState } from './lib/hooks.js';
 import { signal } from './lib/signals.js';
-import { cluster, prefix } from './api.js';
+import { cluster, root, urlOf } from './api.js';
+import { time } from './format.js';
 import { t } from './text.js';
 
-/**
- * Pages write their links from the root; in an element they get the prefix.
- * @param {string | Function} type
- * @param {Record<string, any> | null} props
- * @param {...any} children
- */
-const element = (type, props, ...children) => {
-  const link = prefix && typeof type === 'string' && ['href', 'src'].find((name) => props?.[name]?.startsWith('/'));
-  return h(type, link ? { ...props, [link]: prefix + props[link] } : props, ...children);
+/** The URL of a page. It names its cluster, so that a bookmark or a second tab never shows another one. */
+export const pageUrl = (path, ofCluster = cluster) => {
+  const url = new URL(urlOf(path));
+  if (ofCluster) {
+    url.searchParams.set('cluster', ofCluster);
+  }
+  return url.href;
 };
 
-/** @param {string} address a path, perhaps with a query */
-const withoutPrefix = (address) => {
-  const rest = address.slice(prefix.length);
-  return address.startsWith(prefix) && /^($|[/?])/.test(rest) ? rest.replace(/^\/?/, '/') : address;
-};
-
-export const html = htm.bind(element);
+/** A link whose href is a path leads to that page of the console, wherever the console's root is. */
+export const html = htm.bind((type, props, ...children) =>
+  h(type, type === 'a' && props?.href?.startsWith('/') ? { ...props, href: pageUrl(props.href), 'data-page': '' } : props, ...children));
 
 const shapes = {
   overview: 'M2.5 9.5 8 3l5.5 6.5M4.5 8v5h7V8',
@@ -42,6 +37,8 @@ const shapes = {
   transactions: 'M5 2.500H3v11h2M11 2.500h2v11h-2M6 8l1.500 1.500L10 6.500',
   connectors: 'M6 2v3M10 2v3M4 5h8v2a4 4 0 0 1-8 0zM8 11v3',
   acls: 'M3.500 7h9v6.500h-9zM5.500 7V5a2.500 2.500 0 0 1 5 0v2',
+  quotas: 'M3.300 12.500a6 6 0 1 1 9.400 0M8 9l2.500-3',
+  menu: 'M2.500 4h11M2.500 8h11M2.500 12h11',
   search: 'M7 12A5 5 0 1 0 7 2a5 5 0 0 0 0 10M10.500 10.500 14 14',
   theme: 'M8 2.500a5.500 5.500 0 1 0 0 11zM8 2.500a5.500 5.500 0 0 1 0 11',
   plus: 'M8 3v10M3 8h10',
@@ -51,38 +48,27 @@ export const Icon = ({ name }) => html`
   <svg viewBox="0 0 16 16" fill="none" stroke="currentColor" stroke-width="1.5" stroke-linecap="round"
     stroke-linejoin="round" aria-hidden="true"><path d=${shapes[name]} /></svg>`;
 
-/** Where the visitor is; changes without loading the page anew. */
-export const place = signal(withoutPrefix(location.pathname + location.search));
+const here = () => `/${location.pathname.slice(root.pathname.length)}${location.search}`;
 
-/** Addresses name their cluster, so that a bookmark or a second tab never shows another one. */
-const withCluster = (path) => {
-  const address = new URL(path, location.origin);
-  address.searchParams.set('cluster', cluster);
-  return cluster ? address.pathname + address.search : path;
+/** Where the visitor is, below the console's root; changes without loading the page anew. */
+export const place = signal(here());
+
+const visit = (url, replace) => {
+  history[replace ? 'replaceState' : 'pushState'](null, '', url);
+  place.value = here();
 };
 
-for (const type of ['pointerdown', 'focusin']) {
-  document.addEventListener(type, (event) => {
-    const link = event.target.closest('a[href^="/"]:not([target], [download])');
-    link?.setAttribute('href', withCluster(link.getAttribute('href')));
-  });
-}
-
-export const go = (path, replace = false) => {
-  history[replace ? 'replaceState' : 'pushState'](null, '', prefix + withCluster(path));
-  place.value = path;
-};
+export const go = (path, replace = false) => visit(pageUrl(path), replace);
 
 addEventListener('popstate', () => {
-  place.value = withoutPrefix(location.pathname + location.search);
+  place.value = here();
 });
 
 document.addEventListener('click', (event) => {
-  const link = event.target.closest('a[href^="/"]');
-  const plain = event.button === 0 && !event.metaKey && !event.ctrlKey && !event.shiftKey;
-  if (link && plain && !link.target && !link.hasAttribute('download')) {
+  const link = event.target.closest('a[data-page]');
+  if (link && event.button === 0 && !event.metaKey && !event.ctrlKey && !event.shiftKey) {
     event.preventDefault();
-    go(withoutPrefix(link.getAttribute('href')));
+    visit(link.href);
   }
 });
 
@@ -93,14 +79,22 @@ export const follow = (path) => (event) => {
   }
 };
 
-export const Head = ({ title, note, above, children }) => {
-  const heading = useRef();
+export const Brand = () => html`<a class="brand" href="/"><img src=${urlOf('/icon.svg')} alt="" /><span>Barnabas</span></a>`;
+
+/** A term with its explanation as a tooltip. A touch screen has no hover, so a tap shows it too. */
+export const Tip = ({ text, children }) =>
+  (text ? html`<span class="tip" title=${text} onClick=${() => tell(text, 'plain')}>${children}</span>` : children);
+
+/** A name that wraps after its dots and commas, not within its words. */
+export const dotted = (name) => name.split(/(?<=[a-z]\.|,)/).map((part) => html`${part}<wbr />`);
+
+export const Head = ({ title, tip, note, above, children }) => {
   useEffect(() => {
     document.title = `${title} · ${cluster || 'Barnabas'}`;
   }, [title]);
   return html`
     <div class="head">
-      <div class="grow">${above}<h1 tabindex="-1" ref=${heading}>${title}</h1>${note && html`<p>${note}</p>`}</div>
+      <div class="grow">${above}<h1 tabindex="-1"><${Tip} text=${tip}>${title}<//></h1>${note && html`<p>${note}</p>`}</div>
       ${children}
     </div>`;
 };
@@ -114,24 +108,24 @@ export const Search = ({ value, onInput, label }) => html`
 /** @param {{sinceMs: number, why: string}} stale */
 const Stale = ({ sinceMs, why }) => html`
   <div class="notice bad stale" role="alert"><span class="dot bad"></span>
-    <div><b>${t('Stale data from {time}.', { time: new Date(sinceMs).toLocaleTimeString() })}</b> <span class="soft">${why}</span></div></div>`;
+    <div><b>${t('Stale data from {time}.', { time: time(sinceMs) })}</b> <span class="soft">${why}</span></div></div>`;
 
 /** What a page shows until its data is there, or when it can't be had. */
 export const Loaded = ({ of, children }) => {
   if (of.error) {
     return html`<div class="notice bad" role="alert"><span class="dot bad"></span><div>${of.error.message}</div></div>`;
   }
-  return of.data ? html`${of.stale && html`<${Stale} ...${of.stale} />`}${children(of.data)}` : html`<div class="empty" aria-busy="true">${t('One moment…')}</div>`;
+  return of.data ? html`${of.stale && html`<${Stale} ...${of.stale} />`}${children(of.data)}` : html`<div class="empty" aria-busy="true">${t('Loading…')}</div>`;
 };
 
 export const Bar = ({ part, kind = '' }) => html`
   <span class="bar"><i class=${kind} style=${{ width: `${Math.max(part > 0 ? 3 : 0, Math.min(100, part * 100))}%` }}></i></span>`;
 
-export const Sorted = ({ by, name, order, onSort, num, children }) => {
+export const Sorted = ({ by, name, order, onSort, num, tip, wideOnly }) => {
   const active = order.by === by;
   const arrow = active ? (order.down ? ' ↓' : ' ↑') : '';
-  return html`<th class=${num ? 'num' : ''} aria-sort=${active ? (order.down ? 'descending' : 'ascending') : 'none'}>
-    <button type="button" onClick=${() => onSort({ by, down: active ? !order.down : !!num })}>${name}${arrow}</button>${children}</th>`;
+  return html`<th class="${num ? 'num' : ''} ${wideOnly ? 'wide-only' : ''}" aria-sort=${active ? (order.down ? 'descending' : 'ascending') : 'none'}>
+    <button type="button" class=${tip && 'tip'} title=${tip} onClick=${() => onSort({ by, down: active ? !order.down : !!num })}>${name}${arrow}</button></th>`;
 };
 
 const message = signal(null);
@@ -141,14 +135,15 @@ let timer;
 export const tell = (text, kind = 'good') => {
   clearTimeout(timer);
   message.value = { text, kind };
-  timer = setTimeout(() => (message.value = null), kind === 'bad' ? 9000 : 4000);
+  timer = setTimeout(() => (message.value = null), kind === 'good' ? 4000 : 9000);
 };
 
+/** A popover, so that it shows above a dialog. */
 export const Toast = () => message.value && html`
-  <div class="toast" role="status"><span class="dot ${message.value.kind}"></span><div>${message.value.text}</div></div>`;
+  <div class="toast" role="status" popover="manual" ref=${(toast) => toast?.togglePopover?.(true)}><span class="dot ${message.value.kind}"></span><div>${message.value.text}</div></div>`;
 
-/** A dialog that does something; stays open and says why when that fails. */
-export const Dialog = ({ title, action, danger, ready = true, onDo, onClose, children }) => {
+/** A dialog that does something. It stays open if `onDo` gives false, or fails; then it says why. */
+export const Dialog = ({ title, action, danger, wide, ready = true, onDo, onClose, children }) => {
   const dialog = useRef();
   const [failure, setFailure] = useState('');
   const [busy, setBusy] = useState(false);
@@ -161,15 +156,16 @@ export const Dialog = ({ title, action, danger, ready = true, onDo, onClose, chi
     setBusy(true);
     setFailure('');
     try {
-      await onDo();
-      onClose();
+      if ((await onDo()) !== false) {
+        onClose();
+      }
     } catch (error) {
       setFailure(error.message);
-      setBusy(false);
     }
+    setBusy(false);
   };
   return html`
-    <dialog ref=${dialog} onClose=${onClose} aria-label=${title}>
+    <dialog ref=${dialog} class=${wide && 'wide'} onClose=${onClose} aria-label=${title}>
       <form onSubmit=${submit}>
         <h2>${title}</h2>
         ${children}
@@ -182,5 +178,5 @@ export const Dialog = ({ title, action, danger, ready = true, onDo, onClose, chi
     </dialog>`;
 };
 
-export const Field = ({ name, note, children }) => html`
-  <label class="field"><span>${name}</span>${children}${note && html`<small>${note}</small>`}</label>`;
+export const Field = ({ name, tip, note, children }) => html`
+  <label class="field"><span><${Tip} text=${tip}>${name}<//></span>${children}${note && html`<small>${note}</small>`}</label>`;

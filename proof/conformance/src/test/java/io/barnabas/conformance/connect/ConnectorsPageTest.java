@@ -29,7 +29,7 @@ class ConnectorsPageTest {
 
   @Test
   @Timeout(300)
-  void aFailedTaskIsShownAndRestarted(@TempDir Path folder) throws IOException {
+  void aFailedTaskIsShownRestartedAndReconfigured(@TempDir Path folder) throws IOException {
     Path missing = folder.resolve("s3cret");
     try (BrokerProcess process =
             BrokerProcess.start(BrokerSettings.in(folder.resolve("broker")).forGroups());
@@ -55,10 +55,27 @@ class ConnectorsPageTest {
           worker::output);
       awaitTask(api, "RUNNING");
 
+      reconfigure(api, worker, missing.resolve("moved"));
+
       assertThat(api.post(API + "/connectors/none/restart", "")).contains("responds with HTTP");
       assertThat(api.get(API + "/audit"))
           .contains("restart connector to file", "restart task 0 of connector to file");
     }
+  }
+
+  private static void reconfigure(ConsoleApi api, Worker worker, Path file) {
+    String config = API + "/connectors/to%20file/config";
+    assertThat(api.json(config).path("store.password").asText()).isEqualTo("[hidden]");
+    assertThat(api.post(config, "{'values':{'tasks.max':'s3cret'}}"))
+        .contains("Invalid value [hidden] for configuration tasks.max");
+    assertThat(api.post(config, "{'values':{'file':'%s'}}".formatted(file))).contains("done");
+    Eventually.holds(() -> Files.exists(file), worker::output);
+    assertThat(new ConsoleApi(worker.url()).get("/connectors/to%20file/config"))
+        .contains("\"store.password\":\"s3cret\"")
+        .doesNotContain("tasks.max");
+    assertThat(api.get(API + "/audit"))
+        .contains("set file of connector to file")
+        .doesNotContain("s3cret");
   }
 
   private static Console consoleOf(String servers, String connect, Path folder) throws IOException {

@@ -106,6 +106,11 @@ final class Browser implements AutoCloseable {
     return session + "/element/" + found.get(ELEMENT).asText();
   }
 
+  /** Waits until the page has such an element. */
+  void await(String xpath) throws IOException {
+    find(xpath);
+  }
+
   /** Waits until the page shows a text somewhere. */
   void see(String text) throws IOException {
     String quote = text.contains("\"") ? "'" : "\"";
@@ -137,9 +142,14 @@ final class Browser implements AutoCloseable {
         .asText();
   }
 
-  /** Makes the window as wide as a phone, or a screen. */
+  /** Makes the page as wide as a phone, or a screen. A window is never narrower than 500 px. */
   void resize(int width, int height) throws IOException {
-    ask("POST", session + "/window/rect", Map.of("width", width, "height", height));
+    Map<String, ?> size =
+        Map.of("width", width, "height", height, "deviceScaleFactor", 1, "mobile", false);
+    ask(
+        "POST",
+        session + "/goog/cdp/execute",
+        Map.of("cmd", "Emulation.setDeviceMetricsOverride", "params", size));
   }
 
   byte[] screenshot() throws IOException {

@@ -53,7 +53,7 @@ class ConsoleTest {
     try (BrokerProcess process = BrokerProcess.start(settings);
         Browser browser = Browser.start()) {
       browser.open(process.awaitOutput(PAGE).group(1));
-      browser.see("All is well");
+      browser.see("The cluster is healthy");
       logIn(browser);
       createTopic(browser);
       sendAndReadMarkup(browser);
@@ -82,33 +82,35 @@ class ConsoleTest {
     assertThat(browser.complaints()).isEmpty();
     browser.click("Password…");
     browser.type("new", "hunger artist");
-    browser.click("Set");
-    browser.see("From now on everybody logs in");
+    browser.click("Save");
+    browser.see("The password of admin is set");
     browser.click("Log out");
     browser.type("password", "hunger artist");
     browser.click("Log in");
-    browser.see("All is well");
+    browser.see("The cluster is healthy");
     // The page asks every few seconds, also in the moment in which its session has ended.
     assertThat(browser.complaints()).allMatch(line -> line.matches(".*/api/overview .* 401 .*"));
   }
 
   private static void createTopic(Browser browser) throws IOException {
     browser.click("Topics");
-    browser.click("Create a topic");
+    browser.click("Create topic");
     browser.type("name", "odd_na-me.1");
     browser.type("partitions", "2");
     browser.type("replicas", "1");
     browser.click("Create");
-    browser.see("There is no message here");
+    browser.see("No committed messages");
   }
 
   private static void sendAndReadMarkup(Browser browser) throws IOException {
-    browser.click("Send a message…");
+    browser.click("Produce message…");
+    browser.clickOn("//select[@name = 'partition']/option[. = '1']");
     browser.type("key", "first");
     browser.type("value", MARKUP);
-    browser.click("Send");
-    browser.see("Sent.");
+    browser.click("Produce");
+    browser.see("Message produced.");
     browser.see(MARKUP);
+    browser.await("//table[@class = 'messages']//td[2][. = '1']");
     assertThat(browser.run("return document.title")).isEqualTo("odd_na-me.1 · Barnabas");
   }
 
@@ -127,13 +129,13 @@ class ConsoleTest {
   }
 
   private static void search(Browser browser) throws IOException {
-    browser.clickOn("//select[@aria-label = 'Where to search']/option[@value = 'field']");
+    browser.clickOn("//select[@aria-label = 'Search in']/option[@value = 'field']");
     browser.search("order.id = 1234\n");
-    browser.see("All 3,002 messages were searched, 1 found.");
+    browser.see("Searched all 3,002 offsets: 1 found.");
     browser.see("{\"order\":{\"id\":1234},\"by\":\"Ada\"}");
     browser.clickOn("//tr[@aria-expanded = 'false']");
-    browser.click("Send again…");
-    browser.see("is sent byte for byte"); // its key is binary
+    browser.click("Resend…");
+    browser.see("the original bytes are sent"); // its key is binary
     browser.click("Cancel");
   }
 
@@ -142,7 +144,7 @@ class ConsoleTest {
     browser.type("query", SELECT_ALL + "select value.order.id from \"odd_na-me.1\" where" + RUN);
     browser.see("a value is missing at the end");
     browser.type("query", " \"partition\" in (0,1) and JSON(\"msg\",'order.id') = 1234" + RUN);
-    browser.see("Rows: 1, from 3,002 of 3,002 messages");
+    browser.see("Rows: 1. Scanned 3,002 of 3,002 offsets");
     browser.type("query", SELECT_ALL + "select '[INFO] a, b' as line from \"odd_na-me.1\"" + RUN);
     browser.see("Only the first 100 rows are shown");
     browser.clickOn("//tr[@aria-expanded = 'false']");
@@ -164,14 +166,14 @@ class ConsoleTest {
       }
       consumer.commitSync();
     }
-    browser.click("Groups");
+    browser.click("Consumer groups");
     browser.click("a/b & c?");
-    browser.see("0 members");
-    browser.click("Set offsets…");
+    browser.await("//dt[. = 'Members']/../dd[. = '0']");
+    browser.click("Reset offsets…");
     browser.click("Preview");
-    browser.see("Nothing has been changed yet");
-    browser.click("Set the offsets");
-    browser.see("3,002 messages left to read");
+    browser.see("nothing has been changed yet");
+    browser.click("Reset offsets");
+    browser.await("//dt[. = 'Lag']/../dd[. = '3,002']");
   }
 
   /** A program that listens for alerts gets one when that is tested. */
@@ -192,7 +194,7 @@ class ConsoleTest {
       browser.type("url", "http://127.0.0.1:" + program.getAddress().getPort() + "/alerts");
       browser.click("Add");
       browser.click("Test");
-      browser.see("It has arrived.");
+      browser.see("Test message delivered.");
       assertThat(received.join()).contains("This is a test of Barnabas");
     } finally {
       program.stop(0);
@@ -209,62 +211,67 @@ class ConsoleTest {
     browser.click(subject);
     browser.see("Compatibility: BACKWARD");
     browser.see("<b>bold</b>");
-    browser.click("Changes");
+    browser.click("Diff");
     browser.clickOn("//ins[contains(., '<b>bold</b>')]");
     browser.clickOn("//del[contains(., 'int')]");
-    browser.click("Check a schema");
+    browser.click("Add version");
     browser.type("schema", first.replace("'id'", "'cents'").replace('\'', '"'));
-    browser.click("Check");
+    browser.click("Check compatibility");
     browser.clickOn("//*[@role = 'alert']//li[contains(., 'cents')]");
     browser.click("odd_na-me.1");
     browser.click(subject);
     browser.see("Versions: 2");
   }
 
-  /** No page is wider than a phone. */
+  /** The menu has what this node has, and no page is wider than a phone. */
   private static void lookAround(Browser browser) throws IOException {
-    browser.resize(500, 800);
-    for (String page :
+    List<String> pages =
         List.of(
             "Overview",
+            "Alerts",
             "Topics",
             "Schemas",
             "SQL",
-            "Groups",
-            "Queues",
+            "Consumer groups",
+            "Share groups",
+            "Transactions",
             "Brokers",
             "Quorum",
-            "Reassignments",
-            "Transactions",
-            "Connectors",
-            "Alerts",
-            "Users",
-            "ACLs",
-            "Audit")) {
+            "Clusters",
+            "Quotas",
+            "Audit log");
+    assertThat(
+            browser.run(
+                "return [...document.querySelectorAll('.side nav a')].map(a => a.text).join()"))
+        .isEqualTo(String.join(",", pages));
+    browser.resize(390, 800);
+    for (String page : pages) {
+      browser.click("Menu");
       browser.click(page);
-      browser.see(page.equals("Overview") ? "Messages a second" : page);
+      browser.await(
+          "//main[not(.//*[@aria-busy])]//*[@class = 'head'][contains(., '%s')]".formatted(page));
       assertThat(browser.run("return document.documentElement.scrollWidth <= innerWidth"))
           .as(page)
           .isEqualTo("true");
     }
     browser.resize(1280, 860);
     browser.click("Brokers");
-    browser.click("Settings");
+    browser.click("Configuration");
     browser.see("console.port");
   }
 
   private static void deleteTopic(Browser browser) throws IOException {
     browser.click("Topics");
     browser.click("odd_na-me.1");
-    browser.click("Settings");
-    browser.click("Delete the topic…");
+    browser.click("Configuration");
+    browser.click("Delete topic…");
     browser.type("confirm", "odd_na-me.1");
     assertThat(browser.complaints()).isEmpty();
-    browser.clickOn("//dialog//button[normalize-space(.) = 'Delete the topic']");
+    browser.clickOn("//dialog//button[normalize-space(.) = 'Delete topic']");
     browser.see("_schemas");
     browser.search("odd");
-    browser.see("No topic is called that");
-    browser.click("Audit");
+    browser.see("No topics found");
+    browser.click("Audit log");
     browser.see("delete topic odd_na-me.1");
     // The topic's page may have asked for it once more when it was gone.
     assertThat(browser.complaints())
@@ -286,15 +293,15 @@ class ConsoleTest {
 
   private static void visitAsOtherCluster(Browser browser, String servers) throws IOException {
     browser.click("Clusters");
-    browser.click("Add a cluster");
+    browser.click("Add cluster");
     browser.type("name", "far");
     browser.type("servers", servers);
     browser.click("Connect");
     browser.click("far");
-    browser.see("Messages a second");
+    browser.see("Message rate");
     browser.click("Brokers");
-    browser.see("Leads");
+    browser.see("Leaders");
     assertThat(browser.run("return location.search")).isEqualTo("?cluster=far");
-    assertThat(browser.run("return document.body.innerText")).doesNotContain("heap in use");
+    assertThat(browser.run("return document.body.innerText")).doesNotContain("Heap");
   }
 }

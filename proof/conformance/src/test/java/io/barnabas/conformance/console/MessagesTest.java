@@ -263,10 +263,25 @@ class MessagesTest {
   void aNodeByItselfHasAQuorumOfOneAndNothingElseToShow() {
     assertThat(api.json("/api/quorum").findValuesAsText("role")).containsExactly("Leader");
     assertThat(api.get("/api/reassignments")).isEqualTo("[]");
+    assertThat(api.json("/api/features").propertyStream().filter(it -> !it.getValue().asBoolean()))
+        .map(Map.Entry::getKey)
+        .containsExactlyInAnyOrder("registry", "connect", "reassignments", "authorizer");
     assertThat(api.json("/api/connectors").get("url").asText()).isEmpty();
     assertThat(api.post("/api/connectors/a/restart", "")).contains("console.connect.url");
     assertThat(api.post("/api/topics", "{'name':'wrapped','replicas':65537}"))
         .contains("out of range");
+  }
+
+  @Test
+  void aMessageGoesToTheChosenPartitionOrNowhere() {
+    String messages = create("chosen", 3) + "/messages";
+    assertThat(api.post(messages, "{'partition':2,'key':'k'}")).contains("done");
+    assertThat(api.post(messages + "/2/0/resend", "{'partition':1}")).contains("done");
+    for (int none : List.of(3, -1)) {
+      assertThat(api.post(messages, "{'partition':%d}".formatted(none))).contains("and no " + none);
+    }
+    assertThat(api.json(messages).findValuesAsText("partition"))
+        .containsExactlyInAnyOrder("1", "2");
   }
 
   @Test

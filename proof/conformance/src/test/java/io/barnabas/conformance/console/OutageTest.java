@@ -69,11 +69,16 @@ class OutageTest {
     assertThat(doctor(cluster, 0))
         .contains("The active controller is node " + first, "No partition is offline");
     seeTrafficOfAnotherBroker(cluster);
-    browser.see("All is well");
+    browser.see("The cluster is healthy");
     browser.see("Brokers up: 3 · Active controller: node " + first);
     JsonNode brokers = cluster.await(survivor, "/api/brokers", it -> it.has("brokers"));
     assertThat(brokers.findValuesAsText("isController"))
         .isEqualTo(IntStream.rangeClosed(1, 3).mapToObj(id -> "" + (id == first)).toList());
+    assertThat(brokers.findValuesAsText("rack")).containsExactly("rack-1", "rack-2", "rack-3");
+    cluster.await(
+        survivor,
+        "/api/topics?sort=replicationFactor",
+        it -> it.findValuesAsText("replicationFactor").equals(List.of("1", "3", "3")));
     cluster.forgetPosted(); // a node that is slow to start is down for the others
     pictures(browser, "healthy");
   }
@@ -117,8 +122,20 @@ class OutageTest {
             "Alert BROKER_GONE", "Broker " + first + " is fenced", down, "Offline partitions: 1.");
     cluster.await(
         survivor, "/api/topics?search=lonely", it -> it.at("/rows/0/uncounted").asInt() == 1);
+    JsonNode dead =
+        cluster
+            .await(survivor, "/api/brokers", it -> it.findValuesAsText("address").contains(""))
+            .at("/brokers/" + (first - 1));
+    assertThat(dead.path("lastAddress").asText()).isEqualTo(cluster.servers(first));
+    // No page of this node has seen the broker alive.
+    cluster.await(second, "/api/brokers", it -> isDeadInRack(it.at("/brokers/" + (first - 1))));
     assertThat(cluster.posted()).noneMatch(text -> text.contains("quorum lost"));
     pictures(browser, "one-dead");
+  }
+
+  private boolean isDeadInRack(JsonNode broker) {
+    return broker.path("address").asText().isEmpty()
+        && broker.path("rack").asText().equals("rack-" + first);
   }
 
   /** Nobody is left to fence it, so the metadata goes on listing it as a leader. */
@@ -169,7 +186,7 @@ class OutageTest {
     if (System.getProperty("screenshots") != null) {
       for (String page : List.of("Alerts", "Brokers", "Topics", "Overview")) {
         browser.click(page);
-        browser.clickOn("//main[.//h1][not(.//*[@aria-busy])]//h1");
+        browser.await("//main[.//h1][not(.//*[@aria-busy])]//h1");
         picture(browser, state + "-" + page);
       }
     }

@@ -208,25 +208,31 @@ class QueuesTest {
       browser.patience(60_000);
       browser.open(api.url());
       browser.see("Share group invoices can't write its dead letters");
-      browser.click("Queues");
+      browser.click("Share groups");
       browser.see("The dead-letter topic dlq.invoices does not exist");
       createDeadLetterTopic("invoices");
       browser.see("Dead letters: 1");
       keep(browser, "queues.png");
 
       browser.clickOn("//section[.//h2 = 'invoices']//button");
-      browser.click("Send the dead letters again");
-      browser.see("Sent again: 1. Skipped: 0. Remaining: 0.");
+      browser.click("Resend dead letters");
+      browser.see("Resent: 1. Skipped: 0. Remaining: 0.");
       assertThat(handle(member, 1, _ -> ACCEPT))
           .map(QueuesTest::inWords)
           .containsExactly("key bad {trace=bad}");
 
+      browser.click("invoices");
+      browser.click("Consumers");
+      browser.await("//tr[td = 'invoices'][td = 'share']");
+      browser.click("Share groups");
+
       browser.click("中文");
       browser.see("死信：0");
-      browser.resize(400, 900);
+      browser.resize(390, 900);
       keep(browser, "queues-narrow.png");
       assertThat(browser.run("return document.documentElement.scrollWidth <= innerWidth"))
           .isEqualTo("true");
+      browser.click("菜单");
       browser.click("告警");
       browser.see("共享组 invoices 有新的死信：1 条。");
       assertThat(browser.complaints()).isEmpty();

@@ -20,6 +20,7 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.acl.AclPermissionType;
 import org.apache.kafka.common.config.ConfigResource;
+import org.apache.kafka.common.quota.ClientQuotaFilter;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -56,6 +57,69 @@ class RolesTest extends SecuredConsole {
         .doesNotContain("\"principal\":\"Role:");
     assertThat(admin.does("GET /api/acls?format=csv").body())
         .contains("\"User:listed\",\"ALLOW\",\"DESCRIBE\",\"TOPIC\",\"LITERAL\",\"*\",\"*\"");
+  }
+
+  @Test
+  void anAclIsCreatedAndDeletedAlone() {
+    Visitor guest = newUser("al", "GUEST");
+    String acl =
+        "{'principal':'User:al','permission':'ALLOW','operations':[%s],'resourceType':'TOPIC',"
+            + "'patternType':'PREFIXED','resourceName':'shop.','host':'*'}";
+    String read = "GET /api/topics/shop.orders/messages";
+    admin.does("POST /api/acls " + acl.formatted("'READ','WRITE'"));
+    Eventually.holds(() -> guest.asks(read).statusCode() == 200, () -> guest.asks(read).body());
+
+    String ofRead = acl.formatted("'READ'");
+    assertThat(
+            List.of(
+                acl.formatted(""),
+                acl.formatted("null"),
+                acl.formatted("'ANY'"),
+                ofRead.replace("'User:al'", "null"),
+                ofRead.replace("'shop.'", "''"),
+                ofRead.replace("PREFIXED", "MATCH")))
+        .extracting(body -> admin.asks("POST /api/acls/delete " + body).statusCode())
+        .containsOnly(400);
+    assertThat(admin.asks("POST /api/acls " + ofRead.replace("User:", "")).statusCode())
+        .isEqualTo(422);
+
+    admin.does("POST /api/acls/delete " + ofRead);
+    Eventually.holds(() -> guest.asks(read).statusCode() == 403, () -> guest.asks(read).body());
+    guest.does("POST /api/topics/shop.orders/messages {}");
+    assertThat(admin.does("GET /api/audit").body())
+        .contains(
+            "create ACL ALLOW User:al [READ, WRITE] on TOPIC PREFIXED shop. from *",
+            "delete ACL ALLOW User:al [READ] on");
+  }
+
+  @Test
+  void quotasAreSetAndRemovedByThoseWhoMayAlterConfigs() throws Exception {
+    Visitor guest = newUser("quincy", "GUEST");
+    String set = "POST /api/quotas {'entity':{'user':'ann','client-id':null},'values':{%s}}";
+    assertThat(guest.does("GET /api/features").body())
+        .contains("\"quotas\":false", "\"authorizer\":true", "\"connect\":true");
+    assertThat(guest.asks(set).body()).contains("ALTER_CONFIGS CLUSTER");
+    admin.does(
+        "POST /api/acls {'principal':'User:quincy','permission':'ALLOW','operations':['ALTER_CONFIGS'],"
+            + "'resourceType':'CLUSTER','patternType':'LITERAL','resourceName':'kafka-cluster','host':'*'}");
+    Eventually.holds(() -> guest.asks("GET /api/quotas").statusCode() == 200, () -> "refused");
+
+    guest.does(set.formatted("'producer_byte_rate':1048576,'request_percentage':12.5"));
+    guest.does(set.formatted("'producer_byte_rate':null"));
+    assertThat(guest.asks(set.formatted("'consumer_byte_rate':-1")).body())
+        .contains("greater than 0");
+    assertThat(guest.asks(set.formatted("'speed':1")).statusCode()).isEqualTo(422);
+    assertThat(guest.asks("POST /api/quotas {}").statusCode()).isEqualTo(400);
+    String shown = "{\"client-id\":null,\"user\":\"ann\"},\"values\":{\"request_percentage\":12.5}";
+    Eventually.holds(
+        () -> guest.does("GET /api/quotas?search=ANN").body().contains(shown),
+        () -> guest.does("GET /api/quotas").body());
+    try (Admin client = client("admin", adminsPassword())) {
+      assertThat(client.describeClientQuotas(ClientQuotaFilter.all()).entities().get().values())
+          .containsExactly(Map.of("request_percentage", 12.5));
+    }
+    assertThat(admin.does("GET /api/audit").body())
+        .contains("set producer_byte_rate of client-id <default>, user ann");
   }
 
   @Test
@@ -125,6 +189,13 @@ class RolesTest extends SecuredConsole {
     GET /api/brokers/1/settings
     POST /api/brokers/1/settings {'values':{'log.retention.ms':'1'}}
     GET /api/acls
+    POST /api/acls
+    POST /api/acls/delete
+    GET /api/quotas
+    POST /api/quotas
+    POST /api/subjects/wages-value/versions {'type':'AVRO','schema':'x'}
+    GET /api/connectors/a/config
+    POST /api/connectors/a/config
     POST /api/reassignments/wages/0 {'replicas':[1]}
     DELETE /api/reassignments/wages/0
     GET /api/connectors
@@ -274,7 +345,7 @@ class RolesTest extends SecuredConsole {
       browser.type("password", adminsPassword());
       browser.click("Log in");
       browser.click("Users");
-      browser.click("Add a user");
+      browser.click("Add user");
       browser.type("name", "frieda");
       browser.type("password", PASSWORD);
       browser.click("Save");
@@ -287,20 +358,20 @@ class RolesTest extends SecuredConsole {
       browser.clickOn("//input[@name = 'TOPIC READ']");
       Files.write(Path.of("target", "role.png"), browser.screenshot());
       browser.click("Save");
-      browser.see("describe, describe configs, read");
+      browser.see("DESCRIBE, DESCRIBE_CONFIGS, READ");
       Files.write(Path.of("target", "users.png"), browser.screenshot());
       frieda.does("GET /api/topics/shop.orders/messages");
 
       Visitor developer = newUser("dana", "DEVELOPER");
-      browser.see("denied: create, write");
+      browser.see("denied: CREATE, WRITE");
       browser.clickOn("//button[@name = 'DEVELOPER']");
-      browser.click("Add a rule");
+      browser.click("Add rule");
       browser.clickOn("(//input[@name = 'TOPIC denies'])[last()]");
       browser.clickOn("(//input[@name = 'TOPIC READ'])[last()]");
       Files.write(Path.of("target", "denial.png"), browser.screenshot());
       browser.click("Save");
-      browser.see("denied: read");
-      browser.see("denied: create, write");
+      browser.see("denied: READ");
+      browser.see("denied: CREATE, WRITE");
       developer.isRefused("GET /api/topics/shop.orders/messages");
       assertThat(browser.complaints()).isEmpty();
     }

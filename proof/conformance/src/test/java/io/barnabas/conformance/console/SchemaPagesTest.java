@@ -290,6 +290,21 @@ class SchemaPagesTest {
     }
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"own", "outside"})
+  void aSchemaIsRegisteredOrRefusedWithTheReason(String name) {
+    ConsoleApi api = console(name);
+    String subject = "/api/subjects/new-" + name;
+    String body = "{'type':'AVRO','schema':'\\'%s\\''}";
+    assertThat(api.post(subject + "/check", body.formatted("int"))).contains("\"reasons\":[]");
+    assertThat(api.post(subject + "/versions", body.formatted("int")))
+        .isEqualTo("{\"id\":%d}", registry.register("new-" + name, "AVRO", "'int'"));
+    assertThat(api.post(subject + "/versions", body.formatted("string"))).contains("incompatible");
+    assertThat(api.post(subject + "/versions", body.formatted("nonsense"))).contains("nonsense");
+    assertThat(api.json(subject).path("total").asInt()).isEqualTo(1);
+    assertThat(api.get("/api/audit")).containsOnlyOnce("register a schema in subject new-" + name);
+  }
+
   @Test
   void withoutARegistryAllIsAsBefore() {
     ConsoleApi api = console("none");

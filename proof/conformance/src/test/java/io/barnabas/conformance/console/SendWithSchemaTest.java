@@ -133,13 +133,14 @@ class SendWithSchemaTest {
     registry.register("typed-value", "AVRO", "'int'");
     try (Browser browser = Browser.start()) {
       browser.open(api.url() + "/topics/typed");
-      browser.click("Send a message…");
+      browser.click("Produce message…");
+      browser.see("serialized with the latest schema of typed-value");
       browser.type("value", "x");
-      browser.click("Send");
+      browser.click("Produce");
       browser.see("does not fit the schema");
       browser.clickOn("//input[@name='plain']");
-      browser.click("Send");
-      browser.see("Sent.");
+      browser.click("Produce");
+      browser.see("Message produced.");
     }
     assertThat(hexAt(messages + "/0/0/value")).isEqualTo("78");
   }

@@ -71,6 +71,7 @@ final class WatchedCluster implements AutoCloseable {
               .forGroups()
               .withLogFiles()
               .with("node.id", "" + id)
+              .with("broker.rack", "rack-" + id)
               .with("console.port", "" + (consolePorts + id - 1))
               .with("console.alert.channels", "webhook=" + webhookUrl());
       settings.put(

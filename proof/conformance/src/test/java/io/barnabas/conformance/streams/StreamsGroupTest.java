@@ -2,14 +2,17 @@ package io.barnabas.conformance.streams;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.barnabas.conformance.broker.BrokerProcess;
 import io.barnabas.conformance.broker.BrokerSettings;
 import io.barnabas.conformance.broker.Folders;
 import io.barnabas.conformance.broker.KafkaServer;
+import io.barnabas.conformance.console.ConsoleApi;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.regex.Pattern;
 import org.apache.kafka.clients.admin.StreamsGroupDescription;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -31,13 +34,24 @@ class StreamsGroupTest {
   @Test
   @Timeout(300)
   void anApplicationGetsItsInternalTopicsAndCounts() throws Exception {
-    try (BrokerProcess process = BrokerProcess.start(settings());
+    try (BrokerProcess process = BrokerProcess.start(settings().with("console.port", "0"));
         WordCounting words = new WordCounting(process.broker().bootstrapServers(), folder, 1)) {
       words.start("a", "group.instance.id=a");
       words.write();
       words.awaitAllCounted();
       assertThat(words.awaitStable(1).members()).allMatch(it -> it.instanceId().isPresent());
+      assertIsInTheConsole(process);
     }
+  }
+
+  private static void assertIsInTheConsole(BrokerProcess process) throws IOException {
+    String url = process.awaitOutput(Pattern.compile("See (http://localhost:\\d+) ")).group(1);
+    JsonNode group = new ConsoleApi(url).json("/api/groups").path(0);
+    assertThat(group.path("protocol").asText()).isEqualTo("streams");
+    assertThat(group.findValuesAsText("topic"))
+        .contains("sentences")
+        .anyMatch(it -> it.endsWith("-repartition"));
+    assertThat(group.findValuesAsText("member")).containsOnly(group.at("/members/0/id").asText());
   }
 
   @Test

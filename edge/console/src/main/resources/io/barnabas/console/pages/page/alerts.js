@@ -1,10 +1,10 @@
 import { useState } from '../lib/hooks.js';
 import { send, session, useData } from '../api.js';
-import { ago, number } from '../format.js';
+import { ago, number, time } from '../format.js';
 import { language, t } from '../text.js';
-import { Field, Head, html, Loaded, tell } from '../ui.js';
+import { Field, Head, html, Loaded, tell, Tip } from '../ui.js';
 
-const kinds = { WEBHOOK: 'Webhook', EMAIL: 'E-mail', SLACK: 'Slack', DINGTALK: 'DingTalk', WECHAT: 'WeChat' };
+const kinds = { WEBHOOK: 'Webhook', EMAIL: t('Email'), SLACK: 'Slack', DINGTALK: t('DingTalk'), WECHAT: t('WeChat') };
 const dayMs = 86400000;
 
 const places = {
@@ -28,9 +28,6 @@ export const placeOf = ({ kind, about }) => (kind === 'GROUP_BEHIND' ? `/groups/
 /** @param {{text: string, chineseText: string}} alert */
 export const textOf = (alert) => (language === 'zh' ? alert.chineseText : alert.text);
 
-/** @param {number} ms */
-const timeOf = (ms) => new Date(ms).toLocaleString(language);
-
 const mailUrl = ({ to, server, user, password }) => {
   const login = user ? `${encodeURIComponent(user)}:${encodeURIComponent(password)}@` : '';
   return `smtp://${login}${server}/?to=${encodeURIComponent(to)}`;
@@ -43,8 +40,8 @@ const MailFields = ({ mail, onChange }) => {
   return html`
     <div class="fields">
       ${field('to', t('To'), { placeholder: 'ops@example.org' })}
-      ${field('server', t('Mail server'), { placeholder: 'smtp.example.org:587' })}
-      ${field('user', t('Name'), { autocomplete: 'off' })}
+      ${field('server', t('SMTP server'), { placeholder: 'smtp.example.org:587' })}
+      ${field('user', t('Username'), { autocomplete: 'off' })}
       ${field('password', t('Password'), { type: 'password', autocomplete: 'new-password' })}
     </div>`;
 };
@@ -78,7 +75,7 @@ const AddChannel = ({ onDone }) => {
   return html`
     <form class="stack" onSubmit=${add}>
       <div class="row">
-        <select aria-label=${t('Kind')} value=${kind} onChange=${(event) => setKind(event.target.value)}>
+        <select aria-label=${t('Type')} value=${kind} onChange=${(event) => setKind(event.target.value)}>
           ${Object.entries(kinds).map(([id, name]) => html`<option value=${id}>${name}</option>`)}</select>
         ${!isMail && html`<input class="grow" name="url" type="url" placeholder="https://…" aria-label=${t('Address')} value=${url} onInput=${(event) => setUrl(event.target.value)} />`}
         ${isMail && html`<span class="grow"></span>`}
@@ -103,7 +100,7 @@ const silence = (act, about, ms) => act('POST', '/api/alerts/silence', { about, 
 const Alert = ({ alert, act }) => html`
   <div class="notice ${alert.isCritical ? 'bad' : ''}">
     <span class="dot ${alert.isCritical ? 'bad' : 'warn'}"></span>
-    <div class="grow"><a href=${placeOf(alert)}><b>${textOf(alert)}</b></a> <span class="soft">${t('Noticed {ago}.', { ago: ago(alert.sinceMs) })}</span></div>
+    <div class="grow"><a href=${placeOf(alert)}><b>${textOf(alert)}</b></a> <span class="soft">${t('Started {ago}.', { ago: ago(alert.sinceMs) })}</span></div>
     ${alert.isSilent
       ? html`<span class="tag">${t('silenced')}</span>`
       : session.value.isAdministrator && html`<button class="button quiet" onClick=${() => silence(act, alert.name, dayMs)}>${t('Silence for a day')}</button>`}
@@ -112,10 +109,10 @@ const Alert = ({ alert, act }) => html`
 /** @param {{channel: {id: number, kind: string, url: string}, delivery: {waiting: number, failure: string}, act: Act}} row */
 const Channel = ({ channel, delivery, act }) => html`
   <tr><td>${kinds[channel.kind]}</td>
-    <td><div class="mono address">${channel.url}</div>
+    <td><div class="mono name">${channel.url}</div>
       ${delivery.failure && html`<div class="small">${delivery.waiting > 0 && html`<span class="tag bad">${t('{n} queued, retrying', { n: number(delivery.waiting) })}</span>`} ${delivery.failure}</div>`}</td>
     <td class="num">
-      <button class="button quiet" onClick=${() => act('POST', `/api/alerts/channels/${channel.id}/test`, {}, t('It has arrived.'))}>${t('Test')}</button>
+      <button class="button quiet" onClick=${() => act('POST', `/api/alerts/channels/${channel.id}/test`, {}, t('Test message delivered.'))}>${t('Test')}</button>
       ${channel.id < 0
         ? html`<span class="tag">console.alert.channels</span>`
         : html`<button class="button quiet danger" onClick=${() => act('DELETE', `/api/alerts/channels/${channel.id}`, {}, t('Removed.'))}>${t('Remove')}</button>`}</td></tr>`;
@@ -128,16 +125,16 @@ const Thresholds = ({ thresholds, act }) => {
     act('POST', '/api/alerts/thresholds', { group, maxLag: Number(maxLag), maxLagSeconds: Number(maxLagSeconds) }, t('Threshold set.'));
   };
   return html`
-    <section class="card"><header><h2>${t('Lag thresholds')}</h2></header><div class="body stack">
-      <p class="soft">${t('A group without a threshold alerts when its lag has grown for a minute. A * at the end matches any rest.')}</p>
+    <section class="card"><header><h2><${Tip} text=${t('A consumer group without a threshold alerts when its lag has grown for a minute. A * at the end matches any suffix. Share groups are not checked for lag.')}>
+      ${t('Lag thresholds')}<//></h2></header><div class="body stack">
       ${thresholds.length > 0 && html`<div class="scroll"><table><tbody>${thresholds.map(({ group, maxLag, maxLagSeconds }) => html`
-        <tr key=${group}><td class="mono">${group}</td>
-          <td class="num">${maxLag ? t('{n} messages', { n: number(maxLag) }) : '–'}</td><td class="num">${maxLagSeconds ? `${number(maxLagSeconds)} s` : '–'}</td>
+        <tr key=${group}><td class="mono"><span class="name">${group}</span></td>
+          <td class="num">${maxLag ? t('{n} messages', { n: number(maxLag) }) : '–'}</td><td class="num">${maxLagSeconds ? `${number(maxLagSeconds)} ${t('s')}` : '–'}</td>
           <td class="num"><button class="button quiet danger" onClick=${() => act('DELETE', `/api/alerts/thresholds/${encodeURIComponent(group)}`, {}, t('Removed.'))}>${t('Remove')}</button></td></tr>`)}</tbody></table></div>`}
       <form class="row" onSubmit=${save}>
         <input class="grow" name="group" required placeholder=${t('Consumer group')} aria-label=${t('Consumer group')} />
-        <input name="maxLag" type="number" min="0" placeholder=${t('Max lag, messages')} aria-label=${t('Max lag, messages')} />
-        <input name="maxLagSeconds" type="number" min="0" placeholder=${t('Max lag, seconds')} aria-label=${t('Max lag, seconds')} />
+        <input name="maxLag" type="number" min="0" placeholder=${t('Max lag (messages)')} aria-label=${t('Max lag (messages)')} />
+        <input name="maxLagSeconds" type="number" min="0" placeholder=${t('Max lag (seconds)')} aria-label=${t('Max lag (seconds)')} />
         <button class="button">${t('Set threshold')}</button>
       </form>
     </div></section>`;
@@ -149,16 +146,16 @@ const Silences = ({ silences, act }) => html`
     <button class="button quiet" onClick=${() => silence(act, '*', dayMs / 24)}>${t('Silence all for an hour')}</button></header>
     ${silences.length
       ? html`<div class="scroll"><table><tbody>${silences.map(({ about, untilMs }) => html`
-          <tr key=${about}><td class="mono">${about}</td><td>${t('until {time}', { time: timeOf(untilMs) })}</td>
+          <tr key=${about}><td class="mono"><span class="name">${about}</span></td><td>${t('until {time}', { time: time(untilMs) })}</td>
             <td class="num"><button class="button quiet" onClick=${() => act('POST', '/api/alerts/silence', { about, untilMs: 0 }, t('Removed.'))}>${t('End silence')}</button></td></tr>`)}</tbody></table></div>`
-      : html`<div class="body soft">${t('Nothing is silenced on this node.')}</div>`}
+      : html`<div class="body soft">${t('No silences on this node.')}</div>`}
   </section>`;
 
 /** @param {{notices: {atMs: number, isResolved: boolean, isSilent: boolean, text: string, chineseText: string}[]}} card */
 const Recent = ({ notices }) => html`
   <section class="card"><header><h2>${t('Recent alerts')}</h2></header><div class="scroll"><table><tbody>${notices.map((notice) => html`
-    <tr><td class="soft">${timeOf(notice.atMs)}</td>
-      <td><span class="dot ${notice.isResolved ? 'good' : 'bad'}"></span> ${textOf(notice)} ${notice.isSilent && html`<span class="tag">${t('silenced')}</span>`}</td></tr>`)}</tbody></table></div></section>`;
+    <tr><td class="soft nowrap">${time(notice.atMs)}</td>
+      <td class="text"><span class="dot ${notice.isResolved ? 'good' : 'bad'}"></span> ${textOf(notice)} ${notice.isSilent && html`<span class="tag">${t('silenced')}</span>`}</td></tr>`)}</tbody></table></div></section>`;
 
 export const Alerts = () => {
   const state = useData('/api/alerts', 5000);
@@ -172,15 +169,15 @@ export const Alerts = () => {
     }
   };
   return html`
-    <${Head} title=${t('Alerts')} note=${t('Quorum, brokers, partitions, disks and consumer lag are checked whether this page is open or not.')} />
+    <${Head} title=${t('Alerts')} tip=${t('Quorum, brokers, partitions, disks and consumer lag are checked whether this page is open or not.')} />
     <${Loaded} of=${state}>${({ alerts, channels, deliveries, silences, thresholds, recent, isCurrent }) => html`
       <div class="stack">
         ${alerts.map((alert) => html`<${Alert} key=${alert.name} alert=${alert} act=${act} />`)}
         ${!isCurrent && html`<div class="notice"><span class="dot warn"></span><div>${t('The health of the cluster could not be checked.')}</div></div>`}
-        ${isCurrent && !state.stale && !alerts.length && html`<div class="notice plain"><span class="dot good"></span><div>${t('There is no alert.')}</div></div>`}
+        ${isCurrent && !state.stale && !alerts.length && html`<div class="notice plain"><span class="dot good"></span><div>${t('No active alerts.')}</div></div>`}
         ${session.value.isAdministrator && html`
-          <section class="card"><header><h2>${t('Alert channels')}</h2></header><div class="body stack">
-            <p class="soft">${t('Each node posts its own alerts. So that any survivor can, set console.alert.channels on every node, or give them one history database.')}</p>
+          <section class="card"><header><h2><${Tip} text=${t('Each node posts its own alerts. So that any survivor can, set console.alert.channels on every node, or give them one history database.')}>
+            ${t('Alert channels')}<//></h2></header><div class="body stack">
             ${channels.length > 0 && html`<div class="scroll"><table><tbody>${channels.map((channel, index) => html`
               <${Channel} key=${channel.id} channel=${channel} delivery=${deliveries[index]} act=${act} />`)}</tbody></table></div>`}
             <${AddChannel} onDone=${state.reload} />

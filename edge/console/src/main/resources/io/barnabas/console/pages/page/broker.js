@@ -2,7 +2,7 @@
 import { useState } from '../lib/hooks.js';
 import { send, useData } from '../api.js';
 import { t } from '../text.js';
-import { Dialog, Field, Head, html, Loaded, Search, tell } from '../ui.js';
+import { Dialog, dotted, Field, Head, html, Loaded, Search, tell, Tip } from '../ui.js';
 import { Check } from './send.js';
 
 /** @typedef {{ name: string, value: string | null, source: string, isSecret: boolean, isReadOnly: boolean, meaning: string }} Setting */
@@ -25,7 +25,7 @@ const SettingDialog = ({ path, setting, onClose, onDone }) => {
       values: { [setting.name]: isRemoved ? null : value },
       isClusterWide: isRemoved ? setting.source === 'DYNAMIC_DEFAULT_BROKER_CONFIG' : isClusterWide,
     });
-    tell(t('{name} is changed.', { name: setting.name }));
+    tell(t('{name} updated.', { name: setting.name }));
     onDone();
   };
   return html`
@@ -34,18 +34,18 @@ const SettingDialog = ({ path, setting, onClose, onDone }) => {
       ${!isRemoved && html`
         <${Field} name=${t('Value')}><input name="value" data-first autocomplete="off" type=${setting.isSecret ? 'password' : 'text'} value=${value}
           onInput=${(/** @type {{ target: HTMLInputElement }} */ event) => setValue(event.target.value)} /><//>
-        <${Check} name="clusterWide" checked=${isClusterWide} onChange=${setClusterWide}>${t('As the default of all brokers')}<//>`}
-      ${setting.source.startsWith('DYNAMIC') && html`<${Check} name="remove" checked=${isRemoved} onChange=${setRemoved}>${t('Remove the dynamic setting')}<//>`}
+        <${Check} name="clusterWide" checked=${isClusterWide} onChange=${setClusterWide}>${t('Cluster-wide default')}<//>`}
+      ${setting.source.startsWith('DYNAMIC') && html`<${Check} name="remove" checked=${isRemoved} onChange=${setRemoved}>${t('Delete the dynamic config')}<//>`}
     <//>`;
 };
 
 /** @param {{ setting: Setting, onChange: () => void }} props */
 const Row = ({ setting, onChange }) => html`
   <tr>
-    <td class="address"><span class="mono">${setting.name}</span><div class="small soft">${setting.meaning}</div></td>
-    <td class="mono address setting">${setting.isSecret ? html`<span class="tag">${t('hidden')}</span>` : (setting.value ?? '–')}</td>
-    <td><span class="tag ${setting.source === 'DEFAULT_CONFIG' ? '' : 'accent'}">${sources[setting.source] ?? setting.source}</span></td>
-    <td class="num">${!setting.isReadOnly && html`<button class="button quiet" aria-label=${`${t('Change')} ${setting.name}`} onClick=${onChange}>${t('Change')}</button>`}</td>
+    <td class="mono"><${Tip} text=${setting.meaning}>${dotted(setting.name)}<//></td>
+    <td class="mono setting">${setting.isSecret ? html`<span class="tag">${t('hidden')}</span>` : dotted(setting.value ?? '–')}</td>
+    <td class="wide-only"><span class="tag ${setting.source === 'DEFAULT_CONFIG' ? '' : 'accent'}">${sources[setting.source] ?? setting.source}</span></td>
+    <td class="num">${!setting.isReadOnly && html`<button class="button quiet" aria-label=${`${t('Edit')} ${setting.name}`} onClick=${onChange}>${t('Edit')}</button>`}</td>
   </tr>`;
 
 /** @param {Setting} setting */
@@ -61,12 +61,12 @@ export const BrokerSettings = ({ parts: [id] }) => {
   const reload = () => setTimeout(settings.reload, 500);
   return html`
     <${Head} title=${t('Broker {id}', { id })} above=${html`<a class="crumb" href="/brokers">${t('Brokers')}</a>`}
-      note=${t('Settings without a button are read-only: change them in the file, and restart the broker.')} />
+      tip=${t('A config without an Edit button is read-only: change it in the properties file, and restart the broker.')} />
     <div class="stack">
       <div class="row"><${Search} value=${search} label=${t('Search')} onInput=${setSearch} /></div>
       <${Loaded} of=${settings}>${(/** @type {Setting[]} */ all) => html`
         <div class="card scroll"><table>
-          <thead><tr><th>${t('Setting')}</th><th>${t('Value')}</th><th>${t('From')}</th><th></th></tr></thead>
+          <thead><tr><th>${t('Name')}</th><th>${t('Value')}</th><th class="wide-only">${t('Source')}</th><th></th></tr></thead>
           <tbody>${all.filter((setting) => setting.name.includes(search.trim().toLowerCase())).sort((a, b) => rank(a) - rank(b))
             .map((setting) => html`<${Row} key=${setting.name} setting=${setting} onChange=${() => setChosen(setting)} />`)}</tbody>
         </table></div>`}<//>

@@ -1,35 +1,48 @@
 import { useData } from '../api.js';
-import { ago, bytes, number } from '../format.js';
+import { bytes, duration, number } from '../format.js';
 import { t } from '../text.js';
-import { Head, html, Loaded } from '../ui.js';
+import { Head, html, Loaded, Tip } from '../ui.js';
 
 const ms = (value) => (value < 10 ? value.toFixed(1) : number(value));
 
-const Directory = ({ directory }) => {
+const Directory = ({ id, directory }) => {
   const used = directory.totalBytes > 0 ? 1 - directory.usableBytes / directory.totalBytes : 0;
   return html`
     <div>
-      <div class="row spread"><span class="mono">${directory.path}</span>
+      <div class="row spread"><span>${t('Broker {id}', { id })} <code class="wrap">${directory.path}</code></span>
         ${directory.isWorking
-          ? html`<span class="soft small">${t('{logs} of messages, {free} free', { logs: bytes(directory.logBytes), free: bytes(directory.usableBytes) })}</span>`
-          : html`<span class="tag bad">${t('failed')}</span>`}</div>
+          ? html`<span class="soft small">${t('Size {logs}, {free} free', { logs: bytes(directory.logBytes), free: bytes(directory.usableBytes) })}</span>`
+          : html`<span class="tag bad">${t('Offline')}</span>`}</div>
       <span class="bar wide"><i class=${used > 0.9 ? 'bad' : used > 0.8 ? 'warn' : ''} style=${{ width: `${used * 100}%` }}></i></span>
     </div>`;
 };
 
-const Broker = ({ broker, process }) => html`
-  <section class="card">
-    <header><h2>${t('Broker {id}', { id: broker.id })} <span class="soft">${broker.address}</span></h2>
-      <span class="row">${!broker.address && html`<span class="tag bad">${t('gone')}</span>`}${broker.isController && html`<span class="tag accent">${t('controller')}</span>`}
-        ${broker.lags > 0 && html`<span class="tag warn">${t('{n} replicas lag', { n: broker.lags })}</span>`}
-        ${broker.address && html`<a class="button quiet" href="/brokers/${broker.id}">${t('Settings')}</a>`}</span></header>
-    <div class="body stack">
-      <p class="soft">${t('Leads {leads} partitions and keeps {replicas}.', { leads: number(broker.leads), replicas: number(broker.replicas) })}
-        ${process && html` ${t('Started {ago}, with {heap} of {max} heap in use.', { ago: ago(process.startedMs), heap: bytes(process.heapBytes), max: bytes(process.maxHeapBytes) })}`}</p>
-      ${process && html`<p class="soft">Barnabas ${process.version}</p>`}
-      ${broker.directories.map((directory) => html`<${Directory} directory=${directory} />`)}
-    </div>
-  </section>`;
+const Broker = ({ broker }) => html`
+  <tr>
+    <td class="nowrap">${broker.address ? html`<a class="name" href="/brokers/${broker.id}">${broker.id}</a>` : broker.id}
+      ${broker.isController && html` <span class="tag accent">${t('Controller')}</span>`}</td>
+    <td class="nowrap"><span class="dot ${broker.address ? 'good' : 'bad'}"></span> ${broker.address ? t('Online') : t('Offline')}</td>
+    <td class="mono"><span class="name">${broker.lastAddress || t('unknown')}</span></td>
+    <td class="nowrap">${broker.rack ?? '–'}</td>
+    <td class="num">${number(broker.leads)}</td><td class="num">${number(broker.replicas)}</td>
+    <td class="num">${broker.lags > 0 ? html`<span class="tag warn">${number(broker.lags)}</span>` : 0}</td>
+    <td class="num">${broker.address && html`<a class="button quiet" href="/brokers/${broker.id}">${t('Configuration')}</a>`}</td>
+  </tr>`;
+
+const Process = ({ id, process }) => html`
+  <dl class="card figures">
+    <div><dt>${t('This broker')}</dt><dd>${id}</dd></div>
+    <div><dt>${t('Uptime')}</dt><dd>${duration(Date.now() - process.startedMs)}</dd></div>
+    <div><dt>${t('Heap')}</dt><dd>${bytes(process.heapBytes)}<small> / ${bytes(process.maxHeapBytes)}</small></dd></div>
+    <div><dt>${t('Version')}</dt><dd class="plain">Barnabas ${process.version}</dd></div>
+  </dl>`;
+
+const Requests = ({ requests }) => html`
+  <section class="card scroll"><header><h2><${Tip} text=${t('On this broker, in the last minutes. A fetch includes its wait for data.')}>${t('Request latency (ms)')}<//></h2></header><table>
+    <thead><tr><th>API</th><th class="num"><${Tip} text=${t('Since the broker started.')}>${t('Count')}<//></th><th class="num">p50</th><th class="num">p99</th><th class="num">${t('Max')}</th></tr></thead>
+    <tbody>${requests.map((api) => html`
+      <tr><td class="mono">${api.name}</td><td class="num">${number(api.count)}</td><td class="num">${ms(api.medianMs)}</td><td class="num">${ms(api.p99Ms)}</td><td class="num">${ms(api.maxMs)}</td></tr>`)}</tbody>
+  </table></section>`;
 
 export const Brokers = () => {
   const brokers = useData('/api/brokers', 5000);
@@ -37,11 +50,13 @@ export const Brokers = () => {
     <${Head} title=${t('Brokers')} />
     <${Loaded} of=${brokers}>${(data) => html`
       <div class="stack">
-        ${data.brokers.map((broker) => html`<${Broker} key=${broker.id} broker=${broker} process=${broker.id === data.self ? data.process : null} />`)}
-        ${data.process && html`<section class="card scroll"><header><h2>${t('Requests')} <span class="soft">${t('times of the last minutes, in milliseconds')}</span></h2></header><table>
-          <thead><tr><th>${t('Request')}</th><th class="num">${t('Since the start')}</th><th class="num">${t('Half took less than')}</th><th class="num">${t('99 % took less than')}</th><th class="num">${t('Slowest')}</th></tr></thead>
-          <tbody>${data.requests.map((api) => html`
-            <tr><td class="mono">${api.name}</td><td class="num">${number(api.count)}</td><td class="num">${ms(api.medianMs)}</td><td class="num">${ms(api.p99Ms)}</td><td class="num">${ms(api.maxMs)}</td></tr>`)}</tbody>
-        </table></section>`}
+        <div class="card scroll"><table>
+          <thead><tr><th>${t('Broker')}</th><th>${t('State')}</th><th>${t('Address')}</th><th>${t('Rack')}</th><th class="num">${t('Leaders')}</th><th class="num">${t('Replicas')}</th>
+            <th class="num"><${Tip} text=${t('Replicas on this broker that are not in the ISR.')}>${t('Out of sync')}<//></th><th></th></tr></thead>
+          <tbody>${data.brokers.map((broker) => html`<${Broker} key=${broker.id} broker=${broker} />`)}</tbody>
+        </table></div>
+        <section class="card"><header><h2>${t('Log directories')}</h2></header><div class="body stack">
+          ${data.brokers.flatMap(({ id, directories }) => directories.map((directory) => html`<${Directory} id=${id} directory=${directory} />`))}</div></section>
+        ${data.process && html`<${Process} id=${data.self} process=${data.process} /><${Requests} requests=${data.requests} />`}
       </div>`}<//>`;
 };

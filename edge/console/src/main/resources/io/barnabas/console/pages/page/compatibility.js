@@ -1,9 +1,9 @@
-// Asks the registry whether a subject would take a schema, and shows why not. Nothing is registered.
+// The form for a new schema: checks whether a subject would take it, and registers it.
 import { useEffect, useRef, useState } from '../lib/hooks.js';
 import { get, send } from '../api.js';
 import { laidOut } from '../payload.js';
 import { t } from '../text.js';
-import { Field, html } from '../ui.js';
+import { Field, html, tell } from '../ui.js';
 
 /**
  * @typedef {{ name: string, subject: string, version: number }} Reference
@@ -53,9 +53,14 @@ const Result = ({ verdict: { compatibility: level, reasons = [], error } }) => {
     : html`<div class="notice plain" role="status"><span class="dot good"></span><b>${t('The schema is compatible under {level}.', { level })}</b></div>`;
 };
 
-/** @param {{ subject: string, versions: { version: number, type: string, references: Reference[] }[] }} props */
-export const Check = ({ subject, versions }) => {
-  const [draft, setDraft] = useState({ type: versions[0].type, schema: '', references: listed(versions[0].references) });
+/**
+ * Without a subject, the form asks for one.
+ * @param {{ subject?: string, versions?: { version: number, type: string, references: Reference[] }[], onRegistered: (subject: string) => void }} props
+ */
+export const NewSchema = ({ subject: given, versions = [], onRegistered }) => {
+  const [draft, setDraft] = useState({ subject: given ?? '', type: versions[0]?.type ?? 'AVRO', schema: '', references: listed(versions[0]?.references ?? []) });
+  const subject = given ?? draft.subject.trim();
+  const [isBusy, setBusy] = useState(false);
   const [verdict, setVerdict] = useState(null);
   // A verdict that comes after an edit is about another schema.
   const edits = useRef(0);
@@ -77,31 +82,43 @@ export const Check = ({ subject, versions }) => {
     get(versionPath(subject, target.value)).then(({ text }) => edit({ type: text.type, schema: readable(text), references: listed(text.references) }), fail);
   /** @param {Input} event */
   const open = ({ target }) => target.files?.[0]?.text().then((schema) => edit({ schema }), fail);
+  /** @param {string} action */
+  const post = async (action) =>
+    send('POST', `/api/subjects/${encodeURIComponent(subject)}/${action}`, { type: draft.type, schema: draft.schema, references: referencesOf(draft.references) });
+  const register = () => {
+    setBusy(true);
+    post('versions').then(({ id }) => {
+      tell(t('The schema is registered with ID {id}.', { id }));
+      onRegistered(subject);
+    }, fail).finally(() => setBusy(false));
+  };
+  const isReady = subject && draft.schema.trim() && !isBusy;
   /** @param {Event} event */
   const submit = async (event) => {
     event.preventDefault();
     const asked = edits.current;
-    const ask = async () => send('POST', `/api/subjects/${encodeURIComponent(subject)}/check`, { ...draft, references: referencesOf(draft.references) });
-    const answer = await ask().catch((error) => ({ error: error.message }));
+    const answer = await post('check').catch((error) => ({ error: error.message }));
     if (asked === edits.current) {
       setVerdict(answer);
     }
   };
-  /** @param {'type' | 'schema' | 'references'} name */
+  /** @param {'subject' | 'type' | 'schema' | 'references'} name */
   const field = (name) => ({ name, value: draft[name], onInput: (/** @type {Input} */ event) => edit({ [name]: event.target.value }) });
   return html`
     <form class="stack" onSubmit=${submit}>
       <div class="fields">
+        ${!given && html`<${Field} name=${t('Subject')} tip=${t('Serializers look for TOPIC-value and TOPIC-key by default.')}>
+          <input autocomplete="off" placeholder="orders-value" ...${field('subject')} /><//>`}
         <${Field} name=${t('Format')}><select ...${field('type')}>${formats.map(([type, name]) => html`<option value=${type}>${name}</option>`)}</select><//>
-        <${Field} name=${t('Start from a version')}><select name="start" onChange=${startFrom}><option value="">–</option>
-          ${versions.map(({ version }) => html`<option value=${version}>${t('Version {version}', { version })}</option>`)}</select><//>
+        ${given && html`<${Field} name=${t('Start from a version')}><select name="start" onChange=${startFrom}><option value="">–</option>
+          ${versions.map(({ version }) => html`<option value=${version}>${t('Version {version}', { version })}</option>`)}</select><//>`}
         <${Field} name=${t('File')}><input type="file" name="file" onChange=${open} /><//>
       </div>
       <${Field} name=${t('Schema')}><textarea rows="14" spellcheck=${false} ...${field('schema')}></textarea><//>
       <${Field} name=${t('References')}>
         <input class="mono" spellcheck=${false} placeholder='[{"name": "money.proto", "subject": "money", "version": 1}]' ...${field('references')} /><//>
-      <div class="row"><button class="button main" disabled=${!draft.schema.trim()}>${t('Check')}</button>
-        <span class="small soft">${t('Nothing is registered.')}</span></div>
+      <div class="row"><button class="button" disabled=${!isReady}>${t('Check compatibility')}</button>
+        <button type="button" class="button main" disabled=${!isReady} onClick=${register}>${t('Register')}</button></div>
       ${verdict && html`<div ref=${shown}><${Result} verdict=${verdict} /></div>`}
     </form>`;
 };

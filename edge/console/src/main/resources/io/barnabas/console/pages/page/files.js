@@ -22,16 +22,16 @@ const ImportDialog = ({ path, onClose, onDone }) => {
   const [byKey, setByKey] = useState(false);
   const submit = async () => {
     const sent = await send('POST', `${path}/import?partitions=${byKey ? 'key' : 'keep'}${now ? '&times=now' : ''}`, file);
-    tell(t('{n} messages were sent.', { n: number(sent) }));
+    tell(t('Messages imported: {n}.', { n: number(sent) }));
     onDone();
   };
   return html`
-    <${Dialog} title=${t('Import messages')} action=${t('Send them')} ready=${file} onDo=${submit} onClose=${onClose}>
-      <${Field} name=${t('File')} note=${t('As the export writes it: a JSON document in each line. Nothing is sent if a line can’t be read.')}>
+    <${Dialog} title=${t('Import messages')} action=${t('Import')} ready=${file} onDo=${submit} onClose=${onClose}>
+      <${Field} name=${t('File')} note=${t('JSON Lines, as exported. One bad line stops the whole import. No schema is applied or checked.')}>
         <input name="file" type="file" data-first onChange=${(event) => setFile(event.target.files[0])} /><//>
       <label class="check"><input type="checkbox" name="now" checked=${now} onChange=${(event) => setNow(event.target.checked)} />
-        ${t('Use the present time instead of the times in the file')}</label>
-      <${Check} name="byKey" checked=${byKey} onChange=${setByKey}>${t('Let the key choose the partition instead of keeping it')}<//>
+        ${t('Use the current time as timestamp')}</label>
+      <${Check} name="byKey" checked=${byKey} onChange=${setByKey}>${t('Repartition by key')}<//>
     <//>`;
 };
 
@@ -40,7 +40,7 @@ const SchemaDialog = ({ path, name, onClose, onDone }) => {
   const [message, setMessage] = useState('');
   const submit = async () => {
     await send('POST', `${path}/schema`, { file: file.name, message, base64: await base64Of(file) });
-    tell(t('Values are read by {name} now.', { name: file.name }));
+    tell(t('Values are deserialized with {name}.', { name: file.name }));
     onDone();
   };
   const remove = async () => {
@@ -49,8 +49,8 @@ const SchemaDialog = ({ path, name, onClose, onDone }) => {
     onClose();
   };
   return html`
-    <${Dialog} title=${t('Schema of the values')} action=${t('Use it')} ready=${file} onDo=${submit} onClose=${onClose}>
-      ${name && html`<div class="row spread"><span>${t('Values are read by {name} now.', { name })}</span><button type="button" class="button quiet danger" onClick=${remove}>${t('Remove')}</button></div>`}
+    <${Dialog} title=${t('Value schema file')} action=${t('Save')} ready=${file} onDo=${submit} onClose=${onClose}>
+      ${name && html`<div class="row spread"><span>${t('Values are deserialized with {name}.', { name })}</span><button type="button" class="button quiet danger" onClick=${remove}>${t('Remove')}</button></div>`}
       <${Field} name=${t('File')} note=${t('An Avro schema (.avsc) or a .proto file. If that imports your other files, make a descriptor:')}>
         <input name="schema" type="file" data-first onChange=${(event) => setFile(event.target.files[0])} /><//>
       <code class="wrap small">protoc --include_imports --descriptor_set_out=shop.desc shop.proto</code>
@@ -70,10 +70,10 @@ export const Files = ({ topic, onChange }) => {
   };
   return html`
     <div class="row">
-      <a class="button quiet" href="${inCluster(path)}/export" download>${t('Export')}</a>
+      <a class="button quiet" href="${inCluster(path)}/export" download>${t('Export JSON')}</a>
       <${CsvLink} path="${path}/export" />
       <button class="button quiet" onClick=${() => setOpen('import')}>${t('Import…')}</button>
-      <button class="button quiet" onClick=${() => setOpen('schema')}>${schema.data ? t('Schema: {name}', { name: schema.data }) : t('Schema…')}</button>
+      <button class="button quiet" onClick=${() => setOpen('schema')}>${schema.data ? t('Schema file: {name}', { name: schema.data }) : t('Schema file…')}</button>
     </div>
     ${open === 'import' && html`<${ImportDialog} path=${path} onClose=${close} onDone=${onChange} />`}
     ${open === 'schema' && html`<${SchemaDialog} path=${path} name=${schema.data} onClose=${close} onDone=${changed} />`}`;

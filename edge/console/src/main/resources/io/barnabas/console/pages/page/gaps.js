@@ -3,6 +3,8 @@ import { number } from '../format.js';
 import { t } from '../text.js';
 import { html } from '../ui.js';
 
+export const offsetsTip = t('Counted in offsets, so transaction markers, aborted messages and gaps left by compaction are included.');
+
 /** @param {{ children: unknown }} props */
 export const Note = ({ children }) => html`<div class="notice" role="status"><span class="dot warn"></span><div>${children}</div></div>`;
 

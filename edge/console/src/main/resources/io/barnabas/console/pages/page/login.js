@@ -1,7 +1,7 @@
 import { useState } from '../lib/hooks.js';
 import { send, session, renewSession } from '../api.js';
 import { t } from '../text.js';
-import { Dialog, Field, html, tell } from '../ui.js';
+import { Brand, Dialog, Field, html, tell } from '../ui.js';
 
 /** What visitors see who are not let in yet. */
 export const Login = () => {
@@ -23,10 +23,10 @@ export const Login = () => {
   };
   return html`
     <main class="door"><div class="card">
-      <a class="brand" href="/"><img src="/icon.svg" alt="" /><span>Barnabas</span></a>
+      <${Brand} />
       ${session.value.hasPassword
         ? html`<form class="stack" onSubmit=${logIn}>
-            <${Field} name=${t('Name')}><input name="user" autocomplete="username" value=${user} onInput=${(event) => setUser(event.target.value)} /><//>
+            <${Field} name=${t('Username')}><input name="user" autocomplete="username" value=${user} onInput=${(event) => setUser(event.target.value)} /><//>
             <${Field} name=${t('Password')}><input name="password" type="password" autocomplete="current-password" autofocus value=${password} onInput=${(event) => setPassword(event.target.value)} /><//>
             ${failure && html`<div class="notice bad" role="alert"><div>${failure}</div></div>`}
             <button class="button main" disabled=${!password || busy}>${t('Log in')}</button>
@@ -44,13 +44,13 @@ export const PasswordDialog = ({ onClose }) => {
   const set = async () => {
     await send('POST', '/api/password', { old, password });
     await renewSession();
-    tell(t('From now on everybody logs in as admin, with this password.'));
+    tell(t('The password of admin is set.'));
   };
   return html`
-    <${Dialog} title=${has ? t('Change the password') : t('Set a password')} action=${t('Set')} ready=${password.length >= 8 && (old || !has)} onDo=${set} onClose=${onClose}>
-      <p class="soft">${t('With a password, the console asks everybody for it. Without one, only this machine gets in.')}</p>
+    <${Dialog} title=${has ? t('Change password') : t('Set password')} action=${t('Save')} ready=${password.length >= 8 && (old || !has)} onDo=${set} onClose=${onClose}>
+      <p class="soft">${t('This is the password of the console’s user admin. Once it is set, every visitor has to log in.')}</p>
       <input hidden autocomplete="username" value="admin" />
-      ${has && html`<${Field} name=${t('The password until now')}><input name="old" type="password" data-first autocomplete="current-password" value=${old} onInput=${(event) => setOld(event.target.value)} /><//>`}
+      ${has && html`<${Field} name=${t('Current password')}><input name="old" type="password" data-first autocomplete="current-password" value=${old} onInput=${(event) => setOld(event.target.value)} /><//>`}
       <${Field} name=${t('New password')} note=${t('At least 8 characters.')}><input name="new" type="password" data-first autocomplete="new-password" value=${password} onInput=${(event) => setPassword(event.target.value)} /><//>
     <//>`;
 };

@@ -4,8 +4,8 @@ import { get, listen, query, inCluster } from '../api.js';
 import { brief, bytes, fullTime, number, time } from '../format.js';
 import { Inline, Preview, Whole } from '../payload.js';
 import { t } from '../text.js';
-import { html, Search, tell } from '../ui.js';
-import { Gaps, Note, Undecoded } from './gaps.js';
+import { html, Search, tell, Tip } from '../ui.js';
+import { Gaps, Note, offsetsTip, Undecoded } from './gaps.js';
 import { CopyDialog, SendDialog } from './send.js';
 
 const maxShown = 300;
@@ -34,13 +34,13 @@ const Detail = ({ topic, message, columns, onResend, onCopy }) => {
       <div class="panes">
         <div>
           <${Whole} of=${shown.value} />
-          ${shown.value.isCut && whole && html`<p class="small soft">${t('Only the beginning is shown; download it for the rest.')}</p>`}
+          ${shown.value.isCut && whole && html`<p class="small soft">${t('Truncated. Download the value for the rest.')}</p>`}
         </div>
         <dl>
-          <dt>${t('Time')}</dt><dd>${fullTime(message.time)}</dd>
+          <dt>${t('Timestamp')}</dt><dd>${fullTime(message.time)}</dd>
           <dt>${t('Partition')}</dt><dd>${message.partition}</dd>
           <dt>${t('Offset')}</dt><dd>${message.offset}</dd>
-          <dt>${t('Size')}</dt><dd>${bytes(message.value.bytes)}</dd>
+          <dt>${t('Value size')}</dt><dd>${bytes(message.value.bytes)}</dd>
           <dt>${t('Key')}</dt><dd class="mono"><${Inline} of=${shown.key} />${message.key.note && html`<div class="soft">${message.key.note}</div>`}</dd>
           ${shown.value.note && html`<dt>${t('Value')}</dt><dd>${shown.value.note}</dd>`}
           ${[shown.key, shown.value].map(({ undecoded }) => undecoded && html`<dt>${t('Schema')}</dt><dd>${undecoded}</dd>`)}
@@ -48,8 +48,8 @@ const Detail = ({ topic, message, columns, onResend, onCopy }) => {
           <dt></dt><dd class="row">
             ${shown.value.kind !== 'binary' && !shown.value.isCut && html`<button class="button quiet" onClick=${copy}>${t('Copy')}</button>`}
             <a class="button quiet" href="${inCluster(path)}/value" download>${t('Download')}</a>
-            ${whole && html`<button class="button quiet" onClick=${() => onResend(shown)}>${t('Send again…')}</button>`}
-            <button class="button quiet" onClick=${() => onCopy(message)}>${t('Copy to a topic…')}</button>
+            ${whole && html`<button class="button quiet" onClick=${() => onResend(shown)}>${t('Resend…')}</button>`}
+            <button class="button quiet" onClick=${() => onCopy(message)}>${t('Copy to topic…')}</button>
           </dd>
         </dl>
       </div>
@@ -61,12 +61,12 @@ const Progress = ({ of, isOver, hasFailed, onStop }) => {
   const all = of.searched >= of.total && !hasFailed;
   const said = isOver
     ? all
-      ? t('All {total} messages were searched, {found} found.', { total: brief(of.total), found: number(of.found) })
-      : t('The newest {searched} of {total} messages were searched, {found} found.', { searched: brief(of.searched), total: brief(of.total), found: number(of.found) })
-    : t('Searched {searched} of {total} messages, the newest first. {found} found.', { searched: brief(of.searched), total: brief(of.total), found: number(of.found) });
+      ? t('Searched all {total} offsets: {found} found.', { total: brief(of.total), found: number(of.found) })
+      : t('Searched the newest {searched} of {total} offsets: {found} found.', { searched: brief(of.searched), total: brief(of.total), found: number(of.found) })
+    : t('Searching, newest first: {searched} of {total} offsets, {found} found.', { searched: brief(of.searched), total: brief(of.total), found: number(of.found) });
   return html`
     <div role="status">
-      <div class="row spread small soft"><span>${said}</span>
+      <div class="row spread small soft"><${Tip} text=${offsetsTip}>${said}<//>
         ${!isOver && html`<button class="button quiet" onClick=${onStop}>${t('Stop')}</button>`}</div>
       <div class="progress"><i style=${{ width: `${part}%` }}></i></div>
     </div>`;
@@ -113,7 +113,7 @@ const useMessages = (topic, asked) => {
         }
       },
       failed,
-      error: () => failed(t('The broker does not answer.')),
+      error: () => failed(t('The broker does not respond.')),
     });
   };
   const read = async (stopped) => {
@@ -129,7 +129,7 @@ const useMessages = (topic, asked) => {
               ? (retry.current ??= setTimeout(again, 3000))
               : setState((now) => ({ ...now, ...gaps })),
           failed,
-          error: () => lost(t('The broker does not answer.')),
+          error: () => lost(t('The broker does not respond.')),
         });
       }
     } catch (error) {
@@ -160,18 +160,18 @@ const useMessages = (topic, asked) => {
 };
 
 const places = [
-  ['', 'Anywhere'],
-  ['key', 'In the key'],
-  ['value', 'In the value'],
-  ['header', 'In a header'],
-  ['field', 'In a JSON field'],
+  ['', t('Anywhere')],
+  ['key', t('In the key')],
+  ['value', t('In the value')],
+  ['header', t('In a header')],
+  ['field', t('In a field')],
 ];
 
 const starts = [
-  ['', 'Newest first'],
-  ['oldest', 'Oldest first'],
-  ['offset', 'From an offset'],
-  ['time', 'From a time'],
+  ['', t('Newest first')],
+  ['oldest', t('Oldest first')],
+  ['offset', t('From offset')],
+  ['time', t('From timestamp')],
 ];
 
 const localTime = (ms) => new Date(ms - new Date(ms).getTimezoneOffset() * 60000).toISOString().slice(0, 16);
@@ -200,26 +200,26 @@ export const Messages = ({ topic, partitions }) => {
   return html`
     <div class="stack">
       <form class="row" onSubmit=${search}>
-        <${Search} value=${typed} label=${asked.in === 'field' ? 'customer.id = 42' : t('Search all messages')}
+        <${Search} value=${typed} label=${asked.in === 'field' ? 'customer.id = 42' : t('Search')}
           onInput=${(value) => (value || !asked.text ? setTyped(value) : (setTyped(''), change({ text: '' })))} />
-        <select aria-label=${t('Where to search')} value=${asked.in} onChange=${(event) => change({ in: event.target.value })}>
-          ${places.map(([value, name]) => html`<option value=${value}>${t(name)}</option>`)}</select>
+        <select aria-label=${t('Search in')} value=${asked.in} onChange=${(event) => change({ in: event.target.value })}>
+          ${places.map(([value, name]) => html`<option value=${value}>${name}</option>`)}</select>
         ${!asked.text && html`
-          <select aria-label=${t('Where to begin')} value=${asked.from} onChange=${(event) => from(event.target.value)}>
-            ${starts.map(([value, name]) => html`<option value=${value}>${t(name)}</option>`)}</select>`}
+          <select aria-label=${t('Start position')} value=${asked.from} onChange=${(event) => from(event.target.value)}>
+            ${starts.map(([value, name]) => html`<option value=${value}>${name}</option>`)}</select>`}
         ${asked.from === 'offset' && !asked.text && html`
           <input type="number" min="0" aria-label=${t('Offset')} value=${asked.at} onChange=${(event) => change({ at: event.target.value })} />`}
         ${asked.from === 'time' && !asked.text && html`
-          <input type="datetime-local" aria-label=${t('Time')} value=${localTime(Number(asked.at))}
+          <input type="datetime-local" aria-label=${t('Timestamp')} value=${localTime(Number(asked.at))}
             onChange=${(event) => change({ at: String(new Date(event.target.value).getTime()) })} />`}
         ${partitions.length > 1 && html`
           <select aria-label=${t('Partition')} value=${asked.partition} onChange=${(event) => change({ partition: event.target.value })}>
             <option value="">${t('All partitions')}</option>
             ${partitions.map(({ partition }) => html`<option value=${String(partition)}>${t('Partition')} ${partition}</option>`)}</select>`}
         ${newest && html`<label class="check"><input type="checkbox" checked=${asked.live} onChange=${(event) => change({ live: event.target.checked })} />${t('Live')}</label>`}
-        <label class="check" title="read_uncommitted"><input type="checkbox" name="uncommitted" checked=${!!asked.uncommitted} onChange=${(event) => change({ uncommitted: event.target.checked })} />${t('Uncommitted too')}</label>
+        <label class="check" title=${t('Also shows messages of aborted and open transactions (read_uncommitted).')}><input type="checkbox" name="uncommitted" checked=${!!asked.uncommitted} onChange=${(event) => change({ uncommitted: event.target.checked })} />${t('Read uncommitted')}</label>
         <span class="grow"></span>
-        <button type="button" class="button" onClick=${() => setDraft({})}>${t('Send a message…')}</button>
+        <button type="button" class="button" onClick=${() => setDraft({})}>${t('Produce message…')}</button>
       </form>
       ${found.progress && html`<${Progress} of=${found.progress} isOver=${found.over} hasFailed=${found.error} onStop=${found.stop} />`}
       ${found.over && found.progress?.found > found.messages.length && html`<p class="small soft">${t('The newest {shown} matches are shown.', { shown: number(found.messages.length) })}</p>`}
@@ -227,10 +227,11 @@ export const Messages = ({ topic, partitions }) => {
       <${Undecoded} of=${found.progress?.undecoded} />
       ${undecoded && !found.progress?.undecoded?.count && html`<${Note}>${t('Some keys or values are shown undecoded:')} ${undecoded}<//>`}
       <${Gaps} unavailable=${found.unavailable} unstable=${found.progress?.unstable ?? found.unstable} skipped=${found.skipped} />
+      ${!found.messages && html`<div class="empty" aria-busy="true">${t('Loading…')}</div>`}
       ${found.messages?.length
         ? html`
           <div class="card scroll"><table class="messages">
-            <thead><tr><th>${t('Time')}</th><th class="wide-only num">${t('Partition')}</th><th class="wide-only num">${t('Offset')}</th><th class="wide-only">${t('Key')}</th><th>${t('Value')}</th></tr></thead>
+            <thead><tr><th>${t('Timestamp')}</th><th class="wide-only num">${t('Partition')}</th><th class="wide-only num">${t('Offset')}</th><th class="wide-only">${t('Key')}</th><th>${t('Value')}</th></tr></thead>
             <tbody>${found.messages.map((message) => {
               const isOpen = open === idOf(message);
               return html`<${Fragment} key=${idOf(message)}>
@@ -246,11 +247,11 @@ export const Messages = ({ topic, partitions }) => {
                 ${isOpen && html`<${Detail} topic=${topic} message=${message} columns="5" onResend=${resend} onCopy=${setCopied} />`}<//>`;
             })}</tbody>
           </table></div>
-          ${Object.keys(found.next ?? {}).length > 0 && html`<div><button class="button" onClick=${found.more}>${t('More')}</button></div>`}`
+          ${Object.keys(found.next ?? {}).length > 0 && html`<div><button class="button" onClick=${found.more}>${t('Load more')}</button></div>`}`
         : found.messages && !found.error && !(found.progress && !found.over) && html`
-          <div class="card empty">${found.progress ? t('Nothing was found.') : t('There is no message here.')}
-            ${!found.progress && asked.live && html` ${t('New ones appear by themselves.')}`}</div>`}
+          <div class="card empty">${found.progress ? t('No messages found.') : asked.uncommitted ? t('No messages.') : t('No committed messages.')}
+            ${!found.progress && asked.live && html` ${t('Waiting for new ones.')}`}</div>`}
     </div>
     ${copied && html`<${CopyDialog} topic=${topic} message=${copied} onClose=${() => setCopied(null)} />`}
-    ${draft && html`<${SendDialog} topic=${topic} original=${draft.original} onClose=${() => setDraft(null)} onSent=${() => !asked.live && found.again()} />`}`;
+    ${draft && html`<${SendDialog} topic=${topic} partitions=${partitions} original=${draft.original} onClose=${() => setDraft(null)} onSent=${() => !asked.live && found.again()} />`}`;
 };

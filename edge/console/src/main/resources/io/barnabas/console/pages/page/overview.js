@@ -1,8 +1,8 @@
 import { cluster, useData } from '../api.js';
 import { Chart } from '../chart.js';
-import { brief, bytes, duration, number } from '../format.js';
+import { brief, bytes, number, rate } from '../format.js';
 import { t } from '../text.js';
-import { Bar, follow, Head, html, Loaded } from '../ui.js';
+import { Bar, follow, Head, html, Loaded, Tip } from '../ui.js';
 import { placeOf, textOf } from './alerts.js';
 
 // What is wrong, and what to do about it.
@@ -10,20 +10,20 @@ const sentences = {
   WITHOUT_LEADER: {
     bad: true,
     what: ({ count, about }) => t('Offline partitions: {count}, some of them in {about}.', { count, about }),
-    then: 'They can be neither written nor read. Start the brokers that have their replicas.',
+    then: t('They can be neither written nor read. Start the brokers that have their replicas.'),
   },
   DIRECTORY_FAILED: {
     bad: true,
     what: ({ about }) => t('Log directory {about} is offline.', { about }),
-    then: 'Its partitions are offline. They come back by themselves when the disk works again.',
+    then: t('Its replicas are offline until the disk works again.'),
   },
   DISK_FILLS: {
     what: ({ count, about }) => t('Low disk space: log directory {about} has {count}% free.', { count, about }),
-    then: 'Keep messages for a shorter time, delete a topic, or give it a larger disk.',
+    then: t('Reduce retention, delete a topic, or add disk space.'),
   },
   UNDER_REPLICATED: {
     what: ({ count, about }) => t('Under-replicated partitions: {count}, some of them in {about}.', { count, about }),
-    then: 'A broker is down, or slow to replicate.',
+    then: t('A broker is down, or slow to replicate.'),
   },
 };
 
@@ -32,14 +32,14 @@ const Trouble = ({ trouble }) => {
   return html`
     <div class="notice ${bad ? 'bad' : ''}">
       <span class="dot ${bad ? 'bad' : 'warn'}"></span>
-      <div><b>${what(trouble)}</b> <span class="soft">${t(then)}</span></div>
+      <div><b>${what(trouble)}</b> <span class="soft">${then}</span></div>
     </div>`;
 };
 
 const remedies = {
   QUORUM_LOST: t('Start a majority of its nodes.'),
-  BROKER_GONE: t('Look whether it runs; its log says why it stopped.'),
-  GROUP_BEHIND: t('Start more members, or make them faster.'),
+  BROKER_GONE: t('Check its process and its log.'),
+  GROUP_BEHIND: t('Check its consumers. An open transaction also holds back those that read committed.'),
 };
 
 const News = ({ alert }) => html`
@@ -71,7 +71,7 @@ const verdict = ({ troubles, alerts, status }, isStale) => {
   if (troubles.length || alerts.length) {
     return [t('The cluster has warnings'), 'warn'];
   }
-  return status.unknown.length ? [t('Cluster state partly unknown'), 'warn'] : [t('All is well'), 'good'];
+  return status.unknown.length ? [t('Cluster state partly unknown'), 'warn'] : [t('The cluster is healthy'), 'good'];
 };
 
 /**
@@ -123,41 +123,41 @@ const Content = ({ data, isStale }) => {
       ${data.status.unknown.length > 0 && html`
         <div class="notice plain"><span class="dot"></span><div>${data.status.unknown.map((part) => unknowns[part]).join(' ')}</div></div>`}
       <dl class="card figures">
-        <div><dt>${t('Messages in')}</dt>${messagesIn === null ? unknown : html`<dd>${brief(messagesIn)}<small> /s</small></dd>`}</div>
-        <div><dt>${t('Topics')}</dt>${lacks('TOPICS') ? unknown : html`<dd><a href="/topics">${number(data.topics)}</a><small> · ${t('{n} partitions', { n: number(data.partitions) })}</small></dd>`}</div>
-        <div><dt>${t('Groups')}</dt>${lacks('GROUPS') ? unknown : html`<dd><a href="/groups">${number(data.groups)}</a>${data.behind.length ? html`<small> · ${t('{n} behind', { n: data.behind.length })}</small>` : ''}</dd>`}</div>
-        <div><dt>${t('Kept')}</dt>${lacksSizes ? unknown : html`<dd>${bytes(data.bytes)}</dd>`}</div>
+        <div><dt><${Tip} text=${t('Transaction markers may be counted too.')}>${t('Messages in')}<//></dt>${messagesIn === null ? unknown : html`<dd>${brief(messagesIn)}<small>/${t('s')}</small></dd>`}</div>
+        <div><dt>${t('Topics')}</dt>${lacks('TOPICS') ? unknown : html`<dd><a href="/topics">${number(data.topics)}</a><small> · ${t('partitions: {n}', { n: number(data.partitions) })}</small></dd>`}</div>
+        <div><dt>${t('Consumer groups')}</dt>${lacks('GROUPS') ? unknown : html`<dd><a href="/groups">${number(data.groups)}</a></dd>`}</div>
+        <div><dt><${Tip} text=${t('On the leaders’ disks, without internal topics and other replicas.')}>${t('Size')}<//></dt>${lacksSizes ? unknown : html`<dd>${bytes(data.bytes)}</dd>`}</div>
       </dl>
       <div class=${cluster ? '' : 'two'}>
-        <section class="card"><header><h2>${t('Messages a second')}</h2></header><div class="body">
-          <${Chart} times=${traffic.times} format=${brief} label=${t('Messages a second')}
-            series=${[{ name: t('in'), tone: 'accent', values: traffic.messagesIn }]} />
+        <section class="card"><header><h2>${t('Message rate')}</h2></header><div class="body">
+          <${Chart} times=${traffic.times} format=${brief} label=${t('Message rate')}
+            series=${[{ name: t('In/s'), tone: 'accent', values: traffic.messagesIn }]} />
         </div></section>
-        ${!cluster && html`<section class="card"><header><h2>${t('Bytes a second')} <span class="soft">${t('this broker only')}</span></h2></header><div class="body">
-          <${Chart} times=${traffic.times} format=${bytes} label=${t('Bytes a second')}
+        ${!cluster && html`<section class="card"><header><h2>${t('Throughput')} <span class="soft">${t('this broker only')}</span></h2></header><div class="body">
+          <${Chart} times=${traffic.times} format=${bytes} label=${t('Throughput')}
             series=${[
-              { name: t('in'), tone: 'accent', values: traffic.bytesIn },
-              { name: t('out'), tone: 'second', values: traffic.bytesOut },
+              { name: t('In/s'), tone: 'accent', values: traffic.bytesIn },
+              { name: t('Out/s'), tone: 'second', values: traffic.bytesOut },
             ]} />
         </div></section>`}
       </div>
       <div class="three">
-        <${Ranking} title=${t('Busiest topics')} empty=${messagesIn === null || lacks('TOPICS') ? t('unknown') : t('Nothing is being written at the moment.')} all="/topics?sort=perSecond&down=true"
+        <${Ranking} title=${t('Busiest topics')} empty=${messagesIn === null || lacks('TOPICS') ? t('unknown') : t('No traffic.')} all="/topics?sort=perSecond&down=true"
           rows=${data.busiest.map((topic) => ({
             name: topic.name,
             href: topicPath(topic.name),
             part: topic.perSecond / most(data.busiest, (one) => one.perSecond),
-            value: `${brief(topic.perSecond)} /s`,
+            value: rate(topic.perSecond),
           }))} />
-        <${Ranking} title=${t('Groups that are behind')} empty=${lacks('GROUPS') || lacks('LAG') ? t('unknown') : t('Every group has read everything.')} all="/groups"
-          rows=${data.behind.map((group) => ({
+        <${Ranking} title=${t('Consumer lag')} empty=${lacks('GROUPS') || lacks('LAG') ? t('unknown') : t('No lag in consumer groups with committed offsets.')} all="/groups"
+          rows=${data.behind.toSorted((a, b) => b.lag - a.lag).map((group) => ({
             name: group.id,
             href: `/groups/${encodeURIComponent(group.id)}`,
             part: group.lag / most(data.behind, (one) => one.lag),
             kind: 'warn',
-            value: duration(group.lagMs),
+            value: brief(group.lag),
           }))} />
-        <${Ranking} title=${t('Largest topics')} empty=${lacksSizes ? t('unknown') : t('There is no message yet.')} all="/topics?sort=bytes&down=true"
+        <${Ranking} title=${t('Largest topics')} empty=${lacksSizes ? t('unknown') : t('No data.')} all="/topics?sort=bytes&down=true"
           rows=${data.largest.map((topic) => ({
             name: topic.name,
             href: topicPath(topic.name),

@@ -2,9 +2,10 @@ import { useState } from '../lib/hooks.js';
 import { send } from '../api.js';
 import { number } from '../format.js';
 import { t } from '../text.js';
-import { Dialog, Head, html, Loaded, tell } from '../ui.js';
+import { Dialog, Head, html, Loaded, tell, Tip } from '../ui.js';
 import { useCurrent } from './current.js';
 import { Note } from './gaps.js';
+import { GroupState } from './groups.js';
 
 /**
  * @typedef {{ inFlight: number, retrying: number, archiving: number, isBlocked: boolean }} Deliveries
@@ -29,8 +30,11 @@ const waiting = ({ lag, deliveries }) =>
 /** @param {{ partitions: Partition[] }} props */
 const Partitions = ({ partitions }) => html`
   <div class="scroll"><table>
-    <thead><tr><th>${t('Topic')}</th><th class="num">${t('Partition')}</th><th class="num">${t('Unfinished')}</th><th class="num">${t('Waiting')}</th>
-      <th class="num">${t('In flight')}</th><th class="num">${t('To be retried')}</th><th class="num">${t('Dead letter pending')}</th></tr></thead>
+    <thead><tr><th>${t('Topic')}</th><th class="num">${t('Partition')}</th><th class="num"><${Tip} text=${t('Offsets that are not yet acknowledged or archived. Transaction markers count until a fetch passes them.')}>${t('Lag')}<//></th>
+      <th class="num"><${Tip} text=${t('Waiting for a first delivery.')}>${t('Available')}<//></th>
+      <th class="num"><${Tip} text=${t('Delivered to a member, and not yet acknowledged.')}>${t('Acquired')}<//></th>
+      <th class="num"><${Tip} text=${t('Released or timed out, and available for another delivery.')}>${t('Released')}<//></th>
+      <th class="num"><${Tip} text=${t('Waiting to be written to the dead-letter topic.')}>${t('Archiving')}<//></th></tr></thead>
     <tbody>${partitions.map((one) => html`
       <tr key=${`${one.topic}-${one.partition}`}><td>${link(one.topic)}</td><td class="num">${one.partition}</td>
         <td class="num">${count(one.lag)}</td><td class="num">${count(waiting(one))}</td>
@@ -41,14 +45,14 @@ const Partitions = ({ partitions }) => html`
 /** @param {{ dead: DeadLetters, onResend: () => void }} props */
 const Dead = ({ dead, onResend }) => (dead.exists
   ? html`<div class="row"><span>${t('Dead letters: {n}', { n: count(dead.unsent) })}</span>${link(dead.topic)}
-      ${dead.unsent > 0 && html`<button class="button" onClick=${onResend}>${t('Send again…')}</button>`}</div>`
+      ${dead.unsent > 0 && html`<button class="button" onClick=${onResend}>${t('Resend…')}</button>`}</div>`
   : html`<span class="tag bad">${t('The dead-letter topic {topic} does not exist', { topic: dead.topic })}</span>`);
 
 /** @param {{ queue: Queue, onResend: () => void }} props */
 const Card = ({ queue, onResend }) => html`
   <section class="card">
-    <header style=${{ flexWrap: 'wrap' }}>
-      <div class="row"><h2 class="address">${queue.group}</h2><span class="tag">${queue.state}</span>
+    <header>
+      <div class="row"><h2>${queue.group}</h2><${GroupState} state=${queue.state} />
         <span class="soft">${t('Members: {n}', { n: count(queue.members) })}</span></div>
       ${queue.deadLetters && html`<${Dead} dead=${queue.deadLetters} onResend=${onResend} />`}
     </header>
@@ -62,7 +66,7 @@ const ResendDialog = ({ queue, onDone, onClose }) => {
   const resend = async () => {
     const result = await send('POST', `/api/queues/${encodeURIComponent(queue.group)}/resend`, { from, to });
     onDone();
-    const said = t('Sent again: {sent}. Skipped: {skipped}. Remaining: {remaining}.',
+    const said = t('Resent: {sent}. Skipped: {skipped}. Remaining: {remaining}.',
       { sent: number(result.sent), skipped: number(result.skipped), remaining: number(result.remaining) });
     if (result.failure) {
       throw new Error(`${said} ${result.failure}`);
@@ -70,7 +74,7 @@ const ResendDialog = ({ queue, onDone, onClose }) => {
     tell(said, result.skipped > 0 ? 'bad' : 'good');
   };
   return html`
-    <${Dialog} title=${queue.group} action=${t('Send the dead letters again')} onDo=${resend} onClose=${onClose}>
+    <${Dialog} title=${queue.group} action=${t('Resend dead letters')} onDo=${resend} onClose=${onClose}>
       <p>${t('The dead letters of this group are appended to {to} as new records, up to 10,000 at a time.', { to: to.join(', ') })}</p>
       <p class="soft">${t('Every group that reads there gets them. They also stay in {from}.', { from })}</p><//>`;
 };
@@ -79,11 +83,11 @@ export const Queues = () => {
   const loaded = useCurrent('/api/queues', 3000);
   const [resent, setResent] = useState(null);
   return html`
-    <${Head} title=${t('Queues')} note=${t('Share groups, and what their records wait for.')} />
+    <${Head} title=${t('Share groups')} tip=${t('Queues (KIP-932): members share partitions and acknowledge each record.')} />
     <${Loaded} of=${loaded}>${(/** @type {{ queues: Queue[], unread: number }} */ { queues, unread }) => html`
       <div class="stack">
         ${unread > 0 && html`<${Note}>${t('{n} more share groups are not shown. List them with kafka-share-groups.sh.', { n: number(unread) })}<//>`}
-        ${queues.length === 0 && html`<div class="card empty">${t('No share group was found.')}</div>`}
+        ${queues.length === 0 && html`<div class="card empty">${t('No share groups found.')}</div>`}
         ${queues.map((queue) => html`<${Card} key=${queue.group} queue=${queue} onResend=${() => setResent(queue)} />`)}
       </div>`}<//>
     ${resent && html`<${ResendDialog} queue=${resent} onDone=${loaded.reload} onClose=${() => setResent(null)} />`}`;

@@ -26,7 +26,7 @@ const isSilent = (replica) => replica.role !== 'Leader' && (replica.logEndOffset
 /** @param {State} state */
 const Described = ({ isKraft, problem, leaderId, leaderEpoch, highWatermark, replicas }) => {
   if (!isKraft) {
-    return html`<div class="card empty">${t('This cluster has no KRaft quorum; it keeps its metadata in ZooKeeper.')}</div>`;
+    return html`<div class="card empty">${t('This cluster has no KRaft quorum. It may keep its metadata in ZooKeeper.')}</div>`;
   }
   if (problem) {
     return html`<div class="notice bad" role="alert"><span class="dot bad"></span>
@@ -45,7 +45,7 @@ const Described = ({ isKraft, problem, leaderId, leaderEpoch, highWatermark, rep
         <thead><tr><th>${t('Node')}</th><th>${t('Role')}</th><th class="num">${t('Log end offset')}</th><th class="num">${t('Lag')}</th>
           <th class="num">${t('Last fetch')}</th><th class="num">${t('Last caught up')}</th></tr></thead>
         <tbody>${replicas.map((replica) => html`
-          <tr><td>${replica.id}</td>
+          <tr class="nowrap"><td>${replica.id}</td>
             <td><span class="tag ${replica.role === 'Leader' ? 'accent' : ''}">${roles[replica.role]}</span> ${isSilent(replica) && html`<span class="tag bad">${t('not fetching')}</span>`}</td>
             <td class="num">${known(replica.logEndOffset)}</td><td class="num">${known(replica.lag)}</td>
             <td class="num">${ago(replica.lastFetchAgoMs)}</td><td class="num">${ago(replica.lastCaughtUpAgoMs)}</td></tr>`)}</tbody>
@@ -54,5 +54,5 @@ const Described = ({ isKraft, problem, leaderId, leaderEpoch, highWatermark, rep
 };
 
 export const Quorum = () => html`
-  <${Head} title=${t('Quorum')} note=${t('The controllers that keep the metadata log, and the brokers that follow it.')} />
+  <${Head} title=${t('Quorum')} tip=${t('The controllers that keep the metadata log, and the brokers that follow it.')} />
   <${Loaded} of=${useCurrent('/api/quorum', 2000)}>${Described}<//>`;

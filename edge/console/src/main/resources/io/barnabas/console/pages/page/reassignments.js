@@ -44,9 +44,9 @@ export const Reassignments = () => {
     ongoing.reload();
   };
   return html`
-    <${Head} title=${t('Reassignments')} note=${t('Start one among the partitions of a topic, or with kafka-reassign-partitions.sh.')} />
+    <${Head} title=${t('Reassignments')} />
     <${Loaded} of=${ongoing}>${(/** @type {Reassignment[]} */ all) => all.length === 0
-      ? html`<div class="card empty">${t('No reassignment is in progress.')}</div>`
+      ? html`<div class="card empty">${t('No reassignment is in progress.')} ${t('Start one on a topic’s Partitions tab, or with kafka-reassign-partitions.sh.')}</div>`
       : html`<div class="card scroll"><table>
           <thead><tr><th>${t('Topic')}</th><th class="num">${t('Partition')}</th><th>${t('Original replicas')}</th><th>${t('Target replicas')}</th><th>${t('Progress')}</th><th></th></tr></thead>
           <tbody>${all.map((one) => html`
@@ -58,6 +58,6 @@ export const Reassignments = () => {
             </tr>`)}</tbody>
         </table></div>`}<//>
     ${cancelled && html`
-      <${Dialog} danger title=${`${cancelled.topic}-${cancelled.partition}`} action=${t('Cancel the reassignment')} onDo=${cancel} onClose=${() => setCancelled(null)}>
+      <${Dialog} danger title=${`${cancelled.topic}-${cancelled.partition}`} action=${t('Cancel reassignment')} onDo=${cancel} onClose=${() => setCancelled(null)}>
         <p class="soft">${t('The partition stays on its original replicas, and the new ones are deleted.')}</p><//>`}`;
 };

@@ -4,9 +4,9 @@ import { listen, query as path, useData } from '../api.js';
 import { brief, bytes, fullTime, number, time } from '../format.js';
 import { laidOut, visible } from '../payload.js';
 import { t } from '../text.js';
-import { Head, html } from '../ui.js';
+import { Head, html, Tip } from '../ui.js';
 import { CsvLink } from './csv.js';
-import { Gaps, Note, Undecoded } from './gaps.js';
+import { Gaps, Note, offsetsTip, Undecoded } from './gaps.js';
 
 const key = 'barnabas.queries';
 const maxKept = 30;
@@ -39,7 +39,7 @@ const useQuery = () => {
       rows: (result) => (result.progress.isOver ? end(result) : set(result)),
       broken: (broken) => end({ broken }),
       failed: (error) => end({ broken: { message: error } }),
-      error: () => end({ broken: { message: t('The broker does not answer.') } }),
+      error: () => end({ broken: { message: t('The broker does not respond.') } }),
     });
   };
   useEffect(() => stop, []);
@@ -78,7 +78,7 @@ const Rows = ({ columns, rows }) => {
             <tr class="detail"><td colspan=${columns.length}><dl class="whole">${columns.map((column, at) => html`
               <dt>${column.name}</dt><dd><pre>${whole(row[at], column)}</pre></dd>`)}</dl></td></tr>`}<//>`)}</tbody>
     </table></div>
-    ${rows.length > count && html`<div class="row"><button class="button" onClick=${() => setCount(count + rowsAtOnce)}>${t('More')}</button>
+    ${rows.length > count && html`<div class="row"><button class="button" onClick=${() => setCount(count + rowsAtOnce)}>${t('Load more')}</button>
       <span class="small soft">${t('{from}–{to} of {total}', { from: 1, to: number(count), total: number(rows.length) })}</span></div>`}`;
 };
 
@@ -94,7 +94,7 @@ const Caveats = ({ state: { progress, over, isTruncated, rows, caveats = {}, und
 const Progress = ({ of, query, rows, over, onStop }) => html`
   <div role="status">
     <div class="row spread small soft">
-      <span>${t('Rows: {rows}, from {read} of {total} messages, {size}', { rows: number(rows), read: brief(of.read), total: brief(of.total), size: bytes(of.bytes) })}</span>
+      <${Tip} text=${offsetsTip}>${t('Rows: {rows}. Scanned {read} of {total} offsets, {size}.', { rows: number(rows), read: brief(of.read), total: brief(of.total), size: bytes(of.bytes) })}<//>
       ${!over && html`<button class="button quiet" onClick=${onStop}>${t('Stop')}</button>`}
       ${of.isOver && html`<${CsvLink} path="/api/sql" values=${{ query, zone }} />`}</div>
     <div class="progress"><i style=${{ width: `${of.isOver || !of.total ? 100 : (of.read / of.total) * 100}%` }}></i></div>
@@ -103,13 +103,13 @@ const Progress = ({ of, query, rows, over, onStop }) => html`
 const Past = ({ onChoose }) => {
   const queries = kept();
   return queries.length > 0 && html`
-    <section class="card"><header><h2>${t('Your last queries')}</h2></header>
+    <section class="card"><header><h2>${t('Query history')}</h2></header>
       <ul class="past">${queries.map((query) => html`<li><button class="mono" onClick=${() => onChoose(query)}>${query}</button></li>`)}</ul></section>`;
 };
 
 const Help = () => html`
-  <details class="soft small"><summary>${t('What can be asked')}</summary>
-    <p>${t('Columns are partition, offset, time, key, value and headers.')} <code>value.customer.name</code> ${t('or')} <code>JSON("msg",'customer.name')</code> ${t('is a field of a JSON message, and')} <code>header('name')</code> ${t('a header.')}</p>
+  <details class="soft small"><summary>${t('Syntax')}</summary>
+    <p>${t('Columns are partition, offset, time, key, value and headers.')} <code>value.customer.name</code> ${t('or')} <code>JSON("msg",'customer.name')</code> ${t('is a field of a JSON, Avro or Protobuf value, and')} <code>header('name')</code> ${t('a header.')}</p>
     <p><code>select value.article, count(*) n, sum(value.cents) from "orders" where time > '2026-01-31 14:00' group by value.article order by n desc</code></p>
     <p>${t('There are and, or, not, in, like, between, is null; distinct, having; count, sum, avg, min, max. Without an order the newest messages come first.')}</p>
   </details>`;
@@ -130,18 +130,18 @@ export const Sql = ({ query: asked }) => {
     start(shown.trim());
   };
   return html`
-    <${Head} title="SQL" note=${t('Ask the messages of a topic. Ctrl+Enter runs the query.')} />
+    <${Head} title="SQL" tip=${t('Queries the committed messages of one topic. Ctrl+Enter runs the query.')} />
     <div class="stack">
       <form class="stack query" onSubmit=${submit}>
         <textarea name="query" aria-label=${t('Query')} spellcheck="false" rows="3" value=${shown} onInput=${(event) => setText(event.target.value)}
           onKeyDown=${(event) => event.key === 'Enter' && (event.ctrlKey || event.metaKey) && submit(event)}></textarea>
-        <div class="row spread"><${Help} /><button class="button main" disabled=${!shown.trim()}>${t('Run')}</button></div>
+        <div class="row spread"><${Help} /><button class="button main" title="Ctrl+Enter" disabled=${!shown.trim()}>${t('Run')}</button></div>
       </form>
       ${state?.broken && html`<${Broken} query=${state.query} broken=${state.broken} />`}
       ${state && !state.broken && html`<${Progress} of=${state.progress} query=${state.query} rows=${state.rows.length} over=${state.over} onStop=${stop} />`}
       ${state && html`<${Caveats} state=${state} />`}
       ${state?.rows.length > 0 && html`<${Rows} columns=${state.columns} rows=${state.rows} />`}
-      ${state?.progress.isOver && !state.rows.length && html`<div class="card empty">${t('No message is like that.')}</div>`}
+      ${state?.progress.isOver && !state.rows.length && html`<div class="card empty">${t('No rows.')}</div>`}
       <${Past} onChoose=${start} />
     </div>`;
 };

@@ -1,4 +1,4 @@
-// One subject: its versions, what changed between two, and whether it would take a schema.
+// One subject: its versions, what changed between two, and the form for a new one.
 import { useState } from '../lib/hooks.js';
 import { get, query, useData } from '../api.js';
 import { diff } from '../diff.js';
@@ -6,7 +6,7 @@ import { number } from '../format.js';
 import { visible, Whole } from '../payload.js';
 import { t } from '../text.js';
 import { follow, go, Head, html, Loaded, tell } from '../ui.js';
-import { Check, readable, versionPath } from './compatibility.js';
+import { NewSchema, readable, versionPath } from './compatibility.js';
 import { subjectPath, TopicLink } from './subjects.js';
 
 /**
@@ -23,14 +23,14 @@ const context = 8;
 const References = ({ references }) =>
   references.length
     ? references.map(({ name, subject, version }) => html`
-        <div><a class="ref" href=${query(subjectPath(subject), { version })}>${subject} v${version}</a> <span class="soft small">${name}</span></div>`)
+        <div><a class="ref name" href=${query(subjectPath(subject), { version })}>${subject} v${version}</a> <span class="soft small">${name}</span></div>`)
     : html`<span class="faint">–</span>`;
 
 /** @param {{ subject: string, version: number }} props */
 const Text = ({ subject, version }) => html`
   <${Loaded} of=${useData(versionPath(subject, version), 0, true)}>${(/** @type {Version} */ shown) => html`
     <section class="card schema">
-      <header><h2>${t('Version {version}', { version: shown.version })} <span class="soft">· id ${shown.id}</span></h2></header>
+      <header><h2>${t('Version {version}', { version: shown.version })} <span class="soft">· ID ${shown.id}</span></h2></header>
       <div class="body"><${Whole} of=${{ kind: shown.text.type === 'PROTOBUF' ? 'text' : 'json', text: shown.text.schema }} /></div>
     </section>`}<//>`;
 
@@ -38,16 +38,16 @@ const Text = ({ subject, version }) => html`
 const Versions = ({ subject, versions, hasOlder, chosen, onMore }) => html`
   <div class="stack versions">
     <div class="card scroll"><table>
-      <thead><tr><th>${t('Version')}</th><th class="num">id</th><th>${t('Format')}</th><th>${t('References')}</th><th></th></tr></thead>
+      <thead><tr><th>${t('Version')}</th><th class="num">ID</th><th>${t('Format')}</th><th>${t('References')}</th><th></th></tr></thead>
       <tbody>${versions.map(({ version, id, type, references }, at) => {
         const path = query(subjectPath(subject), { version });
         return html`
           <tr class="link ${version === chosen ? 'chosen' : ''}" key=${version} onClick=${follow(path)}>
             <td><a class="name" href=${path} aria-current=${version === chosen ? 'true' : undefined}>${version}</a></td>
             <td class="num">${id}</td><td><span class="tag">${type}</span></td>
-            <td class="address"><${References} references=${references} /></td>
+            <td><${References} references=${references} /></td>
             <td class="num">${at + 1 < versions.length && html`
-              <a class="ref" href=${query(`${subjectPath(subject)}/diff`, { from: versions[at + 1].version, version })}>${t('Changes')}</a>`}</td>
+              <a class="ref nowrap" href=${query(`${subjectPath(subject)}/diff`, { from: versions[at + 1].version, version })}>${t('Diff')}</a>`}</td>
           </tr>`;
       })}</tbody>
     </table>${hasOlder && html`<div class="body"><button class="button" onClick=${onMore}>${t('Older versions')}</button></div>`}</div>
@@ -96,8 +96,8 @@ const Diff = ({ subject, versions, hasOlder, from, to, onMore }) => {
     </div>`;
 };
 
-/** @param {{ page: Page, tab: string, asked: URLSearchParams }} props */
-const Tab = ({ page, tab, asked }) => {
+/** @param {{ page: Page, tab: string, asked: URLSearchParams, onRegistered: () => void }} props */
+const Tab = ({ page, tab, asked, onRegistered }) => {
   const { subject } = page;
   const [{ versions, hasOlder }, setKnown] = useState(page);
   const more = () =>
@@ -111,7 +111,9 @@ const Tab = ({ page, tab, asked }) => {
     const previous = versions.find((/** @type {Row} */ row) => row.version < chosen)?.version ?? chosen;
     return html`<${Diff} ...${known} from=${Number(asked.get('from')) || previous} to=${chosen} />`;
   }
-  return tab === 'check' ? html`<${Check} subject=${subject} versions=${versions} />` : html`<${Versions} ...${known} chosen=${chosen} />`;
+  return tab === 'check'
+    ? html`<${NewSchema} subject=${subject} versions=${versions} onRegistered=${onRegistered} />`
+    : html`<${Versions} ...${known} chosen=${chosen} />`;
 };
 
 /** @param {{ parts: string[], query: URLSearchParams }} props */
@@ -119,7 +121,11 @@ export const Subject = ({ parts: [name, tab = ''], query: asked }) => {
   const loaded = useData(`/api/subjects/${encodeURIComponent(name)}`, 0, true);
   /** @type {Page | null} */
   const page = loaded.data;
-  const tabs = [['', t('Versions')], ['diff', t('Compare')], ['check', t('Check a schema')]];
+  const registered = () => {
+    loaded.reload();
+    go(subjectPath(name));
+  };
+  const tabs = [['', t('Versions')], ['diff', t('Compare')], ['check', t('Add version')]];
   const note = page && html`
     ${t('Versions: {n}', { n: number(page.total) })} · ${t('Compatibility: {level}', { level: page.compatibility })}
     ${page.topic && html` · ${t('Topic')} <${TopicLink} topic=${page.topic} />`}`;
@@ -129,5 +135,5 @@ export const Subject = ({ parts: [name, tab = ''], query: asked }) => {
       <nav class="tabs" aria-label=${t('Parts of the subject')}>
         ${tabs.map(([part, title]) => html`<a href=${subjectPath(name) + (part && `/${part}`)} aria-current=${part === tab ? 'page' : undefined}>${title}</a>`)}
       </nav>
-      <${Tab} page=${page} tab=${tab} asked=${asked} />`}<//>`;
+      <${Tab} key=${page?.versions[0].version} page=${page} tab=${tab} asked=${asked} onRegistered=${registered} />`}<//>`;
 };

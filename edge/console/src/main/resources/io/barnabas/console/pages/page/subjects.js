@@ -2,7 +2,8 @@
 import { cluster, query, useData } from '../api.js';
 import { number } from '../format.js';
 import { t } from '../text.js';
-import { follow, go, Head, html, Loaded, Search } from '../ui.js';
+import { follow, go, Head, html, Icon, Loaded, Search } from '../ui.js';
+import { NewSchema } from './compatibility.js';
 
 /** @typedef {{ hasRegistry: boolean, url: string, total: number, rows: { subject: string, topic: string }[] }} Page */
 
@@ -12,7 +13,7 @@ const rows = 50;
 export const subjectPath = (subject) => `/schemas/${encodeURIComponent(subject)}`;
 
 /** @param {{ topic: string }} props */
-export const TopicLink = ({ topic }) => html`<a class="ref" href="/topics/${encodeURIComponent(topic)}">${topic}</a>`;
+export const TopicLink = ({ topic }) => html`<a class="ref name" href="/topics/${encodeURIComponent(topic)}">${topic}</a>`;
 
 /** The subjects of a topic; nothing while they are not known. @param {{ topic: string }} props */
 export const SubjectLinks = ({ topic }) => {
@@ -47,8 +48,8 @@ const List = ({ data, page, onTurn }) => html`
   <div class="row spread small soft">
     <span>${t('{from}–{to} of {total}', { from: number(page * rows + 1), to: number(page * rows + data.rows.length), total: number(data.total) })}</span>
     ${(data.total > rows || page > 0) && html`<span class="row">
-      <button class="button" disabled=${!page} onClick=${() => onTurn(page - 1)}>${t('Back')}</button>
-      <button class="button" disabled=${(page + 1) * rows >= data.total} onClick=${() => onTurn(page + 1)}>${t('More')}</button></span>`}
+      <button class="button" disabled=${!page} onClick=${() => onTurn(page - 1)}>${t('Previous')}</button>
+      <button class="button" disabled=${(page + 1) * rows >= data.total} onClick=${() => onTurn(page + 1)}>${t('Next')}</button></span>`}
   </div>`;
 
 /** @param {{ query: URLSearchParams }} props */
@@ -63,10 +64,16 @@ export const Subjects = ({ query: asked }) => {
     }
     return data.total
       ? html`<${List} data=${data} page=${page} onTurn=${(/** @type {number} */ to) => go(query('/schemas', { search, page: to || '' }))} />`
-      : html`<div class="card empty">${search ? t('No subject is called that.') : t('There is no subject yet. Serializers register their schemas when they first write.')}</div>`;
+      : html`<div class="card empty">${search ? t('No subjects found.') : t('No subjects yet. Register a schema here, or let a serializer register it.')}</div>`;
   };
+  if (asked.has('register')) {
+    return html`
+      <${Head} title=${t('Register schema')} above=${html`<a class="crumb" href="/schemas">${t('Schemas')}</a>`} />
+      <${NewSchema} onRegistered=${(/** @type {string} */ subject) => go(subjectPath(subject))} />`;
+  }
   return html`
-    <${Head} title=${t('Schemas')} note=${subjects.data?.url} />
+    <${Head} title=${t('Schemas')} note=${subjects.data?.url}>
+      ${subjects.data?.hasRegistry && html`<a class="button main" href="/schemas?register"><${Icon} name="plus" />${t('Register schema')}</a>`}<//>
     <div class="stack">
       ${subjects.data?.hasRegistry !== false && html`<div class="row">
         <${Search} value=${search} label=${t('Search subjects')} onInput=${(/** @type {string} */ typed) => go(query('/schemas', { search: typed }), true)} /></div>`}

@@ -1,9 +1,10 @@
 import { useState } from '../lib/hooks.js';
 import { query, send, useData } from '../api.js';
-import { brief, bytes, number } from '../format.js';
+import { brief, bytes, number, rate } from '../format.js';
 import { t } from '../text.js';
-import { Dialog, Field, follow, go, Head, html, Icon, Loaded, place, Search, Sorted, tell } from '../ui.js';
+import { Dialog, dotted, Field, follow, go, Head, html, Icon, Loaded, Search, Sorted, tell } from '../ui.js';
 import { CsvLink } from './csv.js';
+import { offsetsTip } from './gaps.js';
 
 const rows = 50;
 
@@ -26,26 +27,26 @@ const NewTopic = ({ onClose, onDone }) => {
       settings['cleanup.policy'] = 'compact';
     }
     await send('POST', '/api/topics', { name, partitions: partitions ? Number(partitions) : null, replicas: replicas ? Number(replicas) : null, settings });
-    tell(t('The topic {name} is there.', { name }));
+    tell(t('Topic {name} created.', { name }));
     onDone();
     go(`/topics/${encodeURIComponent(name)}`);
   };
   return html`
-    <${Dialog} title=${t('Create a topic')} action=${t('Create')} ready=${name} onDo=${create} onClose=${onClose}>
-      <${Field} name=${t('Name')} note=${t('Letters, digits, dots, dashes and underscores.')}>
+    <${Dialog} title=${t('Create topic')} action=${t('Create')} ready=${name} onDo=${create} onClose=${onClose}>
+      <${Field} name=${t('Name')} tip=${t('Letters, digits, dots, dashes and underscores.')}>
         <input name="name" data-first autocomplete="off" value=${name} onInput=${(event) => setName(event.target.value.trim())} /><//>
-      <${Field} name=${t('Partitions')} note=${t('So many consumers of a group can share the work. Left out, it is the broker’s default.')}>
-        <input name="partitions" type="number" min="1" value=${partitions} onInput=${(event) => setPartitions(event.target.value)} /><//>
+      <${Field} name=${t('Partitions')} tip=${t('A consumer group has at most one active member for each partition; a share group may have more.')}>
+        <input name="partitions" type="number" placeholder=${t('Broker default')} min="1" value=${partitions} onInput=${(event) => setPartitions(event.target.value)} /><//>
       <div class="fields">
-        <${Field} name=${t('Replication factor')} note=${t('Left out, it is the broker’s default.')}>
-          <input name="replicas" type="number" min="1" value=${replicas} onInput=${(event) => setReplicas(event.target.value)} /><//>
-        <${Field} name="min.insync.replicas" note=${t('Left out, it is the broker’s default.')}>
-          <input name="minInSync" type="number" min="1" max=${replicas} value=${minInSync} onInput=${(event) => setMinInSync(event.target.value)} /><//>
+        <${Field} name=${t('Replication factor')}>
+          <input name="replicas" type="number" placeholder=${t('Broker default')} min="1" value=${replicas} onInput=${(event) => setReplicas(event.target.value)} /><//>
+        <${Field} name="min.insync.replicas">
+          <input name="minInSync" type="number" placeholder=${t('Broker default')} min="1" max=${replicas} value=${minInSync} onInput=${(event) => setMinInSync(event.target.value)} /><//>
       </div>
-      <${Field} name=${t('Keep messages for so many days')} note=${t('Left out, it is the broker’s default.')}>
-        <input type="number" min="0" step="any" value=${days} onInput=${(event) => setDays(event.target.value)} /><//>
+      <${Field} name=${t('Retention (days)')}>
+        <input type="number" placeholder=${t('Broker default')} min="0" step="any" value=${days} onInput=${(event) => setDays(event.target.value)} /><//>
       <label class="check"><input type="checkbox" checked=${compacted} onChange=${(event) => setCompacted(event.target.checked)} />
-        ${t('Keep the last message of each key for ever')}</label>
+        <span class="tip" title=${t('cleanup.policy=compact: keeps the latest value of each key, until a tombstone deletes it. Retention time does not apply.')}>${t('Compact')}</span></label>
     <//>`;
 };
 
@@ -69,13 +70,13 @@ export const Topics = ({ query: asked }) => {
   return html`
     <${Head} title=${t('Topics')}>
       <${CsvLink} path="/api/topics" values=${state} />
-      <button class="button main" onClick=${() => setCreating(true)}><${Icon} name="plus" />${t('Create a topic')}</button>
+      <button class="button main" onClick=${() => setCreating(true)}><${Icon} name="plus" />${t('Create topic')}</button>
     <//>
     <div class="stack">
       <div class="row">
         <${Search} value=${state.search} label=${t('Search topics')} onInput=${(search) => change({ search })} />
         <label class="check soft"><input type="checkbox" checked=${state.internal} onChange=${(event) => change({ internal: event.target.checked })} />
-          ${t('Internal ones too')}</label>
+          ${t('Show internal topics')}</label>
       </div>
       <${Loaded} of=${topics}>${(data) =>
         data.total
@@ -84,33 +85,35 @@ export const Topics = ({ query: asked }) => {
               <thead><tr>
                 <${Sorted} by="name" name=${t('Topic')} order=${order} onSort=${sort} />
                 <${Sorted} num by="partitions" name=${t('Partitions')} order=${order} onSort=${sort} />
-                <${Sorted} num by="messages" name=${t('Messages')} order=${order} onSort=${sort} />
-                <${Sorted} num by="bytes" name=${t('Size')} order=${order} onSort=${sort} />
-                <${Sorted} num by="perSecond" name=${t('In')} order=${order} onSort=${sort} />
+                <${Sorted} num by="replicationFactor" name=${t('Replication factor')} order=${order} onSort=${sort} />
+                <${Sorted} num by="messages" name=${t('Messages')} tip=${offsetsTip} order=${order} onSort=${sort} />
+                <${Sorted} num by="bytes" name=${t('Size')} tip=${t('On the leaders’ disks; other replicas are not counted.')} order=${order} onSort=${sort} />
+                <${Sorted} num by="perSecond" name=${t('Messages in')} order=${order} onSort=${sort} />
               </tr></thead>
               <tbody>${data.rows.map((topic) => {
                 const path = `/topics/${encodeURIComponent(topic.name)}`;
                 return html`
                   <tr class="link" key=${topic.name} onClick=${follow(path)}>
-                    <td><a class="name" href=${path}>${topic.name}</a>
-                      ${topic.withoutLeader > 0 && html` <span class="tag bad">${t('no leader')}</span>`}
-                      ${topic.underReplicated > 0 && html` <span class="tag warn">${t('replicas lag')}</span>`}</td>
+                    <td><a class="name" href=${path}>${dotted(topic.name)}</a>
+                      ${topic.withoutLeader > 0 && html` <span class="tag bad">${t('Offline')}</span>`}
+                      ${topic.underReplicated > 0 && html` <span class="tag warn">${t('Under-replicated')}</span>`}</td>
                     <td class="num">${number(topic.partitions)}</td>
+                    <td class="num">${topic.replicationFactor}</td>
                     <td class="num">${topic.uncounted ? t('unknown') : brief(topic.messages)}</td>
                     <td class="num">${topic.uncounted ? t('unknown') : bytes(topic.bytes)}</td>
-                    <td class="num ${topic.perSecond > 0 ? '' : 'faint'}">${topic.perSecond < 0 ? t('unknown') : topic.perSecond ? `${brief(topic.perSecond)} /s` : '–'}</td>
+                    <td class="num ${topic.perSecond > 0 ? '' : 'faint'}">${topic.perSecond < 0 ? t('unknown') : topic.perSecond ? rate(topic.perSecond) : '–'}</td>
                   </tr>`;
               })}</tbody>
             </table></div>
             <div class="row spread small soft">
               <span>${t('{from}–{to} of {total}', { from: page * rows + 1, to: page * rows + data.rows.length, total: number(data.total) })}</span>
               ${data.total > rows && html`<span class="row">
-                <button class="button" disabled=${!page} onClick=${() => turn(page - 1)}>${t('Back')}</button>
-                <button class="button" disabled=${(page + 1) * rows >= data.total} onClick=${() => turn(page + 1)}>${t('More')}</button></span>`}
+                <button class="button" disabled=${!page} onClick=${() => turn(page - 1)}>${t('Previous')}</button>
+                <button class="button" disabled=${(page + 1) * rows >= data.total} onClick=${() => turn(page + 1)}>${t('Next')}</button></span>`}
             </div>`
           : html`<div class="card empty">${state.search
-              ? t('No topic is called that.')
-              : html`${t('There is no topic yet. Create one here, or let a program write to one.')}`}</div>`}<//>
+              ? t('No topics found.')
+              : html`${t('No topics yet.')}`}</div>`}<//>
     </div>
     ${creating && html`<${NewTopic} onClose=${() => setCreating(false)} onDone=${topics.reload} />`}`;
 };

@@ -11,18 +11,18 @@ const List = ({ rows, undescribed }) => html`
   <div class="stack">
     ${undescribed > 0 && html`<${Note}>${t('{n} more are open. List them with kafka-transactions.sh.', { n: number(undescribed) })}<//>`}
     ${rows.length === 0
-      ? html`<div class="card empty">${t('No open transaction was found.')}</div>`
+      ? html`<div class="card empty">${t('No open transactions.')}</div>`
       : html`<div class="card scroll"><table>
-          <thead><tr><th>${t('Transactional id')}</th><th>${t('State')}</th><th class="num">${t('Open for')}</th><th class="num">${t('Timeout')}</th>
-            <th class="num">${t('Producer id')}</th><th class="num">${t('Coordinator')}</th><th>${t('Partitions')}</th></tr></thead>
+          <thead><tr><th>${t('Transactional ID')}</th><th>${t('State')}</th><th class="num">${t('Duration')}</th><th class="num">${t('Timeout')}</th>
+            <th class="num">${t('Producer ID')}</th><th class="num">${t('Coordinator')}</th><th>${t('Partitions')}</th></tr></thead>
           <tbody>${rows.map((row) => html`
-            <tr key=${row.transactionalId}><td class="address">${row.transactionalId}</td><td><span class="tag">${row.state}</span></td>
+            <tr key=${row.transactionalId}><td><span class="name">${row.transactionalId}</span></td><td><span class="tag">${t(row.state)}</span></td>
               <td class="num" title=${fullTime(row.startMs)}>${row.startMs < 0 ? '–' : duration(Math.max(0, Date.now() - row.startMs))}</td>
               <td class="num">${duration(row.timeoutMs)}</td><td class="num">${row.producerId}</td><td class="num">${row.coordinator}</td>
-              <td class="mono"><span class="inline">${row.partitions.join(', ')}</span></td></tr>`)}</tbody>
+              <td class="mono"><span class="inline name">${row.partitions.join(', ')}</span></td></tr>`)}</tbody>
         </table></div>`}
   </div>`;
 
 export const Transactions = () => html`
-  <${Head} title=${t('Transactions')} note=${t('An open transaction holds back read_committed consumers of its partitions.')} />
+  <${Head} title=${t('Transactions')} tip=${t('An open transaction holds back read_committed consumers of its partitions.')} />
   <${Loaded} of=${useCurrent('/api/transactions', 5000)}>${List}<//>`;

@@ -4,8 +4,7 @@ import { t } from '../text.js';
 import { Dialog, Field, Head, html, Icon, Loaded } from '../ui.js';
 
 const roleNames = { ADMINISTRATOR: t('Administrator'), DEVELOPER: t('Developer'), GUEST: t('Guest') };
-const kinds = { CLUSTER: t('Cluster'), TOPIC: t('Topics'), GROUP: t('Groups'), TRANSACTIONAL_ID: t('Transactions') };
-const wordOf = (operation) => operation.toLowerCase().replaceAll('_', ' ');
+const kinds = { CLUSTER: t('Cluster'), TOPIC: t('Topics'), GROUP: t('Groups'), TRANSACTIONAL_ID: t('Transactional IDs') };
 const pathOf = (name) => `/api/users/${encodeURIComponent(name)}`;
 
 // A line has all rules about the same names. "shop.*" stands for those that begin with "shop.".
@@ -32,7 +31,7 @@ const LineEditor = ({ line, operations, onChange }) => {
   return html`
     <div class="rule">
       <div class="row">
-        <select aria-label=${t('Kind')} value=${line.type} onChange=${(event) => onChange({ ...emptyLine(event.target.value), denies: line.denies })}>
+        <select aria-label=${t('Type')} value=${line.type} onChange=${(event) => onChange({ ...emptyLine(event.target.value), denies: line.denies })}>
           ${Object.entries(kinds).map(([id, name]) => html`<option value=${id}>${name}</option>`)}</select>
         ${line.type !== 'CLUSTER' && html`<input class="grow mono" name=${line.type} aria-label=${t('Name')} value=${line.names}
           onInput=${(event) => onChange({ ...line, names: event.target.value.trim() })} />`}
@@ -41,7 +40,7 @@ const LineEditor = ({ line, operations, onChange }) => {
       </div>
       <div class="row small">${['ALL', ...operations[line.type]].map((operation) => html`
         <label class="check"><input type="checkbox" name="${line.type} ${operation}" checked=${line.operations.includes(operation)}
-          onChange=${(event) => toggle(operation, event.target.checked)} />${wordOf(operation)}</label>`)}</div>
+          onChange=${(event) => toggle(operation, event.target.checked)} />${t(operation)}</label>`)}</div>
     </div>`;
 };
 
@@ -51,7 +50,7 @@ const RoleDialog = ({ role, page, onClose }) => {
     <${Dialog} title=${roleNames[role]} action=${t('Save')} onClose=${onClose} onDo=${() => send('POST', `/api/roles/${role}`, lines.flatMap(rulesOf))}>
       <p class="soft">${t('* stands for all names, shop.* for those that begin so. The console is for those who may describe the cluster.')}</p>
       ${lines.map((line, at) => html`<${LineEditor} line=${line} operations=${page.operations} onChange=${(changed) => setLines(lines.with(at, changed))} />`)}
-      <div><button type="button" class="button" onClick=${() => setLines([...lines, emptyLine('TOPIC')])}><${Icon} name="plus" />${t('Add a rule')}</button></div>
+      <div><button type="button" class="button" onClick=${() => setLines([...lines, emptyLine('TOPIC')])}><${Icon} name="plus" />${t('Add rule')}</button></div>
     <//>`;
 };
 
@@ -60,8 +59,8 @@ const UserDialog = ({ user, onClose }) => {
   const [role, setRole] = useState(user ? (user.role ?? '') : 'GUEST');
   const [password, setPassword] = useState('');
   return html`
-    <${Dialog} title=${user?.name ?? t('Add a user')} action=${t('Save')} ready=${name} onClose=${onClose} onDo=${() => send('POST', pathOf(name), { role: role || null, password })}>
-      ${!user && html`<${Field} name=${t('Name')}><input name="name" data-first autocomplete="off" value=${name} onInput=${(event) => setName(event.target.value)} /><//>`}
+    <${Dialog} title=${user?.name ?? t('Add user')} action=${t('Save')} ready=${name} onClose=${onClose} onDo=${() => send('POST', pathOf(name), { role: role || null, password })}>
+      ${!user && html`<${Field} name=${t('Username')}><input name="name" data-first autocomplete="off" value=${name} onInput=${(event) => setName(event.target.value)} /><//>`}
       <${Field} name=${t('Role')}><select name="role" value=${role} onChange=${(event) => setRole(event.target.value)}>
         ${Object.entries({ ...roleNames, '': t('No role') }).map(([id, title]) => html`<option value=${id}>${title}</option>`)}</select><//>
       <${Field} name=${t('New password')} note=${t('For SCRAM and for this console. Left empty, the user logs in as before.')}>
@@ -76,7 +75,7 @@ const RemoveDialog = ({ user, onClose }) => html`
 
 const UserRow = ({ user, open }) => html`
   <tr>
-    <td class="address"><b>${user.name}</b></td>
+    <td><b class="name">${user.name}</b></td>
     <td><span class="tag ${user.isSuper || user.role ? 'accent' : ''}">${user.isSuper ? t('Super user') : (roleNames[user.role] ?? t('No role'))}</span></td>
     <td class="soft wide-only">${user.hasPassword ? 'SCRAM' : ''}</td>
     <td class="num soft wide-only">${user.otherAcls || ''}</td>
@@ -86,7 +85,7 @@ const UserRow = ({ user, open }) => html`
   </tr>`;
 
 const summaryOf = (line) => {
-  const operations = line.operations.map(wordOf).join(', ');
+  const operations = line.operations.map((operation) => t(operation)).join(', ');
   return line.denies ? t('denied: {operations}', { operations }) : operations;
 };
 
@@ -94,7 +93,7 @@ const RoleCard = ({ role, page, open }) => html`
   <section class="card">
     <header><h2>${roleNames[role]}</h2><button class="button quiet" name=${role} onClick=${() => open(RoleDialog, { role, page })}>${t('Edit…')}</button></header>
     <dl class="body rules">${linesOf(page.roles[role]).map((line) => html`
-      <dt class="soft">${kinds[line.type] ?? wordOf(line.type)} ${line.names !== emptyLine(line.type).names && html`<code>${line.names}</code>`}</dt>
+      <dt class="soft">${kinds[line.type] ?? t(line.type)} ${line.names !== emptyLine(line.type).names && html`<code>${line.names}</code>`}</dt>
       <dd>${summaryOf(line)}</dd>`)}</dl>
   </section>`;
 
@@ -108,17 +107,17 @@ export const Users = () => {
   const open = (Kind, about) => setDialog(html`<${Kind} ...${about} onClose=${close} />`);
   const hasRoles = Object.keys(state.data?.roles ?? {}).length > 0;
   return html`
-    <${Head} title=${t('Users')} note=${t('A role is a set of ACLs. It counts here, and for the user’s clients too.')}>
-      ${hasRoles && html`<button class="button main" onClick=${() => open(UserDialog)}><${Icon} name="plus" />${t('Add a user')}</button>`}
+    <${Head} title=${t('Users')} tip=${t('A role is a set of ACLs. It counts here, and for the user’s clients too.')}>
+      ${hasRoles && html`<button class="button main" onClick=${() => open(UserDialog)}><${Icon} name="plus" />${t('Add user')}</button>`}
     <//>
     <${Loaded} of=${state}>${(page) => hasRoles
       ? html`<div class="stack">
           <div class="card scroll"><table>
-            <thead><tr><th>${t('Name')}</th><th>${t('Role')}</th><th class="wide-only">${t('Password')}</th><th class="num wide-only">${t('Other ACLs')}</th><th></th></tr></thead>
+            <thead><tr><th>${t('Username')}</th><th>${t('Role')}</th><th class="wide-only">${t('Password')}</th><th class="num wide-only">${t('Other ACLs')}</th><th></th></tr></thead>
             <tbody>${page.users.map((user) => html`<${UserRow} key=${user.name} user=${user} open=${open} />`)}</tbody>
           </table></div>
           <div class="three">${Object.keys(page.roles).map((role) => html`<${RoleCard} role=${role} page=${page} open=${open} />`)}</div>
         </div>`
-      : html`<div class="card empty">${t('This broker has no authorizer, so everybody may do everything. To change that:')}<br /><code>bin/barnabas secure</code></div>`}<//>
+      : html`<div class="card empty">${t('No authorizer is configured, so every client may do everything. To enable one:')}<br /><code>bin/barnabas secure</code></div>`}<//>
     ${dialog}`;
 };
