@@ -22,6 +22,7 @@ final class LayeringRule implements JavaRule {
           "client",
           "cli",
           "console",
+          "http",
           "observability",
           "quorum",
           "registry",

@@ -55,7 +55,9 @@ final class PageHandler implements HttpServer.Handler {
     Visitor visitor = visitorOf(exchange);
     boolean isFirst = first.find(head.method(), path).isPresent();
     String user = isFirst || !path.startsWith("/api/") ? "" : entrance.nameOf(visitor);
-    Optional<String> refusal = guard.refusal(head);
+    // Files are the same for all. Browsers ask for a script with Origin, but can't add our header.
+    boolean isFile = head.isRead() && Assets.find(path) != null;
+    Optional<String> refusal = isFile ? Optional.empty() : guard.refusal(head);
     if (user == null) {
       exchange.sendText(401, whyLogIn(exchange));
     } else if (refusal.isPresent()) {
