@@ -103,3 +103,9 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: '{{ $labels.instance }} cannot write dead letters; its log says why'
+      - alert: BarnabasNearLimit
+        expr: barnabas_limit_usedpercent >= 80
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: '{{ $labels.instance }} has used {{ $value }}% of its limit on {{ $labels.limit }}'

@@ -2,7 +2,8 @@ package io.barnabas.environment;
 
 /**
  * What a process may use, divided into shares. Whatever grows with what clients do stays within one
- * share. A share is a ceiling: nothing is allocated before it is needed.
+ * share, or within the pool that {@link StateMemory} makes of the shares for state. Nothing is
+ * allocated before it is needed.
  *
  * @param descriptors the limit on open files and sockets
  * @param shards how many shards divide the shares
@@ -40,8 +41,8 @@ public record ResourceBudget(long heapBytes, long directBytes, long descriptors,
     GROUPS(Resource.HEAP, 10),
     /** Heap: transactional ids. */
     TRANSACTIONS(Resource.HEAP, 4),
-    /** Heap: locks, sessions and stored state of share groups. */
-    SHARE_GROUPS(Resource.HEAP, 3),
+    /** Heap: partitions, sessions and stored state of share groups. */
+    SHARE_GROUPS(Resource.HEAP, 1),
     /** Heap: the cleaner's offset maps and buffers; journal replay, which ends before it begins. */
     CLEANER(Resource.HEAP, 5),
     /** Heap: batches while they are decompressed or converted. */
@@ -65,7 +66,9 @@ public record ResourceBudget(long heapBytes, long directBytes, long descriptors,
     /** Descriptors: segment and index files. */
     OPEN_FILES(Resource.DESCRIPTORS, 35),
     /** Direct memory: large writes and the scrub's reads, past the page cache. */
-    DIRECT_IO(Resource.DIRECT, 12);
+    DIRECT_IO(Resource.DIRECT, 12),
+    /** Heap: records that share consumers have not finished. */
+    SHARE_LOCKS(Resource.HEAP, 2);
 
     final Resource resource;
     final int percent;

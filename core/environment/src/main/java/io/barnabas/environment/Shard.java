@@ -34,4 +34,10 @@ public interface Shard extends Executor {
   default ResourceBudget budget() {
     return ResourceBudget.DEFAULT;
   }
+
+  /** The heap for state of the whole process; by default each caller has its own. Any thread. */
+  @Internal
+  default StateMemory stateMemory() {
+    return new StateMemory(budget());
+  }
 }

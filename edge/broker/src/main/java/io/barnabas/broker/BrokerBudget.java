@@ -29,8 +29,8 @@ record BrokerBudget(ResourceBudget resources, BrokerConfig config) {
   /** Of the heap: what the shares have without the console's, which is cut from the whole heap. */
   private static final int BROKER_PERCENT = 80;
 
-  /** Stored schemas 10, parsed ones 2, parsing 8 and requests 5; see {@code StoreConfig}. */
-  private static final int REGISTRY_PERCENT = 25;
+  /** Parsed schemas 2, parsing 8 and requests 5; see {@code StoreConfig}. Stored ones are state. */
+  private static final int REGISTRY_PERCENT = 15;
 
   /** Requests 5, and as much for its producer, fetches and schemas; see {@code HttpLimits}. */
   private static final int PROXY_PERCENT = 10;

@@ -5,6 +5,7 @@ import io.barnabas.broker.security.SecuredNetwork;
 import io.barnabas.console.figures.ObservedBroker;
 import io.barnabas.environment.ResourceBudget;
 import io.barnabas.environment.ResourceBudget.Share;
+import io.barnabas.environment.StateMemory;
 import io.barnabas.environment.real.DiskThreads;
 import io.barnabas.environment.real.NioVolume;
 import io.barnabas.environment.real.SystemClock;
@@ -69,6 +70,7 @@ public final class BrokerProcess {
               network.toBrokers(),
               new ProcessMetrics(
                   shards.all(), limits.transport()::requestMemoryBytes, fitted.requestBytes()));
+      broker.metrics().countConnections(limits.transport()::connectionUsage);
       return new BrokerProcess(broker, network, shards, diskThreads);
     } catch (RuntimeException | Error e) {
       if (network != null) {
@@ -93,6 +95,10 @@ public final class BrokerProcess {
   /** The broker as an HTTP server sees it that has the users of a listener. */
   public ListenerAccess accessAt(Listener listener) {
     return broker.accessAt(listener);
+  }
+
+  StateMemory stateMemory() {
+    return shards.all().getFirst().stateMemory();
   }
 
   /** Stops it in order: a clean shutdown. */

@@ -29,10 +29,10 @@ class BrokerBudgetTest {
   void theSharesMakeRoomForTheRegistryAndTheProxy() {
     assertThat(budget(Map.of()).resources()).isEqualTo(SMALL.withShards(4));
     assertThat(budget(Map.of("schema.registry.port", "8081")).resources().heapBytes())
-        .isEqualTo(68_750_000);
+        .isEqualTo(81_250_000);
     BrokerBudget both = budget(Map.of("schema.registry.port", "8081", "http.port", "8082"));
-    assertThat(both.resources().heapBytes()).isEqualTo(56_250_000);
-    assertThat(both.summary()).contains("heap 53 MB without the part of the schema registry");
+    assertThat(both.resources().heapBytes()).isEqualTo(68_750_000);
+    assertThat(both.summary()).contains("heap 65 MB without the part of the schema registry");
   }
 
   @Test

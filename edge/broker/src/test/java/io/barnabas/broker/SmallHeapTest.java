@@ -94,10 +94,10 @@ class SmallHeapTest {
     topics.create("history", 2, Map.of("segment.ms", "1"));
     broker.runForMs(2_000);
     int days = 0;
-    while (days < 200 && produceOfDay(0, days) == ErrorCode.NONE) {
+    while (days < 300 && produceOfDay(0, days) == ErrorCode.NONE) {
       days++;
     }
-    assertThat(days).isBetween(90, 123);
+    assertThat(days).isBetween(220, 253);
     broker.runForMs(2_000);
     assertThat(produceOfDay(0, days)).isEqualTo(ErrorCode.POLICY_VIOLATION);
     assertThat(produceOfDay(0, days - 1)).as("into the last segment").isEqualTo(ErrorCode.NONE);

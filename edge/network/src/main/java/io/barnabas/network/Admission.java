@@ -55,6 +55,13 @@ final class Admission {
     reconsider();
   }
 
+  /** The open connections as a fraction of the capacity, or of max.connections if that is more. */
+  double usage() {
+    return Math.max(
+        (double) (atBroker.open() + atController.open()) / Math.max(1, quotas.capacity()),
+        (double) atBroker.open() / Math.max(1, quotas.maxConnections()));
+  }
+
   void add(Listener listener) {
     listeners.add(listener);
     reconsider();

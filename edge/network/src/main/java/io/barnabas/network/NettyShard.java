@@ -2,9 +2,11 @@ package io.barnabas.network;
 
 import io.barnabas.environment.Clock;
 import io.barnabas.environment.Disk;
+import io.barnabas.environment.Internal;
 import io.barnabas.environment.Randomness;
 import io.barnabas.environment.ResourceBudget;
 import io.barnabas.environment.Shard;
+import io.barnabas.environment.StateMemory;
 import io.barnabas.environment.Timers;
 import io.netty.channel.SingleThreadEventLoop;
 import java.util.function.Function;
@@ -21,6 +23,7 @@ public final class NettyShard implements Shard {
   private final Timers timers;
   private final Disk disk;
   private final ResourceBudget budget;
+  private final StateMemory stateMemory;
 
   NettyShard(
       int index,
@@ -28,8 +31,10 @@ public final class NettyShard implements Shard {
       Clock clock,
       Randomness randomness,
       Function<? super NettyShard, ? extends Disk> disks,
-      ResourceBudget budget) {
+      ResourceBudget budget,
+      StateMemory stateMemory) {
     this.budget = budget;
+    this.stateMemory = stateMemory;
     this.index = index;
     this.loop = loop;
     this.clock = clock;
@@ -85,5 +90,11 @@ public final class NettyShard implements Shard {
   @Override
   public ResourceBudget budget() {
     return budget;
+  }
+
+  @Internal
+  @Override
+  public StateMemory stateMemory() {
+    return stateMemory;
   }
 }

@@ -4,6 +4,7 @@ import io.barnabas.environment.Clock;
 import io.barnabas.environment.Disk;
 import io.barnabas.environment.Randomness;
 import io.barnabas.environment.ResourceBudget;
+import io.barnabas.environment.StateMemory;
 import io.netty.channel.SingleThreadIoEventLoop;
 import io.netty.util.ResourceLeakDetector;
 import io.netty.util.concurrent.FastThreadLocalThread;
@@ -51,10 +52,12 @@ public final class NettyShards implements AutoCloseable {
     if (System.getProperty(LEAK_DETECTION) == null) {
       ResourceLeakDetector.setLevel(ResourceLeakDetector.Level.DISABLED);
     }
+    StateMemory memory = new StateMemory(budget);
     List<NettyShard> shards = new ArrayList<>(count);
     for (int index = 0; index < count; index++) {
       SingleThreadIoEventLoop loop = loop("shard-" + index, false);
-      shards.add(new NettyShard(index, loop, clock, randomness.apply(index), disks, budget));
+      shards.add(
+          new NettyShard(index, loop, clock, randomness.apply(index), disks, budget, memory));
     }
     return new NettyShards(List.copyOf(shards));
   }
@@ -67,8 +70,11 @@ public final class NettyShards implements AutoCloseable {
   public static NettyShards startForClient(
       String name, Clock clock, Randomness randomness, Disk disk) {
     SingleThreadIoEventLoop loop = loop(name, true);
+    ResourceBudget budget = ResourceBudget.DEFAULT;
     return new NettyShards(
-        List.of(new NettyShard(0, loop, clock, randomness, _ -> disk, ResourceBudget.DEFAULT)));
+        List.of(
+            new NettyShard(
+                0, loop, clock, randomness, _ -> disk, budget, new StateMemory(budget))));
   }
 
   /** A loop without a group, whose end would start Netty's global thread for a second. */

@@ -1,5 +1,6 @@
 package io.barnabas.network;
 
+import io.barnabas.environment.Internal;
 import io.barnabas.environment.OutboundConnection;
 import io.barnabas.environment.ResourceBudget;
 import io.barnabas.environment.ResourceBudget.Share;
@@ -213,6 +214,12 @@ public final class NettyTransport implements TlsCapableTransport {
 
   List<ShardConnections> connections() {
     return connections;
+  }
+
+  /** The used fraction of the limit on connections. On the first shard. */
+  @Internal
+  public double connectionUsage() {
+    return admission.usage();
   }
 
   Admission admission() {

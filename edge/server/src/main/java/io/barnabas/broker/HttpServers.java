@@ -3,6 +3,7 @@ package io.barnabas.broker;
 import io.barnabas.broker.console.MetricsPort;
 import io.barnabas.console.Console;
 import io.barnabas.console.Probes;
+import io.barnabas.environment.StateMemory;
 import io.barnabas.metadata.config.BrokerConfig;
 import io.barnabas.observability.http.ListenerAccess;
 import io.barnabas.registry.Registry;
@@ -48,11 +49,13 @@ final class HttpServers {
 
   void start(BrokerProcess process, BrokerConfig config) {
     registryFront.ifPresent(
-        front -> startRegistry(front, process.accessAt(front.endpoint().listener())));
+        front ->
+            startRegistry(
+                front, process.accessAt(front.endpoint().listener()), process.stateMemory()));
     proxyFront.ifPresent(front -> startProxy(front, process.accessAt(front.endpoint().listener())));
   }
 
-  private void startRegistry(HttpFront front, ListenerAccess access) {
+  private void startRegistry(HttpFront front, ListenerAccess access, StateMemory memory) {
     BrokerConfig config = access.config();
     Registry started =
         Registry.start(
@@ -60,7 +63,8 @@ final class HttpServers {
             new StoreConfig(
                 config.schemaRegistryWritesExisting(),
                 config.coordinator().offsetsTopicReplicationFactor(),
-                Runtime.getRuntime().maxMemory()));
+                Runtime.getRuntime().maxMemory(),
+                memory.of(StateMemory.Kind.SCHEMAS)));
     closers.add(started::close);
     registry = Optional.of(started);
     front.start(RegistryApi.routes(started), RegistryApi.MEDIA_TYPE, access);

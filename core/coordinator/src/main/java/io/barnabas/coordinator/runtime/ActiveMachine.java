@@ -32,7 +32,7 @@ final class ActiveMachine<S extends StateMachine> {
   private final UndoLog undoLog = new UndoLog();
   private final Confirmations confirmations = new Confirmations();
   private final HeapAccount heap = new HeapAccount();
-  private StateBudget budget = StateBudget.unlimited();
+  private @Nullable StateBudget budget;
   private boolean begun;
   private boolean ended;
   private boolean deciding;
@@ -52,11 +52,16 @@ final class ActiveMachine<S extends StateMachine> {
   /** Counts the state against a budget, until it is released. */
   void drawOn(StateBudget shared) {
     budget = shared;
+    shared.addLed(1);
     heap.attachTo(shared::add);
   }
 
   void releaseHeap() {
     heap.detach();
+    if (budget != null) {
+      budget.addLed(-1);
+      budget = null;
+    }
   }
 
   S machine() {
@@ -66,7 +71,6 @@ final class ActiveMachine<S extends StateMachine> {
   /** The log is replayed up to an offset. */
   void begin(long endOffset) {
     begun = true;
-    budget.onLoaded();
     writer.begin(endOffset);
     attempt("loaded", StateMachine::onLoaded);
   }
@@ -184,7 +188,9 @@ final class ActiveMachine<S extends StateMachine> {
 
     @Override
     public void requireHeap(StateBudget.Demand demand, long bytes, ErrorCode error) {
-      budget.require(demand, bytes, error, shard.clock());
+      if (budget != null) {
+        budget.require(demand, bytes, error, shard.clock());
+      }
     }
 
     @Override

@@ -95,7 +95,7 @@ public final class CoordinatorRuntime<S extends StateMachine> {
     ActiveMachine<S> machine =
         new ActiveMachine<>(shard, coordinatorLog, factory, metrics, this::loadAgain);
     BatchReplay replay = new BatchReplay(coordinatorLog.name(), codec, machine.machine());
-    LogLoad load = new LogLoad(shard, coordinatorLog, replay);
+    LogLoad load = new LogLoad(shard, coordinatorLog, replay, budget);
     machine.drawOn(budget);
     state = new Loading<>(load, machine);
     load.run()
@@ -124,6 +124,7 @@ public final class CoordinatorRuntime<S extends StateMachine> {
     metrics.onLoaded(replay.replayed(), load.bytes(), load.durationNs());
     retryMs = FIRST_RETRY_MS;
     state = new Active<>(machine);
+    budget.onLoaded();
     machine.begin(replay.nextOffset());
     List<Consumer<? super S>> messages = List.copyOf(untold);
     untold.clear();

@@ -1,5 +1,6 @@
 package io.barnabas.coordinator.runtime;
 
+import io.barnabas.environment.Internal;
 import java.util.Collection;
 import java.util.function.Function;
 import java.util.function.LongConsumer;
@@ -12,6 +13,9 @@ import org.jspecify.annotations.Nullable;
  */
 public final class HeapAccount implements LongConsumer {
   private static final int STRING_BYTES = 44;
+
+  /** The fixed size of what has the id covers the copy of so many bytes. */
+  private static final int SHORT_ID_BYTES = 32;
 
   private @Nullable LongConsumer parent;
   private long ownBytes;
@@ -28,6 +32,19 @@ public final class HeapAccount implements LongConsumer {
       }
     }
     return STRING_BYTES + (long) text.length();
+  }
+
+  /**
+   * A group id or transactional id. A long one counts with its copy in a response that lists all,
+   * so that such a response is at most half of the counted state.
+   */
+  @Internal
+  public static long bytesOfId(String id) {
+    long utf8Bytes = 0;
+    for (int i = 0; i < id.length(); i++) {
+      utf8Bytes += id.charAt(i) < 0x80 ? 1 : 3;
+    }
+    return Math.max(bytesOf(id), 2 * (utf8Bytes - SHORT_ID_BYTES));
   }
 
   /** Names, each with its entries in a set and in an index. */

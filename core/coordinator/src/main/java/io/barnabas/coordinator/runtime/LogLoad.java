@@ -10,32 +10,39 @@ import org.jspecify.annotations.Nullable;
 /**
  * Replays a coordinator's log from its beginning, a slice in a turn of the shard, so that the
  * shard's other work is not held up. To be used once, on the shard.
+ *
+ * <p>A log replays state that has expired since, and whose memory may be lent by now. So beyond the
+ * budget's limit only one log goes on: it gives that state back before the next brings its own.
  */
 final class LogLoad {
 
   /** A few milliseconds' work; and not large enough to be kept apart by the garbage collector. */
   private static final int SLICE_BYTES = 256 * 1024;
 
-  private static final long COMMIT_POLL_MS = 5;
+  private static final long POLL_MS = 5;
 
   private final Shard shard;
   private final CoordinatorLog coordinatorLog;
   private final BatchReplay replay;
+  private final StateBudget budget;
   private final CompletableFuture<Void> done = new CompletableFuture<>();
   private final long begunNs;
 
   private long bytes;
   private boolean cancelled;
+  private boolean hasTurn;
 
-  LogLoad(Shard shard, CoordinatorLog coordinatorLog, BatchReplay replay) {
+  LogLoad(Shard shard, CoordinatorLog coordinatorLog, BatchReplay replay, StateBudget budget) {
     this.shard = shard;
     this.coordinatorLog = coordinatorLog;
     this.replay = replay;
+    this.budget = budget;
     this.begunNs = shard.clock().monotonicNs();
   }
 
   /** Completes when the log is replayed; fails if it can't be read. */
   CompletionStage<Void> run() {
+    var _ = done.whenComplete((_, _) -> endTurn());
     replay.skipTo(coordinatorLog.startOffset());
     readOn();
     return done;
@@ -44,6 +51,7 @@ final class LogLoad {
   /** Stops soon; its stage never completes. */
   void cancel() {
     cancelled = true;
+    endTurn();
   }
 
   /** Of the log, read so far. */
@@ -65,12 +73,30 @@ final class LogLoad {
     if (offset >= coordinatorLog.endOffset()) {
       done.complete(null);
     } else if (offset >= coordinatorLog.committedOffset()) {
-      shard.timers().schedule(COMMIT_POLL_MS, this::readOn);
+      endTurn();
+      shard.timers().schedule(POLL_MS, this::readOn);
+    } else if (!mayReplay()) {
+      shard.timers().schedule(POLL_MS, this::readOn);
     } else {
       long committed = coordinatorLog.committedOffset();
       coordinatorLog
           .read(offset, SLICE_BYTES)
           .whenComplete((slice, failure) -> onSlice(committed, slice, failure));
+    }
+  }
+
+  private boolean mayReplay() {
+    if (!budget.isOverLimit()) {
+      return true;
+    }
+    hasTurn = hasTurn || budget.tryTakeLoadTurn();
+    return hasTurn;
+  }
+
+  private void endTurn() {
+    if (hasTurn) {
+      hasTurn = false;
+      budget.endLoadTurn();
     }
   }
 
@@ -83,10 +109,10 @@ final class LogLoad {
       return;
     }
     try {
-      if (slice.hasRemaining()) {
-        replay(slice);
-      } else {
+      if (!slice.hasRemaining()) {
         replay.skipTo(committed); // compaction has left nothing there
+      } else if (mayReplay()) {
+        replay(slice);
       }
       shard.execute(this::readOn);
     } catch (RuntimeException e) {

@@ -1,15 +1,18 @@
 package io.barnabas.coordinator.runtime;
 
 import io.barnabas.environment.Clock;
+import io.barnabas.environment.Internal;
+import io.barnabas.environment.StateMemory;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.RefusedException;
-import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.IntToDoubleFunction;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Bounds the heap of all coordinators of one kind in a process. Only requests are refused, never
- * records: a log always loads. Any shard may use it.
+ * Keeps all coordinators of one kind in a process within their account of {@link StateMemory}. Only
+ * requests are refused, never records: a log always loads. Any shard may use it.
  */
 public final class StateBudget {
   private static final Logger log = LoggerFactory.getLogger(StateBudget.class);
@@ -32,17 +35,46 @@ public final class StateBudget {
   }
 
   private final String contents;
-  private final long limitBytes;
-  private final AtomicLong usedBytes = new AtomicLong();
-  private volatile long loadedBytes;
+  private final StateMemory.Account account;
+  private final long shareBytes;
+  private final IntToDoubleFunction failoverFactor;
+  private final AtomicBoolean isLoadingBeyondLimit = new AtomicBoolean();
+
+  /** What was in use at the last load, or the last admission within the limit. */
+  private volatile long admittedBytes;
+
   private volatile long nextWarningNs = Long.MIN_VALUE;
 
+  // Guarded by this.
+  private int ledPartitions;
+
   /**
+   * A budget of a fixed size.
+   *
    * @param contents what it holds, for messages
    */
   public StateBudget(String contents, long limitBytes) {
+    this(
+        contents,
+        StateMemory.fixed(limitBytes / 100 * StateMemory.LIMIT_PERCENT),
+        limitBytes,
+        _ -> 1);
+  }
+
+  /**
+   * @param shareBytes sizes the reserve that known clients have when other kinds took the rest
+   * @param failoverFactor by how much a failover may multiply the state of so many led partitions
+   */
+  @Internal
+  public StateBudget(
+      String contents,
+      StateMemory.Account account,
+      long shareBytes,
+      IntToDoubleFunction failoverFactor) {
     this.contents = contents;
-    this.limitBytes = limitBytes;
+    this.account = account;
+    this.shareBytes = shareBytes;
+    this.failoverFactor = failoverFactor;
   }
 
   public static StateBudget unlimited() {
@@ -50,27 +82,59 @@ public final class StateBudget {
   }
 
   public long usedBytes() {
-    return usedBytes.get();
+    return account.usedBytes();
   }
 
   void add(long bytes) {
-    usedBytes.addAndGet(bytes);
+    account.add(bytes);
   }
 
-  /** After a failover more may be loaded than would be admitted. The reserve lies above that. */
+  /** Counts a partition in before it loads, or with -1 out after its state is released. */
+  synchronized void addLed(int partitions) {
+    ledPartitions += partitions;
+    account.weigh(failoverFactor.applyAsDouble(ledPartitions));
+  }
+
+  boolean isOverLimit() {
+    return usedBytes() > account.limitBytes();
+  }
+
+  /** Beyond the limit one partition loads at a time; see {@link LogLoad}. */
+  boolean tryTakeLoadTurn() {
+    return isLoadingBeyondLimit.compareAndSet(false, true);
+  }
+
+  void endLoadTurn() {
+    isLoadingBeyondLimit.set(false);
+  }
+
+  /** More may be loaded than would be admitted. The reserve lies above that. */
   void onLoaded() {
-    loadedBytes = usedBytes();
+    admittedBytes = usedBytes();
   }
 
   /** As {@link CoordinatorContext#requireHeap}. */
   void require(Demand demand, long bytes, ErrorCode error, Clock clock) {
-    long percent = limitBytes / 100;
-    long admitted = percent * (100 - Demand.IN_PROGRESS.reservePercent);
-    long ceiling =
-        demand == Demand.NEW
-            ? admitted
-            : Math.max(admitted, loadedBytes) + percent * demand.reservePercent;
-    if (bytes <= 0 || usedBytes() + bytes <= ceiling) {
+    if (bytes <= 0) {
+      return;
+    }
+    if (demand == Demand.NEW) {
+      addLed(0); // a reassignment changes the factor without an election
+    }
+    long limitBytes = account.limitBytes();
+    long wantedBytes = usedBytes() + bytes;
+    if (wantedBytes <= limitBytes) {
+      admittedBytes = wantedBytes;
+      return;
+    }
+    // What has been given back since may be lent by now.
+    long baseBytes = Math.min(admittedBytes, usedBytes());
+    admittedBytes = baseBytes;
+    long ceilingBytes =
+        Math.max(
+            limitBytes + limitBytes / StateMemory.LIMIT_PERCENT * demand.reservePercent,
+            baseBytes + shareBytes / 100 * demand.reservePercent);
+    if (demand != Demand.NEW && wantedBytes <= ceilingBytes) {
       return;
     }
     String message =

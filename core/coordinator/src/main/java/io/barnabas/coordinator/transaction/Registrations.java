@@ -47,7 +47,9 @@ final class Registrations {
 
   /** The heap of an idle id. The map's key and the latest record each have its text. */
   static long bytesOf(String transactionalId) {
-    return ID_BYTES + 2 * HeapAccount.bytesOf(transactionalId);
+    return ID_BYTES
+        + Math.max(
+            2 * HeapAccount.bytesOf(transactionalId), HeapAccount.bytesOfId(transactionalId));
   }
 
   static long bytesOf(Set<Participant> participants) {

@@ -3,6 +3,7 @@ package io.barnabas.metadata.controller;
 import io.barnabas.environment.Clock;
 import io.barnabas.environment.Randomness;
 import io.barnabas.environment.ResourceBudget;
+import io.barnabas.environment.StateMemory;
 import io.barnabas.metadata.config.BrokerConfig;
 import io.barnabas.metadata.controller.Command.AllocateProducerIds;
 import io.barnabas.metadata.controller.Command.AlterClientQuotas;
@@ -52,6 +53,7 @@ final class CommandHandler {
   private final Randomness randomness;
   private final Clock clock;
   private final ResourceBudget budget;
+  private final StateMemory memory;
   private final TopicCreation topicCreation;
   private final TopicDeletion topicDeletion;
   private final PartitionGrowth partitionGrowth;
@@ -59,8 +61,14 @@ final class CommandHandler {
   private final ConfigReplacement configReplacement;
   private final ConfigIncrement configIncrement;
 
-  CommandHandler(BrokerConfig broker, Randomness randomness, Clock clock, ResourceBudget budget) {
+  CommandHandler(
+      BrokerConfig broker,
+      Randomness randomness,
+      Clock clock,
+      ResourceBudget budget,
+      StateMemory memory) {
     this.budget = budget;
+    this.memory = memory;
     this.randomness = randomness;
     this.clock = clock;
     this.broker = broker;
@@ -174,6 +182,7 @@ final class CommandHandler {
   }
 
   private PartitionLimit limit(ClusterImage image) {
-    return new PartitionLimit(image, PartitionLimit.of(EffectiveConfig.of(broker, image), budget));
+    return new PartitionLimit(
+        image, PartitionLimit.of(EffectiveConfig.of(broker, image), budget, memory));
   }
 }

@@ -61,7 +61,9 @@ public final class Controller implements ControllerLink {
   public Controller(Shard shard, MetadataStore store, BrokerConfig broker, String clusterId) {
     this.shard = shard;
     this.store = store;
-    this.handler = new CommandHandler(broker, shard.randomness(), shard.clock(), shard.budget());
+    this.handler =
+        new CommandHandler(
+            broker, shard.randomness(), shard.clock(), shard.budget(), shard.stateMemory());
     this.nodeId = broker.nodeId();
     this.snapshotBytes = broker.storage().metadataSnapshotBytes();
     this.image = ClusterImage.empty(clusterId);

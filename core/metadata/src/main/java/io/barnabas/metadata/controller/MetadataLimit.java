@@ -8,6 +8,7 @@ import io.barnabas.protocol.RefusedException;
 import java.util.EnumMap;
 import java.util.Locale;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /**
  * Counts one kind of metadata, such as ACLs, and its text during one request. Every node holds all
@@ -70,6 +71,13 @@ final class MetadataLimit {
               .formatted(maxTextBytes, kind.name().toLowerCase(Locale.ROOT).replace('_', ' ')));
     }
     addedBytes.put(kind, added);
+  }
+
+  /** The used fraction of the entries, or of the text of one of these kinds if that is more. */
+  double usage(Kind... kinds) {
+    long textBytes = Stream.of(kinds).mapToLong(sizes::bytesOf).max().orElse(0);
+    return Math.max(
+        (double) count / Math.max(1, max), (double) textBytes / Math.max(1, maxTextBytes));
   }
 
   private static RefusedException refused(String message) {

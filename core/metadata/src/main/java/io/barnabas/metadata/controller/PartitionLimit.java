@@ -2,6 +2,7 @@ package io.barnabas.metadata.controller;
 
 import io.barnabas.environment.ResourceBudget;
 import io.barnabas.environment.ResourceBudget.Share;
+import io.barnabas.environment.StateMemory;
 import io.barnabas.metadata.config.BrokerConfig;
 import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.metadata.image.TopicImage;
@@ -16,11 +17,12 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Keeps one request from giving a broker more replicas than it has memory for. Brokers do not tell
- * their heap, so unless {@code max.broker.partitions} is set it is taken to be the controller's.
+ * their heap, so unless {@code max.broker.partitions} is set it is taken to be the controller's,
+ * and to hold as much other state.
  */
 public final class PartitionLimit {
   /** A replica that has been written to, and its metadata, as the scale benchmark measures it. */
-  private static final int REPLICA_BYTES = 5_120;
+  public static final int REPLICA_BYTES = 5_120;
 
   /** Groups and transactions have to work on a full broker too. */
   private static final Set<String> EXEMPT = Set.of("__consumer_offsets", "__transaction_state");
@@ -35,16 +37,35 @@ public final class PartitionLimit {
     this.maxReplicas = maxReplicas;
   }
 
-  /** The replicas that one broker may have. */
+  /** The replicas that one broker may have while it holds no other state. */
   public static long of(BrokerConfig config, ResourceBudget budget) {
-    // A dedicated controller is usually given less memory than its brokers.
-    long byHeap = heldBy(budget) * (config.cluster().isBroker() ? 1 : 2);
-    return config.maxBrokerPartitions() > 0 ? config.maxBrokerPartitions() : byHeap;
+    return of(config, budget, new StateMemory(budget));
   }
 
-  /** The replicas that a budget has room for. */
+  static long of(BrokerConfig config, ResourceBudget budget, StateMemory memory) {
+    if (config.maxBrokerPartitions() > 0) {
+      return config.maxBrokerPartitions();
+    }
+    // A dedicated controller is usually given less memory than its brokers. It can't see what they
+    // use, so it counts on the share that they do not lend.
+    return config.cluster().isBroker()
+        ? heldBy(memory)
+        : budget.of(Share.PARTITIONS) / REPLICA_BYTES * 2;
+  }
+
+  /** The replicas that a budget has room for, without other state. */
   public static long heldBy(ResourceBudget budget) {
-    return budget.of(Share.PARTITIONS) / REPLICA_BYTES;
+    return heldBy(new StateMemory(budget));
+  }
+
+  private static long heldBy(StateMemory memory) {
+    return memory.of(StateMemory.Kind.PARTITIONS).limitBytes() / REPLICA_BYTES;
+  }
+
+  /** The fraction of the limit that the fullest broker has. */
+  double usage() {
+    int most = existing().values().stream().mapToInt(it -> it).max().orElse(0);
+    return (double) most / Math.max(1, maxReplicas);
   }
 
   static boolean isExempt(String topic) {

@@ -175,7 +175,7 @@ public final class LocalPartitions {
     // So a follower is out of sync after one and a half times the limit at most, as in Kafka.
     long lagCheckMs = Math.max(1, config.replication().lagTimeMaxMs() / 2);
     partitions.orderAll(shard -> shard.dropLateReplicasEvery(lagCheckMs));
-    new LogHeapLimits(home, partitions).start();
+    new LogHeapLimits(config, home, partitions).start();
     // Deleted records must not come back after a crash, so their end is written down at once.
     partitions.orderAll(
         shard -> shard.tellOfLogStartOffsets(() -> home.execute(checkpoints::writeNow)));

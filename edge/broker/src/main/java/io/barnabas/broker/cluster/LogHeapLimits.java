@@ -5,7 +5,10 @@ import io.barnabas.broker.partition.Partitions;
 import io.barnabas.broker.partition.ShardPartitions;
 import io.barnabas.environment.ResourceBudget.Share;
 import io.barnabas.environment.Shard;
+import io.barnabas.environment.StateMemory;
 import io.barnabas.log.PartitionLog;
+import io.barnabas.metadata.config.BrokerConfig;
+import io.barnabas.metadata.controller.PartitionLimit;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -13,9 +16,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps the producer state and the segments of all partitions within their shares of the heap, by
- * telling each log from time to time how far it may grow. A quarter of a share is reserved in equal
- * parts, so that partitions with little go on while others are refused. On the home shard.
+ * Measures the partitions, their producer state and their segments for {@link StateMemory}, and
+ * tells each log from time to time how far it may grow. Beyond the limit, a quarter of a share is
+ * reserved in equal parts, so that partitions with little go on while others are refused. On the
+ * home shard.
  */
 final class LogHeapLimits {
   private static final Logger LOG = LoggerFactory.getLogger(LogHeapLimits.class);
@@ -28,20 +32,29 @@ final class LogHeapLimits {
 
   private final Shard home;
   private final Partitions partitions;
+  private final StateMemory.Account replicas;
   private final Limit producers;
   private final Limit segments;
   private CheckPeriod period = CheckPeriod.of(0);
 
-  LogHeapLimits(Shard home, Partitions partitions) {
+  LogHeapLimits(BrokerConfig config, Shard home, Partitions partitions) {
     this.home = home;
     this.partitions = partitions;
+    StateMemory memory = home.stateMemory();
+    replicas = memory.of(StateMemory.Kind.PARTITIONS);
+    if (!config.cluster().isController()) {
+      // Another node admits its partitions, and can't see what is lent here.
+      replicas.reserve(home.budget().of(Share.PARTITIONS));
+    }
     producers =
         new Limit(
+            memory.of(StateMemory.Kind.PRODUCER_IDS),
             home.budget().of(Share.PRODUCER_STATE),
             MIN_PRODUCER_BYTES,
             "Producer state takes {} bytes: partitions with many producer ids refuse new ones. Reuse producers, lower producer.id.expiration.ms or raise the heap");
     segments =
         new Limit(
+            memory.of(StateMemory.Kind.SEGMENTS),
             home.budget().of(Share.SEGMENTS),
             MIN_SEGMENT_BYTES,
             "Segments take {} bytes of heap: partitions with many refuse writes that need a new one. Raise segment.ms or segment.bytes, lower the retention or raise the heap");
@@ -78,13 +91,14 @@ final class LogHeapLimits {
   private static CompletionStage<Usage> usage(ShardPartitions shard) {
     return CompletableFuture.completedStage(
         shard.logs().stream()
-            .map(log -> new Usage(1, log.producers().heapBytes(), log.segments().heapBytes()))
-            .reduce(Usage.NONE, Usage::plus));
+            .map(log -> new Usage(0, log.producers().heapBytes(), log.segments().heapBytes()))
+            .reduce(new Usage(shard.openingProgress().all(), 0, 0), Usage::plus));
   }
 
   private void limit(List<Usage> byShard) {
     Usage used = byShard.stream().reduce(Usage.NONE, Usage::plus);
     period = CheckPeriod.of(byShard.stream().mapToLong(Usage::logs).max().orElse(0));
+    replicas.set(used.logs() * PartitionLimit.REPLICA_BYTES);
     Allowance ofProducers = producers.allowance(used.logs(), used.producerBytes());
     Allowance ofSegments = segments.allowance(used.logs(), used.segmentBytes());
     partitions.orderAll(
@@ -96,27 +110,31 @@ final class LogHeapLimits {
         });
   }
 
-  /** One share; warns when it becomes full. */
+  /** One kind of state; warns when it becomes full. */
   private static final class Limit {
+    private final StateMemory.Account account;
     private final long shareBytes;
     private final long minReservedBytes;
     private final String warning;
     private boolean isFull;
 
-    Limit(long shareBytes, long minReservedBytes, String warning) {
+    Limit(StateMemory.Account account, long shareBytes, long minReservedBytes, String warning) {
+      this.account = account;
       this.shareBytes = shareBytes;
       this.minReservedBytes = minReservedBytes;
       this.warning = warning;
     }
 
     Allowance allowance(long logs, long usedBytes) {
-      long freeBytes = Math.max(0, shareBytes * 3 / 4 - usedBytes);
+      account.set(usedBytes);
+      long limitBytes = account.limitBytes();
+      long freeBytes = Math.max(0, limitBytes - usedBytes);
       if (freeBytes == 0 && !isFull) {
         LOG.warn(warning, usedBytes);
       }
       isFull = freeBytes == 0;
-      return new Allowance(
-          Math.max(minReservedBytes, shareBytes / 4 / Math.max(1, logs)), freeBytes);
+      long reservedBytes = Math.min(shareBytes, limitBytes) / 4 / Math.max(1, logs);
+      return new Allowance(Math.max(minReservedBytes, reservedBytes), freeBytes);
     }
   }
 }

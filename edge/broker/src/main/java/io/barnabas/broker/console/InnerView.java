@@ -25,6 +25,7 @@ import io.barnabas.protocol.Principal;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
@@ -94,6 +95,11 @@ public final class InnerView implements ObservedBroker, ObservedNode {
   }
 
   @Override
+  public Map<String, Long> limitUsage() {
+    return metrics.limitUsage();
+  }
+
+  @Override
   public Optional<String> whyUnhealthy() {
     return metrics.health(config).whyUnhealthy();
   }
@@ -160,7 +166,8 @@ public final class InnerView implements ObservedBroker, ObservedNode {
 
   @Override
   public Cluster connect() {
-    return new InnerClients(config.nodeId(), image, shard, reach)
+    Reach limited = new Reach(new GroupListingLimit(reach.own()), reach.address(), reach.others());
+    return new InnerClients(config.nodeId(), image, shard, limited)
         .connect("console", PATIENCE_MS, ConsoleMemory.RESPONSE_BYTES);
   }
 }

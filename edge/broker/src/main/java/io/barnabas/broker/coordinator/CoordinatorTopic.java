@@ -1,10 +1,12 @@
 package io.barnabas.broker.coordinator;
 
 import io.barnabas.broker.cluster.InternalTopics;
+import io.barnabas.environment.Internal;
 import io.barnabas.metadata.config.CoordinatorConfig;
 import io.barnabas.metadata.config.ShareConfig;
 import io.barnabas.metadata.config.TransactionTerms;
 import io.barnabas.metadata.image.ClusterImage;
+import io.barnabas.metadata.image.PartitionImage;
 import io.barnabas.metadata.image.TopicImage;
 import io.barnabas.protocol.message.CreateTopicsRequest.CreatableTopic;
 import io.barnabas.protocol.message.CreateTopicsRequest.CreatableTopicConfig;
@@ -92,6 +94,25 @@ public record CoordinatorTopic(
 
   private static CreatableTopicConfig config(String name, String value) {
     return new CreatableTopicConfig().name(name).value(value);
+  }
+
+  /**
+   * By how much failovers may multiply the state on a broker, taking the partitions that it follows
+   * to be like those that it leads. A few led ones say little, hence the ceiling.
+   */
+  @Internal
+  public double failoverFactor(ClusterImage image, int nodeId, int ledPartitions) {
+    TopicImage topic = image.topics().find(name);
+    int hosted = 0;
+    int replicationFactor = 1;
+    for (PartitionImage partition :
+        topic == null ? List.<PartitionImage>of() : topic.partitions()) {
+      if (partition.replicas().contains(nodeId)) {
+        hosted++;
+        replicationFactor = Math.max(replicationFactor, partition.replicas().size());
+      }
+    }
+    return Math.clamp((double) hosted / Math.max(1, ledPartitions), 1, replicationFactor);
   }
 
   /** The partition that a group or transactional id belongs to, as Kafka places it. */

@@ -13,6 +13,7 @@ import io.barnabas.coordinator.runtime.StateBudget;
 import io.barnabas.coordinator.share.state.ShareStateAdmin;
 import io.barnabas.environment.ResourceBudget;
 import io.barnabas.environment.Shard;
+import io.barnabas.environment.StateMemory;
 import io.barnabas.metadata.config.BrokerConfig;
 import io.barnabas.metadata.config.ClusterConfig;
 import io.barnabas.metadata.config.CoordinatorConfig;
@@ -34,6 +35,7 @@ public final class HostedGroups {
   private final GroupProtocols protocols;
   private final Function<Shard, ShareStateAdmin> shareStates;
   private final ClusterConfig cluster;
+  private final CoordinatorTopic topic;
   private final StateBudget budget;
 
   private HostedGroups(
@@ -48,9 +50,13 @@ public final class HostedGroups {
     this.settings = GroupSettings.of(this.config, consumer, member.image(), counters);
     this.counters = counters;
     this.protocols = new GroupProtocols(this.config, consumer);
+    this.topic = CoordinatorTopic.ofGroups(this.config);
     this.budget =
         new StateBudget(
-            "groups, members and offsets", member.home().budget().of(ResourceBudget.Share.GROUPS));
+            "groups, members and offsets",
+            member.home().stateMemory().of(StateMemory.Kind.GROUPS),
+            member.home().budget().of(ResourceBudget.Share.GROUPS),
+            led -> topic.failoverFactor(member.image().get(), config.nodeId(), led));
     this.cluster = config.cluster();
   }
 
@@ -75,7 +81,7 @@ public final class HostedGroups {
       GroupCounters counters,
       Function<Shard, ShareStateAdmin> shareStates) {
     HostedGroups groups = new HostedGroups(config, member, counters, shareStates);
-    CoordinatorTopic topic = CoordinatorTopic.ofGroups(groups.config);
+    CoordinatorTopic topic = groups.topic;
     HostedCoordinators<GroupCoordinator> hosted =
         new HostedCoordinators<>(
             topic,

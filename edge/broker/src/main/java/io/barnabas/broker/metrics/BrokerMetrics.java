@@ -16,6 +16,7 @@ import io.barnabas.console.figures.ShareFigures;
 import io.barnabas.console.figures.Traffic;
 import io.barnabas.coordinator.group.GroupCoordinator;
 import io.barnabas.coordinator.group.GroupKind;
+import io.barnabas.environment.Internal;
 import io.barnabas.environment.Shard;
 import io.barnabas.environment.Transport;
 import io.barnabas.log.TopicPartition;
@@ -38,6 +39,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.DoubleSupplier;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -57,6 +59,7 @@ public final class BrokerMetrics {
   private final List<ShardMetrics> shards;
   private final ClusterEvents events;
   private final QuorumContact contact;
+  private final LimitUsage limits;
   private volatile @Nullable Function<Shard, ShardMetrics> ofController;
   private volatile MetricSource process = _ -> {};
   private volatile Supplier<ShareFigures> shares = () -> ShareFigures.NONE;
@@ -91,6 +94,20 @@ public final class BrokerMetrics {
                     new ShardMetrics(
                         shard, topic -> member.image().get().topics().find(topic) != null))
             .toList();
+    this.limits = new LimitUsage(config, member.home(), member.image());
+    limits.sample();
+  }
+
+  /** Adds the used fraction of the limit on connections, which is asked for on the home shard. */
+  @Internal
+  public void countConnections(DoubleSupplier usage) {
+    limits.countConnections(usage);
+  }
+
+  /** The used percent of each limit, by its name. Any thread. */
+  @Internal
+  public Map<String, Long> limitUsage() {
+    return limits.percents();
   }
 
   public void countShares(Supplier<ShareFigures> source) {
@@ -137,7 +154,7 @@ public final class BrokerMetrics {
     Set<Integer> unreachable = controller.contact().unreachable();
     Totals totals = totals(member.image().get(), unreachable);
     boolean isBroker = config.cluster().isBroker();
-    List<MetricSource> sources = new ArrayList<>(List.of(controller, process));
+    List<MetricSource> sources = new ArrayList<>(List.of(controller, process, limits));
     sources.add(out -> totals.writeTo(out, isBroker));
     if (isBroker) {
       sources.add(new LogDirMetrics(member.logDirWatch(), totals.uncleanable));

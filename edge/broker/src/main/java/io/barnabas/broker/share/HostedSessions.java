@@ -6,6 +6,7 @@ import io.barnabas.coordinator.share.session.ShareSessions;
 import io.barnabas.coordinator.share.session.ShareSessions.Member;
 import io.barnabas.coordinator.share.session.ShareSessions.Partition;
 import io.barnabas.environment.Shard;
+import io.barnabas.environment.StateMemory;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -21,11 +22,11 @@ public final class HostedSessions {
   private final List<ShareSessions> sessions;
   private final SharePartitions partitions;
 
-  HostedSessions(List<Shard> shards, SharePartitions partitions, int maxSessions, long heapBytes) {
+  HostedSessions(
+      List<Shard> shards, SharePartitions partitions, int maxSessions, StateMemory.Account memory) {
     AtomicInteger freeSlots = new AtomicInteger(maxSessions);
     this.shards = shards;
-    this.sessions =
-        shards.stream().map(_ -> new ShareSessions(freeSlots, heapBytes / shards.size())).toList();
+    this.sessions = shards.stream().map(_ -> new ShareSessions(freeSlots, memory)).toList();
     this.partitions = partitions;
   }
 

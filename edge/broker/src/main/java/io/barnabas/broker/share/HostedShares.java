@@ -12,6 +12,7 @@ import io.barnabas.coordinator.share.state.ShareCoordinator;
 import io.barnabas.coordinator.share.state.ShareStateAdmin;
 import io.barnabas.environment.ResourceBudget;
 import io.barnabas.environment.Shard;
+import io.barnabas.environment.StateMemory;
 import io.barnabas.metadata.config.BrokerConfig;
 import io.barnabas.metadata.image.ClusterImage;
 import java.util.ArrayList;
@@ -41,9 +42,11 @@ public final class HostedShares {
       OtherBrokers forState,
       OtherBrokers forDeadLetters) {
     List<Shard> shards = hosted.shards();
-    long quarterBytes = shards.getFirst().budget().of(ResourceBudget.Share.SHARE_GROUPS) / 4;
+    StateMemory.Account memory =
+        shards.getFirst().stateMemory().of(StateMemory.Kind.SHARE_CONSUMERS);
+    long lockBytes = shards.getFirst().budget().of(ResourceBudget.Share.SHARE_LOCKS);
     this.hosted = hosted;
-    coordinators = ShareCoordinators.start(config, image, hosted, quarterBytes);
+    coordinators = ShareCoordinators.start(config, image, hosted);
     List<ShardShares> shardShares = new ArrayList<>();
     for (Shard shard : shards) {
       TopicCreation topics = new TopicCreation(shard, controller);
@@ -55,13 +58,13 @@ public final class HostedShares {
                   states.getLast(),
                   new DeadLetterProducer(shard, config, image, hosted, forDeadLetters, topics),
                   new ShareGroupSettings(config.shares(), image),
-                  new LockMemory(2 * quarterBytes / shards.size()),
+                  new LockMemory(memory, lockBytes / shards.size()),
                   new ShareCounters(null))));
     }
     partitions = new SharePartitions(image, hosted, shardShares);
     hosted.orderAll(
         owner -> owner.follow(new HeldDeadLetters(partitions.on(owner.shard()), image)));
-    sessions = new HostedSessions(shards, partitions, config.shares().maxSessions(), quarterBytes);
+    sessions = new HostedSessions(shards, partitions, config.shares().maxSessions(), memory);
   }
 
   public HostedCoordinators<ShareCoordinator> coordinators() {

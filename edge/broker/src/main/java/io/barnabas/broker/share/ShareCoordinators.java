@@ -10,7 +10,9 @@ import io.barnabas.coordinator.runtime.CoordinatorMetrics;
 import io.barnabas.coordinator.runtime.CoordinatorRuntime;
 import io.barnabas.coordinator.runtime.StateBudget;
 import io.barnabas.coordinator.share.state.ShareCoordinator;
+import io.barnabas.environment.ResourceBudget;
 import io.barnabas.environment.Shard;
+import io.barnabas.environment.StateMemory;
 import io.barnabas.metadata.config.BrokerConfig;
 import io.barnabas.metadata.config.ShareConfig;
 import io.barnabas.metadata.image.ClusterImage;
@@ -30,16 +32,23 @@ final class ShareCoordinators {
   private final Supplier<ClusterImage> image;
   private final StateBudget budget;
 
-  private ShareCoordinators(BrokerConfig config, Supplier<ClusterImage> image, long heapBytes) {
+  private ShareCoordinators(BrokerConfig config, Supplier<ClusterImage> image, StateBudget budget) {
     this.config = config;
     this.image = image;
-    this.budget = new StateBudget("share group state", heapBytes);
+    this.budget = budget;
   }
 
   static HostedCoordinators<ShareCoordinator> start(
-      BrokerConfig config, Supplier<ClusterImage> image, Partitions partitions, long heapBytes) {
-    ShareCoordinators all = new ShareCoordinators(config, image, heapBytes);
+      BrokerConfig config, Supplier<ClusterImage> image, Partitions partitions) {
     CoordinatorTopic topic = CoordinatorTopic.ofShareState(config.shares());
+    Shard home = partitions.shards().getFirst();
+    StateBudget budget =
+        new StateBudget(
+            "share group state",
+            home.stateMemory().of(StateMemory.Kind.SHARE_STATE),
+            home.budget().of(ResourceBudget.Share.SHARE_GROUPS),
+            led -> topic.failoverFactor(image.get(), config.nodeId(), led));
+    ShareCoordinators all = new ShareCoordinators(config, image, budget);
     return new HostedCoordinators<>(
         topic,
         image,

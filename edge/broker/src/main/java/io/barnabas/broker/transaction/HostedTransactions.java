@@ -15,6 +15,7 @@ import io.barnabas.coordinator.transaction.TransactionConfig;
 import io.barnabas.coordinator.transaction.TransactionCoordinator;
 import io.barnabas.environment.ResourceBudget;
 import io.barnabas.environment.Shard;
+import io.barnabas.environment.StateMemory;
 import io.barnabas.metadata.config.BrokerConfig;
 import io.barnabas.metadata.config.ClusterConfig;
 import io.barnabas.metadata.config.TransactionTerms;
@@ -30,9 +31,13 @@ public final class HostedTransactions {
   private final ClusterConfig cluster;
   private final StateBudget budget;
 
-  private HostedTransactions(BrokerConfig broker, ResourceBudget resources) {
+  private HostedTransactions(BrokerConfig broker, ClusterMember member, CoordinatorTopic topic) {
     this.budget =
-        new StateBudget("transactional ids", resources.of(ResourceBudget.Share.TRANSACTIONS));
+        new StateBudget(
+            "transactional ids",
+            member.home().stateMemory().of(StateMemory.Kind.TRANSACTIONAL_IDS),
+            member.home().budget().of(ResourceBudget.Share.TRANSACTIONS),
+            led -> topic.failoverFactor(member.image().get(), broker.nodeId(), led));
     TransactionTerms terms = broker.transactions();
     this.config =
         new TransactionConfig(
@@ -57,8 +62,8 @@ public final class HostedTransactions {
       List<ProducerIds> producerIds,
       Markers markers,
       OtherBrokers others) {
-    HostedTransactions transactions = new HostedTransactions(config, member.home().budget());
     CoordinatorTopic topic = CoordinatorTopic.ofTransactions(config.transactions());
+    HostedTransactions transactions = new HostedTransactions(config, member, topic);
     return new HostedCoordinators<>(
         topic,
         member.image(),

@@ -58,9 +58,9 @@ class CoordinatorMemoryTest {
     cluster.world().useBudget(new ResourceBudget(100L << 20, 100L << 20, 65_536, 1));
     start();
     new Topics(client).create("orders", 1);
-    assertThat(IntStream.range(0, 100).mapToObj(this::initialize).distinct())
+    assertThat(IntStream.range(0, 900).mapToObj(this::initialize).distinct())
         .containsExactly(ErrorCode.NONE, ErrorCode.POLICY_VIOLATION);
-    assertThat(IntStream.range(0, 400).mapToObj(this::commit).distinct())
+    assertThat(IntStream.range(0, 200).mapToObj(this::commit).distinct())
         .containsExactly(ErrorCode.NONE, ErrorCode.INVALID_COMMIT_OFFSET_SIZE);
 
     cluster.kill(1);

@@ -175,6 +175,7 @@ public final class Watch implements AutoCloseable {
     alerting.report(brokerCheck.add(cluster.cluster().replicas()), BrokerCheck::checks);
     if (cluster instanceof ObservedBroker broker) {
       alerting.report(queueCheck.add(broker.shares().partitions()), queueCheck::checks);
+      alerting.report(LimitCheck.findings(broker.limitUsage()), LimitCheck::checks);
     }
   }
 

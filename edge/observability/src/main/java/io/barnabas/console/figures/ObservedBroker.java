@@ -1,15 +1,26 @@
 package io.barnabas.console.figures;
 
+import io.barnabas.environment.Internal;
+import java.util.Map;
 import java.util.Optional;
 
 /** The broker that a console runs in. Any thread but a shard's may call. */
 public interface ObservedBroker extends ObservedCluster, ConsoleHost {
+  /** From here on, the use of a limit is logged and raises an alert. */
+  int NEAR_LIMIT_PERCENT = 80;
+
   /** Asks all shards for what they counted, and waits for that. */
   BrokerFigures figures();
 
   /** Likewise for share groups. */
   default ShareFigures shares() {
     return ShareFigures.NONE;
+  }
+
+  /** The used percent of each limit at which this node refuses clients, by the limit's name. */
+  @Internal
+  default Map<String, Long> limitUsage() {
+    return Map.of();
   }
 
   /** Why the process should be restarted. Anybody may read it, so it names no topic or path. */

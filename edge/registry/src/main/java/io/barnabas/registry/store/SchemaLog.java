@@ -127,10 +127,10 @@ public final class SchemaLog {
               + " then set schema.registry.write.existing=true");
     }
     long growth = proposal.records().stream().mapToLong(reader.state()::growthBytes).sum();
-    if (growth > 0 && reader.heapBytes() + growth > config.writeLimitBytes()) {
+    if (growth > 0 && reader.heapBytes() + growth > config.memory().limitBytes()) {
       throw RegistryError.NOT_PERMITTED.because(
-          "The registry is full: schemas may take %d KB, a tenth of the heap. Delete some permanently, or give the nodes more heap"
-              .formatted(config.writeLimitBytes() >> 10));
+          "The registry is full: schemas may take %d KB. Delete some permanently, or give the nodes more heap"
+              .formatted(config.memory().limitBytes() >> 10));
     }
   }
 
@@ -230,6 +230,7 @@ public final class SchemaLog {
   /** Catches up and looks after the topic; one thread calls it every few seconds. */
   public void maintain() {
     View view = follower.catchUp(Deadline.inMs(READ_MS));
+    config.memory().set(view.reader().heapBytes());
     boolean mayWrite = mayWrite(view.reader());
     topic.review(view.route(), mayWrite);
     if (mayWrite && !view.reader().state().isHighestIdStored()) {

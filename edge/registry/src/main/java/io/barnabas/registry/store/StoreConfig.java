@@ -1,16 +1,20 @@
 package io.barnabas.registry.store;
 
+import io.barnabas.environment.StateMemory;
+
 /**
  * What the registry needs to know of its node.
  *
  * @param writesExisting whether a topic that holds another registry's records may be written
  * @param replicationFactor what the topic grows to as brokers join
  * @param heapBytes the heap of the process, of which {@code BrokerBudget} leaves these parts free
+ * @param memory counts the stored schemas; above its limit, none is added
  */
-public record StoreConfig(boolean writesExisting, int replicationFactor, long heapBytes) {
-  /** Above this size of the state, nothing is added to it. */
-  long writeLimitBytes() {
-    return heapBytes / 10;
+public record StoreConfig(
+    boolean writesExisting, int replicationFactor, long heapBytes, StateMemory.Account memory) {
+  /** For a registry whose schemas have a tenth of the heap to themselves. */
+  public StoreConfig(boolean writesExisting, int replicationFactor, long heapBytes) {
+    this(writesExisting, replicationFactor, heapBytes, StateMemory.fixed(heapBytes / 10));
   }
 
   /** More than is written, so that a node loads what one with a larger heap has accepted. */

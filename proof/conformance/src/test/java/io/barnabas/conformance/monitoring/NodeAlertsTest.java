@@ -149,6 +149,21 @@ class NodeAlertsTest {
         """);
   }
 
+  @Test
+  void aLimitFiresItsRuleAtEightyPercent() throws Exception {
+    play(
+        """
+        rule_files: ['%s']
+        tests:
+          - interval: 1m
+            input_series:
+              - {series: 'barnabas_limit_usedpercent{limit="groups"}', values: '79x9 80x9'}
+            promql_expr_test:
+              - {expr: 'count(ALERTS)', eval_time: 8m, exp_samples: []}
+              - {expr: 'count(ALERTS{alertstate="firing",alertname="BarnabasNearLimit"})', eval_time: 17m, exp_samples: [{value: 1}]}
+        """);
+  }
+
   /** {@code ShareConsumerTest} shows that a broker reports this series. */
   @Test
   void blockedDeadLettersFireTheirRuleAfterFiveMinutesAndUntilTheyAreWritten() throws Exception {

@@ -14,6 +14,7 @@ final class SimulatedDisk implements Disk {
   private final Map<Integer, SimulatedLane> lanes = new HashMap<>();
   private final Map<Integer, SimulatedLane> coldLanes = new HashMap<>();
   private long stalledUntilNs;
+  private long backloggedUntilNs;
 
   SimulatedDisk(SimulatedProcess process, SimulatedShard shard) {
     this.process = process;
@@ -25,6 +26,20 @@ final class SimulatedDisk implements Disk {
     stalledUntilNs = Math.max(stalledUntilNs, timeNs);
     lanes.values().forEach(lane -> lane.stallUntil(timeNs));
     coldLanes.values().forEach(lane -> lane.stallUntil(timeNs));
+  }
+
+  /** See {@link SimulatedShard#backlogDisk}. */
+  void backlogUntil(long timeNs) {
+    backloggedUntilNs = timeNs;
+    stallUntil(timeNs);
+  }
+
+  /**
+   * Calls are not timed here: but for a backlog, work that waits is taken to wait for the device.
+   */
+  @Override
+  public long longestCallMs() {
+    return process.nowNs() < backloggedUntilNs ? 0 : Long.MAX_VALUE;
   }
 
   private SimulatedLane newLane() {

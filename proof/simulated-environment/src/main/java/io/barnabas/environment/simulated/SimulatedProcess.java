@@ -1,6 +1,7 @@
 package io.barnabas.environment.simulated;
 
 import io.barnabas.environment.Clock;
+import io.barnabas.environment.StateMemory;
 import io.barnabas.environment.Transport;
 import java.util.ArrayList;
 import java.util.List;
@@ -13,6 +14,7 @@ public final class SimulatedProcess {
   private final SimulatedClock clock;
   private final List<SimulatedShard> shards = new ArrayList<>();
   private final SimulatedTransport transport;
+  private final StateMemory stateMemory;
   private boolean alive = true;
   private long pausedUntilNs;
   private long syncsStalledUntilNs;
@@ -22,6 +24,7 @@ public final class SimulatedProcess {
     this.id = id;
     this.volume = volume;
     clock = new SimulatedClock(this::nowNs);
+    stateMemory = new StateMemory(world.budget());
     for (int index = 0; index < shardCount; index++) {
       shards.add(new SimulatedShard(this, index));
     }
@@ -61,6 +64,10 @@ public final class SimulatedProcess {
   /** Syncs take very long: no commit lane begins anything for a while. */
   public void stallSyncs(long durationNs) {
     syncsStalledUntilNs = Math.max(syncsStalledUntilNs, world.nowNs() + durationNs);
+  }
+
+  StateMemory stateMemory() {
+    return stateMemory;
   }
 
   long syncsStalledUntilNs() {

@@ -2,9 +2,11 @@ package io.barnabas.environment.simulated;
 
 import io.barnabas.environment.Clock;
 import io.barnabas.environment.Disk;
+import io.barnabas.environment.Internal;
 import io.barnabas.environment.Randomness;
 import io.barnabas.environment.ResourceBudget;
 import io.barnabas.environment.Shard;
+import io.barnabas.environment.StateMemory;
 import io.barnabas.environment.Timers;
 
 /** An event loop of a simulated process. */
@@ -87,6 +89,12 @@ public final class SimulatedShard implements Shard {
     disk.stallUntil(process.world().nowNs() + durationNs);
   }
 
+  /** As {@link #stallDisk}, but the device is well: the work waits behind other work. */
+  @Internal
+  public void backlogDisk(long durationNs) {
+    disk.backlogUntil(process.world().nowNs() + durationNs);
+  }
+
   @Override
   public Randomness randomness() {
     return randomness;
@@ -100,5 +108,11 @@ public final class SimulatedShard implements Shard {
   @Override
   public ResourceBudget budget() {
     return budget.withShards(process.shards().size());
+  }
+
+  @Internal
+  @Override
+  public StateMemory stateMemory() {
+    return process.stateMemory();
   }
 }

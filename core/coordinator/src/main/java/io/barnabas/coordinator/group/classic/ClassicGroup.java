@@ -52,7 +52,7 @@ public final class ClassicGroup implements Group {
   private void weigh() {
     heap.setOwn(
         FIXED_BYTES
-            + HeapAccount.bytesOf(groupId)
+            + HeapAccount.bytesOfId(groupId)
             + HeapAccount.bytesOf(protocolType)
             + (subscribedTopics == null ? 0 : HeapAccount.bytesOfNames(subscribedTopics)));
   }

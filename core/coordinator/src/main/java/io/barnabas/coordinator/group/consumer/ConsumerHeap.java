@@ -13,7 +13,7 @@ final class ConsumerHeap {
   private ConsumerHeap() {}
 
   static long ofGroup(String groupId) {
-    return GROUP_BYTES + HeapAccount.bytesOf(groupId);
+    return GROUP_BYTES + HeapAccount.bytesOfId(groupId);
   }
 
   static long of(ConsumerMember member) {

@@ -46,7 +46,7 @@ final class CommittedOffsets {
   private static long groupBytes(String groupId, GroupOffsets group) {
     return group.isEmpty()
         ? 0
-        : GROUP_BYTES + HeapAccount.bytesOf(groupId) + TOPIC_BYTES * group.topics().size();
+        : GROUP_BYTES + HeapAccount.bytesOfId(groupId) + TOPIC_BYTES * group.topics().size();
   }
 
   /** Groups that have an offset. A view; not to be iterated over while offsets come and go. */

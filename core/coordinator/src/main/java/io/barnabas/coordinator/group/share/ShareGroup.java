@@ -43,7 +43,7 @@ final class ShareGroup implements Group {
 
   ShareGroup(String groupId, UndoLog undoLog) {
     this.groupId = groupId;
-    heap.setOwn(GROUP_BYTES + HeapAccount.bytesOf(groupId));
+    heap.setOwn(GROUP_BYTES + HeapAccount.bytesOfId(groupId));
     epoch = new TrackedValue<>(undoLog, new GroupEpoch(1, 0, 0));
     targetEpoch = new TrackedValue<>(undoLog, new TargetEpoch(1, 0));
     members = new TrackedMap<>(undoLog, heap.weighing((_, member) -> member.heapBytes()));

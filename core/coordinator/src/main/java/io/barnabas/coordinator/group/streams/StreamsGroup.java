@@ -47,7 +47,7 @@ final class StreamsGroup implements Group {
 
   StreamsGroup(String groupId, UndoLog undoLog) {
     this.groupId = groupId;
-    heap.setOwn(GROUP_BYTES + HeapAccount.bytesOf(groupId));
+    heap.setOwn(GROUP_BYTES + HeapAccount.bytesOfId(groupId));
     epoch = new TrackedValue<>(undoLog, StreamsEpoch.FIRST);
     targetEpoch = new TrackedValue<>(undoLog, new TargetEpoch(1, 0));
     topology = new TrackedMap<>(undoLog, heap.weighing((_, it) -> it.heapBytes()));

@@ -1,9 +1,14 @@
 package io.barnabas.coordinator.share.delivery;
 
+import io.barnabas.environment.Internal;
+import io.barnabas.environment.StateMemory;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.RefusedException;
 
-/** The heap that the share partitions of one shard may take. */
+/**
+ * The heap that the share partitions of one shard may take. Their records have a fixed part of it:
+ * they would take whatever is free, and a smaller window refuses nobody.
+ */
 public final class LockMemory {
   /** With {@link #GUARANTEED_RECORDS}. */
   private static final int PARTITION_BYTES = 2_560;
@@ -11,12 +16,19 @@ public final class LockMemory {
   /** A share partition may always have so many unfinished records, and so never starves. */
   static final int GUARANTEED_RECORDS = 4;
 
-  private final long limitBytes;
+  private final StateMemory.Account partitions;
+  private final long maxRecordBytes;
   private long partitionBytes;
   private long recordBytes;
 
   public LockMemory(long limitBytes) {
-    this.limitBytes = limitBytes;
+    this(StateMemory.fixed(limitBytes), limitBytes);
+  }
+
+  @Internal
+  public LockMemory(StateMemory.Account partitions, long maxRecordBytes) {
+    this.partitions = partitions;
+    this.maxRecordBytes = maxRecordBytes;
   }
 
   public long usedBytes() {
@@ -28,17 +40,18 @@ public final class LockMemory {
     return isOrderedByKey ? 392 : 160;
   }
 
-  /** Records are not counted here: they drain, and a new partition takes their place. */
   void addPartition() {
-    if (partitionBytes + PARTITION_BYTES > limitBytes) {
+    if (!partitions.hasRoomFor(PARTITION_BYTES)) {
       throw new RefusedException(
           ErrorCode.UNKNOWN_SERVER_ERROR,
           "The broker's memory for share partitions is full: raise the heap");
     }
+    partitions.add(PARTITION_BYTES);
     partitionBytes += PARTITION_BYTES;
   }
 
   void removePartition() {
+    partitions.add(-PARTITION_BYTES);
     partitionBytes -= PARTITION_BYTES;
   }
 
@@ -48,6 +61,6 @@ public final class LockMemory {
   }
 
   long freeBytes() {
-    return Math.max(0, limitBytes - usedBytes());
+    return Math.max(0, maxRecordBytes - recordBytes);
   }
 }

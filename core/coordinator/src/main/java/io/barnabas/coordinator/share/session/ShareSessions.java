@@ -1,6 +1,8 @@
 package io.barnabas.coordinator.share.session;
 
 import io.barnabas.coordinator.runtime.HeapAccount;
+import io.barnabas.environment.Internal;
+import io.barnabas.environment.StateMemory;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.RefusedException;
 import io.barnabas.protocol.primitive.Uuid;
@@ -45,7 +47,7 @@ public final class ShareSessions {
 
   private final Map<Member, Session> sessions = new LinkedHashMap<>();
   private final AtomicInteger freeSlots;
-  private long freeBytes;
+  private final StateMemory.Account memory;
 
   /**
    * Without any session yet.
@@ -53,8 +55,14 @@ public final class ShareSessions {
    * @param freeSlots shared by all shards
    */
   public ShareSessions(AtomicInteger freeSlots, long maxBytes) {
+    this(freeSlots, StateMemory.fixed(maxBytes));
+  }
+
+  /** Sessions that draw on the process's memory for state. */
+  @Internal
+  public ShareSessions(AtomicInteger freeSlots, StateMemory.Account memory) {
     this.freeSlots = freeSlots;
-    this.freeBytes = maxBytes;
+    this.memory = memory;
   }
 
   /** Opens a session, or goes on with one and changes its partitions. */
@@ -147,14 +155,17 @@ public final class ShareSessions {
             + HeapAccount.bytesOf(member.groupId())
             + HeapAccount.bytesOf(member.memberId())
             + (long) PARTITION_BYTES * session.partitions.size();
-    freeBytes -= bytes - session.bytes;
-    session.bytes = bytes;
-    if (freeBytes < 0) {
+    if (bytes == session.bytes) {
+      return;
+    }
+    if (!memory.hasRoomFor(bytes - session.bytes)) {
       remove(member);
       throw new RefusedException(
           ErrorCode.SHARE_SESSION_LIMIT_REACHED,
           "The broker's memory for share sessions is full: raise the heap");
     }
+    memory.add(bytes - session.bytes);
+    session.bytes = bytes;
   }
 
   private Session find(Member member) {
@@ -170,7 +181,7 @@ public final class ShareSessions {
     Session session = sessions.remove(member);
     if (session != null) {
       freeSlots.incrementAndGet();
-      freeBytes += session.bytes;
+      memory.add(-session.bytes);
     }
   }
 }

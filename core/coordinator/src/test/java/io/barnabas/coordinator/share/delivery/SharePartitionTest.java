@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.barnabas.coordinator.share.delivery.ShareSettings.Scheduling;
+import io.barnabas.environment.StateMemory;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -208,7 +209,7 @@ class SharePartitionTest {
 
   @Test
   void withoutMemoryTheWindowShrinksButMovesOn() {
-    scene.memory = new LockMemory(2_560);
+    scene.memory = new LockMemory(StateMemory.fixed(2_560), 0);
     produce(1, 100);
 
     List<Long> got = scene.fetch("a", 100);

@@ -1,0 +1,22 @@
+package io.barnabas.console.alert;
+
+import io.barnabas.console.alert.Finding.Kind;
+import io.barnabas.console.figures.ObservedBroker;
+import java.util.List;
+import java.util.Map;
+
+/** Finds the limits of this node that are nearly reached. */
+final class LimitCheck {
+  private LimitCheck() {}
+
+  static boolean checks(Finding finding) {
+    return finding.kind() == Kind.NEAR_LIMIT;
+  }
+
+  static List<Finding> findings(Map<String, Long> usedPercents) {
+    return usedPercents.entrySet().stream()
+        .filter(it -> it.getValue() >= ObservedBroker.NEAR_LIMIT_PERCENT)
+        .map(it -> Finding.of(Kind.NEAR_LIMIT, it.getKey(), it.getValue()))
+        .toList();
+  }
+}
