@@ -6,6 +6,7 @@ import io.barnabas.environment.StateMemory;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.RefusedException;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.IntToDoubleFunction;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -39,14 +40,12 @@ public final class StateBudget {
   private final long shareBytes;
   private final IntToDoubleFunction failoverFactor;
   private final AtomicBoolean isLoadingBeyondLimit = new AtomicBoolean();
+  private final AtomicInteger ledPartitions = new AtomicInteger();
 
   /** What was in use at the last load, or the last admission within the limit. */
   private volatile long admittedBytes;
 
   private volatile long nextWarningNs = Long.MIN_VALUE;
-
-  // Guarded by this.
-  private int ledPartitions;
 
   /**
    * A budget of a fixed size.
@@ -90,9 +89,13 @@ public final class StateBudget {
   }
 
   /** Counts a partition in before it loads, or with -1 out after its state is released. */
-  synchronized void addLed(int partitions) {
-    ledPartitions += partitions;
-    account.weigh(failoverFactor.applyAsDouble(ledPartitions));
+  void addLed(int partitions) {
+    ledPartitions.addAndGet(partitions);
+    int led;
+    do {
+      led = ledPartitions.get();
+      account.weigh(failoverFactor.applyAsDouble(led));
+    } while (led != ledPartitions.get()); // or this may have overwritten a newer weight
   }
 
   boolean isOverLimit() {
