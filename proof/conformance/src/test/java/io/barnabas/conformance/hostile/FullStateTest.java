@@ -53,7 +53,11 @@ class FullStateTest {
   void halfAMillionFitAndLoadAgain(Kind first, Kind second, @TempDir Path folder)
       throws IOException {
     BrokerSettings settings =
-        BrokerSettings.in(folder).withMemory(512).with("console.port", "" + Ports.free());
+        BrokerSettings.in(folder)
+            .withMemory(512)
+            .with("console.port", "" + Ports.free())
+            // On a busy machine, collecting a full heap may take longer than the default.
+            .with("offsets.commit.timeout.ms", "120000");
     int many;
     int others;
     try (BrokerProcess broker = BrokerProcess.start(settings);
