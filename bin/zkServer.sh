@@ -20,12 +20,17 @@ elif [ ! -e "$config" ] && [ -z "$folder${ZOOCFG:-}" ]; then
 fi
 config=$(readlink -f "$config" || echo "$config")
 
-is_meant() {
-  [ "${1##*QuorumPeerMain }" = "$config" ] || [ "${1##*QuorumPeerMain }" = "$(clean_copy_of "$config")" ]
+runs_on_copy() {
+  [ "${1##*QuorumPeerMain }" = "$(clean_copy_of "$config")" ]
 }
 
+is_meant() {
+  [ "${1##*QuorumPeerMain }" = "$config" ] || runs_on_copy "$1"
+}
+
+# signal SIGNAL [CHOICE]
 signal() {
-  SIGNAL=$1 stop_servers org.apache.zookeeper.server.quorum.QuorumPeerMain is_meant 2> /dev/null
+  SIGNAL=$1 stop_servers org.apache.zookeeper.server.quorum.QuorumPeerMain "${2:-is_meant}" 2> /dev/null
 }
 
 start() {
@@ -56,6 +61,10 @@ stop() {
 status() {
   port=$(setting "$config" clientPort)
   host=$(setting "$config" clientPortAddress)
+  if signal 0 runs_on_copy; then
+    host=$(setting "$(clean_copy_of "$config")" clientPortAddress)
+  fi
+  [ "$host" != 0.0.0.0 ] || host=127.0.0.1
   echo "Using config: $config"
   answer=$(launch_zookeeper_client org.apache.zookeeper.client.FourLetterWordMain "${host:-localhost}" "${port:-2181}" srvr 2> /dev/null)
   echo "$answer" | grep '^Mode: ' || {

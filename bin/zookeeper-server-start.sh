@@ -28,11 +28,14 @@ if [ -n "$(setting "$config" 'server[.][0-9]+')" ]; then
     echo "$data/myid says '$id', and $config has no line server.$id=. Change one of the two." >&2
     exit 1
   fi
-  if [ "$(setting "$config" clientPortAddress)" = 127.0.0.1 ] &&
-    ! setting "$config" "server[.]$id" | grep -Eiq '^(localhost|127[.0-9]+|\[::1]):'; then
+  own=$(setting "$config" "server[.]$id")
+  if [ "$(setting "$config" clientPortAddress)" = 127.0.0.1 ] && ! echo "$own" | grep -Eiq '^(localhost|127\.0\.0\.1):'; then
     opened=$(setting "$config" ensembleClientPortAddress)
+    loopback=$(echo "$own" | sed -nE 's/^(127[.0-9]+|\[::1]):.*/\1/p')
     if [ -z "$opened" ]; then
       echo "Note: only this machine reaches this server. For brokers elsewhere, remove clientPortAddress from $config." >&2
+    elif [ -n "$loopback" ]; then
+      opened=$loopback
     else
       echo "Note: as a member of an ensemble, this server accepts clients at $opened. It asks them for no password." >&2
     fi

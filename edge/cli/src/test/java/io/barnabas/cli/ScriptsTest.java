@@ -61,8 +61,10 @@ class ScriptsTest {
     "config/zookeeper.properties, server.2 = [fd00::2]:2888:3888;2181, 0.0.0.0",
     "conf/zoo_sample.cfg, server.2=127.example.org:2888:3888, 0.0.0.0",
     "conf/zoo_sample.cfg, server.2=localhost:2888:3888, 127.0.0.1",
-    "conf/zoo_sample.cfg, server.2=127.0.0.2:2888:3888, 127.0.0.1",
-    "conf/zoo_sample.cfg, server.2=[::1]:2888:3888, 127.0.0.1",
+    "conf/zoo_sample.cfg, server.2=127.0.0.1:2888:3888, 127.0.0.1",
+    "conf/zoo_sample.cfg, server.2=127.0.0.2:2888:3888, 127.0.0.2",
+    "conf/zoo_sample.cfg, server.2=127.0.0.2:2888:3888\\nensembleClientPortAddress=, 127.0.0.1",
+    "conf/zoo_sample.cfg, server.2=[::1]:2888:3888, [::1]",
     "conf/zoo_sample.cfg, server.2=node2:2888:3888\\nclientPortAddress=10.0.0.2, 10.0.0.2",
     "conf/zoo_sample.cfg, server.2=node2:2888:3888\\nensembleClientPortAddress=, 127.0.0.1"
   })

@@ -12,6 +12,8 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Three ZooKeeper servers run from one archive, under ZooKeeper's own commands. */
 @Tag("long")
@@ -60,9 +62,10 @@ class EnsembleGuideTest {
     assertThat(terminal.running()).hasSize(2);
   }
 
-  /** In namespaces of its own, where 10.0.0.N are this machine's. Needs root and iproute2. */
-  @Test
-  void theSampleWithServerLinesIsReachableAtTheirAddresses() {
+  /** In namespaces of its own, where the addresses are this machine's. Needs root and iproute2. */
+  @ParameterizedTest
+  @ValueSource(strings = {"10.0.0.", "127.0.1."})
+  void theSampleWithServerLinesIsReachableAtTheirAddresses(String network) {
     String guide =
         """
         ip link set lo up
@@ -76,7 +79,8 @@ class EnsembleGuideTest {
         bin/zkCli.sh -server 10.0.0.1:2281 create /village near
         bin/zkCli.sh -server 10.0.0.2:2282 ls /
         bin/zkServer.sh stop member2.cfg
-        """;
+        """
+            .replace("10.0.0.", network);
 
     assertThat(
             terminal
