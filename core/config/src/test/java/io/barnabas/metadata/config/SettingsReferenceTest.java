@@ -21,7 +21,7 @@ class SettingsReferenceTest {
 
 Every setting of Apache Kafka 4.4, those of earlier releases, and Barnabas's own.
 [Configuration](../configuration.md) explains the states and how to set values.
-`SettingsReferenceTest` generates this page from the tables that the broker reads.
+This page is generated from the tables that the broker reads.
 """;
 
   @Test
