@@ -3,10 +3,13 @@ package io.barnabas.cli.front;
 import io.barnabas.metadata.config.BrokerConfig;
 import io.barnabas.metadata.config.ConfigDescription;
 import io.barnabas.metadata.config.HostDefaults;
+import io.barnabas.metadata.image.ClusterImage;
+import io.barnabas.metadata.image.MetadataVersion;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** The defaults that have an effect here, and were different in a Kafka that can be taken over. */
 final class ChangedDefaults {
@@ -42,20 +45,37 @@ final class ChangedDefaults {
 
   /** For a KRaft node, whose file is not known. */
   static List<String> ofKraft() {
-    return of(
-        BrokerConfig.parse(
-            Map.of(), HostDefaults.of(Runtime.getRuntime().availableProcessors(), "data")));
+    return of(emptyFile());
+  }
+
+  /** A cluster with the metadata of Kafka 4 has left the defaults of 3.9 behind. */
+  static List<String> ofKraft(ClusterImage image, @Nullable BrokerConfig file) {
+    boolean isKafka4 = MetadataVersion.V4_0_IV0.isReachedBy(image);
+    return lines(
+        file == null ? emptyFile() : file,
+        SINCE_KRAFT.stream().filter(it -> !isKafka4 || !it.release().equals("3.9")));
+  }
+
+  private static BrokerConfig emptyFile() {
+    return BrokerConfig.parse(
+        Map.of(), HostDefaults.of(Runtime.getRuntime().availableProcessors(), "data"));
   }
 
   /** A line for each that the file leaves to its default. */
   static List<String> of(BrokerConfig config) {
+    return lines(
+        config,
+        Stream.concat(
+            SINCE_KRAFT.stream(),
+            config.cluster().zooKeeper().isPresent() ? EARLIER.stream() : Stream.empty()));
+  }
+
+  private static List<String> lines(BrokerConfig config, Stream<Change> changes) {
     Map<String, String> here = new HashMap<>();
     new ConfigDescription(config)
         .ofBroker()
         .forEach(it -> here.put(it.name(), String.valueOf(it.value())));
-    return Stream.concat(
-            SINCE_KRAFT.stream(),
-            config.cluster().zooKeeper().isPresent() ? EARLIER.stream() : Stream.empty())
+    return changes
         .filter(it -> !config.sets(it.name()) && !it.before().equals(here.get(it.name())))
         .map(
             it ->

@@ -45,8 +45,7 @@ record KraftCheck(PrintStream out) {
       report.list(
           "In the file:", Stream.concat(file.warnings().stream(), file.notes().stream()).toList());
     }
-    report.list(
-        ChangedDefaults.TITLE, file == null ? ChangedDefaults.ofKraft() : ChangedDefaults.of(file));
+    report.list(ChangedDefaults.TITLE, ChangedDefaults.ofKraft(survey.image(), file));
     report.list(
         "Not checked, because brokers do not tell them:",
         List.of(

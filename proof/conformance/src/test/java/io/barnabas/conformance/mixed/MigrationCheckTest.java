@@ -44,7 +44,7 @@ class MigrationCheckTest {
           .contains("brokers [1, 2], controllers [1]", "2 topics with 3 partitions")
           .contains("super.users", "fewer than three voters", "1 topics, such as lonely")
           .contains("[preallocate], which have no effect", "Replace one node at a time")
-          .doesNotContain("older than Kafka");
+          .doesNotContain("older than Kafka", "in Kafka 3.9");
       assertThat(check(0, cluster.configFile(2))).contains("It can be migrated");
 
       cluster.stop(2);
