@@ -26,6 +26,12 @@ import org.apache.kafka.common.serialization.StringDeserializer;
 final class SlowDay {
   private static final int SYNC_MS = 300;
   private static final Duration ROUND_TRIP = Duration.ofMillis(1_200);
+
+  /**
+   * Over slower links a new connection to the quorum times out, and Kafka does not start either.
+   */
+  private static final Duration ROUND_TRIP_OF_RESTART = Duration.ofMillis(500);
+
   private static final Duration PATIENCE = Duration.ofSeconds(60);
   private static final int RECORDS = 100;
   private static final String BULK = "bulk";
@@ -60,6 +66,7 @@ final class SlowDay {
 
     lines.forEach(line -> line.delayResponses(ROUND_TRIP));
     serve("slow-network");
+    lines.forEach(line -> line.delayResponses(ROUND_TRIP_OF_RESTART));
     loseFollowingVoter();
   }
 
