@@ -327,7 +327,12 @@ public final class PartitionFollower implements Role {
   /** Serves consumers that can read from others than leaders (KIP-392). */
   @Override
   public CompletionStage<ReplicaRead> read(FetchPartition wanted, Reading reading, Reader reader) {
-    if (reader.rack() == null || replica.isBeingCut()) {
+    // Clients may take this broker for the leader, and would reset their offsets on its word.
+    boolean isBeyondUnledLog =
+        assignment.leader() == Assignment.NO_LEADER
+            && (wanted.fetchOffset() < log().logStartOffset()
+                || wanted.fetchOffset() > log().logEndOffset());
+    if (reader.rack() == null || replica.isBeingCut() || isBeyondUnledLog) {
       return CompletableFuture.failedStage(
           new RefusedException(
               ErrorCode.NOT_LEADER_OR_FOLLOWER, "another broker leads the partition"));

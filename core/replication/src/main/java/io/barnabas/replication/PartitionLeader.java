@@ -1,6 +1,7 @@
 package io.barnabas.replication;
 
 import io.barnabas.environment.Clock;
+import io.barnabas.environment.Internal;
 import io.barnabas.log.AppendOrigin;
 import io.barnabas.log.AppendResult;
 import io.barnabas.log.LeaderEpochs.EpochEnd;
@@ -261,12 +262,22 @@ public final class PartitionLeader implements Role {
       return serve(wanted, reading, reader);
     }
     // Followers may have what was lost here, and would delete all before this log's start.
-    if (wanted.fetchOffset() < log().logStartOffset() && replica.awaitsLostStart()) {
-      return refused(
-          ErrorCode.KAFKA_STORAGE_ERROR, "the first segment of the leader's log is missing");
-    }
-    return serve(wanted, reading, reader)
+    return unlessAwaited(wanted.fetchOffset(), () -> serve(wanted, reading, reader))
         .thenApply(read -> reader.isFollower() ? read.withoutLogStart() : read);
+  }
+
+  /** What is below it is gone for good. Above it, another replica may bring a lost segment back. */
+  @Internal
+  public long deletedBelow() {
+    return replica.mayHaveLostStart() && replica.awaitsLostStart() ? 0 : log().logStartOffset();
+  }
+
+  /** Reads, or has the reader retry where the offset is in a lost segment that may come back. */
+  @Internal
+  public <T> CompletionStage<T> unlessAwaited(long offset, Supplier<CompletionStage<T>> read) {
+    return offset >= deletedBelow() && offset < log().logStartOffset()
+        ? refused(ErrorCode.KAFKA_STORAGE_ERROR, "the first segment of the leader's log is missing")
+        : read.get();
   }
 
   private CompletionStage<ReplicaRead> serve(

@@ -194,6 +194,11 @@ final class ActiveMachine<S extends StateMachine> {
     }
 
     @Override
+    public void requireCommittedEnd() {
+      writer.requireCommittedEnd();
+    }
+
+    @Override
     public void decide(Supplier<Decision<Void>> decision) {
       shard.execute(
           () -> {

@@ -32,6 +32,14 @@ public interface CoordinatorContext {
   default void requireHeap(StateBudget.Demand demand, long bytes, ErrorCode error) {}
 
   /**
+   * Admits an answer that the asker acts on even if it writes nothing, such as an assignment.
+   *
+   * @throws io.barnabas.protocol.RefusedException while records that were undone here may still be
+   *     committed
+   */
+  default void requireCommittedEnd() {}
+
+  /**
    * Has a decision taken that no client asked for, such as a timer's. Its failure is told to its
    * outcome only. If the machine has been unloaded meanwhile, nothing is decided.
    */

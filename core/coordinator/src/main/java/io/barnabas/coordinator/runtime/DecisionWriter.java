@@ -210,7 +210,7 @@ final class DecisionWriter {
   /**
    * A batch that failed after its append is undone here, and may still be committed. Reads go on.
    */
-  private void requireCommittedEnd() {
+  void requireCommittedEnd() {
     if (last() == null && coordinatorLog.endOffset() > knownEnd) {
       throw new RefusedException(
           ErrorCode.COORDINATOR_NOT_AVAILABLE,

@@ -50,7 +50,7 @@ final class LeaderShareLog implements ShareLog {
 
   @Override
   public long startOffset() {
-    return leader.log().logStartOffset();
+    return leader.deletedBelow();
   }
 
   @Override
@@ -92,9 +92,12 @@ final class LeaderShareLog implements ShareLog {
 
   private CompletionStage<ReadResult> find(long offset, int maxBytes, boolean isReadCommitted) {
     PartitionLog log = leader.log();
-    return isReadCommitted
-        ? log.readStable(offset, maxBytes)
-        : log.read(offset, maxBytes, log.highWatermark(), true);
+    return leader.unlessAwaited(
+        offset,
+        () ->
+            isReadCommitted
+                ? log.readStable(offset, maxBytes)
+                : log.read(offset, maxBytes, log.highWatermark(), true));
   }
 
   /** The check tells the log of corruption, so that the replica is repaired. */

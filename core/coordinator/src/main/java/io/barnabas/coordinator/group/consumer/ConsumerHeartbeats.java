@@ -72,6 +72,7 @@ final class ConsumerHeartbeats {
       ConsumerMember before,
       ConsumerMember updated,
       @Nullable Assignment owned) {
+    context.requireCommittedEnd();
     if (!updated.metadata().equals(before.metadata())) {
       long knownBytes = before.metadata().equals(MemberMetadata.NONE) ? 0 : ConsumerHeap.of(before);
       context.requireHeap(

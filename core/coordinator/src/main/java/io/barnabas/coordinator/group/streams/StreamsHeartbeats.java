@@ -35,6 +35,7 @@ record StreamsHeartbeats(
       StreamsGroupHeartbeatRequest request,
       @Nullable Topology sent,
       Requester requester) {
+    host.context().requireCommittedEnd();
     StreamsGroup group = change.group();
     StreamsSettings terms = settings.apply(group.groupId());
     Tasks owned = StreamsAdmission.owned(request);
