@@ -53,6 +53,8 @@ class NearestReplicaTest {
     CreateTopicsResponse created =
         cluster.connect(1).ask(7, new CreateTopicsRequest().topics(List.of(topic)));
     assertThat(created.topics().getFirst().errorMessage()).isNull();
+    // As in Kafka, the controller's response can overtake the metadata.
+    cluster.await(() -> fetch(1, VERSION, "rack-1", 0).errorCode() == 0);
     produce();
     cluster.await(() -> fetch(3, VERSION, "rack-3", 0).highWatermark() == 1);
   }

@@ -121,11 +121,10 @@ class ReturningBrokerTest {
     cluster.world().runFor(3 * SECOND_NS);
     WireClient early = cluster.connect(2);
     early.send(9, new MetadataRequest());
-    cluster.world().runFor(SECOND_NS);
-    assertThat(early.hasAnswer()).isFalse();
+    early.awaitClosed();
     cluster.kill(1);
     cluster.await(successor);
-    MetadataResponse answer = early.receive(9, new MetadataRequest());
+    MetadataResponse answer = cluster.connect(2).ask(9, new MetadataRequest());
     assertThat(answer.brokers())
         .extracting(MetadataResponseBroker::port)
         .containsExactly(SimulatedCluster.port(2));
