@@ -16,6 +16,7 @@ import io.barnabas.registry.store.StoredVersion;
 import io.barnabas.registry.store.SubjectNames;
 import io.barnabas.registry.store.Submission;
 import io.barnabas.schema.InvalidSchemaException;
+import io.barnabas.schema.QualifiedSubject;
 import io.barnabas.schema.SchemaCatalog;
 import io.barnabas.schema.SchemaText;
 import java.io.IOException;
@@ -154,12 +155,17 @@ public final class Registry implements SchemaCatalog, AutoCloseable {
   public Optional<Version> version(String subject, int version) throws IOException {
     return current()
         .version(subject, version)
-        .map(it -> new Version(subject, version, it.id(), it.content().text()));
+        .map(it -> new Version(subject, version, it.id(), it.qualifiedText()));
   }
 
   @Override
   public Optional<SchemaText> byId(int id) throws IOException {
     return textOf(find(state -> state.withId(id)));
+  }
+
+  @Override
+  public Optional<SchemaText> byId(int id, String subject) throws IOException {
+    return textOf(withIdUnder(subject, id));
   }
 
   @Override
@@ -170,6 +176,33 @@ public final class Registry implements SchemaCatalog, AutoCloseable {
   @Override
   public List<String> subjectsOf(int id) throws IOException {
     return subjectsIn(find(state -> state.withId(id)));
+  }
+
+  @Override
+  public List<String> subjectsOf(int id, String subject) throws IOException {
+    return subjectsIn(withIdUnder(subject, id));
+  }
+
+  private List<StoredVersion> withIdUnder(String subject, int id) throws IOException {
+    Function<RegistryState, List<StoredVersion>> search =
+        state -> state.withIdUnder(Settings.target(state, subject), id);
+    List<StoredVersion> found = find(search);
+    boolean isSure =
+        found.isEmpty()
+            || found.stream()
+                .anyMatch(it -> QualifiedSubject.of(it.subject()).subject().equals(subject))
+            || log.known().filter(state -> state.contexts().size() > 1).isEmpty();
+    try {
+      // Another node may just have given the same id in the subject's own context.
+      return isSure ? found : log.findEvenIfCutOff(search);
+    } catch (RegistryException e) {
+      throw new IOException(e.getMessage(), e);
+    }
+  }
+
+  @Override
+  public String targetOf(String subject) throws IOException {
+    return Settings.target(current(), subject);
   }
 
   @Override
@@ -184,7 +217,7 @@ public final class Registry implements SchemaCatalog, AutoCloseable {
     } catch (IllegalArgumentException _) {
       return List.of();
     }
-    return find(state -> state.withGuid(parsed));
+    return find(state -> state.firstWithGuid(parsed));
   }
 
   /** Decoders ask for each message, so what is known is given without a look at the log. */
@@ -195,7 +228,7 @@ public final class Registry implements SchemaCatalog, AutoCloseable {
   }
 
   private static Optional<SchemaText> textOf(List<StoredVersion> found) {
-    return found.isEmpty() ? Optional.empty() : Optional.of(found.getLast().content().text());
+    return found.isEmpty() ? Optional.empty() : Optional.of(found.getLast().parsable());
   }
 
   private static List<String> subjectsIn(List<StoredVersion> found) {

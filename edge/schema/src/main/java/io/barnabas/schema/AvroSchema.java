@@ -3,11 +3,13 @@ package io.barnabas.schema;
 import io.barnabas.schema.avro.AvroComparison;
 import io.barnabas.schema.avro.AvroNormalizer;
 import io.barnabas.schema.avro.AvroParser;
+import io.barnabas.schema.limit.SchemaJson;
 import java.util.List;
 import org.apache.avro.Schema;
 
 /** An Avro schema. Its texts only name the types that come from references. */
 public final class AvroSchema implements ParsedSchema {
+  private final String text;
   private final Schema avro;
   private final SchemaText canonical;
   private final SchemaText normalized;
@@ -15,6 +17,7 @@ public final class AvroSchema implements ParsedSchema {
 
   AvroSchema(Sources sources, boolean strict) throws InvalidSchemaException {
     AvroParser.Parsed parsed = AvroParser.parse(sources.text(), sources.referenced(), strict);
+    text = sources.text();
     avro = parsed.schema();
     canonical = sources.canonical(parsed.text());
     normalized = sources.normalized(AvroNormalizer.normalize(parsed.text()));
@@ -24,6 +27,14 @@ public final class AvroSchema implements ParsedSchema {
   /** Shared between threads: do not add properties or aliases to it. */
   public Schema avro() {
     return avro;
+  }
+
+  /** Most parsers refuse a type that a reference has defined already. */
+  @Override
+  public String source() {
+    boolean redefines =
+        !canonical.references().isEmpty() && AvroParser.definesMore(text, canonical.schema());
+    return SchemaJson.isStandard(text) && !redefines ? text : canonical.schema();
   }
 
   @Override

@@ -10,6 +10,7 @@ import java.util.List;
 
 /** A JSON Schema of draft 4, 6, 7, 2019-09 or 2020-12. Without {@code $schema} it is draft 7. */
 public final class JsonSchema implements ParsedSchema {
+  private final String text;
   private final Rule root;
   private final SchemaText canonical;
   private final SchemaText normalized;
@@ -18,6 +19,7 @@ public final class JsonSchema implements ParsedSchema {
   JsonSchema(Sources sources, boolean strict) throws InvalidSchemaException {
     JsonNode document = SchemaJson.read(sources.text());
     RuleLinker.Linked linked = RuleLinker.link(document, sources.referenced(), strict);
+    text = sources.text();
     root = linked.root();
     canonical = sources.canonical(document.toString());
     normalized = sources.normalized(SchemaJson.sorted(document).toString());
@@ -27,6 +29,11 @@ public final class JsonSchema implements ParsedSchema {
   /** Why data is not valid, or could not be checked within the limits; empty if it is valid. */
   public List<String> violations(JsonNode data) {
     return JsonValidation.violations(root, data);
+  }
+
+  @Override
+  public String source() {
+    return SchemaJson.isStandard(text) ? text : canonical.schema();
   }
 
   @Override

@@ -5,7 +5,11 @@ import java.util.List;
 
 /** A valid schema with all that it refers to. Immutable. */
 public sealed interface ParsedSchema permits AvroSchema, ProtobufSchema, JsonSchema {
-  /** As the registry stores it: the same for texts that differ only in white space. */
+  /** The text as it was sent; the canonical one where clients could not read that. */
+  @Internal
+  String source();
+
+  /** The same for texts that differ only in white space and comments. */
   SchemaText canonical();
 
   /** The same for schemas that differ only in an order or a spelling that has no meaning. */

@@ -33,6 +33,11 @@ public final class ProtobufSchema implements ParsedSchema {
   }
 
   @Override
+  public String source() {
+    return file.source();
+  }
+
+  @Override
   public SchemaText canonical() {
     return canonical;
   }

@@ -7,14 +7,21 @@ import java.util.Optional;
 
 /**
  * A schema registry: the one in this process, or another over HTTP. It checks no permission. Calls
- * block, and throw {@link IOException} while it can't answer.
+ * block, and throw {@link IOException} while it can't answer. Subjects of other contexts than the
+ * default are qualified, also in references.
  */
 public interface SchemaCatalog {
   /** A version of a subject. */
   record Version(String subject, int version, int id, SchemaText text) {}
 
-  /** Whose ACLs a subject has: T for {@code T-key} and {@code T-value}, or else its whole name. */
-  static String topicOf(String subject) {
+  /**
+   * Whose ACLs a subject has, in any context: T for {@code T-key} and {@code T-value}, or else its
+   * whole name.
+   */
+  static String topicOf(String name) {
+    // No spelling of a context may get past a denial.
+    String subject =
+        name.startsWith(":") ? name.replaceFirst("^(?::(?:\\.[^:]*|\\*):)++", "") : name;
     for (String suffix : List.of("-key", "-value")) {
       if (subject.endsWith(suffix) && subject.length() > suffix.length()) {
         return subject.substring(0, subject.length() - suffix.length());
@@ -51,14 +58,29 @@ public interface SchemaCatalog {
 
   Optional<SchemaText> byId(int id) throws IOException;
 
+  /** In the first context where the subject has this id, or else in the default one. */
+  default Optional<SchemaText> byId(int id, String subject) throws IOException {
+    return byId(id);
+  }
+
   /** By the GUID that newer serializers put into a record's header. */
   Optional<SchemaText> byGuid(String guid) throws IOException;
 
   /** The subjects that have a schema, soft-deleted ones too. They say who may read it. */
   List<String> subjectsOf(int id) throws IOException;
 
+  /** The subjects that have the schema which {@link #byId(int, String)} finds. */
+  default List<String> subjectsOf(int id, String subject) throws IOException {
+    return subjectsOf(id);
+  }
+
   /** As {@link #subjectsOf}, by the schema's GUID. */
   List<String> subjectsOfGuid(String guid) throws IOException;
+
+  /** The subject that a name is an alias of, unless the other calls follow aliases themselves. */
+  default String targetOf(String subject) throws IOException {
+    return subject;
+  }
 
   /** The compatibility level in effect, such as {@code BACKWARD}. */
   String compatibility(String subject) throws IOException;

@@ -129,7 +129,8 @@ class MigrationTest {
     String rules =
         "'ruleSet':{'domainRules':[{'type':'CEL','name':'n','expr':'e','disabled':true}]}";
     foreign("guid", 1, 5000, "'int'", metadata, rules);
-    String guid = md5("\"int\"pTUkvyznTRANSFORMWRITEREADCELe\1");
+    // As the classes of Confluent 8.2.3 compute it.
+    String guid = "3a92f97e-aef3-7b5b-15dc-07a40ee6b183";
     // The first release hashed their JSON, and records may carry that GUID.
     String first =
         "'int'{'properties':{'k':'v'},'sensitive':['z','y'],'tags':{'p':['U','T']}}"
@@ -147,5 +148,51 @@ class MigrationTest {
   void aRecordMayStateItsHash() {
     foreign("md5", 1, 6000, "'long'", "'md5':'AAAAAAAAAAEAAAAAAAAAAg=='");
     assertThat(api.get("/schemas/guids/" + new UUID(1, 2) + "/ids").text()).contains("6000");
+  }
+
+  @Test
+  void anImportWithoutAReferenceMayServeOptions() {
+    String text =
+        "syntax = 'proto3'; import 'validate/validate.proto'; message M { string a = 1 [(validate.rules).string.min_len = 1]; %s }";
+    foreign("validate", 1, 7000, text.formatted(""), PROTOBUF);
+    api.put("/config/validate", "{'compatibility':'FULL'}").json();
+
+    assertFound(7000, "validate", text.formatted("/* spelt otherwise */"), PROTOBUF);
+    assertThat(api.get("/schemas/ids/7000/schema?format=serialized").body()).isBase64();
+    assertThat(api.register("validate", text.formatted("int32 b = 2;"), PROTOBUF).text())
+        .contains("'version':2");
+  }
+
+  /** The GUID is the one that Confluent 8.2.3 gave. */
+  @Test
+  void emptyMetadataIsPartOfTheGuid() {
+    foreign("empty", 1, 8000, "'float'", "'metadata':{}");
+    assertThat(api.get("/schemas/guids/9db86110-c243-edac-e777-4917e796acd8/ids").text())
+        .contains("8000");
+  }
+
+  @Test
+  void metadataAndRulesAreComparedByMeaning() {
+    foreign(
+        "meaning",
+        1,
+        9000,
+        "'int'",
+        "'metadata':{'tags':{'p':['T','U']},'properties':{'confluent:version':'1','n':'5'}}",
+        "'ruleSet':{'domainRules':[{'name':'n','kind':'TRANSFORM','mode':'WRITEREAD','type':'CEL','disabled':false}]}");
+    String metadata = "'metadata':{'tags':{'p':['U','T']},'properties':{'n':5},'sensitive':[]}";
+    String rules =
+        "'ruleSet':{'migrationRules':[],'domainRules':[{'name':'n','type':'CEL','tags':[]}]}";
+
+    assertFound(9000, "meaning", "'int'", metadata, rules);
+    assertThat(lookUp("meaning", "'int'", metadata.replace("5", "6"), rules).error())
+        .isEqualTo(40403);
+    assertThat(lookUp("meaning", "'int'", metadata, rules.replace("CEL", "X")).error())
+        .isEqualTo(40403);
+    assertThat(
+            lookUp("meaning", "'int'", metadata.replace("'n'", "'confluent:version':'2','n'"))
+                .error())
+        .isEqualTo(40403);
+    assertThat(api.register("meaning", "'long'").text()).contains("'confluent:version':'2'");
   }
 }

@@ -111,7 +111,7 @@ class RegistryApiTest {
                 .findValuesAsText("version"))
         .containsExactly("2", "1");
     assertThat(api.get("/schemas/types").text()).isEqualTo("['AVRO','PROTOBUF','JSON']");
-    assertThat(api.get("/contexts").text()).isEqualTo("['.']");
+    assertThat(api.get("/contexts?limit=1").text()).isEqualTo("['.']");
   }
 
   @Test
@@ -274,14 +274,14 @@ class RegistryApiTest {
     assertThat(api.call("POST", "/subjects/bad/versions", "[]").error()).isEqualTo(400);
     assertThat(api.call("POST", "/subjects/bad/versions", "{}").error()).isEqualTo(42201);
     assertThat(api.register("a%0Ab", avro("B")).error()).isEqualTo(42208);
-    assertThat(api.register(":.other:bad", avro("B")).error()).isEqualTo(42208);
-    assertThat(api.get("/schemas/ids/1?subject=:.other:").error()).isEqualTo(42208);
+    assertThat(api.register(":.other::.third:bad", avro("B")).error()).isEqualTo(42208);
+    assertThat(api.get("/schemas/ids/1?subject=:.other:").error()).isEqualTo(40403);
     assertThat(api.get("/subjects/bad/versions/0").error()).isEqualTo(42202);
     assertThat(api.get("/subjects/bad/versions/1").error()).isEqualTo(40401);
     assertThat(api.get("/schemas/ids/x").error()).isEqualTo(40403);
     assertThat(api.put("/config/bad", "{'compatibility':'SOME'}").error()).isEqualTo(42203);
-    assertThat(api.put("/config/bad", "{'alias':'other'}").body())
-        .contains("'alias' is not supported");
+    assertThat(api.put("/config/bad", "{'validateFields':true}").body())
+        .contains("'validateFields' is not supported");
     assertThat(api.put("/mode/bad", "{'mode':'SOME'}").error()).isEqualTo(42204);
     assertThat(api.get("/associations/resources/-/bad").error()).isEqualTo(404);
   }
@@ -318,12 +318,31 @@ class RegistryApiTest {
     RegistryNode.await(() -> ann.put("/mode/ann-key", "{'mode':'IMPORT'}").status() == 200);
     assertThat(ann.register("ann-key", avro("X"), "'id':2147483647").error()).isEqualTo(40301);
     assertThat(ann.put("/config", "{'compatibility':'NONE'}").error()).isEqualTo(40301);
+    assertContextsAndAliasesGiveNoRights(ann);
     assertThat(node.broker().observed().audit())
         .map(event -> event.kind() + " " + event.principal() + " " + event.what())
         .contains(
             "CHANGED User:ann register a schema in subject ann-value (schema registry)",
             "CHANGED User:ann alter the mode of subject ann-key (schema registry)",
             "REFUSED User:ann DESCRIBE Schema " + secret + " (schema registry)");
+  }
+
+  private static void assertContextsAndAliasesGiveNoRights(RegistryCalls ann) {
+    api.register(":.ann:secret-value", avro("Hidden")).json();
+    api.put("/config/ann-alias", "{'alias':'secret-value'}").json();
+    ann.register(":.mine:ann-value", avro("Ann")).json();
+    assertThat(ann.get("/contexts").text()).isEqualTo("['.','.mine']");
+    assertThat(
+            List.of(
+                ann.get("/subjects/:.ann:secret-value/versions/1"),
+                ann.get("/contexts/ann/schemas/ids/1"),
+                ann.get("/subjects/ann-alias/versions/1"),
+                ann.register("ann-alias", avro("Secret")),
+                ann.delete("/subjects/ann-alias"),
+                ann.put("/config/ann-other", "{'alias':'secret-value'}"),
+                ann.put("/config/:.mine:", "{'compatibility':'NONE'}"),
+                ann.delete("/contexts/.mine")))
+        .allMatch(reply -> reply.error() == 40301);
   }
 
   private static void allow(Operation operation) {

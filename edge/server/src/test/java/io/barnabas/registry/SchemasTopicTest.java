@@ -144,7 +144,7 @@ class SchemasTopicTest {
         "{'keytype':'CONFIG','subject':'a','magic':0}",
         "{'compatibilityLevel':'NONE','x':1}",
         "{'keytype':'CONFIG','subject':'c','magic':0}",
-        "{'alias':'a'}",
+        "{'validateFields':true}",
         "{'keytype':'FUTURE','magic':9}",
         "?",
         "no JSON",
@@ -155,7 +155,7 @@ class SchemasTopicTest {
         value("x", 1, 30, "int", ",'schemaType':'XML'"));
 
     RegistryCalls reader = node.serve(DEFAULTS);
-    assertThat(reader.get("/subjects").text()).isEqualTo("['a']");
+    assertThat(reader.get("/subjects").text()).isEqualTo("[':.other:a','a']");
     assertThat(reader.get("/schemas/ids/21/schema").text()).isEqualTo("{'type':'int'}");
     assertThat(reader.get("/schemas/ids/22").text()).contains("long");
     assertThat(reader.register("a", "'int'").id()).as("spelt otherwise").isEqualTo(21);
@@ -167,7 +167,7 @@ class SchemasTopicTest {
     RegistryCalls writer = node.serve(WRITES_EXISTING);
     assertThat(writer.register("a", "'string'").id()).as("above the skipped one").isEqualTo(31);
     assertThat(writer.register("x", "'string'").text()).contains("'version':2");
-    assertThat(writer.register("c", "'string'").body()).contains("alias");
+    assertThat(writer.register("c", "'string'").body()).contains("validateFields");
     writer.delete("/subjects/a/versions/1").json();
     assertThat(records().getLast()).contains("'deleted':true", "'ts':5");
     writer.put("/config/a", "{'compatibility':'FULL'}").json();

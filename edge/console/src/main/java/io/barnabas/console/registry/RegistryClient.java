@@ -7,9 +7,11 @@ import com.fasterxml.jackson.core.StreamReadConstraints;
 import com.fasterxml.jackson.core.exc.StreamConstraintsException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.barnabas.console.figures.ConsoleMemory;
 import io.barnabas.console.web.Json;
 import io.barnabas.schema.InvalidSchemaException;
+import io.barnabas.schema.QualifiedSubject;
 import io.barnabas.schema.SchemaCatalog;
 import io.barnabas.schema.SchemaReference;
 import io.barnabas.schema.SchemaText;
@@ -66,18 +68,39 @@ record RegistryClient(RegistryConnection connection) implements SchemaCatalog {
   }
 
   @Override
+  public Optional<SchemaText> byId(int id, String subject) throws IOException {
+    return textOf(find("/schemas/ids/" + id + "?subject=" + segment(subject)));
+  }
+
+  @Override
   public Optional<SchemaText> byGuid(String guid) throws IOException {
-    return textOf(find("/schemas/guids/" + segment(guid)));
+    Optional<JsonNode> found = find("/schemas/guids/" + segment(guid));
+    if (found.orElse(null) instanceof ObjectNode schema
+        && !schema.path("references").isEmpty()
+        && !schema.has("subject")) {
+      // Confluent does not say here in which context the references are meant.
+      firstIdOf(guid).ifPresent(id -> schema.put("subject", contextIn(id)));
+    }
+    return textOf(found);
   }
 
   @Override
   public List<String> subjectsOf(int id) throws IOException {
+    return subjectsWith(id, "?deleted=true");
+  }
+
+  @Override
+  public List<String> subjectsOf(int id, String subject) throws IOException {
+    return subjectsWith(id, "?deleted=true&subject=" + segment(subject));
+  }
+
+  private List<String> subjectsWith(int id, String query) throws IOException {
     String schema = "/schemas/ids/" + id;
     HttpResponse<byte[]> response =
-        connection.call(schema + "/subjects?deleted=true", null, SCHEMA_BYTES);
+        connection.call(schema + "/subjects" + query, null, SCHEMA_BYTES);
     if (lacksRoute(response)) {
       // Karapace names them only with their versions.
-      return elements(find(schema + "/versions?deleted=true")).stream()
+      return elements(find(schema + "/versions" + query)).stream()
           .map(it -> it.path("subject").asText())
           .distinct()
           .toList();
@@ -91,12 +114,19 @@ record RegistryClient(RegistryConnection connection) implements SchemaCatalog {
     if (schema.isPresent() && schema.get().has("id")) {
       return subjectsOf(schema.get().path("id").asInt());
     }
-    for (JsonNode id : elements(find("/schemas/guids/" + segment(guid) + "/ids"))) {
-      if (id.path("context").asText(".").equals(".")) {
-        return subjectsOf(id.path("id").asInt());
-      }
-    }
-    return List.of();
+    Optional<JsonNode> first = firstIdOf(guid);
+    return first.isEmpty()
+        ? List.of()
+        : subjectsOf(first.get().path("id").asInt(), contextIn(first.get()));
+  }
+
+  /** A GUID is served from the first context that has it. */
+  private Optional<JsonNode> firstIdOf(String guid) throws IOException {
+    return elements(find("/schemas/guids/" + segment(guid) + "/ids")).stream().findFirst();
+  }
+
+  private static String contextIn(JsonNode id) {
+    return ":" + id.path("context").asText(".") + ":";
   }
 
   @Override
@@ -226,10 +256,16 @@ record RegistryClient(RegistryConnection connection) implements SchemaCatalog {
       throw foreign();
     }
     return Optional.of(
-        new SchemaText(
-            typeOf(schema),
-            schema.path("schema").asText(),
-            schema.path("references").valueStream().map(RegistryClient::referenceOf).toList()));
+        QualifiedSubject.resolve(
+            QualifiedSubject.contextOf(schema.path("subject").asText()),
+            new SchemaText(
+                typeOf(schema),
+                schema.path("schema").asText(),
+                schema
+                    .path("references")
+                    .valueStream()
+                    .map(RegistryClient::referenceOf)
+                    .toList())));
   }
 
   private SchemaType typeOf(JsonNode schema) throws IOException {

@@ -28,18 +28,17 @@ public record SubjectEncoder(ShownRegistry registry, Permit permit) {
    * @throws BadRequestException if the text does not fit, or the registry can't tell
    */
   public Optional<ByteBuffer> encode(String subject, String text) {
-    if (!Subjects.isSeen(subject, permit)) {
-      throw new BadRequestException("the subject " + subject + " needs DESCRIBE on its topic");
-    }
+    requireSeen(subject);
     try {
       SchemaCatalog catalog = registry.catalog();
-      List<Integer> versions = catalog.versions(subject);
+      String target = requireSeen(catalog.targetOf(subject));
+      List<Integer> versions = catalog.versions(target);
       if (versions.isEmpty()) {
         return Optional.empty();
       }
       SchemaCatalog.Version latest =
           catalog
-              .version(subject, versions.getLast())
+              .version(target, versions.getLast())
               .orElseThrow(() -> new IOException("its latest version was just deleted"));
       byte[] encoded = encode(new PayloadEncoder(catalog.parse(latest.text())), text);
       return Optional.of(ByteBuffer.wrap(PayloadEncoder.framed(latest.id(), encoded)));
@@ -52,6 +51,13 @@ public record SubjectEncoder(ShownRegistry registry, Permit permit) {
           "nothing was sent: the schema of %s can't be read: %s. Plain text needs none"
               .formatted(subject, e.getMessage()));
     }
+  }
+
+  private String requireSeen(String subject) {
+    if (!Subjects.isSeen(subject, permit)) {
+      throw new BadRequestException("the subject " + subject + " needs DESCRIBE on its topic");
+    }
+    return subject;
   }
 
   /** People type a string without its quotes, also one that looks like a number. */

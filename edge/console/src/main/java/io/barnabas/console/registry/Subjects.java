@@ -5,19 +5,15 @@ import io.barnabas.metadata.acl.Operation;
 import io.barnabas.metadata.acl.ResourceType;
 import io.barnabas.schema.SchemaCatalog;
 import java.util.List;
-import java.util.regex.Pattern;
 
 /** How subjects and topics belong together. The registry authorizes by the same rule. */
 public final class Subjects {
-  /** A registry takes {@code :.:S} for S, so that spelling must not get past a denial. */
-  private static final Pattern DEFAULT_CONTEXT = Pattern.compile("^(?::[.*]:)++");
 
   private Subjects() {}
 
   /** T for {@code T-key} and {@code T-value}; otherwise the whole name. */
   public static String topicOf(String name) {
-    return SchemaCatalog.topicOf(
-        name.startsWith(":") ? DEFAULT_CONTEXT.matcher(name).replaceFirst("") : name);
+    return SchemaCatalog.topicOf(name);
   }
 
   /** The subjects that a topic may have. */

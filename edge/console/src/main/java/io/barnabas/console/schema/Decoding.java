@@ -40,18 +40,19 @@ public final class Decoding {
   }
 
   public Decoded key(ConsumerRecord<ByteBuffer, ByteBuffer> record) {
-    return byId(ofKeys, record.key(), record.headers(), Framed.KEY_HEADER);
+    return byId(ofKeys, record.topic() + "-key", record.key(), record.headers(), Framed.KEY_HEADER);
   }
 
   public Decoded value(ConsumerRecord<ByteBuffer, ByteBuffer> record) {
     ByteBuffer value = record.value();
+    String subject = record.topic() + "-value";
     if (value == null || ofTopic == null) {
-      return byId(ofValues, value, record.headers(), Framed.VALUE_HEADER);
+      return byId(ofValues, subject, value, record.headers(), Framed.VALUE_HEADER);
     }
     try {
       return new Decoded.AsJson(ByteBuffer.wrap(ofTopic.jsonOf(value)), Decoded.AsJson.OF_TOPIC);
     } catch (IOException e) {
-      Decoded registered = byId(ofValues, value, record.headers(), Framed.VALUE_HEADER);
+      Decoded registered = byId(ofValues, subject, value, record.headers(), Framed.VALUE_HEADER);
       String reason = String.valueOf(e.getMessage());
       if (!(registered instanceof Decoded.Plain)) {
         return registered;
@@ -72,6 +73,7 @@ public final class Decoding {
 
   private static Decoded byId(
       @Nullable SchemaLookups lookups,
+      String subject,
       @Nullable ByteBuffer payload,
       List<RecordHeader> headers,
       String header) {
@@ -79,7 +81,7 @@ public final class Decoding {
       return new Decoded.Plain();
     }
     return Framed.of(payload, last(headers, header))
-        .map(framed -> decode(framed, lookups.find(framed.id())))
+        .map(framed -> decode(framed, lookups.find(framed.id().under(subject))))
         .orElse(new Decoded.Plain());
   }
 

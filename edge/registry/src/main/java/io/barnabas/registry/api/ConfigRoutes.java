@@ -2,6 +2,7 @@ package io.barnabas.registry.api;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.barnabas.metadata.acl.Operation;
 import io.barnabas.registry.Registry;
 import io.barnabas.registry.http.Request;
 import io.barnabas.registry.http.Response;
@@ -10,8 +11,10 @@ import io.barnabas.registry.store.RegistryError;
 import io.barnabas.registry.store.RegistryState;
 import io.barnabas.registry.store.Settings;
 import io.barnabas.registry.store.StoredJson;
+import io.barnabas.registry.store.SubjectNames;
 import io.barnabas.schema.CompatibilityLevel;
 import java.util.Arrays;
+import org.jspecify.annotations.Nullable;
 
 /** The routes under {@code /config}. */
 record ConfigRoutes(Registry registry) {
@@ -21,6 +24,7 @@ record ConfigRoutes(Registry registry) {
     String subject = SubjectRights.scopeToRead(request);
     RegistryState state = registry.log().current();
     if (subject != null
+        && !subject.equals(SubjectNames.ALL_CONTEXTS)
         && !request.flag("defaultToGlobal")
         && Settings.ownConfig(state, subject).isEmpty()) {
       throw RegistryError.CONFIG_NOT_SET.because(
@@ -33,10 +37,13 @@ record ConfigRoutes(Registry registry) {
     String subject = SubjectRights.scopeToAlter(request);
     ObjectNode fields = StoredJson.object();
     Parameters.body(request).properties().stream()
-        .filter(field -> !field.getValue().isNull())
+        .filter(field -> !field.getValue().isNull() || field.getKey().equals(Settings.ALIAS))
         .forEach(field -> take(field.getKey(), field.getValue(), fields));
     if (fields.isEmpty()) {
       throw invalidLevel();
+    }
+    if (!fields.path(Settings.ALIAS).asText("").isEmpty()) {
+      requireAliasAllowed(request, subject, fields.path(Settings.ALIAS).asText());
     }
     Audited.write(
         request,
@@ -46,6 +53,20 @@ record ConfigRoutes(Registry registry) {
       fields.set("compatibility", fields.remove(Settings.LEVEL));
     }
     return Response.json(fields);
+  }
+
+  /**
+   * An alias also turns the deletions of other users to its target, so it takes the right to alter
+   * that.
+   */
+  private static void requireAliasAllowed(Request request, @Nullable String subject, String alias) {
+    if (subject == null || SubjectNames.isContext(subject)) {
+      throw RegistryError.UNSUPPORTED.because("Only a subject can be an alias");
+    }
+    SubjectRights.require(
+        request,
+        Operation.ALTER_CONFIGS,
+        Parameters.relative(subject, alias, RegistryError.INVALID_SUBJECT));
   }
 
   private static void take(String name, JsonNode value, ObjectNode fields) {
@@ -58,6 +79,10 @@ record ConfigRoutes(Registry registry) {
                   .name());
       case "normalize" -> {
         require(value.isBoolean(), "normalize must be true or false");
+        fields.set(name, value);
+      }
+      case Settings.ALIAS -> {
+        require(value.isTextual() || value.isNull(), "alias must be a string");
         fields.set(name, value);
       }
       case "compatibilityGroup" -> {

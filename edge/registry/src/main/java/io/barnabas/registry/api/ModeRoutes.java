@@ -7,6 +7,7 @@ import io.barnabas.registry.store.Mode;
 import io.barnabas.registry.store.RegistryError;
 import io.barnabas.registry.store.RegistryState;
 import io.barnabas.registry.store.Settings;
+import io.barnabas.registry.store.SubjectNames;
 import java.util.Arrays;
 import java.util.Map;
 
@@ -16,6 +17,7 @@ record ModeRoutes(Registry registry) {
     String subject = SubjectRights.scopeToRead(request);
     RegistryState state = registry.log().current();
     if (subject != null
+        && !subject.equals(SubjectNames.ALL_CONTEXTS)
         && !request.flag("defaultToGlobal")
         && Settings.ownMode(state, subject).isEmpty()) {
       throw RegistryError.MODE_NOT_SET.because(
@@ -42,14 +44,16 @@ record ModeRoutes(Registry registry) {
 
   Response delete(Request request) {
     String subject = SubjectRights.scopeToAlter(request);
-    if (request.flag("recursive")) {
-      throw RegistryError.UNSUPPORTED.because("The parameter recursive is not supported");
-    }
+    boolean isRecursive = request.flag("recursive") && SubjectNames.isContext(subject);
     return respond(
         Audited.write(
             request,
-            "delete the mode of " + SubjectRights.describe(subject),
-            () -> registry.settings().deleteMode(subject)));
+            (isRecursive ? "delete all modes in " : "delete the mode of ")
+                + SubjectRights.describe(subject),
+            () ->
+                isRecursive
+                    ? registry.settings().deleteModesIn(subject)
+                    : registry.settings().deleteMode(subject)));
   }
 
   private static Response respond(Mode mode) {

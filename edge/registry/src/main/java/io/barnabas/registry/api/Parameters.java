@@ -7,6 +7,7 @@ import io.barnabas.registry.store.RegistryError;
 import io.barnabas.registry.store.StoredJson;
 import io.barnabas.registry.store.SubjectNames;
 import io.barnabas.registry.store.Submission;
+import io.barnabas.schema.QualifiedSubject;
 import io.barnabas.schema.SchemaReference;
 import io.barnabas.schema.SchemaText;
 import java.util.List;
@@ -33,10 +34,26 @@ final class Parameters {
     return (int) version;
   }
 
-  /** Confluent's Python client calls it {@code subject}. */
-  static String subjectPrefix(Request request) {
-    return SubjectNames.prefix(
-        request.parameter("subjectPrefix").or(() -> request.parameter("subject")).orElse(""));
+  /**
+   * The context of the URL, in which names without one are meant. Its dot and colons are optional.
+   */
+  static String context(Request request) {
+    String given = request.names().get("context");
+    if (given == null) {
+      return QualifiedSubject.DEFAULT_CONTEXT;
+    }
+    String name = given.replaceAll("^:|:$", "");
+    if (name.contains(":")) {
+      throw RegistryError.BAD_REQUEST.because("The name of a context must not contain a colon");
+    }
+    return name.startsWith(".") ? name : "." + name;
+  }
+
+  /** A subject of the path or the query, in the context of the URL. It is not checked. */
+  static String qualified(Request request, String name) {
+    return QualifiedSubject.isQualified(name)
+        ? name
+        : QualifiedSubject.resolve(context(request), name);
   }
 
   /** Confluent's Python client calls it {@code deleted_only}. */
@@ -52,7 +69,7 @@ final class Parameters {
   }
 
   /** The schema in the body. The caller must be allowed to read what it refers to. */
-  static Submission submission(Request request) {
+  static Submission submission(Request request, String subject) {
     JsonNode body = body(request);
     for (String field : List.of("schemaTagsToAdd", "schemaTagsToRemove")) {
       if (!body.path(field).isEmpty()) {
@@ -65,7 +82,9 @@ final class Parameters {
               && !body.path("schema").isContainerNode()
               && (body.hasNonNull("metadata") || body.hasNonNull("ruleSet"));
       return new Submission(
-          isContractOnly ? null : withReadableReferences(request, StoredJson.schemaText(body)),
+          isContractOnly
+              ? null
+              : withReadableReferences(request, subject, StoredJson.schemaText(body)),
           contract(body, "metadata"),
           contract(body, "ruleSet"),
           optionalNumber(body, "id"),
@@ -76,17 +95,35 @@ final class Parameters {
     }
   }
 
-  private static SchemaText withReadableReferences(Request request, SchemaText text) {
+  private static SchemaText withReadableReferences(
+      Request request, String subject, SchemaText text) {
     List<SchemaReference> references =
         text.references().stream()
             .map(
                 it ->
                     new SchemaReference(
-                        it.name(),
-                        SubjectRights.require(request, Operation.DESCRIBE, it.subject()),
-                        it.version()))
+                        it.name(), referenced(request, subject, it.subject()), it.version()))
             .toList();
     return new SchemaText(text.type(), text.schema(), references);
+  }
+
+  /**
+   * Clients resolve a name without a context in that of its parent, so none can leave it for the
+   * default.
+   */
+  static String relative(String parent, String name, RegistryError refusal) {
+    String stored = SubjectNames.checked(name);
+    if (QualifiedSubject.isQualified(parent)
+        && QualifiedSubject.isQualified(name)
+        && !QualifiedSubject.isQualified(stored)) {
+      throw refusal.because("A subject of another context can't refer to the default context");
+    }
+    return stored;
+  }
+
+  private static String referenced(Request request, String parent, String name) {
+    return SubjectRights.require(
+        request, Operation.DESCRIBE, relative(parent, name, RegistryError.INVALID_SCHEMA));
   }
 
   private static @Nullable String contract(JsonNode body, String field) {

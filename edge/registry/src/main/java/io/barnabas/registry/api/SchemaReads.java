@@ -9,13 +9,18 @@ import io.barnabas.registry.http.Response;
 import io.barnabas.registry.store.RegistryError;
 import io.barnabas.registry.store.RegistryException;
 import io.barnabas.registry.store.RegistryState;
+import io.barnabas.registry.store.Settings;
 import io.barnabas.registry.store.StoredJson;
 import io.barnabas.registry.store.StoredVersion;
 import io.barnabas.registry.store.SubjectNames;
+import io.barnabas.schema.QualifiedSubject;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.UUID;
+import java.util.function.BiFunction;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The routes under {@code /schemas}. */
@@ -26,14 +31,19 @@ record SchemaReads(Registry registry) {
         throw RegistryError.UNSUPPORTED.because("The parameter " + parameter + " is not supported");
       }
     }
-    String prefix = Parameters.subjectPrefix(request);
+    SubjectFilter filter = SubjectFilter.of(request, "");
     boolean withDeleted = request.flag("deleted");
     boolean latestOnly = request.flag("latestOnly");
     RegistryState state = registry.log().current();
+    Map<String, List<String>> aliases =
+        request.flag("aliases") ? aliases(request, state, filter) : Map.of();
+    Stream<String> subjects = filter.subjectsIn(state);
+    SchemaJson json = new SchemaJson(registry, request);
     return Page.of(request)
         .respond(
-            state
-                .subjects(prefix)
+            (aliases.isEmpty()
+                    ? subjects
+                    : Stream.concat(subjects, aliases.keySet().stream()).distinct().sorted())
                 .filter(it -> SubjectRights.mayRead(request, it))
                 .flatMap(
                     it ->
@@ -41,20 +51,33 @@ record SchemaReads(Registry registry) {
                             ? state.latest(it, withDeleted).stream()
                             : state.versions(it).stream())
                 .filter(it -> withDeleted || it.isLive()),
-            new SchemaJson(registry, request)::version);
+            it ->
+                aliases.containsKey(it.subject())
+                    ? json.version(it).putPOJO("aliases", aliases.get(it.subject()))
+                    : json.version(it));
+  }
+
+  /** The aliases that the filter matches, by the subject that they stand for. */
+  private static Map<String, List<String>> aliases(
+      Request request, RegistryState state, SubjectFilter filter) {
+    return Settings.aliases(state)
+        .filter(it -> filter.matches(it) && SubjectRights.mayRead(request, it))
+        .collect(Collectors.groupingBy(it -> Settings.target(state, it)));
   }
 
   Response byId(Request request) {
-    ObjectNode json = described(request, withId(request));
+    List<StoredVersion> versions = withId(request);
+    ObjectNode json = described(request, versions);
     if (request.flag("fetchMaxId")) {
-      json.put("maxId", registry.log().current().highestId());
+      json.put("maxId", registry.log().current().highestId(versions.getLast().context()));
     }
     return Response.json(json);
   }
 
   /** A schema with one of its versions: of the subject that is asked for, and live, if possible. */
   private ObjectNode described(Request request, List<StoredVersion> versions) {
-    String subject = SubjectNames.prefix(request.parameter("subject").orElse(""));
+    String asked = registry.log().known().map(state -> subject(request, state)).orElse("");
+    String subject = QualifiedSubject.resolve(versions.getLast().context(), asked);
     StoredVersion last = versions.getLast();
     StoredVersion use =
         versions.reversed().stream()
@@ -91,26 +114,35 @@ record SchemaReads(Registry registry) {
   }
 
   Response byGuid(Request request) {
-    return Response.json(described(request, withGuid(request)));
+    return Response.json(described(request, withGuid(request, RegistryState::firstWithGuid)));
   }
 
   Response idsOfGuid(Request request) {
     return Page.of(request)
         .respond(
-            withGuid(request).stream().map(StoredVersion::id).distinct().sorted(),
-            id -> StoredJson.object().put("context", ".").put("id", id));
+            withGuid(request, RegistryState::withGuid).stream()
+                .sorted(
+                    Comparator.comparing(StoredVersion::context).thenComparing(StoredVersion::id))
+                .map(it -> StoredJson.object().put("context", it.context()).put("id", it.id()))
+                .distinct());
   }
 
-  /** The parameter {@code subject} excludes no version, since there is one context. */
+  /** The parameter {@code subject}, which says in which context an id is meant. */
+  private static String subject(Request request, RegistryState state) {
+    String given = Parameters.qualified(request, request.parameter("subject").orElse(""));
+    return Settings.target(state, SubjectNames.prefix(given));
+  }
+
   private List<StoredVersion> withId(Request request) {
-    request.parameter("subject").ifPresent(SubjectNames::prefix);
     int id = parsed(request.path("id"), Integer::parseInt);
-    return readable(request, "Schema " + id, state -> state.withId(id));
+    return readable(
+        request, "Schema " + id, state -> state.withIdUnder(subject(request, state), id));
   }
 
-  private List<StoredVersion> withGuid(Request request) {
+  private List<StoredVersion> withGuid(
+      Request request, BiFunction<RegistryState, UUID, List<StoredVersion>> find) {
     UUID guid = parsed(request.path("guid"), UUID::fromString);
-    return readable(request, "Schema " + guid, state -> state.withGuid(guid));
+    return readable(request, "Schema " + guid, state -> find.apply(state, guid));
   }
 
   private static <T> T parsed(String text, Function<String, T> parser) {

@@ -18,25 +18,34 @@ import java.util.stream.IntStream;
 
 /** The routes that read subjects. */
 record SubjectReads(Registry registry) {
+  /** The subject that the path stands for, and the state in which it does. */
+  private record Target(String subject, RegistryState state) {}
+
   Response list(Request request) {
-    String prefix = Parameters.subjectPrefix(request);
+    SubjectFilter filter = SubjectFilter.of(request, SubjectFilter.ALL_CONTEXTS);
     Predicate<Boolean> isWanted = wanted(request);
     RegistryState state = registry.log().current();
     return Page.of(request)
         .respond(
-            state
-                .subjects(prefix)
+            filter
+                .subjectsIn(state)
                 .filter(it -> isWanted.test(state.isLive(it)))
                 .filter(it -> SubjectRights.mayRead(request, it)));
   }
 
+  private Target target(Request request) {
+    String name = SubjectRights.subject(request, DESCRIBE);
+    RegistryState state = registry.log().current();
+    return new Target(SubjectRights.target(request, DESCRIBE, name, state), state);
+  }
+
   Response versions(Request request) {
-    String subject = SubjectRights.subject(request, DESCRIBE);
+    Target target = target(request);
     Predicate<Boolean> isWanted = wanted(request);
-    List<StoredVersion> all = registry.log().current().versions(subject);
+    List<StoredVersion> all = target.state().versions(target.subject());
     boolean withDeleted = isWanted.test(false);
     if (all.stream().noneMatch(it -> withDeleted || it.isLive())) {
-      throw RegistryState.noSubject(subject);
+      throw RegistryState.noSubject(target.subject());
     }
     return Page.of(request)
         .respond(all.stream().filter(it -> isWanted.test(it.isLive())).map(StoredVersion::version));
@@ -58,19 +67,26 @@ record SubjectReads(Registry registry) {
   }
 
   private StoredVersion named(Request request) {
-    String subject = SubjectRights.subject(request, DESCRIBE);
+    Target target = target(request);
     int version = Parameters.version(request);
-    return registry.log().current().require(subject, version, request.flag("deleted"));
+    boolean withDeleted = request.flag("deleted");
+    RegistryState state = target.state();
+    return state.namesakes(target.subject()).stream()
+        .flatMap(
+            it -> (version == -1 ? state.latest(it, false) : state.version(it, version)).stream())
+        .filter(it -> withDeleted || it.isLive())
+        .findFirst()
+        .orElseGet(() -> state.require(target.subject(), version, withDeleted));
   }
 
   Response referencedBy(Request request) {
-    String subject = SubjectRights.subject(request, DESCRIBE);
+    Target target = target(request);
     int version = Parameters.version(request);
     boolean withDeleted = request.flag("deleted");
-    RegistryState state = registry.log().current();
+    RegistryState state = target.state();
     return Page.of(request)
         .respond(
-            state.referrers(state.require(subject, version, version != -1)).stream()
+            state.referrers(state.require(target.subject(), version, version != -1)).stream()
                 .filter(it -> withDeleted || it.isLive())
                 .filter(it -> SubjectRights.mayRead(request, it.subject()))
                 .map(StoredVersion::id)
@@ -79,17 +95,17 @@ record SubjectReads(Registry registry) {
   }
 
   Response latestWithMetadata(Request request) {
-    String subject = SubjectRights.subject(request, DESCRIBE);
+    Target target = target(request);
     List<String> keys = request.parameters("key");
     List<String> values = request.parameters("value");
     if (keys.size() != values.size()) {
       throw RegistryError.BAD_REQUEST.because("Each parameter key needs a parameter value");
     }
     boolean withDeleted = request.flag("deleted");
-    RegistryState state = registry.log().current();
-    state.require(subject, -1, withDeleted);
+    RegistryState state = target.state();
+    state.require(target.subject(), -1, withDeleted);
     StoredVersion found =
-        state.versions(subject).reversed().stream()
+        state.versions(target.subject()).reversed().stream()
             .filter(it -> withDeleted || it.isLive())
             .filter(it -> hasProperties(it, keys, values))
             .findFirst()
@@ -103,20 +119,24 @@ record SubjectReads(Registry registry) {
   }
 
   Response lookUp(Request request) {
-    String subject = SubjectRights.subject(request, DESCRIBE);
-    Submission submission = Parameters.submission(request).withoutNumbers();
+    Target target = target(request);
+    Submission submission = Parameters.submission(request, target.subject()).withoutNumbers();
     StoredVersion found =
-        registry.registrations().lookUp(subject, submission, request.flag("deleted"));
+        registry
+            .registrations()
+            .lookUp(target.state(), target.subject(), submission, request.flag("deleted"));
     return Response.json(new SchemaJson(registry, request).version(found));
   }
 
   Response compatibility(Request request) {
-    String subject = SubjectRights.subject(request, DESCRIBE);
-    Submission submission = Parameters.submission(request).withoutNumbers();
+    Target target = target(request);
+    Submission submission = Parameters.submission(request, target.subject()).withoutNumbers();
     List<String> violations =
         request.names().containsKey("version")
-            ? registry.registrations().violations(subject, Parameters.version(request), submission)
-            : registry.registrations().violations(subject, submission);
+            ? registry
+                .registrations()
+                .violations(target.subject(), Parameters.version(request), submission)
+            : registry.registrations().violations(target.subject(), submission);
     ObjectNode result = StoredJson.object().put("is_compatible", violations.isEmpty());
     if (request.flag("verbose")) {
       violations.forEach(result.putArray("messages")::add);

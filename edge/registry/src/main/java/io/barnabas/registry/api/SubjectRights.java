@@ -5,6 +5,8 @@ import static io.barnabas.schema.SchemaCatalog.topicOf;
 import io.barnabas.metadata.acl.Operation;
 import io.barnabas.metadata.acl.ResourceType;
 import io.barnabas.registry.http.Request;
+import io.barnabas.registry.store.RegistryState;
+import io.barnabas.registry.store.Settings;
 import io.barnabas.registry.store.SubjectNames;
 import org.jspecify.annotations.Nullable;
 
@@ -12,9 +14,15 @@ import org.jspecify.annotations.Nullable;
 final class SubjectRights {
   private SubjectRights() {}
 
-  /** The subject in the path, if the caller may do that with it. */
+  /** The name in the path, if the caller may do that with it. */
   static String subject(Request request, Operation operation) {
-    return require(request, operation, request.path("subject"));
+    return require(request, operation, Parameters.qualified(request, request.path("subject")));
+  }
+
+  /** The subject that a name stands for. An alias gives no right to its target. */
+  static String target(Request request, Operation operation, String name, RegistryState state) {
+    String target = Settings.target(state, name);
+    return target.equals(name) ? name : require(request, operation, target);
   }
 
   /** Gives the name as it is stored. */
@@ -28,21 +36,32 @@ final class SubjectRights {
     return request.caller().allows(Operation.DESCRIBE, ResourceType.TOPIC, topicOf(subject));
   }
 
-  /** The subject whose config or mode is read; null for the global ones, which all may read. */
+  /** Whose config or mode is read; null for the default context. All may read those of contexts. */
   static @Nullable String scopeToRead(Request request) {
-    return isGlobal(request) ? null : subject(request, Operation.DESCRIBE);
+    String scope = scope(request);
+    return scope == null || SubjectNames.isContext(scope)
+        ? scope
+        : require(request, Operation.DESCRIBE, scope);
   }
 
   static @Nullable String scopeToAlter(Request request) {
-    if (isGlobal(request)) {
+    String scope = scope(request);
+    if (scope == null || SubjectNames.isContext(scope)) {
       requireCluster(request);
-      return null;
+      return scope;
     }
-    return subject(request, Operation.ALTER_CONFIGS);
+    return require(request, Operation.ALTER_CONFIGS, scope);
   }
 
-  private static boolean isGlobal(Request request) {
-    return request.names().getOrDefault("subject", ":.:").equals(":.:");
+  private static @Nullable String scope(Request request) {
+    return SubjectNames.checkedScope(
+        Parameters.qualified(request, request.names().getOrDefault("subject", "")));
+  }
+
+  static boolean mayAlterCluster(Request request) {
+    return request
+        .caller()
+        .allows(Operation.ALTER_CONFIGS, ResourceType.CLUSTER, ResourceType.CLUSTER_NAME);
   }
 
   static void requireCluster(Request request) {
@@ -53,6 +72,8 @@ final class SubjectRights {
 
   /** For the audit log. */
   static String describe(@Nullable String scope) {
-    return scope == null ? "all subjects" : "subject " + scope;
+    return scope == null
+        ? "all subjects"
+        : (SubjectNames.isContext(scope) ? "context " : "subject ") + scope;
   }
 }

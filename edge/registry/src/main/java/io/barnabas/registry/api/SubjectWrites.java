@@ -14,7 +14,7 @@ import io.barnabas.registry.store.Submission;
 record SubjectWrites(Registry registry) {
   Response register(Request request) {
     String subject = SubjectRights.subject(request, Operation.WRITE);
-    Submission submission = Parameters.submission(request);
+    Submission submission = Parameters.submission(request, subject);
     if (submission.id() != 0) {
       // All subjects share the ids: an import could use them up, or revive a deleted one.
       SubjectRights.requireCluster(request);
@@ -23,7 +23,12 @@ record SubjectWrites(Registry registry) {
         Audited.write(
             request,
             "register a schema in subject " + subject,
-            () -> registry.registrations().register(subject, submission),
+            () ->
+                registry
+                    .registrations()
+                    .register(
+                        state -> SubjectRights.target(request, Operation.WRITE, subject, state),
+                        submission),
             Registered::isNew);
     StoredVersion stored = registered.version();
     // Clients take a schema in the response for a changed one, and cache it instead of their own.
@@ -36,7 +41,7 @@ record SubjectWrites(Registry registry) {
   }
 
   Response deleteVersion(Request request) {
-    String subject = SubjectRights.subject(request, Operation.DELETE);
+    String subject = toDelete(request);
     int version = Parameters.version(request);
     boolean isPermanent = request.flag("permanent");
     return Response.json(
@@ -48,7 +53,7 @@ record SubjectWrites(Registry registry) {
   }
 
   Response deleteSubject(Request request) {
-    String subject = SubjectRights.subject(request, Operation.DELETE);
+    String subject = toDelete(request);
     boolean isPermanent = request.flag("permanent");
     return Response.json(
         Audited.write(
@@ -58,6 +63,11 @@ record SubjectWrites(Registry registry) {
                 isPermanent
                     ? registry.deletions().hardDeleteSubject(subject)
                     : registry.deletions().softDeleteSubject(subject)));
+  }
+
+  private String toDelete(Request request) {
+    String name = SubjectRights.subject(request, Operation.DELETE);
+    return SubjectRights.target(request, Operation.DELETE, name, registry.log().current());
   }
 
   private static String verb(boolean isPermanent) {

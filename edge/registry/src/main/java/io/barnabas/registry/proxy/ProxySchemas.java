@@ -9,6 +9,9 @@ import io.barnabas.registry.http.Caller;
 import io.barnabas.registry.http.HttpError;
 import io.barnabas.registry.http.Request;
 import io.barnabas.registry.store.RegistryException;
+import io.barnabas.registry.store.RegistryState;
+import io.barnabas.registry.store.Settings;
+import io.barnabas.registry.store.Submission;
 import io.barnabas.schema.InvalidSchemaException;
 import io.barnabas.schema.SchemaCatalog;
 import io.barnabas.schema.SchemaText;
@@ -79,7 +82,12 @@ final class ProxySchemas {
     try {
       return Optional.of(
           field.endsWith("_id")
-              ? byId(request.caller(), field, body.path(field), type)
+              ? byId(
+                  request.caller(),
+                  request.path("topic") + "-" + part,
+                  field,
+                  body.path(field),
+                  type)
               : byText(field, body.path(field), type));
     } catch (InvalidSchemaException e) {
       throw new HttpError(42205, "Invalid schema in %s: %s".formatted(field, e.getMessage()));
@@ -97,12 +105,12 @@ final class ProxySchemas {
     return new Chosen(text, parts().encoders().of(text), OptionalInt.empty());
   }
 
-  private Chosen byId(Caller caller, String field, JsonNode id, SchemaType type)
+  private Chosen byId(Caller caller, String subject, String field, JsonNode id, SchemaType type)
       throws IOException, InvalidSchemaException {
     if (!id.isInt()) {
       throw new HttpError(422, field + " must be a number");
     }
-    SchemaId.Numeric wanted = new SchemaId.Numeric(id.intValue());
+    SchemaId wanted = new SchemaId.Numeric(id.intValue()).under(subject);
     Optional<SchemaText> found =
         mayRead(caller, wanted) ? wanted.textIn(parts().registry()) : Optional.empty();
     SchemaText text =
@@ -113,7 +121,7 @@ final class ProxySchemas {
           "%s: schema %s is %s, and the Content-Type says %s"
               .formatted(field, wanted, text.type(), type));
     }
-    return new Chosen(text, parts().encoders().of(text), OptionalInt.of(wanted.id()));
+    return new Chosen(text, parts().encoders().of(text), OptionalInt.of(id.intValue()));
   }
 
   private boolean mayRead(Caller caller, SchemaId id) throws IOException {
@@ -140,7 +148,13 @@ final class ProxySchemas {
       return schema.id().getAsInt();
     }
     try {
-      int id = parts().registry().register(subject, schema.text());
+      int id =
+          parts()
+              .registry()
+              .registrations()
+              .register(state -> target(caller, state, subject), Submission.of(schema.text()))
+              .version()
+              .id();
       caller.audit(Kind.CHANGED, "register schema %d under %s".formatted(id, subject));
       return id;
     } catch (RegistryException e) {
@@ -153,6 +167,15 @@ final class ProxySchemas {
           };
       throw new HttpError(code, "Can't register under %s: %s".formatted(subject, e.getMessage()));
     }
+  }
+
+  /** An alias gives no right to its target. */
+  private static String target(Caller caller, RegistryState state, String subject) {
+    String target = Settings.target(state, subject);
+    if (!target.equals(subject)) {
+      caller.require(Operation.WRITE, ResourceType.TOPIC, SchemaCatalog.topicOf(target));
+    }
+    return target;
   }
 
   /** Empty if there is no such schema for this caller. */

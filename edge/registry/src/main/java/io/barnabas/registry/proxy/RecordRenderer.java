@@ -145,9 +145,10 @@ final class RecordRenderer {
     Framed framed =
         Framed.of(ByteBuffer.wrap(bytes), header)
             .orElseThrow(() -> new IOException("it names no schema"));
+    String subject = out.path("topic").asText() + "-" + part;
     var known = last.get(part);
     if (known == null || !known.getKey().equals(framed.id())) {
-      known = Map.entry(framed.id(), schemas.decoder(caller, framed.id()));
+      known = Map.entry(framed.id(), schemas.decoder(caller, framed.id().under(subject)));
       last.put(part, known);
       misses += known.getValue().isEmpty() ? 1 : 0;
     }

@@ -5,12 +5,17 @@ import io.barnabas.schema.CompatibilityLevel;
 import io.barnabas.schema.InvalidSchemaException;
 import io.barnabas.schema.ParsedSchema;
 import io.barnabas.schema.ProtobufSchema;
+import io.barnabas.schema.QualifiedSubject;
 import io.barnabas.schema.SchemaReference;
 import io.barnabas.schema.SchemaText;
 import io.barnabas.schema.SchemaType;
+import io.barnabas.schema.protobuf.ProtoFile;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -23,17 +28,26 @@ final class Candidate {
   private final ParsedSchemas schemas;
   private final RegistryState state;
   private final String subject;
+  private final String context;
   private final Submission submission;
   private final ObjectNode config;
   private final boolean isNormalized;
   private final SchemaText sent;
   private final ParsedSchema parsed;
+
+  /** What a new id would stand for. */
   private final SchemaContent content;
+
+  /** The canonical or normalized text, which decides what is equal. */
+  private final SchemaText comparable;
+
+  private final int normalHash;
 
   Candidate(ParsedSchemas schemas, RegistryState state, String subject, Submission submission) {
     this.schemas = schemas;
     this.state = state;
     this.subject = subject;
+    this.context = QualifiedSubject.contextOf(subject);
     this.submission = submission;
     this.config = Settings.config(state, subject);
     this.isNormalized = isNormalized(submission, config);
@@ -55,12 +69,17 @@ final class Candidate {
             ? withSchema(pinned, proto.file().asNormalizingWriterCounts())
             : pinned;
     this.parsed = parse(sent);
+    this.comparable = withReferencesAsSent(spelling(parsed));
+    this.normalHash = parsed.normalized().schema().hashCode();
     // An import is to be the same as at its source.
     Optional<SchemaContent> base = latest.filter(_ -> submission.id() == 0);
+    String metadata = orInherited(submission.metadata(), base, SchemaContent::metadata);
     this.content =
         new SchemaContent(
-            textToStore(),
-            orInherited(submission.metadata(), base, SchemaContent::metadata),
+            isNormalized ? comparable : withSchema(sent, parsed.source()),
+            submission.id() == 0
+                ? Contracts.forVersion(metadata, state.highestVersion(subject) + 1)
+                : metadata,
             orInherited(submission.ruleSet(), base, SchemaContent::ruleSet));
   }
 
@@ -68,17 +87,18 @@ final class Candidate {
     return submission.normalize() || config.path("normalize").asBoolean();
   }
 
-  /** A file is kept as sent in an import, and where printing would leave its indexes in doubt. */
-  private SchemaText textToStore() {
-    return !isNormalized
-            && parsed instanceof ProtobufSchema proto
-            && (submission.id() != 0 || proto.file().isShifted())
-        ? withSchema(sent, proto.file().source())
-        : spelling(parsed);
-  }
-
   private static SchemaText withSchema(SchemaText text, String schema) {
     return new SchemaText(text.type(), schema, text.references());
+  }
+
+  /** The parser has qualified them, and may have sorted them. */
+  private SchemaText withReferencesAsSent(SchemaText text) {
+    Map<SchemaReference, SchemaReference> asSent = new HashMap<>();
+    sent.references().forEach(it -> asSent.putIfAbsent(QualifiedSubject.resolve(context, it), it));
+    return new SchemaText(
+        text.type(),
+        text.schema(),
+        text.references().stream().map(it -> asSent.getOrDefault(it, it)).toList());
   }
 
   private static String orInherited(
@@ -88,7 +108,7 @@ final class Candidate {
 
   private ParsedSchema parse(SchemaText text) {
     try {
-      return schemas.parse(state, text);
+      return schemas.parse(state, QualifiedSubject.resolve(context, text));
     } catch (InvalidSchemaException e) {
       throw invalid(e);
     }
@@ -100,22 +120,24 @@ final class Candidate {
 
   /** Version -1 is the latest at this moment. */
   private SchemaReference pin(SchemaReference reference) {
+    String target = QualifiedSubject.resolve(context, reference.subject());
     Optional<StoredVersion> found =
         reference.version() == -1
-            ? state.latest(reference.subject(), false)
-            : state.version(reference.subject(), reference.version());
+            ? state.latest(target, false)
+            : state.version(target, reference.version());
     int version = found.orElseThrow(() -> badReference(reference, "does not exist")).version();
     return new SchemaReference(reference.name(), reference.subject(), version);
   }
 
   /** What is asked only of a new version. The text is checked as it will be stored. */
   private void requireValid() {
+    SchemaText text = QualifiedSubject.resolve(context, content.text());
     try {
-      ParsedSchemas.validate(state, content.text());
+      ParsedSchemas.validate(state, text);
     } catch (InvalidSchemaException e) {
       throw invalid(e);
     }
-    for (SchemaReference reference : content.text().references()) {
+    for (SchemaReference reference : text.references()) {
       if (state
           .version(reference.subject(), reference.version())
           .filter(StoredVersion::isLive)
@@ -135,28 +157,56 @@ final class Candidate {
     return isNormalized ? schema.normalized() : schema.canonical();
   }
 
-  /** As a version with an id that is new. */
+  /** Whether the first release stored this text for files with other message indexes too. */
+  private boolean isShifted() {
+    return parsed instanceof ProtobufSchema proto && proto.file().isShifted();
+  }
+
+  /** As a version with an id that is new. All spellings have one GUID, by which twins are found. */
   StoredVersion stored(int version, int id) {
-    boolean isCanonical = submission.id() == 0 && content.text().equals(spelling(parsed));
-    return StoredVersion.of(subject, version, id, content, isCanonical);
+    // Another registry has hashed its own print of a Protobuf file, which is what is imported.
+    boolean keepsGuid = submission.id() != 0 && sent.type() == SchemaType.PROTOBUF;
+    UUID guid = guidOf(keepsGuid ? content.text() : identity());
+    boolean isCanonical = content.text().equals(comparable) && !isShifted();
+    return new StoredVersion(
+        subject, version, id, guid, content, false, isCanonical, "", -1, normalHash);
   }
 
-  /** A version, of any subject, whose id this is to share. */
+  /** What is hashed. It must not give the GUID of a text whose message indexes are in doubt. */
+  private SchemaText identity() {
+    return isShifted()
+        ? withSchema(comparable, ProtoFile.withKnownIndexes(comparable.schema()))
+        : comparable;
+  }
+
+  private UUID guidOf(SchemaText text) {
+    return new SchemaContent(text, content.metadata(), content.ruleSet()).foreignGuid();
+  }
+
+  /**
+   * A version, of any subject of the context, whose id this is to share. The very text comes first.
+   */
   Optional<StoredVersion> twin() {
-    SchemaContent exact = new SchemaContent(sent, content.metadata(), content.ruleSet());
-    return (isNormalized ? Optional.<StoredVersion>empty() : holder(exact))
-        .or(() -> holder(content));
+    List<StoredVersion> holders =
+        Stream.of(content.text(), identity())
+            .distinct()
+            .flatMap(text -> state.withGuid(guidOf(text)).stream())
+            .filter(it -> it.context().equals(context))
+            .map(StoredVersion::id)
+            .distinct()
+            .sorted()
+            .map(id -> state.withId(context, id).getLast())
+            .filter(it -> !(it.isCanonical() && isShifted()))
+            .filter(this::isSameAs)
+            .toList();
+    return holders.stream()
+        .filter(it -> it.content().equals(content))
+        .findFirst()
+        .or(() -> holders.stream().findFirst());
   }
 
-  private Optional<StoredVersion> holder(SchemaContent wanted) {
-    return state.withGuid(wanted.guid()).stream()
-        .filter(it -> it.content().equals(wanted))
-        .map(StoredVersion::id)
-        .distinct()
-        .sorted()
-        .map(id -> state.withId(id).getLast())
-        .filter(it -> it.content().equals(wanted))
-        .findFirst();
+  String context() {
+    return context;
   }
 
   ObjectNode config() {
@@ -177,8 +227,8 @@ final class Candidate {
   Optional<StoredVersion> registered(boolean withDeleted) {
     List<StoredVersion> possible = possible(state, subject, submission, withDeleted).toList();
     return Stream.<Predicate<StoredVersion>>of(
-            it -> it.content().text().equals(isNormalized ? content.text() : sent),
-            it -> it.content().text().equals(isNormalized ? sent : spelling(parsed)),
+            it -> it.content().text().equals(isNormalized ? comparable : sent),
+            it -> it.content().text().equals(isNormalized ? sent : comparable),
             this::isSpeltOtherwise,
             this::isStoredOtherwise)
         .flatMap(isMatch -> possible.stream().filter(isMatch).findFirst().stream())
@@ -192,12 +242,7 @@ final class Candidate {
         .filter(it -> withDeleted || it.isLive())
         .filter(it -> submission.id() == 0 || submission.id() == it.id())
         .filter(it -> submission.version() == 0 || submission.version() == it.version())
-        .filter(it -> isOpenOr(submission.metadata(), it.content().metadata()))
-        .filter(it -> isOpenOr(submission.ruleSet(), it.content().ruleSet()));
-  }
-
-  private static boolean isOpenOr(@Nullable String submitted, String stored) {
-    return submitted == null || submitted.equals(stored);
+        .filter(it -> Contracts.match(submission, it));
   }
 
   /** Whether a stored version, of any subject, may have the same id as this. */
@@ -205,32 +250,36 @@ final class Candidate {
     SchemaContent other = stored.content();
     return other.metadata().equals(content.metadata())
         && other.ruleSet().equals(content.ruleSet())
-        && (other.text().equals(spelling(parsed)) || isSpeltOtherwise(stored));
+        && (other.text().equals(content.text())
+            || other.text().equals(comparable)
+            || isSpeltOtherwise(stored));
   }
 
   private boolean isSpeltOtherwise(StoredVersion stored) {
-    return (isNormalized || !stored.isCanonical())
+    return mayHaveSameNormalForm(stored)
         && matches(stored, it -> spelling(it).equals(spelling(parsed)));
   }
 
-  /** Most of what we printed need not be parsed: another order leaves the length as it is. */
   private boolean isStoredOtherwise(StoredVersion stored) {
-    SchemaText text = stored.content().text();
-    boolean mayBeReordered =
-        text.type() != SchemaType.JSON
-            && text.schema().length() == parsed.canonical().schema().length();
     boolean mayBeInPlace =
-        text.type() == SchemaType.AVRO
+        sent.type() == SchemaType.AVRO
             && sent.references().isEmpty()
-            && !text.references().isEmpty();
-    return (!stored.isCanonical() || mayBeReordered || mayBeInPlace)
+            && !stored.content().text().references().isEmpty();
+    return (mayBeInPlace || mayHaveSameNormalForm(stored))
         && matches(stored, parsed::mayBeStoredAs);
   }
 
+  /** Spares most versions the parser. In what we printed, another order keeps the length. */
+  private boolean mayHaveSameNormalForm(StoredVersion stored) {
+    return stored.isCanonical()
+        ? isNormalized || stored.content().text().schema().length() == comparable.schema().length()
+        : stored.normalHash() == 0 || stored.normalHash() == normalHash;
+  }
+
   private boolean matches(StoredVersion stored, Predicate<ParsedSchema> test) {
-    SchemaText text = stored.content().text();
     try {
-      return text.type() == sent.type() && test.test(schemas.parse(state, text));
+      return stored.content().text().type() == sent.type()
+          && test.test(schemas.parse(state, stored.parsable()));
     } catch (InvalidSchemaException _) {
       return false;
     }

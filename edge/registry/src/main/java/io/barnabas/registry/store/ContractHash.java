@@ -9,13 +9,18 @@ import java.util.Map;
 
 /** Hashes metadata and rules as Confluent's GUIDs do: their values, in a fixed order. */
 record ContractHash(MessageDigest digest) {
+  /** Tells an empty object from none. */
+  private static final byte PRESENT = 1;
+
   void addMetadata(JsonNode metadata) {
+    digest.update(PRESENT);
     addMap(metadata.path("tags"));
     addMap(metadata.path("properties"));
     add(metadata.path("sensitive"));
   }
 
   void addRuleSet(JsonNode ruleSet) {
+    digest.update(PRESENT);
     for (String phase : List.of("migrationRules", "domainRules", "encodingRules")) {
       ruleSet.path(phase).forEach(this::addRule);
     }

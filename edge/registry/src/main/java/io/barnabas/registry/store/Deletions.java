@@ -1,5 +1,9 @@
 package io.barnabas.registry.store;
 
+import static io.barnabas.schema.QualifiedSubject.DEFAULT_CONTEXT;
+
+import io.barnabas.environment.Internal;
+import io.barnabas.registry.store.SchemaRecord.Context;
 import io.barnabas.registry.store.SchemaRecord.HighestId;
 import io.barnabas.registry.store.SchemaRecord.HighestVersion;
 import io.barnabas.registry.store.SchemaRecord.Kind;
@@ -52,6 +56,23 @@ public final class Deletions {
       throw RegistryError.VERSION_SOFT_DELETED.because(
           name + " was soft deleted. Use permanent=true to delete it permanently");
     }
+  }
+
+  /**
+   * Takes a context without subjects off the list; false if it was not there. Its settings stay.
+   */
+  @Internal
+  public boolean deleteContext(String context) {
+    return log.write(
+        state -> {
+          if (state.subjects(context, "").findAny().isPresent()) {
+            throw RegistryError.CONTEXT_NOT_EMPTY.because(
+                "Context '" + context + "' has subjects; delete them permanently first");
+          }
+          return state.hasContext(context) && !context.equals(DEFAULT_CONTEXT)
+              ? new Change<>(List.of(new Context(context, false)), true)
+              : Change.none(false);
+        });
   }
 
   /** Also removes the subject's config and mode. Gives the versions that were live. */
@@ -117,7 +138,8 @@ public final class Deletions {
   private static List<SchemaRecord> tombstones(RegistryState state, List<StoredVersion> versions) {
     String subject = versions.getFirst().subject();
     List<SchemaRecord> records = new ArrayList<>();
-    records.add(new HighestId(state.highestId()));
+    String context = versions.getFirst().context();
+    records.add(new HighestId(context, state.highestId(context)));
     versions.forEach(it -> records.add(new VersionTombstone(subject, it.version())));
     if (versions.size() < state.versions(subject).size()) {
       records.add(new HighestVersion(subject, state.highestVersion(subject)));

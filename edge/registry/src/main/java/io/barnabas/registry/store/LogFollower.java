@@ -4,8 +4,10 @@ import static io.barnabas.registry.store.SchemasPartition.TOPIC;
 
 import io.barnabas.client.ClientException;
 import io.barnabas.protocol.message.FetchResponse.PartitionData;
+import io.barnabas.registry.store.SchemaRecord.HighestId;
 import io.barnabas.registry.store.SchemasPartition.Route;
 import java.nio.ByteBuffer;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.ReentrantLock;
@@ -132,12 +134,18 @@ final class LogFollower {
     return current;
   }
 
-  /** The highest id is carried over: records may use ids that the log has lost. */
+  /** The highest ids are carried over: records may use ids that the log has lost. */
   private LogReader startOver(Route route) {
     LogReader before = reader;
-    int highestId = before == null ? 0 : before.state().highestId();
+    List<HighestId> highestIds = before == null ? List.of() : before.state().highestIds();
     LogReader fresh =
-        new LogReader(route.topic().id(), partition.start(), highestId, limitBytes, onWriteId);
+        new LogReader(
+            route.topic().id(),
+            partition.start(),
+            highestIds,
+            limitBytes,
+            onWriteId,
+            LogReader.Observer.NONE);
     last = null;
     reader = fresh;
     return fresh;

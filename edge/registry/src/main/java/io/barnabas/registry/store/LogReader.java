@@ -12,13 +12,16 @@ import io.barnabas.record.Record;
 import io.barnabas.record.RecordBatch;
 import io.barnabas.record.RecordBatches;
 import io.barnabas.record.legacy.LegacyMessages;
+import io.barnabas.registry.store.SchemaRecord.HighestId;
 import io.barnabas.registry.store.SchemaRecord.HighestVersion;
 import io.barnabas.registry.store.SchemaRecord.Noop;
+import io.barnabas.schema.QualifiedSubject;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -36,6 +39,7 @@ final class LogReader {
   private final OtherKeys otherKeys = new OtherKeys();
   private final long limitBytes;
   private final Consumer<ByteBuffer> onWriteId;
+  private final Observer observer;
   private long offset;
   private int lastEpoch = -1;
   private long skipped;
@@ -43,16 +47,30 @@ final class LogReader {
   private volatile boolean hasForeignRecords;
   private volatile boolean isLoaded;
 
+  /** Hears of each record whose key is JSON. */
+  interface Observer {
+    Observer NONE = (_, _, _) -> {};
+
+    /** The problem says why the record was skipped, if it was. */
+    void read(ObjectNode key, boolean isTombstone, @Nullable String problem);
+  }
+
   /**
    * @param onWriteId hears of each write of the registry, before {@link #nextSequence} passes it
    */
   LogReader(
-      Uuid topicId, long start, int highestId, long limitBytes, Consumer<ByteBuffer> onWriteId) {
+      Uuid topicId,
+      long start,
+      List<HighestId> highestIds,
+      long limitBytes,
+      Consumer<ByteBuffer> onWriteId,
+      Observer observer) {
     this.topicId = topicId;
     this.offset = start;
-    this.state = new RegistryState(highestId);
+    this.state = new RegistryState(highestIds);
     this.limitBytes = limitBytes;
     this.onWriteId = onWriteId;
+    this.observer = observer;
   }
 
   Uuid topicId() {
@@ -186,19 +204,20 @@ final class LogReader {
     if (!isOurs && RecordFormat.isOfRegistry(key)) {
       hasForeignRecords = true;
     }
-    if (SubjectNames.hasContext(key.path("subject").asText(""))) {
-      return skip(record, "only the default context is supported");
-    }
+
     try {
       SchemaRecord decoded = RecordFormat.decode(key, record.value(), record.timestampMs(), isOurs);
       otherKeys.note(decoded, keyBytes, record.value() == null, isOurs);
+      observer.read(key, record.value() == null, null);
       return decoded;
     } catch (IllegalArgumentException e) {
       // Its id and version stay taken: messages may name the one, and its key the other.
-      state.noteId(RecordFormat.idIn(record.value()));
+      String subject = key.path("subject").asText("");
+      state.noteId(QualifiedSubject.contextOf(subject), RecordFormat.idIn(record.value()));
+      observer.read(key, record.value() == null, e.getMessage());
       SchemaRecord nothing = skip(record, String.valueOf(e.getMessage()));
       int version = key.path("version").asInt();
-      return version > 0 ? new HighestVersion(key.path("subject").asText(""), version) : nothing;
+      return version > 0 ? new HighestVersion(subject, version) : nothing;
     }
   }
 

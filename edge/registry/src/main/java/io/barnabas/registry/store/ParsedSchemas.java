@@ -40,9 +40,16 @@ public final class ParsedSchemas {
     this.turns = new Semaphore(config.concurrentParses(), true);
   }
 
-  /** A stored schema's text in a {@code format} of the API. */
+  /** A stored schema's text in a {@code format} of the API; as it is, if its type lacks that. */
   public String formatted(RegistryState state, StoredVersion stored, String format) {
-    return inTurn(() -> parse(state, stored).formatted(format));
+    SchemaText text = stored.content().text();
+    boolean isKnown =
+        switch (text.type()) {
+          case AVRO -> format.equalsIgnoreCase("resolved");
+          case PROTOBUF -> format.equalsIgnoreCase("serialized");
+          case JSON -> false;
+        };
+    return isKnown ? inTurn(() -> parse(state, stored).formatted(format)) : text.schema();
   }
 
   /** Runs what parses or compares. It must not wait for anything, or call this again. */
@@ -64,7 +71,7 @@ public final class ParsedSchemas {
   /** One that another registry accepted may be invalid here. */
   ParsedSchema parse(RegistryState state, StoredVersion stored) {
     try {
-      return parse(state, stored.content().text());
+      return parse(state, stored.parsable());
     } catch (InvalidSchemaException e) {
       throw RegistryError.INVALID_SCHEMA.because(
           "The stored version %d of '%s' can't be parsed: %s"
@@ -126,7 +133,9 @@ public final class ParsedSchemas {
   }
 
   private static Optional<SchemaText> resolve(RegistryState state, SchemaReference reference) {
-    return state.version(reference.subject(), reference.version()).map(it -> it.content().text());
+    return state
+        .version(reference.subject(), reference.version())
+        .map(StoredVersion::qualifiedText);
   }
 
   private synchronized @Nullable Entry cached(SchemaText text) {

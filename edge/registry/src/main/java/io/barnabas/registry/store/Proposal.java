@@ -5,7 +5,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.barnabas.record.RecordBatch;
 import io.barnabas.record.RecordBatchBuilder;
 import io.barnabas.record.RecordHeader;
-import io.barnabas.registry.store.SchemaRecord.HighestId;
 import io.barnabas.registry.store.SchemasPartition.Route;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -26,10 +25,8 @@ record Proposal(Route route, LogReader reader, int sequence, List<SchemaRecord> 
   }
 
   ByteBuffer batch(ByteBuffer writeId) {
-    List<SchemaRecord> all = new ArrayList<>(records);
-    if (!reader.state().isHighestIdStored()) {
-      all.addFirst(new HighestId(reader.state().highestId()));
-    }
+    List<SchemaRecord> all = new ArrayList<>(reader.state().unstoredIds());
+    all.addAll(records);
     long nowMs = System.currentTimeMillis();
     RecordBatchBuilder batch =
         new RecordBatchBuilder().producer(RecordBatch.REGISTRY_PRODUCER_ID, (short) 0, sequence);

@@ -2,6 +2,7 @@ package io.barnabas.registry.store;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.barnabas.registry.store.SchemaRecord.Context;
 import io.barnabas.registry.store.SchemaRecord.HighestId;
 import io.barnabas.registry.store.SchemaRecord.HighestVersion;
 import io.barnabas.registry.store.SchemaRecord.Kind;
@@ -9,6 +10,7 @@ import io.barnabas.registry.store.SchemaRecord.Noop;
 import io.barnabas.registry.store.SchemaRecord.Setting;
 import io.barnabas.registry.store.SchemaRecord.SubjectDeletion;
 import io.barnabas.registry.store.SchemaRecord.VersionTombstone;
+import io.barnabas.schema.QualifiedSubject;
 import java.nio.ByteBuffer;
 import java.util.Base64;
 import java.util.List;
@@ -25,7 +27,7 @@ final class RecordFormat {
   private static final String HIGHEST_VERSION = "__barnabas.highest.version:";
 
   /** Marks a text that Barnabas wrote but did not print. */
-  private static final String AS_SENT = "asSent";
+  private static final String NORMAL_HASH = "normalHash";
 
   private static final List<String> SCHEMA_FIELDS =
       List.of(
@@ -38,7 +40,8 @@ final class RecordFormat {
           "ruleSet",
           "schema",
           "deleted",
-          AS_SENT);
+          "guid",
+          NORMAL_HASH);
 
   private RecordFormat() {}
 
@@ -50,7 +53,12 @@ final class RecordFormat {
           case VersionTombstone it -> schemaKey(it.subject(), it.version());
           case SubjectDeletion it -> key("DELETE_SUBJECT", it.subject());
           case Setting it -> key(it.kind().name(), it.subject());
-          case HighestId _ -> key("NOOP", HIGHEST_ID);
+          case Context it ->
+              StoredJson.object()
+                  .put("keytype", "CONTEXT")
+                  .<ObjectNode>setAll(context(it))
+                  .put("magic", 0);
+          case HighestId it -> key("NOOP", HIGHEST_ID + QualifiedSubject.resolve(it.context(), ""));
           case HighestVersion it -> key("NOOP", HIGHEST_VERSION + it.subject());
           case Noop _ -> StoredJson.object().put("keytype", "NOOP").put("magic", 0);
         });
@@ -68,6 +76,10 @@ final class RecordFormat {
         .put("magic", 1);
   }
 
+  private static ObjectNode context(Context context) {
+    return StoredJson.object().put("tenant", "default").put("context", context.name());
+  }
+
   /** Null for a tombstone. */
   static @Nullable ByteBuffer value(SchemaRecord record) {
     ObjectNode value =
@@ -76,6 +88,7 @@ final class RecordFormat {
           case SubjectDeletion it -> versionValue(it.subject(), it.version());
           case HighestVersion it -> versionValue(it.subject(), it.version());
           case Setting it -> it.json() == null ? null : StoredJson.object(it.json());
+          case Context it -> it.exists() ? context(it) : null;
           case HighestId it -> StoredJson.object().put("id", it.id());
           case VersionTombstone _, Noop _ -> null;
         };
@@ -95,7 +108,10 @@ final class RecordFormat {
             .put("version", stored.version())
             .put("id", stored.id());
     if (!stored.isCanonical()) {
-      value.put(AS_SENT, true);
+      value.put(NORMAL_HASH, stored.normalHash());
+    }
+    if (!stored.guid().equals(stored.content().guid()) || stored.content().hasContract()) {
+      value.put("guid", stored.guid().toString());
     }
     return StoredJson.put(value, stored.content())
         .put("deleted", stored.isDeleted())
@@ -119,6 +135,7 @@ final class RecordFormat {
               Kind.valueOf(type),
               key.hasNonNull("subject") ? StoredJson.text(key, "subject") : null,
               bytes == null ? null : value(bytes).toString());
+      case "CONTEXT" -> new Context(StoredJson.text(key, "context"), bytes != null);
       case "NOOP" -> marker(key.path("subject").asText(""), bytes);
       default -> new Noop();
     };
@@ -128,8 +145,10 @@ final class RecordFormat {
     if (name.startsWith(HIGHEST_VERSION)) {
       return new HighestVersion(name.substring(HIGHEST_VERSION.length()), version(bytes));
     }
-    return name.equals(HIGHEST_ID) && bytes != null
-        ? new HighestId(StoredJson.number(value(bytes), "id"))
+    return name.startsWith(HIGHEST_ID) && bytes != null
+        ? new HighestId(
+            QualifiedSubject.contextOf(name.substring(HIGHEST_ID.length())),
+            StoredJson.number(value(bytes), "id"))
         : new Noop();
   }
 
@@ -143,16 +162,33 @@ final class RecordFormat {
     ObjectNode value = value(bytes);
     int id = StoredJson.number(value, "id");
     boolean isDeleted = value.path("deleted").asBoolean();
-    boolean isCanonical = isOurs && !value.path(AS_SENT).asBoolean();
+    boolean isCanonical = isOurs && !value.has(NORMAL_HASH);
+    int normalHash = value.path(NORMAL_HASH).asInt();
     SchemaContent content =
         new SchemaContent(
             StoredJson.schemaText(value),
             StoredJson.sorted(value, "metadata"),
             StoredJson.sorted(value, "ruleSet"));
-    UUID guid = statedGuid(value).orElseGet(() -> StoredVersion.guidOf(content, isCanonical));
+    UUID guid =
+        statedGuid(value)
+            .orElseGet(
+                () ->
+                    isOurs
+                        ? content.guid()
+                        : content.foreignGuid(
+                            value.hasNonNull("metadata"), value.hasNonNull("ruleSet")));
     String others = value.remove(SCHEMA_FIELDS).isEmpty() ? "" : value.toString();
     return new StoredVersion(
-        subject, version, id, guid, content, isDeleted, isCanonical, others, timestampMs);
+        subject,
+        version,
+        id,
+        guid,
+        content,
+        isDeleted,
+        isCanonical,
+        others,
+        timestampMs,
+        normalHash);
   }
 
   private static Optional<UUID> statedGuid(ObjectNode value) {

@@ -1,15 +1,17 @@
 package io.barnabas.registry.store;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.barnabas.environment.Internal;
+import io.barnabas.registry.store.SchemaRecord.Context;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Function;
 
 /** Registers schemas, looks them up, and tests whether they would be accepted. */
 public final class Registrations {
   /** Fields of a config that change what is registered, in ways that this registry lacks. */
-  private static final List<String> UNSUPPORTED_CONFIG =
+  static final List<String> UNSUPPORTED_CONFIG =
       List.of(
-          "alias",
           "defaultMetadata",
           "overrideMetadata",
           "defaultRuleSet",
@@ -41,21 +43,33 @@ public final class Registrations {
 
   /** A schema that the subject has is found in every mode, so that producers keep working. */
   public Registered register(String subject, Submission submission) {
-    return log.write(
-        state ->
-            Candidate.registeredAsSent(state, subject, submission, false)
-                .map(Registrations::known)
-                .orElseGet(
-                    () ->
-                        with(
-                            state,
-                            subject,
-                            submission,
-                            candidate ->
-                                candidate
-                                    .registered(false)
-                                    .map(Registrations::known)
-                                    .orElseGet(() -> add(state, subject, submission, candidate)))));
+    return register(state -> Settings.target(state, subject), submission);
+  }
+
+  /**
+   * Registers in the subject that a name stands for when the write is decided.
+   *
+   * @param subject may refuse by throwing
+   */
+  @Internal
+  public Registered register(Function<RegistryState, String> subject, Submission submission) {
+    return log.write(state -> decide(state, subject.apply(state), submission));
+  }
+
+  private Change<Registered> decide(RegistryState state, String subject, Submission submission) {
+    return Candidate.registeredAsSent(state, subject, submission, false)
+        .map(Registrations::known)
+        .orElseGet(
+            () ->
+                with(
+                    state,
+                    subject,
+                    submission,
+                    candidate ->
+                        candidate
+                            .registered(false)
+                            .map(Registrations::known)
+                            .orElseGet(() -> add(state, subject, submission, candidate))));
   }
 
   private static Change<Registered> known(StoredVersion version) {
@@ -64,10 +78,44 @@ public final class Registrations {
 
   public StoredVersion lookUp(String subject, Submission submission, boolean withDeleted) {
     RegistryState state = log.current();
+    return lookUp(state, Settings.target(state, subject), submission, withDeleted);
+  }
+
+  /** A name without a context is also tried in the other contexts. */
+  @Internal
+  public StoredVersion lookUp(
+      RegistryState state, String subject, Submission submission, boolean withDeleted) {
+    RegistryException invalid = null;
+    for (String name : state.namesakes(subject)) {
+      try {
+        Optional<StoredVersion> found = find(state, name, submission, withDeleted);
+        if (found.isPresent()) {
+          return found.get();
+        }
+      } catch (RegistryException e) {
+        // Its references may exist in one context only.
+        if (e.error() != RegistryError.INVALID_SCHEMA) {
+          throw e;
+        }
+        invalid = name.equals(subject) ? e : invalid;
+      }
+    }
     state.require(subject, -1, withDeleted);
-    return Candidate.registeredAsSent(state, subject, submission, withDeleted)
-        .or(() -> with(state, subject, submission, candidate -> candidate.registered(withDeleted)))
-        .orElseThrow(() -> RegistryError.SCHEMA_NOT_FOUND.because("Schema not found"));
+    throw invalid != null ? invalid : RegistryError.SCHEMA_NOT_FOUND.because("Schema not found");
+  }
+
+  private Optional<StoredVersion> find(
+      RegistryState state, String subject, Submission submission, boolean withDeleted) {
+    return state.latest(subject, withDeleted).isEmpty()
+        ? Optional.empty()
+        : Candidate.registeredAsSent(state, subject, submission, withDeleted)
+            .or(
+                () ->
+                    with(
+                        state,
+                        subject,
+                        submission,
+                        candidate -> candidate.registered(withDeleted)));
   }
 
   /** Why the subject would refuse a schema; empty if it would take it, or has it. */
@@ -116,7 +164,11 @@ public final class Registrations {
         isImport
             ? imported(state, subject, submission, candidate)
             : evolved(state, subject, submission, candidate);
-    return new Change<>(List.of(added), new Registered(added, true));
+    List<SchemaRecord> records =
+        state.hasContext(added.context())
+            ? List.of(added)
+            : List.of(new Context(added.context(), true), added);
+    return new Change<>(records, new Registered(added, true));
   }
 
   private static StoredVersion evolved(
@@ -136,7 +188,8 @@ public final class Registrations {
     return candidate
         .twin()
         .map(twin -> twin.sharedWith(subject, version))
-        .orElseGet(() -> candidate.stored(version, after(state.highestId(), "ids")));
+        .orElseGet(
+            () -> candidate.stored(version, after(state.highestId(candidate.context()), "ids")));
   }
 
   private static StoredVersion imported(
@@ -149,7 +202,7 @@ public final class Registrations {
       throw RegistryError.NOT_PERMITTED.because(
           "Version %d of '%s' exists, and can't be overwritten".formatted(version, subject));
     }
-    List<StoredVersion> holders = state.withId(submission.id());
+    List<StoredVersion> holders = state.withId(candidate.context(), submission.id());
     if (!holders.isEmpty() && !candidate.isSameAs(holders.getLast())) {
       throw RegistryError.NOT_PERMITTED.because(
           "Id " + submission.id() + " belongs to another schema, and can't be overwritten");

@@ -24,7 +24,8 @@ public enum RegistryError {
   SCHEMA_TOO_LARGE(42209),
   STORE_ERROR(50001),
   OUTCOME_UNKNOWN(50002),
-  UNAVAILABLE(50301);
+  UNAVAILABLE(50301),
+  CONTEXT_NOT_EMPTY(42211);
 
   private final int code;
 

@@ -1,5 +1,9 @@
 package io.barnabas.registry.store;
 
+import static io.barnabas.schema.QualifiedSubject.DEFAULT_CONTEXT;
+
+import io.barnabas.environment.Internal;
+import io.barnabas.registry.store.SchemaRecord.Context;
 import io.barnabas.registry.store.SchemaRecord.HighestId;
 import io.barnabas.registry.store.SchemaRecord.HighestVersion;
 import io.barnabas.registry.store.SchemaRecord.Kind;
@@ -7,13 +11,18 @@ import io.barnabas.registry.store.SchemaRecord.Noop;
 import io.barnabas.registry.store.SchemaRecord.Setting;
 import io.barnabas.registry.store.SchemaRecord.SubjectDeletion;
 import io.barnabas.registry.store.SchemaRecord.VersionTombstone;
+import io.barnabas.schema.QualifiedSubject;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.NavigableSet;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.UUID;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -24,6 +33,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class RegistryState {
   private static final int ENTRY_BYTES = 200;
+  private static final int CONTEXT_BYTES = 400;
+  private static final int MARKS_PER_BATCH = 20;
 
   private record SettingKey(Kind kind, @Nullable String subject) {}
 
@@ -31,20 +42,20 @@ public final class RegistryState {
 
   private final NavigableMap<String, NavigableMap<Integer, StoredVersion>> subjects =
       new TreeMap<>();
-  private final VersionIndex<Integer> byId = new VersionIndex<>();
+  private final Map<String, ContextIds> ids = new HashMap<>();
+  private final NavigableSet<String> contexts = new TreeSet<>(List.of(DEFAULT_CONTEXT));
   private final VersionIndex<UUID> byGuid = new VersionIndex<>();
   private final VersionIndex<VersionKey> referrers = new VersionIndex<>();
   private final Map<SettingKey, String> settings = new HashMap<>();
   private final Map<String, Integer> highestVersions = new HashMap<>();
-  private int highestId;
-  private int markedId;
+
   private long heapBytes;
 
   /**
-   * @param highestId that this node has seen before, perhaps in records that are lost now
+   * @param highestIds that this node has seen before, perhaps in records that are lost now
    */
-  RegistryState(int highestId) {
-    this.highestId = highestId;
+  RegistryState(List<HighestId> highestIds) {
+    highestIds.forEach(it -> noteId(it.context(), it.id()));
   }
 
   synchronized void apply(List<SchemaRecord> batch) {
@@ -58,27 +69,46 @@ public final class RegistryState {
                 .forEach(live -> add(live.deleted()));
         case Setting it -> set(new SettingKey(it.kind(), it.subject()), it.json());
         case HighestVersion it -> mark(it);
-        case HighestId it -> {
-          markedId = it.id();
-          noteId(it.id());
-        }
+        case HighestId it -> idsOf(it.context()).mark(it.id());
+        case Context it -> list(it);
         case Noop _ -> {}
       }
     }
   }
 
-  synchronized void noteId(int id) {
-    highestId = Math.max(highestId, id);
+  synchronized void noteId(String context, int id) {
+    idsOf(context).note(id);
+  }
+
+  private ContextIds idsOf(String context) {
+    heapBytes += contextBytes(context);
+    return ids.computeIfAbsent(context, _ -> new ContextIds());
+  }
+
+  /** What a context takes when it is first named. */
+  private long contextBytes(String context) {
+    return context.equals(DEFAULT_CONTEXT) || ids.containsKey(context)
+        ? 0
+        : CONTEXT_BYTES + 4L * context.length();
+  }
+
+  private void list(Context context) {
+    if (context.exists()) {
+      idsOf(context.name());
+      contexts.add(context.name());
+    } else if (!context.name().equals(DEFAULT_CONTEXT)) {
+      contexts.remove(context.name());
+    }
   }
 
   private void add(StoredVersion added) {
     remove(added.subject(), added.version());
     subjects.computeIfAbsent(added.subject(), _ -> new TreeMap<>()).put(added.version(), added);
-    byId.add(added.id(), added);
+    idsOf(added.context()).add(added);
+    contexts.add(added.context());
     added.guids().forEach(guid -> byGuid.add(guid, added));
     referenced(added).forEach(key -> referrers.add(key, added));
     heapBytes += added.heapBytes();
-    noteId(added.id());
   }
 
   private void remove(String subject, int version) {
@@ -90,14 +120,14 @@ public final class RegistryState {
     if (versions.isEmpty()) {
       subjects.remove(subject);
     }
-    byId.remove(removed.id(), removed);
+    idsOf(removed.context()).remove(removed);
     removed.guids().forEach(guid -> byGuid.remove(guid, removed));
     referenced(removed).forEach(key -> referrers.remove(key, removed));
     heapBytes -= removed.heapBytes();
   }
 
   private static List<VersionKey> referenced(StoredVersion by) {
-    var references = by.content().text().references();
+    var references = by.qualifiedText().references();
     return references.isEmpty()
         ? List.of()
         : references.stream().map(it -> new VersionKey(it.subject(), it.version())).toList();
@@ -130,6 +160,7 @@ public final class RegistryState {
       case StoredVersion it -> it.isDeleted() ? 0 : it.heapBytes();
       case Setting it ->
           setting(it.kind(), it.subject()).isPresent() ? 0 : entryBytes(it.subject(), it.json());
+      case Context it -> contextBytes(it.name());
       case VersionTombstone _, SubjectDeletion _, HighestId _, HighestVersion _, Noop _ -> 0;
     };
   }
@@ -144,6 +175,37 @@ public final class RegistryState {
         subjectFrom(prefix, true),
         subject -> subject != null && subject.startsWith(prefix),
         subject -> subjectFrom(subject, false));
+  }
+
+  /** The subjects of one context that begin so, sorted. */
+  @Internal
+  public Stream<String> subjects(String context, String prefix) {
+    return subjects(new QualifiedSubject(context, prefix).toString())
+        .filter(it -> QualifiedSubject.contextOf(it).equals(context));
+  }
+
+  /** Sorted, which puts the default one first. */
+  @Internal
+  public synchronized List<String> contexts() {
+    return List.copyOf(contexts);
+  }
+
+  synchronized boolean hasContext(String context) {
+    return contexts.contains(context);
+  }
+
+  /**
+   * What a read by this name may find: the subject, and unless it is qualified, its namesakes in
+   * other contexts.
+   */
+  @Internal
+  public synchronized List<String> namesakes(String subject) {
+    return contexts.size() == 1 || QualifiedSubject.isQualified(subject)
+        ? List.of(subject)
+        : contexts.stream()
+            .map(context -> QualifiedSubject.resolve(context, subject))
+            .filter(it -> it.equals(subject) || subjects.containsKey(it))
+            .toList();
   }
 
   private synchronized @Nullable String subjectFrom(String name, boolean isIncluded) {
@@ -190,12 +252,43 @@ public final class RegistryState {
     return RegistryError.SUBJECT_NOT_FOUND.because("Subject '" + subject + "' not found.");
   }
 
-  public synchronized List<StoredVersion> withId(int id) {
-    return byId.get(id);
+  /** In the default context. */
+  public List<StoredVersion> withId(int id) {
+    return withId(DEFAULT_CONTEXT, id);
   }
 
+  synchronized List<StoredVersion> withId(String context, int id) {
+    ContextIds known = ids.get(context);
+    return known == null ? List.of() : known.withId(id);
+  }
+
+  /**
+   * The versions with an id, in the first context where a namesake of the subject has it. If none
+   * has, in the subject's own context.
+   */
+  @Internal
+  public synchronized List<StoredVersion> withIdUnder(String subject, int id) {
+    for (String name : namesakes(subject)) {
+      List<StoredVersion> found = withId(QualifiedSubject.contextOf(name), id);
+      if (contexts.size() == 1 || found.stream().anyMatch(it -> it.subject().equals(name))) {
+        return found;
+      }
+    }
+    return withId(QualifiedSubject.contextOf(subject), id);
+  }
+
+  /** In all contexts. */
   public synchronized List<StoredVersion> withGuid(UUID guid) {
     return byGuid.get(guid);
+  }
+
+  /** The versions with a GUID in the first context that has it. Their references mean the same. */
+  @Internal
+  public List<StoredVersion> firstWithGuid(UUID guid) {
+    List<StoredVersion> all = withGuid(guid);
+    String first =
+        all.stream().map(StoredVersion::context).min(Comparator.naturalOrder()).orElse("");
+    return all.stream().filter(it -> it.context().equals(first)).toList();
   }
 
   public synchronized List<StoredVersion> referrers(StoredVersion referenced) {
@@ -206,14 +299,38 @@ public final class RegistryState {
     return Optional.ofNullable(settings.get(new SettingKey(kind, subject)));
   }
 
-  /** The highest that was ever given. */
-  public synchronized int highestId() {
-    return highestId;
+  /** The subjects and contexts that have a setting of their own, sorted. */
+  synchronized List<String> scopesWith(Kind kind) {
+    return settings.keySet().stream()
+        .filter(it -> it.kind() == kind)
+        .map(SettingKey::subject)
+        .filter(Objects::nonNull)
+        .sorted()
+        .toList();
   }
 
-  /** Whether a node that loads the topic after its compaction learns the highest id. */
-  synchronized boolean isHighestIdStored() {
-    return highestId <= markedId || byId.contains(highestId);
+  /** The highest that was ever given in the default context. */
+  public int highestId() {
+    return highestId(DEFAULT_CONTEXT);
+  }
+
+  @Internal
+  public synchronized int highestId(String context) {
+    ContextIds known = ids.get(context);
+    return known == null ? 0 : known.highest();
+  }
+
+  synchronized List<HighestId> highestIds() {
+    return ids.keySet().stream().map(it -> new HighestId(it, highestId(it))).toList();
+  }
+
+  /** Some of the highest ids that a node would not learn from the topic after its compaction. */
+  synchronized List<HighestId> unstoredIds() {
+    return ids.entrySet().stream()
+        .filter(it -> !it.getValue().isHighestStored())
+        .map(it -> new HighestId(it.getKey(), it.getValue().highest()))
+        .limit(MARKS_PER_BATCH)
+        .toList();
   }
 
   /** The highest that was given since the subject last had none. */

@@ -29,9 +29,18 @@ public record SchemaContent(SchemaText text, String metadata, String ruleSet) {
 
   /** The GUID that Confluent gives it. It is {@link #guid} unless there is a contract. */
   UUID foreignGuid() {
+    return foreignGuid(false, false);
+  }
+
+  /** The same for a record that may have an empty object where this has none. */
+  UUID foreignGuid(boolean hasMetadata, boolean hasRuleSet) {
     ContractHash hash = new ContractHash(digestOfText());
-    hash.addMetadata(StoredJson.object(metadata));
-    hash.addRuleSet(StoredJson.object(ruleSet));
+    if (hasMetadata || !metadata.isEmpty()) {
+      hash.addMetadata(StoredJson.object(metadata));
+    }
+    if (hasRuleSet || !ruleSet.isEmpty()) {
+      hash.addRuleSet(StoredJson.object(ruleSet));
+    }
     return uuid(hash.digest().digest());
   }
 

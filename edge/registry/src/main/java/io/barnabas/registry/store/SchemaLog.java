@@ -233,10 +233,11 @@ public final class SchemaLog {
     config.memory().set(view.reader().heapBytes());
     boolean mayWrite = mayWrite(view.reader());
     topic.review(view.route(), mayWrite);
-    if (mayWrite && !view.reader().state().isHighestIdStored()) {
+    if (mayWrite && !view.reader().state().unstoredIds().isEmpty()) {
       // Any batch takes the highest id along.
       write(
-          state -> new Change<>(state.isHighestIdStored() ? List.of() : List.of(new Noop()), true));
+          state ->
+              new Change<>(state.unstoredIds().isEmpty() ? List.of() : List.of(new Noop()), true));
     }
   }
 

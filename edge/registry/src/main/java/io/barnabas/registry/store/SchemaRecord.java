@@ -8,6 +8,7 @@ sealed interface SchemaRecord
         SchemaRecord.VersionTombstone,
         SchemaRecord.SubjectDeletion,
         SchemaRecord.Setting,
+        SchemaRecord.Context,
         SchemaRecord.HighestId,
         SchemaRecord.HighestVersion,
         SchemaRecord.Noop {
@@ -36,8 +37,15 @@ sealed interface SchemaRecord
   record Setting(Kind kind, @Nullable String subject, @Nullable String json)
       implements SchemaRecord {}
 
+  /**
+   * Lists a context other than the default.
+   *
+   * @param exists false for the tombstone
+   */
+  record Context(String name, boolean exists) implements SchemaRecord {}
+
   /** Remembers an id whose records compaction may remove. */
-  record HighestId(int id) implements SchemaRecord {}
+  record HighestId(String context, int id) implements SchemaRecord {}
 
   /**
    * Likewise for the versions of a subject, as long as it has any.

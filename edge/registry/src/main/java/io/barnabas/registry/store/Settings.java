@@ -1,17 +1,25 @@
 package io.barnabas.registry.store;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.barnabas.environment.Internal;
 import io.barnabas.registry.store.SchemaRecord.Kind;
 import io.barnabas.registry.store.SchemaRecord.Setting;
 import io.barnabas.schema.CompatibilityLevel;
+import io.barnabas.schema.QualifiedSubject;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Configs and modes. A null subject stands for the global ones, which subjects fall back on. */
+/**
+ * Configs and modes. In the place of a subject, {@code :.name:} stands for a context and null for
+ * the default one. A subject falls back on its context, and that on {@code :.__GLOBAL:}.
+ */
 public final class Settings {
   public static final String LEVEL = "compatibilityLevel";
+  public static final String ALIAS = "alias";
 
   private final SchemaLog log;
 
@@ -25,12 +33,41 @@ public final class Settings {
         .map(json -> StoredJson.object(json).removeNulls().<ObjectNode>without("subject"));
   }
 
-  /** Field by field: the subject's, else the global one, else the default. */
+  /** Field by field, from the narrowest scope that has it. An alias is not inherited. */
   public static ObjectNode config(RegistryState state, @Nullable String subject) {
     ObjectNode config = StoredJson.object().put(LEVEL, CompatibilityLevel.BACKWARD.name());
-    ownConfig(state, null).ifPresent(config::setAll);
-    ownConfig(state, subject).ifPresent(config::setAll);
+    for (String scope : scopes(subject)) {
+      config.remove(ALIAS);
+      ownConfig(state, scope).ifPresent(config::setAll);
+    }
     return config;
+  }
+
+  /** Those whose settings apply, the widest first. */
+  static List<@Nullable String> scopes(@Nullable String subject) {
+    String context =
+        subject == null ? "" : QualifiedSubject.resolve(QualifiedSubject.contextOf(subject), "");
+    return Arrays.asList(SubjectNames.ALL_CONTEXTS, context.isEmpty() ? null : context, subject);
+  }
+
+  /**
+   * The subject that a name is an alias of, or else the name. An alias of an alias is not followed.
+   */
+  @Internal
+  public static String target(RegistryState state, String subject) {
+    return state
+        .setting(Kind.CONFIG, subject)
+        .filter(json -> json.contains(ALIAS))
+        .map(json -> StoredJson.object(json).path(ALIAS).textValue())
+        .filter(alias -> !alias.isEmpty())
+        .map(alias -> QualifiedSubject.resolve(QualifiedSubject.contextOf(subject), alias))
+        .orElse(subject);
+  }
+
+  /** The names that stand for another subject, sorted. */
+  @Internal
+  public static Stream<String> aliases(RegistryState state) {
+    return state.scopesWith(Kind.CONFIG).stream().filter(it -> !target(state, it).equals(it));
   }
 
   public static Optional<Mode> ownMode(RegistryState state, @Nullable String subject) {
@@ -42,8 +79,11 @@ public final class Settings {
   }
 
   public static Mode mode(RegistryState state, @Nullable String subject) {
-    Mode global = ownMode(state, null).orElse(Mode.READWRITE);
-    return global == Mode.READONLY_OVERRIDE ? global : ownMode(state, subject).orElse(global);
+    Mode mode = Mode.READWRITE;
+    for (String scope : scopes(subject)) {
+      mode = mode == Mode.READONLY_OVERRIDE ? mode : ownMode(state, scope).orElse(mode);
+    }
+    return mode;
   }
 
   public static <E extends Enum<E>> Optional<E> named(E[] values, String name) {
@@ -58,7 +98,9 @@ public final class Settings {
   }
 
   private static String nameOf(@Nullable String subject) {
-    return subject == null ? "The registry" : "Subject '" + subject + "'";
+    return subject == null
+        ? "The registry"
+        : (SubjectNames.isContext(subject) ? "Context '" : "Subject '") + subject + "'";
   }
 
   /** Sets some fields, and leaves the others. False if they had these values. */
@@ -97,16 +139,42 @@ public final class Settings {
   }
 
   private static void requireNoSchemas(RegistryState state, @Nullable String subject) {
-    if (subject == null ? state.subjects("").anyMatch(state::isLive) : state.isLive(subject)) {
+    if (subjectsIn(state, subject).anyMatch(state::isLive)) {
       throw RegistryError.NOT_PERMITTED.because(
           nameOf(subject) + " has schemas; use force=true to import all the same");
     }
+  }
+
+  private static Stream<String> subjectsIn(RegistryState state, @Nullable String scope) {
+    if (scope != null && !SubjectNames.isContext(scope)) {
+      return Stream.of(scope);
+    }
+    return SubjectNames.ALL_CONTEXTS.equals(scope)
+        ? state.subjects("")
+        : state.subjects(QualifiedSubject.contextOf(scope == null ? "" : scope), "");
   }
 
   /** Gives the mode that was set. */
   public Mode deleteMode(@Nullable String subject) {
     return log.write(
         state -> delete(state, Kind.MODE, subject, ownMode(state, subject).orElse(Mode.READWRITE)));
+  }
+
+  /** Deletes the mode of a context and those of its subjects. Gives the context's. */
+  @Internal
+  public Mode deleteModesIn(@Nullable String context) {
+    String name = QualifiedSubject.contextOf(context == null ? "" : context);
+    return log.write(
+        state -> {
+          List<SchemaRecord> records = new ArrayList<>();
+          state.scopesWith(Kind.MODE).stream()
+              .filter(it -> QualifiedSubject.contextOf(it).equals(name))
+              .forEach(it -> records.add(new Setting(Kind.MODE, it, null)));
+          if (context == null && ownMode(state, null).isPresent()) {
+            records.add(new Setting(Kind.MODE, null, null));
+          }
+          return new Change<>(records, ownMode(state, context).orElse(Mode.READWRITE));
+        });
   }
 
   private static Change<Boolean> set(

@@ -12,9 +12,16 @@ import io.barnabas.environment.StateMemory;
  */
 public record StoreConfig(
     boolean writesExisting, int replicationFactor, long heapBytes, StateMemory.Account memory) {
+  private static final int WRITE_SHARE = 10;
+
   /** For a registry whose schemas have a tenth of the heap to themselves. */
   public StoreConfig(boolean writesExisting, int replicationFactor, long heapBytes) {
-    this(writesExisting, replicationFactor, heapBytes, StateMemory.fixed(heapBytes / 10));
+    this(writesExisting, replicationFactor, heapBytes, StateMemory.fixed(heapBytes / WRITE_SHARE));
+  }
+
+  /** The heap of which a state of this size takes the schemas' own share. */
+  static long heapToWrite(long stateBytes) {
+    return stateBytes * WRITE_SHARE;
   }
 
   /** More than is written, so that a node loads what one with a larger heap has accepted. */

@@ -1,5 +1,10 @@
 package io.barnabas.registry.store;
 
+import io.barnabas.environment.Internal;
+import io.barnabas.schema.QualifiedSubject;
+import io.barnabas.schema.SchemaText;
+import io.barnabas.schema.SchemaType;
+import io.barnabas.schema.protobuf.ProtoFile;
 import java.util.List;
 import java.util.UUID;
 import java.util.stream.Stream;
@@ -8,9 +13,10 @@ import java.util.stream.Stream;
  * A version of a subject.
  *
  * @param isDeleted soft-deleted: its id is still served
- * @param isCanonical false where the text is as a client or another registry spelt it
+ * @param isCanonical whether the text is as Barnabas prints it, which all of the first release are
  * @param otherFields of its record, as a JSON object, to be written again with it; empty for none
  * @param timestampMs of its record; -1 if that has none, or is not written yet
+ * @param normalHash of the normalized text, so that a look-up need not parse it; 0 if unknown
  */
 public record StoredVersion(
     String subject,
@@ -21,7 +27,8 @@ public record StoredVersion(
     boolean isDeleted,
     boolean isCanonical,
     String otherFields,
-    long timestampMs)
+    long timestampMs,
+    int normalHash)
     implements SchemaRecord {
   /** Its objects, its entries in all indexes, and a subject of its own. */
   private static final int FIXED_BYTES = 700;
@@ -42,22 +49,11 @@ public record StoredVersion(
       boolean isDeleted,
       boolean isCanonical,
       String otherFields) {
-    this(subject, version, id, guid, content, isDeleted, isCanonical, otherFields, -1);
+    this(subject, version, id, guid, content, isDeleted, isCanonical, otherFields, -1, 0);
   }
 
   static StoredVersion of(String subject, int version, int id, SchemaContent content) {
-    return of(subject, version, id, content, true);
-  }
-
-  static StoredVersion of(
-      String subject, int version, int id, SchemaContent content, boolean isCanonical) {
-    return new StoredVersion(
-        subject, version, id, guidOf(content, isCanonical), content, false, isCanonical, "", -1);
-  }
-
-  /** What came from elsewhere keeps the GUID that it had there. */
-  static UUID guidOf(SchemaContent content, boolean isCanonical) {
-    return isCanonical || !content.hasContract() ? content.guid() : content.foreignGuid();
+    return new StoredVersion(subject, version, id, content.guid(), content, false, true, "", -1, 0);
   }
 
   /** All that records may name it by. */
@@ -67,14 +63,45 @@ public record StoredVersion(
         : List.of(guid);
   }
 
-  /** Another version with this id, which keeps its text. */
+  /** The one to which its id belongs. */
+  @Internal
+  public String context() {
+    return QualifiedSubject.contextOf(subject);
+  }
+
+  /** With qualified references. */
+  @Internal
+  public SchemaText qualifiedText() {
+    return QualifiedSubject.resolve(context(), content.text());
+  }
+
+  /** The text for a parser. Only the first release left message indexes in doubt. */
+  @Internal
+  public SchemaText parsable() {
+    SchemaText text = qualifiedText();
+    return text.type() == SchemaType.PROTOBUF && !isCanonical
+        ? new SchemaText(text.type(), ProtoFile.withKnownIndexes(text.schema()), text.references())
+        : text;
+  }
+
+  /** Another version with this id, which keeps its text and GUID. */
   StoredVersion sharedWith(String otherSubject, int otherVersion) {
-    return of(otherSubject, otherVersion, id, content, isCanonical);
+    return new StoredVersion(
+        otherSubject, otherVersion, id, guid, content, false, isCanonical, "", -1, normalHash);
   }
 
   StoredVersion deleted() {
     return new StoredVersion(
-        subject, version, id, guid, content, true, isCanonical, otherFields, timestampMs);
+        subject,
+        version,
+        id,
+        guid,
+        content,
+        true,
+        isCanonical,
+        otherFields,
+        timestampMs,
+        normalHash);
   }
 
   public boolean isLive() {

@@ -1,6 +1,7 @@
 package io.barnabas.schema.avro;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.barnabas.environment.Internal;
 import io.barnabas.schema.InvalidSchemaException;
 import io.barnabas.schema.limit.Limits;
 import io.barnabas.schema.limit.SchemaJson;
@@ -56,6 +57,22 @@ public final class AvroParser {
     Schema schema = reader.recursive ? reader.resolve() : reader.documents.getLast();
     AvroRules.check(schema, type -> strict && !known.containsKey(type.getFullName()));
     return new Parsed(schema, schema.toString(known.values(), false), reader.heapBytes);
+  }
+
+  /** Whether a text that has been parsed defines more named types than its canonical form. */
+  @Internal
+  public static boolean definesMore(String text, String canonical) {
+    try {
+      return namesIn(text) > namesIn(canonical);
+    } catch (InvalidSchemaException _) {
+      return true;
+    }
+  }
+
+  private static int namesIn(String text) throws InvalidSchemaException {
+    AvroParser counter = new AvroParser();
+    counter.measure(SchemaJson.read(text));
+    return counter.names;
   }
 
   private void read(String text) throws InvalidSchemaException {

@@ -1,5 +1,6 @@
 package io.barnabas.schema.decode;
 
+import io.barnabas.environment.Internal;
 import io.barnabas.schema.SchemaCatalog;
 import io.barnabas.schema.SchemaText;
 import java.io.IOException;
@@ -12,6 +13,31 @@ public sealed interface SchemaId {
   Optional<SchemaText> textIn(SchemaCatalog catalog) throws IOException;
 
   List<String> subjectsIn(SchemaCatalog catalog) throws IOException;
+
+  /** What this means in a record that was written under a subject. */
+  @Internal
+  default SchemaId under(String subject) {
+    return this instanceof Numeric(int id) ? new UnderSubject(id, subject) : this;
+  }
+
+  /** An id whose context the subject tells. */
+  @Internal
+  record UnderSubject(int id, String subject) implements SchemaId {
+    @Override
+    public Optional<SchemaText> textIn(SchemaCatalog catalog) throws IOException {
+      return catalog.byId(id, subject);
+    }
+
+    @Override
+    public List<String> subjectsIn(SchemaCatalog catalog) throws IOException {
+      return catalog.subjectsOf(id, subject);
+    }
+
+    @Override
+    public String toString() {
+      return Integer.toString(id);
+    }
+  }
 
   record Numeric(int id) implements SchemaId {
     @Override

@@ -1,9 +1,11 @@
 package io.barnabas.schema.limit;
 
+import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonLocation;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.JsonToken;
+import com.fasterxml.jackson.core.StreamReadFeature;
 import com.fasterxml.jackson.core.json.JsonReadFeature;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
@@ -11,6 +13,7 @@ import com.fasterxml.jackson.databind.ObjectReader;
 import com.fasterxml.jackson.databind.cfg.JsonNodeFeature;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
+import io.barnabas.environment.Internal;
 import io.barnabas.schema.InvalidSchemaException;
 import java.io.IOException;
 import java.util.Map;
@@ -26,6 +29,9 @@ public final class SchemaJson {
           .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
           .disable(JsonNodeFeature.STRIP_TRAILING_BIGDECIMAL_ZEROES)
           .build();
+
+  private static final JsonFactory STANDARD =
+      JsonFactory.builder().enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION).build();
 
   private SchemaJson() {}
 
@@ -65,6 +71,17 @@ public final class SchemaJson {
       if (values == 0) {
         throw new InvalidSchemaException("The schema is empty");
       }
+    }
+  }
+
+  /** Whether every JSON parser reads it alike: it has no comment and repeats no key. */
+  @Internal
+  public static boolean isStandard(String text) {
+    try (JsonParser parser = STANDARD.createParser(text)) {
+      parser.nextToken();
+      return parser.skipChildren().nextToken() == null;
+    } catch (IOException _) {
+      return false;
     }
   }
 

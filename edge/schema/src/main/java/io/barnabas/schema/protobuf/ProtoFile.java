@@ -93,6 +93,11 @@ public final class ProtoFile {
     return isShifted && text.equals(canonical);
   }
 
+  /** The same file in a text that is not taken for one with {@link #hasUnknownIndexes}. */
+  public static String withKnownIndexes(String text) {
+    return text.contains("map<") ? text + "\n" : text;
+  }
+
   /** The message that a path of indexes names; empty if there is none, or that is unknown. */
   public Optional<Descriptor> messageAt(List<Integer> path) {
     List<Descriptor> choices = descriptor.getMessageTypes();
