@@ -16,6 +16,7 @@ import io.barnabas.log.LogException;
 import io.barnabas.metadata.config.BrokerConfig;
 import io.barnabas.metadata.config.InvalidConfigException;
 import io.barnabas.metadata.store.MetadataStoreException;
+import io.barnabas.registry.store.MigrationCheck;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -39,7 +40,9 @@ import picocli.CommandLine.Parameters;
       "",
       "For a single KRaft node of Kafka 3.9 or 4 that is stopped, name its log directories.",
       "",
-      "For a Kafka with ZooKeeper, 0.11 to 3.9 and of any size, name its server.properties. It may be running meanwhile."
+      "For a Kafka with ZooKeeper, 0.11 to 3.9 and of any size, name its server.properties. It may be running meanwhile.",
+      "",
+      "For another schema registry, give --schemas and --bootstrap-server."
     },
     footer = {
       "",
@@ -47,6 +50,7 @@ import picocli.CommandLine.Parameters;
       "",
       "Examples:",
       "  barnabas import-kafka --check --bootstrap-server host1:9092",
+      "  barnabas import-kafka --check --schemas --bootstrap-server host1:9092",
       "  barnabas import-kafka --check /var/lib/kafka/data"
     })
 final class ImportKafkaCommand implements Callable<Integer> {
@@ -75,8 +79,7 @@ final class ImportKafkaCommand implements Callable<Integer> {
   @Option(
       names = "--bootstrap-server",
       paramLabel = "HOST:PORT",
-      description =
-          "A broker of a running KRaft cluster. By default, the one of server.properties.")
+      description = "A broker of a running cluster. By default, the one of server.properties.")
   private @Nullable String bootstrapServer;
 
   @Option(
@@ -84,6 +87,11 @@ final class ImportKafkaCommand implements Callable<Integer> {
       paramLabel = "FILE",
       description = "A properties file with settings for the client.")
   private @Nullable Path commandConfig;
+
+  @Option(
+      names = "--schemas",
+      description = "Read the topic _schemas, and name each subject that would behave differently.")
+  private boolean schemas;
 
   ImportKafkaCommand(Console console) {
     this.console = console;
@@ -99,6 +107,9 @@ final class ImportKafkaCommand implements Callable<Integer> {
   }
 
   private boolean isPossible() {
+    if (schemas) {
+      return checkSchemas();
+    }
     if (logDirs.size() == 1 && Files.isRegularFile(logDirs.getFirst())) {
       return checkFile(logDirs.getFirst());
     }
@@ -149,14 +160,29 @@ final class ImportKafkaCommand implements Callable<Integer> {
   }
 
   private boolean checkRunning(String servers, @Nullable BrokerConfig file) {
+    try (Cluster cluster = connect(servers)) {
+      return new KraftCheck(console.out()).run(cluster, file);
+    }
+  }
+
+  private boolean checkSchemas() {
+    if (bootstrapServer == null || !logDirs.isEmpty() || metadataDir != null) {
+      throw new UsageException("--schemas needs --bootstrap-server, and takes no directory");
+    }
+    try (Cluster cluster = connect(bootstrapServer)) {
+      MigrationCheck result = MigrationCheck.of(cluster);
+      new PlanReport(console.out()).print(result);
+      return result.differences().isEmpty();
+    }
+  }
+
+  private Cluster connect(String servers) {
     ClientProperties settings =
         commandConfig == null
             ? new ClientProperties(Map.of())
             : ClientProperties.load(commandConfig);
     ClientProperties all = settings.overriddenBy(Map.of("bootstrap.servers", servers));
-    try (Cluster cluster = new Cluster(ClientConfig.from(all, "barnabas-cli"))) {
-      return new KraftCheck(console.out()).run(cluster, file);
-    }
+    return new Cluster(ClientConfig.from(all, "barnabas-cli"));
   }
 
   /** Where the other brokers reach this one. */

@@ -3,6 +3,7 @@ package io.barnabas.cli.front;
 import io.barnabas.broker.takeover.TakeoverPlan;
 import io.barnabas.metadata.image.ConfigResource;
 import io.barnabas.metadata.takeover.Finding;
+import io.barnabas.registry.store.MigrationCheck;
 import java.io.PrintStream;
 import java.nio.file.Path;
 import java.util.List;
@@ -48,6 +49,30 @@ final class PlanReport {
             ? "Nothing was changed. To take it over: kafka-server-start.sh --override log.dirs="
                 + logDirs.stream().map(Path::toString).collect(Collectors.joining(","))
             : "It can't be taken over like this. Nothing was changed.");
+  }
+
+  void print(MigrationCheck check) {
+    out.printf(
+        "_schemas has %d subjects with %d versions. To add to them, a node needs more than %d MB of heap.%n",
+        check.subjects(), check.versions(), Math.ceilDiv(check.heapBytes(), 1 << 20));
+    check
+        .differences()
+        .forEach(
+            (name, lines) ->
+                list(
+                    name.isEmpty() ? "The default context:" : printable(name) + ":",
+                    lines.stream().map(PlanReport::printable).toList()));
+    out.println();
+    out.println(
+        check.differences().isEmpty()
+            ? "No subject would behave differently. Nothing was changed."
+            : "Subjects or contexts that would behave differently: %d. Nothing was changed."
+                .formatted(check.differences().size()));
+  }
+
+  /** Names and schemas are other people's text, which must not steer the terminal. */
+  private static String printable(String text) {
+    return text.replaceAll("\\p{Cc}", "?");
   }
 
   private static long configured(TakeoverPlan plan, ConfigResource.Type type) {
