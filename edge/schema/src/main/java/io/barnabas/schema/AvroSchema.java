@@ -1,5 +1,6 @@
 package io.barnabas.schema;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.barnabas.schema.avro.AvroComparison;
 import io.barnabas.schema.avro.AvroNormalizer;
 import io.barnabas.schema.avro.AvroParser;
@@ -62,6 +63,28 @@ public final class AvroSchema implements ParsedSchema {
       // In one piece it is beyond the limits, which this one is not.
       return false;
     }
+  }
+
+  /** Confluent writes a default in the type of its field: 1 as 1.0, and a float rounded. */
+  @Override
+  public boolean mayBeNormalizedAs(ParsedSchema stored) {
+    try {
+      return stored instanceof AvroSchema other
+          && normalized.references().equals(other.normalized.references())
+          && SchemaJson.readWithDoubles(normalized.schema())
+              .equals(
+                  AvroSchema::compareValues, SchemaJson.readWithDoubles(other.normalized.schema()));
+    } catch (InvalidSchemaException _) {
+      return false;
+    }
+  }
+
+  private static int compareValues(JsonNode one, JsonNode other) {
+    if (one.isNumber() && other.isNumber() && (one.isDouble() || other.isDouble())) {
+      double rounded = Double.parseDouble(Float.toString(one.floatValue()));
+      return other.doubleValue() == one.doubleValue() || other.doubleValue() == rounded ? 0 : 1;
+    }
+    return one.equals(other) ? 0 : 1;
   }
 
   /** The format {@code resolved} defines the types of references in place. */

@@ -54,6 +54,11 @@ public final class JsonSchema implements ParsedSchema {
   }
 
   @Override
+  public boolean mayBeNormalizedAs(ParsedSchema stored) {
+    return normalized.equals(stored.normalized());
+  }
+
+  @Override
   public String formatted(String format) {
     return canonical.schema();
   }

@@ -23,6 +23,13 @@ public sealed interface ParsedSchema permits AvroSchema, ProtobufSchema, JsonSch
   boolean mayBeStoredAs(ParsedSchema stored);
 
   /**
+   * Whether another registry might have normalized this schema to that one. It keeps the message
+   * indexes too.
+   */
+  @Internal
+  boolean mayBeNormalizedAs(ParsedSchema stored);
+
+  /**
    * The text in a {@code format} of the registry's API, such as Protobuf's {@code serialized}. A
    * format that this type does not have gives the canonical text.
    */

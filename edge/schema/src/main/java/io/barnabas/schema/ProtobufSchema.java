@@ -55,6 +55,13 @@ public final class ProtobufSchema implements ParsedSchema {
         && file.withOneofsLast().equals(other.file.withOneofsLast());
   }
 
+  @Override
+  public boolean mayBeNormalizedAs(ParsedSchema stored) {
+    return stored instanceof ProtobufSchema other
+        && normalized.references().equals(other.normalized.references())
+        && file.isNormalizedAlike(other.file);
+  }
+
   /** The format {@code serialized} is the file's descriptor in Base64. */
   @Override
   public String formatted(String format) {

@@ -1,6 +1,7 @@
 package io.barnabas.registry;
 
 import static io.barnabas.registry.RegistryCalls.body;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.DescriptorProtos.DescriptorProto;
@@ -10,6 +11,8 @@ import io.barnabas.schema.ReferenceResolver;
 import io.barnabas.schema.SchemaParser;
 import io.barnabas.schema.SchemaText;
 import io.barnabas.schema.SchemaType;
+import java.net.URI;
+import java.net.URLConnection;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -25,6 +28,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -81,6 +85,23 @@ class MessageIndexesTest {
       shifted += pathsInText(implied).equals(pathsInText(declared)) ? 0 : 1;
     }
     assertThat(shifted).isGreaterThan(FILES / 2);
+  }
+
+  /** With schema.format=serialized it sends a descriptor, and skips the entries all the same. */
+  @Test
+  void javasSerializerIsToldFromOthersThatSendDescriptors() throws Exception {
+    String text = "syntax = 'proto3'; message A { map<string, string> f1 = 1; message B {} }";
+    // This client names itself as the serializers' does.
+    URLConnection java =
+        URI.create(api.url() + "/subjects/java/versions?normalize=true").toURL().openConnection();
+    java.setRequestProperty("Content-Type", "application/json");
+    java.setDoOutput(true);
+    java.getOutputStream()
+        .write(body(compiled(text), "'schemaType':'PROTOBUF'").toString().getBytes(UTF_8));
+    java.getInputStream().close();
+
+    assertThat(pathsInText(api.get("/subjects/java/versions/1/schema").body()))
+        .isEqualTo(pathsInText(text));
   }
 
   private static void assertKept(String path, String schema, Map<String, String> expected)

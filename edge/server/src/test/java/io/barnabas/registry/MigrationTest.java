@@ -16,6 +16,8 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Producers find the ids that another registry gave. Each test has subjects and ids of its own. */
 class MigrationTest {
@@ -194,5 +196,47 @@ class MigrationTest {
                 .error())
         .isEqualTo(40403);
     assertThat(api.register("meaning", "'long'").text()).contains("'confluent:version':'2'");
+  }
+
+  /** The stored texts are what Confluent 8.2.3 made of those that are sent. */
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '"',
+      textBlock =
+          """
+          1 | enum E { option allow_alias = true; Z = 0; Y = 0; N = -1; }        | enum E { option allow_alias = true; N = -1; Y = 0; Z = 0; }
+          2 | option (v.r).s = { min: 1, max: 5 }; option (v.o) = true;          | option (v.o) = true; option (v.r).s = { max: 5, min: 1 };
+          3 | option (v.r) = { flat: true, text: ['a'] }; option (v.s).gt = 1.50; | option (v.r) = { flat: true, text: 'a' }; option (v.s).gt = 1.5;
+          4 | option (v.r) = { min: 0x10, gt: 1e3 };                              | option (v.r) = { gt: 1000, min: 16 };
+          """)
+  void whatConfluentNormalizedIsFoundWithNormalize(int row, String sent, String stored) {
+    String head = "syntax = 'proto3'; import 'v.proto'; message M {} ";
+    String subject = "normalized" + row;
+    foreign(subject, 1, 10_000 + 100 * row, head + stored, PROTOBUF);
+
+    assertThat(lookUp(subject + "?normalize=true", head + sent, PROTOBUF).id())
+        .isEqualTo(10_000 + 100 * row);
+    assertThat(lookUp(subject + "?normalize=true", head + sent.replace("1", "2"), PROTOBUF).error())
+        .isEqualTo(40403);
+  }
+
+  @Test
+  void aNormalizedDefaultHasTheTypeOfItsField() {
+    String record =
+        "{'type':'record','name':'R','fields':[{'name':'f','type':'float','default':%s}]}";
+    foreign("float", 1, 11_001, record.formatted("0.12345679"));
+    assertThat(lookUp("float?normalize=true", record.formatted("0.123456789")).id())
+        .isEqualTo(11_001);
+    foreign("fraction", 1, 11_000, record.formatted("1.0"));
+    assertThat(lookUp("fraction?normalize=true", record.formatted("1")).id()).isEqualTo(11_000);
+    assertThat(lookUp("fraction?normalize=true", record.formatted("2")).error()).isEqualTo(40403);
+  }
+
+  @Test
+  void metaProtoHasRules() {
+    String text =
+        "syntax = 'proto3'; import 'confluent/meta.proto'; message M { int32 a = 1 [(confluent.field_meta) = { rules: [{ name: 'n', expr: 'this > 0' }] }]; }";
+    assertThat(api.register("rules", text, PROTOBUF).text()).contains("'version':1");
   }
 }

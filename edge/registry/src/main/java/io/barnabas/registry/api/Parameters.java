@@ -89,7 +89,8 @@ final class Parameters {
           contract(body, "ruleSet"),
           optionalNumber(body, "id"),
           optionalNumber(body, "version"),
-          request.flag("normalize"));
+          request.flag("normalize"),
+          request.header("User-Agent").filter(it -> it.contains("Java/")).isPresent());
     } catch (IllegalArgumentException e) {
       throw RegistryError.INVALID_SCHEMA.because("Invalid schema: " + e.getMessage());
     }

@@ -66,7 +66,7 @@ final class Candidate {
         submission.normalize()
                 && submission.text() != null
                 && parse(pinned) instanceof ProtobufSchema proto
-            ? withSchema(pinned, proto.file().asNormalizingWriterCounts())
+            ? withSchema(pinned, proto.file().asNormalizingWriterCounts(submission.isFromJava()))
             : pinned;
     this.parsed = parse(sent);
     this.comparable = withReferencesAsSent(spelling(parsed));
@@ -164,12 +164,13 @@ final class Candidate {
 
   /** As a version with an id that is new. All spellings have one GUID, by which twins are found. */
   StoredVersion stored(int version, int id) {
+    boolean isImport = submission.id() != 0;
     // Another registry has hashed its own print of a Protobuf file, which is what is imported.
-    boolean keepsGuid = submission.id() != 0 && sent.type() == SchemaType.PROTOBUF;
+    boolean keepsGuid = isImport && sent.type() == SchemaType.PROTOBUF;
     UUID guid = guidOf(keepsGuid ? content.text() : identity());
-    boolean isCanonical = content.text().equals(comparable) && !isShifted();
+    boolean isCanonical = !isImport && content.text().equals(comparable) && !isShifted();
     return new StoredVersion(
-        subject, version, id, guid, content, false, isCanonical, "", -1, normalHash);
+        subject, version, id, guid, content, false, isCanonical, "", -1, isImport ? 0 : normalHash);
   }
 
   /** What is hashed. It must not give the GUID of a text whose message indexes are in doubt. */
@@ -230,7 +231,8 @@ final class Candidate {
             it -> it.content().text().equals(isNormalized ? comparable : sent),
             it -> it.content().text().equals(isNormalized ? sent : comparable),
             this::isSpeltOtherwise,
-            this::isStoredOtherwise)
+            this::isStoredOtherwise,
+            it -> isNormalized && it.isForeign() && matches(it, parsed::mayBeNormalizedAs))
         .flatMap(isMatch -> possible.stream().filter(isMatch).findFirst().stream())
         .findFirst();
   }
@@ -273,7 +275,7 @@ final class Candidate {
   private boolean mayHaveSameNormalForm(StoredVersion stored) {
     return stored.isCanonical()
         ? isNormalized || stored.content().text().schema().length() == comparable.schema().length()
-        : stored.normalHash() == 0 || stored.normalHash() == normalHash;
+        : stored.isForeign() || stored.normalHash() == normalHash;
   }
 
   private boolean matches(StoredVersion stored, Predicate<ParsedSchema> test) {

@@ -104,6 +104,11 @@ public record StoredVersion(
         normalHash);
   }
 
+  /** Whether another registry may have spelt it. */
+  boolean isForeign() {
+    return !isCanonical && normalHash == 0;
+  }
+
   public boolean isLive() {
     return !isDeleted;
   }

@@ -10,6 +10,7 @@ import org.jspecify.annotations.Nullable;
  * @param metadata as in {@link SchemaContent}
  * @param id 0 to leave it to the registry
  * @param version likewise
+ * @param isFromJava whether the client is one that Java's serializers use
  */
 public record Submission(
     @Nullable SchemaText text,
@@ -17,7 +18,17 @@ public record Submission(
     @Nullable String ruleSet,
     int id,
     int version,
-    boolean normalize) {
+    boolean normalize,
+    boolean isFromJava) {
+  public Submission(
+      @Nullable SchemaText text,
+      @Nullable String metadata,
+      @Nullable String ruleSet,
+      int id,
+      int version,
+      boolean normalize) {
+    this(text, metadata, ruleSet, id, version, normalize, false);
+  }
 
   public static Submission of(SchemaText text) {
     return new Submission(text, null, null, 0, 0, false);
@@ -25,6 +36,6 @@ public record Submission(
 
   /** For look-ups and tests, which are about the content alone. */
   public Submission withoutNumbers() {
-    return new Submission(text, metadata, ruleSet, 0, 0, normalize);
+    return new Submission(text, metadata, ruleSet, 0, 0, normalize, isFromJava);
   }
 }

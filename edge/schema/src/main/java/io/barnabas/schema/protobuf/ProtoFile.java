@@ -61,12 +61,28 @@ public final class ProtoFile {
     return ProtoPrinter.withOneofsLast(descriptor, entries);
   }
 
+  /** Whether Confluent normalizes both alike. Their messages then have the same indexes. */
+  public boolean isNormalizedAlike(ProtoFile other) {
+    try {
+      return ProtoPrinter.flattened(descriptor, entries)
+          .equals(ProtoPrinter.flattened(other.descriptor, other.entries));
+    } catch (IllegalArgumentException _) {
+      // That form is beyond the limits.
+      return false;
+    }
+  }
+
   /**
    * The text as a writer means it that asks for normalization. Java's serializer then skips the
-   * entries that it declares. Those that send descriptors count them all the same.
+   * entries that it declares. Others send descriptors, and count them all the same.
+   *
+   * @param mayBeJava whether a descriptor may come from that serializer, which gives it no name of
+   *     its own
    */
-  public String asNormalizingWriterCounts() {
-    return entries.counted().isEmpty() || ProtobufParser.isSerialized(text)
+  public String asNormalizingWriterCounts(boolean mayBeJava) {
+    boolean counts =
+        ProtobufParser.isSerialized(text) && !(mayBeJava && ProtobufParser.hasDefaultName(text));
+    return entries.counted().isEmpty() || counts
         ? text
         : ProtoPrinter.normalized(descriptor, MapEntries.NONE);
   }

@@ -33,7 +33,9 @@ final class ProtoPrinter {
   private enum Order {
     GIVEN,
     ONEOFS_LAST,
-    SORTED
+    SORTED,
+    /** Also sorts what has some meaning, as Confluent does. It is not valid Protobuf. */
+    FLATTENED
   }
 
   private final StringBuilder out = new StringBuilder();
@@ -62,6 +64,10 @@ final class ProtoPrinter {
 
   static String normalized(FileDescriptor file, MapEntries entries) {
     return new ProtoPrinter(file, entries, Order.SORTED).out.toString();
+  }
+
+  static String flattened(FileDescriptor file, MapEntries entries) {
+    return new ProtoPrinter(file, entries, Order.FLATTENED).out.toString();
   }
 
   private void file(FileDescriptor file) {
@@ -113,7 +119,7 @@ final class ProtoPrinter {
         ordered(
             proto.getExtensionRangeList(),
             Comparator.comparingInt(DescriptorProto.ExtensionRange::getStart))) {
-      String suffix = brackets(options.print(range.getOptions(), message.getFullName()));
+      String suffix = brackets(options(range.getOptions(), message.getFullName()));
       line(
           "extensions "
               + range(range.getStart(), range.getEnd() - 1, ProtoText.MAX_FIELD_NUMBER)
@@ -174,7 +180,7 @@ final class ProtoPrinter {
     if (!field.getJsonName().equals(ProtoText.camelCase(field.getName()))) {
       settings.add("json_name = " + ProtoTokens.quote(field.getJsonName()));
     }
-    settings.addAll(options.print(field.toProto().getOptions(), field.getFullName()));
+    settings.addAll(options(field.toProto().getOptions(), field.getFullName()));
     line(
         labelAndType(field)
             + " "
@@ -224,9 +230,12 @@ final class ProtoPrinter {
     // The first value is the default, and the first of several aliases names their number.
     Comparator<EnumValueDescriptor> defaultFirst =
         Comparator.comparing(value -> value.getIndex() > 0);
-    for (var value :
-        ordered(type.getValues(), defaultFirst.thenComparingInt(EnumValueDescriptor::getNumber))) {
-      String suffix = brackets(options.print(value.toProto().getOptions(), type.getFullName()));
+    Comparator<EnumValueDescriptor> byOrder =
+        order == Order.FLATTENED
+            ? Comparator.comparing(EnumValueDescriptor::getName)
+            : defaultFirst.thenComparingInt(EnumValueDescriptor::getNumber);
+    for (var value : ordered(type.getValues(), byOrder)) {
+      String suffix = brackets(options(value.toProto().getOptions(), type.getFullName()));
       line(value.getName() + " = " + value.getNumber() + suffix + ";");
     }
     close();
@@ -270,8 +279,13 @@ final class ProtoPrinter {
         .forEach(name -> line("reserved " + ProtoTokens.quote(name) + ";"));
   }
 
+  private List<String> options(Message values, String scope) {
+    List<String> printed = options.print(values, scope);
+    return order == Order.FLATTENED ? OptionLeaves.of(printed) : printed;
+  }
+
   private List<String> statements(Message values, String scope) {
-    return options.print(values, scope).stream().map(option -> "option " + option + ";").toList();
+    return options(values, scope).stream().map(option -> "option " + option + ";").toList();
   }
 
   private static String brackets(List<String> settings) {
@@ -291,7 +305,9 @@ final class ProtoPrinter {
   }
 
   private <T> List<T> ordered(List<T> elements, Comparator<? super T> by) {
-    return order == Order.SORTED ? elements.stream().sorted(by).toList() : elements;
+    return order == Order.SORTED || order == Order.FLATTENED
+        ? elements.stream().sorted(by).toList()
+        : elements;
   }
 
   private void paragraph(List<String> lines) {

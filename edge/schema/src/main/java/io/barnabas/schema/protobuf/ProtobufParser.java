@@ -78,6 +78,14 @@ public final class ProtobufParser {
     return new ProtoFile(file, built.entries(), text, canonical, missing, heapBytes);
   }
 
+  static boolean hasDefaultName(String serialized) {
+    try {
+      return deserialize(serialized).getName().equals(NAME);
+    } catch (InvalidSchemaException _) {
+      return false;
+    }
+  }
+
   static boolean isSerialized(String text) {
     return BASE64.matcher(text.strip()).matches() && !text.stripLeading().startsWith("//");
   }
