@@ -7,6 +7,7 @@ import io.barnabas.schema.decode.DecoderCache;
 import io.barnabas.schema.decode.SchemaId;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.List;
 import java.util.UUID;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
@@ -128,5 +129,28 @@ class SchemaLookupsTest {
         .isInstanceOf(SchemaLookups.Found.class);
     assertThat(request(Permit.NOTHING).find(new SchemaId.Guid(guid)))
         .isInstanceOf(SchemaLookups.Missing.class);
+  }
+
+  @Test
+  void anIdAndItsReferencesAreAskedForInTheContextOfTheSubject() {
+    String outer = "{'schema':'\\'F\\'','references':[{'name':'F','subject':'f','version':1}]%s}";
+    UUID guid = new UUID(3, 4);
+    registry.on("/schemas/ids/2", 200, outer.formatted(",'subject':':.eu:orders-value'"));
+    registry.on("/schemas/ids/2/subjects", 200, "[':.eu:orders-value']");
+    registry.on("/schemas/guids/" + guid, 200, outer.formatted(""));
+    registry.on("/schemas/guids/" + guid + "/ids", 200, "[{'context':'.eu','id':2}]");
+    registry.on(
+        "/subjects/%3A.eu%3Af/versions/1",
+        200, "{'schema':'{\\'type\\':\\'fixed\\',\\'name\\':\\'F\\',\\'size\\':1}'}");
+
+    for (SchemaId id :
+        List.of(new SchemaId.Numeric(2).under("orders-value"), new SchemaId.Guid(guid))) {
+      assertThat(request(Permit.EVERYTHING).find(id)).isInstanceOf(SchemaLookups.Found.class);
+      assertThat(request(Permit.NOTHING).find(id)).isInstanceOf(SchemaLookups.Missing.class);
+    }
+    assertThat(registry.asked)
+        .contains(
+            "/schemas/ids/2?subject=orders-value",
+            "/schemas/ids/2/subjects?deleted=true&subject=%3A.eu%3A");
   }
 }
