@@ -424,7 +424,13 @@ public final class PartitionLog {
     return life.isUncleanable();
   }
 
-  /** Compacts the log as was planned; true if it came to its end. Never fails. */
+  /**
+   * Compacts the log as was planned; true if it came to its end. Never fails.
+   *
+   * @deprecated use {@link #clean(CleaningPlan, Lane, Supplier)}
+   */
+  @Deprecated
+  @SuppressWarnings("InlineMeSuggester")
   public CompletionStage<Boolean> clean(CleaningPlan plan, Lane lane, CleanerLimits limits) {
     return clean(plan, lane, () -> limits);
   }

@@ -232,7 +232,8 @@ public final class LogFixture {
 
   /** Ends a producer's transaction. */
   public AppendResult end(PartitionLog log, long producerId, int epoch, boolean committed) {
-    TransactionMarker marker = new TransactionMarker(producerId, (short) epoch, committed, 1);
+    TransactionMarker marker =
+        new TransactionMarker(producerId, (short) epoch, committed, 1, false);
     log.check(marker);
     ByteBuffer batch =
         new EndTransactionMarker(committed, 1).toBatch(producerId, (short) epoch, 1000);

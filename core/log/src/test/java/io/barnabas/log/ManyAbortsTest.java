@@ -91,7 +91,7 @@ class ManyAbortsTest {
 
     Lane lane = fixture.shard().disk().lane(77);
     CleaningPlan plan = fixture.await(log.planCleaning(lane)).orElseThrow();
-    assertThat(fixture.await(log.clean(plan, lane, CleanerLimits.DEFAULT))).isTrue();
+    assertThat(fixture.await(log.clean(plan, lane, () -> CleanerLimits.DEFAULT))).isTrue();
     assertThat(fixture.read(log, 0, 50_000))
         .noneMatch(batch -> batch.recordCount() > 0 && abortedOffsets.contains(batch.baseOffset()));
     assertOnlyCommittedAreRead();

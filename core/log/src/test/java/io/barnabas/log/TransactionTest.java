@@ -249,7 +249,7 @@ class TransactionTest {
         .isInstanceOf(LogException.InvalidProducerEpoch.class);
     assertThatThrownBy(() -> end(PRODUCER, true))
         .isInstanceOf(LogException.InvalidProducerEpoch.class);
-    assertThatThrownBy(() -> log.check(new TransactionMarker(PRODUCER, (short) 1, true, 0)))
+    assertThatThrownBy(() -> log.check(new TransactionMarker(PRODUCER, (short) 1, true, 0, false)))
         .isInstanceOf(LogException.CoordinatorFenced.class);
     fixture.appendInTransaction(log, transactional(PRODUCER, 1, 0, "c"));
     assertThatThrownBy(() -> log.check(new TransactionMarker(PRODUCER, (short) 1, true, 1, true)))

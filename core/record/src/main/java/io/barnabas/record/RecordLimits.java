@@ -16,7 +16,13 @@ public record RecordLimits(
     int maxExpandedBytes,
     int maxRecordBytes) {
 
-  /** Limits without one for a single record. */
+  /**
+   * Limits without one for a single record.
+   *
+   * @deprecated use the canonical constructor
+   */
+  @Deprecated
+  @SuppressWarnings("InlineMeSuggester")
   public RecordLimits(
       boolean keyRequired, long minTimestampMs, long maxTimestampMs, int maxExpandedBytes) {
     this(keyRequired, minTimestampMs, maxTimestampMs, maxExpandedBytes, Integer.MAX_VALUE);

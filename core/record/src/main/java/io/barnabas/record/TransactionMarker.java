@@ -14,7 +14,13 @@ public record TransactionMarker(
     int coordinatorEpoch,
     boolean raisesEpoch) {
 
-  /** The end of a transaction whose records have the same epoch. */
+  /**
+   * The end of a transaction whose records have the same epoch.
+   *
+   * @deprecated use the canonical constructor
+   */
+  @Deprecated
+  @SuppressWarnings("InlineMeSuggester")
   public TransactionMarker(
       long producerId, short producerEpoch, boolean committed, int coordinatorEpoch) {
     this(producerId, producerEpoch, committed, coordinatorEpoch, false);

@@ -20,7 +20,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class BatchCheckerTest {
   private static final int MAX_BYTES = 3_000_000;
-  private static final RecordLimits LIMITS = new RecordLimits(true, 1000, 2000, MAX_BYTES);
+  private static final RecordLimits LIMITS =
+      new RecordLimits(true, 1000, 2000, MAX_BYTES, Integer.MAX_VALUE);
   private static final ByteBuffer KEY = ByteBuffer.wrap("k".getBytes(UTF_8));
   private static final ByteBuffer VALUE = ByteBuffer.wrap("v".getBytes(UTF_8));
 
@@ -38,7 +39,8 @@ class BatchCheckerTest {
             .buffer();
     RecordBatch batch = BatchChecker.checkProduced(sent, MAX_BYTES);
     assertThat(batch.recordCount()).isEqualTo(records.size());
-    BatchChecker.deep(batch, new RecordLimits(false, -1, Long.MAX_VALUE, MAX_BYTES));
+    BatchChecker.deep(
+        batch, new RecordLimits(false, -1, Long.MAX_VALUE, MAX_BYTES, Integer.MAX_VALUE));
   }
 
   @Test

@@ -19,7 +19,7 @@ public class BatchJazzerTest {
 
   private static final int MAX_BYTES = 1 << 20;
   private static final RecordLimits LIMITS =
-      new RecordLimits(false, Long.MIN_VALUE, Long.MAX_VALUE, MAX_BYTES);
+      new RecordLimits(false, Long.MIN_VALUE, Long.MAX_VALUE, MAX_BYTES, Integer.MAX_VALUE);
 
   public static List<ByteBuffer> seeds() {
     List<ByteBuffer> seeds = new ArrayList<>();

@@ -16,7 +16,13 @@ public record ReplicaTerms(
     boolean limitsSending,
     boolean limitsGetting,
     boolean isArriving) {
-  /** Terms without limits on copying. */
+  /**
+   * Terms without limits on copying.
+   *
+   * @deprecated use the canonical constructor
+   */
+  @Deprecated
+  @SuppressWarnings("InlineMeSuggester")
   public ReplicaTerms(Assignment assignment, int minInsyncReplicas, LogConfig logConfig) {
     this(assignment, minInsyncReplicas, logConfig, false, false, false);
   }

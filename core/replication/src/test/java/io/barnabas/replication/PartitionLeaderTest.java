@@ -63,7 +63,7 @@ class PartitionLeaderTest {
 
   @Test
   void the_end_of_a_transaction_is_a_marker() {
-    cluster.await(leader.appendMarker(new TransactionMarker(7, (short) 2, true, 3)));
+    cluster.await(leader.appendMarker(new TransactionMarker(7, (short) 2, true, 3, false)));
 
     ByteBuffer read = cluster.await(leader.log().readBytes(0, 1 << 20, 1, true));
     RecordBatch marker = RecordBatch.at(read, 0);
@@ -76,7 +76,7 @@ class PartitionLeaderTest {
   @Test
   void the_end_of_a_transaction_has_those_look_who_wait_for_many_bytes() {
     CompletableFuture<Long> wait = wait(new WaitTicket(), 0);
-    cluster.await(leader.appendMarker(new TransactionMarker(7, (short) 2, true, 3)));
+    cluster.await(leader.appendMarker(new TransactionMarker(7, (short) 2, true, 3, false)));
 
     assertThat(wait.join()).isGreaterThan(1 << 20);
   }

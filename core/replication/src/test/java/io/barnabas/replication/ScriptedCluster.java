@@ -53,7 +53,7 @@ final class ScriptedCluster implements Brokers, InSyncChanges, LeaderFetches, Re
 
   /** Terms for a topic that wants as many replicas in sync. */
   static ReplicaTerms terms(Assignment assignment, int minInsyncReplicas) {
-    return new ReplicaTerms(assignment, minInsyncReplicas, LogConfig.DEFAULT);
+    return new ReplicaTerms(assignment, minInsyncReplicas, LogConfig.DEFAULT, false, false, false);
   }
 
   <T> T await(CompletionStage<T> stage) {

@@ -49,7 +49,13 @@ public record Coordination(
     GroupCounters groupCounters,
     Optional<HostedShares> shares) {
 
-  /** Without share groups. */
+  /**
+   * Without share groups.
+   *
+   * @deprecated use the canonical constructor
+   */
+  @Deprecated
+  @SuppressWarnings("InlineMeSuggester")
   public Coordination(
       HostedCoordinators<GroupCoordinator> groups,
       HostedCoordinators<TransactionCoordinator> transactions,

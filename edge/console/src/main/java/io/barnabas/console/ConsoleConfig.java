@@ -38,6 +38,11 @@ public record ConsoleConfig(
     Map<String, ConnectAddress> connect,
     Map<String, RegistrySource> registries)
     implements Endpoint {
+  /**
+   * @deprecated use the canonical constructor
+   */
+  @Deprecated
+  @SuppressWarnings("InlineMeSuggester")
   public ConsoleConfig(
       String host,
       int port,

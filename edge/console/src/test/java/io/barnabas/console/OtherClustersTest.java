@@ -3,6 +3,7 @@ package io.barnabas.console;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.barnabas.console.history.HistoryAddress;
 import io.barnabas.console.remote.AddedCluster;
 import io.barnabas.console.remote.ClusterAddress;
 import io.barnabas.console.web.Entrance;
@@ -10,6 +11,7 @@ import io.barnabas.console.web.Permit;
 import io.barnabas.console.web.Routes;
 import io.barnabas.console.web.Visitor;
 import io.barnabas.console.web.WebServer;
+import io.barnabas.http.Site;
 import io.barnabas.metadata.acl.Operation;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -17,6 +19,7 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -27,10 +30,21 @@ class OtherClustersTest {
   void a_visitor_with_all_rights_but_those_of_an_administrator_is_kept_out(@TempDir Path folder)
       throws Exception {
     ConsoleConfig config =
-        new ConsoleConfig("localhost", 0, false, List.of(folder), "", folder, Optional.empty());
+        new ConsoleConfig(
+            "localhost",
+            0,
+            false,
+            List.of(folder),
+            "",
+            folder,
+            Optional.empty(),
+            HistoryAddress.Login.NONE,
+            List.of(),
+            Map.of(),
+            Map.of());
     ClusterAddress other = new AddedCluster("secret", "127.0.0.1:1", "").address();
     try (OtherClusters others = new OtherClusters(new LoneHost(), config, List.of(other));
-        WebServer server = WebServer.open(config);
+        WebServer server = WebServer.open(config, Site.DIRECT);
         HttpClient http = HttpClient.newHttpClient()) {
       server.start(
           new Routes(),

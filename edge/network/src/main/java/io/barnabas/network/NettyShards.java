@@ -33,7 +33,10 @@ public final class NettyShards implements AutoCloseable {
    * @param count how many; one a core is meant
    * @param randomness a source for the shard of this index
    * @param disks the disk whose results come back on this shard
+   * @deprecated use {@link #start(ResourceBudget, Clock, IntFunction, Function)}
    */
+  @Deprecated
+  @SuppressWarnings("InlineMeSuggester")
   public static NettyShards start(
       int count,
       Clock clock,

@@ -57,7 +57,8 @@ final class TestNetwork implements AutoCloseable {
   }
 
   static NettyShards shards(int count, Function<NettyShard, Disk> disks) {
-    return NettyShards.start(count, new SystemClock(), _ -> new SystemRandomness(), disks);
+    return NettyShards.start(
+        ProcessResources.budget(count), new SystemClock(), _ -> new SystemRandomness(), disks);
   }
 
   /** Most of these tests need no disk. */

@@ -42,7 +42,13 @@ public record InitialVoters(String listener, List<Voter> voters) {
    */
   public record Voter(int nodeId, Uuid directoryId, InetSocketAddress address) {}
 
-  /** Writes them into a new log. Blocking. */
+  /**
+   * Writes them into a new log. Blocking.
+   *
+   * @deprecated use {@link #write(Volume, Path, List)}
+   */
+  @Deprecated
+  @SuppressWarnings("InlineMeSuggester")
   public void write(Volume volume, Path folder) throws IOException {
     write(volume, folder, List.of());
   }

@@ -1,4 +1,5 @@
 package io.barnabas.broker;
+import io.barnabas.console.Probes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -28,6 +29,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -66,7 +68,8 @@ class QuorumAlertTest {
     List<BrokerConfig> configs = configs(webhook.getAddress().getPort());
     List<BrokerProcess> nodes = new ArrayList<>(start(configs));
     try (Console console =
-            ConsoleStart.beside(nodes.getFirst().observed(), configs.getFirst()).orElseThrow();
+            ConsoleStart.beside(new Probes(nodes.getFirst().observed(), Optional::empty), configs.getFirst(), Optional.empty())
+                .orElseThrow();
         Cluster client = nodes.getFirst().observed().connect()) {
       createTopics(client);
       nodes.removeLast().stop();

@@ -18,7 +18,13 @@ public record ConfigKey(
     Support support,
     String documentation) {
 
-  /** A config that either works or is unsupported. */
+  /**
+   * A config that either works or is unsupported.
+   *
+   * @deprecated use the canonical constructor
+   */
+  @Deprecated
+  @SuppressWarnings("InlineMeSuggester")
   public ConfigKey(
       String name,
       ConfigType type,

@@ -41,19 +41,24 @@ public final class ConfigRules {
   }
 
   /**
-   * Checks all that will be set at run time for one broker, or for all.
-   *
-   * @param isForAll whether the values are for all brokers
-   * @param current what counts before the change
-   * @throws InvalidConfigException for an unknown name, one that can't be set there, a bad value,
-   *     or values that do not agree
+   * @deprecated use {@link #checkBroker(Map, Map, boolean, BrokerConfig)}
    */
+  @Deprecated
+  @SuppressWarnings("InlineMeSuggester")
   public static void checkBroker(
       Map<String, String> values, boolean isForAll, BrokerConfig current) {
     checkBroker(Map.of(), values, isForAll, current);
   }
 
-  /** As {@link #checkBroker(Map, boolean, BrokerConfig)}, where something is set already. */
+  /**
+   * Checks all that will be set at run time for one broker, or for all.
+   *
+   * @param before what is set already
+   * @param isForAll whether the values are for all brokers
+   * @param current what counts before the change
+   * @throws InvalidConfigException for an unknown name, one that can't be set there, a bad value,
+   *     or values that do not agree
+   */
   public static void checkBroker(
       Map<String, String> before,
       Map<String, String> values,
@@ -98,16 +103,21 @@ public final class ConfigRules {
   }
 
   /**
-   * Checks all that will be set for a group (KIP-848).
-   *
-   * @throws InvalidConfigException for an unknown name, a bad value, one outside of the broker's
-   *     bounds, or values that do not agree
+   * @deprecated use {@link #checkGroup(Map, Map, BrokerConfig)}
    */
+  @Deprecated
+  @SuppressWarnings("InlineMeSuggester")
   public static void checkGroup(Map<String, String> values, BrokerConfig broker) {
     checkGroup(Map.of(), values, broker);
   }
 
-  /** As {@link #checkGroup(Map, BrokerConfig)}, for a group that has settings already. */
+  /**
+   * Checks all that will be set for a group (KIP-848).
+   *
+   * @param before what is set already
+   * @throws InvalidConfigException for an unknown name, a bad value, one outside of the broker's
+   *     bounds, or values that do not agree
+   */
   public static void checkGroup(
       Map<String, String> before, Map<String, String> values, BrokerConfig broker) {
     Map<String, String> judged = changed(before, values);

@@ -146,7 +146,7 @@ class BrokerConfigTest {
             null,
             new Allowed.OneOf(List.of("x"), false),
             UpdateMode.READ_ONLY,
-            true,
+            new Support(Support.State.WORKS, ""),
             "");
     assertThatThrownBy(() -> key.parse("hunter2")).hasMessageNotContaining("hunter2");
   }

@@ -13,7 +13,7 @@ class ConfigRulesTest {
 
   private static void checkBroker(Map<String, String> values, boolean isForAll) {
     BrokerConfig current = BrokerConfig.parse(Map.of(), new HostDefaults(1, "data"));
-    ConfigRules.checkBroker(values, isForAll, current);
+    ConfigRules.checkBroker(Map.of(), values, isForAll, current);
   }
 
   @Test

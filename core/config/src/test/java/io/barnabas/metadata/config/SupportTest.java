@@ -54,9 +54,9 @@ class SupportTest {
   @Test
   void everyUnsupportedSettingIsRefusedAtRunTime() {
     BrokerConfig broker = parse();
-    assertRefuses(ConfigTable.BROKER, it -> ConfigRules.checkBroker(it, false, broker));
+    assertRefuses(ConfigTable.BROKER, it -> ConfigRules.checkBroker(Map.of(), it, false, broker));
     assertRefuses(ConfigTable.TOPIC, it -> ConfigRules.checkTopic(it, broker.layers()));
-    assertRefuses(ConfigTable.GROUP, it -> ConfigRules.checkGroup(it, broker));
+    assertRefuses(ConfigTable.GROUP, it -> ConfigRules.checkGroup(Map.of(), it, broker));
   }
 
   private static void assertRefuses(ConfigTable table, Consumer<Map<String, String>> change) {
@@ -73,7 +73,7 @@ class SupportTest {
   void aPlaceholderSetAtRunTimeIsNeverAPassword() {
     Map<String, String> jaas =
         Map.of("listener.name.a.plain.sasl.jaas.config", "M required user_a=\"${env:PW}\";");
-    assertThatThrownBy(() -> ConfigRules.checkBroker(jaas, false, parse()))
+    assertThatThrownBy(() -> ConfigRules.checkBroker(Map.of(), jaas, false, parse()))
         .hasMessageContaining("config providers");
     assertThat(parse().withDynamic(jaas, Map.of()).textOf("a", "plain", "sasl.jaas.config"))
         .isNull();

@@ -51,7 +51,11 @@ public final class GroupCoordinator implements StateMachine {
    * An empty coordinator.
    *
    * @param topics gives the newest catalog
+   * @deprecated use {@link #GroupCoordinator(CoordinatorContext, Supplier, GroupConfig,
+   *     GroupMetrics, Function)}
    */
+  @Deprecated
+  @SuppressWarnings("InlineMeSuggester")
   public GroupCoordinator(
       CoordinatorContext context,
       Supplier<TopicCatalog> topics,

@@ -23,13 +23,25 @@ public record Requester(
   /** At three bytes each, they leave room in a string of the protocol. */
   private static final int MAX_NAME_CHARS = 10_000;
 
-  /** One who takes a short heartbeat interval. */
+  /**
+   * One who takes a short heartbeat interval.
+   *
+   * @deprecated use the canonical constructor
+   */
+  @Deprecated
+  @SuppressWarnings("InlineMeSuggester")
   public Requester(
       String clientId, String clientHost, short apiVersion, @Nullable Predicate<String> seesTopic) {
     this(clientId, clientHost, apiVersion, seesTopic, true);
   }
 
-  /** One who may know of all topics. */
+  /**
+   * One who may know of all topics.
+   *
+   * @deprecated use the canonical constructor
+   */
+  @Deprecated
+  @SuppressWarnings("InlineMeSuggester")
   public Requester(String clientId, String clientHost, short apiVersion) {
     this(clientId, clientHost, apiVersion, null);
   }

@@ -64,7 +64,11 @@ public final class CoordinatorRuntime<S extends StateMachine> {
 
   /**
    * @param factory makes the machine, in its first state, that the log is replayed into
+   * @deprecated use {@link #CoordinatorRuntime(Shard, CoordinatorLog, RecordTypes, Function,
+   *     CoordinatorMetrics, StateBudget)}
    */
+  @Deprecated
+  @SuppressWarnings("InlineMeSuggester")
   public CoordinatorRuntime(
       Shard shard,
       CoordinatorLog coordinatorLog,

@@ -263,6 +263,6 @@ final class BudgetedCoordinators {
   }
 
   private static Requester requester(int version) {
-    return new Requester("client-" + version, "/127.0.0." + version, (short) version);
+    return new Requester("client-" + version, "/127.0.0." + version, (short) version, null, true);
   }
 }

@@ -40,7 +40,9 @@ final class RuntimeWorld {
   void start() {
     process = world.start(world.newVolume(Path.of("/v")), 1);
     log = new SimulatedLog(shard(), stored, randomness);
-    runtime = new CoordinatorRuntime<>(shard(), log, Counters.TYPES, this::machine, metrics);
+    runtime =
+        new CoordinatorRuntime<>(
+            shard(), log, Counters.TYPES, this::machine, metrics, StateBudget.unlimited());
   }
 
   private Counters machine(CoordinatorContext context) {

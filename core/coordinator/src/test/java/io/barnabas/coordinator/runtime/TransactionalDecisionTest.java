@@ -30,7 +30,8 @@ class TransactionalDecisionTest {
   }
 
   private CompletableFuture<Void> end(ProducerIdentity producer, boolean committed) {
-    TransactionMarker marker = new TransactionMarker(producer.id(), producer.epoch(), committed, 3);
+    TransactionMarker marker =
+        new TransactionMarker(producer.id(), producer.epoch(), committed, 3, false);
     return world.onShard(() -> world.runtime().endTransaction(marker));
   }
 
@@ -137,7 +138,7 @@ class TransactionalDecisionTest {
     end(PRODUCER, true);
     raise(PRODUCER, "offset");
     TransactionMarker ofOldCoordinator =
-        new TransactionMarker(PRODUCER.id(), PRODUCER.epoch(), false, 2);
+        new TransactionMarker(PRODUCER.id(), PRODUCER.epoch(), false, 2, false);
     TransactionMarker ofLastTransaction =
         new TransactionMarker(PRODUCER.id(), PRODUCER.epoch(), false, 3, true);
     var fenced = world.onShard(() -> world.runtime().endTransaction(ofOldCoordinator));

@@ -60,7 +60,13 @@ public final class LogCleaner {
             found -> found.filter(plan -> plan.isWorthIt(config.compaction().minDirtyRatio())));
   }
 
-  /** Cleans as planned; completes with whether it came to its end, and never fails. */
+  /**
+   * Cleans as planned; completes with whether it came to its end, and never fails.
+   *
+   * @deprecated use {@link #clean(CleaningPlan, Lane, Supplier)}
+   */
+  @Deprecated
+  @SuppressWarnings("InlineMeSuggester")
   public CompletionStage<Boolean> clean(CleaningPlan plan, Lane lane, CleanerLimits limits) {
     return clean(plan, lane, () -> limits);
   }

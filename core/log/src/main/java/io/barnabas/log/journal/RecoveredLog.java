@@ -28,7 +28,13 @@ public record RecoveredLog(
   public static final RecoveredLog NOTHING =
       new RecoveredLog(List.of(), false, 0, false, "", true, 0);
 
-  /** From a journal of format 2. */
+  /**
+   * From a journal of format 2.
+   *
+   * @deprecated use the canonical constructor
+   */
+  @Deprecated
+  @SuppressWarnings("InlineMeSuggester")
   public RecoveredLog(
       List<RecoveredAppend> appends,
       boolean isCut,

@@ -38,7 +38,13 @@ public final class LogReader {
   private final LongSupplier cleanedOffset;
   private final Supplier<CompletionStage<Void>> settle;
 
-  /** A reader that takes every gap in the offsets for one of compaction. */
+  /**
+   * A reader that takes every gap in the offsets for one of compaction.
+   *
+   * @deprecated use {@link #LogReader(LogState, Lane, Supplier, LongSupplier)}
+   */
+  @Deprecated
+  @SuppressWarnings("InlineMeSuggester")
   public LogReader(LogState state, Lane lane, Supplier<CompletionStage<Void>> settle) {
     this(state, lane, settle, () -> Long.MAX_VALUE);
   }

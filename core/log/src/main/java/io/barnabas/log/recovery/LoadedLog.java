@@ -25,7 +25,13 @@ public record LoadedLog(
     LeaderEpochs epochs,
     ProducerStates producers,
     Optional<String> corruption) {
-  /** A log with intact files. */
+  /**
+   * A log with intact files.
+   *
+   * @deprecated use the canonical constructor
+   */
+  @Deprecated
+  @SuppressWarnings("InlineMeSuggester")
   public LoadedLog(
       List<Segment> segments,
       SegmentIndex activeIndex,

@@ -108,7 +108,7 @@ final class CompactionModel {
     Lane lane = fixture.shard().disk().lane(77);
     cleanings.add(
         log.planCleaning(lane)
-            .thenCompose(plan -> log.clean(plan.orElseThrow(), lane, limits))
+            .thenCompose(plan -> log.clean(plan.orElseThrow(), lane, () -> limits))
             .exceptionally(_ -> false));
   }
 

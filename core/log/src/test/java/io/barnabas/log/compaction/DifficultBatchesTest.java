@@ -46,7 +46,7 @@ class DifficultBatchesTest {
     fixture.await(log.flush());
     Lane lane = fixture.shard().disk().lane(77);
     CleaningPlan plan = fixture.await(log.planCleaning(lane)).orElseThrow();
-    assertThat(fixture.await(log.clean(plan, lane, CleanerLimits.DEFAULT))).isTrue();
+    assertThat(fixture.await(log.clean(plan, lane, () -> CleanerLimits.DEFAULT))).isTrue();
   }
 
   private RecordBatch batchFrom(long offset) {
@@ -86,7 +86,9 @@ class DifficultBatchesTest {
     }
     RecordBatch batch = RecordBatch.at(builder.build(), 0);
     Runnable validate =
-        () -> BatchChecker.deep(batch, new RecordLimits(true, 0, Long.MAX_VALUE, 1 << 30));
+        () ->
+            BatchChecker.deep(
+                batch, new RecordLimits(true, 0, Long.MAX_VALUE, 1 << 30, Integer.MAX_VALUE));
     validate.run();
     assertThat(Allocation.bytesOf(validate)).isLessThan(200_000);
   }

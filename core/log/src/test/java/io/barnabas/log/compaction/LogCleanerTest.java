@@ -64,7 +64,7 @@ class LogCleanerTest {
   private boolean clean(CleanerLimits limits) {
     Lane lane = fixture.shard().disk().lane(77);
     Optional<CleaningPlan> plan = fixture.await(log.planCleaning(lane));
-    return plan.isPresent() && fixture.await(log.clean(plan.get(), lane, limits));
+    return plan.isPresent() && fixture.await(log.clean(plan.get(), lane, () -> limits));
   }
 
   private List<String> contents() {
@@ -304,7 +304,7 @@ class LogCleanerTest {
     fixture.volume.setFaults(FaultPlan.onOperation(number, Fault.CRASH));
     Lane lane = fixture.shard().disk().lane(77);
     log.planCleaning(lane)
-        .thenCompose(plan -> log.clean(plan.orElseThrow(), lane, CleanerLimits.DEFAULT));
+        .thenCompose(plan -> log.clean(plan.orElseThrow(), lane, () -> CleanerLimits.DEFAULT));
     try {
       fixture.world.runFor(SECOND_NS);
     } catch (CrashedException e) {

@@ -94,7 +94,7 @@ final class TransactionCompactionModel {
     Lane lane = fixture.shard().disk().lane(77);
     fixture.await(
         log.planCleaning(lane)
-            .thenCompose(plan -> log.clean(plan.orElseThrow(), lane, CleanerLimits.DEFAULT))
+            .thenCompose(plan -> log.clean(plan.orElseThrow(), lane, () -> CleanerLimits.DEFAULT))
             .exceptionally(_ -> false));
   }
 

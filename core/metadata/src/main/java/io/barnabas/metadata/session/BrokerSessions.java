@@ -63,7 +63,10 @@ public final class BrokerSessions {
 
   /**
    * @param timeoutMs the silence after which a broker is fenced ({@code broker.session.timeout.ms})
+   * @deprecated use {@link #BrokerSessions(Shard, Controller, long, BrokerProbe, boolean)}
    */
+  @Deprecated
+  @SuppressWarnings("InlineMeSuggester")
   public BrokerSessions(Shard shard, Controller controller, long timeoutMs, BrokerProbe probe) {
     this(shard, controller, timeoutMs, probe, false);
   }

@@ -37,7 +37,10 @@ public final class TopicGrowth implements ImageListener {
 
   /**
    * @param replicasByTopic how many are wanted of each partition of a topic
+   * @deprecated use {@link #TopicGrowth(Controller, Map, Map)}
    */
+  @Deprecated
+  @SuppressWarnings("InlineMeSuggester")
   public TopicGrowth(Controller controller, Map<String, Integer> replicasByTopic) {
     this(controller, replicasByTopic, Map.of());
   }

@@ -10,6 +10,11 @@ public final class BearerClient implements ClientExchange {
   private final Map<String, String> extensions;
   private boolean complete;
 
+  /**
+   * @deprecated use {@link #BearerClient(String, Map)}
+   */
+  @Deprecated
+  @SuppressWarnings("InlineMeSuggester")
   public BearerClient(String token) {
     this(token, Map.of());
   }

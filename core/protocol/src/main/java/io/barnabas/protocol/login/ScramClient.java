@@ -17,7 +17,10 @@ public final class ScramClient implements ClientExchange {
 
   /**
    * @param nonce never used before, and not to be guessed
+   * @deprecated use {@link #ScramClient(ScramMechanism, String, Salting, String, boolean)}
    */
+  @Deprecated
+  @SuppressWarnings("InlineMeSuggester")
   public ScramClient(ScramMechanism mechanism, String user, String password, String nonce) {
     this(
         mechanism,

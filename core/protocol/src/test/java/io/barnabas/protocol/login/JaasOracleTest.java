@@ -147,7 +147,8 @@ class JaasOracleTest {
 
   @Test
   void twoContextsOfOneNameAreAmbiguous() {
-    assertThatThrownBy(() -> JaasText.parseFile("A { M required; };\nA { M required; };"))
+    assertThatThrownBy(
+            () -> JaasText.parseFile("A { M required; };\nA { M required; };", System::getProperty))
         .hasMessageStartingWith("line 2");
   }
 }

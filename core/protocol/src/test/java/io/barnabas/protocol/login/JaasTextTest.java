@@ -42,7 +42,8 @@ class JaasTextTest {
               a.ScramLoginModule required username="s";
             };
             KafkaClient { a.PlainLoginModule required; };
-            """);
+            """,
+            System::getProperty);
     assertThat(contexts).containsOnlyKeys("KafkaServer", "KafkaClient");
     assertThat(JaasText.find(contexts.get("KafkaServer"), "ScramLoginModule"))
         .hasValueSatisfying(found -> assertThat(found.options()).containsEntry("username", "s"));

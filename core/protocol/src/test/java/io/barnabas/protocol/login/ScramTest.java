@@ -75,12 +75,24 @@ class ScramTest {
                 }
               }
             });
-    ScramClient client = new ScramClient(mechanism, USER, PASSWORD, "clientsNonce");
+    ScramClient client =
+        new ScramClient(
+            mechanism,
+            USER,
+            (salt, iterations) -> mechanism.salt(PASSWORD, salt, iterations),
+            "clientsNonce",
+            false);
     byte[] proof = client.answer(server.evaluateResponse(client.first()));
     client.answer(server.evaluateResponse(proof));
     assertThat(client.isComplete()).isTrue();
     assertThat(server.getAuthorizationID()).isEqualTo(USER);
-    ScramClient wrong = new ScramClient(mechanism, USER, "other", "clientsNonce");
+    ScramClient wrong =
+        new ScramClient(
+            mechanism,
+            USER,
+            (salt, iterations) -> mechanism.salt("other", salt, iterations),
+            "clientsNonce",
+            false);
     ScramSaslServer other =
         new ScramSaslServer(
             official(mechanism),
@@ -104,7 +116,13 @@ class ScramTest {
 
   @Test
   void aWrongPasswordIsRefused() throws Exception {
-    ScramClient client = new ScramClient(ScramMechanism.SCRAM_SHA_256, USER, "guess", "nonce");
+    ScramClient client =
+        new ScramClient(
+            ScramMechanism.SCRAM_SHA_256,
+            USER,
+            (salt, iterations) -> ScramMechanism.SCRAM_SHA_256.salt("guess", salt, iterations),
+            "nonce",
+            false);
     ScramServer server = server(ScramMechanism.SCRAM_SHA_256);
     byte[] proof = client.answer(server.answer(client.first()));
     assertThatThrownBy(() -> server.answer(proof))
@@ -116,12 +134,24 @@ class ScramTest {
 
   @Test
   void aServerThatDoesNotKnowThePasswordIsRefused() throws Exception {
-    ScramClient client = new ScramClient(ScramMechanism.SCRAM_SHA_256, USER, PASSWORD, "nonce");
+    ScramClient client =
+        new ScramClient(
+            ScramMechanism.SCRAM_SHA_256,
+            USER,
+            (salt, iterations) -> ScramMechanism.SCRAM_SHA_256.salt(PASSWORD, salt, iterations),
+            "nonce",
+            false);
     ScramServer server = server(ScramMechanism.SCRAM_SHA_256);
     client.answer(server.answer(client.first()));
     byte[] forged = "v=AAAA".getBytes(StandardCharsets.UTF_8);
     assertThatThrownBy(() -> client.answer(forged)).isInstanceOf(LoginRefusedException.class);
-    ScramClient another = new ScramClient(ScramMechanism.SCRAM_SHA_256, USER, PASSWORD, "nonce");
+    ScramClient another =
+        new ScramClient(
+            ScramMechanism.SCRAM_SHA_256,
+            USER,
+            (salt, iterations) -> ScramMechanism.SCRAM_SHA_256.salt(PASSWORD, salt, iterations),
+            "nonce",
+            false);
     byte[] weak = "r=noncex,s=AQID,i=1".getBytes(StandardCharsets.UTF_8);
     assertThatThrownBy(() -> another.answer(weak)).hasMessageContaining("iterations");
   }

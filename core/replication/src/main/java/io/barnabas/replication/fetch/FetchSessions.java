@@ -35,7 +35,10 @@ public final class FetchSessions {
 
   /**
    * @param maxSessions how many sessions are kept; a client that finds no place gets full answers
+   * @deprecated use {@link #FetchSessions(Clock, Randomness, int, long)}
    */
+  @Deprecated
+  @SuppressWarnings("InlineMeSuggester")
   public FetchSessions(Clock clock, Randomness randomness, int maxSessions) {
     this(clock, randomness, maxSessions, Long.MAX_VALUE);
   }

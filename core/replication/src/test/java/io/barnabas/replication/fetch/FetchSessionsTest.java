@@ -16,7 +16,8 @@ class FetchSessionsTest {
   private static final PartitionNews ERROR = new PartitionNews(true, false, false, -1, -1);
 
   private final SteppedClock clock = new SteppedClock();
-  private final FetchSessions sessions = new FetchSessions(clock, new Counting(), 2);
+  private final FetchSessions sessions =
+      new FetchSessions(clock, new Counting(), 2, Long.MAX_VALUE);
 
   private static final class SteppedClock implements Clock {
     long ns;

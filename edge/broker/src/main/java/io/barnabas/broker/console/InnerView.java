@@ -55,7 +55,11 @@ public final class InnerView implements ObservedBroker, ObservedNode {
 
   /**
    * @param shard that works on the console's requests
+   * @deprecated use {@link #InnerView(BrokerConfig, BrokerMetrics, Supplier, Shard, Reach,
+   *     AuditLog, BootstrapUsers)}
    */
+  @Deprecated
+  @SuppressWarnings("InlineMeSuggester")
   public InnerView(
       BrokerConfig config,
       BrokerMetrics metrics,

@@ -60,7 +60,13 @@ public final class HostedGroups {
     this.cluster = config.cluster();
   }
 
-  /** As the other {@code start}, on a broker without a share coordinator. */
+  /**
+   * As the other {@code start}, on a broker without a share coordinator.
+   *
+   * @deprecated use {@link #start(BrokerConfig, List, ClusterMember, GroupCounters, Function)}
+   */
+  @Deprecated
+  @SuppressWarnings("InlineMeSuggester")
   public static HostedCoordinators<GroupCoordinator> start(
       BrokerConfig config,
       List<? extends Shard> shards,

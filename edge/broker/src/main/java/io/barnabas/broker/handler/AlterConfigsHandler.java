@@ -23,6 +23,11 @@ public final class AlterConfigsHandler implements ApiHandler<AlterConfigsRequest
   private final ControllerClient controller;
   private final SecurityValidator security;
 
+  /**
+   * @deprecated use {@link #AlterConfigsHandler(ControllerClient, SecurityValidator)}
+   */
+  @Deprecated
+  @SuppressWarnings("InlineMeSuggester")
   public AlterConfigsHandler(ControllerClient controller) {
     this(controller, SecurityValidator.NONE);
   }

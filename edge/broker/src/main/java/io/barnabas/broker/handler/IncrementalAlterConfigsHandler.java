@@ -30,10 +30,22 @@ public final class IncrementalAlterConfigsHandler
   private final SecurityValidator security;
   private final BrokerLoggers loggers;
 
+  /**
+   * @deprecated use {@link #IncrementalAlterConfigsHandler(ControllerClient, SecurityValidator,
+   *     int)}
+   */
+  @Deprecated
+  @SuppressWarnings("InlineMeSuggester")
   public IncrementalAlterConfigsHandler(ControllerClient controller) {
     this(controller, SecurityValidator.NONE);
   }
 
+  /**
+   * @deprecated use {@link #IncrementalAlterConfigsHandler(ControllerClient, SecurityValidator,
+   *     int)}
+   */
+  @Deprecated
+  @SuppressWarnings("InlineMeSuggester")
   public IncrementalAlterConfigsHandler(ControllerClient controller, SecurityValidator security) {
     this(controller, security, -1);
   }

@@ -28,7 +28,13 @@ public final class ConsoleAccounts implements Accounts {
   private @Nullable Object followed;
   private boolean authenticates;
 
-  /** Those who can log in at any of the listeners. */
+  /**
+   * Those who can log in at any of the listeners.
+   *
+   * @deprecated use {@link #ConsoleAccounts(BrokerConfig, Supplier, BootstrapUsers)}
+   */
+  @Deprecated
+  @SuppressWarnings("InlineMeSuggester")
   public ConsoleAccounts(BrokerConfig config, Supplier<ClusterImage> image) {
     this(config, image, BootstrapUsers.NONE);
   }

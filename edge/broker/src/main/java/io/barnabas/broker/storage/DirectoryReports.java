@@ -65,7 +65,14 @@ public final class DirectoryReports {
 
   private record Replica(Uuid directory, Uuid topicId, int partition) {}
 
-  /** Reports directories only, and no faults of single replicas. */
+  /**
+   * Reports directories only, and no faults of single replicas.
+   *
+   * @deprecated use {@link #DirectoryReports(Shard, BrokerConfig, ControllerLink, LogDirs,
+   *     LogDirWatch, ReplicaFaults)}
+   */
+  @Deprecated
+  @SuppressWarnings("InlineMeSuggester")
   public DirectoryReports(
       Shard home,
       BrokerConfig config,

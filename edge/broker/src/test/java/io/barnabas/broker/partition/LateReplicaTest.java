@@ -27,7 +27,9 @@ class LateReplicaTest {
     Assignment own = new Assignment(1, 0, 0, List.of(1), List.of(1));
 
     partitions.close();
-    partitions.host(PartitionPlace.fresh(late), new ReplicaTerms(own, 1, LogConfig.DEFAULT));
+    partitions.host(
+        PartitionPlace.fresh(late),
+        new ReplicaTerms(own, 1, LogConfig.DEFAULT, false, false, false));
     world.runFor(1_000_000_000);
 
     assertThat(partitions.logs()).isEmpty();
@@ -44,7 +46,9 @@ class LateReplicaTest {
     LogIdentity identity =
         new LogIdentity(Path.of("/data/t-0"), new TopicPartition("t", 0), new Uuid(1, 2));
     Assignment own = new Assignment(1, 0, 0, List.of(1), List.of(1));
-    partitions.host(PartitionPlace.fresh(identity), new ReplicaTerms(own, 1, LogConfig.DEFAULT));
+    partitions.host(
+        PartitionPlace.fresh(identity),
+        new ReplicaTerms(own, 1, LogConfig.DEFAULT, false, false, false));
     world.runFor(1_000_000_000);
 
     partitions.close();

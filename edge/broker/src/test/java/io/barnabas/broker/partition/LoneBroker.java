@@ -36,7 +36,8 @@ public final class LoneBroker implements Brokers, LeaderFetches {
 
   /** The terms under which it leads a partition. */
   public static ReplicaTerms leads(int leaderEpoch) {
-    return new ReplicaTerms(Assignment.alone(ID, leaderEpoch), 1, LogConfig.DEFAULT);
+    return new ReplicaTerms(
+        Assignment.alone(ID, leaderEpoch), 1, LogConfig.DEFAULT, false, false, false);
   }
 
   @Override

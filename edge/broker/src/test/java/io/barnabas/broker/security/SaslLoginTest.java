@@ -89,7 +89,13 @@ class SaslLoginTest {
     assertThat(logIn(plain, ann()).errorCode()).isZero();
     assertServed(plain);
     WireClient scram = broker.connect();
-    ClientExchange node = new ScramClient(ScramMechanism.SCRAM_SHA_256, "node", "n0de", "nonce");
+    ClientExchange node =
+        new ScramClient(
+            ScramMechanism.SCRAM_SHA_256,
+            "node",
+            (salt, iterations) -> ScramMechanism.SCRAM_SHA_256.salt("n0de", salt, iterations),
+            "nonce",
+            false);
     assertThat(logIn(scram, node).sessionLifetimeMs()).isEqualTo(10_000);
     assertServed(scram);
   }
@@ -170,7 +176,13 @@ class SaslLoginTest {
     client.awaitClosed();
     WireClient other = broker.connect();
     logIn(other, ann());
-    ClientExchange node = new ScramClient(ScramMechanism.SCRAM_SHA_256, "node", "n0de", "nonce");
+    ClientExchange node =
+        new ScramClient(
+            ScramMechanism.SCRAM_SHA_256,
+            "node",
+            (salt, iterations) -> ScramMechanism.SCRAM_SHA_256.salt("n0de", salt, iterations),
+            "nonce",
+            false);
     assertThat(logIn(other, node).errorMessage()).contains("not supported for re-authentication");
   }
 

@@ -107,7 +107,8 @@ class SecurityPluginsTest {
                 "sasl.enabled.mechanisms=PLAIN",
                 "listener.name.in" + line,
                 "listener.name.out" + line),
-            () -> ClusterImage.empty(""));
+            () -> ClusterImage.empty(""),
+            BootstrapUsers.NONE);
 
     assertThat(accounts.accepts("a", "")).isFalse();
     assertThat(accounts.accepts("", "pw")).isFalse();
@@ -139,7 +140,9 @@ class SecurityPluginsTest {
     assertThat(at("IN", config).accept("unused", "pw")).isFalse();
     assertThat(at("OUT", config).accept("ghost", "pw")).isFalse();
     assertThat(at("OUT", config).accept("admin", "pw")).isTrue();
-    assertThat(new ConsoleAccounts(config, () -> ClusterImage.empty("")).accepts("ghost", "pw"))
+    assertThat(
+            new ConsoleAccounts(config, () -> ClusterImage.empty(""), BootstrapUsers.NONE)
+                .accepts("ghost", "pw"))
         .isFalse();
   }
 

@@ -17,6 +17,7 @@ import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
@@ -186,7 +187,10 @@ public final class SimulatedQuorum {
                   volume.replace(SimulatedBroker.LOG_DIR.resolve("meta.properties"), owner);
                   if (quorum.containsKey(INITIAL_VOTERS)) {
                     initialVoters()
-                        .write(volume, SimulatedBroker.LOG_DIR.resolve("__cluster_metadata-0"));
+                        .write(
+                            volume,
+                            SimulatedBroker.LOG_DIR.resolve("__cluster_metadata-0"),
+                            List.of());
                   }
                   return true;
                 })

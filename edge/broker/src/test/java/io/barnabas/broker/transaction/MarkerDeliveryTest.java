@@ -16,7 +16,7 @@ class MarkerDeliveryTest {
   private static CompletableFuture<Void> refusedWith(ErrorCode error) {
     return MarkerDelivery.onRefused(
             new TopicPartition("orders", 0),
-            new TransactionMarker(100, (short) 1, true, 3),
+            new TransactionMarker(100, (short) 1, true, 3, false),
             new RefusedException(error, "refused"))
         .toCompletableFuture();
   }

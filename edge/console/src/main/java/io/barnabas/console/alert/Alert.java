@@ -20,6 +20,11 @@ public record Alert(
     boolean isSilent,
     String chineseText,
     boolean isCritical) {
+  /**
+   * @deprecated use the canonical constructor
+   */
+  @Deprecated
+  @SuppressWarnings("InlineMeSuggester")
   public Alert(
       String name, String kind, String about, String text, long sinceMs, boolean isSilent) {
     this(name, kind, about, text, sinceMs, isSilent, text, true);

@@ -62,7 +62,10 @@ public final class Watch implements AutoCloseable {
    * @param address of the database
    * @param logDirs of this broker
    * @param label goes before each alert that is posted
+   * @deprecated use {@link #Watch(ObservedCluster, Clients, HistoryAddress, List, String, List)}
    */
+  @Deprecated
+  @SuppressWarnings("InlineMeSuggester")
   public Watch(
       ObservedCluster cluster,
       Clients clients,
@@ -105,6 +108,11 @@ public final class Watch implements AutoCloseable {
       List<LagThreshold> thresholds,
       List<Notice> recent,
       boolean isCurrent) {
+    /**
+     * @deprecated use the canonical constructor
+     */
+    @Deprecated
+    @SuppressWarnings("InlineMeSuggester")
     public State(List<Alert> alerts, List<Channel> channels) {
       this(alerts, channels, List.of(), List.of(), List.of(), List.of(), true);
     }
@@ -131,6 +139,11 @@ public final class Watch implements AutoCloseable {
       }
     }
 
+    /**
+     * @deprecated use the canonical constructor
+     */
+    @Deprecated
+    @SuppressWarnings("InlineMeSuggester")
     public NewChannel(Channel.Kind kind, String url) {
       this(kind, url, null, null);
     }
@@ -211,7 +224,13 @@ public final class Watch implements AutoCloseable {
         .map(Checked::health);
   }
 
-  /** How far a group was behind since a time. */
+  /**
+   * How far a group was behind since a time.
+   *
+   * @deprecated use {@link #historyOf(String, long, Predicate)}
+   */
+  @Deprecated
+  @SuppressWarnings("InlineMeSuggester")
   public History.Series historyOf(String group, long sinceMs) throws IOException {
     return historyOf(group, sinceMs, _ -> true);
   }

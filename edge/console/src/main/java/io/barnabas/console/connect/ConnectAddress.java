@@ -11,6 +11,11 @@ import java.util.List;
  * @param servers each worker in full
  */
 public record ConnectAddress(String url, String authorization, List<Url> servers) {
+  /**
+   * @deprecated use the canonical constructor
+   */
+  @Deprecated
+  @SuppressWarnings("InlineMeSuggester")
   public ConnectAddress(String url, String authorization) {
     this(url, authorization, Url.parseServers(url));
   }

@@ -38,6 +38,11 @@ public final class OffsetReset {
    */
   public record Wish(
       String topic, String to, long value, boolean apply, @Nullable Integer partition) {
+    /**
+     * @deprecated use the canonical constructor
+     */
+    @Deprecated
+    @SuppressWarnings("InlineMeSuggester")
     public Wish(String topic, String to, long value, boolean apply) {
       this(topic, to, value, apply, null);
     }

@@ -149,7 +149,13 @@ public final class History implements AutoCloseable {
       List<Double> seconds,
       SortedMap<String, List<Long>> partitions) {}
 
-  /** How far a group was behind since a time; of a long time fewer points are given. */
+  /**
+   * How far a group was behind since a time; of a long time fewer points are given.
+   *
+   * @deprecated use {@link #of(String, long, Predicate)}
+   */
+  @Deprecated
+  @SuppressWarnings("InlineMeSuggester")
   public Series of(String group, long sinceMs) throws SQLException {
     return of(group, sinceMs, _ -> true);
   }

@@ -43,7 +43,10 @@ public final class LiveMessages {
    * Goes on until the visitor is gone.
    *
    * @throws IOException then
+   * @deprecated the console's routes use the package-private overload
    */
+  @Deprecated
+  @SuppressWarnings("InlineMeSuggester")
   public static void run(
       Cluster cluster, Request request, @Nullable ValueDecoder decoder, EventStream events)
       throws IOException {

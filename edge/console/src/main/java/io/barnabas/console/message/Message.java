@@ -27,7 +27,13 @@ public record Message(
 
   private static final int HEADER_OVERHEAD_BYTES = 128;
 
-  /** A committed message. */
+  /**
+   * A committed message.
+   *
+   * @deprecated use the canonical constructor
+   */
+  @Deprecated
+  @SuppressWarnings("InlineMeSuggester")
   public Message(
       int partition, long offset, long time, Payload key, Payload value, List<Header> headers) {
     this(partition, offset, time, key, value, headers, TransactionStatus.COMMITTED);

@@ -37,7 +37,13 @@ public record MessagePage(
 
   private static final Comparator<Message> BY_TIME = Comparator.comparingLong(Message::time);
 
-  /** A page of a topic that is all readable. */
+  /**
+   * A page of a topic that is all readable.
+   *
+   * @deprecated use the canonical constructor
+   */
+  @Deprecated
+  @SuppressWarnings("InlineMeSuggester")
   public MessagePage(List<Message> messages, Map<Integer, Long> next) {
     this(messages, next, Map.of(), Map.of(), 0);
   }
@@ -45,7 +51,11 @@ public record MessagePage(
   /**
    * Reads what is asked for: the newest messages, newest first; or from an offset or a time on,
    * oldest first.
+   *
+   * @deprecated the console's routes use the package-private overload
    */
+  @Deprecated
+  @SuppressWarnings("InlineMeSuggester")
   public static MessagePage of(Cluster cluster, Request request, @Nullable ValueDecoder decoder) {
     return of(Decoding.by(decoder), cluster, request);
   }

@@ -20,7 +20,13 @@ import org.jspecify.annotations.Nullable;
 public final class OneMessage {
   private OneMessage() {}
 
-  /** All of it, but for what is longer than a page can show. */
+  /**
+   * All of it, but for what is longer than a page can show.
+   *
+   * @deprecated the console's routes use the package-private overload
+   */
+  @Deprecated
+  @SuppressWarnings("InlineMeSuggester")
   public static Message whole(Cluster cluster, Request request, @Nullable ValueDecoder decoder) {
     return whole(Decoding.by(decoder), cluster, request);
   }

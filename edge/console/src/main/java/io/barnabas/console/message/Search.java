@@ -69,6 +69,11 @@ public final class Search implements TopicScan.Visitor {
       boolean isOver,
       long unstable,
       Undecoded undecoded) {
+    /**
+     * @deprecated use the canonical constructor
+     */
+    @Deprecated
+    @SuppressWarnings("InlineMeSuggester")
     public Progress(long searched, long total, long bytes, int found, boolean isOver) {
       this(searched, total, bytes, found, isOver, 0, Undecoded.NONE);
     }
@@ -78,7 +83,10 @@ public final class Search implements TopicScan.Visitor {
    * Searches until all has been seen, enough has been found, or the visitor is gone.
    *
    * @throws IOException in the last case
+   * @deprecated the console's routes use the package-private overload
    */
+  @Deprecated
+  @SuppressWarnings("InlineMeSuggester")
   public static void run(
       Cluster cluster, Request request, @Nullable ValueDecoder decoder, EventStream events)
       throws IOException {

@@ -54,6 +54,11 @@ public final class Sending {
       @Nullable String value,
       @Nullable Map<String, String> headers,
       @Nullable List<DraftHeader> headerList) {
+    /**
+     * @deprecated use the canonical constructor
+     */
+    @Deprecated
+    @SuppressWarnings("InlineMeSuggester")
     public Draft(
         @Nullable Integer partition,
         @Nullable String key,
@@ -92,7 +97,13 @@ public final class Sending {
       @Nullable List<DraftHeader> headers,
       @Nullable Integer partition) {}
 
-  /** Sends one message, and waits until it is written. */
+  /**
+   * Sends one message, and waits until it is written.
+   *
+   * @deprecated the console's routes use the package-private overload
+   */
+  @Deprecated
+  @SuppressWarnings("InlineMeSuggester")
   public static void send(Cluster cluster, String topic, Draft draft) {
     send(cluster, topic, draft, Encoding.PLAIN);
   }

@@ -91,7 +91,10 @@ public final class Transfer {
    *
    * @return how many there were
    * @throws BadRequestException with the line that is broken
+   * @deprecated the console's routes use the package-private overload
    */
+  @Deprecated
+  @SuppressWarnings("InlineMeSuggester")
   public static int importFrom(Cluster cluster, String topic, byte[] file) throws IOException {
     return importFrom(cluster, topic, file, ImportTimes.KEEP, Partitioning.KEEP_IF_POSSIBLE);
   }

@@ -30,7 +30,13 @@ public record Overview(
   private static final Status UNCHECKED =
       new Status(Quorum.UNKNOWN, -1, List.of(), List.of(Status.Part.HEALTH));
 
-  /** Of a cluster whose quorum was not checked. */
+  /**
+   * Of a cluster whose quorum was not checked.
+   *
+   * @deprecated use the canonical constructor
+   */
+  @Deprecated
+  @SuppressWarnings("InlineMeSuggester")
   public Overview(
       @Nullable String clusterId,
       int brokers,
@@ -63,6 +69,11 @@ public record Overview(
   /** A group that has something left to read. */
   public record Behind(String id, long lag, long lagMs) {}
 
+  /**
+   * @deprecated use {@link #of(ClusterState, List, List, TrafficHistory, Status)}
+   */
+  @Deprecated
+  @SuppressWarnings("InlineMeSuggester")
   public static Overview of(
       ClusterState cluster, List<GroupLag> groups, List<Alert> alerts, TrafficHistory traffic) {
     return of(cluster, groups, alerts, traffic, UNCHECKED);

@@ -18,6 +18,11 @@ public sealed interface RegistrySource {
    * @param servers each server in full
    */
   record Outside(String url, String authorization, List<Url> servers) implements RegistrySource {
+    /**
+     * @deprecated use the canonical constructor
+     */
+    @Deprecated
+    @SuppressWarnings("InlineMeSuggester")
     public Outside(String url, String authorization) {
       this(url, authorization, Url.parseServers(url));
     }

@@ -27,6 +27,11 @@ public final class Schemas {
   private final Map<String, ValueDecoder> decoders = new ConcurrentHashMap<>();
   private @Nullable Map<String, TopicSchema> schemas;
 
+  /**
+   * @deprecated use {@link #Schemas(Path, Optional)}
+   */
+  @Deprecated
+  @SuppressWarnings("InlineMeSuggester")
   public Schemas(Path file) {
     this(file, Optional.empty());
   }

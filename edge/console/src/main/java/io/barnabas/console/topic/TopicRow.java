@@ -45,7 +45,13 @@ public record TopicRow(
         -1);
   }
 
-  /** With all partitions counted. */
+  /**
+   * With all partitions counted.
+   *
+   * @deprecated use the canonical constructor
+   */
+  @Deprecated
+  @SuppressWarnings("InlineMeSuggester")
   public TopicRow(
       String name,
       boolean internal,

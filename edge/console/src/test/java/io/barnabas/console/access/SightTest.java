@@ -32,9 +32,14 @@ class SightTest {
   void alertsOfHiddenGroupsAreLeftOut() {
     List<Alert> all =
         Stream.of("open", "secret")
-            .map(id -> new Alert(id, "GROUP_BEHIND", id, id, 0, false))
+            .map(id -> new Alert(id, "GROUP_BEHIND", id, id, 0, false, id, true))
             .toList();
-    assertThat(sight.alerts(new Watch.State(all, List.of())).alerts())
+    assertThat(
+            sight
+                .alerts(
+                    new Watch.State(
+                        all, List.of(), List.of(), List.of(), List.of(), List.of(), true))
+                .alerts())
         .containsExactly(all.getFirst());
   }
 

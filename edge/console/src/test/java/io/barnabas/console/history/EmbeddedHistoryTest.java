@@ -24,7 +24,7 @@ class EmbeddedHistoryTest {
     }
 
     try (History history = History.open(address)) {
-      assertThat(history.of("readers", 0).times()).hasSize(3);
+      assertThat(history.of("readers", 0, _ -> true).times()).hasSize(3);
     }
   }
 }

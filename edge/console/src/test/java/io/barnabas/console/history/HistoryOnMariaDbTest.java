@@ -65,7 +65,7 @@ class HistoryOnMariaDbTest {
       ReleasedTables.assertReadable(history);
       ReleasedTables.assertKeepsAnyName(history);
       assertThat(other.channels()).isEmpty();
-      assertThat(other.of("mail", 0).times()).isEmpty();
+      assertThat(other.of("mail", 0, _ -> true).times()).isEmpty();
       history.removeChannel(1);
     }
     try (History history = History.open(first)) {
@@ -89,7 +89,8 @@ class HistoryOnMariaDbTest {
       assertThat(connection.ask(History::channels))
           .extracting(Channel::url)
           .containsExactly("http://localhost/告警");
-      assertThat(connection.ask(history -> history.of("Mail", 0)).messages()).containsExactly(1L);
+      assertThat(connection.ask(history -> history.of("Mail", 0, _ -> true)).messages())
+          .containsExactly(1L);
     }
   }
 }

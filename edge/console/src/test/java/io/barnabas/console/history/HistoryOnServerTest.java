@@ -73,7 +73,7 @@ class HistoryOnServerTest {
         assertThat(history.isAlive()).isFalse();
       }
       try (History history = History.open(address)) {
-        assertThat(history.of("g".repeat(600), 0).messages()).containsExactly(3L);
+        assertThat(history.of("g".repeat(600), 0, _ -> true).messages()).containsExactly(3L);
         assertThat(history.channels()).singleElement().extracting(Channel::id).isEqualTo(1L);
         history.removeChannel(1);
         assertThat(history.channels()).isEmpty();

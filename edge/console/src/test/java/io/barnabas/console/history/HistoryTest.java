@@ -43,15 +43,15 @@ class HistoryTest {
       for (long atMs = 10_000; atMs <= 1_000_000; atMs += 10_000) {
         history.add(atMs, groupWithLags(5, 7));
       }
-      assertThat(history.of("mail", 0).times()).containsExactly(10L, 1_000L);
-      assertThat(history.of("mail", 500_000).times()).containsExactly(500L, 1_000L);
+      assertThat(history.of("mail", 0, _ -> true).times()).containsExactly(10L, 1_000L);
+      assertThat(history.of("mail", 500_000, _ -> true).times()).containsExactly(500L, 1_000L);
       assertThat(history.of("mail", 0, topic -> !topic.equals("orders")).times()).isEmpty();
       history.add(1_010_000, groupWithLags(0, 0));
       history.add(1_020_000, groupWithLags(0, 0));
       history.add(1_030_000, List.of());
     }
     try (History history = History.open(addressIn(folder))) {
-      History.Series series = history.of("mail", 500_000);
+      History.Series series = history.of("mail", 500_000, _ -> true);
       assertThat(series.times()).containsExactly(500L, 1_000L, 1_010L, 1_020L);
       assertThat(series.messages()).containsExactly(12L, 12L, 0L, 0L);
     }
@@ -64,7 +64,9 @@ class HistoryTest {
       for (int second = 1; second <= 2_000; second++) {
         history.add(second * 1_000L, groupWithLags(Math.min(second, 1_001), 0));
       }
-      assertThat(history.of("mail", 0).times()).hasSizeBetween(300, 600).endsWith(1_001L, 2_000L);
+      assertThat(history.of("mail", 0, _ -> true).times())
+          .hasSizeBetween(300, 600)
+          .endsWith(1_001L, 2_000L);
     }
   }
 
@@ -76,13 +78,13 @@ class HistoryTest {
       history.add(Channel.Kind.SLACK, "http://localhost/'; drop table lag; --");
     }
     try (History history = History.open(addressIn(folder))) {
-      History.Series series = history.of("mail", 0);
+      History.Series series = history.of("mail", 0, _ -> true);
 
       assertThat(series.times()).containsExactly(10L, 20L);
       assertThat(series.messages()).containsExactly(12L, 6L);
       assertThat(series.seconds()).containsExactly(3.0, 3.0);
       assertThat(series.partitions().get("orders-1")).containsExactly(7L, 0L);
-      assertThat(history.of("mail", 15_000).times()).containsExactly(20L);
+      assertThat(history.of("mail", 15_000, _ -> true).times()).containsExactly(20L);
       assertThat(history.channels()).extracting(Channel::kind).containsExactly(Channel.Kind.SLACK);
     }
   }

@@ -33,7 +33,7 @@ final class ReleasedTables {
   }
 
   static void assertReadable(History history) throws SQLException {
-    assertThat(history.of("old", 0).messages()).containsExactly(42L);
+    assertThat(history.of("old", 0, _ -> true).messages()).containsExactly(42L);
     assertThat(history.channels())
         .containsExactly(new Channel(1, Channel.Kind.SLACK, "http://localhost/old"));
   }
@@ -45,11 +45,11 @@ final class ReleasedTables {
     long nowMs = TimeUnit.DAYS.toMillis(8);
     history.add(nowMs, names.stream().map(name -> group(name, names.indexOf(name))).toList());
     for (String name : names) {
-      assertThat(history.of(name, 0).messages())
+      assertThat(history.of(name, 0, _ -> true).messages())
           .as(name)
           .containsExactly((long) names.indexOf(name));
     }
-    assertThat(history.of("old", 0).messages()).isEmpty();
+    assertThat(history.of("old", 0, _ -> true).messages()).isEmpty();
   }
 
   private static GroupLag group(String id, long lag) {

@@ -5,9 +5,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.barnabas.console.ConsoleConfig;
 import io.barnabas.console.figures.AuditEvent;
+import io.barnabas.console.history.HistoryAddress;
 import io.barnabas.console.web.Answer;
 import io.barnabas.console.web.Routes;
 import io.barnabas.console.web.WebServer;
+import io.barnabas.http.Site;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.net.URI;
@@ -65,7 +67,19 @@ class LoginsTest {
     logins.addTo(forAll);
     server =
         WebServer.open(
-            new ConsoleConfig("localhost", 0, true, List.of(folder), "", folder, Optional.empty()));
+            new ConsoleConfig(
+                "localhost",
+                0,
+                true,
+                List.of(folder),
+                "",
+                folder,
+                Optional.empty(),
+                HistoryAddress.Login.NONE,
+                List.of(),
+                Map.of(),
+                Map.of()),
+            Site.DIRECT);
     server.start(
         forAll,
         () ->

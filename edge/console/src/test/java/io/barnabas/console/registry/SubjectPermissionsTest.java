@@ -5,11 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.barnabas.console.ConsoleConfig;
 import io.barnabas.console.access.Permissions;
 import io.barnabas.console.audit.AuditedRoutes;
+import io.barnabas.console.history.HistoryAddress;
 import io.barnabas.console.web.Entrance;
 import io.barnabas.console.web.Permit;
 import io.barnabas.console.web.Routes;
 import io.barnabas.console.web.Visitor;
 import io.barnabas.console.web.WebServer;
+import io.barnabas.http.Site;
 import io.barnabas.metadata.acl.Operation;
 import io.barnabas.metadata.acl.ResourceType;
 import java.io.IOException;
@@ -19,6 +21,7 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -47,7 +50,18 @@ class SubjectPermissionsTest {
         WebServer server =
             WebServer.open(
                 new ConsoleConfig(
-                    "localhost", 0, false, List.of(folder), "", folder, Optional.empty()));
+                    "localhost",
+                    0,
+                    false,
+                    List.of(folder),
+                    "",
+                    folder,
+                    Optional.empty(),
+                    HistoryAddress.Login.NONE,
+                    List.of(),
+                    Map.of(),
+                    Map.of()),
+                Site.DIRECT);
         HttpClient http = HttpClient.newHttpClient()) {
       registry.on("/subjects", 200, "['orders','orders-key','orders-x','wages-value']");
       registry.on("/subjects/orders-key/versions/1", 200, "{'id':4,'schema':'mine'}");

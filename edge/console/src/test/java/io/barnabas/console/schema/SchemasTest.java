@@ -20,6 +20,7 @@ import java.nio.file.Path;
 import java.util.Base64;
 import java.util.HexFormat;
 import java.util.Objects;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -37,7 +38,7 @@ class SchemasTest {
   @TempDir Path folder;
 
   private Schemas schemas() {
-    return new Schemas(folder.resolve("console.schemas"));
+    return new Schemas(folder.resolve("console.schemas"), Optional.empty());
   }
 
   private static TopicSchema schema(String message, byte[] bytes) {

@@ -23,7 +23,13 @@ public record BrokerFigures(
     List<GroupCount> groups,
     GroupActivity groupActivity,
     NodeMetrics node) {
-  /** Without further metrics. */
+  /**
+   * Without further metrics.
+   *
+   * @deprecated use the canonical constructor
+   */
+  @Deprecated
+  @SuppressWarnings("InlineMeSuggester")
   public BrokerFigures(
       int nodeId,
       ClusterFigures cluster,

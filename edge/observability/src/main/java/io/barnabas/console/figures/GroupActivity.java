@@ -17,7 +17,13 @@ public record GroupActivity(
     long longestLoadNs,
     long shareRebalances,
     long streamsRebalances) {
-  /** Without share and streams groups. */
+  /**
+   * Without share and streams groups.
+   *
+   * @deprecated use the canonical constructor
+   */
+  @Deprecated
+  @SuppressWarnings("InlineMeSuggester")
   public GroupActivity(
       long offsetCommits,
       long classicRebalances,

@@ -16,7 +16,13 @@ public record PartitionFigures(
     int replicas,
     int inSync,
     ReplicaMetrics replica) {
-  /** Of a leader with one segment, no open transaction and default configs. */
+  /**
+   * Of a leader with one segment, no open transaction and default configs.
+   *
+   * @deprecated use the canonical constructor
+   */
+  @Deprecated
+  @SuppressWarnings("InlineMeSuggester")
   public PartitionFigures(
       String topic,
       int partition,

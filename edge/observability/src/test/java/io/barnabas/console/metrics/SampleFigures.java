@@ -7,8 +7,10 @@ import io.barnabas.console.figures.BrokerTraffic;
 import io.barnabas.console.figures.ClusterFigures;
 import io.barnabas.console.figures.GroupActivity;
 import io.barnabas.console.figures.GroupCount;
+import io.barnabas.console.figures.NodeMetrics;
 import io.barnabas.console.figures.ObservedBroker;
 import io.barnabas.console.figures.PartitionFigures;
+import io.barnabas.console.figures.ReplicaMetrics;
 import io.barnabas.console.figures.RequestFigures;
 import io.barnabas.console.figures.Traffic;
 import io.barnabas.console.group.GroupLag;
@@ -72,9 +74,10 @@ final class SampleFigures {
         Map.of("Produce", new RequestFigures(Map.of(1, 3L), times(2_000, 4_000, 9_000))),
         Map.of(topic, traffic),
         traffic,
-        List.of(new PartitionFigures(topic, 0, 2, 7, 268, 1, 1)),
+        List.of(new PartitionFigures(topic, 0, 2, 7, 268, 1, 1, new ReplicaMetrics(true, 1, 0, 1, -1))),
         List.of(new GroupCount("classic", "Stable", 4), new GroupCount("consumer", "Empty", 1)),
-        new GroupActivity(9, 2, 1, 0, 5_000_000));
+        new GroupActivity(9, 2, 1, 0, 5_000_000, 0, 0),
+        NodeMetrics.NONE);
   }
 
   /** A group that has three messages of the topic left to read. */

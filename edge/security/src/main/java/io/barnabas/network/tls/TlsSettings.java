@@ -27,7 +27,13 @@ public record TlsSettings(
     boolean checksHost,
     Algorithms algorithms) {
 
-  /** With the default algorithms. */
+  /**
+   * With the default algorithms.
+   *
+   * @deprecated use the canonical constructor
+   */
+  @Deprecated
+  @SuppressWarnings("InlineMeSuggester")
   public TlsSettings(
       StoreSettings keys,
       StoreSettings trusted,

@@ -30,23 +30,29 @@ public final class ConsoleStart {
   private ConsoleStart() {}
 
   /**
-   * Starts the console where the configuration wants it; empty if it wants none, or can't have it.
+   * @deprecated use {@link #beside(Probes, BrokerConfig, Optional)}
    */
+  @Deprecated
+  @SuppressWarnings("InlineMeSuggester")
   public static Optional<Console> beside(ObservedBroker broker, BrokerConfig config) {
     return beside(broker, config, Optional.empty());
   }
 
   /**
-   * As {@link #beside(ObservedBroker, BrokerConfig)}.
-   *
-   * @param own the schema registry of this process; one that the configuration names comes first
+   * @deprecated use {@link #beside(Probes, BrokerConfig, Optional)}
    */
+  @Deprecated
+  @SuppressWarnings("InlineMeSuggester")
   public static Optional<Console> beside(
       ObservedBroker broker, BrokerConfig config, Optional<? extends SchemaCatalog> own) {
     return beside(new Probes(broker, Optional::empty), config, own);
   }
 
-  /** As {@link #beside(ObservedBroker, BrokerConfig, Optional)}, with more that must be ready. */
+  /**
+   * Starts the console where the configuration wants it; empty if it wants none, or can't have it.
+   *
+   * @param own the schema registry of this process; one that the configuration names comes first
+   */
   public static Optional<Console> beside(
       Probes probes, BrokerConfig config, Optional<? extends SchemaCatalog> own) {
     Optional<RegistrySource> registry = outsideRegistry(config);

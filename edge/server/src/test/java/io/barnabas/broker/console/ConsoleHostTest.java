@@ -1,4 +1,5 @@
 package io.barnabas.broker.console;
+import io.barnabas.console.Probes;
 
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -10,6 +11,7 @@ import java.net.Socket;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -25,7 +27,8 @@ class ConsoleHostTest {
             "console.host", "127.0.0.2");
     BrokerConfig config = BrokerConfig.parse(settings, new HostDefaults(1, folder.toString()));
     BrokerProcess broker = BrokerProcess.start(config);
-    try (var console = ConsoleStart.beside(broker.observed(), config).orElseThrow()) {
+    try (var console =
+        ConsoleStart.beside(new Probes(broker.observed(), Optional::empty), config, Optional.empty()).orElseThrow()) {
       int port = URI.create(console.url()).getPort();
 
       new Socket("127.0.0.2", port).close();

@@ -1,4 +1,11 @@
 package io.barnabas.broker.console;
+import io.barnabas.client.produce.ProducerRecord;
+import io.barnabas.client.Serializer;
+import io.barnabas.client.ClientProperties;
+import io.barnabas.client.produce.Producer;
+import io.barnabas.record.RecordHeader;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import java.util.ArrayList;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -28,7 +35,15 @@ class DeadLetterResendTest {
             "__dlq.errors.partition", "0",
             "__dlq.errors.offset", "0",
             "__dlq.errors.topic.id", topicId.toString());
-    Sending.send(cluster, "dlq.jobs", new Sending.Draft(0, null, copy, headers));
+    send(cluster, "dlq.jobs", copy, headers);
+  }
+
+  private static void send(Cluster cluster, String topic, String value, Map<String, String> headers) {
+    List<RecordHeader> encoded = new ArrayList<>();
+    headers.forEach((name, text) -> encoded.add(new RecordHeader(name, UTF_8.encode(text))));
+    try (Producer<String, String> producer = Producer.open(cluster, new ClientProperties(Map.of()), Serializer.string(), Serializer.string())) {
+      var _ = producer.send(new ProducerRecord<>(topic, 0, null, null, value, encoded)).await();
+    }
   }
 
   private static DeadLetterResend.Result resend(Cluster cluster) {
@@ -51,7 +66,7 @@ class DeadLetterResendTest {
       Uuid deleted = cluster.topic("jobs").id();
       topics.delete(List.of("jobs"));
       topics.create(NewTopic.of("jobs", 1, 1));
-      Sending.send(cluster, "jobs", new Sending.Draft(0, null, "of the new topic", Map.of()));
+      send(cluster, "jobs", "of the new topic", Map.of());
       sendLetter(cluster, deleted, null);
       sendLetter(cluster, deleted, "a copy");
       sendLetter(cluster, cluster.topic("jobs").id(), null);

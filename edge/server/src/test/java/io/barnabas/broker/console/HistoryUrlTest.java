@@ -1,4 +1,5 @@
 package io.barnabas.broker.console;
+import io.barnabas.console.Probes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -9,6 +10,7 @@ import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -26,7 +28,8 @@ class HistoryUrlTest {
     BrokerConfig config =
         BrokerConfig.parse(settings, new HostDefaults(1, folder.resolve("data").toString()));
     BrokerProcess broker = BrokerProcess.start(config);
-    try (var console = ConsoleStart.beside(broker.observed(), config).orElseThrow()) {
+    try (var console =
+        ConsoleStart.beside(new Probes(broker.observed(), Optional::empty), config, Optional.empty()).orElseThrow()) {
       URI.create(console.url() + "/api/alerts").toURL().openStream().close();
     } finally {
       broker.stop();

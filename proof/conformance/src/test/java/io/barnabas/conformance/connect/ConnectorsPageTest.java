@@ -10,6 +10,7 @@ import io.barnabas.conformance.group.Eventually;
 import io.barnabas.console.Console;
 import io.barnabas.console.ConsoleConfig;
 import io.barnabas.console.connect.ConnectAddress;
+import io.barnabas.console.history.HistoryAddress;
 import io.barnabas.console.remote.ClusterAddress;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -80,7 +81,18 @@ class ConnectorsPageTest {
 
   private static Console consoleOf(String servers, String connect, Path folder) throws IOException {
     return Console.startAlone(
-        new ConsoleConfig("localhost", 0, false, List.of(folder), "", folder, Optional.empty())
+        new ConsoleConfig(
+                "localhost",
+                0,
+                false,
+                List.of(folder),
+                "",
+                folder,
+                Optional.empty(),
+                HistoryAddress.Login.NONE,
+                List.of(),
+                Map.of(),
+                Map.of())
             .withConnect(Map.of("main", ConnectAddress.parse(connect))),
         List.of(
             new ClusterAddress(

@@ -1,4 +1,5 @@
 package io.barnabas.conformance.console;
+import io.barnabas.console.Probes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -16,6 +17,7 @@ import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.serialization.StringSerializer;
@@ -43,7 +45,7 @@ class ImportExportTest {
                 "1"),
             new HostDefaults(1, folder.toString()));
     broker = BrokerProcess.start(config);
-    console = ConsoleStart.beside(broker.observed(), config).orElseThrow();
+    console = ConsoleStart.beside(new Probes(broker.observed(), Optional::empty), config, Optional.empty()).orElseThrow();
   }
 
   @AfterAll

@@ -1,4 +1,5 @@
 package io.barnabas.conformance.console;
+import io.barnabas.console.Probes;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -18,6 +19,7 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.IntStream;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
@@ -53,7 +55,7 @@ class MessagesTest {
                 "1"),
             new HostDefaults(1, folder.toString()));
     broker = BrokerProcess.start(config);
-    console = ConsoleStart.beside(broker.observed(), config).orElseThrow();
+    console = ConsoleStart.beside(new Probes(broker.observed(), Optional::empty), config, Optional.empty()).orElseThrow();
     api = new ConsoleApi(console.url());
     servers = "127.0.0.1:" + broker.addresses().getFirst().getPort();
   }

@@ -1,4 +1,5 @@
 package io.barnabas.conformance.console;
+import io.barnabas.console.Probes;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -11,6 +12,7 @@ import io.barnabas.conformance.broker.BrokerSettings;
 import io.barnabas.conformance.broker.Ports;
 import io.barnabas.console.Console;
 import io.barnabas.console.ConsoleConfig;
+import io.barnabas.console.history.HistoryAddress;
 import io.barnabas.metadata.config.BrokerConfig;
 import io.barnabas.metadata.config.HostDefaults;
 import java.io.BufferedReader;
@@ -68,7 +70,17 @@ class SchemaPagesTest {
     other =
         Console.startAlone(
             new ConsoleConfig(
-                "localhost", 0, false, List.of(otherFolder), "", otherFolder, Optional.empty()),
+                "localhost",
+                0,
+                false,
+                List.of(otherFolder),
+                "",
+                otherFolder,
+                Optional.empty(),
+                HistoryAddress.Login.NONE,
+                List.of(),
+                Map.of(),
+                Map.of()),
             List.of());
     addCluster("outside", registry.url());
     addCluster("down", "http://ann:s3cret@localhost:" + Ports.free());
@@ -280,7 +292,8 @@ class SchemaPagesTest {
                 "console.schema.registry.url", registry.url()),
             new HostDefaults(1, folder.toString()));
     var second = io.barnabas.broker.BrokerProcess.start(config);
-    try (Console console = ConsoleStart.beside(second.observed(), config).orElseThrow()) {
+    try (Console console =
+        ConsoleStart.beside(new Probes(second.observed(), Optional::empty), config, Optional.empty()).orElseThrow()) {
       ConsoleApi api = new ConsoleApi(console.url());
       api.post("/api/topics", "{'name':'orders','partitions':1}");
       api.post(ORDERS + "/import", own.get(ORDERS + "/export"));

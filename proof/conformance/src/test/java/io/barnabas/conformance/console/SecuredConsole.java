@@ -1,4 +1,6 @@
 package io.barnabas.conformance.console;
+import java.util.Optional;
+import io.barnabas.console.Probes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -74,7 +76,7 @@ abstract class SecuredConsole {
     BrokerConfig config =
         BrokerConfig.parse(read("server.properties"), new HostDefaults(1, "data"));
     broker = BrokerProcess.start(config);
-    console = ConsoleStart.beside(broker.observed(), config).orElseThrow();
+    console = ConsoleStart.beside(new Probes(broker.observed(), Optional::empty), config, Optional.empty()).orElseThrow();
     http = HttpClient.newBuilder().sslContext(trusting(folder.resolve("security/ca.pem"))).build();
     admin = logIn("admin", adminsPassword());
     firstRoles = new ObjectMapper().readTree(admin.does("GET /api/users").body()).get("roles");

@@ -12,6 +12,7 @@ import io.barnabas.conformance.broker.Broker;
 import io.barnabas.conformance.group.Eventually;
 import io.barnabas.console.Console;
 import io.barnabas.console.ConsoleConfig;
+import io.barnabas.console.history.HistoryAddress;
 import io.barnabas.console.remote.AddedCluster;
 import java.io.IOException;
 import java.net.URI;
@@ -29,7 +30,18 @@ import java.util.Optional;
 record ConsoleVisit(HttpClient http, String url) {
   static void to(Broker broker, Path folder) throws IOException {
     ConsoleConfig config =
-        new ConsoleConfig("localhost", 0, false, List.of(folder), "", folder, Optional.empty());
+        new ConsoleConfig(
+            "localhost",
+            0,
+            false,
+            List.of(folder),
+            "",
+            folder,
+            Optional.empty(),
+            HistoryAddress.Login.NONE,
+            List.of(),
+            Map.of(),
+            Map.of());
     try (Console console = Console.startAlone(config, List.of());
         HttpClient http = HttpClient.newHttpClient()) {
       ConsoleVisit visit = new ConsoleVisit(http, console.url());

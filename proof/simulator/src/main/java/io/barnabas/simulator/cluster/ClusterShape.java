@@ -140,7 +140,7 @@ record ClusterShape(
           volume.root().resolve("meta.properties"), StandardCharsets.UTF_8.encode(owner));
       if (!hasFixedVoters) {
         new InitialVoters("CONTROLLER", firstVoters().stream().map(ClusterShape::voter).toList())
-            .write(volume, volume.root().resolve("__cluster_metadata-0"));
+            .write(volume, volume.root().resolve("__cluster_metadata-0"), List.of());
       }
     } catch (IOException e) {
       throw new UncheckedIOException(e);

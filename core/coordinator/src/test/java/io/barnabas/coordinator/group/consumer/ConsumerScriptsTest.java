@@ -37,7 +37,8 @@ final class ConsumerScriptsTest {
     ChangingTopics topics = new ChangingTopics();
     Stage<GroupCoordinator> stage =
         new Stage<>(
-            context -> new GroupCoordinator(context, topics, CONFIG, GroupMetrics.NONE),
+            context ->
+                new GroupCoordinator(context, topics, CONFIG, GroupMetrics.NONE, _ -> List.of()),
             transcript::record);
     return List.of(new StageVocabulary(stage), new ConsumerVocabulary(stage, transcript, topics));
   }

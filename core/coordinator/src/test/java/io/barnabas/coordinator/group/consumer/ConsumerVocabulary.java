@@ -107,7 +107,8 @@ public final class ConsumerVocabulary implements Vocabulary {
   }
 
   private void ask(Event event, ConsumerGroupHeartbeatRequest request) {
-    Requester requester = new Requester("client", "/host", (short) event.number("version", 1));
+    Requester requester =
+        new Requester("client", "/host", (short) event.number("version", 1), null, true);
     transcript.answer(
         request.memberId().isEmpty() ? "?" : request.memberId(),
         stage.runtime().ask(machine -> machine.consumer().heartbeat(request, requester)));

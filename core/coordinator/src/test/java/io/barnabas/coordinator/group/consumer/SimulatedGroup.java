@@ -24,7 +24,8 @@ import org.jspecify.annotations.Nullable;
 
 /** A coordinator, its topics and members, and what must be true of them at any time. */
 final class SimulatedGroup {
-  private static final Requester REQUESTER = new Requester("client", "/host", (short) 1);
+  private static final Requester REQUESTER =
+      new Requester("client", "/host", (short) 1, null, true);
   private static final GroupConfig CONFIG =
       new GroupConfig(
           ClassicConfig.DEFAULT,
@@ -34,7 +35,8 @@ final class SimulatedGroup {
   private final ChangingTopics topics = new ChangingTopics();
   private final Stage<GroupCoordinator> stage =
       new Stage<>(
-          context -> new GroupCoordinator(context, topics, CONFIG, GroupMetrics.NONE),
+          context ->
+              new GroupCoordinator(context, topics, CONFIG, GroupMetrics.NONE, _ -> List.of()),
           record -> {});
   private final Map<String, SimulatedMember> members = new TreeMap<>();
   private int highestEpoch;

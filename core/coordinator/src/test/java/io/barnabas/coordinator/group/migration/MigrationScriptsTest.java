@@ -40,7 +40,8 @@ final class MigrationScriptsTest {
             ConsumerProtocol.with(settings));
     Stage<GroupCoordinator> stage =
         new Stage<>(
-            context -> new GroupCoordinator(context, topics, config, GroupMetrics.NONE),
+            context ->
+                new GroupCoordinator(context, topics, config, GroupMetrics.NONE, _ -> List.of()),
             transcript::record);
     return List.of(
         new StageVocabulary(stage),

@@ -31,7 +31,9 @@ class GroupMetricsTest {
       };
   private final Stage<GroupCoordinator> stage =
       new Stage<>(
-          context -> new GroupCoordinator(context, catalog, OffsetScriptsTest.CONFIG, metrics),
+          context ->
+              new GroupCoordinator(
+                  context, catalog, OffsetScriptsTest.CONFIG, metrics, _ -> List.of()),
           _ -> {});
 
   @BeforeEach

@@ -33,7 +33,8 @@ final class OffsetScriptsTest {
     Catalog catalog = new Catalog();
     Stage<GroupCoordinator> stage =
         new Stage<>(
-            context -> new GroupCoordinator(context, catalog, CONFIG, GroupMetrics.NONE),
+            context ->
+                new GroupCoordinator(context, catalog, CONFIG, GroupMetrics.NONE, _ -> List.of()),
             transcript::record);
     return List.of(new StageVocabulary(stage), new OffsetVocabulary(stage, transcript, catalog));
   }

@@ -32,7 +32,8 @@ final class OffsetsOnStage {
   private final Stage<GroupCoordinator> stage =
       new Stage<>(
           context ->
-              new GroupCoordinator(context, catalog, OffsetScriptsTest.CONFIG, GroupMetrics.NONE),
+              new GroupCoordinator(
+                  context, catalog, OffsetScriptsTest.CONFIG, GroupMetrics.NONE, _ -> List.of()),
           records::add);
 
   Catalog catalog() {

@@ -57,7 +57,10 @@ public record JsonWebTokens(
    * Reads a listener's settings and fetches the keys. Blocks.
    *
    * @throws InvalidConfigException if a setting is missing, or there are no keys
+   * @deprecated use {@link #of(BrokerConfig, String, Map)}
    */
+  @Deprecated
+  @SuppressWarnings("InlineMeSuggester")
   public static JsonWebTokens of(BrokerConfig config, String listener) {
     return of(config, listener, Map.of());
   }

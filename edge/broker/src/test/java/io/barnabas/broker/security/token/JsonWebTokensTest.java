@@ -63,7 +63,7 @@ class JsonWebTokensTest {
 
   private JsonWebTokens open() {
     return JsonWebTokens.of(
-        BrokerConfig.parse(properties, new HostDefaults(1, "data")), "SASL_SSL");
+        BrokerConfig.parse(properties, new HostDefaults(1, "data")), "SASL_SSL", Map.of());
   }
 
   private static String number(BigInteger value) {

@@ -294,7 +294,9 @@ class SigningKeysTest {
     options.put("extension_pool", "7");
     return new String(
         ClientCredentials.of(
-                "OAUTHBEARER", new JaasText.Entry("OAuthBearerLoginModule", options), settings::get)
+                "OAUTHBEARER",
+                new JaasText.Entry("OAuthBearerLoginModule", options, "OAuthBearerLoginModule"),
+                settings::get)
             .begin("host")
             .toCompletableFuture()
             .get()
