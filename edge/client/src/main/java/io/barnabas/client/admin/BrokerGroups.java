@@ -55,7 +55,8 @@ public record BrokerGroups(Cluster cluster, int broker) {
   /** By id. A group that has gone since it was listed is left out. */
   public Map<String, GroupDescription> describe(List<ListedGroup> groups) {
     Map<String, List<String>> byType = new HashMap<>();
-    groups.forEach(it -> byType.computeIfAbsent(it.type(), ignored -> new ArrayList<>()).add(it.id()));
+    groups.forEach(
+        it -> byType.computeIfAbsent(it.type(), ignored -> new ArrayList<>()).add(it.id()));
     Function<String, GroupDescription> one = new GroupDescriber(cluster)::describe;
     Map<String, GroupDescription> found = new HashMap<>();
     byType.forEach(
@@ -63,7 +64,8 @@ public record BrokerGroups(Cluster cluster, int broker) {
             found.putAll(
                 switch (type) {
                   case "consumer" -> read(ids, this::describeConsumer, one);
-                  case "streams" -> read(ids, ignored -> Map.of(), new StreamsGroupDescriber(cluster)::describe);
+                  case "streams" ->
+                      read(ids, ignored -> Map.of(), new StreamsGroupDescriber(cluster)::describe);
                   default -> read(ids, this::describeClassic, one);
                 }));
     return found;

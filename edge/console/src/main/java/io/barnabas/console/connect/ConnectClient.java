@@ -75,9 +75,7 @@ record ConnectClient(ConnectAddress address) {
 
   private HttpRequest.Builder request(String method, HttpRequest.BodyPublisher body) {
     HttpRequest.Builder request =
-        HttpRequest.newBuilder()
-            .header("Content-Type", "application/json")
-            .method(method, body);
+        HttpRequest.newBuilder().header("Content-Type", "application/json").method(method, body);
     if (!address.authorization().isEmpty() && address.servers().size() == 1) {
       request.header("Authorization", address.authorization());
     }

@@ -70,7 +70,9 @@ record CommittedGroups(Map<Integer, CommittedGroups.OfBroker> brokers) {
 
   private OfBroker update(BrokerGroups source, ClusterView view) {
     List<ListedGroup> listed =
-        source.list(new ListGroupsRequest()).stream().filter(it -> it.isOfConsumers() || it.type().equals("streams")).toList();
+        source.list(new ListGroupsRequest()).stream()
+            .filter(it -> it.isOfConsumers() || it.type().equals("streams"))
+            .toList();
     Map<TopicPartition, Long> logEnds = listed.isEmpty() ? Map.of() : logEnds(source, view);
     OfBroker before = brokers.get(source.broker());
     boolean isSame =

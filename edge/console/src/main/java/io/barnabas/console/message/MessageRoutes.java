@@ -72,9 +72,13 @@ public final class MessageRoutes {
   }
 
   private Encoding encoding(Request request) throws IOException {
+    String topic = request.name("topic");
     return request.flag("plain")
         ? Encoding.PLAIN
-        : schemas.encoding(request.name("topic"), request.permit());
+        : schemas.encoding(
+            topic,
+            request.permit(),
+            test -> clients.ask(it -> new RecentMessages(it, topic).anyMatch(test)));
   }
 
   private Answer events(Request request, Telling telling) {

@@ -63,6 +63,17 @@ public final class Decoding {
     }
   }
 
+  /** Whether a serializer seems to have written the key or value, even if its schema is unknown. */
+  boolean hasSchemaId(ConsumerRecord<ByteBuffer, ByteBuffer> record, boolean ofKey) {
+    ByteBuffer payload = ofKey ? record.key() : record.value();
+    ByteBuffer header = last(record.headers(), ofKey ? Framed.KEY_HEADER : Framed.VALUE_HEADER);
+    // Eight bytes may be a number.
+    return payload != null
+        && Framed.of(payload, header).isPresent()
+        && (payload.remaining() != Long.BYTES
+            || (ofKey ? key(record) : value(record)) instanceof Decoded.AsJson);
+  }
+
   /** For a request that goes on and on: schemas that were missing may have come. */
   public void renew() {
     if (ofKeys != null && ofValues != null) {

@@ -125,8 +125,13 @@ public final class Schemas {
 
   /** What writes the keys and values of a topic for one request. */
   @Internal
-  public Encoding encoding(String topic, Permit permit) throws IOException {
-    return new Encoding(registry.map(it -> new SubjectEncoder(it, permit)), topic, nameOf(topic));
+  public Encoding encoding(String topic, Permit permit, Encoding.Sample recent) throws IOException {
+    return new Encoding(
+        registry.map(it -> new SubjectEncoder(it, permit)),
+        topic,
+        nameOf(topic),
+        decoding(topic, permit),
+        recent);
   }
 
   /** What reads the keys and values of a topic for one request. */

@@ -9,6 +9,7 @@ import io.barnabas.conformance.broker.BrokerSettings;
 import io.barnabas.conformance.broker.Ports;
 import io.barnabas.conformance.group.Eventually;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -32,26 +33,6 @@ class PagesTest {
   private static final String SELECT_ALL = "\ue009a\ue000";
   private static final String TOPIC = "warehouse-movements";
 
-  private static final String NGINX =
-      """
-      daemon off; master_process off; pid nginx.pid;
-      events {}
-      http {
-        access_log off;
-        client_body_temp_path tmp; proxy_temp_path tmp; fastcgi_temp_path tmp;
-        uwsgi_temp_path tmp; scgi_temp_path tmp;
-        server {
-          listen 127.0.0.1:%d;
-          location /some/prefix/ {
-            proxy_pass http://127.0.0.1:%d/;
-            proxy_set_header Host $http_host;
-            proxy_buffering off;
-          }
-          location / { return 404; }
-        }
-      }
-      """;
-
   private final int consolePort = Ports.free();
   private final int proxyPort = Ports.free();
   private final String root = "http://localhost:" + proxyPort + "/some/prefix";
@@ -66,7 +47,7 @@ class PagesTest {
     assumeTrue(
         ConsoleTest.isInstalled(), "there is no browser (Debian: apt install chromium-driver)");
     startConnect();
-    Files.writeString(folder.resolve("nginx.conf"), NGINX.formatted(proxyPort, consolePort));
+    Files.writeString(folder.resolve("nginx.conf"), nginxConf());
     nginx =
         new ProcessBuilder("nginx", "-p", folder.toString(), "-c", "nginx.conf", "-e", "stderr")
             .inheritIO()
@@ -98,9 +79,31 @@ class PagesTest {
     browser.see("Message rate");
   }
 
+  private String nginxConf() {
+    return """
+      daemon off; master_process off; pid nginx.pid;
+      events {}
+      http {
+        access_log off;
+        client_body_temp_path tmp; proxy_temp_path tmp; fastcgi_temp_path tmp;
+        uwsgi_temp_path tmp; scgi_temp_path tmp;
+        server {
+          listen 127.0.0.1:%d;
+          location /some/prefix/ {
+            proxy_pass http://127.0.0.1:%d/;
+            proxy_set_header Host $http_host;
+            proxy_buffering off;
+          }
+          location / { return 404; }
+        }
+      }
+      """
+        .formatted(proxyPort, consolePort);
+  }
+
   /** A stand-in that notes what it is sent; the tests of Connect have a real worker. */
   private void startConnect() throws IOException {
-    connect = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
+    connect = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
     connect.createContext(
         "/",
         exchange -> {

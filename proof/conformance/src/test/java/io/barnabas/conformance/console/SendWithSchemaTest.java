@@ -126,6 +126,27 @@ class SendWithSchemaTest {
     assertThat(send(messages + "?plain=true", "7")).contains("done");
   }
 
+  /** As with the record name strategies, or with a registry that the console does not know. */
+  @ParameterizedTest
+  @CsvSource({"key, 1, ''", "value, 1, ''", "value, 999, x", "value, 999, xyzw"})
+  void textIsRefusedAmongMessagesWithASchemaId(String part, int id, String body) {
+    String messages = create(part + id + body);
+    String serialized = "\\u0000\\u0000\\u0000\\u%04x\\u%04x%s".formatted(id / 128, id % 128, body);
+    String draft = "{'" + part + "':'%s'}";
+    assertThat(api.post(messages, draft.formatted(serialized))).contains("done");
+    assertThat(api.post(messages, "{}")).contains("done");
+    assertThat(api.post(messages, draft.formatted("x"))).contains("nothing was sent", "-" + part);
+    assertThat(api.post(messages + "?plain=true", draft.formatted("x"))).contains("done");
+    assertThat(api.json(messages).path("messages")).hasSize(3);
+  }
+
+  @Test
+  void textIsSentAmongNumbersAndToANewTopic() {
+    String messages = "/api/topics/numbers/messages";
+    assertThat(send(messages, "\\u0000\\u0000\\u0001abcde")).contains("done");
+    assertThat(send(messages, "x")).contains("done");
+  }
+
   @Test
   @Tag("long")
   void theDialogShowsARefusalAndOffersPlainText() throws IOException {
