@@ -131,10 +131,24 @@ public final class Registry implements SchemaCatalog, AutoCloseable {
   @Override
   public int addVersion(String subject, SchemaText text) throws IOException {
     try {
-      return register(subject, text);
+      String name = SubjectNames.checked(subject);
+      return registrations()
+          .register(state -> requireNoAlias(state, name), Submission.of(text))
+          .version()
+          .id();
     } catch (RegistryException e) {
       throw new IOException(e.getMessage(), e);
     }
+  }
+
+  /** The caller has checked the right to this name, which gives none to an alias's target. */
+  private static String requireNoAlias(RegistryState state, String subject) {
+    String target = Settings.target(state, subject);
+    if (!target.equals(subject)) {
+      throw RegistryError.NOT_PERMITTED.because(
+          "'%s' is an alias of '%s'; register the schema there".formatted(subject, target));
+    }
+    return subject;
   }
 
   @Override

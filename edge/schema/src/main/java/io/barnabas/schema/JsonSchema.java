@@ -46,11 +46,18 @@ public final class JsonSchema implements ParsedSchema {
     return normalized;
   }
 
-  /** Karapace sorts all keys. */
+  /** Karapace sorts all keys, and writes each fraction as the double that is nearest. */
   @Override
   public boolean mayBeStoredAs(ParsedSchema stored) {
-    return normalized.equals(stored.normalized())
-        && normalized.schema().equals(stored.canonical().schema());
+    try {
+      return stored instanceof JsonSchema other
+          && normalized.references().equals(other.normalized.references())
+          && other.normalized.schema().equals(other.canonical.schema())
+          && SchemaJson.readWithDoubles(normalized.schema())
+              .equals(SchemaJson.readWithDoubles(other.normalized.schema()));
+    } catch (InvalidSchemaException _) {
+      return false;
+    }
   }
 
   @Override

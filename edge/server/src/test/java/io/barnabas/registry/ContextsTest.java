@@ -3,8 +3,12 @@ package io.barnabas.registry;
 import static io.barnabas.registry.RegistryCalls.avro;
 import static io.barnabas.registry.RegistryCalls.body;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.barnabas.registry.store.StoreConfig;
+import io.barnabas.schema.SchemaText;
+import io.barnabas.schema.SchemaType;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -169,6 +173,20 @@ class ContextsTest {
 
     api.put("/config/remote", "{'alias':null}").json();
     assertThat(api.get("/subjects/remote/versions").error()).isEqualTo(40401);
+  }
+
+  /** The console has checked only the right to the name that it passes. */
+  @Test
+  void theConsoleRegistersNothingThroughAnAlias() throws IOException {
+    api.put("/config/mine", "{'alias':'theirs'}").json();
+    SchemaText text = new SchemaText(SchemaType.AVRO, "\"int\"", List.of());
+    try (Registry registry = Registry.start(node.connect(), STORE)) {
+      assertThatThrownBy(() -> registry.addVersion("mine", text))
+          .hasMessageContaining("alias of 'theirs'");
+      assertThat(registry.versions("theirs")).isEmpty();
+      registry.addVersion(":.console:theirs", text);
+      assertThat(registry.versions(":.console:theirs")).containsExactly(1);
+    }
   }
 
   @Test

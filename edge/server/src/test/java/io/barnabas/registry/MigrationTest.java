@@ -10,6 +10,8 @@ import io.barnabas.registry.store.StoreConfig;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.security.MessageDigest;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import org.junit.jupiter.api.AfterAll;
@@ -96,6 +98,48 @@ class MigrationTest {
     assertFound(2001, "imported", absolute, PROTOBUF);
   }
 
+  /** Confluent stores its own print, so the producer's file is never the exact text. */
+  @ParameterizedTest
+  @CsvSource({
+    "1, message M { M m = 1; }, message M { .M m = 1; }",
+    "2, option deprecated = true; option cc_enable_arenas = true;,"
+        + " option cc_enable_arenas = true; option deprecated = true;",
+  })
+  void eachSpellingFindsItsOwnVersionInAnotherLayout(int n, String first, String second) {
+    List<String> texts = List.of("syntax = 'proto3'; " + first, "syntax = 'proto3'; " + second);
+    for (int i = 0; i < 2; i++) {
+      foreign("layout" + n, i + 1, 2100 + 2 * n + i, texts.get(i), PROTOBUF);
+    }
+    for (int i = 0; i < 2; i++) {
+      String sent = "/* mine */ " + texts.get(i).replace(" = ", "=");
+      assertFound(2100 + 2 * n + i, "layout" + n, sent, PROTOBUF);
+    }
+  }
+
+  @Test
+  void aSpellingIsFoundWhereItsOneofWasMoved() {
+    String oneof = "oneof o { bool b = 2; }";
+    String file = "syntax = 'proto3'; message M { %s %s }";
+    foreign("moved", 1, 2200, file.formatted("M m = 1;", oneof), PROTOBUF);
+    foreign("moved", 2, 2201, file.formatted(".M m = 1;", oneof), PROTOBUF);
+    assertFound(2200, "moved", file.formatted(oneof, "M m = 1;"), PROTOBUF);
+  }
+
+  @Test
+  void anEventWithoutATypeMayJoinAOneOf() {
+    List<String> references = new ArrayList<>();
+    List<String> alternatives = new ArrayList<>();
+    for (String event : List.of("a", "b", "c")) {
+      api.register("event-" + event, "{'properties':{'%s':{}}}".formatted(event), JSON).json();
+      references.add("{'name':'%s','subject':'event-%<s','version':1}".formatted(event));
+      alternatives.add("{'$ref':'%s'}".formatted(event));
+      Reply reply =
+          api.register(
+              "events", "{'oneOf':" + alternatives + "}", JSON, "'references':" + references);
+      assertThat(reply.json().get("version").asInt()).isEqualTo(alternatives.size());
+    }
+  }
+
   @Test
   void aStoredTextIsFoundEvenIfItCannotBeParsed() {
     String edition = "edition = '2023'; message M {}";
@@ -111,6 +155,14 @@ class MigrationTest {
     assertFound(4001, "avro", "{'type':'record','name':'R','fields':[],'b':2,'a':1}");
     assertThat(lookUp("avro", "{'type':'record','name':'R','fields':[],'b':1,'a':2}").error())
         .isEqualTo(40403);
+  }
+
+  @Test
+  void fractionsThatWereWrittenAsDoublesAreFound() {
+    foreign("price", 1, 4002, "{'maximum':1000.0,'minimum':0.5,'multipleOf':1e-05}", JSON);
+    String price = "{'minimum':%s,'maximum':1E+3,'multipleOf':0.00001}";
+    assertFound(4002, "price", price.formatted("0.50"), JSON);
+    assertThat(lookUp("price", price.formatted("0.51"), JSON).error()).isEqualTo(40403);
   }
 
   @Test

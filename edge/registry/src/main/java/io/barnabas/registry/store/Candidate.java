@@ -18,6 +18,7 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -42,6 +43,7 @@ final class Candidate {
   private final SchemaText comparable;
 
   private final int normalHash;
+  private @Nullable List<String> sentWords;
 
   Candidate(ParsedSchemas schemas, RegistryState state, String subject, Submission submission) {
     this.schemas = schemas;
@@ -230,6 +232,8 @@ final class Candidate {
     return Stream.<Predicate<StoredVersion>>of(
             it -> it.content().text().equals(isNormalized ? comparable : sent),
             it -> it.content().text().equals(isNormalized ? sent : comparable),
+            it -> isReprinted(it, UnaryOperator.identity()),
+            it -> isReprinted(it, words -> words.stream().sorted().toList()),
             this::isSpeltOtherwise,
             this::isStoredOtherwise,
             it -> isNormalized && it.isForeign() && matches(it, parsed::mayBeNormalizedAs))
@@ -255,6 +259,26 @@ final class Candidate {
         && (other.text().equals(content.text())
             || other.text().equals(comparable)
             || isSpeltOtherwise(stored));
+  }
+
+  /**
+   * Another registry keeps spellings apart that are one here. Its print of a Protobuf file has the
+   * words that were sent, though it may move declarations.
+   */
+  private boolean isReprinted(StoredVersion stored, UnaryOperator<List<String>> order) {
+    return sent.type() == SchemaType.PROTOBUF
+        && stored.isForeign()
+        && order
+            .apply(ProtoFile.words(stored.content().text().schema()))
+            .equals(order.apply(sentWords()))
+        && (isSpeltOtherwise(stored) || isStoredOtherwise(stored));
+  }
+
+  private List<String> sentWords() {
+    if (sentWords == null) {
+      sentWords = ProtoFile.words(sent.schema());
+    }
+    return sentWords;
   }
 
   private boolean isSpeltOtherwise(StoredVersion stored) {

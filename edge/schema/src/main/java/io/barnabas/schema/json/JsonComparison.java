@@ -194,7 +194,7 @@ public final class JsonComparison {
       List<String> why = check(branch, written);
       if (why.isEmpty()) {
         // Event types share a topic as a oneOf of open objects, which can never be proven apart.
-        if (keyword.equals("oneOf") && written.kind() != Kind.OBJECT) {
+        if (keyword.equals("oneOf") && written.kind() != Kind.OBJECT && !impliesObject(branch)) {
           checkOnly(branch, candidates, written, reasons);
         }
         return;
@@ -209,6 +209,12 @@ public final class JsonComparison {
               + " of the writer");
     }
     reasons.addAll(nearest);
+  }
+
+  /** Authors often leave the type out where they list properties. */
+  private static boolean impliesObject(Rule rule) {
+    return rule.kinds.size() == Kind.values().length
+        && (rule.has("properties") || (rule.has("$ref") && impliesObject(rule.one("$ref"))));
   }
 
   private void checkOnly(Rule branch, List<Rule> candidates, Case written, Reasons reasons) {

@@ -4,6 +4,7 @@ import com.google.protobuf.DescriptorProtos.FileDescriptorProto;
 import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.FileDescriptor;
 import io.barnabas.environment.Internal;
+import io.barnabas.schema.InvalidSchemaException;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -107,6 +108,17 @@ public final class ProtoFile {
    */
   public boolean hasUnknownIndexes() {
     return isShifted && text.equals(canonical);
+  }
+
+  /**
+   * The names and literals of a text in their order, without comments; empty if it is malformed.
+   */
+  public static List<String> words(String text) {
+    try {
+      return List.of(ProtoTokens.prepare(text).strip().split("[^\\w.]++"));
+    } catch (InvalidSchemaException _) {
+      return List.of();
+    }
   }
 
   /** The same file in a text that is not taken for one with {@link #hasUnknownIndexes}. */
