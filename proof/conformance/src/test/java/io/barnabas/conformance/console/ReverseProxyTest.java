@@ -170,7 +170,7 @@ class ReverseProxyTest {
       browser.open(url + "/");
       browser.type("password", "wonderland");
       browser.click("Log in");
-      browser.clickOn("//nav//a[@href = '" + prefix + "/topics']");
+      browser.clickOn("//nav//a[@href = '" + url + "/topics']");
       browser.click("watched");
       browser.see("before");
       assertThat(browser.run("return location.href")).startsWith(url + "/topics/watched");
