@@ -94,7 +94,7 @@
     <google-java-format.version>1.36.1</google-java-format.version>
     <spotless.version>3.11.0</spotless.version>
     <test.jvm.arguments/>
-    <!-- JaCoCo's agent, when build/coverage runs the tests. -->
+    <!-- JaCoCo's agent, which build/coverage sets during the build. Only @{...} reads it that late. -->
     <test.coverage/>
     <!-- Most tests end before the second compiler has paid for its work. -->
     <test.compiler>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m</test.compiler>
@@ -249,7 +249,7 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
-          <argLine>--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -Xshare:auto -XX:+UseSerialGC ${test.compiler} ${test.coverage} ${test.jvm.arguments}</argLine>
+          <argLine>--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -Xshare:auto -XX:+UseSerialGC ${test.compiler} @{test.coverage} ${test.jvm.arguments}</argLine>
           <trimStackTrace>false</trimStackTrace>
         </configuration>
       </plugin>
