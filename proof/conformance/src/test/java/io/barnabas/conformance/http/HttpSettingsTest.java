@@ -13,6 +13,7 @@ import io.barnabas.network.tls.issue.Identity;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.ConnectException;
+import java.net.InetAddress;
 import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -104,7 +105,7 @@ class HttpSettingsTest {
       checkProxy("http://127.0.0.3:" + proxy);
       checkMetrics("https://127.0.0.2:" + metrics);
       for (int port : List.of(registry, proxy, metrics)) {
-        assertThatThrownBy(() -> new Socket("127.0.0.1", port).close())
+        assertThatThrownBy(() -> new Socket(InetAddress.getLoopbackAddress(), port).close())
             .isInstanceOf(ConnectException.class);
       }
       Path audit = settings.logFolder().resolve("audit.log");
