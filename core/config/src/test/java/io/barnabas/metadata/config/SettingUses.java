@@ -17,7 +17,7 @@ final class SettingUses {
   /** {@code name=value}, a table's cell, or a whole string, perhaps with its value after it. */
   private static final Pattern SETTING =
       Pattern.compile(
-          "(?<![\\w.-])([a-z][\\w.-]*+)(?:=(?=([^\\s\"\\\\]*))|\\s*[|,]|(?<=\"[\\w.-]{1,200})\"(?:,\\s*\"([^\"]*)\")?)");
+          "(?:(?<![\\w.\\\\-])|(?<=\\\\n))([a-z][\\w.-]*+)(?:=(?=([^\\s\"\\\\]*))|\\s*[|,]|(?<=\"[\\w.-]{1,200})\"(?:,\\s*\"([^\"]*)\")?)");
 
   /** The start of an assertion about a text, and its strings so far. */
   private static final Pattern EXPECTATION =

@@ -43,6 +43,7 @@ class TestedSettingsTest {
                 "set(\"num.partitions\", \"3\")",
                 "set(\"num.partitions\", count)",
                 "start(\"num.partitions=\" + count)",
+                "start(\"a=1\\nnum.partitions=3\")",
                 "\"\"\"\nnum.partitions=3\n\"\"\"",
                 "\"\"\"\nnum.partitions | 3\n\"\"\"",
                 "set(\"listener.name.ssl.num.partitions\", \"3\")"))

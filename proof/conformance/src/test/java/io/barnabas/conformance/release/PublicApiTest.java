@@ -52,6 +52,7 @@ class PublicApiTest {
           "io.barnabas.coordinator.group.Requester",
           "io.barnabas.registry.store.StoreConfig",
           "io.barnabas.registry.store.StoredVersion",
+          "io.barnabas.registry.store.Submission",
           "io.barnabas.replication.fetch.FetchPartition");
 
   @TempDir static Path folder;
