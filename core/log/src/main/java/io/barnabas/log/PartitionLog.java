@@ -42,6 +42,7 @@ import org.jspecify.annotations.Nullable;
  * <p>When a write fails, all appends under way fail with {@link LogException.StorageFailure}, and
  * so does everything else until {@link #reopen} has brought the log back to its written offset.
  */
+@SuppressWarnings("InlineMeSuggester")
 public final class PartitionLog {
   private final LogIdentity identity;
   private final LogListener listener;
@@ -68,7 +69,6 @@ public final class PartitionLog {
    * @deprecated pass the directory's journal: without it, a crash loses what only the journal has
    */
   @Deprecated
-  @SuppressWarnings("InlineMeSuggester")
   public static CompletionStage<PartitionLog> open(
       Shard shard, LogIdentity identity, LogConfig config, StartPoint start, LogListener listener) {
     return open(shard, identity, config, start, listener, null);
@@ -424,18 +424,12 @@ public final class PartitionLog {
     return life.isUncleanable();
   }
 
-  /**
-   * Compacts the log as was planned; true if it came to its end. Never fails.
-   *
-   * @deprecated use {@link #clean(CleaningPlan, Lane, Supplier)}
-   */
   @Deprecated
-  @SuppressWarnings("InlineMeSuggester")
   public CompletionStage<Boolean> clean(CleaningPlan plan, Lane lane, CleanerLimits limits) {
     return clean(plan, lane, () -> limits);
   }
 
-  /** The same, under limits that may change meanwhile. */
+  /** Compacts as planned, under limits that may change; true if it finished. Never fails. */
   public CompletionStage<Boolean> clean(
       CleaningPlan plan, Lane lane, Supplier<CleanerLimits> limits) {
     return life.clean(plan, lane, limits);
