@@ -13,6 +13,9 @@ public interface FileCache {
   /** Fewer bytes are verified again as quickly as they are remembered. */
   int MIN_VERIFIED_BYTES = 32 << 10;
 
+  /** So much may be read after one call of {@link #beforeRead}. */
+  int MAX_READ_BYTES = 4 << 20;
+
   /** Where the remembered bytes from a position on end; the position if there are none. */
   default long verifiedEnd(long position) {
     return position;

@@ -77,6 +77,16 @@ public interface VolumeFile extends Closeable {
     return FileCache.UNKNOWN;
   }
 
+  /**
+   * Keeps the file's descriptor open, so that no call waits for one. Any thread.
+   *
+   * @throws IOException if none can be had at once
+   */
+  @Internal
+  default Closeable pin() throws IOException {
+    return () -> {};
+  }
+
   /** Takes disk space for a range without writing it; false where that has to be written. */
   @Internal
   default boolean allocate(long position, long sizeBytes) {

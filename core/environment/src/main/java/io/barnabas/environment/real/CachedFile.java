@@ -29,6 +29,10 @@ final class CachedFile implements FileCache, VerifiedRanges.Probe {
     private final FillAllowance allowance =
         new FillAllowance(Runtime.getRuntime().availableProcessors(), System.nanoTime());
 
+    synchronized boolean isEmpty() {
+      return ranges.isEmpty();
+    }
+
     private synchronized @Nullable VerifiedRanges find(@Nullable Object key) {
       return ranges.get(key);
     }
@@ -108,6 +112,7 @@ final class CachedFile implements FileCache, VerifiedRanges.Probe {
     long end = position;
     long startNs = System.nanoTime();
     long cpuNs = cpuNs();
+    ranges.beforeRead(this, position, startNs); // a write into a part of a page reads the rest
     ranges.beginWrite(this);
     try {
       file.write(position, sources);

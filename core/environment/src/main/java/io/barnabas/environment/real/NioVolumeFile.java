@@ -5,6 +5,7 @@ import io.barnabas.environment.MemoryFile;
 import io.barnabas.environment.Owners;
 import io.barnabas.environment.Volume;
 import io.barnabas.environment.VolumeFile;
+import java.io.Closeable;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.foreign.Arena;
@@ -13,6 +14,7 @@ import java.nio.channels.ClosedChannelException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileChannel.MapMode;
 import java.nio.file.Path;
+import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -35,6 +37,9 @@ public final class NioVolumeFile implements VolumeFile {
 
   private final CachedFile.Memory verified;
   private volatile @Nullable CachedFile cache;
+
+  /** The step that {@link #announceRead} was last called in. */
+  private volatile long announcedStep = -1;
 
   /**
    * @param isDirect whether writes must be of whole blocks from aligned memory
@@ -84,6 +89,11 @@ public final class NioVolumeFile implements VolumeFile {
     return new Lease(false);
   }
 
+  @Override
+  public Closeable pin() throws IOException {
+    return lease()::close;
+  }
+
   /** A lease for as long as a socket takes; empty if descriptors are short. */
   public Optional<Lease> longLease() {
     try {
@@ -122,11 +132,22 @@ public final class NioVolumeFile implements VolumeFile {
 
   @Override
   public int read(ByteBuffer target, long position) throws IOException {
-
+    announceRead(position);
     try (Lease lease = new Lease(true)) {
       return target.isDirect()
           ? readDirect(lease.channel, target, position)
           : TransferBuffer.get().read(lease.channel, target, position);
+    }
+  }
+
+  /**
+   * Who uses the {@link #cache} calls {@link FileCache#beforeRead}. This does it for all others.
+   */
+  private void announceRead(long position) {
+    long step = position / FileCache.MAX_READ_BYTES;
+    if (cache == null && step != announcedStep && !verified.isEmpty()) {
+      announcedStep = step;
+      new CachedFile(this, verified).beforeRead(step * FileCache.MAX_READ_BYTES);
     }
   }
 
@@ -143,6 +164,7 @@ public final class NioVolumeFile implements VolumeFile {
 
   @Override
   public ByteBuffer peek(long position, int maxBytes) throws IOException {
+    announceRead(position);
     ByteBuffer bytes = TransferBuffer.get().memory();
     try (Lease lease = new Lease(true)) {
       readDirect(lease.channel, bytes.limit(Math.min(maxBytes, bytes.capacity())), position);
@@ -207,7 +229,7 @@ public final class NioVolumeFile implements VolumeFile {
   /** Asks the system whatever it said a moment ago; false where it does not tell. */
   boolean isInMemoryNow(long start, long end) {
     try (Lease lease = lease()) {
-      boolean isLoaded = isLoaded(lease.channel, start, end);
+      boolean isLoaded = end <= lease.channel.size() && isLoaded(lease.channel, start, end);
       if (isLoaded) {
         hot.noteHot(start, end, System.nanoTime());
       }
@@ -217,7 +239,10 @@ public final class NioVolumeFile implements VolumeFile {
     }
   }
 
-  /** Asks mincore(2), by a mapping that is never touched. */
+  /**
+   * Asks mincore(2), by a mapping that is never touched. The range must be in the file: the JDK
+   * extends a writable file to any mapping's end.
+   */
   private static boolean isLoaded(FileChannel channel, long start, long end) throws IOException {
     if (start >= end) {
       return true;
@@ -229,6 +254,7 @@ public final class NioVolumeFile implements VolumeFile {
 
   @Override
   public void load(long position, int sizeBytes) throws IOException {
+    Objects.requireNonNullElseGet(cache, () -> new CachedFile(this, verified)).beforeRead(position);
     try (Lease lease = new Lease(true)) {
       load(lease.channel, position, sizeBytes);
     }
@@ -250,7 +276,10 @@ public final class NioVolumeFile implements VolumeFile {
   /** What fails here shows when the range is read. */
   void advise(long position, int sizeBytes) {
     try (Lease lease = new Lease(true)) {
-      advise(lease.channel, position, sizeBytes);
+      long inFileBytes = Math.min(sizeBytes, lease.channel.size() - position);
+      if (inFileBytes > 0) {
+        advise(lease.channel, position, (int) inFileBytes);
+      }
     } catch (IOException e) {
       return;
     }
@@ -347,7 +376,6 @@ public final class NioVolumeFile implements VolumeFile {
   @Override
   public void close() throws IOException {
     if (owners.remove()) {
-
       descriptors.close(handle);
     }
   }

@@ -21,8 +21,11 @@ final class VerifiedRanges {
 
   private static final int MAX_RANGES = 32;
 
-  /** More than the system reads ahead of a read by itself. */
+  /** More than a read, and what the system reads ahead of it by itself. */
   private static final int READ_AHEAD_BYTES = 16 << 20;
+
+  /** The largest page; a read brings in all of the one that it begins in. */
+  private static final int PAGE_BYTES = 64 << 10;
 
   /** What the system says of the file. */
   interface Probe {
@@ -78,7 +81,7 @@ final class VerifiedRanges {
   synchronized void beforeRead(Probe file, long position, long nowNs) {
     expire(nowNs);
     for (Range range : List.copyOf(ranges)) {
-      long start = Math.max(range.start(), position);
+      long start = Math.max(range.start(), position & -PAGE_BYTES);
       long end = Math.min(range.end(), position + READ_AHEAD_BYTES);
       if (start < end && !holds(file, start, end)) {
         return;

@@ -73,12 +73,15 @@ public final class ReadCheck {
     }
     LongConsumer verified = cache.verifying(slice.position());
     boolean isCold = !file.isInMemory(slice.position(), slice.sizeBytes());
-    int stepBytes = isCold ? COLD_STEP_BYTES : slice.sizeBytes();
+    int stepBytes = isCold ? COLD_STEP_BYTES : FileCache.MAX_READ_BYTES;
     var result = new SegmentCheck.Result(slice.position(), check.paths().baseOffset(), null);
     long advised = slice.position();
     for (long at = -1;
         result.position() > at && result.position() < end && result.corruption() == null; ) {
       at = result.position();
+      if (at > slice.position()) {
+        cache.beforeRead(at);
+      }
       long adviceEnd = Math.min(check.fileBytes(), at + 2L * COLD_STEP_BYTES);
       if (isCold && adviceEnd > advised) {
         volume.yieldToCommits();

@@ -18,7 +18,7 @@ record CachedLookup(SegmentLookup question, VolumeFile log) {
   private static final int LEAD_BYTES = 64 << 10;
 
   /**
-   * Null where the page cache can't tell.
+   * Null where the page cache can't tell. It never waits for a descriptor.
    *
    * @param index the offset index's file, null unless it is open
    */
@@ -26,11 +26,18 @@ record CachedLookup(SegmentLookup question, VolumeFile log) {
     try {
       long from = question.indexPosition();
       if (from == OffsetIndex.ASK_FILE && index != null) {
-        from =
-            IndexFile.cachedFloorPosition(
-                index, question.paths(), question.maxIndexEntries(), question.request().offset());
+        try (var _ = index.pin()) {
+          from =
+              IndexFile.cachedFloorPosition(
+                  index, question.paths(), question.maxIndexEntries(), question.request().offset());
+        }
       }
-      return findFrom(from);
+      if (log.cache().verifiedEnd(from) == from) {
+        return null;
+      }
+      try (var _ = log.pin()) {
+        return findFrom(from);
+      }
     } catch (IOException e) {
       return null;
     }
