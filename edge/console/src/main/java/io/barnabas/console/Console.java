@@ -46,7 +46,10 @@ public final class Console implements AutoCloseable {
    * Begins to listen, in a broker.
    *
    * @throws IOException if the address can't be had
+   * @deprecated use {@link #start(ConsoleConfig, Site, Probes)}
    */
+  @Deprecated
+  @SuppressWarnings("InlineMeSuggester")
   public static Console start(ConsoleConfig config, ObservedBroker broker) throws IOException {
     return start(config, Site.DIRECT, new Probes(broker, Optional::empty));
   }
@@ -70,7 +73,10 @@ public final class Console implements AutoCloseable {
    * Begins to listen, without a broker.
    *
    * @throws IOException if the address can't be had
+   * @deprecated use {@link #startAlone(ConsoleConfig, Site, List)}
    */
+  @Deprecated
+  @SuppressWarnings("InlineMeSuggester")
   public static Console startAlone(ConsoleConfig config, List<ClusterAddress> clusters)
       throws IOException {
     return startAlone(config, Site.DIRECT, clusters);

@@ -34,8 +34,8 @@ import io.barnabas.console.schema.Schemas;
 import io.barnabas.console.sql.QueryCsv;
 import io.barnabas.console.sql.QueryRun;
 import io.barnabas.console.topic.TopicChanges;
-import io.barnabas.console.topic.TopicList;
 import io.barnabas.console.topic.TopicPage;
+import io.barnabas.console.topic.TopicTable;
 import io.barnabas.console.web.Answer;
 import io.barnabas.console.web.Csv;
 import io.barnabas.console.web.Request;
@@ -109,7 +109,7 @@ final class Pages {
     return routes.guarded(new Permissions(audit)::guard);
   }
 
-  private BrokerPage brokers(ClusterState state) {
+  private BrokerAddresses.Page brokers(ClusterState state) {
     BrokerPage page =
         watch
             .health()
@@ -144,9 +144,9 @@ final class Pages {
         "/api/topics",
         request ->
             Csv.isWanted(request)
-                ? TopicList.csv(seenCluster(request), traffic::messagesPerSecond, request)
+                ? TopicTable.csv(seenCluster(request), traffic::messagesPerSecond, request)
                 : Answer.json(
-                    TopicList.of(seenCluster(request), traffic::messagesPerSecond, request)));
+                    TopicTable.of(seenCluster(request), traffic::messagesPerSecond, request)));
     routes.get("/api/topics/{topic}", this::topic);
     changes.change(
         "POST",

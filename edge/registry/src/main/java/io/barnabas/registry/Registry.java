@@ -3,6 +3,7 @@ package io.barnabas.registry;
 import io.barnabas.client.ClientException;
 import io.barnabas.client.Cluster;
 import io.barnabas.environment.Internal;
+import io.barnabas.environment.StateMemory;
 import io.barnabas.registry.store.Deletions;
 import io.barnabas.registry.store.ParsedSchemas;
 import io.barnabas.registry.store.Registrations;
@@ -43,9 +44,9 @@ public final class Registry implements SchemaCatalog, AutoCloseable {
   private final ParsedSchemas schemas;
   private final CountDownLatch closing = new CountDownLatch(1);
 
-  private Registry(Cluster cluster, StoreConfig config) {
+  private Registry(Cluster cluster, StoreConfig config, StateMemory.Account memory) {
     this.cluster = cluster;
-    this.log = new SchemaLog(cluster, config);
+    this.log = new SchemaLog(cluster, config, memory);
     this.schemas = new ParsedSchemas(config);
   }
 
@@ -55,7 +56,13 @@ public final class Registry implements SchemaCatalog, AutoCloseable {
    * @param cluster a client whose bootstrap server is this node; it is closed with the registry
    */
   public static Registry start(Cluster cluster, StoreConfig config) {
-    Registry registry = new Registry(cluster, config);
+    return start(cluster, config, config.ownMemory());
+  }
+
+  /** The same inside a broker, with whose state the schemas share the heap. */
+  @Internal
+  public static Registry start(Cluster cluster, StoreConfig config, StateMemory.Account memory) {
+    Registry registry = new Registry(cluster, config, memory);
     Thread.ofPlatform().daemon().name("schema-registry").start(registry::maintain);
     return registry;
   }

@@ -41,8 +41,7 @@ class ProtobufSchemaTest {
     ProtobufSchema compiled = resource(name + ".base64");
     var printed = (ProtobufSchema) SchemaParser.parse(compiled.canonical(), protobuf);
     var uncounted =
-        new SchemaText(
-            SchemaType.PROTOBUF, printed.file().asNormalizingWriterCounts(false), List.of());
+        new SchemaText(SchemaType.PROTOBUF, printed.file().asNormalizingWriterCounts(), List.of());
     assertThat(SchemaParser.parse(uncounted, protobuf).normalized()).isEqualTo(text.normalized());
     // Only a descriptor declares the entries of maps, and shop has messages behind them.
     assertThat(text.normalized().equals(compiled.normalized())).isEqualTo(name.equals("legacy"));

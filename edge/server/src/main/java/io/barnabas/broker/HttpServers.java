@@ -63,8 +63,8 @@ final class HttpServers {
             new StoreConfig(
                 config.schemaRegistryWritesExisting(),
                 config.coordinator().offsetsTopicReplicationFactor(),
-                Runtime.getRuntime().maxMemory(),
-                memory.of(StateMemory.Kind.SCHEMAS)));
+                Runtime.getRuntime().maxMemory()),
+            memory.of(StateMemory.Kind.SCHEMAS));
     closers.add(started::close);
     registry = Optional.of(started);
     front.start(RegistryApi.routes(started), RegistryApi.MEDIA_TYPE, access);

@@ -1,5 +1,4 @@
 package io.barnabas.broker;
-import io.barnabas.console.Probes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -7,6 +6,7 @@ import com.sun.net.httpserver.HttpServer;
 import io.barnabas.broker.console.ConsoleStart;
 import io.barnabas.client.Cluster;
 import io.barnabas.console.Console;
+import io.barnabas.console.Probes;
 import io.barnabas.console.cluster.HealthReading;
 import io.barnabas.console.figures.ClusterHealth;
 import io.barnabas.console.figures.ClusterHealth.Quorum;
@@ -68,7 +68,10 @@ class QuorumAlertTest {
     List<BrokerConfig> configs = configs(webhook.getAddress().getPort());
     List<BrokerProcess> nodes = new ArrayList<>(start(configs));
     try (Console console =
-            ConsoleStart.beside(new Probes(nodes.getFirst().observed(), Optional::empty), configs.getFirst(), Optional.empty())
+            ConsoleStart.beside(
+                    new Probes(nodes.getFirst().observed(), Optional::empty),
+                    configs.getFirst(),
+                    Optional.empty())
                 .orElseThrow();
         Cluster client = nodes.getFirst().observed().connect()) {
       createTopics(client);

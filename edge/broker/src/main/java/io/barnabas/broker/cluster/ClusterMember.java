@@ -202,7 +202,13 @@ public final class ClusterMember {
         storage.journalFileBytes(), storage.journalFiles(), storage.journalBypassBytes());
   }
 
-  /** For a broker that listens already. */
+  /**
+   * For a broker that listens already.
+   *
+   * @deprecated use {@link #announce(List, Supplier)}
+   */
+  @Deprecated
+  @SuppressWarnings("InlineMeSuggester")
   public CompletionStage<Void> announce(List<Listener> advertised) {
     return announce(advertised, () -> CompletableFuture.completedStage(null));
   }

@@ -1,5 +1,6 @@
 package io.barnabas.console.broker;
 
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import io.barnabas.client.ClientException;
 import io.barnabas.client.Cluster;
 import io.barnabas.client.metadata.Node;
@@ -14,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Finds address and rack of each broker. Metadata leaves out dead ones. DescribeCluster lists them
@@ -28,18 +30,39 @@ public final class BrokerAddresses {
   /** Only of the brokers of the latest page. */
   private final Map<Integer, Node> seen = new ConcurrentHashMap<>();
 
+  /** A {@link BrokerPage} whose rows say where each broker is. */
+  public record Page(
+      List<Row> brokers,
+      int self,
+      BrokerPage.@Nullable OwnProcess process,
+      List<BrokerPage.Api> requests) {}
+
+  /**
+   * A broker, and where it is.
+   *
+   * @param lastAddress also of a broker that is gone; empty if it is not known
+   */
+  public record Row(
+      @JsonUnwrapped BrokerPage.Row broker, String lastAddress, @Nullable String rack) {
+    static Row of(BrokerPage.Row broker, @Nullable Node node) {
+      return node == null
+          ? new Row(broker, broker.address(), null)
+          : new Row(broker, node.address().toString(), node.rack());
+    }
+  }
+
   public BrokerAddresses(Clients clients) {
     this.registered = new Recent<>(KEPT_MS, () -> registered(clients));
   }
 
   /** The page with what is known of each of its brokers. */
-  public BrokerPage complete(BrokerPage page, Collection<Node> inMetadata) {
+  public Page complete(BrokerPage page, Collection<Node> inMetadata) {
     List<Integer> ids = page.brokers().stream().map(BrokerPage.Row::id).toList();
     List<Node> others = ids.size() > inMetadata.size() ? registered.get() : List.of();
     Stream.concat(others.stream(), inMetadata.stream()).forEach(node -> seen.put(node.id(), node));
     seen.keySet().retainAll(ids);
-    return new BrokerPage(
-        page.brokers().stream().map(row -> row.at(seen.get(row.id()))).toList(),
+    return new Page(
+        page.brokers().stream().map(row -> Row.of(row, seen.get(row.id()))).toList(),
         page.self(),
         page.process(),
         page.requests());

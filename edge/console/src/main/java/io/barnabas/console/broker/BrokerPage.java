@@ -2,7 +2,6 @@ package io.barnabas.console.broker;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import io.barnabas.client.admin.LogDir;
-import io.barnabas.client.metadata.Node;
 import io.barnabas.console.cluster.ClusterState;
 import io.barnabas.console.cluster.PartitionState;
 import io.barnabas.console.figures.BrokerFigures;
@@ -36,7 +35,6 @@ public record BrokerPage(
    * @param address empty for one that is gone
    * @param leads partitions that it leads
    * @param lags replicas that are not in sync
-   * @param lastAddress also of one that is gone; empty if it is not known
    */
   public record Row(
       int id,
@@ -45,36 +43,7 @@ public record BrokerPage(
       int leads,
       int replicas,
       int lags,
-      List<Directory> directories,
-      String lastAddress,
-      @Nullable String rack) {
-    /** Without a rack. */
-    public Row(
-        int id,
-        String address,
-        boolean isController,
-        int leads,
-        int replicas,
-        int lags,
-        List<Directory> directories) {
-      this(id, address, isController, leads, replicas, lags, directories, address, null);
-    }
-
-    Row at(@Nullable Node node) {
-      return node == null
-          ? this
-          : new Row(
-              id,
-              address,
-              isController,
-              leads,
-              replicas,
-              lags,
-              directories,
-              node.address().toString(),
-              node.rack());
-    }
-  }
+      List<Directory> directories) {}
 
   /** A log directory. */
   public record Directory(

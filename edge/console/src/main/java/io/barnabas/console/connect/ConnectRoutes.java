@@ -73,7 +73,7 @@ public final class ConnectRoutes {
   }
 
   private Page read() {
-    String url = address.map(ConnectAddress::url).orElse("");
+    String url = address.map(ConnectAddress::toString).orElse("");
     try {
       return new Page(
           url,

@@ -17,7 +17,6 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -112,9 +111,13 @@ public record Url(
     return List.copyOf(urls);
   }
 
-  /** A list as pages and messages show it. */
-  public static String shown(List<Url> servers) {
-    return servers.stream().map(Url::toString).collect(Collectors.joining(","));
+  /** Without credentials and query. */
+  public String withCertificate() {
+    return this + (certificate().isEmpty() ? "" : "#" + CERTIFICATE + "=" + certificate());
+  }
+
+  public Url withLogin(String name, String secret) {
+    return new Url(scheme, name, secret, host, port, path, query, options);
   }
 
   private static void require(boolean condition, String otherwise) {

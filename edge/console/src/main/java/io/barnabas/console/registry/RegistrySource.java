@@ -14,19 +14,9 @@ public sealed interface RegistrySource {
    * Any registry with Confluent's API.
    *
    * @param url without credentials or a slash at its end; those of several servers have commas
-   * @param authorization the header for the first one's credentials, empty for none
-   * @param servers each server in full
+   * @param authorization the header for each one's credentials, empty for none; with commas too
    */
-  record Outside(String url, String authorization, List<Url> servers) implements RegistrySource {
-    /**
-     * @deprecated use the canonical constructor
-     */
-    @Deprecated
-    @SuppressWarnings("InlineMeSuggester")
-    public Outside(String url, String authorization) {
-      this(url, authorization, Url.parseServers(url));
-    }
-
+  record Outside(String url, String authorization) implements RegistrySource {
     /**
      * Reads what {@link ConnectAddress#parse} reads.
      *
@@ -34,12 +24,16 @@ public sealed interface RegistrySource {
      */
     public static Outside parse(String text) {
       ConnectAddress address = ConnectAddress.parse(text);
-      return new Outside(address.url(), address.authorization(), address.servers());
+      return new Outside(address.url(), address.authorization());
     }
 
     @Override
     public String toString() {
-      return url;
+      return new ConnectAddress(url, authorization).toString();
+    }
+
+    List<Url> servers() {
+      return new ConnectAddress(url, authorization).servers();
     }
   }
 }

@@ -23,7 +23,7 @@ public final class ShownRegistry implements AutoCloseable {
           case RegistrySource.Outside outside ->
               new RegistryClient(new RegistryConnection(outside, DEADLINE, InstantSource.system()));
         };
-    this.url = source instanceof RegistrySource.Outside outside ? outside.url() : "";
+    this.url = source instanceof RegistrySource.Outside outside ? outside.toString() : "";
     this.decoders = new DecoderCache(catalog, CACHE_BYTES, InstantSource.system());
   }
 

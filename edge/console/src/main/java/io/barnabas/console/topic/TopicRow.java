@@ -7,7 +7,6 @@ import io.barnabas.console.cluster.TopicState;
  *
  * @param perSecond messages that came in a second, lately
  * @param uncounted partitions that are missing from messages and bytes
- * @param replicationFactor of the partition with the fewest replicas; -1 if it is not known
  */
 public record TopicRow(
     String name,
@@ -18,32 +17,7 @@ public record TopicRow(
     double perSecond,
     int underReplicated,
     int withoutLeader,
-    int uncounted,
-    int replicationFactor) {
-
-  /** Without a replication factor. */
-  public TopicRow(
-      String name,
-      boolean internal,
-      int partitions,
-      long messages,
-      long bytes,
-      double perSecond,
-      int underReplicated,
-      int withoutLeader,
-      int uncounted) {
-    this(
-        name,
-        internal,
-        partitions,
-        messages,
-        bytes,
-        perSecond,
-        underReplicated,
-        withoutLeader,
-        uncounted,
-        -1);
-  }
+    int uncounted) {
 
   /**
    * With all partitions counted.
@@ -74,7 +48,6 @@ public record TopicRow(
         perSecond,
         topic.underReplicated(),
         topic.withoutLeader(),
-        topic.uncounted(),
-        topic.partitions().stream().mapToInt(it -> it.replicas().size()).min().orElse(-1));
+        topic.uncounted());
   }
 }

@@ -33,7 +33,10 @@ public final class WebServer implements AutoCloseable {
    * Takes the address.
    *
    * @throws IOException if it can't be had
+   * @deprecated use {@link #open(Endpoint, Site)}
    */
+  @Deprecated
+  @SuppressWarnings("InlineMeSuggester")
   public static WebServer open(Endpoint config) throws IOException {
     return open(config, Site.DIRECT);
   }

@@ -3,6 +3,7 @@ package io.barnabas.console.outgoing;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.barnabas.console.connect.ConnectAddress;
 import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -25,7 +26,7 @@ class UrlTest {
           'http://u:p,q@a/ , HTTP://u:p@b/x/,' | http://a,http://b/x
           """)
   void serversAreReadAsTheyAreTyped(String typed, String shown) {
-    assertThat(Url.shown(Url.parseServers(typed))).isEqualTo(shown);
+    assertThat(ConnectAddress.parse(typed).toString()).isEqualTo(shown);
   }
 
   @ParameterizedTest

@@ -3,6 +3,7 @@ package io.barnabas.console.web;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.barnabas.http.Site;
 import io.barnabas.network.tls.TlsContext;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -29,7 +30,8 @@ class WebServerTest {
 
   @Test
   void anOriginThatIsNotTheHostGetsScriptsButNoData() throws IOException {
-    try (WebServer server = WebServer.open(new Loopback("127.0.0.1", 0, false, Optional.empty()))) {
+    try (WebServer server =
+        WebServer.open(new Loopback("127.0.0.1", 0, false, Optional.empty()), Site.DIRECT)) {
       Routes data = new Routes().get("/api/topics", _ -> Answer.text("secret"));
       server.start(new Routes(), () -> data, new Everybody());
 
@@ -42,8 +44,8 @@ class WebServerTest {
   private static String get(WebServer server, String path) throws IOException {
     int port = URI.create(server.url()).getPort();
     try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), port)) {
-      String request = "GET %s HTTP/1.0\r\nHost: 127.0.0.1\r\nOrigin: http://console.test\r\n\r\n";
-      socket.getOutputStream().write(request.formatted(path).getBytes(UTF_8));
+      String request = "GET %s HTTP/1.0\r\nHost: 127.0.0.1\r\nOrigin: http://console.test\r\n\r\n".formatted(path);
+      socket.getOutputStream().write(request.getBytes(UTF_8));
       return new String(socket.getInputStream().readAllBytes(), UTF_8);
     }
   }

@@ -74,7 +74,8 @@ final class SampleFigures {
         Map.of("Produce", new RequestFigures(Map.of(1, 3L), times(2_000, 4_000, 9_000))),
         Map.of(topic, traffic),
         traffic,
-        List.of(new PartitionFigures(topic, 0, 2, 7, 268, 1, 1, new ReplicaMetrics(true, 1, 0, 1, -1))),
+        List.of(
+            new PartitionFigures(topic, 0, 2, 7, 268, 1, 1, new ReplicaMetrics(true, 1, 0, 1, -1))),
         List.of(new GroupCount("classic", "Stable", 4), new GroupCount("consumer", "Empty", 1)),
         new GroupActivity(9, 2, 1, 0, 5_000_000, 0, 0),
         NodeMetrics.NONE);

@@ -68,7 +68,7 @@ final class Candidate {
         submission.normalize()
                 && submission.text() != null
                 && parse(pinned) instanceof ProtobufSchema proto
-            ? withSchema(pinned, proto.file().asNormalizingWriterCounts(submission.isFromJava()))
+            ? withSchema(pinned, proto.file().asNormalizingWriterCounts())
             : pinned;
     this.parsed = parse(sent);
     this.comparable = withReferencesAsSent(spelling(parsed));

@@ -76,6 +76,11 @@ public final class Registrations {
     return Change.none(new Registered(version, false));
   }
 
+  /**
+   * @deprecated use the overload that takes the state
+   */
+  @Deprecated
+  @SuppressWarnings("InlineMeSuggester")
   public StoredVersion lookUp(String subject, Submission submission, boolean withDeleted) {
     RegistryState state = log.current();
     return lookUp(state, Settings.target(state, subject), submission, withDeleted);

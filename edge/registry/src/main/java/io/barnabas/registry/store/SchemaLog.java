@@ -5,6 +5,8 @@ import static io.barnabas.registry.store.SchemasPartition.TOPIC;
 import io.barnabas.client.ClientException;
 import io.barnabas.client.Cluster;
 import io.barnabas.client.ServerErrorException;
+import io.barnabas.environment.Internal;
+import io.barnabas.environment.StateMemory;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.registry.store.LogFollower.View;
 import io.barnabas.registry.store.SchemaRecord.Noop;
@@ -31,6 +33,7 @@ public final class SchemaLog {
   private static final int STREAK = 8;
 
   private final StoreConfig config;
+  private final StateMemory.Account memory;
   private final SchemasPartition partition;
   private final SchemasTopic topic;
   private final LogFollower follower;
@@ -41,8 +44,24 @@ public final class SchemaLog {
 
   private long wins;
 
+  /**
+   * @deprecated use the constructor that takes the memory
+   */
+  @Deprecated
+  @SuppressWarnings("InlineMeSuggester")
   public SchemaLog(Cluster cluster, StoreConfig config) {
+    this(cluster, config, config.ownMemory());
+  }
+
+  /**
+   * A log that is not read yet.
+   *
+   * @param memory counts the stored schemas; above its limit, none is added
+   */
+  @Internal
+  public SchemaLog(Cluster cluster, StoreConfig config, StateMemory.Account memory) {
     this.config = config;
+    this.memory = memory;
     this.partition = new SchemasPartition(cluster);
     this.topic = new SchemasTopic(cluster, config.replicationFactor());
     this.follower =
@@ -127,10 +146,10 @@ public final class SchemaLog {
               + " then set schema.registry.write.existing=true");
     }
     long growth = proposal.records().stream().mapToLong(reader.state()::growthBytes).sum();
-    if (growth > 0 && reader.heapBytes() + growth > config.memory().limitBytes()) {
+    if (growth > 0 && reader.heapBytes() + growth > memory.limitBytes()) {
       throw RegistryError.NOT_PERMITTED.because(
           "The registry is full: schemas may take %d KB. Delete some permanently, or give the nodes more heap"
-              .formatted(config.memory().limitBytes() >> 10));
+              .formatted(memory.limitBytes() >> 10));
     }
   }
 
@@ -230,7 +249,7 @@ public final class SchemaLog {
   /** Catches up and looks after the topic; one thread calls it every few seconds. */
   public void maintain() {
     View view = follower.catchUp(Deadline.inMs(READ_MS));
-    config.memory().set(view.reader().heapBytes());
+    memory.set(view.reader().heapBytes());
     boolean mayWrite = mayWrite(view.reader());
     topic.review(view.route(), mayWrite);
     if (mayWrite && !view.reader().state().unstoredIds().isEmpty()) {

@@ -1,5 +1,6 @@
 package io.barnabas.registry.store;
 
+import io.barnabas.environment.Internal;
 import io.barnabas.environment.StateMemory;
 
 /**
@@ -8,15 +9,14 @@ import io.barnabas.environment.StateMemory;
  * @param writesExisting whether a topic that holds another registry's records may be written
  * @param replicationFactor what the topic grows to as brokers join
  * @param heapBytes the heap of the process, of which {@code BrokerBudget} leaves these parts free
- * @param memory counts the stored schemas; above its limit, none is added
  */
-public record StoreConfig(
-    boolean writesExisting, int replicationFactor, long heapBytes, StateMemory.Account memory) {
+public record StoreConfig(boolean writesExisting, int replicationFactor, long heapBytes) {
   private static final int WRITE_SHARE = 10;
 
-  /** For a registry whose schemas have a tenth of the heap to themselves. */
-  public StoreConfig(boolean writesExisting, int replicationFactor, long heapBytes) {
-    this(writesExisting, replicationFactor, heapBytes, StateMemory.fixed(heapBytes / WRITE_SHARE));
+  /** For a registry outside a broker: its schemas have a tenth of the heap to themselves. */
+  @Internal
+  public StateMemory.Account ownMemory() {
+    return StateMemory.fixed(heapBytes / WRITE_SHARE);
   }
 
   /** The heap of which a state of this size takes the schemas' own share. */

@@ -10,7 +10,6 @@ import org.jspecify.annotations.Nullable;
  * @param metadata as in {@link SchemaContent}
  * @param id 0 to leave it to the registry
  * @param version likewise
- * @param isFromJava whether the client is one that Java's serializers use
  */
 public record Submission(
     @Nullable SchemaText text,
@@ -18,17 +17,7 @@ public record Submission(
     @Nullable String ruleSet,
     int id,
     int version,
-    boolean normalize,
-    boolean isFromJava) {
-  public Submission(
-      @Nullable SchemaText text,
-      @Nullable String metadata,
-      @Nullable String ruleSet,
-      int id,
-      int version,
-      boolean normalize) {
-    this(text, metadata, ruleSet, id, version, normalize, false);
-  }
+    boolean normalize) {
 
   public static Submission of(SchemaText text) {
     return new Submission(text, null, null, 0, 0, false);
@@ -36,6 +25,6 @@ public record Submission(
 
   /** For look-ups and tests, which are about the content alone. */
   public Submission withoutNumbers() {
-    return new Submission(text, metadata, ruleSet, 0, 0, normalize, isFromJava);
+    return new Submission(text, metadata, ruleSet, 0, 0, normalize);
   }
 }

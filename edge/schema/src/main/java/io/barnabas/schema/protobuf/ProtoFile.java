@@ -75,14 +75,11 @@ public final class ProtoFile {
 
   /**
    * The text as a writer means it that asks for normalization. Java's serializer then skips the
-   * entries that it declares. Others send descriptors, and count them all the same.
-   *
-   * @param mayBeJava whether a descriptor may come from that serializer, which gives it no name of
-   *     its own
+   * entries that it declares. Others send descriptors, and count them all the same. A descriptor
+   * without a name of its own is taken for Java's.
    */
-  public String asNormalizingWriterCounts(boolean mayBeJava) {
-    boolean counts =
-        ProtobufParser.isSerialized(text) && !(mayBeJava && ProtobufParser.hasDefaultName(text));
+  public String asNormalizingWriterCounts() {
+    boolean counts = ProtobufParser.isSerialized(text) && !ProtobufParser.hasDefaultName(text);
     return entries.counted().isEmpty() || counts
         ? text
         : ProtoPrinter.normalized(descriptor, MapEntries.NONE);

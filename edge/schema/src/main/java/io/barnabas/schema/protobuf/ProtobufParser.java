@@ -78,6 +78,20 @@ public final class ProtobufParser {
     return new ProtoFile(file, built.entries(), text, canonical, missing, heapBytes);
   }
 
+  /** A descriptor with a name other than the default. Anything else stays as it is. */
+  @Internal
+  public static String withOwnName(String text) {
+    try {
+      return isSerialized(text) && hasDefaultName(text)
+          ? Base64.getEncoder()
+              .encodeToString(
+                  deserialize(text).toBuilder().setName(NAME + ".proto").build().toByteArray())
+          : text;
+    } catch (InvalidSchemaException _) {
+      return text;
+    }
+  }
+
   static boolean hasDefaultName(String serialized) {
     try {
       return deserialize(serialized).getName().equals(NAME);

@@ -1,9 +1,9 @@
 package io.barnabas.broker.console;
-import io.barnabas.console.Probes;
 
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.barnabas.broker.BrokerProcess;
+import io.barnabas.console.Probes;
 import io.barnabas.metadata.config.BrokerConfig;
 import io.barnabas.metadata.config.HostDefaults;
 import java.net.ConnectException;
@@ -28,7 +28,9 @@ class ConsoleHostTest {
     BrokerConfig config = BrokerConfig.parse(settings, new HostDefaults(1, folder.toString()));
     BrokerProcess broker = BrokerProcess.start(config);
     try (var console =
-        ConsoleStart.beside(new Probes(broker.observed(), Optional::empty), config, Optional.empty()).orElseThrow()) {
+        ConsoleStart.beside(
+                new Probes(broker.observed(), Optional::empty), config, Optional.empty())
+            .orElseThrow()) {
       int port = URI.create(console.url()).getPort();
 
       new Socket("127.0.0.2", port).close();

@@ -1,24 +1,23 @@
 package io.barnabas.broker.console;
-import io.barnabas.client.produce.ProducerRecord;
-import io.barnabas.client.Serializer;
-import io.barnabas.client.ClientProperties;
-import io.barnabas.client.produce.Producer;
-import io.barnabas.record.RecordHeader;
-import static java.nio.charset.StandardCharsets.UTF_8;
-import java.util.ArrayList;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.barnabas.broker.BrokerProcess;
+import io.barnabas.client.ClientProperties;
 import io.barnabas.client.Cluster;
+import io.barnabas.client.Serializer;
 import io.barnabas.client.admin.NewTopic;
 import io.barnabas.client.admin.TopicAdmin;
+import io.barnabas.client.produce.Producer;
+import io.barnabas.client.produce.ProducerRecord;
 import io.barnabas.console.message.DeadLetterResend;
-import io.barnabas.console.message.Sending;
 import io.barnabas.metadata.config.BrokerConfig;
 import io.barnabas.metadata.config.HostDefaults;
 import io.barnabas.protocol.primitive.Uuid;
+import io.barnabas.record.RecordHeader;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -38,10 +37,13 @@ class DeadLetterResendTest {
     send(cluster, "dlq.jobs", copy, headers);
   }
 
-  private static void send(Cluster cluster, String topic, String value, Map<String, String> headers) {
+  private static void send(
+      Cluster cluster, String topic, String value, Map<String, String> headers) {
     List<RecordHeader> encoded = new ArrayList<>();
     headers.forEach((name, text) -> encoded.add(new RecordHeader(name, UTF_8.encode(text))));
-    try (Producer<String, String> producer = Producer.open(cluster, new ClientProperties(Map.of()), Serializer.string(), Serializer.string())) {
+    try (Producer<String, String> producer =
+        Producer.open(
+            cluster, new ClientProperties(Map.of()), Serializer.string(), Serializer.string())) {
       var _ = producer.send(new ProducerRecord<>(topic, 0, null, null, value, encoded)).await();
     }
   }

@@ -1,9 +1,9 @@
 package io.barnabas.broker.console;
-import io.barnabas.console.Probes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.barnabas.broker.BrokerProcess;
+import io.barnabas.console.Probes;
 import io.barnabas.metadata.config.BrokerConfig;
 import io.barnabas.metadata.config.HostDefaults;
 import java.net.URI;
@@ -29,7 +29,9 @@ class HistoryUrlTest {
         BrokerConfig.parse(settings, new HostDefaults(1, folder.resolve("data").toString()));
     BrokerProcess broker = BrokerProcess.start(config);
     try (var console =
-        ConsoleStart.beside(new Probes(broker.observed(), Optional::empty), config, Optional.empty()).orElseThrow()) {
+        ConsoleStart.beside(
+                new Probes(broker.observed(), Optional::empty), config, Optional.empty())
+            .orElseThrow()) {
       URI.create(console.url() + "/api/alerts").toURL().openStream().close();
     } finally {
       broker.stop();

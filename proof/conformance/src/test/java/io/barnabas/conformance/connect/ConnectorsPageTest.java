@@ -12,6 +12,7 @@ import io.barnabas.console.ConsoleConfig;
 import io.barnabas.console.connect.ConnectAddress;
 import io.barnabas.console.history.HistoryAddress;
 import io.barnabas.console.remote.ClusterAddress;
+import io.barnabas.http.Site;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -94,6 +95,7 @@ class ConnectorsPageTest {
                 Map.of(),
                 Map.of())
             .withConnect(Map.of("main", ConnectAddress.parse(connect))),
+        Site.DIRECT,
         List.of(
             new ClusterAddress(
                 "main",

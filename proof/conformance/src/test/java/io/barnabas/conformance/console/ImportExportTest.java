@@ -1,11 +1,11 @@
 package io.barnabas.conformance.console;
-import io.barnabas.console.Probes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.barnabas.broker.BrokerProcess;
 import io.barnabas.broker.console.ConsoleStart;
 import io.barnabas.console.Console;
+import io.barnabas.console.Probes;
 import io.barnabas.metadata.config.BrokerConfig;
 import io.barnabas.metadata.config.HostDefaults;
 import java.net.URI;
@@ -45,7 +45,10 @@ class ImportExportTest {
                 "1"),
             new HostDefaults(1, folder.toString()));
     broker = BrokerProcess.start(config);
-    console = ConsoleStart.beside(new Probes(broker.observed(), Optional::empty), config, Optional.empty()).orElseThrow();
+    console =
+        ConsoleStart.beside(
+                new Probes(broker.observed(), Optional::empty), config, Optional.empty())
+            .orElseThrow();
   }
 
   @AfterAll

@@ -1,5 +1,4 @@
 package io.barnabas.conformance.console;
-import io.barnabas.console.Probes;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -9,6 +8,7 @@ import io.barnabas.broker.BrokerProcess;
 import io.barnabas.broker.console.ConsoleStart;
 import io.barnabas.conformance.group.Eventually;
 import io.barnabas.console.Console;
+import io.barnabas.console.Probes;
 import io.barnabas.metadata.config.BrokerConfig;
 import io.barnabas.metadata.config.HostDefaults;
 import java.net.http.HttpResponse;
@@ -55,7 +55,10 @@ class MessagesTest {
                 "1"),
             new HostDefaults(1, folder.toString()));
     broker = BrokerProcess.start(config);
-    console = ConsoleStart.beside(new Probes(broker.observed(), Optional::empty), config, Optional.empty()).orElseThrow();
+    console =
+        ConsoleStart.beside(
+                new Probes(broker.observed(), Optional::empty), config, Optional.empty())
+            .orElseThrow();
     api = new ConsoleApi(console.url());
     servers = "127.0.0.1:" + broker.addresses().getFirst().getPort();
   }

@@ -1,5 +1,4 @@
 package io.barnabas.conformance.console;
-import io.barnabas.console.Probes;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -12,7 +11,9 @@ import io.barnabas.conformance.broker.BrokerSettings;
 import io.barnabas.conformance.broker.Ports;
 import io.barnabas.console.Console;
 import io.barnabas.console.ConsoleConfig;
+import io.barnabas.console.Probes;
 import io.barnabas.console.history.HistoryAddress;
+import io.barnabas.http.Site;
 import io.barnabas.metadata.config.BrokerConfig;
 import io.barnabas.metadata.config.HostDefaults;
 import java.io.BufferedReader;
@@ -81,6 +82,7 @@ class SchemaPagesTest {
                 List.of(),
                 Map.of(),
                 Map.of()),
+            Site.DIRECT,
             List.of());
     addCluster("outside", registry.url());
     addCluster("down", "http://ann:s3cret@localhost:" + Ports.free());
@@ -293,7 +295,9 @@ class SchemaPagesTest {
             new HostDefaults(1, folder.toString()));
     var second = io.barnabas.broker.BrokerProcess.start(config);
     try (Console console =
-        ConsoleStart.beside(new Probes(second.observed(), Optional::empty), config, Optional.empty()).orElseThrow()) {
+        ConsoleStart.beside(
+                new Probes(second.observed(), Optional::empty), config, Optional.empty())
+            .orElseThrow()) {
       ConsoleApi api = new ConsoleApi(console.url());
       api.post("/api/topics", "{'name':'orders','partitions':1}");
       api.post(ORDERS + "/import", own.get(ORDERS + "/export"));

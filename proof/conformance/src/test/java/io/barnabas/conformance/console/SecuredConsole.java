@@ -1,6 +1,4 @@
 package io.barnabas.conformance.console;
-import java.util.Optional;
-import io.barnabas.console.Probes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -11,6 +9,7 @@ import io.barnabas.broker.console.ConsoleStart;
 import io.barnabas.conformance.broker.Ports;
 import io.barnabas.conformance.broker.Tools;
 import io.barnabas.console.Console;
+import io.barnabas.console.Probes;
 import io.barnabas.metadata.config.BrokerConfig;
 import io.barnabas.metadata.config.HostDefaults;
 import io.barnabas.metadata.config.PropertiesText;
@@ -27,6 +26,7 @@ import java.security.cert.CertificateFactory;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManagerFactory;
 import org.apache.kafka.clients.admin.Admin;
@@ -76,7 +76,10 @@ abstract class SecuredConsole {
     BrokerConfig config =
         BrokerConfig.parse(read("server.properties"), new HostDefaults(1, "data"));
     broker = BrokerProcess.start(config);
-    console = ConsoleStart.beside(new Probes(broker.observed(), Optional::empty), config, Optional.empty()).orElseThrow();
+    console =
+        ConsoleStart.beside(
+                new Probes(broker.observed(), Optional::empty), config, Optional.empty())
+            .orElseThrow();
     http = HttpClient.newBuilder().sslContext(trusting(folder.resolve("security/ca.pem"))).build();
     admin = logIn("admin", adminsPassword());
     firstRoles = new ObjectMapper().readTree(admin.does("GET /api/users").body()).get("roles");

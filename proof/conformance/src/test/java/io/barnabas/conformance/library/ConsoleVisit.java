@@ -14,6 +14,7 @@ import io.barnabas.console.Console;
 import io.barnabas.console.ConsoleConfig;
 import io.barnabas.console.history.HistoryAddress;
 import io.barnabas.console.remote.AddedCluster;
+import io.barnabas.http.Site;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -42,7 +43,7 @@ record ConsoleVisit(HttpClient http, String url) {
             List.of(),
             Map.of(),
             Map.of());
-    try (Console console = Console.startAlone(config, List.of());
+    try (Console console = Console.startAlone(config, Site.DIRECT, List.of());
         HttpClient http = HttpClient.newHttpClient()) {
       ConsoleVisit visit = new ConsoleVisit(http, console.url());
       assertThat(visit.ask("POST", "", new AddedCluster("far", "127.0.0.1:1", "")))
@@ -51,7 +52,7 @@ record ConsoleVisit(HttpClient http, String url) {
     }
     assertThat(Files.getPosixFilePermissions(folder.resolve("console.clusters")))
         .isEqualTo(PosixFilePermissions.fromString("rw-------"));
-    try (Console console = Console.startAlone(config, List.of());
+    try (Console console = Console.startAlone(config, Site.DIRECT, List.of());
         HttpClient http = HttpClient.newHttpClient()) {
       new ConsoleVisit(http, console.url()).lookAround(broker);
     }

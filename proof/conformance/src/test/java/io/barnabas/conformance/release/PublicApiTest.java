@@ -45,14 +45,8 @@ class PublicApiTest {
   /** Known faults, to be mended before the next release. Add none. */
   private static final List<String> KNOWN_CHANGED_RECORDS =
       List.of(
-          "io.barnabas.console.broker.BrokerPage$Row",
-          "io.barnabas.console.connect.ConnectAddress",
-          "io.barnabas.console.registry.RegistrySource$Outside",
-          "io.barnabas.console.topic.TopicRow",
           "io.barnabas.coordinator.group.Requester",
-          "io.barnabas.registry.store.StoreConfig",
           "io.barnabas.registry.store.StoredVersion",
-          "io.barnabas.registry.store.Submission",
           "io.barnabas.replication.fetch.FetchPartition");
 
   @TempDir static Path folder;

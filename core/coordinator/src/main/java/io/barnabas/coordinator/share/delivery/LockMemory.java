@@ -21,6 +21,11 @@ public final class LockMemory {
   private long partitionBytes;
   private long recordBytes;
 
+  /**
+   * @deprecated use the constructor that takes an account
+   */
+  @Deprecated
+  @SuppressWarnings("InlineMeSuggester")
   public LockMemory(long limitBytes) {
     this(StateMemory.fixed(limitBytes), limitBytes);
   }

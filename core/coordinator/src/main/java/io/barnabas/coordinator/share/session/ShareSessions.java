@@ -53,7 +53,10 @@ public final class ShareSessions {
    * Without any session yet.
    *
    * @param freeSlots shared by all shards
+   * @deprecated use the constructor that takes an account
    */
+  @Deprecated
+  @SuppressWarnings("InlineMeSuggester")
   public ShareSessions(AtomicInteger freeSlots, long maxBytes) {
     this(freeSlots, StateMemory.fixed(maxBytes));
   }

@@ -2,6 +2,7 @@ package io.barnabas.coordinator.share.delivery;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.barnabas.environment.StateMemory;
 import io.barnabas.property.Draw;
 import io.barnabas.property.Property;
 import io.barnabas.record.RecordBatchBuilder;
@@ -72,7 +73,8 @@ class ShareDeliveryModelTest {
               draw.anyBoolean());
       scene.stateFailures = draw.oneOf(0.0, 0.3);
       scene.deadLetterFailures = draw.oneOf(0.0, 0.5);
-      scene.memory = new LockMemory(draw.oneOf(4_000, 1 << 20));
+      int lockBytes = draw.oneOf(4_000, 1 << 20);
+      scene.memory = new LockMemory(StateMemory.fixed(lockBytes), lockBytes);
     }
 
     void step() {

@@ -12,6 +12,7 @@ import io.barnabas.coordinator.share.state.ShareState;
 import io.barnabas.coordinator.share.state.ShareStateStore;
 import io.barnabas.coordinator.share.state.ShareStateSummary;
 import io.barnabas.environment.Shard;
+import io.barnabas.environment.StateMemory;
 import io.barnabas.environment.simulated.SimulatedWorld;
 import io.barnabas.property.Draw;
 import io.barnabas.protocol.ErrorCode;
@@ -45,7 +46,7 @@ final class ShareScene implements ShareStateStore, ShareCoordinator.Host {
   private final InMemoryRuntime<ShareCoordinator> coordinator;
   private @Nullable SharePartition partition;
 
-  LockMemory memory = new LockMemory(10 << 20);
+  LockMemory memory = new LockMemory(StateMemory.fixed(10 << 20), 10 << 20);
   ShareSettings.Scheduling scheduling = ShareSettings.Scheduling.NONE;
   ShareSettings.Reset reset = new ShareSettings.Reset.Earliest();
   ShareSettings.@Nullable DeadLetters deadLetterTopic = new ShareSettings.DeadLetters("dlq", true);

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.barnabas.coordinator.share.session.ShareSessions.Member;
 import io.barnabas.coordinator.share.session.ShareSessions.Partition;
+import io.barnabas.environment.StateMemory;
 import io.barnabas.protocol.primitive.Uuid;
 import java.util.List;
 import java.util.Map;
@@ -25,8 +26,8 @@ class ShareSessionsTest {
   @Test
   void theLimitHoldsForAllShardsTogetherUntilAConnectionEnds() {
     AtomicInteger slots = new AtomicInteger(1);
-    ShareSessions one = new ShareSessions(slots, 10_000);
-    ShareSessions other = new ShareSessions(slots, 10_000);
+    ShareSessions one = new ShareSessions(slots, StateMemory.fixed(10_000));
+    ShareSessions other = new ShareSessions(slots, StateMemory.fixed(10_000));
     one.fetch(A, 0, 7, partitions(2), List.of());
     one.fetch(A, 0, 8, partitions(2), List.of());
 
@@ -39,7 +40,7 @@ class ShareSessionsTest {
 
   @Test
   void aSessionThatOutgrowsTheMemoryEndsAndGivesItBack() {
-    ShareSessions sessions = new ShareSessions(new AtomicInteger(1), 2_000);
+    ShareSessions sessions = new ShareSessions(new AtomicInteger(1), StateMemory.fixed(2_000));
     sessions.fetch(A, 0, 1, partitions(10), List.of());
 
     assertThatThrownBy(() -> sessions.fetch(A, 1, 1, partitions(100), List.of()))
@@ -50,7 +51,7 @@ class ShareSessionsTest {
 
   @Test
   void eachPartitionIsReadFirstInItsTurn() {
-    ShareSessions sessions = new ShareSessions(new AtomicInteger(1), 2_000);
+    ShareSessions sessions = new ShareSessions(new AtomicInteger(1), StateMemory.fixed(2_000));
 
     assertThat(
             IntStream.range(0, 3)
