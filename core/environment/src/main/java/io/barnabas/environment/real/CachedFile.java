@@ -6,7 +6,6 @@ import java.lang.management.ManagementFactory;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.attribute.BasicFileAttributes;
-import java.nio.file.attribute.FileTime;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.function.LongConsumer;
@@ -46,8 +45,6 @@ final class CachedFile implements FileCache, VerifiedRanges.Probe {
     }
   }
 
-  private record Version(FileTime modified, long sizeBytes) {}
-
   CachedFile(NioVolumeFile file, Memory memory) {
     this.file = file;
     this.memory = memory;
@@ -63,12 +60,15 @@ final class CachedFile implements FileCache, VerifiedRanges.Probe {
     }
   }
 
+  /** By the time of the last change, which unlike that of modification nobody can set back. */
   @Override
   public @Nullable Object version() {
-    BasicFileAttributes now = attributesOf(file);
-    return now != null && key != null && key.equals(now.fileKey())
-        ? new Version(now.lastModifiedTime(), now.size())
-        : null;
+    try {
+      Map<String, Object> now = Files.readAttributes(file.path(), "unix:fileKey,ctime,size");
+      return key != null && key.equals(now.get("fileKey")) ? now : null;
+    } catch (IOException | UnsupportedOperationException e) {
+      return null;
+    }
   }
 
   @Override

@@ -9,6 +9,8 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.FileTime;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeEach;
@@ -76,6 +78,19 @@ class CachedFileTest {
     evict();
     file.writeVerified(BYTES, ByteBuffer.allocate(BYTES));
     assertThat(file.cache().isVerified(LAST_PAGE, 2 * BYTES)).isFalse();
+  }
+
+  @Test
+  void aChangeIsNoticedThoughItsModificationTimeIsSetBack() throws Exception {
+    FileTime modified = Files.getLastModifiedTime(file.path());
+    Object changed = Files.getAttribute(file.path(), "unix:ctime");
+    // The clock of file times may tick only every few milliseconds.
+    while (changed.equals(Files.getAttribute(file.path(), "unix:ctime"))) {
+      Files.write(file.path(), new byte[] {1}, StandardOpenOption.WRITE);
+      Files.setLastModifiedTime(file.path(), modified);
+    }
+
+    assertThat(file.cache().isVerified(0, BYTES)).isFalse();
   }
 
   @Test

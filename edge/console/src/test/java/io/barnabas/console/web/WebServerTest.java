@@ -44,7 +44,9 @@ class WebServerTest {
   private static String get(WebServer server, String path) throws IOException {
     int port = URI.create(server.url()).getPort();
     try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), port)) {
-      String request = "GET %s HTTP/1.0\r\nHost: 127.0.0.1\r\nOrigin: http://console.test\r\n\r\n".formatted(path);
+      String request =
+          "GET %s HTTP/1.0\r\nHost: 127.0.0.1\r\nOrigin: http://console.test\r\n\r\n"
+              .formatted(path);
       socket.getOutputStream().write(request.getBytes(UTF_8));
       return new String(socket.getInputStream().readAllBytes(), UTF_8);
     }
