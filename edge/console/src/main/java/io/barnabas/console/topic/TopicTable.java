@@ -25,6 +25,8 @@ public record TopicTable(long total, List<Row> rows) {
   private static final int MAX_ROWS = 200;
 
   /**
+   * One topic.
+   *
    * @param replicationFactor of the partition with the fewest replicas; -1 if it is not known
    */
   public record Row(@JsonUnwrapped TopicRow topic, int replicationFactor) {
