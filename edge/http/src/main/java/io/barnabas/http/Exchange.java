@@ -51,7 +51,6 @@ public final class Exchange {
   private final HttpHeaders responseHeaders = new DefaultHttpHeaders();
 
   private boolean keepsAlive;
-  private boolean isBodyWanted;
   private boolean hasBegun;
   private long writePatienceNs;
   private @Nullable HttpObject last;
@@ -127,7 +126,6 @@ public final class Exchange {
 
   /** Its reads throw {@link ClientGoneException} if the client goes or is too slow. */
   public InputStream body() {
-    isBodyWanted = true;
     return body;
   }
 
@@ -213,7 +211,7 @@ public final class Exchange {
   private HttpResponseStatus begin(int status) {
     hasBegun = true;
     // Without the 100 that it expects, the client may send the body or not.
-    keepsAlive &= isBodyWanted || head.header("Expect").isEmpty();
+    keepsAlive &= body.isWanted() || head.bodyLength() == 0 || head.header("Expect").isEmpty();
     if (!keepsAlive || head.isHttp10()) {
       responseHeaders.set("Connection", keepsAlive ? "keep-alive" : "close");
     }

@@ -22,6 +22,7 @@ final class RequestBody extends InputStream {
   private boolean isComplete;
   private boolean isBroken;
   private boolean hasDemanded;
+  private boolean isWanted;
 
   /**
    * @param patience how long the reader waits for the client in all
@@ -50,6 +51,11 @@ final class RequestBody extends InputStream {
     notifyAll();
   }
 
+  /** Whether the handler has begun to read. */
+  synchronized boolean isWanted() {
+    return isWanted;
+  }
+
   @Override
   public int read() throws IOException {
     byte[] one = new byte[1];
@@ -61,6 +67,7 @@ final class RequestBody extends InputStream {
     if (length == 0) {
       return 0;
     }
+    isWanted = true;
     while (pieces.isEmpty()) {
       if (isComplete) {
         return -1;

@@ -71,6 +71,10 @@ class HttpServerTest {
                 out.flush();
                 throw new IOException("half way");
               });
+      case "/refuse" -> {
+        var _ = exchange.body();
+        exchange.send(413);
+      }
       case "/defect" -> throw new IllegalStateException("a defect");
       default -> exchange.sendText(200, exchange.head().path() + exchange.head().query());
     }
@@ -178,6 +182,16 @@ class HttpServerTest {
     assertThat(rest(send(request("POST /a", "Content-Length: 1", "Expect: 100-continue"))))
         .startsWith(OK)
         .contains("Connection: close");
+  }
+
+  @Test
+  void theNextRequestIsNotTakenForABodyThatWasNeverAskedFor() throws IOException {
+    start();
+    Socket socket = send(request("POST /refuse", "Content-Length: 0", "Expect: 100-continue"));
+    assertThat(response(socket)).doesNotContain("Connection: close");
+
+    send(socket, request("POST /refuse", "Content-Length: 99", "Expect: 100-continue"));
+    assertThat(response(socket)).startsWith("HTTP/1.1 413").contains("Connection: close");
   }
 
   @ParameterizedTest
