@@ -23,7 +23,11 @@ import org.jspecify.annotations.Nullable;
  * since the schema may follow the records. An unknown field is refused.
  */
 final class ProduceBody {
-  static final int MAX_RECORDS = 250_000;
+  /** A record costs memory beside its text, so only this many may be tiny on average. */
+  private static final int MAX_TINY_RECORDS = 250_000;
+
+  /** Less than a log line with a timestamp. */
+  private static final int TINY_BYTES = 24;
 
   private static final List<String> FIELDS =
       List.of("records", "key_schema", "key_schema_id", "value_schema", "value_schema_id");
@@ -94,8 +98,11 @@ final class ProduceBody {
       throw noRecords();
     }
     while (parser.nextToken() != JsonToken.END_ARRAY) {
-      if (values.size() == MAX_RECORDS) {
-        throw new HttpError(413, "records exceeds the limit of " + MAX_RECORDS + " records");
+      if (values.size() >= MAX_TINY_RECORDS && textBytes < (long) TINY_BYTES * values.size()) {
+        throw new HttpError(
+            413,
+            "records exceeds the limit of %d records of under %d bytes on average"
+                .formatted(MAX_TINY_RECORDS, TINY_BYTES));
       }
       readRecord(ofPath);
     }

@@ -217,9 +217,11 @@ class HttpOverloadTest {
         .contains("\"id\":");
   }
 
-  /** Many short lines, a chunk of the usual size, and the most that is taken. */
+  /**
+   * Many short lines, a chunk of the usual size, and the most that is taken, also in empty lines.
+   */
   @ParameterizedTest
-  @CsvSource({"12000, 20", "2500, 1000", "160000, 40"})
+  @CsvSource({"12000, 20", "2500, 1000", "160000, 40", "260000, 0"})
   void aChunkOfALogShipperGetsThroughInOrder(int lines, int lineBytes) {
     String topic = "logs-" + lines;
     String body =
