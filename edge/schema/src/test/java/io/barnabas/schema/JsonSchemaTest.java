@@ -125,6 +125,29 @@ class JsonSchemaTest {
 
   @ParameterizedTest
   @CsvSource(
+      delimiter = ';',
+      textBlock =
+          """
+          ^(\\p{Extended_Pictographic}|\\p{Emoji_Component})+$ ; 👍🏽 ; a
+          ^[\\p{Emoji_Presentation}\\p{White_Space}]+$         ; 🎉   ; a
+          ^\\P{Alphabetic}+$                                   ; 1    ; é
+          ^\\p{Script=Greek}+$                                 ; α    ; a
+          ^\\p{Uppercase_Letter}+$                             ; É    ; é
+          ^\\p{General_Category=Decimal_Number}+$              ; ٣    ; a
+          ^(?!x)\\p{Greek}+$                                   ; α    ; a
+          ^(?!x)(?:ab){3000}$                                  ; ab   ; c
+          ^(?=a)(a|bc)*$                                       ; abc  ; b
+          ^((?!no).)*$                                         ; on-  ; no
+          """)
+  void unicodePropertiesAndLongRepeatsAreMatched(String pattern, String good, String bad)
+      throws Exception {
+    ParsedSchema schema = json.parse("{'pattern':'" + pattern.replace("\\", "\\\\") + "'}");
+    assertThat(violations(schema, "'" + good.repeat(3000) + "'")).isEmpty();
+    Schemas.assertReason(violations(schema, "'" + good.repeat(3000) + bad + "'"), "does not match");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
       delimiter = '|',
       quoteCharacter = '`',
       textBlock =
@@ -196,6 +219,30 @@ class JsonSchemaTest {
   void schemasEvolveByTheirContentModel(String reader, String writer, String reason)
       throws Exception {
     Schemas.assertReason(json.whyCannotRead(expand(reader), expand(writer)), reason);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '`',
+      textBlock =
+          """
+      oneOf | 0 | 'items':{'type':'integer'}              | may match both
+      anyOf | 0 | 'items':{'type':'integer'}              |
+      oneOf | 0 | 'items':{'type':'integer'},'minItems':1 |
+      oneOf | 1 | 'items':{'type':'integer'}              |
+      oneOf | 1 | 'items':{'maxLength':3}                 | may match both
+      oneOf | 1 | 'items':[{},{'type':'integer'}]         | may match both
+      oneOf | 2 | 'items':[{},{'type':'integer'}]         |
+      """)
+  void anArrayJoinsAlternativesIfNoEarlierValueMatchesItToo(
+      String keyword, int minItems, String added, String reason) throws Exception {
+    String old = "{'type':'array','items':{'type':'string'},'minItems':" + minItems + "}";
+    Schemas.assertReason(
+        json.whyCannotRead(
+            "{'%s':[%s,{'type':'array',%s}]}".formatted(keyword, old, added),
+            "{'oneOf':[" + old + "]}"),
+        reason);
   }
 
   private static String expand(String keywords) {

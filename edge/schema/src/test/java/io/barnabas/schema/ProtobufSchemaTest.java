@@ -293,6 +293,25 @@ class ProtobufSchemaTest {
     assertThat(decode(schema.formatted("serialized")).getDependencyList()).isEmpty();
   }
 
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          optional int32 a = 1;    | required int32 a = 1;  | FIELD_NUMERIC_LABEL_CHANGED
+          optional double a = 1;   | required double a = 1; | FIELD_NUMERIC_LABEL_CHANGED
+          optional E a = 1;        | required bool a = 1;   | FIELD_NUMERIC_LABEL_CHANGED
+          optional string a = 1;   | required string a = 1; |
+          optional M a = 1;        | required M a = 1;      |
+          oneof o { int32 a = 1; } | required int32 a = 1;  |
+          """)
+  void aRequiredNumberCannotBecomeOptional(String reader, String writer, String reason)
+      throws Exception {
+    String file = "enum E { Z = 0; } message M { %s }";
+    Schemas.assertReason(
+        protobuf.whyCannotRead(file.formatted(reader), file.formatted(writer)), reason);
+  }
+
   @Test
   void aRequiredFieldCannotBeRemoved() throws Exception {
     Schemas.assertReason(

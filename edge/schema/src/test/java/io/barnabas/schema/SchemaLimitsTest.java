@@ -259,6 +259,10 @@ class SchemaLimitsTest {
                 JsonSchemaTest.violations(json.parse("{'pattern':'" + pattern + "'}"), text),
                 "cannot be validated");
           }
+          Schemas.assertReason(
+              JsonSchemaTest.violations(
+                  json.parse("{'pattern':'^(?=a)(a|b)*$'}"), "'" + "a".repeat(900_000) + "'"),
+              "cannot be validated");
           for (String pattern : List.of("a{0,1000}", "(a)\\\\1")) {
             assertThat(JsonSchemaTest.violations(json.parse("{'pattern':'" + pattern + "'}"), text))
                 .isEmpty();

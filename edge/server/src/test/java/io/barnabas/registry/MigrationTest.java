@@ -250,6 +250,19 @@ class MigrationTest {
     assertThat(api.register("meaning", "'long'").text()).contains("'confluent:version':'2'");
   }
 
+  /** Confluent's community server drops the rules of a registration, but not of a look-up. */
+  @Test
+  void rulesThatAnotherRegistryDroppedMakeANewVersion() {
+    foreign("dropped", 1, 9500, "'int'");
+    String rules = "'ruleSet':{'domainRules':[{'name':'n','type':'CEL','expr':'true'}]}";
+    assertThat(lookUp("dropped", "'int'", rules).error()).isEqualTo(40403);
+
+    int id = api.register("dropped", "'int'", rules).id();
+    assertThat(id).isNotEqualTo(9500);
+    assertFound(id, "dropped", "'int'", rules);
+    assertThat(api.get("/schemas/ids/9500").text()).contains("int").doesNotContain("ruleSet");
+  }
+
   /** The stored texts are what Confluent 8.2.3 made of those that are sent. */
   @ParameterizedTest
   @CsvSource(

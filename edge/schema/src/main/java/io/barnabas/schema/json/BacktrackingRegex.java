@@ -2,6 +2,8 @@ package io.barnabas.schema.json;
 
 import io.barnabas.schema.limit.Budget;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
@@ -24,6 +26,9 @@ final class BacktrackingRegex {
               | [^\\\\(\\[] )
           """,
           Pattern.COMMENTS | Pattern.DOTALL);
+
+  /** The JDK recurses for each repeat of a group. One match at a time gets this much stack. */
+  private static final int DEEP_STACK_BYTES = 16 << 20;
 
   private final Pattern compiled;
 
@@ -67,12 +72,35 @@ final class BacktrackingRegex {
       case "." -> "[^\\n\\r\\u2028\\u2029]";
       case "{" -> "\\{";
       case ")" -> PROBE + ")";
-      default -> text.replace("&&", "&\\&");
+      default -> UnicodeProperties.forJdk(text).replace("&&", "&\\&");
     };
   }
 
   /** Throws {@link Budget.Exceeded}, and {@link StackOverflowError} for a group's many repeats. */
   boolean find(String text, Budget budget) {
+    try {
+      return match(text, budget);
+    } catch (StackOverflowError _) {
+      return matchOnDeepStack(text, budget);
+    }
+  }
+
+  private boolean matchOnDeepStack(String text, Budget budget) {
+    Thread.Builder thread =
+        Thread.ofPlatform().name("pattern").daemon().stackSize(DEEP_STACK_BYTES);
+    synchronized (BacktrackingRegex.class) {
+      try {
+        return CompletableFuture.supplyAsync(() -> match(text, budget), thread::start).join();
+      } catch (CompletionException e) {
+        if (e.getCause() instanceof Error error) {
+          throw error;
+        }
+        throw e.getCause() instanceof Budget.Exceeded exceeded ? exceeded : e;
+      }
+    }
+  }
+
+  private boolean match(String text, Budget budget) {
     return compiled.matcher(new Metered(text, budget)).useTransparentBounds(true).find();
   }
 

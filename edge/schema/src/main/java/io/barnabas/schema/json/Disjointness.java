@@ -6,11 +6,12 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.IntStream;
 
 /** Proves that no value of a case is valid for a rule, as {@code oneOf} and {@code not} need. */
 final class Disjointness {
-  /** How far below an object a property may be that tells alternatives apart. */
-  private static final int PROPERTY_LEVELS = 2;
+  /** How far below a value a property or item may be that tells alternatives apart. */
+  private static final int LEVELS = 2;
 
   private final JsonComparison comparison;
   private final Budget budget;
@@ -42,9 +43,9 @@ final class Disjointness {
     return false;
   }
 
-  /** By types, listed values, bounds and required properties alone. */
+  /** By types, listed values, bounds, and required properties and items alone. */
   boolean excludesPlainly(Case written, Rule rule) {
-    return excludes(written, rule, PROPERTY_LEVELS);
+    return excludes(written, rule, LEVELS);
   }
 
   private boolean excludes(Case written, Rule rule, int levels) {
@@ -58,6 +59,7 @@ final class Disjointness {
         byValues(written, rule)
             || Bounds.areApart(rule, written)
             || (written.kind() == Kind.OBJECT && levels > 0 && byProperties(written, rule, levels))
+            || (written.kind() == Kind.ARRAY && levels > 0 && byItems(written, rule, levels))
             || any(written, rule.conjuncts(), levels)
             || all(written, rule.all("anyOf"), levels)
             || all(written, rule.all("oneOf"), levels);
@@ -104,12 +106,26 @@ final class Disjointness {
     Set<String> names = written.required();
     names.addAll(rule.required());
     for (String name : names) {
-      List<Rule> theirs = rule.property(name, false, budget);
-      if (Case.of(written.property(name, budget), budget).stream()
-          .allMatch(value -> any(value, theirs, levels - 1))) {
+      if (areApart(written.property(name, budget), rule.property(name, false, budget), levels)) {
         return true;
       }
     }
     return false;
+  }
+
+  /** Likewise an item below the least size. The item after a prefix stands for all that follow. */
+  private boolean byItems(Case written, Rule rule, int levels) {
+    int least = Math.max(written.atLeast("minItems"), rule.assertions.path("minItems").asInt(0));
+    return IntStream.range(0, Math.min(least, rule.all("prefixItems").size() + 1))
+        .anyMatch(
+            i ->
+                areApart(
+                    written.rules().stream().map(it -> it.item(i)).toList(),
+                    List.of(rule.item(i)),
+                    levels));
+  }
+
+  private boolean areApart(List<Rule> written, List<Rule> theirs, int levels) {
+    return Case.of(written, budget).stream().allMatch(value -> any(value, theirs, levels - 1));
   }
 }

@@ -21,7 +21,8 @@ import java.util.stream.Collectors;
 
 /**
  * Protobuf's rules for updating a message, and those that Confluent's registry adds: the package
- * and the names of messages stay, a oneof keeps its fields, and no required field goes.
+ * and the names of messages stay, a oneof keeps its fields, no required field goes, and no required
+ * number becomes optional.
  */
 public final class ProtobufComparison {
   private record Pair(Descriptor reader, Descriptor writer) {}
@@ -155,6 +156,13 @@ public final class ProtobufComparison {
       refuse(
           reader,
           "a numeric field cannot change between repeated and singular (FIELD_NUMERIC_LABEL_CHANGED)");
+    } else if (writer.isRequired()
+        && !reader.isRequired()
+        && reader.hasPresence()
+        && reader.getRealContainingOneof() == null
+        && encoding(reader.getType()) != FieldDescriptor.Type.BYTES) {
+      refuse(
+          reader, "a required numeric field cannot become optional (FIELD_NUMERIC_LABEL_CHANGED)");
     } else if (reader.isRequired()
         && reader.getType() == FieldDescriptor.Type.ENUM
         && !knowsAllValues(reader, writer)) {
