@@ -17,6 +17,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.SequenceInputStream;
 import java.nio.ByteBuffer;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Semaphore;
@@ -144,6 +145,10 @@ final class Dispatcher implements HttpServer.Handler {
       throw new HttpError(404, "HTTP 404 Not Found");
     }
     exchange.setHeader("Allow", String.join(", ", allowed));
+    if (method.equals("OPTIONS")) {
+      // HAProxy checks so unless it is told otherwise.
+      return new Router.Match<>(new Routes.Parsed(_ -> Response.json(Map.of())), Map.of());
+    }
     throw new HttpError(405, "HTTP 405 Method Not Allowed");
   }
 

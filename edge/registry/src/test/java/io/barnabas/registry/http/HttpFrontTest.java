@@ -105,6 +105,15 @@ class HttpFrontTest {
   }
 
   @Test
+  void optionsNamesTheMethodsOfAPathButNotToOtherSites() throws IOException {
+    start(Map.of(), LONG);
+    assertThat(ask("OPTIONS /echo/a", "", HOST)).startsWith("HTTP/1.1 200").contains("Allow: POST");
+    assertThat(ask("OPTIONS /none", "", HOST)).startsWith("HTTP/1.1 404");
+    assertThat(ask("OPTIONS /echo/a", "", HOST, "Origin: https://site.example"))
+        .startsWith("HTTP/1.1 403");
+  }
+
+  @Test
   void aWebPageCannotUseIt() throws IOException {
     start(Map.of(), LONG);
     assertThat(post("1", "Content-Type: text/plain")).contains("\"error_code\":415");
