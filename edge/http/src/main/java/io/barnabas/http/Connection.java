@@ -5,6 +5,7 @@ import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.channel.ChannelInboundInvoker;
 import io.netty.channel.socket.ChannelInputShutdownEvent;
 import io.netty.channel.socket.SocketChannel;
 import io.netty.handler.codec.http.DefaultFullHttpResponse;
@@ -268,7 +269,10 @@ final class Connection extends ChannelInboundHandlerAdapter {
       onLoop(
           () -> {
             channel.config().setAutoRead(true);
-            channel.pipeline().fireChannelRead(Unpooled.EMPTY_BUFFER);
+            // TLS would not pass an empty buffer on.
+            ChannelHandlerContext tls = channel.pipeline().context(SslHandler.class);
+            ChannelInboundInvoker beforeDecoder = tls == null ? channel.pipeline() : tls;
+            beforeDecoder.fireChannelRead(Unpooled.EMPTY_BUFFER);
           });
     }
   }

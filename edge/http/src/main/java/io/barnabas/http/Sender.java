@@ -50,8 +50,10 @@ public record Sender(
 
   /** Whether the client speaks HTTPS, to this server or to a proxy. */
   public boolean isEncrypted() {
+    if (!site.origin().isEmpty() && head.header("Origin").equals(site.origin())) {
+      return site.origin().startsWith("https:");
+    }
     return hasTls
-        || (site.origin().startsWith("https:") && head.header("Origin").equals(site.origin()))
         || (site.trusts(peer) && head.header("X-Forwarded-Proto").equalsIgnoreCase("https"));
   }
 

@@ -114,6 +114,28 @@ class BrowserGuardTest {
         .isEqualTo(InetAddress.ofLiteral(client));
   }
 
+  /** A browser drops a secure cookie that comes over plain HTTP. */
+  @ParameterizedTest
+  @CsvSource({
+    "http://example.org, http://example.org, true, false",
+    "https://example.org, https://example.org, false, true",
+    "http://example.org, https://localhost, true, true",
+    "'', '', true, true"
+  })
+  void aBrowserAtThePublicUrlIsEncryptedAsThatSays(
+      String url, String origin, boolean hasTls, boolean isEncrypted) {
+    InetAddress here = InetAddress.getLoopbackAddress();
+    Sender sender =
+        new Sender(
+            head("POST", "Origin", origin),
+            here,
+            here,
+            hasTls,
+            Optional.empty(),
+            Site.of("console", url, ""));
+    assertThat(sender.isEncrypted()).isEqualTo(isEncrypted);
+  }
+
   @Test
   void malformedSettingsAreNamed() {
     for (String url :

@@ -4,6 +4,11 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.barnabas.network.tls.TlsContext;
+import io.barnabas.network.tls.TlsSettings;
+import io.barnabas.network.tls.issue.Authority;
+import io.barnabas.network.tls.issue.Identity;
+import io.netty.handler.ssl.util.InsecureTrustManagerFactory;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -15,14 +20,17 @@ import java.net.URI;
 import java.nio.ByteBuffer;
 import java.nio.channels.SocketChannel;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import javax.net.ssl.SSLContext;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -160,6 +168,40 @@ class HttpServerTest {
     assertThat(response(socket)).endsWith("/unread{}\n");
     assertThat(response(socket)).endsWith("\r\n\r\n" + large);
     assertThat(rest(socket)).endsWith("/last{}\n");
+  }
+
+  @Test
+  void pipelinedRequestsAreAnsweredOverTls() throws Exception {
+    Instant now = Instant.now().minusSeconds(60);
+    Identity own = Authority.create("CN=ca", now, LONG).issue("CN=a", List.of("a"), now, LONG);
+    Map<String, String> settings =
+        Map.of(
+            "ssl.keystore.type", "PEM",
+            "ssl.keystore.key", own.keyPem(),
+            "ssl.keystore.certificate.chain", own.certificatePem());
+    server =
+        new HttpServer(
+            new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
+            Optional.of(
+                new HttpServer.Tls(new TlsContext(() -> TlsSettings.from(settings::get)), false)));
+    server.start(this::handle, Site.DIRECT, LIMITS, Set.of());
+    SSLContext client = SSLContext.getInstance("TLS");
+    client.init(null, InsecureTrustManagerFactory.INSTANCE.getTrustManagers(), null);
+    Socket socket = client.getSocketFactory().createSocket(send(""), "a", 0, true);
+    String large = "x".repeat(40_000);
+
+    send(
+        socket,
+        request("GET /a")
+            + request("POST /echo", "Content-Length: 40000")
+            + large
+            + request("GET /b")
+            + request("GET /c", "Connection: close"));
+
+    assertThat(response(socket)).endsWith("/a{}\n");
+    assertThat(response(socket)).endsWith("\r\n\r\n" + large);
+    assertThat(response(socket)).endsWith("/b{}\n");
+    assertThat(rest(socket)).endsWith("/c{}\n");
   }
 
   @Test
