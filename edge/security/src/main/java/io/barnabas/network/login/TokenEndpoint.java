@@ -57,12 +57,6 @@ final class TokenEndpoint implements FetchedLogins {
         Boolean.parseBoolean(String.valueOf(settings.apply(PREFIX + "header.urlencode")).strip());
     String id = either.apply("client.credentials.client.id", "clientId");
     String secret = either.apply("client.credentials.client.secret", "clientSecret");
-    if (!endpoint.isFile() && (id.isEmpty() || secret.isEmpty())) {
-      throw new InvalidLoginException(
-          "OAUTHBEARER needs "
-              + PREFIX
-              + "client.credentials.client.id and .secret, or the options clientId and clientSecret");
-    }
     account =
         Stream.of(id, secret)
             .map(part -> encodes ? URLEncoder.encode(part, UTF_8) : part)

@@ -138,8 +138,6 @@ class TokenEndpointTest {
     "sasl.oauthbearer.token.endpoint.url, localhost/token",
     "sasl.oauthbearer.token.endpoint.url, http://ann:s3cret^@localhost/",
     "sasl.login.read.timeout.ms, 10s",
-    "clientId, ''",
-    "clientSecret, ' '",
     "extension_auth, x",
     "extension_a1, x"
   })
