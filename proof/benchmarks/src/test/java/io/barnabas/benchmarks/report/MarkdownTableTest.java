@@ -38,12 +38,12 @@ class MarkdownTableTest {
   @Test
   void judgesNothingThatOneSideLacks() {
     results.add(Metric.FETCH, "theirs", 2_000);
-    results.add(Metric.FETCH_CPU, "theirs", 0.4);
-    results.add(Metric.FETCH_CPU, "ours", 0.2);
+    results.add(Metric.FRESH_READ, "theirs", 0.4);
+    results.add(Metric.FRESH_READ, "ours", 0.2);
 
     assertThat(render())
-        .contains("| MB/s | 2,000 | – | – | ≥ 1.2 × |  |")
-        .contains("| s/GB | 0.40 | 0.20 | 0.50 |  |  |");
+        .contains("| MB/s | 2,000 | – | – | ≥ 1.3 × |  |")
+        .contains("| B/B | 0.40 | 0.20 | 0.50 |  |  |");
   }
 
   @Test
@@ -88,7 +88,7 @@ class MarkdownTableTest {
                 .render())
         .contains(
             "| 100 | 5 | 400 | 1,000 | 4.00 | ≥ 3 ×, ≥ 0.8 × own pagecache | met, missed, 50 %")
-        .contains("| 100 | 10 | 400 | 1,000 | 4.00 | ≥ 3 ×, ≥ 20 × syncing Kafka | met, met |")
+        .contains("| 100 | 10 | 400 | 1,000 | 4.00 | ≥ 1.5 × | met |")
         .contains(
             "| 300 | – | – | ≥ 0.6 × the disk, ≥ 0.6 × a growing file | missed, 50 % of it, met |");
   }
