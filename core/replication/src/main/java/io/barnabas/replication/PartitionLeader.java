@@ -266,10 +266,16 @@ public final class PartitionLeader implements Role {
         .thenApply(read -> reader.isFollower() ? read.withoutLogStart() : read);
   }
 
+  /** Whether the first segment is missing here, and another replica may yet bring it back. */
+  @Internal
+  public boolean awaitsLostStart() {
+    return replica.awaitsLostStart();
+  }
+
   /** What is below it is gone for good. Above it, another replica may bring a lost segment back. */
   @Internal
   public long deletedBelow() {
-    return replica.mayHaveLostStart() && replica.awaitsLostStart() ? 0 : log().logStartOffset();
+    return awaitsLostStart() ? 0 : log().logStartOffset();
   }
 
   /** Reads, or has the reader retry where the offset is in a lost segment that may come back. */

@@ -17,6 +17,11 @@ public interface CoordinatorLog {
   /** The first offset that can be read. */
   long startOffset();
 
+  /** Whether records before {@link #startOffset} are lost here, and may yet come from a replica. */
+  default boolean awaitsLostStart() {
+    return false;
+  }
+
   /** The offset that the next record gets, behind all that has been appended. */
   long endOffset();
 

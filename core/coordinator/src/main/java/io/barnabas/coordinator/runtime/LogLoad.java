@@ -20,6 +20,7 @@ final class LogLoad {
   private static final int SLICE_BYTES = 256 * 1024;
 
   private static final long POLL_MS = 5;
+  private static final long LOST_START_POLL_MS = 100;
 
   private final Shard shard;
   private final CoordinatorLog coordinatorLog;
@@ -43,7 +44,6 @@ final class LogLoad {
   /** Completes when the log is replayed; fails if it can't be read. */
   CompletionStage<Void> run() {
     var _ = done.whenComplete((_, _) -> endTurn());
-    replay.skipTo(coordinatorLog.startOffset());
     readOn();
     return done;
   }
@@ -65,6 +65,12 @@ final class LogLoad {
 
   private void readOn() {
     if (cancelled) {
+      return;
+    }
+    if (coordinatorLog.awaitsLostStart()) {
+      // Without those records, groups would reset their offsets and transactions be forgotten.
+      endTurn();
+      shard.timers().schedule(LOST_START_POLL_MS, this::readOn);
       return;
     }
     // Retention may remove what was still to be read.

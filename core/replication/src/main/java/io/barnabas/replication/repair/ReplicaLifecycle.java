@@ -116,7 +116,7 @@ public final class ReplicaLifecycle {
   private @Nullable Succession comparison;
 
   /** When the open log was found to lack its first segments; other damage may come after that. */
-  private OptionalLong lostStartMs = OptionalLong.empty();
+  private OptionalLong lostStartNs = OptionalLong.empty();
 
   /** The leader epoch in which this log may lack what others have: by request, or as compared. */
   private int lossAcceptedEpoch = -1;
@@ -575,7 +575,7 @@ public final class ReplicaLifecycle {
   }
 
   private boolean hasLostStart() {
-    return lostStartMs.isPresent();
+    return lostStartNs.isPresent();
   }
 
   // Events
@@ -670,7 +670,7 @@ public final class ReplicaLifecycle {
    */
   private void noteDamage(Fault fault, @Nullable LeaderEpochs epochs) {
     if (isLostStart(fault) && !hasLostStart()) {
-      lostStartMs = OptionalLong.of(shard.clock().wallMs());
+      lostStartNs = OptionalLong.of(shard.clock().monotonicNs());
     }
     Damage known = damage;
     boolean isNews = known == null || known.finding() == Finding.REPAIRED;
@@ -768,7 +768,8 @@ public final class ReplicaLifecycle {
     @Override
     public boolean awaitsLostStart() {
       return hasLostStart()
-          && shard.clock().wallMs() - lostStartMs.getAsLong() < LOST_START_PATIENCE_MS;
+          && shard.clock().monotonicNs() - lostStartNs.getAsLong()
+              < LOST_START_PATIENCE_MS * NS_PER_MS;
     }
 
     @Override
@@ -1156,7 +1157,7 @@ public final class ReplicaLifecycle {
     Path folder = identity().folder();
     long offset = Objects.requireNonNull(replica).log().logStartOffset();
     LOG.warn("Partition {} now starts at offset {}: {}", partition(), offset, why);
-    lostStartMs = OptionalLong.empty();
+    lostStartNs = OptionalLong.empty();
     if (damage != null && damage.isAtStart()) {
       damage = null;
     }
@@ -1280,7 +1281,7 @@ public final class ReplicaLifecycle {
     replica = null;
     opening = none;
     soughtSegments = Set.of();
-    lostStartMs = OptionalLong.empty();
+    lostStartNs = OptionalLong.empty();
     return end(old, false, why, how, _ -> unopened.get())
         .whenComplete((_, _) -> none.completeExceptionally(storageError(why)));
   }

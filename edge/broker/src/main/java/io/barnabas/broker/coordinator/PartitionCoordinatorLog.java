@@ -51,6 +51,11 @@ public final class PartitionCoordinatorLog implements CoordinatorLog {
   }
 
   @Override
+  public boolean awaitsLostStart() {
+    return leader.awaitsLostStart();
+  }
+
+  @Override
   public long endOffset() {
     return leader.log().logEndOffset();
   }

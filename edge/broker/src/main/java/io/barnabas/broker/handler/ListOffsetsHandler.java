@@ -102,7 +102,7 @@ public final class ListOffsetsHandler implements ApiHandler<ListOffsetsRequest> 
                     leader ->
                         leader
                             .inEpoch(asked.currentLeaderEpoch())
-                            .thenCompose(current -> requireEnd(current, wanted, call.version()))
+                            .thenCompose(current -> requireKnown(current, wanted, call.version()))
                             .thenCompose(
                                 current ->
                                     call.version() == 0
@@ -123,10 +123,15 @@ public final class ListOffsetsHandler implements ApiHandler<ListOffsetsRequest> 
                     : found);
   }
 
-  /** Only the start is known for sure to a leader that has just been elected. */
-  private static CompletionStage<PartitionLeader> requireEnd(
+  /**
+   * A leader that has just been elected knows only the start for sure, and one that waits for its
+   * first segment only the end.
+   */
+  private static CompletionStage<PartitionLeader> requireKnown(
       PartitionLeader leader, WantedOffset wanted, short version) {
-    if (wanted instanceof WantedOffset.Earliest || leader.knowsHighWatermark()) {
+    boolean isStartKnown = wanted instanceof WantedOffset.Latest || !leader.awaitsLostStart();
+    boolean isEndKnown = wanted instanceof WantedOffset.Earliest || leader.knowsHighWatermark();
+    if (isStartKnown && isEndKnown) {
       return CompletableFuture.completedStage(leader);
     }
     return CompletableFuture.failedStage(
@@ -134,7 +139,7 @@ public final class ListOffsetsHandler implements ApiHandler<ListOffsetsRequest> 
             version < FIRST_VERSION_OF_NOT_AVAILABLE
                 ? ErrorCode.LEADER_NOT_AVAILABLE
                 : ErrorCode.OFFSET_NOT_AVAILABLE,
-            "the new leader has yet to learn what is committed"));
+            "the leader has yet to learn where its log begins or ends"));
   }
 
   /**

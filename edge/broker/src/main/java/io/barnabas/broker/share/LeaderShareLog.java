@@ -62,8 +62,7 @@ final class LeaderShareLog implements ShareLog {
   public CompletionStage<Long> offsetAt(long timestampMs) {
     long end = endOffset(false);
     return leader
-        .log()
-        .offsetForTimestamp(timestampMs)
+        .unlessAwaited(leader.deletedBelow(), () -> leader.log().offsetForTimestamp(timestampMs))
         .thenApply(found -> Math.min(end, found.map(TimestampedOffset::offset).orElse(end)));
   }
 

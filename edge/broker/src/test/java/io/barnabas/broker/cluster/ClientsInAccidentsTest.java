@@ -3,6 +3,7 @@ package io.barnabas.broker.cluster;
 import static io.barnabas.broker.cluster.ReplicatedTopic.FIRST_SEGMENT;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.barnabas.broker.simulated.SimulatedBroker;
 import io.barnabas.broker.simulated.SimulatedCluster;
 import io.barnabas.broker.simulated.WireClient;
 import io.barnabas.protocol.ErrorCode;
@@ -13,6 +14,14 @@ import io.barnabas.protocol.message.FindCoordinatorResponse;
 import io.barnabas.protocol.message.IncrementalAlterConfigsRequest;
 import io.barnabas.protocol.message.IncrementalAlterConfigsRequest.AlterConfigsResource;
 import io.barnabas.protocol.message.IncrementalAlterConfigsRequest.AlterableConfig;
+import io.barnabas.protocol.message.ListOffsetsRequest;
+import io.barnabas.protocol.message.ListOffsetsRequest.ListOffsetsPartition;
+import io.barnabas.protocol.message.ListOffsetsRequest.ListOffsetsTopic;
+import io.barnabas.protocol.message.ListOffsetsResponse;
+import io.barnabas.protocol.message.ListOffsetsResponse.ListOffsetsPartitionResponse;
+import io.barnabas.protocol.message.OffsetCommitRequest;
+import io.barnabas.protocol.message.OffsetCommitRequest.OffsetCommitRequestPartition;
+import io.barnabas.protocol.message.OffsetCommitRequest.OffsetCommitRequestTopic;
 import io.barnabas.protocol.message.OffsetFetchRequest;
 import io.barnabas.protocol.message.OffsetFetchResponse;
 import io.barnabas.protocol.message.ShareFetchRequest;
@@ -21,9 +30,12 @@ import io.barnabas.protocol.message.ShareGroupHeartbeatRequest;
 import io.barnabas.protocol.message.ShareGroupHeartbeatResponse;
 import io.barnabas.protocol.primitive.Uuid;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * While the state of a log is open, clients are told nothing that makes them skip or share work.
@@ -31,6 +43,8 @@ import org.junit.jupiter.api.Test;
 class ClientsInAccidentsTest {
   private static final String GROUP = "g";
   private static final byte GROUP_RESOURCE = 32;
+  private static final long EARLIEST = -2;
+  private static final long LATEST = -1;
 
   private final ReplicatedTopic topic =
       new ReplicatedTopic(
@@ -43,7 +57,7 @@ class ClientsInAccidentsTest {
 
   @Test
   void aShareGroupWaitsForAFirstSegmentThatAnotherReplicaHas() throws IOException {
-    Uuid id = shareWithoutFirstSegment();
+    Uuid id = shareWithoutFirstSegment("earliest");
     assertThat(shareFetch(id).errorCode()).isEqualTo(ErrorCode.KAFKA_STORAGE_ERROR.code());
 
     topic.start(2, 3);
@@ -54,12 +68,67 @@ class ClientsInAccidentsTest {
 
   @Test
   void aShareGroupGoesOnWhenNoReplicaBringsTheFirstSegment() throws IOException {
-    Uuid id = shareWithoutFirstSegment();
+    Uuid id = shareWithoutFirstSegment("earliest");
     shareFetch(id);
 
     topic.pass(31);
 
     assertThat(shareFetch(id).acquiredRecords().getFirst().firstOffset()).isEqualTo(3);
+  }
+
+  @Test
+  void aShareGroupThatBeginsAtATimeWaitsForTheFirstSegmentToo() throws IOException {
+    Uuid id = shareWithoutFirstSegment("by_duration:P36500D");
+    assertThat(shareFetch(id).acquiredRecords()).isEmpty();
+
+    topic.start(2, 3);
+    topic.assertHealed();
+
+    assertThat(shareFetch(id).acquiredRecords().getFirst().firstOffset()).isZero();
+  }
+
+  @ParameterizedTest
+  @ValueSource(longs = {EARLIEST, 0})
+  void aConsumerIsNotToldToBeginBehindAFirstSegmentThatAnotherReplicaHas(long timestamp)
+      throws IOException {
+    loseFirstSegment();
+    assertThat(listOffset(timestamp).errorCode()).isEqualTo(ErrorCode.OFFSET_NOT_AVAILABLE.code());
+    assertThat(listOffset(LATEST).offset()).isEqualTo(5);
+
+    topic.start(2, 3);
+    topic.assertHealed();
+
+    assertThat(listOffset(timestamp).offset()).isZero();
+  }
+
+  @Test
+  void theLaterStartIsListedWhenNoReplicaBringsTheFirstSegment() throws IOException {
+    loseFirstSegment();
+
+    topic.pass(31);
+
+    assertThat(listOffset(EARLIEST).offset()).isEqualTo(3);
+  }
+
+  @Test
+  void aCoordinatorWaitsForAFirstSegmentThatAnotherReplicaHas() throws IOException {
+    loseFirstSegmentOfOffsets();
+    assertThat(committed(1, GROUP).errorCode())
+        .isEqualTo(ErrorCode.COORDINATOR_LOAD_IN_PROGRESS.code());
+
+    topic.start(2, 3);
+    topic.pass(10);
+
+    assertThat(committed(coordinator(), GROUP).topics()).hasSize(1);
+  }
+
+  @Test
+  void aCoordinatorGoesOnWhenNoReplicaBringsTheFirstSegment() throws IOException {
+    loseFirstSegmentOfOffsets();
+
+    topic.pass(31);
+
+    assertThat(committed(1, "later").topics()).hasSize(1);
   }
 
   @Test
@@ -112,15 +181,54 @@ class ClientsInAccidentsTest {
     return topic.cluster.connect(4).<FindCoordinatorResponse>ask(3, request).nodeId();
   }
 
-  /** Broker 1 leads alone, and lacks offsets 0 to 2. Returns the topic's id. */
-  private Uuid shareWithoutFirstSegment() throws IOException {
+  /** Broker 1 coordinates alone, and lacks the commit of {@link #GROUP}. */
+  private void loseFirstSegmentOfOffsets() throws IOException {
+    topic.create("__consumer_offsets", Map.of("segment.ms", "1000"));
+    for (String group : List.of(GROUP, "later")) {
+      topic.pass(2);
+      var offset =
+          new OffsetCommitRequestTopic()
+              .name("t")
+              .partitions(List.of(new OffsetCommitRequestPartition().committedOffset(1)));
+      var commit = new OffsetCommitRequest().groupId(group).topics(List.of(offset));
+      topic.cluster.connect(1).ask(7, commit);
+    }
+    topic.stop(3, 2, 1);
+    Path folder = SimulatedBroker.LOG_DIR.resolve("__consumer_offsets-0");
+    topic.damage(1, folder.resolve(FIRST_SEGMENT.getFileName()), "delete");
+    topic.start(1);
+    topic.pass(2);
+  }
+
+  private OffsetFetchResponse committed(int node, String group) {
+    return topic.cluster.connect(node).ask(5, new OffsetFetchRequest().groupId(group).topics(null));
+  }
+
+  private ListOffsetsPartitionResponse listOffset(long timestamp) {
+    var wanted =
+        new ListOffsetsTopic()
+            .name("t")
+            .partitions(List.of(new ListOffsetsPartition().timestamp(timestamp)));
+    var request = new ListOffsetsRequest().replicaId(-1).topics(List.of(wanted));
+    ListOffsetsResponse response =
+        topic.cluster.connect(topic.partition().leader()).ask(5, request);
+    return response.topics().getFirst().partitions().getFirst();
+  }
+
+  /** Broker 1 leads alone, and lacks offsets 0 to 2. */
+  private void loseFirstSegment() throws IOException {
     topic.produce(3);
     topic.pass(2);
     topic.produce(2);
     topic.stop(3, 2, 1);
     topic.damage(1, FIRST_SEGMENT, "delete");
     topic.start(1);
-    var earliest = new AlterableConfig().name("share.auto.offset.reset").value("earliest");
+  }
+
+  /** Returns the topic's id. */
+  private Uuid shareWithoutFirstSegment(String reset) throws IOException {
+    loseFirstSegment();
+    var setting = new AlterableConfig().name("share.auto.offset.reset").value(reset);
     var group = new AlterConfigsResource().resourceType(GROUP_RESOURCE).resourceName(GROUP);
     topic
         .cluster
@@ -128,7 +236,7 @@ class ClientsInAccidentsTest {
         .ask(
             1,
             new IncrementalAlterConfigsRequest()
-                .resources(List.of(group.configs(List.of(earliest)))));
+                .resources(List.of(group.configs(List.of(setting)))));
     var join = new ShareGroupHeartbeatRequest().groupId(GROUP).memberId("m");
     ShareGroupHeartbeatResponse joined =
         topic.cluster.connect(coordinator()).ask(1, join.subscribedTopicNames(List.of("t")));

@@ -62,6 +62,11 @@ final class ReplicatedTopic {
     settings.putAll(brokerSettings);
     start(1, 2, 3, 4);
     brokers.get(4).follow(it -> image = it);
+    create(name, topicConfigs);
+  }
+
+  /** Another topic, on the same brokers. */
+  void create(String name, Map<String, String> topicConfigs) {
     CreatableTopic topic =
         new CreatableTopic()
             .name(name)
