@@ -250,9 +250,12 @@ public final class ClusterMember {
     return heartbeats.leave();
   }
 
-  /** Whether no controller has accepted one for a whole session. */
+  /**
+   * Whether no controller has accepted one for {@code broker.session.timeout.ms}. Not the short
+   * session: a slow controller answers later than that, and fences nobody meanwhile.
+   */
   public boolean areHeartbeatsOverdue() {
-    return heartbeats.areOverdue();
+    return heartbeats.silenceMs() > config.cluster().sessionTimeoutMs();
   }
 
   /** Whether no controller has accepted this broker's last few heartbeats. Any thread. */
