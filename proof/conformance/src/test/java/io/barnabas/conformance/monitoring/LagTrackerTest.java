@@ -62,9 +62,10 @@ class LagTrackerTest {
                 .send(
                     new ProducerRecord<>(
                         "orders", partition, NOW_MS - age * 1_000L, "key", "x".repeat(bytes)));
+        // To a topic that was created anew, retries could bring them in another order.
+        operator.producer().flush();
       }
     }
-    operator.producer().flush();
   }
 
   private static void commit(Operator operator, String group, int partitions, long offset)
