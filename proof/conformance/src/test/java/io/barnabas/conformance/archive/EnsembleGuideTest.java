@@ -70,7 +70,7 @@ class EnsembleGuideTest {
         """
         ip link set lo up
         for n in 1 2; do
-          ip address add 10.0.0.$n dev lo; mkdir member$n; echo $n > member$n/myid
+          ip address add 10.0.0.$n dev lo; rm -rf member$n; mkdir member$n; echo $n > member$n/myid
           { cat conf/zoo_sample.cfg; echo dataDir=member$n; echo clientPort=228$n
             echo server.1=10.0.0.1:2888:3888; echo server.2=10.0.0.2:2888:3888; } > conf/member$n.cfg
           bin/zkServer.sh start member$n.cfg
