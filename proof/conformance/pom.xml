@@ -122,6 +122,7 @@
                 <artifactItem><groupId>org.glassfish.hk2</groupId><artifactId>hk2-locator</artifactId><version>3.0.6</version><outputDirectory>${connect.folder}</outputDirectory></artifactItem>
                 <artifactItem><groupId>org.glassfish.hk2</groupId><artifactId>hk2-api</artifactId><version>3.0.6</version><outputDirectory>${connect.folder}</outputDirectory></artifactItem>
                 <artifactItem><groupId>org.glassfish.hk2</groupId><artifactId>hk2-utils</artifactId><version>3.0.6</version><outputDirectory>${connect.folder}</outputDirectory></artifactItem>
+                <artifactItem><groupId>org.javassist</groupId><artifactId>javassist</artifactId><version>3.30.2-GA</version><outputDirectory>${connect.folder}</outputDirectory></artifactItem>
                 <artifactItem><groupId>org.eclipse.jetty</groupId><artifactId>jetty-server</artifactId><version>12.0.34</version><outputDirectory>${connect.folder}</outputDirectory></artifactItem>
                 <artifactItem><groupId>org.eclipse.jetty</groupId><artifactId>jetty-http</artifactId><version>12.0.34</version><outputDirectory>${connect.folder}</outputDirectory></artifactItem>
                 <artifactItem><groupId>org.eclipse.jetty</groupId><artifactId>jetty-io</artifactId><version>12.0.34</version><outputDirectory>${connect.folder}</outputDirectory></artifactItem>
