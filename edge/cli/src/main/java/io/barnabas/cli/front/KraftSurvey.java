@@ -194,8 +194,9 @@ final class KraftSurvey {
             id,
             new ApiVersionsRequest().clientSoftwareName("barnabas").clientSoftwareVersion("1"),
             ApiVersionsResponse.class);
-    response
-        .finalizedFeatures()
+    response.finalizedFeatures().stream()
+        // The quorum keeps its own level, and both kinds of voter set are served.
+        .filter(it -> !(it.name().equals("kraft.version") && it.maxVersionLevel() <= 1))
         .forEach(
             it ->
                 found.replay(
