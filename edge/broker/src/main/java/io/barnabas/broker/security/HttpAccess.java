@@ -44,6 +44,10 @@ public final class HttpAccess implements ListenerAccess {
   private final Optional<CurrentMechanisms> mechanisms;
   private @Nullable Object followed;
   private BrokerConfig current;
+  private volatile @Nullable Compaction compaction;
+
+  /** The last answer: each produce request asks, and resolving a topic's config is slow. */
+  private record Compaction(BrokerConfig broker, Map<String, String> own, boolean isOn) {}
 
   public HttpAccess(
       BrokerConfig config,
@@ -88,7 +92,13 @@ public final class HttpAccess implements ListenerAccess {
   @Override
   public boolean isCompacted(String topic) {
     Map<String, String> own = member.image().get().configs(ConfigResource.ofTopic(topic));
-    return TopicConfig.resolve(config().layers(), own).isCompacted();
+    BrokerConfig broker = config();
+    Compaction last = compaction;
+    if (last == null || !last.broker().equals(broker) || !last.own().equals(own)) {
+      last = new Compaction(broker, own, TopicConfig.resolve(broker.layers(), own).isCompacted());
+      compaction = last;
+    }
+    return last.isOn();
   }
 
   @Override
