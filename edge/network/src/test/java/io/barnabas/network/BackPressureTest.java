@@ -210,15 +210,22 @@ class BackPressureTest {
             });
   }
 
+  /** Answers until this client has all: a count would include the requests of others. */
   private void receiveAll(TestClient client, int requests) throws IOException {
-    Thread.ofVirtual()
-        .start(
-            () -> {
-              AtomicInteger answered = new AtomicInteger();
-              TestNetwork.await(() -> answered.addAndGet(TestNetwork.echoAll(parked)) >= requests);
-            });
+    AtomicInteger received = new AtomicInteger();
+    Thread answering =
+        Thread.ofVirtual()
+            .start(
+                () ->
+                    TestNetwork.await(
+                        () -> {
+                          TestNetwork.echoAll(parked);
+                          return received.get() == requests;
+                        }));
     for (int i = 0; i < requests; i++) {
       assertThat(client.receiveNumber()).isEqualTo(i);
+      received.incrementAndGet();
     }
+    TestNetwork.await(() -> !answering.isAlive());
   }
 }
