@@ -15,6 +15,8 @@ public record Target(Kind kind, double value, Yardstick yardstick) {
     AT_MOST_TIMES,
     /** A limit that does not depend on Apache Kafka. */
     AT_MOST,
+    /** A floor that does not depend on Apache Kafka. */
+    AT_LEAST,
     /** Shown, and not judged. */
     NONE
   }
@@ -31,6 +33,7 @@ public record Target(Kind kind, double value, Yardstick yardstick) {
       case AT_LEAST_TIMES -> ("≥ " + number + " × " + yardstick.words()).strip();
       case AT_MOST_TIMES -> ("≤ " + number + " × " + yardstick.words()).strip();
       case AT_MOST -> "≤ " + number + " " + unit;
+      case AT_LEAST -> "≥ " + number + " " + unit;
       case NONE -> "";
     };
   }
@@ -42,6 +45,7 @@ public record Target(Kind kind, double value, Yardstick yardstick) {
           case AT_LEAST_TIMES -> ours / (value * measure);
           case AT_MOST_TIMES -> value * measure / ours;
           case AT_MOST -> value / ours;
+          case AT_LEAST -> ours / value;
           case NONE -> Double.NaN;
         };
     if (Double.isNaN(reached)) {

@@ -89,7 +89,6 @@ record ClientsRow() implements Row {
         clients
             .run(session.windows().measured(), peak / 2 * 1e6 / OfficialClients.VALUE_BYTES)
             .latencyNanos();
-    session.record(codec.p50(), nanos.getValueAtPercentile(50) / 1e6);
-    session.record(codec.p99(), nanos.getValueAtPercentile(99) / 1e6);
+    session.record(codec.p50(), codec.p99(), nanos);
   }
 }

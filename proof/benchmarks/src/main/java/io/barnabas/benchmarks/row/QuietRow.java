@@ -1,16 +1,24 @@
 package io.barnabas.benchmarks.row;
 
-import io.barnabas.benchmarks.load.LoadGenerator;
 import io.barnabas.benchmarks.report.Metric;
-import io.barnabas.benchmarks.server.Barnabas;
+import io.barnabas.benchmarks.server.AnsweringServer;
+import io.barnabas.benchmarks.server.SyncedBlocks;
 import io.barnabas.benchmarks.wire.AdminConnection;
+import io.barnabas.benchmarks.wire.ProduceAnswer;
 import io.barnabas.protocol.primitive.Uuid;
 import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.time.Duration;
+import org.HdrHistogram.Histogram;
 
-/**
- * Produces 1,000 single records a second while nothing else happens, and asks as much of the disk.
- */
+/** Produces single records at a low rate, and asks as much of the disk and the network alone. */
 record QuietRow() implements Row {
+  /** Several syncs long, so that a record seldom waits for the one before. */
+  private static final Duration INTERVAL = Duration.ofMillis(4);
+
+  private static final Duration WARM_UP_INTERVAL = Duration.ofNanos(100_000);
+  private static final Duration SECOND = Duration.ofSeconds(1);
+
   @Override
   public String name() {
     return "quiet-p99";
@@ -18,18 +26,30 @@ record QuietRow() implements Row {
 
   @Override
   public void measure(Session session) throws IOException {
-    try (AdminConnection admin = session.admin();
-        LoadGenerator generator = session.generator()) {
+    InetSocketAddress broker = session.broker().address();
+    Duration window = session.windows().measured();
+    try (AdminConnection admin = session.admin()) {
       Uuid topic = admin.createTopic(name(), 1);
       admin.awaitReady(name(), 1);
-      PacedLoad load = PacedLoad.on(generator, topic);
-      load.run(session.windows().warmUp().toNanos(), () -> false);
+      PacedLoad.latencies(broker, topic, PacedLoad.INTERVAL, session.windows().warmUp());
       session.record(
-          Metric.QUIET_P99, load.run(session.windows().measured().toNanos(), () -> false));
-      generator.drain();
+          Metric.QUIET_P50, Metric.QUIET_P99, PacedLoad.latencies(broker, topic, INTERVAL, window));
     }
-    if (session.contestant() instanceof Barnabas) {
-      DiskRow.measureDelay(session);
+    if (session.measuresMachine()) {
+      withoutBroker(_ -> {}, WARM_UP_INTERVAL, SECOND);
+      try (SyncedBlocks disk = new SyncedBlocks(session.data())) {
+        session.record(
+            Metric.LOOPBACK_P50, Metric.LOOPBACK_P99, withoutBroker(_ -> {}, INTERVAL, window));
+        session.record(Metric.FLOOR_P50, Metric.FLOOR_P99, withoutBroker(disk, INTERVAL, window));
+        session.record(Metric.SYNC_P50, Metric.SYNC_P99, disk.nanos());
+      }
+    }
+  }
+
+  private static Histogram withoutBroker(
+      AnsweringServer.Taker taker, Duration interval, Duration time) throws IOException {
+    try (AnsweringServer server = AnsweringServer.start(ProduceAnswer.ofOnePartition(), taker)) {
+      return PacedLoad.latencies(server.address(), Uuid.ZERO, interval, time);
     }
   }
 }

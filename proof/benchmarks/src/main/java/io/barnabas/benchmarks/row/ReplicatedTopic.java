@@ -23,13 +23,16 @@ record ReplicatedTopic(ThreeNodes cluster, Uuid id) {
 
   /** Creates it when all nodes are there and have caught up. */
   static ReplicatedTopic create(ThreeNodes cluster, String name) throws IOException {
+    return create(cluster, name, ThreeNodes.IDS.size());
+  }
+
+  static ReplicatedTopic create(ThreeNodes cluster, String name, int replicas) throws IOException {
     try (AdminConnection admin = AdminConnection.open(cluster.node(0).address())) {
       long startNs = System.nanoTime();
       while (!isWhole(admin.metadata())) {
         pause(startNs);
       }
-      return new ReplicatedTopic(
-          cluster, admin.createTopic(name, ProduceRow.PARTITIONS, ThreeNodes.IDS.size()));
+      return new ReplicatedTopic(cluster, admin.createTopic(name, ProduceRow.PARTITIONS, replicas));
     }
   }
 

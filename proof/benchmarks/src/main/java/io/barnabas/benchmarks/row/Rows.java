@@ -171,6 +171,8 @@ public record Rows(int coldGigabytes, int restartGigabytes) {
             new RestartRow("restart-kill", 1000, restartGigabytes * GIGABYTE, true),
             new RestartRow("restart-2000", 2000, 0, false),
             new ClusterRow(),
+            new ReplicatedLatencyRow(),
+            new CappedRow(),
             new ManyPartitionsRow("partitions-20000", 2, 10_000));
     return Stream.of(
             EVERYDAY,

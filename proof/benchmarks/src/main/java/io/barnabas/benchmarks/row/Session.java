@@ -13,6 +13,7 @@ import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.function.LongSupplier;
+import org.HdrHistogram.Histogram;
 
 /**
  * One broker's turn in one round.
@@ -46,6 +47,18 @@ public record Session(
 
   void record(Metric metric, double figure) {
     results.add(metric, contestant.title(), figure);
+  }
+
+  void record(Metric p50, Metric p99, Histogram nanos) {
+    record(p50, nanos.getValueAtPercentile(50) / 1e6);
+    record(p99, nanos.getValueAtPercentile(99) / 1e6);
+  }
+
+  /**
+   * The machine alone is measured once a round, in the turn of the broker whose aims refer to it.
+   */
+  boolean measuresMachine() {
+    return contestant.title().equals(Contestant.BARNABAS);
   }
 
   AdminConnection admin() throws IOException {

@@ -49,7 +49,8 @@ public final class AnsweringServer implements AutoCloseable {
    */
   public static AnsweringServer start(byte[] answer, Taker taker) throws IOException {
     ServerSocketChannel listener = ServerSocketChannel.open();
-    listener.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
+    listener.bind(
+        new InetSocketAddress(InetAddress.getLoopbackAddress(), BrokerProcess.freePort()));
     listener.configureBlocking(false);
     Selector selector = Selector.open();
     listener.register(selector, SelectionKey.OP_ACCEPT);

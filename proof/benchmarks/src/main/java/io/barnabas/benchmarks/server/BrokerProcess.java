@@ -206,7 +206,7 @@ public final class BrokerProcess implements AutoCloseable {
     }
   }
 
-  private static void removeFolder(Path folder) throws IOException {
+  static void removeFolder(Path folder) throws IOException {
     try (Stream<Path> paths = Files.walk(folder)) {
       paths
           .sorted(Comparator.reverseOrder())

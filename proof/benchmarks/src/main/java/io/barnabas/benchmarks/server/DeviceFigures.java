@@ -30,12 +30,17 @@ public record DeviceFigures(long writes, long writtenBytes) {
     }
   }
 
-  /** Empty where no device has the folder, as in an overlay. */
-  public static Optional<DeviceFigures> under(Path folder) throws IOException {
+  /** The device's folder under /sys, which may not exist. */
+  static Path deviceOf(Path folder) throws IOException {
     long device = (Long) Files.getAttribute(folder, "unix:dev");
     long major = (device >> 8) & 0xfff;
     long minor = (device & 0xff) | ((device >> 12) & 0xfff00);
-    Path stat = Path.of("/sys/dev/block", major + ":" + minor, "stat");
+    return Path.of("/sys/dev/block", major + ":" + minor);
+  }
+
+  /** Empty where no device has the folder, as in an overlay. */
+  public static Optional<DeviceFigures> under(Path folder) throws IOException {
+    Path stat = deviceOf(folder).resolve("stat");
     if (!Files.exists(stat)) {
       return Optional.empty();
     }

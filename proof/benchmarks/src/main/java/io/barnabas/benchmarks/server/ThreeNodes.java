@@ -25,6 +25,12 @@ public final class ThreeNodes implements AutoCloseable {
 
   /** Starts them side by side, for none answers before it has a majority. */
   public static ThreeNodes start(Contestant contestant, Path parent) throws IOException {
+    return start(contestant, parent, List.of());
+  }
+
+  /** Starts them with the words of {@code launcher} before each command. */
+  public static ThreeNodes start(Contestant contestant, Path parent, List<String> launcher)
+      throws IOException {
     List<String> controllers = new ArrayList<>();
     for (int _ : IDS) {
       controllers.add("localhost:" + BrokerProcess.freePort());
@@ -32,7 +38,8 @@ public final class ThreeNodes implements AutoCloseable {
     ThreeNodes cluster = new ThreeNodes();
     List<CompletableFuture<Void>> starts = new ArrayList<>();
     for (int id : IDS) {
-      Runnable start = () -> cluster.nodes.put(id, startNode(contestant, parent, id, controllers));
+      Runnable start =
+          () -> cluster.nodes.put(id, startNode(contestant, parent, id, controllers, launcher));
       starts.add(CompletableFuture.runAsync(start, Thread::startVirtualThread));
     }
     try {
@@ -45,14 +52,14 @@ public final class ThreeNodes implements AutoCloseable {
   }
 
   private static BrokerProcess startNode(
-      Contestant contestant, Path parent, int id, List<String> controllers) {
+      Contestant contestant, Path parent, int id, List<String> controllers, List<String> launcher) {
     try {
       Path folder = Files.createTempDirectory(parent, "node");
       int port = BrokerProcess.freePort();
+      List<String> command = new ArrayList<>(launcher);
+      command.addAll(contestant.prepareNode(folder, port, settings(id, port, controllers)));
       return BrokerProcess.start(
-          contestant.prepareNode(folder, port, settings(id, port, controllers)),
-          folder,
-          new InetSocketAddress(InetAddress.getLoopbackAddress(), port));
+          command, folder, new InetSocketAddress(InetAddress.getLoopbackAddress(), port));
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
