@@ -10,6 +10,7 @@ import io.barnabas.benchmarks.server.Profiler;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Locale;
 
 /**
  * Lets the contestants take turns, never two at a time, each turn in a fresh process on an empty
@@ -38,15 +39,25 @@ record Comparison(
   }
 
   private void turn(Contestant contestant, String round, Results results) throws IOException {
+    long turnNanos = System.nanoTime();
     try (BrokerProcess broker = BrokerProcess.start(contestant, data)) {
       Session session = new Session(contestant, broker, data, windows, profiler, results, false);
       for (Row row : rows) {
         System.err.printf("%s, %s: %s%n", round, contestant.title(), row.name());
+        long rowNanos = System.nanoTime();
         BrokerProcess.writeBackDirtyPages(data);
         row.measure(session);
+        tellTime(row.name(), rowNanos);
       }
+      broker.kill(); // its data is not needed again
     }
     BrokerProcess.writeBackDirtyPages(data);
     DeviceFigures.awaitIdle(data);
+    tellTime("the turn", turnNanos);
+  }
+
+  private static void tellTime(String what, long startNanos) {
+    System.err.printf(
+        Locale.ROOT, "  %s took %.1f s%n", what, (System.nanoTime() - startNanos) / 1e9);
   }
 }

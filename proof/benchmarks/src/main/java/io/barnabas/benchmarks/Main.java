@@ -76,15 +76,13 @@ public final class Main implements Callable<Integer> {
 
   @Option(
       names = "--seconds",
-      defaultValue = "10",
-      description = "Length of a measured window. Default: ${DEFAULT-VALUE}")
-  private int seconds;
+      description = "Length of a measured window. Default: 10, and 3 with --headline")
+  private @Nullable Integer seconds;
 
   @Option(
       names = "--warm-up",
-      defaultValue = "8",
-      description = "Seconds of load before each window. Default: ${DEFAULT-VALUE}")
-  private int warmUpSeconds;
+      description = "Seconds of load before each window. Default: 8, and 1 to 5 with --headline")
+  private @Nullable Integer warmUpSeconds;
 
   @Option(
       names = "--only",
@@ -98,16 +96,16 @@ public final class Main implements Callable<Integer> {
   @Option(
       names = "--brokers",
       split = ",",
-      defaultValue = "kafka,barnabas",
       description =
           "Which brokers take turns, of: kafka, kafka-sync, barnabas, barnabas-pagecache."
-              + " Default: ${DEFAULT-VALUE}")
+              + " Default: kafka,barnabas, and all with --headline")
   private List<String> brokers = List.of();
 
   @Option(
       names = "--cold-gb",
       defaultValue = "10",
-      description = "Size of what cold-p99 reads. Default: ${DEFAULT-VALUE}")
+      description =
+          "Size of what cold-p99 reads and retention-p99 removes. Default: ${DEFAULT-VALUE}")
   private int coldGigabytes;
 
   @Option(
@@ -147,8 +145,11 @@ public final class Main implements Callable<Integer> {
     if (isOrdinaryDisk) {
       brokers = List.of("kafka", "kafka-sync", "barnabas");
     }
-    if (isHeadline) {
-      brokers = List.of("kafka", "kafka-sync", "barnabas", "barnabas-pagecache");
+    if (brokers.isEmpty()) {
+      brokers =
+          isHeadline
+              ? List.of("kafka", "kafka-sync", "barnabas", "barnabas-pagecache")
+              : List.of("kafka", "barnabas");
     }
     List<Contestant> contestants = contestants(target);
     try {
@@ -164,16 +165,17 @@ public final class Main implements Callable<Integer> {
     double stolen = MachineFacts.Ticks.now().stolenShareSince(before);
     System.out.printf(Locale.ROOT, "%s- steal time %.0f %%%n%n", facts, 100 * stolen);
     System.out.println(table(contestants, results).render());
+    System.out.print(results.threads().render());
     if (isHeadline) {
       Files.writeString(
           target.resolve("benchmarks.svg"),
           new RatioChart(results, CHARTED, Contestant.APACHE_KAFKA, Contestant.BARNABAS).render());
     }
-    System.out.println("The load generator's share of one core, at most:");
+    System.err.println("The load generator's share of one core, at most:");
     results
         .generatorShares()
         .forEach(
-            (row, share) -> System.out.printf(Locale.ROOT, "- %s: %.0f %%%n", row, 100 * share));
+            (row, share) -> System.err.printf(Locale.ROOT, "- %s: %.0f %%%n", row, 100 * share));
     return 0;
   }
 
@@ -234,15 +236,10 @@ public final class Main implements Callable<Integer> {
 
   private List<Row> rows() {
     Rows all = new Rows(coldGigabytes, restartGigabytes);
-    if (only.isEmpty() && !isHeadline) {
-      return all.everyday();
+    if (only.isEmpty()) {
+      return isHeadline ? all.headline() : all.everyday();
     }
     Map<String, Row> known = all.all().stream().collect(Collectors.toMap(Row::name, row -> row));
-    if (isHeadline) {
-      return Rows.HEADLINE.stream()
-          .map(name -> known(known.get(name), "--headline", name))
-          .toList();
-    }
     only.forEach(name -> known(known.get(name), "--only", name));
     return all.all().stream().filter(row -> only.contains(row.name())).toList();
   }
@@ -255,9 +252,17 @@ public final class Main implements Callable<Integer> {
   }
 
   private Windows windows() {
-    return quick
-        ? new Windows(QUICK, QUICK)
-        : new Windows(Duration.ofSeconds(warmUpSeconds), Duration.ofSeconds(seconds));
+    if (quick) {
+      return new Windows(QUICK, QUICK, QUICK);
+    }
+    return new Windows(
+        secondsOr(warmUpSeconds, isHeadline ? 1 : 8),
+        secondsOr(warmUpSeconds, isHeadline ? 5 : 8),
+        secondsOr(seconds, isHeadline ? 3 : 10));
+  }
+
+  private static Duration secondsOr(@Nullable Integer given, int otherwise) {
+    return Duration.ofSeconds(given == null ? otherwise : given);
   }
 
   private Profiler profiler(Path target) throws IOException {

@@ -47,7 +47,8 @@ public final class MarkdownTable {
   private String row(Metric metric) {
     OptionalDouble a = results.median(metric, theirs);
     OptionalDouble b = results.median(metric, ours);
-    boolean both = a.isPresent() && b.isPresent();
+    // A figure that is shown as zero gives no ratio.
+    boolean both = b.isPresent() && a.orElse(0) >= 0.5 / Math.pow(10, metric.decimals());
     return "| %s | %s | %s | %s | %s | %s |\n"
         .formatted(
             metric.title(),

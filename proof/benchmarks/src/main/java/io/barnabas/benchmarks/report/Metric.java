@@ -6,18 +6,14 @@ import java.util.List;
 
 /** The figures of the table, in its order. A GB is 10^9 bytes, an MB 10^6. */
 public enum Metric {
+  START("process start to first response", "s", 2, Kind.AT_MOST, 0.7),
+  IDLE_MEMORY("idle memory (RSS)", "MB", 0, Kind.AT_MOST, 120),
+  LOADED_MEMORY("memory (RSS) after the load, default heap", "MB", 0, Kind.AT_MOST, 400),
   PRODUCER_TOOL(
       "kafka-producer-perf-test, 1 GB of 1 KB records", "MB/s", 0, Kind.AT_LEAST_TIMES, 1.2),
   CONSUMER_TOOL(
       "kafka-consumer-perf-test, the same just written", "MB/s", 0, Kind.AT_LEAST_TIMES, 1.1),
   CONSUMER_TOOL_READ("… read from the device", "MB", 0, Kind.NONE, 0),
-  FRESH("first fetch of 1 GB just written", "MB/s", 0, Kind.AT_LEAST_TIMES, 1.25),
-  FRESH_READ("… device bytes read per stored byte", "B/B", 2, Kind.NONE, 0),
-  FRESH_LARGE(
-      "first fetch of 3 GB just written, 2 connections", "MB/s", 0, Kind.AT_LEAST_TIMES, 1.25),
-  FRESH_LARGE_READ("… device bytes read per stored byte", "B/B", 2, Kind.NONE, 0),
-  UNCACHED("fetch of 1 GB that is in no cache, 2 connections", "MB/s", 0, Kind.AT_LEAST_TIMES, 1),
-  UNCACHED_READ("… device bytes read per stored byte", "B/B", 2, Kind.NONE, 0),
   BATCHES(
       "produce, 160 × 100 B per batch, 6 partitions, 4 connections, 5 in flight, acks=all",
       "records/s",
@@ -39,8 +35,6 @@ public enum Metric {
   SINGLES_4(
       "produce, 1 × 100 B, 4 connections, 20 in flight", "requests/s", 0, Kind.AT_LEAST_TIMES, 3),
   BATCHES_CPU("broker CPU per GB produced in batches", "s/GB", 2, Kind.AT_MOST_TIMES, 0.25),
-  FETCH("fetch from the page cache, 4 connections", "MB/s", 0, Kind.AT_LEAST_TIMES, 1.3),
-  FETCH_CPU("… broker CPU", "s/GB", 2, Kind.AT_MOST_TIMES, 0.6),
   TLS_PRODUCE("produce in batches over TLS", "records/s", 0, Kind.NONE, 0),
   TLS_PRODUCE_CPU("broker CPU per GB produced over TLS", "s/GB", 2, Kind.AT_MOST_TIMES, 0.67),
   TLS_FETCH("fetch over TLS", "MB/s", 0, Kind.NONE, 0),
@@ -48,9 +42,6 @@ public enum Metric {
   END_TO_END_P50(
       "end to end, 500 single records/s, long-poll consumer: p50", "ms", 2, Kind.NONE, 0),
   END_TO_END_P99("end to end, likewise: p99", "ms", 2, Kind.AT_MOST_TIMES, 0.5),
-  START("process start to first answer", "s", 2, Kind.AT_MOST, 0.7),
-  IDLE_MEMORY("idle memory (RSS)", "MB", 0, Kind.AT_MOST, 120),
-  LOADED_MEMORY("memory (RSS) after the load, default heap", "MB", 0, Kind.AT_MOST, 400),
   CLUSTER_MEMORY("three nodes: memory (RSS) of the largest at rest", "MB", 0, Kind.AT_MOST, 130),
   CLUSTER_BATCHES(
       "three nodes: 160 × 100 B per batch, 6 partitions × 3 replicas, acks=all",
@@ -152,7 +143,8 @@ public enum Metric {
       new Target(Kind.AT_LEAST_TIMES, 0.8, Brokers.OWN_PAGECACHE)),
   DISK("the disk itself: sequential direct writes of 1 MB", "MB/s", 0, Kind.NONE, 0),
   DISK_GROWN("the same while the file got its blocks", "MB/s", 0, Kind.NONE, 0),
-  DISK_SYNCED("six files that grow, each synced after every MB", "MB/s", 0, Kind.NONE, 0),
+  DISK_SYNCED(
+      "the disk alone: six files that grow, each synced after every MB", "MB/s", 0, Kind.NONE, 0),
   DISK_COMMITS(
       "the disk: 10 such batches written and synced at a time, and written once more behind",
       "records/s",
@@ -166,12 +158,16 @@ public enum Metric {
       new Target(Kind.AT_LEAST_TIMES, 0.6, new Yardstick.OtherFigure(DISK, "the disk")),
       new Target(
           Kind.AT_LEAST_TIMES, 0.6, new Yardstick.OtherFigure(DISK_GROWN, "a growing file"))),
-  JOURNAL_MANY(
-      "produce, 200 partitions on 200 connections", "records/s", 0, Kind.AT_LEAST_TIMES, 1.5),
-  DISK_WRITES("the disk itself: 4 GB written, 1 MB at a time", "MB/s", 0, Kind.NONE, 0),
-  DISK_READS("the disk itself: the same read", "MB/s", 0, Kind.NONE, 0),
-  LARGE("produce, 1 MB batches", "MB/s", 0, Kind.AT_LEAST_TIMES, 1),
-  LARGE_AMPLIFICATION("… device bytes per acknowledged byte", "B/B", 2, Kind.AT_MOST, 1.15),
+  DISK_WRITES("the disk alone: one file written, 1 MB at a time", "MB/s", 0, Kind.NONE, 0),
+  DISK_READS("the disk alone: that file read", "MB/s", 0, Kind.NONE, 0),
+  LARGE(
+      "produce, 1 MB batches",
+      "MB/s",
+      0,
+      new Target(Kind.AT_LEAST_TIMES, 1),
+      new Target(
+          Kind.AT_LEAST_TIMES, 0.9, new Yardstick.OtherFigure(DISK_SYNCED, "the synced disk"))),
+  LARGE_AMPLIFICATION("… device bytes written per acknowledged byte", "B/B", 2, Kind.AT_MOST, 1.15),
   LARGE_WRITES("… device writes", "1/s", 0, Kind.NONE, 0),
   DISK_BEYOND("the disk itself: 1.2 × the memory written, once", "MB/s", 0, Kind.NONE, 0),
   BEYOND(
@@ -180,13 +176,32 @@ public enum Metric {
       0,
       new Target(Kind.AT_LEAST_TIMES, 0.8, new Yardstick.OtherFigure(DISK_BEYOND, "the disk"))),
   MEDIUM("produce, 16 KB batches of 160 records", "records/s", 0, Kind.AT_LEAST_TIMES, 1.5),
-  MEDIUM_AMPLIFICATION("… device bytes per acknowledged byte", "B/B", 2, Kind.NONE, 0),
+  MEDIUM_AMPLIFICATION("… device bytes written per acknowledged byte", "B/B", 2, Kind.NONE, 0),
   MEDIUM_WRITES("… device writes", "1/s", 0, Kind.NONE, 0),
+  JOURNAL_MANY(
+      "produce, 200 partitions on 200 connections", "records/s", 0, Kind.AT_LEAST_TIMES, 1.5),
+  JOURNAL_MANY_AMPLIFICATION(
+      "… device bytes written per acknowledged byte", "B/B", 2, Kind.NONE, 0),
+  JOURNAL_MANY_WRITES("… device writes", "1/s", 0, Kind.NONE, 0),
   SMALL("produce, single records, 32 connections", "requests/s", 0, Kind.AT_LEAST_TIMES, 2),
-  SMALL_AMPLIFICATION("… device bytes per acknowledged byte", "B/B", 2, Kind.NONE, 0),
+  SMALL_AMPLIFICATION("… device bytes written per acknowledged byte", "B/B", 2, Kind.NONE, 0),
   SMALL_WRITES("… device writes", "1/s", 0, Kind.NONE, 0),
   PIPELINED("produce, single records, pipelined", "requests/s", 0, Kind.AT_LEAST_TIMES, 6),
   ZERO_FILL("zeros written to journal files in all of these", "MB", 0, Kind.NONE, 0),
+  FETCH("fetch from the page cache, 4 connections", "MB/s", 0, Kind.AT_LEAST_TIMES, 1.3),
+  FETCH_CPU("… broker CPU", "s/GB", 2, Kind.AT_MOST_TIMES, 0.6),
+  FRESH("first fetch of 1 GB just written", "MB/s", 0, Kind.AT_LEAST_TIMES, 1.25),
+  FRESH_READ("… device bytes read per stored byte", "B/B", 2, Kind.NONE, 0),
+  FRESH_LARGE(
+      "first fetch of 3 GB just written, 2 connections", "MB/s", 0, Kind.AT_LEAST_TIMES, 1.25),
+  FRESH_LARGE_READ("… device bytes read per stored byte", "B/B", 2, Kind.NONE, 0),
+  UNCACHED("fetch of 1 GB that is in no cache, 2 connections", "MB/s", 0, Kind.NONE, 0),
+  UNCACHED_EACH(
+      "… each connection",
+      "MB/s",
+      0,
+      new Target(Kind.AT_LEAST_TIMES, 0.8, new Yardstick.OtherFigure(DISK_READS, "the disk"))),
+  UNCACHED_READ("… device bytes read per stored byte", "B/B", 2, Kind.NONE, 0),
   CATCH_UP(
       "first read of 4 GB produced a moment ago",
       "MB/s",
@@ -235,9 +250,13 @@ public enum Metric {
       "16 producers, cap of 125 MB/s and 3,000 writes/s, until on disk", "MB/s", 0, Kind.NONE, 0),
   CAPPED_DEVICE("… written to the device", "MB/s", 0, Kind.NONE, 0),
   CAPPED_WRITES("… device writes", "1/s", 0, Kind.NONE, 0),
-  CAPPED_AMPLIFICATION("… device bytes per acknowledged byte", "B/B", 2, Kind.NONE, 0),
+  CAPPED_AMPLIFICATION("… device bytes written per acknowledged byte", "B/B", 2, Kind.NONE, 0),
   CAPPED_SHARE("… device bytes that went through the cap", "%", 0, Kind.NONE, 0),
   CAPPED_BOUND("… the rate if all of them had, at most", "MB/s", 0, Kind.AT_LEAST, 100),
+  RETENTION_QUIET("produce at 1,000 requests/s, before retention: p99", "ms", 2, Kind.NONE, 0),
+  RETENTION_P99("… while retention removes a backlog: p99", "ms", 2, Kind.NONE, 0),
+  RETENTION_MAX("… the slowest request", "ms", 2, Kind.NONE, 0),
+  RETENTION_SECONDS("… until the space is free", "s", 1, Kind.NONE, 0),
   SMALL_FILES_P99(
       "produce at 1,000 requests/s while another program reads small files: p99",
       "ms",

@@ -11,6 +11,16 @@ public record RatioChart(Results results, List<Metric> metrics, String theirs, S
   private static final int ROW_HEIGHT = 26;
   private static final int TOP = 34;
 
+  /** Leaves out what one of the two lacks. */
+  public RatioChart {
+    metrics =
+        metrics.stream()
+            .filter(
+                it ->
+                    results.median(it, ours).isPresent() && results.median(it, theirs).isPresent())
+            .toList();
+  }
+
   public String render() {
     double most = Math.max(1, metrics.stream().mapToDouble(this::ratio).max().orElse(1));
     int bottom = TOP + ROW_HEIGHT * metrics.size();
@@ -44,8 +54,8 @@ public record RatioChart(Results results, List<Metric> metrics, String theirs, S
     svg.append(line("<path d='M%.0f %dV%d' stroke='black'/>", even, TOP - 8, bottom));
     return svg.append(
             line(
-                "<text x='%.0f' y='%d' text-anchor='middle'>%s = 1</text></svg>",
-                even, TOP - 14, theirs))
+                "<text x='%.0f' y='%d' text-anchor='middle'>Rate of %s; %s = 1</text></svg>",
+                even, TOP - 14, ours, theirs))
         .toString();
   }
 

@@ -15,6 +15,12 @@ public final class Results {
   private final Map<Cell, List<Double>> figures = new HashMap<>();
   private final Map<String, Double> generatorShares = new LinkedHashMap<>();
 
+  private final ThreadTable threads = new ThreadTable();
+
+  public ThreadTable threads() {
+    return threads;
+  }
+
   public void add(Metric metric, String broker, double figure) {
     figures.computeIfAbsent(new Cell(metric, broker), cell -> new ArrayList<>()).add(figure);
   }
@@ -31,15 +37,12 @@ public final class Results {
 
   /** The median over the rounds; of an even number the mean of the middle two. */
   public OptionalDouble median(Metric metric, String broker) {
-    List<Double> sorted = figures.getOrDefault(new Cell(metric, broker), List.of());
-    if (sorted.isEmpty()) {
-      return OptionalDouble.empty();
-    }
-    List<Double> ordered = sorted.stream().sorted().toList();
-    int middle = ordered.size() / 2;
-    return OptionalDouble.of(
-        ordered.size() % 2 == 1
-            ? ordered.get(middle)
-            : (ordered.get(middle - 1) + ordered.get(middle)) / 2);
+    List<Double> all = figures.get(new Cell(metric, broker));
+    return all == null ? OptionalDouble.empty() : OptionalDouble.of(median(all));
+  }
+
+  static double median(List<Double> all) {
+    List<Double> sorted = all.stream().sorted().toList();
+    return (sorted.get((sorted.size() - 1) / 2) + sorted.get(sorted.size() / 2)) / 2;
   }
 }

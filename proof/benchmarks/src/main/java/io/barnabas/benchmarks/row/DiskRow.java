@@ -32,8 +32,9 @@ record DiskRow() implements Row {
     session.record(Metric.DISK, sequential.rewritten() / 1e6);
     session.record(Metric.DISK_GROWN, sequential.grown() / 1e6);
     measureSynced(session);
-    measureDelay(session);
+    measureCommits(session);
     Duration window = session.windows().measured();
+    session.record(Metric.DISK_P99_ALONE, DiskDelay.p99Nanos(folder, window) / 1e6);
     session.record(Metric.DISK_P99_READING, DiskDelay.p99NanosBesideReader(folder, window) / 1e6);
   }
 
@@ -42,14 +43,12 @@ record DiskRow() implements Row {
     Path folder = session.data();
     session.record(
         Metric.DISK_SYNCED, DiskRate.syncedBytesPerSecond(folder, ProduceRow.PARTITIONS) / 1e6);
-    int batchBytes = Batch.of(BATCH_RECORDS, ProduceRow.VALUE_BYTES, 0).sizeInBytes();
-    int commitBytes = BATCHES_IN_COMMIT * batchBytes / BLOCK_BYTES * BLOCK_BYTES;
-    double bytesPerSecond = DiskRate.durableBytesPerSecond(folder, commitBytes);
-    session.record(Metric.DISK_COMMITS, bytesPerSecond / batchBytes * BATCH_RECORDS);
   }
 
-  static void measureDelay(Session session) throws IOException {
-    Duration window = session.windows().measured();
-    session.record(Metric.DISK_P99_ALONE, DiskDelay.p99Nanos(session.data(), window) / 1e6);
+  private static void measureCommits(Session session) throws IOException {
+    int batchBytes = Batch.of(BATCH_RECORDS, ProduceRow.VALUE_BYTES, 0).sizeInBytes();
+    int commitBytes = BATCHES_IN_COMMIT * batchBytes / BLOCK_BYTES * BLOCK_BYTES;
+    double bytesPerSecond = DiskRate.durableBytesPerSecond(session.data(), commitBytes);
+    session.record(Metric.DISK_COMMITS, bytesPerSecond / batchBytes * BATCH_RECORDS);
   }
 }

@@ -9,12 +9,13 @@ import io.barnabas.benchmarks.wire.ProduceFrame;
 import io.barnabas.protocol.primitive.Uuid;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 
 /**
- * Fills a new topic with batches, its partitions in turn.
+ * Fills a new topic with batches.
  *
  * @param topic the topic's name
  * @param bytes how much; each partition gets a batch at least
@@ -66,19 +67,33 @@ record Filling(String topic, int partitions, long bytes, int recordsPerBatch, in
           IntStream.range(0, partitions)
               .mapToObj(partition -> ProduceFrame.of(id, List.of(partition), batch))
               .toList();
-      ProduceWorkload workload = new ProduceWorkload(frames, 1, false);
-      generator.connect(workload, IN_FLIGHT);
+      List<ProduceWorkload> workloads = connect(generator, frames);
       long batches = Math.max(partitions, bytes / batch.sizeInBytes());
-      while (workload.acknowledged() < batches) {
-        long piece = workload.acknowledged() + WRITE_BACK_BYTES / batch.sizeInBytes();
+      while (ProduceRow.acknowledged(workloads) < batches) {
+        long piece = ProduceRow.acknowledged(workloads) + WRITE_BACK_BYTES / batch.sizeInBytes();
         long enough = Math.min(batches, piece);
-        generator.run(LIMIT_NANOS, () -> workload.acknowledged() >= enough);
+        generator.run(LIMIT_NANOS, () -> ProduceRow.acknowledged(workloads) >= enough);
         generator.drain();
         if (bytes > WRITE_BACK_BYTES) {
           BrokerProcess.writeBackDirtyPages(data);
         }
       }
-      return new Filled(id, batch, workload.acknowledged(), createdSeconds);
+      return new Filled(id, batch, ProduceRow.acknowledged(workloads), createdSeconds);
     }
+  }
+
+  /**
+   * Kafka serves one request of a connection at a time, so few partitions get a connection each.
+   */
+  private List<ProduceWorkload> connect(LoadGenerator generator, List<ProduceFrame> frames)
+      throws IOException {
+    List<List<ProduceFrame>> shares =
+        partitions <= IN_FLIGHT ? frames.stream().map(List::of).toList() : List.of(frames);
+    List<ProduceWorkload> workloads = new ArrayList<>();
+    for (List<ProduceFrame> share : shares) {
+      workloads.add(new ProduceWorkload(share, 1, false));
+      generator.connect(workloads.getLast(), IN_FLIGHT / shares.size());
+    }
+    return workloads;
   }
 }

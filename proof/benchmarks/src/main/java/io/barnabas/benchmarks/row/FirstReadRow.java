@@ -6,38 +6,47 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 
-/**
- * Produces as fast as the broker takes it, and then has each connection read all of it once.
- *
- * @param isCold whether the page cache has to forget it first
- * @param rate of all connections together
- * @param deviceReads what the broker reads from the device, for each byte of the topic
- */
-record FirstReadRow(
-    String name, long bytes, int connections, boolean isCold, Metric rate, Metric deviceReads)
-    implements Row {
+/** Produces as fast as the broker takes it, and then has each connection read all of it once. */
+record FirstReadRow(String name, long bytes, List<Pass> passes) implements Row {
+  /**
+   * One reading of the topic.
+   *
+   * @param isCold whether the page cache has to forget it first
+   * @param rate of all connections together
+   * @param deviceReads what the broker reads from the device, for each byte of the topic
+   */
+  record Pass(int connections, boolean isCold, Metric rate, Metric deviceReads) {}
 
   @Override
   public void measure(Session session) throws IOException {
     Filling.Filled filled = Filling.ofBacklog(name, bytes).into(session.broker(), session.data());
-    if (isCold) {
+    for (Pass pass : passes) {
+      read(session, filled, pass);
+    }
+  }
+
+  private void read(Session session, Filling.Filled filled, Pass pass) throws IOException {
+    if (pass.isCold()) {
       PageCache.forget(session.broker().folder());
     }
     long readBefore = session.broker().figures().deviceBytesRead();
     session.profiler().begin(session.broker().pid());
     List<ColdReader> readers = new ArrayList<>();
     try {
-      while (readers.size() < connections) {
+      while (readers.size() < pass.connections()) {
         readers.add(ColdReader.start(session.broker().address(), filled));
       }
       double slowest =
           readers.stream().mapToDouble(ColdReader::bytesPerSecondAtTheEnd).min().orElseThrow();
-      session.record(rate, connections * slowest / 1e6);
+      session.record(pass.rate(), pass.connections() * slowest / 1e6);
+      if (pass.isCold()) {
+        session.record(Metric.UNCACHED_EACH, slowest / 1e6);
+      }
     } finally {
       readers.forEach(ColdReader::close);
       session.profiler().end(session.broker().pid(), session.contestant().title() + " " + name);
     }
     double readBytes = session.broker().figures().deviceBytesRead() - readBefore;
-    session.record(deviceReads, readBytes / filled.bytes());
+    session.record(pass.deviceReads(), readBytes / filled.bytes());
   }
 }

@@ -10,7 +10,7 @@ import java.util.stream.Stream;
 /**
  * The rows in the order in which a broker goes through them.
  *
- * @param coldGigabytes how much cold data is read
+ * @param coldGigabytes how much cold data is read, or removed by retention
  * @param restartGigabytes how much is in the logs of a killed broker
  */
 public record Rows(int coldGigabytes, int restartGigabytes) {
@@ -27,7 +27,7 @@ public record Rows(int coldGigabytes, int restartGigabytes) {
   /** Idle memory comes first, memory after the load before the many topics. */
   private static final List<Row> EVERYDAY =
       List.of(
-          new StartRow(),
+          new StartRow(2),
           new MemoryRow("memory-idle", Metric.IDLE_MEMORY),
           new ProduceRow(
               "produce-batches",
@@ -92,9 +92,10 @@ public record Rows(int coldGigabytes, int restartGigabytes) {
               Optional.empty(),
               Shape.batches(4, 3, LARGE_RECORDS).valuesOf(LARGE_BYTES)),
           produce(
-              "journal-200",
-              Metric.JOURNAL_MANY,
-              new Shape(200, 5, SMALL_RECORDS, 100, 200, Spread.ONE_EACH, false)));
+                  "journal-200",
+                  Metric.JOURNAL_MANY,
+                  new Shape(200, 5, SMALL_RECORDS, 100, 200, Spread.ONE_EACH, false))
+              .metering(Metric.JOURNAL_MANY_AMPLIFICATION, Metric.JOURNAL_MANY_WRITES));
 
   private static final Shape LARGE = Shape.batches(4, 3, LARGE_RECORDS).valuesOf(LARGE_BYTES);
 
@@ -118,33 +119,19 @@ public record Rows(int coldGigabytes, int restartGigabytes) {
           new BacklogRow(CATCH_UP_GIGABYTES * GIGABYTE),
           new TailLatencyRow());
 
-  /**
-   * What a new user measures first. Gigabytes come late, as a virtual disk stays busy after them.
-   */
-  public static final List<String> HEADLINE =
-      List.of(
-          "start",
-          "memory-idle",
-          "warm-up",
-          "quiet-p99",
-          "singles",
-          "singles-pipelined",
-          "journal-200",
-          "perf-tools",
-          "batches-16kb",
-          "fetch",
-          "fresh-1gb",
-          "batches-1mb",
-          "fresh-3gb",
-          "uncached");
+  private static final FirstReadRow.Pass FRESH =
+      new FirstReadRow.Pass(1, false, Metric.FRESH, Metric.FRESH_READ);
+  private static final FirstReadRow.Pass FRESH_LARGE =
+      new FirstReadRow.Pass(2, false, Metric.FRESH_LARGE, Metric.FRESH_LARGE_READ);
+  private static final FirstReadRow.Pass UNCACHED =
+      new FirstReadRow.Pass(2, true, Metric.UNCACHED, Metric.UNCACHED_READ);
 
   private static final List<Row> FIRST_READS =
       List.of(
           new PerfToolsRow(),
-          new FirstReadRow("fresh-1gb", GIGABYTE, 1, false, Metric.FRESH, Metric.FRESH_READ),
-          new FirstReadRow(
-              "fresh-3gb", 3 * GIGABYTE, 2, false, Metric.FRESH_LARGE, Metric.FRESH_LARGE_READ),
-          new FirstReadRow("uncached", GIGABYTE, 2, true, Metric.UNCACHED, Metric.UNCACHED_READ));
+          new FirstReadRow("fresh-1gb", GIGABYTE, List.of(FRESH)),
+          new FirstReadRow("fresh-3gb", 3 * GIGABYTE, List.of(FRESH_LARGE)),
+          new FirstReadRow("uncached", GIGABYTE, List.of(UNCACHED)));
 
   /** Apart from the others, whose data would not leave it enough disk. */
   public static final Row CLIENTS = new ClientsRow();
@@ -155,6 +142,32 @@ public record Rows(int coldGigabytes, int restartGigabytes) {
   /** What runs when nothing is named. */
   public List<Row> everyday() {
     return EVERYDAY;
+  }
+
+  /**
+   * What a new user measures first. Gigabytes come late, as a virtual disk stays busy after them.
+   * Kafka's tools come when the code for both produce and fetch is compiled.
+   */
+  public List<Row> headline() {
+    return List.of(
+        new StartRow(0),
+        named("memory-idle"),
+        named("warm-up"),
+        named("singles-pipelined"),
+        named("singles"),
+        named("quiet-p99"),
+        named("journal-200"),
+        named("batches-16kb"),
+        named("fetch"),
+        named("perf-tools"),
+        new FirstReadRow("fresh-1gb-then-uncached", GIGABYTE, List.of(FRESH, UNCACHED)),
+        named("fresh-3gb"),
+        named("batches-1mb"),
+        new SustainedDiskRow(GIGABYTE));
+  }
+
+  private Row named(String name) {
+    return all().stream().filter(row -> row.name().equals(name)).findFirst().orElseThrow();
   }
 
   /** These and the long ones, which want other brokers beside them, or much disk. */
@@ -173,6 +186,8 @@ public record Rows(int coldGigabytes, int restartGigabytes) {
             new ClusterRow(),
             new ReplicatedLatencyRow(),
             new CappedRow(),
+            new RetentionRow(coldGigabytes * GIGABYTE),
+            new ThreadsRow(Shape.batches(4, 5, BATCH_RECORDS), LARGE),
             new ManyPartitionsRow("partitions-20000", 2, 10_000));
     return Stream.of(
             EVERYDAY,

@@ -35,8 +35,12 @@ public record Session(
     Results results,
     boolean isEncrypted) {
 
-  /** How long each row warms the broker up, and how long it then measures. */
-  public record Windows(Duration warmUp, Duration measured) {}
+  /**
+   * How long each row warms the broker up, and how long it then measures.
+   *
+   * @param maxWarmUp up to which the warm-up is repeated while the JIT compilers are busy
+   */
+  public record Windows(Duration warmUp, Duration maxWarmUp, Duration measured) {}
 
   /** What a measured window gave. */
   record Measurement(long count, double seconds, double brokerCpuSeconds) {
@@ -113,6 +117,14 @@ public record Session(
   }
 
   void warmUp(LoadGenerator generator, LongSupplier counter, long atMost) throws IOException {
+    WarmUp.run(
+        () -> warmUpOnce(generator, counter, atMost),
+        broker.figures()::compilerSeconds,
+        windows.maxWarmUp());
+  }
+
+  private void warmUpOnce(LoadGenerator generator, LongSupplier counter, long atMost)
+      throws IOException {
     long leftNanos = windows.warmUp().toNanos();
     while (leftNanos > 0) {
       long countBefore = counter.getAsLong();

@@ -4,10 +4,8 @@ import io.barnabas.benchmarks.report.Metric;
 import io.barnabas.benchmarks.server.BrokerProcess;
 import java.io.IOException;
 
-/** Starts the broker a few more times on empty folders. */
-record StartRow() implements Row {
-  private static final int STARTS = 3;
-
+/** Takes the start of the turn's broker, and so many more on empty folders. */
+record StartRow(int more) implements Row {
   @Override
   public String name() {
     return "start";
@@ -15,7 +13,8 @@ record StartRow() implements Row {
 
   @Override
   public void measure(Session session) throws IOException {
-    for (int i = 0; i < STARTS; i++) {
+    session.record(Metric.START, session.broker().startSeconds());
+    for (int i = 0; i < more; i++) {
       try (BrokerProcess another = BrokerProcess.start(session.contestant(), session.data())) {
         session.record(Metric.START, another.startSeconds());
       }

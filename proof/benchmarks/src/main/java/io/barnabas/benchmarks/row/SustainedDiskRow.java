@@ -1,7 +1,6 @@
 package io.barnabas.benchmarks.row;
 
 import io.barnabas.benchmarks.report.Metric;
-import io.barnabas.benchmarks.server.Barnabas;
 import io.barnabas.benchmarks.server.DiskRate;
 import java.io.IOException;
 
@@ -16,7 +15,7 @@ record SustainedDiskRow(long bytes) implements Row {
 
   @Override
   public void measure(Session session) throws IOException {
-    if (!(session.contestant() instanceof Barnabas)) {
+    if (!session.measuresMachine()) {
       return;
     }
     DiskRow.measureSynced(session);

@@ -23,7 +23,7 @@ record WarmUpRow(ProduceRow load) implements Row {
       WarmUp.run(
           () -> generator.run(window.toNanos(), () -> false),
           session.broker().figures()::compilerSeconds,
-          window.multipliedBy(MAX_WARM_UPS));
+          session.windows().maxWarmUp().multipliedBy(MAX_WARM_UPS));
       generator.drain();
     }
   }

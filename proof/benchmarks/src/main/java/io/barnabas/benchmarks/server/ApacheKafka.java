@@ -5,6 +5,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * Apache Kafka as its own scripts start it: broker and controller in one process, the settings of
@@ -35,6 +36,16 @@ public record ApacheKafka(
           "-Dcom.sun.management.jmxremote",
           "-Dcom.sun.management.jmxremote.authenticate=false",
           "-Dcom.sun.management.jmxremote.ssl=false");
+
+  @Override
+  public Contestant with(String... more) {
+    return new ApacheKafka(
+        title,
+        libraries,
+        loggingConfig,
+        Stream.concat(moreSettings.stream(), Stream.of(more)).toList(),
+        encrypts);
+  }
 
   @Override
   public Contestant encrypting() {

@@ -5,6 +5,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * This broker as its start script starts it.
@@ -16,6 +17,12 @@ import java.util.List;
  */
 public record Barnabas(String title, Path root, List<String> settings, boolean encrypts)
     implements Contestant {
+  @Override
+  public Contestant with(String... more) {
+    return new Barnabas(
+        title, root, Stream.concat(settings.stream(), Stream.of(more)).toList(), encrypts);
+  }
+
   @Override
   public Contestant encrypting() {
     return new Barnabas(title, root, settings, true);

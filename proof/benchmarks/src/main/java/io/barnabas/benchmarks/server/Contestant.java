@@ -29,6 +29,9 @@ public sealed interface Contestant permits ApacheKafka, Barnabas {
   /** The same, which listens for TLS too. */
   Contestant encrypting();
 
+  /** This broker with more settings, {@code name=value} each. */
+  Contestant with(String... more);
+
   /** How the table calls it. */
   String title();
 

@@ -1,10 +1,11 @@
 package io.barnabas.benchmarks.server;
 
 import java.io.IOException;
-import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 
 /** Reads what Linux tells about a process under {@code /proc}. */
@@ -27,11 +28,21 @@ public final class ProcessFigures {
 
   /** The part of {@link #cpuSeconds()} that a JVM's living compiler threads have used. */
   public double compilerSeconds() throws IOException {
-    double seconds = 0;
-    try (DirectoryStream<Path> threads = Files.newDirectoryStream(folder.resolve("task"))) {
-      for (Path thread : threads) {
-        String stat = statOf(thread);
-        seconds += stat.contains(" CompilerThre)") ? cpuSeconds(stat) : 0;
+    return threadSeconds().entrySet().stream()
+        .filter(thread -> thread.getKey().contains(" CompilerThre"))
+        .mapToDouble(Map.Entry::getValue)
+        .sum();
+  }
+
+  /** CPU time of each living thread. Linux cuts names to 15 characters; equal ones get a prime. */
+  public Map<String, Double> threadSeconds() throws IOException {
+    Map<String, Double> seconds = new HashMap<>();
+    try (Stream<Path> threads = Files.list(folder.resolve("task"))) {
+      for (String stat : threads.map(ProcessFigures::statOf).filter(it -> !it.isEmpty()).toList()) {
+        String name = stat.substring(stat.indexOf('(') + 1, stat.lastIndexOf(')'));
+        while (seconds.putIfAbsent(name, cpuSeconds(stat)) != null) {
+          name += "'";
+        }
       }
     }
     return seconds;

@@ -93,6 +93,21 @@ class MarkdownTableTest {
             "| 300 | – | – | ≥ 0.6 × the disk, ≥ 0.6 × a growing file | missed, 50 % of it, met |");
   }
 
+  @Test
+  void givesNoRatioToAFigureThatIsShownAsZero() {
+    results.add(Metric.FRESH_READ, "theirs", 0.001);
+    results.add(Metric.FRESH_READ, "ours", 0.2);
+
+    assertThat(render()).contains("| 0.00 | 0.20 | – |");
+  }
+
+  @Test
+  void judgesByAFloor() {
+    results.add(Metric.CAPPED_BOUND, "ours", 60);
+
+    assertThat(render()).contains("| ≥ 100 MB/s | missed, 60 % of it |");
+  }
+
   private String render() {
     return new MarkdownTable(results, List.of("theirs", "ours"), "theirs", "ours").render();
   }
