@@ -1,7 +1,5 @@
 package io.barnabas.record;
 
-import static io.barnabas.record.InvalidBatchException.require;
-
 import io.barnabas.record.InvalidBatchException.Reason;
 import java.io.IOException;
 import java.io.InputStream;
@@ -172,6 +170,13 @@ public final class RecordInput implements AutoCloseable {
 
   private void lend(int start, int bytes, Consumer<ByteBuffer> sink) {
     sink.accept(view.limit(start + bytes).position(start));
+  }
+
+  /** For checks of each record: the JIT inlines no method of an exception class. */
+  static void require(boolean condition, String complaint) {
+    if (!condition) {
+      throw new InvalidBatchException(Reason.INVALID_RECORD, complaint);
+    }
   }
 
   private void requireMore() {

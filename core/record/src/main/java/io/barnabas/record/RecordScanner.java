@@ -1,6 +1,6 @@
 package io.barnabas.record;
 
-import static io.barnabas.record.InvalidBatchException.require;
+import static io.barnabas.record.RecordInput.require;
 
 import io.barnabas.protocol.primitive.Varint;
 import java.nio.ByteBuffer;

@@ -1,6 +1,6 @@
 package io.barnabas.record;
 
-import static io.barnabas.record.InvalidBatchException.require;
+import static io.barnabas.record.RecordInput.require;
 
 import io.barnabas.record.InvalidBatchException.Reason;
 import java.nio.ByteBuffer;
