@@ -4,7 +4,8 @@ import java.util.concurrent.CompletionStage;
 
 /**
  * A queue of entries from all shards. What waits while a commit is under way is committed together
- * by the next one: group commit. An entry that finds the lane idle waits for nobody.
+ * by the next one: group commit. An entry that finds the lane idle waits only for the rest of its
+ * shard's turn.
  *
  * @param <E> what is committed
  * @param <R> what is told of each

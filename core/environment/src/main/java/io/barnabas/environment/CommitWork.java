@@ -11,4 +11,14 @@ public interface CommitWork<E, R> {
    * them.
    */
   List<R> commit(Volume volume, List<E> entries) throws IOException;
+
+  /** May be called in a pause, to do what a later commit would have to wait for. Blocking. */
+  @Internal
+  default void prepare(Volume volume) {}
+
+  /** Whether the pause before a commit suggests that the next one leaves time to prepare. */
+  @Internal
+  static boolean leavesTime(long pauseNs, long commitNs) {
+    return pauseNs > 2 * commitNs;
+  }
 }

@@ -27,6 +27,9 @@ final class CommitThread<E, R> implements CommitLane<E, R>, Runnable {
   private final Inbox<Waiting<E, R>> inbox = new Inbox<>();
   private volatile boolean finishing;
 
+  /** Set before the last look at the inbox, so whoever finds it unset need wake nobody. */
+  private volatile boolean isIdle;
+
   private CommitThread(String name, Volume volume, CommitWork<E, R> work, CallClock clock) {
     this.volume = volume;
     this.clock = clock;
@@ -48,11 +51,22 @@ final class CommitThread<E, R> implements CommitLane<E, R>, Runnable {
   @Override
   public CompletionStage<R> submit(Shard caller, E entry) {
     Waiting<E, R> waiting = new Waiting<>(caller, entry, new CompletableFuture<>());
-    if (!inbox.put(waiting)) {
+    if (!inbox.putQuietly(waiting)) {
       caller.execute(
           () -> waiting.stage().completeExceptionally(new IOException("The lane has ended")));
+    } else if (isIdle) {
+      wakeAfterTurn(caller);
     }
     return waiting.stage();
+  }
+
+  /** Woken at once, it would commit a request's first partition alone, and cost it two syncs. */
+  private void wakeAfterTurn(Shard caller) {
+    try {
+      caller.execute(inbox::wake);
+    } catch (RejectedExecutionException e) {
+      inbox.wake();
+    }
   }
 
   @Override
@@ -66,18 +80,39 @@ final class CommitThread<E, R> implements CommitLane<E, R>, Runnable {
     TransferBuffer.reserve();
     clock.attach();
     List<Waiting<E, R>> group = new ArrayList<>();
+    long endedNs = System.nanoTime();
+    boolean isQuiet = false;
     while (true) {
       if (inbox.drain(group::add)) {
+        long startNs = System.nanoTime();
+        long pauseNs = startNs - endedNs;
         clock.start();
         commit(group);
         clock.stop();
+        endedNs = System.nanoTime();
+        isQuiet = CommitWork.leavesTime(pauseNs, endedNs - startNs);
         group = new ArrayList<>();
+      } else if (isQuiet) {
+        isQuiet = false;
+        prepare();
       } else if (!finishing) {
+        isIdle = true;
         inbox.await(Long.MAX_VALUE);
+        isIdle = false;
       } else if (inbox.closeIfEmpty()) {
         return;
       }
     }
+  }
+
+  private void prepare() {
+    clock.start();
+    try {
+      work.prepare(volume);
+    } catch (Throwable e) {
+      LOG.error("Preparing the next commit failed", e);
+    }
+    clock.stop();
   }
 
   /** Nothing that the work throws may end the thread. */

@@ -26,6 +26,15 @@ final class Inbox<E> {
 
   /** Any thread; false when the inbox is closed. */
   boolean put(E item) {
+    return put(item, true);
+  }
+
+  /** As {@link #put}, but the caller is to {@link #wake} the taker. */
+  boolean putQuietly(E item) {
+    return put(item, false);
+  }
+
+  private boolean put(E item, boolean wakes) {
     Node<E> node = new Node<>(item);
     while (true) {
       Node<?> seen = head.get();
@@ -34,7 +43,7 @@ final class Inbox<E> {
       }
       node.earlier = seen == ASLEEP ? null : seen;
       if (head.compareAndSet(seen, node)) {
-        if (seen == ASLEEP) {
+        if (seen == ASLEEP && wakes) {
           LockSupport.unpark(taker);
         }
         return true;

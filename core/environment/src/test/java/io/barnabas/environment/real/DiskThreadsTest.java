@@ -3,9 +3,11 @@ package io.barnabas.environment.real;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.barnabas.environment.CommitLane;
 import io.barnabas.environment.Lane;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -197,5 +199,41 @@ class DiskThreadsTest {
   void aDiskNeedsAThread() {
     assertThatThrownBy(() -> new DiskThreads(new NioVolume(), 0))
         .isInstanceOf(IllegalArgumentException.class);
+  }
+
+  @Test
+  void anIdleCommitLaneWaitsForTheRestOfTheTurn() throws Exception {
+    CompletableFuture<Thread> committer = new CompletableFuture<>();
+    CommitLane<Integer, Integer> lane =
+        first
+            .disk()
+            .commitLane(
+                (_, entries) -> {
+                  committer.complete(Thread.currentThread());
+                  return Collections.nCopies(entries.size(), entries.size());
+                });
+    CompletableFuture<Integer> woken = new CompletableFuture<>();
+    first.execute(() -> lane.submit(first, 0).thenAccept(woken::complete));
+    woken.get();
+    int count = 20_000;
+    int largest = 0;
+    // A thread may wake for no reason, so one whole turn among several is enough.
+    for (int turn = 0; turn < 20 && largest < count; turn++) {
+      while (committer.get().getState() != Thread.State.TIMED_WAITING) {
+        Thread.onSpinWait();
+      }
+      CompletableFuture<Integer> last = new CompletableFuture<>();
+      first.execute(
+          () ->
+              IntStream.range(0, count)
+                  .mapToObj(i -> lane.submit(first, i))
+                  .toList()
+                  .getLast()
+                  .thenAccept(last::complete));
+      largest = last.get();
+    }
+    lane.close();
+
+    assertThat(largest).isEqualTo(count);
   }
 }

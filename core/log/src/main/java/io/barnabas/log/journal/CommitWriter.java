@@ -35,6 +35,10 @@ final class CommitWriter {
     return size;
   }
 
+  void prepare(JournalFile file) throws IOException {
+    file.reserveInPause(zeros);
+  }
+
   /** Writes a commit at the file's end and makes it durable. */
   void write(JournalFile file, List<JournalRequest.Write> writes) throws IOException {
     JournalFormat.CommitHeader header =
@@ -93,7 +97,7 @@ final class CommitWriter {
   private long finish(JournalFile file, long position) throws IOException {
     int end = buffer.position();
     int padded = (int) JournalFormat.aligned(end);
-    JournalFile.zero(buffer.limit(padded));
+    buffer.put(end, zeros.clear(), 0, padded - end);
     file.write(position, buffer.position(0).limit(padded));
     buffer.clear();
     return position + padded;

@@ -42,48 +42,68 @@ final class JournalCommits implements CommitWork<JournalRequest, Long> {
     }
   }
 
+  @Override
+  public void prepare(Volume volume) {
+    JournalFile file = files.current();
+    try {
+      if (file != null) {
+        writer().prepare(file);
+      }
+    } catch (IOException e) {
+      LOG.warn("Syncing the journal failed; it continues in another file: {}", e.toString());
+      files.abandonCurrent();
+    }
+  }
+
   private List<Long> commitInOrder(Volume volume, List<JournalRequest> requests)
       throws IOException {
     List<JournalRequest.Write> writes = new ArrayList<>();
     List<Long> results = new ArrayList<>(requests.size());
     long entryBytes = 0;
-    for (JournalRequest request : requests) {
+    for (int i = 0; i < requests.size(); i++) {
+      JournalRequest request = requests.get(i);
       if (request instanceof JournalRequest.Write write) {
         int sizeBytes = JournalFormat.sizeBytes(write);
         if (entryBytes > 0 && entryBytes + sizeBytes > mostEntryBytes()) {
-          write(volume, writes, results);
+          finish(volume, writes, results, i);
           entryBytes = 0;
         }
         writes.add(write);
         entryBytes += sizeBytes;
       } else {
-        write(volume, writes, results);
-        entryBytes = 0;
+        if (!mayOvertake(request, writes)) {
+          finish(volume, writes, results, i);
+          entryBytes = 0;
+        }
         change(volume, request);
-        results.add(files.lastSequence());
       }
     }
-    write(volume, writes, results);
+    finish(volume, writes, results, requests.size());
     return results;
+  }
+
+  /** Other logs' flushes are not to cut a commit in two, with a sync each. */
+  private static boolean mayOvertake(JournalRequest request, List<JournalRequest.Write> writes) {
+    return request instanceof JournalRequest.Release release
+        && writes.stream().noneMatch(write -> write.key().equals(release.key()));
   }
 
   private long mostEntryBytes() {
     return terms.fileBytes() - 2L * JournalFormat.BLOCK_BYTES;
   }
 
-  private void write(Volume volume, List<JournalRequest.Write> writes, List<Long> results)
+  /** Commits the gathered writes, and gives the first so many requests their results. */
+  private void finish(
+      Volume volume, List<JournalRequest.Write> writes, List<Long> results, int count)
       throws IOException {
-    if (writes.isEmpty()) {
-      return;
-    }
     long sequence;
     try {
-      sequence = write(volume, writes);
+      sequence = writes.isEmpty() ? files.lastSequence() : write(volume, writes);
     } catch (IOException | RuntimeException e) {
       files.abandonCurrent();
       throw e;
     }
-    results.addAll(Collections.nCopies(writes.size(), sequence));
+    results.addAll(Collections.nCopies(count - results.size(), sequence));
     writes.clear();
   }
 

@@ -22,6 +22,7 @@ final class JournalFile {
   private static final int COMMITS_AHEAD = 16;
 
   private static final long MAX_AHEAD_BYTES = 4 << 20;
+  private static final long PAUSE_BYTES = COMMITS_AHEAD * BLOCK_BYTES;
 
   private final VolumeFile file;
   private final long sequence;
@@ -60,7 +61,7 @@ final class JournalFile {
     }
   }
 
-  static void zero(ByteBuffer buffer) {
+  private static void zero(ByteBuffer buffer) {
     int start = buffer.position();
     while (buffer.remaining() >= Long.BYTES) {
       buffer.putLong(0);
@@ -101,7 +102,23 @@ final class JournalFile {
       return;
     }
     long aheadBytes = Math.min(MAX_AHEAD_BYTES, COMMITS_AHEAD * commitBytes);
-    long target = Math.max(endPosition, Math.min(limitBytes, endPosition + aheadBytes));
+    zeroTo(Math.max(endPosition, Math.min(limitBytes, endPosition + aheadBytes)), zeros);
+  }
+
+  /** Durably makes room for small commits while none waits. Throws only if the sync fails. */
+  void reserveInPause(ByteBuffer zeros) throws IOException {
+    if (zeroedBytes >= Math.min(limitBytes, endBytes + PAUSE_BYTES / 2)) {
+      return;
+    }
+    try {
+      zeroTo(Math.min(limitBytes, zeroedBytes + PAUSE_BYTES), zeros);
+    } catch (IOException e) {
+      return; // on a full disk the room that is left stays usable
+    }
+    file.sync();
+  }
+
+  private void zeroTo(long target, ByteBuffer zeros) throws IOException {
     while (zeroedBytes < target) {
       int sizeBytes = (int) Math.min(target - zeroedBytes, zeros.capacity());
       file.write(zeroedBytes, zeros.clear().limit(sizeBytes));

@@ -66,6 +66,10 @@ final class JournalFiles {
     return lastSequence;
   }
 
+  @Nullable JournalFile current() {
+    return current;
+  }
+
   /** The file that takes a commit; another than before when that has no room left. */
   JournalFile forCommit(Volume volume, long commitBytes, ByteBuffer buffer) throws IOException {
     JournalFile file = current;

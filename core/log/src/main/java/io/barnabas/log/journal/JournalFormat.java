@@ -149,7 +149,7 @@ final class JournalFormat {
       case JournalRequest.Append append -> {
         putIdentity(target, TYPE_APPEND, append.key());
         putSpan(target, append.span());
-        target.putInt(crc(append.batches()));
+        target.putInt(append.crc());
       }
       case JournalRequest.Cut(JournalKey key, long offset) -> {
         putIdentity(target, TYPE_CUT, key);
@@ -217,7 +217,7 @@ final class JournalFormat {
     return (int) crc.getValue();
   }
 
-  private static int crc(List<ByteBuffer> buffers) {
+  static int crc(List<ByteBuffer> buffers) {
     CRC32C crc = new CRC32C();
     for (ByteBuffer buffer : buffers) {
       crc.update(buffer.duplicate());

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.LongConsumer;
 
-/** Lists what logs ask of the journal; done in the order asked. */
+/** Lists what logs ask of the journal; those of one log are done in the order asked. */
 sealed interface JournalRequest {
   /** Something that goes into a file. */
   sealed interface Write extends JournalRequest {
@@ -17,8 +17,14 @@ sealed interface JournalRequest {
    * Batches that were appended to a log.
    *
    * @param batches their bytes; only read, until the request is done
+   * @param crc of the batches; shards compute it, as all of them share the journal's one thread
    */
-  record Append(JournalKey key, JournalSpan span, List<ByteBuffer> batches) implements Write {}
+  record Append(JournalKey key, JournalSpan span, List<ByteBuffer> batches, int crc)
+      implements Write {
+    Append(JournalKey key, JournalSpan span, List<ByteBuffer> batches) {
+      this(key, span, batches, JournalFormat.crc(batches));
+    }
+  }
 
   /** The log ends at an offset now: of what was written before, nothing beyond it counts. */
   record Cut(JournalKey key, long offset) implements Write {}

@@ -367,4 +367,67 @@ class JournalTest {
         .hasStackTraceContaining(file + ": a newer version of Barnabas has written this journal");
     assertThat(volume.readFully(file)).isEqualTo(content);
   }
+
+  @Test
+  void anotherLogsReleaseCostsACommitNoSecondSync() {
+    long sequence = await(append(OTHER, 0, "flushed"));
+    List<Path> synced = new ArrayList<>();
+    volume.setFaults(
+        it -> {
+          if (it.kind() == FaultPlan.Kind.SYNC) {
+            synced.add(it.path());
+          }
+          return FaultPlan.Fault.NONE;
+        });
+
+    List<CompletionStage<Long>> stages =
+        List.of(
+            append(KEY, 0, "a"), journal.release(shard(), OTHER, sequence), append(KEY, 1, "b"));
+
+    assertThat(stages.stream().map(this::await)).containsOnly(sequence);
+    assertThat(synced).containsExactly(DATA.resolve("1.journal"));
+  }
+
+  private void openWithLargeFiles() {
+    process.crash();
+    process = world.start(volume, 1);
+    journal =
+        await(Journal.open(shard(), await(LogDirectory.open(shard(), DATA)), JournalTerms.DEFAULT));
+  }
+
+  @Test
+  void atALowRateTheFileGrowsBetweenCommits() {
+    openWithLargeFiles();
+    for (int i = 0; i < 50; i++) {
+      await(append(KEY, i, "x"));
+      world.runFor(1_000_000_000);
+
+      long endBytes = (i + 2L) * BLOCK;
+      assertThat(volume.fileSizes().get(DATA.resolve("1.journal")) - endBytes)
+          .as("room after commit %d", i)
+          .isGreaterThanOrEqualTo(8L * BLOCK);
+    }
+  }
+
+  @Test
+  void aFailureWhileTheFileGrowsLosesNothing() throws IOException {
+    openWithLargeFiles();
+    for (int failing = 1; failing <= 40; failing++) {
+      JournalKey key = new JournalKey(KEY.topicId(), "topic", failing);
+      List<String> acknowledged = new ArrayList<>();
+      volume.setFaults(
+          FaultPlan.onNth(
+              failing, it -> it.path().toString().endsWith(".journal"), FaultPlan.Fault.SHORT));
+      while (acknowledged.size() < 20) {
+        if (await(append(key, acknowledged.size(), "x").handle((_, error) -> error == null))) {
+          acknowledged.add(acknowledged.size() + ":x");
+        }
+        world.runFor(1_000_000_000);
+      }
+      volume.setFaults(FaultPlan.NONE);
+      openWithLargeFiles();
+
+      assertThat(found(key)).isEqualTo(acknowledged);
+    }
+  }
 }

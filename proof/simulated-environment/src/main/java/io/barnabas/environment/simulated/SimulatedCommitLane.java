@@ -19,6 +19,7 @@ final class SimulatedCommitLane<E, R> implements CommitLane<E, R> {
   private final OrderedWay turns = new OrderedWay();
   private final Map<Shard, OrderedWay> results = new HashMap<>();
   private List<Waiting<E, R>> waiting = new ArrayList<>();
+  private long endedNs;
   private boolean closed;
 
   SimulatedCommitLane(SimulatedProcess process, CommitWork<E, R> work) {
@@ -51,6 +52,7 @@ final class SimulatedCommitLane<E, R> implements CommitLane<E, R> {
   }
 
   private void commit() {
+    long startNs = process.nowNs();
     List<Waiting<E, R>> group = waiting;
     waiting = new ArrayList<>();
     try {
@@ -64,6 +66,17 @@ final class SimulatedCommitLane<E, R> implements CommitLane<E, R> {
       throw e;
     } catch (Throwable e) {
       group.forEach(entry -> deliver(entry, () -> entry.stage().completeExceptionally(e)));
+    }
+    long pauseNs = startNs - endedNs;
+    endedNs = process.nowNs();
+    if (CommitWork.leavesTime(pauseNs, endedNs - startNs)) {
+      thread.run(this::prepare);
+    }
+  }
+
+  private void prepare() {
+    if (waiting.isEmpty()) {
+      work.prepare(process.volume());
     }
   }
 
