@@ -40,11 +40,6 @@ public interface FileCache {
     return end -> {};
   }
 
-  /** Whether large writes had better go through the page cache than past it. */
-  default boolean takesWrites() {
-    return false;
-  }
-
   /** Has a range read in the background, and no more than that. */
   default void willRead(long position, int sizeBytes) {}
 

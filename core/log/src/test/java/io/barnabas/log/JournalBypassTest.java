@@ -73,7 +73,8 @@ class JournalBypassTest {
       Random chance = new Random(seed);
       List<String> sent = new ArrayList<>(acknowledged);
       for (int i = chance.nextInt(20); i >= 0; i--) {
-        String value = i + (chance.nextBoolean() ? LARGE : "small");
+        String value =
+            i + List.of(LARGE, "y".repeat(BYPASS_BYTES / 3), "small").get(chance.nextInt(3));
         sent.add(value);
         log.append(LogFixture.batch(value), 0, AppendOrigin.CLIENT)
             .thenRun(() -> acknowledged.add(value));
@@ -217,5 +218,18 @@ class JournalBypassTest {
     }
 
     assertThat(log.logEndOffset() - log.recoveryPoint()).isLessThan(15);
+  }
+
+  @Test
+  void smallerBatchesBypassTooWhileTheAverageIsLarge() {
+    open(1, LogFixture.CONFIG);
+    String half = "y".repeat(BYPASS_BYTES / 2);
+    append(LARGE, half, half);
+    assertThat(fixture.volume.fileSizes()).containsEntry(SEGMENT, log.sizeBytes());
+
+    long bypassedBytes = log.sizeBytes();
+    append(half);
+    assertThat(fixture.volume.fileSizes()).containsEntry(SEGMENT, bypassedBytes);
+    assertThat(afterCrash()).isEqualTo(acknowledged);
   }
 }

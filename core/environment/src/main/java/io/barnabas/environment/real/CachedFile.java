@@ -2,7 +2,6 @@ package io.barnabas.environment.real;
 
 import io.barnabas.environment.FileCache;
 import java.io.IOException;
-import java.lang.management.ManagementFactory;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.attribute.BasicFileAttributes;
@@ -24,9 +23,6 @@ final class CachedFile implements FileCache, VerifiedRanges.Probe {
     private static final int MAX_FILES = 4096;
 
     private final Map<Object, VerifiedRanges> ranges = new LinkedHashMap<>(16, 0.75f, true);
-
-    private final FillAllowance allowance =
-        new FillAllowance(Runtime.getRuntime().availableProcessors(), System.nanoTime());
 
     synchronized boolean isEmpty() {
       return ranges.isEmpty();
@@ -103,15 +99,16 @@ final class CachedFile implements FileCache, VerifiedRanges.Probe {
         : memory.of(key).verifying(this, start, System.nanoTime());
   }
 
+  /** A small write is followed only so that it voids nothing. */
   void write(long position, long sizeBytes, ByteBuffer[] sources) throws IOException {
-    if (key == null) {
+    if (key == null || (sizeBytes < MIN_VERIFIED_BYTES && memory.find(key) == null)) {
       file.write(position, sources);
       return;
     }
     VerifiedRanges ranges = memory.of(key);
     long end = position;
     long startNs = System.nanoTime();
-    long cpuNs = cpuNs();
+
     ranges.beforeRead(this, position, startNs); // a write into a part of a page reads the rest
     ranges.beginWrite(this);
     try {
@@ -119,18 +116,7 @@ final class CachedFile implements FileCache, VerifiedRanges.Probe {
       end += sizeBytes;
     } finally {
       ranges.endWrite(this, position, end, startNs);
-      memory.allowance.charge(cpuNs() - cpuNs);
     }
-  }
-
-  /** Waiting for a core or for the device is no cost of the page cache. */
-  private static long cpuNs() {
-    return ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime();
-  }
-
-  @Override
-  public boolean takesWrites() {
-    return memory.allowance.allows(System.nanoTime());
   }
 
   @Override

@@ -310,15 +310,9 @@ public final class NioVolumeFile implements VolumeFile {
     hot.onWrite(position, end, System.nanoTime());
   }
 
-  /** A small write is not worth asking the system, and so counts as somebody else's. */
   @Override
   public void writeVerified(long position, ByteBuffer... sources) throws IOException {
-    long sizeBytes = sizeOf(sources);
-    if (sizeBytes < FileCache.MIN_VERIFIED_BYTES) {
-      write(position, sources);
-    } else {
-      cachedFile().write(position, sizeBytes, sources);
-    }
+    cachedFile().write(position, sizeOf(sources), sources);
   }
 
   private static long sizeOf(ByteBuffer[] sources) {

@@ -16,13 +16,13 @@ import org.slf4j.LoggerFactory;
  * costs less than the copy are written as they are. Heap buffers always pass through here, also
  * because the JDK would keep, for each thread, a direct buffer as large as the largest ever used.
  *
- * <p>No call writes more than this buffer holds. On ext4, whose page cache has large folios since
- * Linux 6.16, a gigabyte in calls of 256 KB was measured to take three times as long as in calls of
- * 64 KB, and in calls of 16 KB half as long again.
+ * <p>Calls end at multiples of their size in the file. The page cache then takes each as one large
+ * folio, which is cheaper to fill, to write back and to send than many small ones.
  */
 final class TransferBuffer {
   private static final int CAPACITY_BYTES = 64 * 1024;
   private static final int LARGE_BYTES = 32 * 1024;
+  private static final int MAX_CALL_BYTES = 256 * 1024;
   private static final ThreadLocal<TransferBuffer> OF_THREAD =
       ThreadLocal.withInitial(TransferBuffer::new);
 
@@ -72,12 +72,13 @@ final class TransferBuffer {
   }
 
   void write(FileChannel channel, long position, ByteBuffer... sources) throws IOException {
-    buffer.clear();
+    clearFor(position);
     long at = position;
     for (ByteBuffer source : sources) {
       if (source.isDirect() && source.remaining() >= LARGE_BYTES) {
         at = flush(channel, at);
         at = writeFully(channel, at, source);
+        clearFor(at);
       } else {
         at = gather(channel, at, source);
       }
@@ -102,8 +103,16 @@ final class TransferBuffer {
   /** Writes what was gathered; returns the position behind it. */
   private long flush(FileChannel channel, long position) throws IOException {
     long end = writeFully(channel, position, buffer.flip());
-    buffer.clear();
+    clearFor(end);
     return end;
+  }
+
+  private void clearFor(long position) {
+    buffer.clear().limit(toMultiple(position, CAPACITY_BYTES));
+  }
+
+  private static int toMultiple(long position, int stepBytes) {
+    return (int) (stepBytes - position % stepBytes);
   }
 
   private static long writeFully(FileChannel channel, long position, ByteBuffer source)
@@ -111,7 +120,7 @@ final class TransferBuffer {
     long at = position;
     int end = source.limit();
     while (source.position() < end) {
-      source.limit(Math.min(end, source.position() + CAPACITY_BYTES));
+      source.limit(Math.min(end, source.position() + toMultiple(at, MAX_CALL_BYTES)));
       at += channel.write(source, at);
       source.limit(end);
     }

@@ -110,4 +110,13 @@ class CachedFileTest {
     assertThat(((NioVolumeFile) file).isInMemoryNow(0, BYTES)).isFalse();
     assertThat(Files.size(file.path())).isEqualTo(1000);
   }
+
+  @Test
+  void aSmallAppendLeavesTheRestVerified() throws IOException {
+    try (VolumeFile other = volume.open(file.path(), OpenMode.WRITE)) {
+      other.writeVerified(BYTES, ByteBuffer.allocate(10));
+    }
+
+    assertThat(file.cache().isVerified(0, BYTES + 10)).isTrue();
+  }
 }

@@ -5,7 +5,12 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Cuts a row of buffers into pieces of wanted sizes. */
+/**
+ * Cuts a row of buffers into pieces of wanted sizes.
+ *
+ * @deprecated segments are written in one piece
+ */
+@Deprecated
 public final class TailPieces {
   private final ArrayDeque<ByteBuffer> left;
 

@@ -18,6 +18,9 @@ import org.jspecify.annotations.Nullable;
  * segment's first bypassed group.
  */
 public final class BypassWriter implements LogWriter {
+  private static final int SMALLEST_PART = 16;
+  private static final long MAX_CREDIT_BYTES = 2 << 20;
+
   private final TailWriter tails;
   private final JournaledLog journaled;
   private final Flusher flusher;
@@ -29,6 +32,13 @@ public final class BypassWriter implements LogWriter {
   private boolean isClosed;
   private long markedOffset;
 
+  /**
+   * By how much recent groups have exceeded the bypass size. A busy log's groups vary, and the
+   * smaller ones draw on this. So it stays out of the journal while its syncs cover that size on
+   * average.
+   */
+  private long creditBytes;
+
   public BypassWriter(TailWriter tails, JournaledLog journaled, Flusher flusher) {
     this.tails = tails;
     this.journaled = journaled;
@@ -38,12 +48,16 @@ public final class BypassWriter implements LogWriter {
 
   /** A segment's first group is left to the journal: a flush syncs no name of an empty file. */
   boolean takes(WriteStep.Group group) {
-    return group.position() > 0 && group.sizeBytes() >= journaled.bypassBytes();
+    long minBytes = journaled.bypassBytes();
+    return group.position() > 0
+        && group.sizeBytes() >= Math.max(minBytes / SMALLEST_PART, minBytes - creditBytes);
   }
 
   @Override
   public CompletionStage<Void> write(WriteStep.Group group) {
     isWaiting = true;
+    creditBytes =
+        Math.min(MAX_CREDIT_BYTES, creditBytes + group.sizeBytes() - journaled.bypassBytes());
     return prepare(group.segment())
         .thenCompose(_ -> roomFor(group))
         .thenCompose(_ -> writeAndSync(group))
@@ -61,12 +75,13 @@ public final class BypassWriter implements LogWriter {
     return reserved;
   }
 
-  /** The copy in memory is for readers at the end, as the page cache may get none. */
+  /** The copy in memory is for readers at the end, who need not wait for the file then. */
   private CompletionStage<Void> writeAndSync(WriteStep.Group group) {
     isWaiting = false;
     tails.tailAt(group.segment(), group.position()).append(group.batches());
     List<ByteBuffer> bytes = group.batches().stream().map(ByteBuffer::duplicate).toList();
-    return flusher.syncBy(tails.write(group.segment(), group.position(), bytes)::makeDurably);
+    return flusher.syncBy(
+        new SegmentWrite(group.segment().paths(), group.position(), bytes)::makeDurably);
   }
 
   /** After a failure the group may lie behind a hole. */
@@ -89,10 +104,16 @@ public final class BypassWriter implements LogWriter {
     journaled.noteBypassed(group.sizeBytes());
   }
 
-  /** The lane and the journal keep the order; waiting for memory, or for a sync, would not. */
+  /**
+   * The lane and the journal keep the order; waiting for memory, or for a sync, would not. A
+   * smaller group grows meanwhile.
+   */
   @Override
   public boolean mayFollow(WriteStep.Group group) {
-    return !isWaiting && group.segment() == prepared && !memory.isShort();
+    return !isWaiting
+        && group.segment() == prepared
+        && !memory.isShort()
+        && group.sizeBytes() >= journaled.bypassBytes();
   }
 
   @Override

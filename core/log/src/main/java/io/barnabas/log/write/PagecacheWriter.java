@@ -1,5 +1,6 @@
 package io.barnabas.log.write;
 
+import io.barnabas.environment.FileCache;
 import io.barnabas.environment.Lane;
 import io.barnabas.environment.Volume;
 import io.barnabas.environment.Volume.OpenMode;
@@ -46,17 +47,31 @@ public final class PagecacheWriter implements LogWriter {
       ByteBuffer[] batches)
       throws IOException {
     if (lent != null) {
-      lent.writeVerified(position, batches);
+      write(lent, position, batches);
       return lent;
     }
     VolumeFile opened = volume.open(paths.log(), OpenMode.WRITE);
     try {
 
-      opened.writeVerified(position, batches);
+      write(opened, position, batches);
       return opened;
     } catch (IOException | RuntimeException e) {
       opened.close();
       throw e;
+    }
+  }
+
+  /** Producers wait for each write here, and following a small one costs more than making it. */
+  private static void write(VolumeFile file, long position, ByteBuffer[] batches)
+      throws IOException {
+    long sizeBytes = 0;
+    for (ByteBuffer batch : batches) {
+      sizeBytes += batch.remaining();
+    }
+    if (sizeBytes < FileCache.MIN_VERIFIED_BYTES) {
+      file.write(position, batches);
+    } else {
+      file.writeVerified(position, batches);
     }
   }
 

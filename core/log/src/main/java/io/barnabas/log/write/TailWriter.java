@@ -6,8 +6,6 @@ import io.barnabas.log.FileChange;
 import io.barnabas.log.segment.Segment;
 import io.barnabas.log.segment.SegmentTail;
 import io.barnabas.log.segment.TailMemory;
-import java.nio.ByteBuffer;
-import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
@@ -19,9 +17,6 @@ import org.jspecify.annotations.Nullable;
  */
 public final class TailWriter {
   private static final long MAX_PIECES = 4;
-
-  /** This part of a piece at least is worth another open file. */
-  private static final int MIN_DIRECT_PARTS = 16;
 
   private final TailMemory memory;
   private final Lane lane;
@@ -92,7 +87,7 @@ public final class TailWriter {
     long from = grown.fileBytes();
     long end = Math.min(wantedEnd, (from + MAX_PIECES * memory.pieceBytes()) & -Volume.BLOCK_BYTES);
     CompletionStage<Void> done =
-        lane.submit(FileChange.work(write(grown, from, tail.slices(from, end))))
+        lane.submit(FileChange.work(new SegmentWrite(grown.paths(), from, tail.slices(from, end))))
             .handle((_, error) -> onDone(grown, end, error))
             .thenCompose(stage -> stage);
     running = done;
@@ -117,10 +112,5 @@ public final class TailWriter {
     if (tail != null) {
       memory.noteInFile(tail);
     }
-  }
-
-  /** Puts bytes into a segment's file at a position. */
-  SegmentWrite write(Segment grown, long position, List<ByteBuffer> bytes) {
-    return new SegmentWrite(grown.paths(), position, bytes, memory.pieceBytes() / MIN_DIRECT_PARTS);
   }
 }
