@@ -3,8 +3,7 @@ package io.barnabas.log.segment;
 import io.barnabas.log.LogException;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
-import java.util.ArrayList;
-import java.util.Iterator;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -26,11 +25,20 @@ public final class TailMemory {
   private final ArrayDeque<TailBlock> spare = new ArrayDeque<>();
   private final ArrayDeque<Waiting> waiting = new ArrayDeque<>();
 
-  /** Those that have blocks, longest not appended to first. */
+  /** Those that have blocks and are not {@link #asked}, longest not appended to first. */
   private final LinkedHashSet<SegmentTail> tails = new LinkedHashSet<>();
+
+  /**
+   * Those that were asked to be written in this shortage and have not changed since, with their
+   * blocks.
+   */
+  private final LinkedHashMap<SegmentTail, Integer> asked = new LinkedHashMap<>();
 
   /** Those of which blocks may be dropped. */
   private final LinkedHashSet<SegmentTail> droppable = new LinkedHashSet<>();
+
+  /** The blocks that are waited for, less those of the asked tails. */
+  private long missingBlocks;
 
   private int usedBlocks;
   private int lentBlocks;
@@ -72,6 +80,11 @@ public final class TailMemory {
     if (waiting.isEmpty() && hasRoom(blocks)) {
       return CompletableFuture.completedFuture(null);
     }
+    // Between shortages a tail is not written when its commit ends, so it has to be asked again.
+    while (waiting.isEmpty() && !asked.isEmpty()) {
+      askAgain(asked.lastEntry().getKey());
+    }
+    missingBlocks += blocks;
     Waiting added = new Waiting(blocks, new CompletableFuture<>());
     waiting.add(added);
     askForRoom();
@@ -80,7 +93,10 @@ public final class TailMemory {
 
   /** Who waits for room is told that there will be none; nothing if the room was given. */
   public void giveUp(CompletionStage<Void> reserved) {
-    if (waiting.removeIf(candidate -> candidate.stage() == reserved)) {
+    Waiting found = waiting.stream().filter(it -> it.stage() == reserved).findAny().orElse(null);
+    if (found != null) {
+      waiting.remove(found);
+      missingBlocks -= found.blocks();
       LogException closed = new LogException.Unavailable("The log is closed");
       reserved.toCompletableFuture().completeExceptionally(closed);
       admit();
@@ -101,10 +117,19 @@ public final class TailMemory {
 
   /** Has the tails written that wait longest, as many as hold what is missing. */
   private void askForRoom() {
-    int missing = waiting.stream().mapToInt(Waiting::blocks).sum();
-    Iterator<SegmentTail> oldest = new ArrayList<>(tails).iterator();
-    while (missing > 0 && oldest.hasNext()) {
-      missing -= oldest.next().askToBeWritten();
+    while (missingBlocks > 0 && !tails.isEmpty()) {
+      SegmentTail oldest = tails.removeFirst();
+      int blocks = oldest.askToBeWritten();
+      asked.put(oldest, blocks);
+      missingBlocks -= blocks;
+    }
+  }
+
+  private void askAgain(SegmentTail tail) {
+    Integer blocks = asked.remove(tail);
+    if (blocks != null) {
+      missingBlocks += blocks;
+      tails.addFirst(tail);
     }
   }
 
@@ -172,12 +197,13 @@ public final class TailMemory {
 
   /** A tail was appended to. */
   void noteUse(SegmentTail tail) {
-    tails.remove(tail);
-    tails.add(tail);
+    askAgain(tail);
+    tails.addLast(tail);
   }
 
   /** More of a tail is in its file than was before. */
   public void noteInFile(SegmentTail tail) {
+    askAgain(tail);
     if (!waiting.isEmpty()) {
       tail.dropWhatIsInFile();
       admit();
@@ -189,7 +215,9 @@ public final class TailMemory {
   /** Lets those go on who wait for what is free now. */
   void admit() {
     while (!waiting.isEmpty() && hasRoom(waiting.getFirst().blocks())) {
-      waiting.removeFirst().stage().complete(null);
+      Waiting admitted = waiting.removeFirst();
+      missingBlocks -= admitted.blocks();
+      admitted.stage().complete(null);
     }
     if (!waiting.isEmpty()) {
       askForRoom();
@@ -198,6 +226,7 @@ public final class TailMemory {
 
   /** A tail has no blocks any more. */
   void forget(SegmentTail tail) {
+    askAgain(tail);
     tails.remove(tail);
     droppable.remove(tail);
   }

@@ -9,6 +9,7 @@ import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class TailMemoryTest {
@@ -62,6 +63,20 @@ class TailMemoryTest {
 
     assertThat(waiting).isDone();
     assertThat(memory.usedBytes()).isZero();
+  }
+
+  @Test
+  void aTailIsAskedOnceInEachShortageHoweverManyWait() {
+    for (int i = 0; i < 8; i++) {
+      tail(segment(i)).append(List.of(bytes(1, 0)));
+    }
+
+    var waiting = IntStream.range(0, 100).mapToObj(_ -> memory.reserve(1)).toList();
+    assertThat(asked).isEqualTo(8);
+
+    waiting.forEach(memory::giveUp);
+    assertThat(memory.reserve(1).toCompletableFuture()).isNotDone();
+    assertThat(asked).isEqualTo(10);
   }
 
   @Test
