@@ -15,4 +15,12 @@ public record LogLanes(Lane write, Lane read, Lane flush) {
     int key = 2 * topicPartition.hashCode();
     return new LogLanes(disk.lane(shard.index()), disk.lane(key), disk.lane(key + 1));
   }
+
+  /**
+   * For the changes between a log's appends. A new leader epoch takes syncs, and comes to many logs
+   * at once: on the shard's lane each would wait for all before it.
+   */
+  static Lane forChanges(LogState state) {
+    return state.shard().disk().lane(~state.identity().topicPartition().hashCode());
+  }
 }

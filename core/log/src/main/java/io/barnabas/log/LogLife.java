@@ -163,6 +163,7 @@ final class LogLife {
     LogParts before = parts;
     return before
         .quiet(lanes.flush())
+        .thenCompose(_ -> changesEnded())
         .thenCompose(_ -> unlessFailed(truncating))
         .thenCompose(_ -> journaled == null ? done() : journaled.cut(offset))
         .thenCompose(_ -> unlessFailed(truncating))
@@ -209,12 +210,18 @@ final class LogLife {
             .stop()
             .thenCompose(_ -> lanes.flush().submit(this::requireFolder))
             .thenCompose(_ -> parts.queue().ended())
+            .thenCompose(_ -> changesEnded())
             .thenCompose(_ -> makeRoom())
             .thenCompose(_ -> parts.queue().settle())
             .thenCompose(_ -> reload(loader -> volume -> loader.renew(volume, endOffset)))
             .whenComplete((_, _) -> reopening = null);
     reopening = renewal;
     return renewal;
+  }
+
+  /** A failed queue does not wait for its change under way, and no queue for index entries. */
+  private CompletionStage<?> changesEnded() {
+    return LogLanes.forChanges(parts.state()).submit(_ -> true);
   }
 
   /** Until the end that is only in memory is in its file, the log can't be read. */
@@ -335,7 +342,8 @@ final class LogLife {
     return parts
         .quiet(lanes.flush())
         .handle((_, _) -> parts)
-        .thenCompose(left -> left.queue().ended().thenApply(_ -> left))
+        .thenCompose(
+            left -> left.queue().ended().thenCompose(_ -> changesEnded()).thenApply(_ -> left))
         .thenCompose(
             left -> {
               left.release();

@@ -57,9 +57,10 @@ record LogParts(
       writer =
           new ChosenWriter(state, pagecache, journal, new BypassWriter(tails, journaled, flusher));
     }
-    WriteQueue queue = new WriteQueue(state.shard(), writer, lanes.write(), owner);
+    Lane changes = LogLanes.forChanges(state);
+    WriteQueue queue = new WriteQueue(state.shard(), writer, changes, owner);
     late.queue = queue;
-    LogAppender appender = new LogAppender(state, queue, lanes.write(), flusher::flush);
+    LogAppender appender = new LogAppender(state, queue, changes, flusher::flush);
     DelayedDeletion deletion = new DelayedDeletion(state, lanes.flush());
     LogTrimmer trimmer = new LogTrimmer(state, queue, appender, deletion);
     late.trimmer = trimmer;
