@@ -23,6 +23,7 @@ import io.barnabas.log.segment.SegmentContent;
 import io.barnabas.log.segment.SegmentPaths;
 import io.barnabas.log.write.Flusher;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -85,7 +86,7 @@ public final class LogLoader {
   }
 
   private LoadedLog load(Volume volume, long endOffset, boolean rewrites) throws IOException {
-    volume.createDirectories(identity.folder());
+
     boolean isClaimed = claimFolder(volume);
     EpochCheckpoint checkpoint = new EpochCheckpoint(volume, identity.folder());
     LeaderEpochs epochs = checkpoint.read();
@@ -95,7 +96,8 @@ public final class LogLoader {
       syncClaim(volume);
     }
     List<LeaderEpochs.Entry> epochsBefore = epochs.entries();
-    SegmentsLoader segments = new SegmentsLoader(volume, folder, config, epochs, rewrites);
+    SegmentsLoader segments =
+        new SegmentsLoader(volume, folder, config, epochs, rewrites, journaled);
     SegmentContent last = segments.load(start, flushedOffset(), endOffset);
     checkLastBatch(volume, folder, segments.loaded().getLast().paths(), last);
     JournalReplay replay =
@@ -104,7 +106,7 @@ public final class LogLoader {
     if (replay.run(config.retention().compact())) {
       boolean hadLostSyncedRecords = last.nextOffset() < start.recoveryPoint();
       folder = LogFolder.inspect(volume, identity.folder());
-      segments = new SegmentsLoader(volume, folder, config, epochs, false);
+      segments = new SegmentsLoader(volume, folder, config, epochs, false, journaled);
       last = segments.load(start.afterCrash(), 0, endOffset);
       replay.requireLoaded(last);
       if (hadLostSyncedRecords) {
@@ -189,13 +191,15 @@ public final class LogLoader {
   private boolean claimFolder(Volume volume) throws IOException {
     Path file = identity.folder().resolve(PartitionMetadata.FILE_NAME);
     PartitionMetadata expected = new PartitionMetadata(identity.topicId());
-    if (!volume.exists(file) || PartitionMetadata.isTorn(volume.readFully(file))) {
+    ByteBuffer content = volume.exists(file) ? volume.readFully(file) : ByteBuffer.allocate(0);
+    if (PartitionMetadata.isTorn(content)) {
+      volume.createDirectories(identity.folder());
       try (VolumeFile opened = volume.open(file, OpenMode.TRUNCATE)) {
         opened.write(0, expected.encode());
       }
       return true;
     }
-    PartitionMetadata found = PartitionMetadata.decode(file, volume.readFully(file));
+    PartitionMetadata found = PartitionMetadata.decode(file, content);
     if (!found.equals(expected)) {
       throw new MalformedFileException(
           file, "topic id " + found.topicId() + " where " + expected.topicId() + " is expected");

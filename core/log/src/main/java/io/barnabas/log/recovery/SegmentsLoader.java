@@ -6,9 +6,11 @@ import io.barnabas.environment.VolumeFile;
 import io.barnabas.log.LeaderEpochs;
 import io.barnabas.log.LogConfig;
 import io.barnabas.log.StartPoint;
+import io.barnabas.log.journal.RecoveredLog;
 import io.barnabas.log.segment.BatchScanner;
 import io.barnabas.log.segment.DamagedSegmentException;
 import io.barnabas.log.segment.FileCopy;
+import io.barnabas.log.segment.IndexTail;
 import io.barnabas.log.segment.LogFolder;
 import io.barnabas.log.segment.Segment;
 import io.barnabas.log.segment.SegmentContent;
@@ -38,7 +40,9 @@ final class SegmentsLoader {
   private final LogConfig config;
   private final LeaderEpochs epochs;
   private final boolean rewrites;
+  private final RecoveredLog journaled;
   private long cleanedOffset;
+  private long recoveryPoint;
   private long durableOffset;
   private long flushedOffset;
   private long soundOffset;
@@ -52,12 +56,18 @@ final class SegmentsLoader {
    * @param rewrites whether batches that may not be synced are written again too
    */
   SegmentsLoader(
-      Volume volume, LogFolder folder, LogConfig config, LeaderEpochs epochs, boolean rewrites) {
+      Volume volume,
+      LogFolder folder,
+      LogConfig config,
+      LeaderEpochs epochs,
+      boolean rewrites,
+      RecoveredLog journaled) {
     this.volume = volume;
     this.folder = folder;
     this.config = config;
     this.epochs = epochs;
     this.rewrites = rewrites;
+    this.journaled = journaled;
   }
 
   /** The segments; after {@link #load} there is at least one. */
@@ -80,19 +90,23 @@ final class SegmentsLoader {
    */
   SegmentContent load(StartPoint start, long flushedOffset, long endOffset) throws IOException {
     cleanedOffset = start.cleanedOffset();
+    recoveryPoint = start.recoveryPoint();
     durableOffset = Math.max(start.recoveryPoint(), flushedOffset);
     this.flushedOffset = flushedOffset;
     soundOffset = soundOffset(start.recoveryPoint());
     folder.deleteSegmentsBelow(volume, start.logStartOffset());
     deleteBeyond(endOffset);
+    SegmentContent last = null;
     if (start.cleanShutdown()) {
       loadTrusted(Long.MAX_VALUE);
     } else {
       long firstChecked = firstChecked(Math.min(start.recoveryPoint(), endOffset));
       loadTrusted(firstChecked);
-      loadChecked(firstChecked, endOffset);
+      last = loadChecked(firstChecked, endOffset);
     }
-    SegmentContent last = loaded.isEmpty() ? null : inspectActive();
+    if (last == null && !loaded.isEmpty()) {
+      last = inspectActive();
+    }
     if (last == null || last.nextOffset() < start.logStartOffset()) {
       return startAnew(Math.min(start.logStartOffset(), endOffset));
     }
@@ -132,22 +146,75 @@ final class SegmentsLoader {
     for (long base : folder.segmentBytes().headMap(endBase, false).keySet()) {
       SegmentPaths paths = folder.paths(base);
       if (!folder.isIndexed(base)) {
-        recover(paths, Long.MAX_VALUE);
+        recover(paths);
       }
       loaded.add(sealed(paths));
     }
   }
 
-  private void loadChecked(long firstBase, long endOffset) throws IOException {
+  /** Returns the content of the last segment if that was resumed. */
+  private @Nullable SegmentContent loadChecked(long firstBase, long endOffset) throws IOException {
     SegmentContent previous = null;
     for (long base : List.copyOf(folder.segmentBytes().tailMap(firstBase, true).keySet())) {
       if (previous != null && isCut(previous, base, endOffset)) {
         deleteFrom(base);
-        return;
+        return null;
       }
-      previous = recover(folder.paths(base), endOffset);
-      loaded.add(sealed(folder.paths(base)));
+      SegmentPaths paths = folder.paths(base);
+      previous = check(paths, endOffset);
+      if (endOffset == Long.MAX_VALUE && isIntactEnd(base, previous)) {
+        resume(paths, previous);
+        loaded.add(sealed(paths));
+        return previous;
+      }
+      repair(paths, previous, endOffset);
+      loaded.add(sealed(paths));
     }
+    return null;
+  }
+
+  private boolean isIntactEnd(long base, SegmentContent content) {
+    return base == folder.segmentBytes().lastKey()
+        && folder.isIndexed(base)
+        && content.validBytes() == sizeBytes(base)
+        && content.nextOffset() >= recoveryPoint
+        && !journaled.isCut()
+        && !journaled.isDamaged();
+  }
+
+  /**
+   * Leaves an intact active segment as a running log has it. The next flush syncs it before the
+   * recovery point moves or the journal lets go; until then another recovery checks it again.
+   */
+  private void resume(SegmentPaths paths, SegmentContent content) throws IOException {
+    if (needsRewrite(content) && content.validBytes() > 0) {
+      try (VolumeFile log = volume.open(paths.log(), OpenMode.WRITE)) {
+        rewrite(log, content.soundBytes(), content.validBytes());
+        if (content.nextOffset() > journaled.endOffset()) {
+          log.sync();
+        }
+      }
+    }
+    resumeIndex(paths, content);
+  }
+
+  private void resumeIndex(SegmentPaths paths, SegmentContent content) throws IOException {
+    SegmentIndex index = content.index();
+    boolean isFlushDue = content.validBytes() > 0 && content.nextOffset() > recoveryPoint;
+    boolean hasNewEntries = index.entriesInMemory() > 0;
+    if (isFlushDue && !hasNewEntries && index.upTo(0).isWritten(volume, paths)) {
+      return;
+    }
+    // The next recovery believes the entries below the sound offset, so those must not be torn.
+    boolean replacesSound =
+        hasNewEntries && content.soundBytes() == 0 && soundOffset > paths.baseOffset();
+    IndexTail entries = index.finish();
+    if (isFlushDue && !replacesSound) {
+      entries.write(volume, paths);
+    } else if (isFlushDue || !entries.isWritten(volume, paths)) {
+      entries.writeDurably(volume, paths);
+    }
+    index.forget(entries);
   }
 
   /** Durably: a segment that came back after a crash could pass for the log's next. */
@@ -178,31 +245,43 @@ final class SegmentsLoader {
     return gap && !explained;
   }
 
-  /**
-   * Checks a segment, cuts off what is not valid and writes its indexes anew; durably, for the
-   * recovery point may lie beyond the segment already.
-   */
-  private SegmentContent recover(SegmentPaths paths, long endOffset) throws IOException {
+  private void recover(SegmentPaths paths) throws IOException {
+    repair(paths, check(paths, Long.MAX_VALUE), Long.MAX_VALUE);
+  }
+
+  private SegmentContent check(SegmentPaths paths, long endOffset) throws IOException {
     SegmentContent content =
         new SegmentInspection(volume, paths)
             .checking(config.segments().indexIntervalBytes(), endOffset, epochs, soundOffset);
+    indexedOffset =
+        Math.min(indexedOffset, content.soundBytes() > 0 ? soundOffset : paths.baseOffset());
+    return content;
+  }
+
+  /** What the journal does not know of may be a bypassed write whose sync has failed. */
+  private boolean needsRewrite(SegmentContent content) {
+    return rewrites || (flushedOffset > 0 && content.nextOffset() > durableOffset);
+  }
+
+  /**
+   * Cuts off what is not valid and writes the indexes anew; durably, for the recovery point may lie
+   * beyond the segment already.
+   */
+  private void repair(SegmentPaths paths, SegmentContent content, long endOffset)
+      throws IOException {
     try (VolumeFile log = volume.open(paths.log(), OpenMode.WRITE)) {
       if (log.size() > content.validBytes()) {
         reportCut(paths, log, content, endOffset);
         log.truncate(content.validBytes());
         log.sync(); // or what was cut off might be back after a crash, behind other batches
       }
-      // What the journal does not know of may be a bypassed write whose sync has failed.
-      if (rewrites || (flushedOffset > 0 && content.nextOffset() > durableOffset)) {
+      if (needsRewrite(content)) {
         rewrite(log, content.soundBytes(), content.validBytes());
         log.sync();
       }
     }
     content.index().finish().writeDurably(volume, paths);
-    indexedOffset =
-        Math.min(indexedOffset, content.soundBytes() > 0 ? soundOffset : paths.baseOffset());
     folder.segmentBytes().put(paths.baseOffset(), content.validBytes());
-    return content;
   }
 
   /**
@@ -269,7 +348,7 @@ final class SegmentsLoader {
     SegmentInspection inspection = new SegmentInspection(volume, paths);
     SegmentContent content = tryTrusting(inspection);
     if (content == null || content.validBytes() != sizeBytes(paths.baseOffset())) {
-      recover(paths, Long.MAX_VALUE);
+      recover(paths);
       content = inspection.trusting();
     }
     return Objects.requireNonNull(content, "a rebuilt index points to a batch");

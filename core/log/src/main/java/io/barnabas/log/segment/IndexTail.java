@@ -1,5 +1,6 @@
 package io.barnabas.log.segment;
 
+import io.barnabas.environment.Internal;
 import io.barnabas.environment.Volume;
 import io.barnabas.environment.Volume.OpenMode;
 import io.barnabas.environment.VolumeFile;
@@ -27,6 +28,25 @@ public record IndexTail(
 
   int timeEntries() {
     return (int) (timesPosition + times.limit()) / TimeIndex.ENTRY_BYTES;
+  }
+
+  /** Whether the files end with these entries already. */
+  @Internal
+  public boolean isWritten(Volume volume, SegmentPaths paths) throws IOException {
+    return endsWith(volume, paths.offsetIndex(), offsetsPosition, offsets)
+        && endsWith(volume, paths.timeIndex(), timesPosition, times);
+  }
+
+  private static boolean endsWith(Volume volume, Path path, long position, ByteBuffer entries)
+      throws IOException {
+    try (VolumeFile file = volume.open(path, OpenMode.READ)) {
+      if (file.size() != position + entries.remaining()) {
+        return false;
+      }
+      ByteBuffer found = ByteBuffer.allocate(entries.remaining());
+      file.read(found, position);
+      return found.flip().equals(entries);
+    }
   }
 
   public void write(Volume volume, SegmentPaths paths) throws IOException {

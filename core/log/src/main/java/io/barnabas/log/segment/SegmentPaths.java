@@ -40,7 +40,8 @@ public record SegmentPaths(Path folder, long baseOffset) {
   }
 
   private Path of(String suffix) {
-    return folder.resolve("%020d".formatted(baseOffset) + suffix);
+    String digits = Long.toString(baseOffset);
+    return folder.resolve("0".repeat(DIGITS - digits.length()) + digits + suffix);
   }
 
   /** The base offset in a file's name, empty if the name is not of that form. */
