@@ -16,7 +16,8 @@ import java.util.stream.Stream;
 final class Node implements AutoCloseable {
   private static final double MB = 1 << 20;
 
-  private final Path home;
+  private final String readyText;
+  private final List<String> command;
   private final Path folder = Files.createTempDirectory("barnabas-scale");
   private final int port;
   private final Thread removeAtExit = new Thread(this::remove);
@@ -25,10 +26,26 @@ final class Node implements AutoCloseable {
   /** What it uses; the heap is what a full collection leaves. */
   record Usage(double heapMb, double residentMb, long descriptors) {}
 
+  /** Formats a folder, and returns the command that starts a broker on it. */
+  interface Setup {
+    List<String> prepare(Path folder) throws IOException, InterruptedException;
+  }
+
   /** Starts one and does not wait. Its console is at the next port. */
   Node(Path home, int port, List<String> settings) throws IOException, InterruptedException {
-    this.home = home;
+    this(port, "Barnabas is ready", folder -> prepare(home, folder, port, settings));
+  }
+
+  Node(int port, String readyText, Setup setup) throws IOException, InterruptedException {
     this.port = port;
+    this.readyText = readyText;
+    command = setup.prepare(folder);
+    process = launch();
+    Runtime.getRuntime().addShutdownHook(removeAtExit);
+  }
+
+  private static List<String> prepare(Path home, Path folder, int port, List<String> settings)
+      throws IOException, InterruptedException {
     List<String> lines =
         new ArrayList<>(
             List.of(
@@ -38,12 +55,11 @@ final class Node implements AutoCloseable {
     lines.addAll(settings);
     String file = Files.write(folder.resolve("server.properties"), lines).toString();
     run(home + "/bin/kafka-storage.sh", "format", "-t", "4L6g3nShT-eMCtK--X86sw", "-c", file);
-    process = launch();
-    Runtime.getRuntime().addShutdownHook(removeAtExit);
+    return List.of(home + "/bin/kafka-server-start.sh", file);
   }
 
   private Process launch() throws IOException {
-    return new ProcessBuilder(home + "/bin/kafka-server-start.sh", folder + "/server.properties")
+    return new ProcessBuilder(command)
         .redirectErrorStream(true)
         .redirectOutput(folder.resolve("output").toFile())
         .start();
@@ -71,11 +87,15 @@ final class Node implements AutoCloseable {
   }
 
   void awaitReady() throws IOException, InterruptedException {
-    while (!output().contains("Barnabas is ready")) {
+    while (!output().contains(readyText)) {
       if (process.waitFor(100, TimeUnit.MILLISECONDS)) {
         throw new IOException("The broker did not start: " + output());
       }
     }
+  }
+
+  double cpuSeconds() throws IOException {
+    return new ProcessFigures(process.pid()).cpuSeconds();
   }
 
   /** Waits, a minute at most, for the work that goes on after the last response. */
@@ -85,7 +105,7 @@ final class Node implements AutoCloseable {
     for (int waited = 0; waited < 60 && seconds - before > 0.05; waited++) {
       Thread.sleep(1000);
       before = seconds;
-      seconds = new ProcessFigures(process.pid()).cpuSeconds();
+      seconds = cpuSeconds();
     }
     return seconds;
   }

@@ -12,10 +12,18 @@ import io.barnabas.protocol.message.CreateTopicsRequest.CreatableTopic;
 import io.barnabas.protocol.message.CreateTopicsResponse;
 import io.barnabas.protocol.message.DeleteTopicsRequest;
 import io.barnabas.protocol.message.DeleteTopicsResponse;
+import io.barnabas.protocol.message.FetchRequest;
+import io.barnabas.protocol.message.FetchRequest.FetchPartition;
+import io.barnabas.protocol.message.FetchRequest.FetchTopic;
+import io.barnabas.protocol.message.FetchResponse;
 import io.barnabas.protocol.message.FindCoordinatorRequest;
 import io.barnabas.protocol.message.FindCoordinatorResponse;
 import io.barnabas.protocol.message.InitProducerIdRequest;
 import io.barnabas.protocol.message.InitProducerIdResponse;
+import io.barnabas.protocol.message.ListOffsetsRequest;
+import io.barnabas.protocol.message.ListOffsetsRequest.ListOffsetsPartition;
+import io.barnabas.protocol.message.ListOffsetsRequest.ListOffsetsTopic;
+import io.barnabas.protocol.message.ListOffsetsResponse;
 import io.barnabas.protocol.message.OffsetCommitRequest;
 import io.barnabas.protocol.message.OffsetCommitRequest.OffsetCommitRequestPartition;
 import io.barnabas.protocol.message.OffsetCommitRequest.OffsetCommitRequestTopic;
@@ -37,6 +45,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.IntFunction;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.function.ToIntFunction;
 import java.util.stream.IntStream;
@@ -64,12 +73,65 @@ final class ScaleLoad implements AutoCloseable {
 
   /** Each gets a record. */
   void partitions(int count) {
+    createPartitions(count);
+    writeToEach(count);
+  }
+
+  /** Returns when all serve requests. */
+  void createPartitions(int count) {
     for (int i = 0; i < count / PARTITIONS_PER_TOPIC; i++) {
       create("t" + i, PARTITIONS_PER_TOPIC);
-      ProduceRequest request =
-          produce("t" + i, PARTITIONS_PER_TOPIC, _ -> new RecordBatchBuilder());
-      askAll(1, 9, _ -> request, ProduceResponse.class, ScaleLoad::errorOf);
     }
+    awaitEach(count, 0);
+  }
+
+  void writeToEach(int count) {
+    askAll(
+        count / PARTITIONS_PER_TOPIC,
+        9,
+        i -> produce("t" + i, PARTITIONS_PER_TOPIC, _ -> new RecordBatchBuilder()),
+        ProduceResponse.class,
+        ScaleLoad::errorOf);
+  }
+
+  /** Returns when each partition says that it ends at an offset. */
+  void awaitEach(int count, long endOffset) {
+    var latest = eachPartition(p -> new ListOffsetsPartition().partitionIndex(p).timestamp(-1));
+    askAll(
+        count / PARTITIONS_PER_TOPIC,
+        6,
+        i ->
+            new ListOffsetsRequest()
+                .replicaId(-1)
+                .topics(List.of(new ListOffsetsTopic().name("t" + i).partitions(latest))),
+        ListOffsetsResponse.class,
+        it ->
+            lacking(
+                it.topics().getFirst().partitions(),
+                p -> p.errorCode() == 0 && p.offset() == endOffset));
+  }
+
+  void readEach(int count) {
+    var fromStart = eachPartition(p -> new FetchPartition().partition(p).partitionMaxBytes(1024));
+    askAll(
+        count / PARTITIONS_PER_TOPIC,
+        12,
+        i ->
+            new FetchRequest()
+                .topics(List.of(new FetchTopic().topic("t" + i).partitions(fromStart))),
+        FetchResponse.class,
+        it ->
+            lacking(
+                it.responses().getFirst().partitions(),
+                p -> p.records() != null && p.records().sizeBytes() > 0));
+  }
+
+  private static <T> List<T> eachPartition(IntFunction<T> part) {
+    return IntStream.range(0, PARTITIONS_PER_TOPIC).mapToObj(part).toList();
+  }
+
+  private static <T> int lacking(List<T> partitions, Predicate<T> isGood) {
+    return PARTITIONS_PER_TOPIC - (int) partitions.stream().filter(isGood).count();
   }
 
   /** Each writes one batch. */
