@@ -50,6 +50,10 @@ public final class LogRetention {
     List<SegmentPaths> sealed =
         committed.stream().filter(segment -> segment != active).map(Segment::paths).toList();
     long oldestMs = state.shard().clock().wallMs() - limits.ms();
+    SegmentIndex index = active.index();
+    if (sealed.isEmpty() && index != null && index.largestTimestampMs() >= Math.max(0, oldestMs)) {
+      return CompletableFuture.completedFuture(startAfter(committed, tooMany));
+    }
     long endOffset = state.logEndOffset();
     return lane.submit(
             volume -> {
