@@ -53,7 +53,7 @@ public final class CheckpointFormat {
       throws MalformedFileException {
     List<String[]> result = new ArrayList<>(entries.size());
     for (String entry : entries) {
-      String[] fields = entry.split(" +", -1);
+      String[] fields = entry.split(entry.contains("  ") ? " +" : " ", -1); // " " needs no regex
       if (fields.length != fieldCount) {
         throw new MalformedFileException(file, "the entry '" + entry + "' is not understood");
       }

@@ -38,13 +38,18 @@ public final class MissingSegments {
   private MissingSegments() {}
 
   /**
-   * Looks at a folder before it is loaded.
-   *
-   * @param epochs as in their file. It is trimmed before retention removes a segment
+   * @deprecated the product uses {@link #locate}
    */
+  @Deprecated
   public static Optional<String> find(
       Volume volume, Path folder, StartPoint start, LeaderEpochs epochs) throws IOException {
-    List<String> names = volume.list(folder).stream().map(Volume.Entry::name).toList();
+    return find(volume, folder, volume.list(folder), start, epochs);
+  }
+
+  private static Optional<String> find(
+      Volume volume, Path folder, List<Volume.Entry> entries, StartPoint start, LeaderEpochs epochs)
+      throws IOException {
+    List<String> names = entries.stream().map(Volume.Entry::name).toList();
     Path marker = folder.resolve(FILE_NAME);
     if (names.contains(FILE_NAME)) {
       return Optional.of(StandardCharsets.UTF_8.decode(volume.readFully(marker)).toString());
@@ -68,11 +73,16 @@ public final class MissingSegments {
     return finding;
   }
 
-  /** As {@link #find}, with the place. */
+  /**
+   * Looks at the entries of a folder before it is loaded.
+   *
+   * @param epochs as in their file. It is trimmed before retention removes a segment
+   */
   @Internal
   public static Optional<Corruption> locate(
-      Volume volume, Path folder, StartPoint start, LeaderEpochs epochs) throws IOException {
-    Optional<String> finding = find(volume, folder, start, epochs);
+      Volume volume, Path folder, List<Volume.Entry> entries, StartPoint start, LeaderEpochs epochs)
+      throws IOException {
+    Optional<String> finding = find(volume, folder, entries, start, epochs);
     if (finding.isEmpty()) {
       return Optional.empty();
     }

@@ -88,10 +88,13 @@ public final class LogLoader {
   private LoadedLog load(Volume volume, long endOffset, boolean rewrites) throws IOException {
 
     boolean isClaimed = claimFolder(volume);
+    List<Volume.Entry> entries = volume.list(identity.folder());
     EpochCheckpoint checkpoint = new EpochCheckpoint(volume, identity.folder());
-    LeaderEpochs epochs = checkpoint.read();
-    Optional<Corruption> missing = MissingSegments.locate(volume, identity.folder(), start, epochs);
-    LogFolder folder = LogFolder.inspect(volume, identity.folder());
+    boolean hasEpochs = entries.stream().anyMatch(it -> it.name().equals(LeaderEpochs.FILE_NAME));
+    LeaderEpochs epochs = hasEpochs ? checkpoint.read() : new LeaderEpochs();
+    Optional<Corruption> missing =
+        MissingSegments.locate(volume, identity.folder(), entries, start, epochs);
+    LogFolder folder = LogFolder.inspect(volume, identity.folder(), entries);
     if (isClaimed && !(folder.segmentBytes().isEmpty() && journaled.appends().isEmpty())) {
       syncClaim(volume);
     }

@@ -21,7 +21,10 @@ public record BatchLocator(Volume volume, SegmentPaths paths, VolumeFile log, lo
 
   /** Where a scan for an offset begins: at a batch that is not behind it, or at 0. */
   public long startFor(long offset, int maxEntries) throws IOException {
-    int position = IndexFile.floorPosition(volume, paths, maxEntries, offset);
+    int position =
+        offset <= paths.baseOffset()
+            ? 0
+            : IndexFile.floorPosition(volume, paths, maxEntries, offset);
     if (position == 0) {
       return 0;
     }

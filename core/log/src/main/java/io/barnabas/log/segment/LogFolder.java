@@ -1,8 +1,10 @@
 package io.barnabas.log.segment;
 
+import io.barnabas.environment.Internal;
 import io.barnabas.environment.Volume;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.NavigableSet;
@@ -31,10 +33,14 @@ public record LogFolder(
 
   /** Looks into a folder, and clears away what a crash left half done. */
   public static LogFolder inspect(Volume volume, Path path) throws IOException {
-    List<Volume.Entry> entries = volume.list(path);
-    if (completeSwaps(volume, path, entries)) {
-      entries = volume.list(path);
-    }
+    return inspect(volume, path, volume.list(path));
+  }
+
+  /** Inspects a folder that was listed just now. */
+  @Internal
+  public static LogFolder inspect(Volume volume, Path path, List<Volume.Entry> listed)
+      throws IOException {
+    List<Volume.Entry> entries = completeSwaps(volume, path, listed) ? volume.list(path) : listed;
     LogFolder folder =
         new LogFolder(
             path,
@@ -61,16 +67,20 @@ public record LogFolder(
   }
 
   private static List<Long> bases(List<Volume.Entry> entries, String suffix) {
-    return entries.stream()
-        .flatMap(entry -> SegmentPaths.baseOffsetOf(entry.name(), suffix).stream().boxed())
-        .toList();
+    List<Long> bases = new ArrayList<>();
+    for (Volume.Entry entry : entries) {
+      SegmentPaths.baseOffsetOf(entry.name(), suffix).ifPresent(bases::add);
+    }
+    return bases;
   }
 
   private void note(Volume volume, Volume.Entry entry) throws IOException {
     String name = entry.name();
-    if (LEFT_OVER.stream().anyMatch(name::endsWith)) {
-      volume.delete(path.resolve(name));
-      return;
+    for (String suffix : LEFT_OVER) {
+      if (name.endsWith(suffix)) {
+        volume.delete(path.resolve(name));
+        return;
+      }
     }
     SegmentPaths.baseOffsetOf(name, SegmentPaths.LOG)
         .ifPresent(base -> segmentBytes.put(base, entry.sizeBytes()));

@@ -49,12 +49,13 @@ public record SegmentPaths(Path folder, long baseOffset) {
     if (fileName.length() != DIGITS + suffix.length() || !fileName.endsWith(suffix)) {
       return OptionalLong.empty();
     }
-    String digits = fileName.substring(0, DIGITS);
-    if (!digits.chars().allMatch(c -> c >= '0' && c <= '9')) {
-      return OptionalLong.empty();
+    for (int i = 0; i < DIGITS; i++) {
+      if (fileName.charAt(i) < '0' || fileName.charAt(i) > '9') {
+        return OptionalLong.empty();
+      }
     }
     try {
-      return OptionalLong.of(Long.parseLong(digits));
+      return OptionalLong.of(Long.parseLong(fileName, 0, DIGITS, 10));
     } catch (NumberFormatException e) {
       return OptionalLong.empty(); // above 2^63 - 1
     }
