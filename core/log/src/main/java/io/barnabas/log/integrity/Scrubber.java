@@ -19,6 +19,11 @@ public final class Scrubber {
   /** What opening a file counts for, so that many small logs are throttled too. */
   private static final int MIN_STEP_BYTES = 32 << 10;
 
+  /**
+   * A step costs CPU however little it reads, so with many logs each counts for up to a full one.
+   */
+  private static final long STEP_BYTES_PER_LOG = 64;
+
   private static final long FIRST_REST_MS = 2_000;
   private static final long MIN_REST_MS = 15_000;
   private static final int REST_FACTOR = 20;
@@ -29,6 +34,7 @@ public final class Scrubber {
   private final Supplier<List<PartitionLog>> logs;
   private final ArrayDeque<PartitionLog> waiting = new ArrayDeque<>();
   private long passMs;
+  private long minPauseMs;
 
   /**
    * @param bytesPerSecond above 0
@@ -52,6 +58,7 @@ public final class Scrubber {
     Collections.rotate(all, (int) shard.randomness().nextLong());
     waiting.addAll(all);
     passMs = 0;
+    minPauseMs = 1_000 * Math.min(STEP_BYTES, all.size() * STEP_BYTES_PER_LOG) / bytesPerSecond;
     nextLog();
   }
 
@@ -78,7 +85,7 @@ public final class Scrubber {
             bytes -> {
               long pauseMs = Math.ceilDiv(1_000 * Math.max(bytes, MIN_STEP_BYTES), bytesPerSecond);
               passMs += pauseMs;
-              shard.timers().schedule(pauseMs, () -> step(log, scrub));
+              shard.timers().schedule(Math.max(minPauseMs, pauseMs), () -> step(log, scrub));
             });
   }
 }
