@@ -12,12 +12,18 @@ import java.util.Map;
 public final class ControllerLimits {
   private ControllerLimits() {}
 
-  /** The used fraction of each limit, by its name. Walks all partitions. */
-  public static Map<String, Double> usage(BrokerConfig config, ClusterImage image, Shard shard) {
+  /** The replicas of the fullest broker. Walks all partitions. */
+  public static int mostReplicas(ClusterImage image) {
+    return new PartitionLimit(image, Long.MAX_VALUE).mostReplicas();
+  }
+
+  /** The used fraction of each limit, by its name. */
+  public static Map<String, Double> usage(
+      BrokerConfig config, ClusterImage image, int mostReplicas, Shard shard) {
     long maxReplicas =
         PartitionLimit.of(EffectiveConfig.of(config, image), shard.budget(), shard.stateMemory());
     return Map.of(
-        "partitions", new PartitionLimit(image, maxReplicas).usage(),
+        "partitions", (double) mostReplicas / Math.max(1, maxReplicas),
         "acls", limit(image.acls().byId(), image, shard).usage(Kind.ACLS),
         "scram_users", limit(image.users().byName(), image, shard).usage(Kind.USERS),
         "quotas", limit(image.quotas().byEntity(), image, shard).usage(Kind.QUOTAS),

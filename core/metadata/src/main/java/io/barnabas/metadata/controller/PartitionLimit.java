@@ -62,10 +62,9 @@ public final class PartitionLimit {
     return memory.of(StateMemory.Kind.PARTITIONS).limitBytes() / REPLICA_BYTES;
   }
 
-  /** The fraction of the limit that the fullest broker has. */
-  double usage() {
-    int most = existing().values().stream().mapToInt(it -> it).max().orElse(0);
-    return (double) most / Math.max(1, maxReplicas);
+  /** The replicas of the fullest broker. */
+  int mostReplicas() {
+    return existing().values().stream().mapToInt(it -> it).max().orElse(0);
   }
 
   static boolean isExempt(String topic) {

@@ -1,6 +1,7 @@
 package io.barnabas.broker.console;
 
 import io.barnabas.broker.access.AuditLog;
+import io.barnabas.broker.cluster.LastResult;
 import io.barnabas.broker.metrics.BrokerMetrics;
 import io.barnabas.broker.security.BootstrapUsers;
 import io.barnabas.broker.security.ConsoleAccounts;
@@ -13,6 +14,7 @@ import io.barnabas.console.figures.ClusterHealth;
 import io.barnabas.console.figures.ConsoleMemory;
 import io.barnabas.console.figures.ObservedBroker;
 import io.barnabas.console.figures.ObservedNode;
+import io.barnabas.console.figures.PartitionFaults;
 import io.barnabas.console.figures.ShareFigures;
 import io.barnabas.console.login.Accounts;
 import io.barnabas.environment.Shard;
@@ -42,6 +44,7 @@ public final class InnerView implements ObservedBroker, ObservedNode {
   private final Reach reach;
   private final AuditLog audit;
   private final BootstrapUsers bootstrapUsers;
+  private final LastResult<PartitionFaults> lastFaults = new LastResult<>();
 
   /**
    * How the console reaches brokers.
@@ -145,7 +148,8 @@ public final class InnerView implements ObservedBroker, ObservedNode {
 
   @Override
   public ClusterHealth health(Set<Integer> unreachable) {
-    return new LocalHealth(config, metrics.health(config).member(), metrics).read(unreachable);
+    return new LocalHealth(config, metrics.health(config).member(), metrics, lastFaults)
+        .read(unreachable);
   }
 
   @Override

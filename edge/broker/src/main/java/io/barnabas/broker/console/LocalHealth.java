@@ -5,6 +5,7 @@ import static io.barnabas.console.figures.ClusterHealth.NO_CONTROLLER;
 
 import io.barnabas.broker.cluster.ActiveController;
 import io.barnabas.broker.cluster.ClusterMember;
+import io.barnabas.broker.cluster.LastResult;
 import io.barnabas.broker.metrics.BrokerMetrics;
 import io.barnabas.console.figures.ClusterHealth;
 import io.barnabas.console.figures.ClusterHealth.Quorum;
@@ -27,7 +28,11 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 
 /** Reads the cluster's health from this node's own state. Waits for no shard; any thread. */
-record LocalHealth(BrokerConfig config, ClusterMember member, BrokerMetrics metrics) {
+record LocalHealth(
+    BrokerConfig config,
+    ClusterMember member,
+    BrokerMetrics metrics,
+    LastResult<PartitionFaults> lastFaults) {
   ClusterHealth read(Set<Integer> unreachable) {
     ClusterImage image = member.image().get();
     SortedSet<Integer> down = new TreeSet<>(unreachable);
@@ -45,7 +50,8 @@ record LocalHealth(BrokerConfig config, ClusterMember member, BrokerMetrics metr
         controller,
         List.copyOf(down),
         List.of(),
-        partitions(image, down));
+        lastFaults.of(
+            List.of(image.topics(), image.configs(), down), () -> partitions(image, down)));
   }
 
   private int activeController() {

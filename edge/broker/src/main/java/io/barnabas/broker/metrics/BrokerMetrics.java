@@ -2,6 +2,7 @@ package io.barnabas.broker.metrics;
 
 import io.barnabas.broker.cluster.ActiveController;
 import io.barnabas.broker.cluster.ClusterMember;
+import io.barnabas.broker.cluster.LastResult;
 import io.barnabas.broker.coordinator.CoordinatorCensus;
 import io.barnabas.broker.coordinator.HostedCoordinators;
 import io.barnabas.broker.partition.ReplicaFaults;
@@ -60,6 +61,7 @@ public final class BrokerMetrics {
   private final ClusterEvents events;
   private final QuorumContact contact;
   private final LimitUsage limits;
+  private final LastResult<ClusterFigures> lastCount = new LastResult<>();
   private volatile @Nullable Function<Shard, ShardMetrics> ofController;
   private volatile MetricSource process = _ -> {};
   private volatile Supplier<ShareFigures> shares = () -> ShareFigures.NONE;
@@ -273,13 +275,12 @@ public final class BrokerMetrics {
             Collections.frequency(kinds, ReplicaFault.Kind.CORRUPT_LOG),
             Collections.frequency(kinds, ReplicaFault.Kind.DISK),
             faults.incidents());
-    return ClusterCount.of(
-        member.image().get(),
-        nodeId,
-        isController && status.isInContact(),
-        offline.size(),
-        replicas,
-        status.unreachable());
+    ClusterImage image = member.image().get();
+    boolean isActive = isController && status.isInContact();
+    Set<Integer> unreachable = Set.copyOf(status.unreachable());
+    return lastCount.of(
+        List.of(image.topics(), image.brokers(), isActive, offline.size(), replicas, unreachable),
+        () -> ClusterCount.of(image, nodeId, isActive, offline.size(), replicas, unreachable));
   }
 
   public NodeHealth health(BrokerConfig config) {

@@ -1,5 +1,6 @@
 package io.barnabas.broker.metrics;
 
+import io.barnabas.broker.cluster.LastResult;
 import io.barnabas.console.figures.ObservedBroker;
 import io.barnabas.environment.Shard;
 import io.barnabas.environment.StateMemory;
@@ -10,6 +11,7 @@ import io.barnabas.observability.metrics.MetricSource;
 import io.barnabas.observability.metrics.MetricWriter;
 import java.util.Collections;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
@@ -34,6 +36,7 @@ final class LimitUsage implements MetricSource {
   private final Shard home;
   private final Supplier<ClusterImage> image;
   private final Set<String> warned = new HashSet<>();
+  private final LastResult<Integer> mostReplicas = new LastResult<>();
   private volatile DoubleSupplier connections = () -> 0;
   private volatile Map<String, Long> percents = Map.of();
 
@@ -76,7 +79,10 @@ final class LimitUsage implements MetricSource {
       }
     }
     if (config.cluster().isController()) {
-      ControllerLimits.usage(config, image.get(), home)
+      ClusterImage current = image.get();
+      int most =
+          mostReplicas.of(List.of(current.topics()), () -> ControllerLimits.mostReplicas(current));
+      ControllerLimits.usage(config, current, most, home)
           .forEach((name, fraction) -> fractions.merge(name, fraction, Math::max));
     }
     return fractions;
