@@ -5,6 +5,7 @@ import io.barnabas.broker.security.SecuredNetwork;
 import io.barnabas.console.figures.ObservedBroker;
 import io.barnabas.environment.ResourceBudget;
 import io.barnabas.environment.ResourceBudget.Share;
+import io.barnabas.environment.Shard;
 import io.barnabas.environment.StateMemory;
 import io.barnabas.environment.real.DiskThreads;
 import io.barnabas.environment.real.NioVolume;
@@ -71,6 +72,8 @@ public final class BrokerProcess {
               new ProcessMetrics(
                   shards.all(), limits.transport()::requestMemoryBytes, fitted.requestBytes()));
       broker.metrics().countConnections(limits.transport()::connectionUsage);
+      Shard home = shards.all().getFirst();
+      home.execute(new IdleCollections(home)::adjust);
       return new BrokerProcess(broker, network, shards, diskThreads);
     } catch (RuntimeException | Error e) {
       if (network != null) {
