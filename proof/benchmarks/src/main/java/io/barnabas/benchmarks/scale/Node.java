@@ -9,6 +9,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
@@ -147,9 +149,20 @@ final class Node implements AutoCloseable {
     remove();
   }
 
+  /** In parallel: on a disk that discards, each deletion waits for the device. */
   private void remove() {
     kill();
-    try (Stream<Path> files = Files.walk(folder)) {
+    try (ExecutorService threads = Executors.newFixedThreadPool(8);
+        Stream<Path> logs = Files.list(folder.resolve("data"))) {
+      logs.forEach(log -> threads.execute(() -> delete(log)));
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+    delete(folder);
+  }
+
+  private static void delete(Path tree) {
+    try (Stream<Path> files = Files.walk(tree)) {
       for (Path file : files.toList().reversed()) {
         Files.delete(file);
       }
