@@ -2,6 +2,7 @@ package io.barnabas.broker.cluster;
 
 import io.barnabas.broker.partition.CheckpointedOffsets;
 import io.barnabas.broker.partition.Partitions;
+import io.barnabas.broker.partition.ShardPartitions;
 import io.barnabas.broker.partition.ShardQuestion;
 import io.barnabas.broker.storage.GivenPartitions;
 import io.barnabas.broker.storage.OffsetCheckpoints;
@@ -39,6 +40,11 @@ final class CheckpointKeeper {
   private boolean isShuttingDown;
   private boolean ended;
 
+  /**
+   * Each shard's count of changes before the last write, if that was periodic and has not failed.
+   */
+  private List<Long> writtenChanges = List.of();
+
   CheckpointKeeper(
       Shard home, Partitions partitions, OffsetCheckpoints files, Supplier<GivenPartitions> given) {
     this.home = home;
@@ -58,13 +64,31 @@ final class CheckpointKeeper {
             .schedule(
                 intervalMs,
                 () -> {
-                  writeNow();
+                  partitions
+                      .askAll(home, CheckpointKeeper::changes)
+                      .thenAccept(this::writeIfChanged);
                   every(intervalMs);
                 });
   }
 
+  private static CompletionStage<Long> changes(ShardPartitions shard) {
+    return CompletableFuture.completedStage(shard.active().measure().offsetChanges());
+  }
+
+  private void writeIfChanged(List<Long> changes) {
+    if (!changes.equals(writtenChanges)) {
+      writtenChanges = changes;
+      write();
+    }
+  }
+
   /** Writes what has changed, once for all that is asked for meanwhile. */
   void writeNow() {
+    writtenChanges = List.of();
+    write();
+  }
+
+  private void write() {
     isOutdated = true;
     if (isWriting || ended) {
       return;
@@ -75,7 +99,7 @@ final class CheckpointKeeper {
     waiting.clear();
     partitions
         .askAll(home, shard -> CompletableFuture.completedStage(shard.offsets()))
-        .thenCompose(this::write)
+        .thenCompose(this::writeAll)
         .whenComplete((notWritten, failure) -> onWritten(served, notWritten, failure));
   }
 
@@ -106,6 +130,9 @@ final class CheckpointKeeper {
   private void onWritten(
       List<Wait> served, @Nullable Set<Path> notWritten, @Nullable Throwable failure) {
     isWriting = false;
+    if (notWritten == null || !notWritten.isEmpty()) {
+      writtenChanges = List.of();
+    }
     for (Wait wait : served) {
       if (notWritten != null && !notWritten.contains(wait.directory())) {
         wait.done().complete(null);
@@ -120,14 +147,14 @@ final class CheckpointKeeper {
     if (failure != null) {
       log.warn("The checkpoint files could not be written: {}", String.valueOf(failure));
     } else if (isOutdated) {
-      writeNow();
+      write();
     }
     if (!waiting.isEmpty() && !isWriting) {
       home.timers().schedule(RETRY_MS, this::writeNow);
     }
   }
 
-  private CompletionStage<Set<Path>> write(List<List<CheckpointedOffsets>> byShard) {
+  private CompletionStage<Set<Path>> writeAll(List<List<CheckpointedOffsets>> byShard) {
     return ended
         ? CompletableFuture.completedStage(Set.of())
         : writeCurrent(byShard.stream().flatMap(List::stream).toList());

@@ -43,7 +43,7 @@ final class Cleaners {
 
   private CompletionStage<CleanerSchedule> start(ShardPartitions owner) {
     Lane lane = owner.shard().disk().lane(FIRST_LANE + owner.shard().index());
-    CleanerSchedule schedule = new CleanerSchedule(owner.shard(), lane, pool, owner::logs);
+    CleanerSchedule schedule = new CleanerSchedule(owner.shard(), lane, pool, owner::compactedLogs);
     schedule.start();
     return CompletableFuture.completedStage(schedule);
   }

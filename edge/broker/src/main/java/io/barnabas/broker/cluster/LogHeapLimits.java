@@ -1,12 +1,12 @@
 package io.barnabas.broker.cluster;
 
+import io.barnabas.broker.partition.ActivePartitions;
 import io.barnabas.broker.partition.CheckPeriod;
 import io.barnabas.broker.partition.Partitions;
 import io.barnabas.broker.partition.ShardPartitions;
 import io.barnabas.environment.ResourceBudget.Share;
 import io.barnabas.environment.Shard;
 import io.barnabas.environment.StateMemory;
-import io.barnabas.log.PartitionLog;
 import io.barnabas.metadata.config.BrokerConfig;
 import io.barnabas.metadata.controller.PartitionLimit;
 import java.util.List;
@@ -89,10 +89,9 @@ final class LogHeapLimits {
   }
 
   private static CompletionStage<Usage> usage(ShardPartitions shard) {
+    ActivePartitions.Totals totals = shard.active().measure();
     return CompletableFuture.completedStage(
-        shard.logs().stream()
-            .map(log -> new Usage(0, log.producers().heapBytes(), log.segments().heapBytes()))
-            .reduce(new Usage(shard.openingProgress().all(), 0, 0), Usage::plus));
+        new Usage(totals.partitions(), totals.producerBytes(), totals.segmentBytes()));
   }
 
   private void limit(List<Usage> byShard) {
@@ -102,12 +101,14 @@ final class LogHeapLimits {
     Allowance ofProducers = producers.allowance(used.logs(), used.producerBytes());
     Allowance ofSegments = segments.allowance(used.logs(), used.segmentBytes());
     partitions.orderAll(
-        shard -> {
-          for (PartitionLog log : shard.logs()) {
-            log.producers().limitTo(ofProducers.from(log.producers().heapBytes()));
-            log.segments().limitTo(ofSegments.from(log.segments().heapBytes()));
-          }
-        });
+        shard ->
+            shard
+                .active()
+                .limitBy(
+                    log -> {
+                      log.producers().limitTo(ofProducers.from(log.producers().heapBytes()));
+                      log.segments().limitTo(ofSegments.from(log.segments().heapBytes()));
+                    }));
   }
 
   /** One kind of state; warns when it becomes full. */

@@ -31,6 +31,7 @@ final class HostedPartition implements ReplicaLifecycle.Host, PartitionMover.Hos
 
   private final PartitionOwner owner;
   private final ReplicaLifecycle life;
+  private final ActivePartitions.Entry activity;
   private ShardAllowance room;
   private @Nullable PartitionMover mover;
 
@@ -39,12 +40,55 @@ final class HostedPartition implements ReplicaLifecycle.Host, PartitionMover.Hos
 
   private long checkedOffset;
   private int stalledChecks;
+  private boolean hasFault;
+
+  // Copies from the terms, so that a walk over all partitions reads no other object.
+  private boolean isCompacted;
+  private boolean hasPeers;
 
   HostedPartition(
       ReplicaWorld world, PartitionPlace place, ReplicaTerms terms, PartitionOwner owner) {
     this.owner = owner;
+    this.activity = owner.active().new Entry(this);
     this.room = owner.roomIn(place.identity().directory());
     this.life = new ReplicaLifecycle(world, place.stored(), place.loss(), terms, this);
+    note(terms);
+  }
+
+  private void note(ReplicaTerms terms) {
+    isCompacted = terms.logConfig().retention().compact();
+    hasPeers = terms.assignment().replicas().size() > 1;
+    activity.onUse();
+  }
+
+  ActivePartitions.Entry activity() {
+    return activity;
+  }
+
+  boolean isCompacted() {
+    return isCompacted;
+  }
+
+  boolean hasPeers() {
+    return hasPeers;
+  }
+
+  boolean hasFault() {
+    return hasFault;
+  }
+
+  /** Whether a check would find nothing to do. Coordinators append without asking here. */
+  boolean isIdle() {
+    PartitionLog log = log().orElse(null);
+    return log != null
+        && !hasFault
+        && log.highWatermark() == log.logEndOffset()
+        && !InternalTopics.contains(topicPartition().topic());
+  }
+
+  <R> CompletionStage<R> ask(PartitionQuestion<R> question) {
+    activity.onUse();
+    return question.putTo(life);
   }
 
   ReplicaLifecycle life() {
@@ -94,6 +138,7 @@ final class HostedPartition implements ReplicaLifecycle.Host, PartitionMover.Hos
   void apply(ReplicaTerms terms) {
     boolean wasElected = life.isElected();
     boolean wasOpen = life.replica().isPresent();
+    note(terms);
     life.apply(terms);
     if (!wasOpen && life.isElected() != wasElected) {
       if (wasElected) {
@@ -158,6 +203,7 @@ final class HostedPartition implements ReplicaLifecycle.Host, PartitionMover.Hos
 
   @Override
   public boolean takeRoom(long bytes) {
+    activity.onUse();
     return room.take(bytes);
   }
 
@@ -202,6 +248,8 @@ final class HostedPartition implements ReplicaLifecycle.Host, PartitionMover.Hos
 
   @Override
   public void onFault(Optional<ReplicaFault> fault) {
+    hasFault = fault.isPresent();
+    activity.onUse();
     owner.faults().set(topicPartition(), fault);
   }
 
@@ -217,6 +265,7 @@ final class HostedPartition implements ReplicaLifecycle.Host, PartitionMover.Hos
 
   @Override
   public void onLogStartOffset() {
+    activity.onUse();
     owner.onLogStartOffset();
   }
 
@@ -255,6 +304,7 @@ final class HostedPartition implements ReplicaLifecycle.Host, PartitionMover.Hos
   public void onMoved(PartitionPlace place) {
     LogIdentity from = identity();
     life.onMoved(place.stored());
+    activity.onMoved();
     room = owner.roomIn(place.identity().directory());
     owner.onMoved(from, place.identity());
   }

@@ -42,5 +42,7 @@ interface PartitionOwner {
 
   ReplicaFaults faults();
 
+  ActivePartitions active();
+
   ReplicatedBytes replicated();
 }

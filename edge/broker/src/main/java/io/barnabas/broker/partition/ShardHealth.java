@@ -2,7 +2,6 @@ package io.barnabas.broker.partition;
 
 import io.barnabas.environment.Shard;
 import java.nio.file.Path;
-import java.util.Collection;
 import java.util.HashSet;
 import java.util.Set;
 import java.util.TreeSet;
@@ -10,28 +9,28 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Checks the partitions of a shard each {@link CheckPeriod}: for hung and full disks, and repairs
- * that are due.
+ * Checks the active partitions of a shard each {@link CheckPeriod}: for hung and full disks, and
+ * repairs that are due.
  */
 final class ShardHealth {
   private static final Logger LOG = LoggerFactory.getLogger(ShardHealth.class);
 
+  private static final long FULL_CHECK_MS = 60_000;
+
   private final Shard shard;
-  private final Collection<HostedPartition> partitions;
+  private final ActivePartitions partitions;
   private final long diskTimeoutMs;
   private Set<Path> hung = Set.of();
+  private long sinceFullCheckMs;
 
-  /**
-   * @param partitions a view that follows their coming and going
-   */
-  ShardHealth(Shard shard, Collection<HostedPartition> partitions, long diskTimeoutMs) {
+  ShardHealth(Shard shard, ActivePartitions partitions, long diskTimeoutMs) {
     this.shard = shard;
     this.partitions = partitions;
     this.diskTimeoutMs = diskTimeoutMs;
   }
 
   void start() {
-    shard.timers().schedule(CheckPeriod.of(partitions.size()).ms(), this::check);
+    shard.timers().schedule(CheckPeriod.of(partitions.hostedCount()).ms(), this::check);
   }
 
   /**
@@ -40,19 +39,28 @@ final class ShardHealth {
    */
   private void check() {
     start();
-    long maxStalledChecks = CheckPeriod.of(partitions.size()).checksFor(diskTimeoutMs);
+    CheckPeriod period = CheckPeriod.of(partitions.hostedCount());
+    long maxStalledChecks = period.checksFor(diskTimeoutMs);
     // Work that only waits in our queues says nothing about the device.
     boolean isDeviceStuck = shard.disk().longestCallMs() >= diskTimeoutMs / 2;
     Set<HostedPartition> stalled = new HashSet<>();
     Set<Path> directories = new TreeSet<>();
-    for (HostedPartition partition : partitions) {
+    boolean hasFault = false;
+    for (HostedPartition partition : partitions.list()) {
+      hasFault |= partition.hasFault();
       if (partition.countCheck() >= maxStalledChecks && isDeviceStuck) {
         stalled.add(partition);
         partition.log().ifPresent(log -> directories.add(log.identity().directory()));
       }
     }
     report(directories);
-    for (HostedPartition partition : partitions) {
+    sinceFullCheckMs += period.ms();
+    // What one partition finds wrong with a disk holds for the idle ones too.
+    if (hasFault || !hung.isEmpty() || sinceFullCheckMs >= FULL_CHECK_MS) {
+      sinceFullCheckMs = 0;
+      partitions.activateAll();
+    }
+    for (HostedPartition partition : partitions.list()) {
       partition
           .life()
           .check(
@@ -60,6 +68,7 @@ final class ShardHealth {
                   && (stalled.contains(partition)
                       || hung.contains(partition.identity().directory())));
     }
+    partitions.deactivateIdle();
   }
 
   private void report(Set<Path> directories) {

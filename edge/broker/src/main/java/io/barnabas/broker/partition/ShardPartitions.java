@@ -1,5 +1,6 @@
 package io.barnabas.broker.partition;
 
+import io.barnabas.environment.Internal;
 import io.barnabas.environment.Shard;
 import io.barnabas.log.LogIdentity;
 import io.barnabas.log.PartitionLog;
@@ -38,6 +39,7 @@ public final class ShardPartitions {
   private final Shard shard;
   private final ReplicaWorld world;
   private final Map<TopicPartition, HostedPartition> partitions = new HashMap<>();
+  private final ActivePartitions active = new ActivePartitions(partitions.values());
 
   /**
    * Deletions under way: a new partition of the same name, whose folder has the same name, waits
@@ -100,6 +102,11 @@ public final class ShardPartitions {
         .stream().map(HostedPartition::offsets).toList();
   }
 
+  @Internal
+  public ActivePartitions active() {
+    return active;
+  }
+
   public OpeningProgress openingProgress() {
     int settled = (int) partitions.values().stream().filter(it -> it.life().isSettled()).count();
     return new OpeningProgress(settled, partitions.size());
@@ -146,7 +153,7 @@ public final class ShardPartitions {
 
   /** From now on has replicas step back whose disks are full or hang. */
   public void watchDisks(long timeoutMs) {
-    new ShardHealth(shard, partitions.values(), timeoutMs).start();
+    new ShardHealth(shard, active, timeoutMs).start();
   }
 
   /** A log directory has become full, or has room again. */
@@ -161,7 +168,7 @@ public final class ShardPartitions {
 
   /** Compacts the logs here that are to be compacted, from now on. */
   public void compact(CleanerLimits limits, int laneKey) {
-    new CleanerSchedule(shard, shard.disk().lane(laneKey), limits, this::logs).start();
+    new CleanerSchedule(shard, shard.disk().lane(laneKey), limits, this::compactedLogs).start();
   }
 
   /** A log whose disk fails is told of elsewhere, and tried again the next time. */
@@ -179,6 +186,14 @@ public final class ShardPartitions {
     return partitions.values().stream().flatMap(hosted -> hosted.log().stream()).toList();
   }
 
+  @Internal
+  public List<PartitionLog> compactedLogs() {
+    return partitions.values().stream()
+        .filter(HostedPartition::isCompacted)
+        .flatMap(hosted -> hosted.log().stream())
+        .toList();
+  }
+
   /** From time to time has leaders look for followers that lack something for too long. */
   public void dropLateReplicasEvery(long intervalMs) {
     shard
@@ -186,7 +201,11 @@ public final class ShardPartitions {
         .schedule(
             intervalMs,
             () -> {
-              leaders().forEach(PartitionLeader::dropLateReplicas);
+              partitions.values().stream()
+                  .filter(HostedPartition::hasPeers)
+                  .flatMap(hosted -> hosted.leader().stream())
+                  .toList()
+                  .forEach(PartitionLeader::dropLateReplicas);
               dropLateReplicasEvery(intervalMs);
             });
   }
@@ -231,7 +250,10 @@ public final class ShardPartitions {
       return; // nobody would close its log, and the shutdown would pass for a clean one
     }
     HostedPartition hosted = new HostedPartition(world, place, terms, new Listening());
-    partitions.put(hosted.topicPartition(), hosted);
+    HostedPartition replaced = partitions.put(hosted.topicPartition(), hosted);
+    if (replaced != null) {
+      replaced.activity().remove();
+    }
     if (hosted.life().isElected()) {
       listeners.onElected(hosted.topicPartition());
     }
@@ -239,6 +261,11 @@ public final class ShardPartitions {
 
   /** A partition's shard, which is told what happens to it, tells others. */
   private final class Listening implements PartitionOwner {
+    @Override
+    public ActivePartitions active() {
+      return active;
+    }
+
     @Override
     public ReplicatedBytes replicated() {
       return replicatedIn;
@@ -357,6 +384,7 @@ public final class ShardPartitions {
     lost.remove(partition);
     HostedPartition hosted = partitions.remove(partition);
     if (hosted != null) {
+      hosted.activity().remove();
       listeners.onEnded(partition);
       CompletionStage<Boolean> before =
           deletions.getOrDefault(partition, CompletableFuture.completedStage(true));
@@ -376,7 +404,7 @@ public final class ShardPartitions {
 
   <R> CompletionStage<R> ask(TopicPartition partition, PartitionQuestion<R> question) {
     HostedPartition hosted = partitions.get(partition);
-    return hosted != null ? question.putTo(hosted.life()) : notHere(partition);
+    return hosted != null ? hosted.ask(question) : notHere(partition);
   }
 
   private <R> CompletionStage<R> notHere(TopicPartition partition) {
@@ -404,6 +432,7 @@ public final class ShardPartitions {
     partitions.keySet().forEach(listeners::onEnded);
     List<CompletableFuture<ClosedPartition>> closing =
         partitions.values().stream().map(hosted -> hosted.close().toCompletableFuture()).toList();
+    closed.forEach(hosted -> hosted.activity().remove());
     partitions.clear();
     Stream<CompletableFuture<Boolean>> deleting =
         deletions.values().stream().map(CompletionStage::toCompletableFuture);

@@ -1,0 +1,100 @@
+package io.barnabas.broker.partition;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.barnabas.environment.simulated.SimulatedVolume;
+import io.barnabas.environment.simulated.SimulatedWorld;
+import io.barnabas.log.AppendOrigin;
+import io.barnabas.log.LogIdentity;
+import io.barnabas.log.PartitionLog;
+import io.barnabas.log.TopicPartition;
+import io.barnabas.protocol.primitive.Uuid;
+import io.barnabas.record.RecordBatchBuilder;
+import java.nio.ByteBuffer;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+class ActivePartitionsTest {
+  private static final TopicPartition USED = new TopicPartition("t", 7);
+
+  private final SimulatedWorld world = new SimulatedWorld(1);
+  private final SimulatedVolume volume = world.newVolume(Path.of("/data"));
+  private final ShardPartitions partitions =
+      new ShardPartitions(LoneBroker.on(world.start(volume, 1).shards().getFirst()));
+  private final ActivePartitions active = partitions.active();
+  private final ReplicaFaults faults = new ReplicaFaults();
+
+  @BeforeEach
+  void hostManyUntilAllAreIdle() {
+    partitions.join(new AppendAllowances(), faults);
+    for (int i = 0; i < ActivePartitions.LARGE_SHARD; i++) {
+      var identity =
+          new LogIdentity(Path.of("/data/t-" + i), new TopicPartition("t", i), new Uuid(1, 2));
+      partitions.host(PartitionPlace.fresh(identity), LoneBroker.leads(0));
+    }
+    partitions.watchDisks(5_000);
+    pass(5);
+    assertThat(active.list()).isEmpty();
+  }
+
+  private void pass(int seconds) {
+    world.runFor(seconds * 1_000_000_000L);
+  }
+
+  private void append() {
+    long nowMs = partitions.shard().clock().wallMs();
+    ByteBuffer batch =
+        new RecordBatchBuilder()
+            .producer(1, (short) 0, 0)
+            .add(nowMs, null, ByteBuffer.allocate(1))
+            .add(nowMs, null, ByteBuffer.allocate(1))
+            .build();
+    partitions.askToAppend(
+        USED, batch.remaining(), leader -> leader.log().append(batch, 0, AppendOrigin.CLIENT));
+  }
+
+  @Test
+  void aUsedPartitionGetsItsLimitsAndCountsUntilItIsDeleted() {
+    List<TopicPartition> limited = new ArrayList<>();
+    active.limitBy(log -> limited.add(log.topicPartition()));
+    ActivePartitions.Totals before = active.measure();
+
+    append();
+    assertThat(limited).containsExactly(USED);
+    pass(5);
+
+    assertThat(active.list()).isEmpty();
+    assertThat(active.measure().offsetChanges()).isGreaterThan(before.offsetChanges());
+    assertThat(active.measure().producerBytes()).isPositive();
+    partitions.delete(USED);
+    assertThat(active.measure().producerBytes()).isZero();
+  }
+
+  @Test
+  void theFlushOfAnIdleLogIsSeenWithinAMinute() {
+    append();
+    pass(5);
+    long changes = active.measure().offsetChanges();
+
+    partitions.logs().forEach(PartitionLog::flush);
+    pass(60);
+
+    assertThat(active.measure().offsetChanges()).isEqualTo(changes + 1);
+  }
+
+  @Test
+  void oneHungWriteSuspendsTheIdlePartitionsUntilItEnds() {
+    volume.setHung(true);
+    append();
+    pass(7);
+    assertThat(faults.all()).hasSize(ActivePartitions.LARGE_SHARD);
+
+    volume.setHung(false);
+    pass(5);
+    assertThat(faults.all()).isEmpty();
+    assertThat(active.list()).isEmpty();
+  }
+}
