@@ -40,7 +40,8 @@ public record SegmentPaths(Path folder, long baseOffset) {
   }
 
   private Path of(String suffix) {
-    return folder.resolve("%020d".formatted(baseOffset) + suffix);
+    String digits = Long.toString(baseOffset);
+    return folder.resolve("0".repeat(DIGITS - digits.length()) + digits + suffix);
   }
 
   /** The base offset in a file's name, empty if the name is not of that form. */
@@ -48,12 +49,13 @@ public record SegmentPaths(Path folder, long baseOffset) {
     if (fileName.length() != DIGITS + suffix.length() || !fileName.endsWith(suffix)) {
       return OptionalLong.empty();
     }
-    String digits = fileName.substring(0, DIGITS);
-    if (!digits.chars().allMatch(c -> c >= '0' && c <= '9')) {
-      return OptionalLong.empty();
+    for (int i = 0; i < DIGITS; i++) {
+      if (fileName.charAt(i) < '0' || fileName.charAt(i) > '9') {
+        return OptionalLong.empty();
+      }
     }
     try {
-      return OptionalLong.of(Long.parseLong(digits));
+      return OptionalLong.of(Long.parseLong(fileName, 0, DIGITS, 10));
     } catch (NumberFormatException e) {
       return OptionalLong.empty(); // above 2^63 - 1
     }
