@@ -65,7 +65,7 @@ public record ResourceBudget(long heapBytes, long directBytes, long descriptors,
     SOCKETS(Resource.DESCRIPTORS, 55),
     /** Descriptors: segment and index files. */
     OPEN_FILES(Resource.DESCRIPTORS, 35),
-    /** Direct memory: large writes and the scrub's reads, past the page cache. */
+    /** Direct memory: the scrub's reads, past the page cache. */
     DIRECT_IO(Resource.DIRECT, 12),
     /** Heap: records that share consumers have not finished. */
     SHARE_LOCKS(Resource.HEAP, 2);
