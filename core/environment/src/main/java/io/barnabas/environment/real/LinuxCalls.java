@@ -30,7 +30,7 @@ final class LinuxCalls {
   private LinuxCalls() {}
 
   @SuppressWarnings("restricted") // the signatures are those of the manual pages
-  private static @Nullable MethodHandle find(String name, MemoryLayout... parameters) {
+  static @Nullable MethodHandle find(String name, MemoryLayout... parameters) {
     if (!System.getProperty("os.name", "").equals("Linux")) {
       return null;
     }

@@ -35,6 +35,7 @@ public final class NioVolume implements Volume {
 
   private final CachedFile.Memory verified = new CachedFile.Memory();
   private final AtomicBoolean toldOfFallback = new AtomicBoolean();
+  private final PacedDeletion deletion = PacedDeletion.ofMachine();
 
   /** A volume whose open files keep their descriptors until the process runs out of them. */
   public NioVolume() {
@@ -167,7 +168,7 @@ public final class NioVolume implements Volume {
 
   @Override
   public boolean delete(Path path) throws IOException {
-    return descriptors.unlink(path, () -> Files.deleteIfExists(path));
+    return descriptors.unlink(path, () -> deletion.delete(path));
   }
 
   @Override
