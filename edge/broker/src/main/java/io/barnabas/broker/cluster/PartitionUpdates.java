@@ -9,6 +9,7 @@ import io.barnabas.log.DataLoss;
 import io.barnabas.log.LogIdentity;
 import io.barnabas.log.TopicPartition;
 import io.barnabas.metadata.controller.ImageListener;
+import io.barnabas.metadata.image.BrokerRegistration;
 import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.metadata.image.ConfigResource;
 import io.barnabas.metadata.image.ImageDelta;
@@ -17,6 +18,7 @@ import io.barnabas.metadata.image.TopicDelta;
 import io.barnabas.metadata.image.TopicImage;
 import io.barnabas.replication.ReplicaTerms;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -43,6 +45,12 @@ final class PartitionUpdates implements ImageListener {
   private final Partitions partitions;
   private final PublishedImage published;
 
+  /** Replicated partitions that name this broker as their leader by its previous run. */
+  private final Set<TopicPartition> inherited = new LinkedHashSet<>();
+
+  private @Nullable BrokerRegistration previousRun;
+  private boolean hasEnteredService;
+
   /**
    * @param home the controller's shard
    */
@@ -65,14 +73,32 @@ final class PartitionUpdates implements ImageListener {
 
   @Override
   public void onImage(ClusterImage before, ClusterImage after, ImageDelta delta) {
+    hasEnteredService = hasEnteredService || isThisRunInService(after);
     delta.topics().deleted().forEach(this::delete);
     delta.topics().changed().forEach(changed -> update(before, after, changed));
     reconfigure(after, delta.configs().changed());
+    if (hasEnteredService) {
+      for (TopicPartition name : List.copyOf(inherited)) {
+        apply(
+            after,
+            Objects.requireNonNull(after.topics().find(name.topic())),
+            name.partition(),
+            null);
+      }
+    }
     published.publish(after);
+  }
+
+  private boolean isThisRunInService(ClusterImage image) {
+    BrokerRegistration self = image.brokers().get(nodeId);
+    return self != null
+        && self.isInService()
+        && (previousRun == null || self.epoch() != previousRun.epoch());
   }
 
   /** Begins to host all partitions of an image that was loaded at the start. */
   void hostAll(ClusterImage image) {
+    previousRun = image.brokers().get(nodeId);
     List<TopicPartition> lost = new ArrayList<>();
     for (TopicImage topic : image.topics().all()) {
       for (int partition : ownPartitions(topic)) {
@@ -178,11 +204,21 @@ final class PartitionUpdates implements ImageListener {
             });
   }
 
+  /**
+   * Followers may have records that the previous run never synced. So nothing may be appended in
+   * its leader epoch, not even by a coordinator; the registration ends that epoch.
+   */
   private ReplicaTerms terms(
       ClusterImage image, TopicImage topic, int partition, @Nullable PartitionImage before) {
-    return settings
-        .of(image, topic.name())
-        .on(partition, topic.partitions().get(partition), before, nodeId);
+    PartitionImage state = topic.partitions().get(partition);
+    ReplicaTerms terms = settings.of(image, topic.name()).on(partition, state, before, nodeId);
+    TopicPartition name = new TopicPartition(topic.name(), partition);
+    if (!hasEnteredService && state.leader() == nodeId && state.replicas().size() > 1) {
+      inherited.add(name);
+      return terms.withoutLeader();
+    }
+    inherited.remove(name);
+    return terms;
   }
 
   private void delete(TopicImage topic) {
@@ -190,6 +226,7 @@ final class PartitionUpdates implements ImageListener {
   }
 
   private void delete(TopicPartition name) {
+    inherited.remove(name);
     logDirs.forget(name);
     checkpoints.unannounce(name);
     partitions.offline().forget(name);
