@@ -27,7 +27,7 @@ final class ByteMarks {
     return marks;
   }
 
-  /** What followers can read. */
+  /** What is in the log. */
   long written() {
     return written;
   }

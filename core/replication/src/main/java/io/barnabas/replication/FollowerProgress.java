@@ -67,6 +67,6 @@ final class FollowerProgress {
 
   /** Whether it has all, or had it not too long ago. */
   boolean isCaughtUp(long leaderEnd, long nowNs, long maxLagNs) {
-    return endOffset == leaderEnd || nowNs - caughtUpNs <= maxLagNs;
+    return endOffset >= leaderEnd || nowNs - caughtUpNs <= maxLagNs;
   }
 }

@@ -28,16 +28,18 @@ final class LogReads {
           case AS_STORED -> log.read(offset, maxBytes, bound, true);
           case COMMITTED -> log.readStable(offset, maxBytes);
         };
-    return data.thenApply(
-        read ->
-            new ReplicaRead(
-                read,
-                log.highWatermark(),
-                log.lastStableOffset(),
-                log.logStartOffset(),
-                mark,
-                null,
-                ReplicaRead.NONE));
+    return data.thenApply(read -> found(log, read, mark));
+  }
+
+  static ReplicaRead found(PartitionLog log, ReadResult data, long mark) {
+    return new ReplicaRead(
+        data,
+        log.highWatermark(),
+        log.lastStableOffset(),
+        log.logStartOffset(),
+        mark,
+        null,
+        ReplicaRead.NONE);
   }
 
   /** Gives no records, though there may be some. */

@@ -43,14 +43,12 @@ public final class PartitionLeader implements Role {
   private final ByteMarks bytes;
   private final DataWaiters consumers = new DataWaiters();
   private final DataWaiters followers = new DataWaiters();
+  private final FollowerFeed feed;
   private final LimitedCopies limitedCopies;
   private final LeaderIsolation isolation;
   private int minInsyncReplicas;
 
   private boolean ended;
-
-  /** What followers had to be told that is no record; each piece counts as a byte to who waits. */
-  private long notices;
 
   PartitionLeader(Replica replica, ReplicaWorld world, ReplicaTerms terms) {
     this.replica = replica;
@@ -60,6 +58,7 @@ public final class PartitionLeader implements Role {
     this.minInsyncReplicas = terms.minInsyncReplicas();
     this.epochStartOffset = log().logEndOffset();
     this.bytes = ByteMarks.of(log());
+    this.feed = new FollowerFeed(replica, followers);
     this.limitedCopies = new LimitedCopies(world.copyLimits().sending());
     this.commits = new OffsetWaiters(world, "written, but not by all replicas in sync in time");
     this.deletions = new OffsetWaiters(world, "deleted, but not by all replicas in time");
@@ -114,14 +113,8 @@ public final class PartitionLeader implements Role {
     commits.complete(log.highWatermark());
     if (sendsToNearest) {
       // Consumers read there up to where the followers know it to be committed.
-      notifyFollowers();
+      feed.announceBounds();
     }
-  }
-
-  /** Has the fetches of followers answered that wait, so that they hear of the log's new bounds. */
-  private void notifyFollowers() {
-    notices++;
-    followers.complete(bytes.written() + notices);
   }
 
   private long commonStart() {
@@ -140,7 +133,7 @@ public final class PartitionLeader implements Role {
               if (ended) {
                 return deposed();
               }
-              notifyFollowers();
+              feed.announceBounds();
               return commonStart() >= offset
                   ? CompletableFuture.completedStage(commonStart())
                   : deletions.add(offset, timeoutMs);
@@ -208,6 +201,9 @@ public final class PartitionLeader implements Role {
     if (isolation.isIsolated()) {
       return CompletableFuture.failedStage(LeaderIsolation.refusal());
     }
+    if (replica.lacksSent(leaderEpoch())) {
+      return refused(ErrorCode.KAFKA_STORAGE_ERROR, "a write has failed in this leader epoch");
+    }
     if (acks.required() == RequiredAcks.ALL && inSync.isBelow(minInsyncReplicas)) {
       return refused(
           ErrorCode.NOT_ENOUGH_REPLICAS,
@@ -222,6 +218,9 @@ public final class PartitionLeader implements Role {
                   onAppended(result, countedBytes);
                   return result;
                 });
+    if (inSync.size() > 1) {
+      feed.announceEarly();
+    }
     // Who is asked only then: a partition that was alone may have been given to others meanwhile.
     return acks.required() != RequiredAcks.ALL
         ? written
@@ -231,7 +230,7 @@ public final class PartitionLeader implements Role {
   private void onAppended(AppendResult result, int sizeBytes) {
     if (!result.duplicate()) {
       bytes.onWritten(result.lastOffset(), sizeBytes, log().highWatermark());
-      followers.complete(bytes.written() + notices);
+      feed.onWritten(result.lastOffset(), sizeBytes);
       if (bytes.committed() == bytes.written()) {
         consumers.complete(bytes.committed());
       }
@@ -304,16 +303,16 @@ public final class PartitionLeader implements Role {
       }
     }
     long mark = mark(reader);
-    if (reader.isFollower()) {
-      noteFetch(wanted, reader);
+    if (!reader.isFollower()) {
+      return LogReads.read(log(), wanted, reading, log().highWatermark(), mark);
     }
-    if (reader.isFollower()
-        && replica.terms().limitsSending()
-        && !inSync.isInSync(reader.brokerId())) {
-      return readLimited(wanted, reading, reader, mark);
+    noteFetch(wanted, reader);
+    if (inSync.isInSync(reader.brokerId())) {
+      return feed.readAhead(wanted, reading, mark);
     }
-    long bound = reader.isFollower() ? log().writtenOffset() : log().highWatermark();
-    return LogReads.read(log(), wanted, reading, bound, mark);
+    return replica.terms().limitsSending()
+        ? readLimited(wanted, reading, reader, mark)
+        : feed.readWritten(wanted, reading, mark);
   }
 
   /** A follower that has had its share gets nothing for now; it comes again. */
@@ -323,7 +322,7 @@ public final class PartitionLeader implements Role {
     if (!limitedCopies.admits(reader.brokerId(), offset, clock.monotonicNs())) {
       return CompletableFuture.completedStage(LogReads.nothing(log(), mark));
     }
-    return LogReads.read(log(), wanted, reading, log().writtenOffset(), mark)
+    return feed.readWritten(wanted, reading, mark)
         .thenApply(
             read -> {
               limitedCopies.onGiven(reader.brokerId(), offset, read.data().sizeBytes());
@@ -350,7 +349,11 @@ public final class PartitionLeader implements Role {
   private void noteFetch(FetchPartition wanted, Reader reader) {
     PartitionLog log = log();
     long offset = wanted.fetchOffset();
-    if (offset >= log.logStartOffset() && offset <= log.writtenOffset()) {
+    long endOffset = log.unavailable().isEmpty() ? log.logEndOffset() : log.writtenOffset();
+    if (offset >= log.logStartOffset() && offset <= endOffset) {
+      if (offset > log.writtenOffset()) {
+        replica.noteSent(offset); // it may have got them in an earlier epoch
+      }
       long needed = Math.max(log.highWatermark(), epochStart());
       inSync.onFetch(reader, wanted, log.writtenOffset(), needed);
       advance();
@@ -363,7 +366,7 @@ public final class PartitionLeader implements Role {
   }
 
   private long mark(Reader reader) {
-    return reader.isFollower() ? bytes.written() + notices : bytes.committed();
+    return reader.isFollower() ? feed.mark() : bytes.committed();
   }
 
   @Override
@@ -419,7 +422,7 @@ public final class PartitionLeader implements Role {
    */
   private EpochEnd endOfEpoch(int epoch) {
     if (epoch == leaderEpoch()) {
-      return new EpochEnd(epoch, log().writtenOffset());
+      return new EpochEnd(epoch, Math.max(log().writtenOffset(), replica.sentOffset(epoch)));
     }
 
     long startOffset = epochStart();

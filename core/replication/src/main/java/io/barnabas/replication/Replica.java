@@ -40,6 +40,11 @@ public final class Replica {
   private boolean heldBack;
   private boolean ended;
 
+  /** Up to where followers may have been ahead of this log's disk, in the leader epoch below. */
+  private long sentOffset;
+
+  private int sentEpoch = LeaderEpoch.UNKNOWN;
+
   /** Hears of the log, and remembers for it. */
   public interface Owner extends LogListener {
     /**
@@ -184,6 +189,26 @@ public final class Replica {
   @Internal
   public CompletionStage<ReplicaRead> readStored(FetchPartition wanted) {
     return LogReads.read(log, wanted, Reading.AS_STORED, log.writtenOffset(), 0);
+  }
+
+  /** A follower may have the records below an offset, though they are not written here yet. */
+  void noteSent(long endOffset) {
+    int epoch = terms.assignment().leaderEpoch();
+    sentOffset = Math.max(sentOffset(epoch), endOffset);
+    sentEpoch = epoch;
+  }
+
+  long sentOffset(int leaderEpoch) {
+    return leaderEpoch == sentEpoch ? sentOffset : 0;
+  }
+
+  /**
+   * Whether a failed write has taken back records that followers may have. Nothing more may be
+   * appended in that epoch: followers tell records apart only by offset and epoch.
+   */
+  @Internal
+  public boolean lacksSent(int leaderEpoch) {
+    return log.logEndOffset() < sentOffset(leaderEpoch);
   }
 
   void noteReplicated(int bytes) {

@@ -1,5 +1,6 @@
 package io.barnabas.log.segment;
 
+import io.barnabas.environment.Internal;
 import java.util.Arrays;
 
 /**
@@ -55,6 +56,16 @@ public final class RecentBatches {
       }
     }
     return low;
+  }
+
+  /** The offset behind the last batch that ends by a position, or {@link #UNKNOWN}. */
+  @Internal
+  public long offsetAt(long position) {
+    int number = count;
+    while (number > 0 && position(number) > position) {
+      number--;
+    }
+    return number == 0 ? UNKNOWN : nextOffsets[slot(number - 1)];
   }
 
   public int position(int number) {

@@ -3,6 +3,7 @@ package io.barnabas.log.segment;
 import io.barnabas.environment.Internal;
 import io.barnabas.environment.VolumeFile;
 import java.io.IOException;
+import java.util.function.IntConsumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -20,6 +21,7 @@ public final class Segment {
   private @Nullable VolumeFile file;
   private @Nullable VolumeFile indexFile;
   private @Nullable SegmentTail tail;
+  private IntConsumer tailWatcher = _ -> {};
   private boolean retired;
 
   /**
@@ -82,6 +84,16 @@ public final class Segment {
 
   public void keepTail(SegmentTail kept) {
     tail = kept;
+  }
+
+  /** Replaces who is told how many bytes have come into the tail, before they are written. */
+  @Internal
+  public void watchTail(IntConsumer watcher) {
+    tailWatcher = watcher;
+  }
+
+  void noteInTail(int addedBytes) {
+    tailWatcher.accept(addedBytes);
   }
 
   /** The indexes as long as not all of them are in files. */

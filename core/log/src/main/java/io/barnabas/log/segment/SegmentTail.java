@@ -51,10 +51,12 @@ public final class SegmentTail {
   }
 
   public void append(List<ByteBuffer> batches) {
+    long before = end;
     for (ByteBuffer bytes : batches) {
       append(bytes);
     }
     memory.noteUse(this);
+    segment.noteInTail((int) (end - before));
   }
 
   private void append(ByteBuffer bytes) {

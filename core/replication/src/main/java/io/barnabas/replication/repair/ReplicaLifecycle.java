@@ -328,9 +328,15 @@ public final class ReplicaLifecycle {
     return damage == null ? null : damage.fault();
   }
 
+  /** A write that fails after followers got its records counts until the leader epoch ends. */
+  private boolean hasFailed() {
+    return diskFailure != null
+        || (replica != null && replica.lacksSent(assignment().leaderEpoch()));
+  }
+
   private Fault.@Nullable OfDisk diskFault() {
-    if (diskFailure != null) {
-      return diskFailure;
+    if (hasFailed()) {
+      return Objects.requireNonNullElse(diskFailure, Fault.OfDisk.FAILED);
     }
     if (isHung) {
       return Fault.OfDisk.HUNG;
@@ -442,7 +448,7 @@ public final class ReplicaLifecycle {
   private Standing standing() {
     return switch (state) {
       case ReplicaState.Suspended _ ->
-          (diskFailure != null ? assignment().replicas().size() > 1 : hasInSyncPeer())
+          (hasFailed() ? assignment().replicas().size() > 1 : hasInSyncPeer())
               ? Standing.SUSPENDED
               : Standing.ONLINE;
       case ReplicaState.AwaitingComparison _, ReplicaState.Repairing _ ->

@@ -87,10 +87,13 @@ final class DataWait {
       return;
     }
     bytesToCome -= newMark - mark;
-    if (bytesToCome <= 0) {
-      end();
-    } else {
+    if (bytesToCome > 0) {
       awaitAt(target, newMark);
+    } else if (reader.isFollower()) {
+      // Partitions that are written in this turn go along, or they would wait for its next sync.
+      shard.execute(this::end);
+    } else {
+      end();
     }
   }
 

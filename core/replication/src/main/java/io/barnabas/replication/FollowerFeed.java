@@ -1,0 +1,85 @@
+package io.barnabas.replication;
+
+import io.barnabas.log.PartitionLog;
+import io.barnabas.log.UnsyncedEnd;
+import io.barnabas.log.read.ReadResult;
+import io.barnabas.replication.fetch.FetchPartition;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.IntConsumer;
+
+/**
+ * Reads a leader's log for its followers, and wakes their fetches. Followers in sync get a batch
+ * while the leader's sync runs, so that all replicas sync at the same time.
+ */
+final class FollowerFeed {
+  private final Replica replica;
+  private final DataWaiters waiters;
+  private final IntConsumer watcher = this::onUnsynced;
+
+  /** The bytes announced so far. News that is no record counts as one. */
+  private long mark;
+
+  /** No fetch waits for a batch below it, so the end of that batch's sync wakes nobody. */
+  private long announcedOffset;
+
+  FollowerFeed(Replica replica, DataWaiters waiters) {
+    this.replica = replica;
+    this.waiters = waiters;
+  }
+
+  long mark() {
+    return mark;
+  }
+
+  /** Has the last append announced when its write begins. */
+  void announceEarly() {
+    new UnsyncedEnd(replica.log()).watch(watcher);
+  }
+
+  private void onUnsynced(int sizeBytes) {
+    long endOffset = new UnsyncedEnd(replica.log()).endOffset();
+    if (endOffset > replica.log().writtenOffset()) {
+      announcedOffset = endOffset;
+      announce(sizeBytes);
+    }
+  }
+
+  void onWritten(long lastOffset, int sizeBytes) {
+    if (lastOffset >= announcedOffset) {
+      announce(sizeBytes);
+    }
+  }
+
+  /** Ends the waits, so that followers hear of the log's new start or high watermark. */
+  void announceBounds() {
+    announce(1);
+  }
+
+  private void announce(int sizeBytes) {
+    mark += sizeBytes;
+    waiters.complete(mark);
+  }
+
+  /** Reads beyond the written offset where memory allows it. */
+  CompletionStage<ReplicaRead> readAhead(FetchPartition wanted, Reading reading, long seenMark) {
+    UnsyncedEnd unsynced = new UnsyncedEnd(replica.log());
+    ReadResult data =
+        reading == Reading.AS_STORED
+            ? unsynced.read(wanted.fetchOffset(), wanted.maxBytes())
+            : null;
+    if (data == null) {
+      return readWritten(wanted, reading, seenMark);
+    }
+    replica.noteSent(unsynced.endOffset());
+    return CompletableFuture.completedStage(LogReads.found(replica.log(), data, seenMark));
+  }
+
+  CompletionStage<ReplicaRead> readWritten(FetchPartition wanted, Reading reading, long seenMark) {
+    PartitionLog log = replica.log();
+    if (wanted.fetchOffset() >= log.writtenOffset()) {
+      announcedOffset = Math.min(announcedOffset, wanted.fetchOffset());
+    }
+    return LogReads.read(log, wanted, reading, log.writtenOffset(), seenMark);
+  }
+}
