@@ -82,6 +82,7 @@ class HandOverTest {
   void whenItsDiskHangs() {
     topic.cluster.stallSyncs(1, 45 * SECOND_NS);
     topic.cluster.connect(1).send(9, Topics.request(-1, "t", Map.of(0, topic.nextBatch())));
+    topic.acknowledged.add("value-0005"); // never answered, but the followers have it
     assertOutWithin(1, 12);
 
     topic.assertHealed();

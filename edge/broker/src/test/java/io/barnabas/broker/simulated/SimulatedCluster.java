@@ -48,7 +48,7 @@ public final class SimulatedCluster {
     return 10_000 + node;
   }
 
-  private static Map<String, String> properties(int node) {
+  public static Map<String, String> properties(int node) {
     Map<String, String> properties = new HashMap<>();
     properties.put("node.id", Integer.toString(node));
     properties.put("controller.listener.names", "CONTROLLER");

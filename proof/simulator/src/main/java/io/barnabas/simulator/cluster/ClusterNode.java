@@ -2,6 +2,7 @@ package io.barnabas.simulator.cluster;
 
 import io.barnabas.broker.Broker;
 import io.barnabas.broker.security.Network;
+import io.barnabas.environment.simulated.FaultPlan;
 import io.barnabas.environment.simulated.SeededRandomness;
 import io.barnabas.environment.simulated.SimulatedProcess;
 import io.barnabas.environment.simulated.SimulatedShard;
@@ -40,6 +41,7 @@ final class ClusterNode {
   private @Nullable Life life;
   private @Nullable Throwable lastFailure;
   private boolean isScrapped;
+  private FaultPlan flaws = FaultPlan.NONE;
   private long pausedUntilNs;
 
   /**
@@ -191,6 +193,28 @@ final class ClusterNode {
       life.process.shards().forEach((SimulatedShard shard) -> shard.stallDisk(durationNs));
       life.process.stallSyncs(durationNs);
     }
+  }
+
+  /** What is always wrong with its disk. */
+  void setFlaws(FaultPlan plan) {
+    flaws = plan;
+    volume.setFaults(plan);
+  }
+
+  void failNextJournalWrite() {
+    volume.setFaults(
+        operation -> {
+          if (operation.kind() != FaultPlan.Kind.WRITE
+              || !operation.path().toString().endsWith(".journal")) {
+            return flaws.at(operation);
+          }
+          mendJournal();
+          return chance.chance(500) ? FaultPlan.Fault.SHORT : FaultPlan.Fault.FAIL;
+        });
+  }
+
+  void mendJournal() {
+    volume.setFaults(flaws);
   }
 
   void jumpClock(long byMs) {

@@ -79,7 +79,8 @@ record Mix(
     Set<Feature> features = EnumSet.allOf(Feature.class);
     features.removeIf(_ -> chance.chance(500));
     List<Troubles.Kind> troubles = new ArrayList<>(List.of(Troubles.Kind.values()));
-    troubles.removeAll(List.of(Troubles.Kind.FULL_DISK, Troubles.Kind.LOST_DISK));
+    troubles.removeAll(
+        List.of(Troubles.Kind.FULL_DISK, Troubles.Kind.LOST_DISK, Troubles.Kind.FAILED_WRITE));
     int leftOutPerMille = chance.chance(200) ? 1_000 : 600;
     troubles.removeIf(_ -> chance.chance(leftOutPerMille));
     List<BadDisk.Kind> diskFaults =

@@ -95,7 +95,7 @@ final class SimulatedCluster implements Routes {
 
   private ClusterNode add(int id) {
     ClusterNode node = new ClusterNode(world, watch, propertiesOf(id), known -> onImage(id, known));
-    node.volume().setFaults(flaws.disks());
+    node.setFlaws(flaws.disks());
     nodes.put(id, node);
     return node;
   }

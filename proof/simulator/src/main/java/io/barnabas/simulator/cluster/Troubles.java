@@ -9,14 +9,15 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Makes things go wrong in a cluster: machines lose their power, processes are killed or stand
- * still, links are cut or slow, disks stall or are full, clocks jump. One machine may be lost with
- * its disk. The active controller gets more than its share.
+ * still, links are cut or slow, disks stall, fail a write or are full, clocks jump. One machine may
+ * be lost with its disk. The active controller gets more than its share.
  */
 final class Troubles {
   private static final Logger LOG = LoggerFactory.getLogger(Troubles.class);
   private static final int SPARE_CONTROLLER = 200;
   private static final int MAX_PAUSE_NS = 600_000_000;
   private static final int MAX_LENGTH_NS = 1_200_000_000;
+  private static final long REOPENING_NS = 1_000_000_000;
   private static final int MAX_ROOM_BYTES = 20_000;
 
   private final SimulatedWorld world;
@@ -67,6 +68,7 @@ final class Troubles {
     SLOW_LINK,
     SLOW_DISK,
     FULL_DISK,
+    FAILED_WRITE,
     LOST_DISK,
     CLOCK_JUMP
   }
@@ -96,8 +98,20 @@ final class Troubles {
         node.fillDisk(chance.chance(500) ? 0 : chance.nextInt(MAX_ROOM_BYTES));
         later(node::makeRoom);
       }
+      case FAILED_WRITE -> failWrite(node);
       case LOST_DISK -> replace(node);
       case CLOCK_JUMP -> node.jumpClock(chance.nextInt(20_000) - 10_000);
+    }
+  }
+
+  /** Cut off from the controller, a leader reopens its logs before it hears of a new epoch. */
+  private void failWrite(ClusterNode node) {
+    node.failNextJournalWrite();
+    later(node::mendJournal);
+    if (chance.chance(700)) {
+      SimulatedLink link = link(node, activeController());
+      link.cut();
+      world.schedule(REOPENING_NS, "logs reopen", () -> later(link::heal));
     }
   }
 

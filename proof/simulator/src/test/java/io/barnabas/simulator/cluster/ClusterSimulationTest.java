@@ -66,6 +66,15 @@ class ClusterSimulationTest {
 
   @Test
   @Tag("long")
+  void offsetsThatAreReusedAfterAFailedWriteAreFound() throws ReflectiveOperationException {
+    assertFound(
+        new PlantedFault(
+                "io.barnabas.replication.Replica", "lacksSent", code -> code.pop().iconst_0())
+            .simulation());
+  }
+
+  @Test
+  @Tag("long")
   void aVoterThatDoesNotSyncIsFound() {
     assertFound(withoutSyncOf(".*__cluster_metadata-0/.*log"));
   }
