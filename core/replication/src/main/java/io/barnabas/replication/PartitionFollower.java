@@ -1,5 +1,6 @@
 package io.barnabas.replication;
 
+import io.barnabas.environment.Internal;
 import io.barnabas.log.AppendOrigin;
 import io.barnabas.log.AppendResult;
 import io.barnabas.log.LeaderEpochs.EpochEnd;
@@ -108,8 +109,13 @@ public final class PartitionFollower implements Role {
             log.writtenOffset(),
             log.leaderEpochs().latest().orElse(-1),
             log.logStartOffset(),
-            maxBytes,
-            isConfirmed ? -1 : log.highWatermark());
+            maxBytes);
+  }
+
+  /** The high watermark to tell the leader, until that has confirmed this log; -1 afterwards. */
+  @Internal
+  public long unconfirmedHighWatermark() {
+    return isConfirmed ? -1 : log().highWatermark();
   }
 
   /** Replicas in sync are never held back: producers wait for them. */

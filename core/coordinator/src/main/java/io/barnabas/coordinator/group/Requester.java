@@ -11,29 +11,11 @@ import org.jspecify.annotations.Nullable;
  * @param clientHost its address, with a leading slash as Kafka has it
  * @param apiVersion of the request
  * @param seesTopic whether it may know of a topic, for patterns stand for no others; null for all
- * @param takesShortInterval whether its client waits longer for a heartbeat's response than the
- *     heartbeat interval
  */
 public record Requester(
-    String clientId,
-    String clientHost,
-    short apiVersion,
-    @Nullable Predicate<String> seesTopic,
-    boolean takesShortInterval) {
+    String clientId, String clientHost, short apiVersion, @Nullable Predicate<String> seesTopic) {
   /** At three bytes each, they leave room in a string of the protocol. */
   private static final int MAX_NAME_CHARS = 10_000;
-
-  /**
-   * One who takes a short heartbeat interval.
-   *
-   * @deprecated use the canonical constructor
-   */
-  @Deprecated
-  @SuppressWarnings("InlineMeSuggester")
-  public Requester(
-      String clientId, String clientHost, short apiVersion, @Nullable Predicate<String> seesTopic) {
-    this(clientId, clientHost, apiVersion, seesTopic, true);
-  }
 
   /**
    * One who may know of all topics.

@@ -6,6 +6,7 @@ import io.barnabas.coordinator.group.GroupCoordinator;
 import io.barnabas.coordinator.group.GroupMetrics;
 import io.barnabas.coordinator.group.GroupProtocol;
 import io.barnabas.coordinator.group.GroupRecordTypes;
+import io.barnabas.coordinator.group.Heartbeater;
 import io.barnabas.coordinator.group.Requester;
 import io.barnabas.coordinator.group.TopicCatalog;
 import io.barnabas.coordinator.group.TopicCatalog.Topic;
@@ -218,7 +219,10 @@ final class BudgetedCoordinators {
             .rebalanceTimeoutMs(60_000)
             .subscribedTopicNames(List.of("orders"))
             .topicPartitions(List.of());
-    return await(() -> groups.ask(it -> it.consumer().heartbeat(request, requester(1))))
+    return await(
+            () ->
+                groups.ask(
+                    it -> it.consumer().heartbeat(request, new Heartbeater(requester(1), true))))
         .errorCode();
   }
 
@@ -237,7 +241,11 @@ final class BudgetedCoordinators {
             .groupId(group)
             .memberId("member-" + group)
             .subscribedTopicNames(List.of("orders"));
-    return await(() -> groups.ask(it -> ShareGroups.of(it).heartbeat(request, requester(1))))
+    return await(
+            () ->
+                groups.ask(
+                    it ->
+                        ShareGroups.of(it).heartbeat(request, new Heartbeater(requester(1), true))))
         .errorCode();
   }
 
@@ -257,12 +265,17 @@ final class BudgetedCoordinators {
             .activeTasks(List.of())
             .standbyTasks(List.of())
             .warmupTasks(List.of());
-    return await(() -> groups.ask(it -> StreamsGroups.of(it).heartbeat(request, requester(1))))
+    return await(
+            () ->
+                groups.ask(
+                    it ->
+                        StreamsGroups.of(it)
+                            .heartbeat(request, new Heartbeater(requester(1), true))))
         .response()
         .errorCode();
   }
 
   private static Requester requester(int version) {
-    return new Requester("client-" + version, "/127.0.0." + version, (short) version, null, true);
+    return new Requester("client-" + version, "/127.0.0." + version, (short) version, null);
   }
 }

@@ -6,7 +6,6 @@ package io.barnabas.replication.fetch;
  * @param currentLeaderEpoch the leader epoch the client knows, -1 when it knows none (KIP-320)
  * @param lastFetchedEpoch the epoch of the last record a follower has, -1 otherwise (KIP-595)
  * @param logStartOffset a follower's log start offset, -1 from a consumer
- * @param highWatermark a follower's, until its leader has confirmed its log; -1 otherwise
  */
 public record FetchPartition(
     FetchKey key,
@@ -14,30 +13,12 @@ public record FetchPartition(
     long fetchOffset,
     int lastFetchedEpoch,
     long logStartOffset,
-    int maxBytes,
-    long highWatermark) {
-  /** Without a high watermark. */
-  public FetchPartition(
-      FetchKey key,
-      int currentLeaderEpoch,
-      long fetchOffset,
-      int lastFetchedEpoch,
-      long logStartOffset,
-      int maxBytes) {
-    this(key, currentLeaderEpoch, fetchOffset, lastFetchedEpoch, logStartOffset, maxBytes, -1);
-  }
-
+    int maxBytes) {
   /** The same, with no more bytes than this. */
   public FetchPartition upTo(int limitBytes) {
     return maxBytes <= limitBytes
         ? this
         : new FetchPartition(
-            key,
-            currentLeaderEpoch,
-            fetchOffset,
-            lastFetchedEpoch,
-            logStartOffset,
-            limitBytes,
-            highWatermark);
+            key, currentLeaderEpoch, fetchOffset, lastFetchedEpoch, logStartOffset, limitBytes);
   }
 }

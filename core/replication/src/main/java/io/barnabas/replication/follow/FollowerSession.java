@@ -13,6 +13,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.ToLongFunction;
 
 /** Tells a leader only what has changed since the fetch before (KIP-227). One shard. */
 final class FollowerSession {
@@ -20,19 +21,27 @@ final class FollowerSession {
   private int id;
   private int epoch;
 
-  /** Puts the session, and what the leader does not know of the wishes, into a request. */
-  void ask(FetchRequest request, Collection<FetchPartition> wanted) {
+  /**
+   * Puts the session, and what the leader does not know of the wishes, into a request.
+   *
+   * @param highWatermarks -1 for none; a session keeps none, so each request repeats them
+   */
+  void ask(
+      FetchRequest request,
+      Collection<FetchPartition> wanted,
+      ToLongFunction<FetchKey> highWatermarks) {
     Map<Uuid, FetchTopic> changed = new LinkedHashMap<>();
     Set<FetchKey> forgotten = new HashSet<>(told.keySet());
     for (FetchPartition partition : wanted) {
       forgotten.remove(partition.key());
-      if (!partition.equals(told.put(partition.key(), partition))) {
+      long highWatermark = highWatermarks.applyAsLong(partition.key());
+      if (!partition.equals(told.put(partition.key(), partition)) || highWatermark >= 0) {
         changed
             .computeIfAbsent(
                 partition.key().topicId(),
                 topic -> new FetchTopic().topicId(topic).partitions(new ArrayList<>()))
             .partitions()
-            .add(wire(partition));
+            .add(wire(partition).highWatermark(highWatermark < 0 ? Long.MAX_VALUE : highWatermark));
       }
     }
     request
@@ -49,7 +58,6 @@ final class FollowerSession {
         .fetchOffset(partition.fetchOffset())
         .lastFetchedEpoch(partition.lastFetchedEpoch())
         .logStartOffset(partition.logStartOffset())
-        .highWatermark(partition.highWatermark() < 0 ? Long.MAX_VALUE : partition.highWatermark())
         .partitionMaxBytes(partition.maxBytes());
   }
 

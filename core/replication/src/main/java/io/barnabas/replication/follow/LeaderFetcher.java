@@ -22,6 +22,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
@@ -141,7 +142,10 @@ final class LeaderFetcher {
             .maxWaitMs(maxWaitMs(wanted))
             .minBytes(settings.minBytes())
             .maxBytes(settings.maxBytes());
-    session.ask(request, wanted);
+    session.ask(
+        request,
+        wanted,
+        key -> Objects.requireNonNull(followers.get(key)).unconfirmedHighWatermark());
     return request;
   }
 

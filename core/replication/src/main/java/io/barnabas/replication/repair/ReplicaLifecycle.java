@@ -538,15 +538,19 @@ public final class ReplicaLifecycle {
     all.forEach(turn -> turn.complete(null));
   }
 
-  /** Learns from a follower's fetch how far its log is, whether or not the fetch is served. */
-  public void onFetch(Reader follower, FetchPartition wanted) {
+  /**
+   * Learns from a follower's fetch how far its log is, whether or not the fetch is served.
+   *
+   * @param highWatermark the follower's; -1 if it tells none
+   */
+  public void onFetch(Reader follower, FetchPartition wanted, long highWatermark) {
     if (wanted.currentLeaderEpoch() != assignment().leaderEpoch()) {
       return;
     }
-    if (lacksCommitted(wanted)) {
+    if (lacksCommitted(wanted, highWatermark)) {
       noteLoss(
           "broker %d has committed records up to offset %d, beyond the end of %s"
-              .formatted(follower.brokerId(), wanted.highWatermark(), identity().folder()));
+              .formatted(follower.brokerId(), highWatermark, identity().folder()));
       review();
     }
     if (comparison != null && comparison.onFetch(follower, wanted)) {
@@ -555,9 +559,9 @@ public final class ReplicaLifecycle {
   }
 
   /** A snapshot of the last run looks like a crash. Only a peer's high watermark gives it away. */
-  private boolean lacksCommitted(FetchPartition wanted) {
+  private boolean lacksCommitted(FetchPartition wanted, long highWatermark) {
     return replica != null
-        && wanted.highWatermark() > replica.log().logEndOffset()
+        && highWatermark > replica.log().logEndOffset()
         && replica.leader() != null
         && assignment().isr().size() == 1
         && lossAcceptedEpoch != assignment().leaderEpoch()

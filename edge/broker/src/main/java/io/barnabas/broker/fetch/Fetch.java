@@ -25,6 +25,7 @@ import io.barnabas.replication.fetch.FetchKey;
 import io.barnabas.replication.fetch.FetchPartition;
 import io.barnabas.replication.fetch.FetchSessions;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Predicate;
@@ -98,9 +99,11 @@ public final class Fetch {
     Reader reader = reader(call.request(), format);
     FetchLimits limits = limits(call.request(), format, reading, reader);
     Predicate<String> isAllowed = isAllowed(reader);
+    Map<FetchKey, Long> highWatermarks =
+        reader.isFollower() ? SessionRequests.highWatermarks(call.request()) : Map.of();
     List<FetchTarget> targets =
         context.partitions().stream()
-            .map(partition -> target(partition.upTo(limits.maxBytes()), isAllowed))
+            .map(partition -> target(partition.upTo(limits.maxBytes()), highWatermarks, isAllowed))
             .toList();
     FetchAnswer answer =
         new FetchAnswer(context, format, readCommitted, call.metrics(), reader, image);
@@ -164,7 +167,8 @@ public final class Fetch {
     return format.namesRack() ? Reader.consumerIn(request.rackId()) : Reader.CONSUMER;
   }
 
-  private FetchTarget target(FetchPartition wanted, Predicate<String> isAllowed) {
+  private FetchTarget target(
+      FetchPartition wanted, Map<FetchKey, Long> highWatermarks, Predicate<String> isAllowed) {
     FetchKey key = wanted.key();
     boolean byId = !key.topicId().equals(Uuid.ZERO);
     TopicImage topic = byId ? image.topics().find(key.topicId()) : image.topics().find(key.topic());
@@ -177,6 +181,9 @@ public final class Fetch {
     if (topic == null || topic.partition(key.partition()) == null) {
       return FetchTarget.unknown(wanted, ErrorCode.UNKNOWN_TOPIC_OR_PARTITION);
     }
-    return FetchTarget.of(wanted, new TopicPartition(topic.name(), key.partition()));
+    return FetchTarget.of(
+        wanted,
+        highWatermarks.getOrDefault(key, -1L),
+        new TopicPartition(topic.name(), key.partition()));
   }
 }

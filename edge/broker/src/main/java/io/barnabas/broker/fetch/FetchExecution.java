@@ -66,7 +66,10 @@ final class FetchExecution {
         readsUnderWay--;
       } else {
         partitions
-            .<ReplicaRead>ask(shard, partition, new ReadQuestion(target.wanted(), limits))
+            .<ReplicaRead>ask(
+                shard,
+                partition,
+                new ReadQuestion(target.wanted(), target.followersHighWatermark(), limits))
             .whenComplete((result, failure) -> onRead(target, result, failure));
       }
     }

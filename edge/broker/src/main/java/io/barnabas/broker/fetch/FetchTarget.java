@@ -25,6 +25,7 @@ final class FetchTarget {
   private static final Logger log = LoggerFactory.getLogger(FetchTarget.class);
 
   private final FetchPartition wanted;
+  private final long followersHighWatermark;
   private final @Nullable TopicPartition partition;
   private @Nullable Failure failure;
   private @Nullable ReplicaRead read;
@@ -33,22 +34,32 @@ final class FetchTarget {
   private Outbound.@Nullable Piece data;
 
   private FetchTarget(
-      FetchPartition wanted, @Nullable TopicPartition partition, @Nullable Failure failure) {
+      FetchPartition wanted,
+      long followersHighWatermark,
+      @Nullable TopicPartition partition,
+      @Nullable Failure failure) {
     this.wanted = wanted;
+    this.followersHighWatermark = followersHighWatermark;
     this.partition = partition;
     this.failure = failure;
   }
 
-  static FetchTarget of(FetchPartition wanted, TopicPartition partition) {
-    return new FetchTarget(wanted, partition, null);
+  static FetchTarget of(
+      FetchPartition wanted, long followersHighWatermark, TopicPartition partition) {
+    return new FetchTarget(wanted, followersHighWatermark, partition, null);
   }
 
   static FetchTarget unknown(FetchPartition wanted, ErrorCode error) {
-    return new FetchTarget(wanted, null, new Failure(error, null));
+    return new FetchTarget(wanted, -1, null, new Failure(error, null));
   }
 
   FetchPartition wanted() {
     return wanted;
+  }
+
+  /** -1 if the request tells none. */
+  long followersHighWatermark() {
+    return followersHighWatermark;
   }
 
   /** Null when the request names no partition that exists. */

@@ -9,7 +9,7 @@ import io.barnabas.replication.repair.ReplicaLifecycle;
 import java.util.concurrent.CompletionStage;
 
 /** Reads one partition of a fetch, whatever the role of the replica is. */
-record ReadQuestion(FetchPartition wanted, FetchLimits limits)
+record ReadQuestion(FetchPartition wanted, long followersHighWatermark, FetchLimits limits)
     implements PartitionQuestion<ReplicaRead> {
   @Override
   public CompletionStage<ReplicaRead> ask(PartitionLeader leader) {
@@ -24,7 +24,7 @@ record ReadQuestion(FetchPartition wanted, FetchLimits limits)
   @Override
   public CompletionStage<ReplicaRead> putTo(ReplicaLifecycle replica) {
     if (limits.reader().isFollower()) {
-      replica.onFetch(limits.reader(), wanted);
+      replica.onFetch(limits.reader(), wanted, followersHighWatermark);
     }
     return limits.reader().isRepair() ? replica.readForRepair(wanted) : replica.ask(this::attempt);
   }

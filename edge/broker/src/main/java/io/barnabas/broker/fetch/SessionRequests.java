@@ -7,7 +7,9 @@ import io.barnabas.replication.fetch.FetchKey;
 import io.barnabas.replication.fetch.FetchPartition;
 import io.barnabas.replication.fetch.FetchSessionRequest;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 
 /** The wire's fetch request as the sessions see it. */
 final class SessionRequests {
@@ -40,11 +42,24 @@ final class SessionRequests {
                 partition.fetchOffset(),
                 partition.lastFetchedEpoch(),
                 partition.logStartOffset(),
-                partition.partitionMaxBytes(),
-                partition.highWatermark() == Long.MAX_VALUE ? -1 : partition.highWatermark()));
+                partition.partitionMaxBytes()));
       }
     }
     return wanted;
+  }
+
+  /** Those that a follower tells. Only versions with topic ids have them. */
+  static Map<FetchKey, Long> highWatermarks(FetchRequest request) {
+    Map<FetchKey, Long> told = new HashMap<>();
+    for (FetchRequest.FetchTopic topic : request.topics()) {
+      for (FetchRequest.FetchPartition partition : topic.partitions()) {
+        if (partition.highWatermark() != Long.MAX_VALUE) {
+          told.put(
+              new FetchKey(topic.topicId(), "", partition.partition()), partition.highWatermark());
+        }
+      }
+    }
+    return told;
   }
 
   private static List<FetchKey> forgotten(FetchRequest request, boolean usesTopicIds) {

@@ -88,7 +88,8 @@ record SchemaReads(Registry registry) {
             .orElseThrow();
     ObjectNode json = new SchemaJson(registry, request).content(last);
     json.put("subject", use.subject()).put("version", use.version());
-    return use.timestampMs() < 0 ? json : json.put("ts", use.timestampMs());
+    long timestampMs = registry.log().known().map(state -> state.timestampMs(use)).orElse(-1L);
+    return timestampMs < 0 ? json : json.put("ts", timestampMs);
   }
 
   Response text(Request request) {

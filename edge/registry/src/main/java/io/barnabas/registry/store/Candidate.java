@@ -171,8 +171,8 @@ final class Candidate {
     boolean keepsGuid = isImport && sent.type() == SchemaType.PROTOBUF;
     UUID guid = guidOf(keepsGuid ? content.text() : identity());
     boolean isCanonical = !isImport && content.text().equals(comparable) && !isShifted();
-    return new StoredVersion(
-        subject, version, id, guid, content, false, isCanonical, "", -1, isImport ? 0 : normalHash);
+    String others = isImport || isCanonical ? "" : StoredVersion.fieldsOf(normalHash);
+    return new StoredVersion(subject, version, id, guid, content, false, isCanonical, others);
   }
 
   /** What is hashed. It must not give the GUID of a text whose message indexes are in doubt. */

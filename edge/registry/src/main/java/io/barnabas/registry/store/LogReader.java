@@ -166,14 +166,14 @@ final class LogReader {
 
   private void apply(RecordBatch batch) {
     boolean isOurs = batch.producerId() == RecordBatch.REGISTRY_PRODUCER_ID;
-    List<SchemaRecord> decoded = new ArrayList<>();
+    List<RegistryState.Dated> decoded = new ArrayList<>();
     List<ByteBuffer> writeIds = new ArrayList<>();
     try {
       for (Record record :
           batch.isLegacy()
               ? LegacyMessages.read(batch, MAX_EXPANDED_BYTES)
               : batch.records(MAX_EXPANDED_BYTES)) {
-        decoded.add(decode(record, isOurs));
+        decoded.add(new RegistryState.Dated(decode(record, isOurs), record.timestampMs()));
         record.headers().stream()
             .filter(header -> isOurs && header.key().equals(Proposal.WRITE_ID))
             .forEach(header -> writeIds.add(header.value()));
@@ -206,7 +206,7 @@ final class LogReader {
     }
 
     try {
-      SchemaRecord decoded = RecordFormat.decode(key, record.value(), record.timestampMs(), isOurs);
+      SchemaRecord decoded = RecordFormat.decode(key, record.value(), isOurs);
       otherKeys.note(decoded, keyBytes, record.value() == null, isOurs);
       observer.read(key, record.value() == null, null);
       return decoded;

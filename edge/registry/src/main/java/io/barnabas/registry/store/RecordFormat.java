@@ -27,7 +27,7 @@ final class RecordFormat {
   private static final String HIGHEST_VERSION = "__barnabas.highest.version:";
 
   /** Marks a text that Barnabas wrote but did not print. */
-  private static final String NORMAL_HASH = "normalHash";
+  static final String NORMAL_HASH = "normalHash";
 
   private static final List<String> SCHEMA_FIELDS =
       List.of(
@@ -40,8 +40,7 @@ final class RecordFormat {
           "ruleSet",
           "schema",
           "deleted",
-          "guid",
-          NORMAL_HASH);
+          "guid");
 
   private RecordFormat() {}
 
@@ -124,11 +123,10 @@ final class RecordFormat {
    * @param isOurs whether Barnabas wrote it
    * @throws IllegalArgumentException if it is malformed
    */
-  static SchemaRecord decode(
-      ObjectNode key, @Nullable ByteBuffer bytes, long timestampMs, boolean isOurs) {
+  static SchemaRecord decode(ObjectNode key, @Nullable ByteBuffer bytes, boolean isOurs) {
     String type = StoredJson.text(key, "keytype");
     return switch (type) {
-      case "SCHEMA" -> schema(key, bytes, timestampMs, isOurs);
+      case "SCHEMA" -> schema(key, bytes, isOurs);
       case "DELETE_SUBJECT" -> new SubjectDeletion(StoredJson.text(key, "subject"), version(bytes));
       case "CONFIG", "MODE" ->
           new Setting(
@@ -152,8 +150,7 @@ final class RecordFormat {
         : new Noop();
   }
 
-  private static SchemaRecord schema(
-      ObjectNode key, @Nullable ByteBuffer bytes, long timestampMs, boolean isOurs) {
+  private static SchemaRecord schema(ObjectNode key, @Nullable ByteBuffer bytes, boolean isOurs) {
     String subject = StoredJson.text(key, "subject");
     int version = StoredJson.number(key, "version");
     if (bytes == null) {
@@ -163,7 +160,6 @@ final class RecordFormat {
     int id = StoredJson.number(value, "id");
     boolean isDeleted = value.path("deleted").asBoolean();
     boolean isCanonical = isOurs && !value.has(NORMAL_HASH);
-    int normalHash = value.path(NORMAL_HASH).asInt();
     SchemaContent content =
         new SchemaContent(
             StoredJson.schemaText(value),
@@ -178,17 +174,7 @@ final class RecordFormat {
                         : content.foreignGuid(
                             value.hasNonNull("metadata"), value.hasNonNull("ruleSet")));
     String others = value.remove(SCHEMA_FIELDS).isEmpty() ? "" : value.toString();
-    return new StoredVersion(
-        subject,
-        version,
-        id,
-        guid,
-        content,
-        isDeleted,
-        isCanonical,
-        others,
-        timestampMs,
-        normalHash);
+    return new StoredVersion(subject, version, id, guid, content, isDeleted, isCanonical, others);
   }
 
   private static Optional<UUID> statedGuid(ObjectNode value) {

@@ -38,6 +38,9 @@ public final class RegistryState {
 
   private record SettingKey(Kind kind, @Nullable String subject) {}
 
+  /** A record as it was read; -1 if it has no timestamp. */
+  record Dated(SchemaRecord record, long timestampMs) {}
+
   private record VersionKey(String subject, int version) {}
 
   private final NavigableMap<String, NavigableMap<Integer, StoredVersion>> subjects =
@@ -49,6 +52,7 @@ public final class RegistryState {
   private final Map<SettingKey, String> settings = new HashMap<>();
   private final Map<String, Integer> highestVersions = new HashMap<>();
 
+  private final Map<VersionKey, Long> timestampsMs = new HashMap<>();
   private long heapBytes;
 
   /**
@@ -58,11 +62,17 @@ public final class RegistryState {
     highestIds.forEach(it -> noteId(it.context(), it.id()));
   }
 
-  synchronized void apply(List<SchemaRecord> batch) {
-    for (SchemaRecord record : batch) {
-      switch (record) {
-        case StoredVersion it -> add(it);
-        case VersionTombstone it -> remove(it.subject(), it.version());
+  synchronized void apply(List<Dated> batch) {
+    for (Dated dated : batch) {
+      switch (dated.record()) {
+        case StoredVersion it -> {
+          add(it);
+          timestampsMs.put(new VersionKey(it.subject(), it.version()), dated.timestampMs());
+        }
+        case VersionTombstone it -> {
+          remove(it.subject(), it.version());
+          timestampsMs.remove(new VersionKey(it.subject(), it.version()));
+        }
         case SubjectDeletion it ->
             List.copyOf(of(it.subject()).headMap(it.version(), true).values()).stream()
                 .filter(StoredVersion::isLive)
@@ -74,6 +84,12 @@ public final class RegistryState {
         case Noop _ -> {}
       }
     }
+  }
+
+  /** Of a version's record; -1 if that has none, or is gone. */
+  @Internal
+  public synchronized long timestampMs(StoredVersion of) {
+    return timestampsMs.getOrDefault(new VersionKey(of.subject(), of.version()), -1L);
   }
 
   synchronized void noteId(String context, int id) {

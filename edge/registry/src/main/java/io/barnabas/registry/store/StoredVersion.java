@@ -15,8 +15,6 @@ import java.util.stream.Stream;
  * @param isDeleted soft-deleted: its id is still served
  * @param isCanonical whether the text is as Barnabas prints it, which all of the first release are
  * @param otherFields of its record, as a JSON object, to be written again with it; empty for none
- * @param timestampMs of its record; -1 if that has none, or is not written yet
- * @param normalHash of the normalized text, so that a look-up need not parse it; 0 if unknown
  */
 public record StoredVersion(
     String subject,
@@ -26,34 +24,15 @@ public record StoredVersion(
     SchemaContent content,
     boolean isDeleted,
     boolean isCanonical,
-    String otherFields,
-    long timestampMs,
-    int normalHash)
+    String otherFields)
     implements SchemaRecord {
   /** Its objects, its entries in all indexes, and a subject of its own. */
   private static final int FIXED_BYTES = 700;
 
   private static final int OTHER_GUIDS_BYTES = 250;
 
-  /**
-   * @deprecated it has no timestamp; use the canonical constructor
-   */
-  @Deprecated
-  @SuppressWarnings("InlineMeSuggester")
-  public StoredVersion(
-      String subject,
-      int version,
-      int id,
-      UUID guid,
-      SchemaContent content,
-      boolean isDeleted,
-      boolean isCanonical,
-      String otherFields) {
-    this(subject, version, id, guid, content, isDeleted, isCanonical, otherFields, -1, 0);
-  }
-
   static StoredVersion of(String subject, int version, int id, SchemaContent content) {
-    return new StoredVersion(subject, version, id, content.guid(), content, false, true, "", -1, 0);
+    return new StoredVersion(subject, version, id, content.guid(), content, false, true, "");
   }
 
   /** All that records may name it by. */
@@ -87,26 +66,30 @@ public record StoredVersion(
   /** Another version with this id, which keeps its text and GUID. */
   StoredVersion sharedWith(String otherSubject, int otherVersion) {
     return new StoredVersion(
-        otherSubject, otherVersion, id, guid, content, false, isCanonical, "", -1, normalHash);
+        otherSubject, otherVersion, id, guid, content, false, isCanonical, fieldsOf(normalHash()));
   }
 
   StoredVersion deleted() {
-    return new StoredVersion(
-        subject,
-        version,
-        id,
-        guid,
-        content,
-        true,
-        isCanonical,
-        otherFields,
-        timestampMs,
-        normalHash);
+    return new StoredVersion(subject, version, id, guid, content, true, isCanonical, otherFields);
+  }
+
+  /** Of the normalized text, so that a look-up need not parse it; 0 if unknown. */
+  int normalHash() {
+    return otherFields.contains(RecordFormat.NORMAL_HASH)
+        ? StoredJson.object(otherFields).path(RecordFormat.NORMAL_HASH).asInt()
+        : 0;
+  }
+
+  /** The other fields of a version that has only this one. */
+  static String fieldsOf(int normalHash) {
+    return normalHash == 0
+        ? ""
+        : StoredJson.object().put(RecordFormat.NORMAL_HASH, normalHash).toString();
   }
 
   /** Whether another registry may have spelt it. */
   boolean isForeign() {
-    return !isCanonical && normalHash == 0;
+    return !isCanonical && normalHash() == 0;
   }
 
   public boolean isLive() {

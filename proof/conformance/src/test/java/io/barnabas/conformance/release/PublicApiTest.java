@@ -42,13 +42,6 @@ class PublicApiTest {
       Pattern.compile(
           "io\\.barnabas\\.(client|adapter|test|protocol\\.message|environment\\.simulated)\\..*|io\\.barnabas\\.environment\\.Internal");
 
-  /** Known faults, to be mended before the next release. Add none. */
-  private static final List<String> KNOWN_CHANGED_RECORDS =
-      List.of(
-          "io.barnabas.coordinator.group.Requester",
-          "io.barnabas.registry.store.StoredVersion",
-          "io.barnabas.replication.fetch.FetchPartition");
-
   @TempDir static Path folder;
   private static final Map<String, List<JApiClass>> byRelease = new TreeMap<>();
 
@@ -87,7 +80,7 @@ class PublicApiTest {
   void recordPatternsOfThePreviousReleaseStillCompile() throws IOException {
     assertThat(changedRecords(byRelease.get("api-" + PreviousRelease.name() + ".jar.gz")))
         .as("keep a released record's components; put what is new into another type")
-        .containsExactlyInAnyOrderElementsOf(KNOWN_CHANGED_RECORDS);
+        .isEmpty();
   }
 
   @Test

@@ -4,6 +4,7 @@ import io.barnabas.coordinator.group.Group;
 import io.barnabas.coordinator.group.GroupMetrics;
 import io.barnabas.coordinator.group.GroupType;
 import io.barnabas.coordinator.group.Groups;
+import io.barnabas.coordinator.group.Heartbeater;
 import io.barnabas.coordinator.group.Requester;
 import io.barnabas.coordinator.group.TopicCatalog;
 import io.barnabas.coordinator.group.member.MemberTimers;
@@ -13,6 +14,7 @@ import io.barnabas.coordinator.runtime.Decision;
 import io.barnabas.coordinator.runtime.RecordOrigin;
 import io.barnabas.coordinator.runtime.StateBudget;
 import io.barnabas.coordinator.runtime.UndoLog;
+import io.barnabas.environment.Internal;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.RefusedException;
 import io.barnabas.protocol.message.ConsumerGroupDescribeResponse.DescribedGroup;
@@ -85,14 +87,25 @@ public final class ConsumerGroups {
   }
 
   /**
+   * @deprecated it gives every client a short interval; pass a {@link Heartbeater}
+   */
+  @Deprecated
+  @SuppressWarnings("InlineMeSuggester")
+  public Decision<ConsumerGroupHeartbeatResponse> heartbeat(
+      ConsumerGroupHeartbeatRequest request, Requester requester) {
+    return heartbeat(request, new Heartbeater(requester, true));
+  }
+
+  /**
    * Answers a member's heartbeat.
    *
    * @throws RefusedException what the member is told; GROUP_ID_NOT_FOUND when it does not join and
    *     there is no such group, or when members of another protocol are in it
    */
+  @Internal
   public Decision<ConsumerGroupHeartbeatResponse> heartbeat(
-      ConsumerGroupHeartbeatRequest request, Requester requester) {
-    rules.check(request, requester.apiVersion());
+      ConsumerGroupHeartbeatRequest request, Heartbeater sender) {
+    rules.check(request, sender.requester().apiVersion());
     String groupId = request.groupId();
     if (request.memberEpoch() < 0) {
       return leave(groupId, request);
@@ -104,7 +117,7 @@ public final class ConsumerGroups {
       memberId = newMemberId();
     }
     Decision<ConsumerGroupHeartbeatResponse> decision =
-        sessions.guarded(groupId, heartbeats.heartbeat(change, request, memberId, requester));
+        sessions.guarded(groupId, heartbeats.heartbeat(change, request, memberId, sender));
     return former == null || former.isEmpty() || former instanceof ConsumerGroup
         ? decision
         : decision.withOutcome(new BecomingConsumer(former, decision.outcome()));

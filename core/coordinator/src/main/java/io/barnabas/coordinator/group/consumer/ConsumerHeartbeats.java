@@ -1,5 +1,6 @@
 package io.barnabas.coordinator.group.consumer;
 
+import io.barnabas.coordinator.group.Heartbeater;
 import io.barnabas.coordinator.group.Requester;
 import io.barnabas.coordinator.group.TopicCatalog;
 import io.barnabas.coordinator.group.assignor.Assignment;
@@ -50,13 +51,14 @@ final class ConsumerHeartbeats {
       GroupChange change,
       ConsumerGroupHeartbeatRequest request,
       String memberId,
-      Requester requester) {
+      Heartbeater sender) {
+    Requester requester = sender.requester();
     Assignment owned = owned(request.topicPartitions());
     ConsumerMember before =
         new MemberAdmission(settings.maxSize()).admit(change, request, memberId, owned);
     ConsumerMember updated = before.with(MetadataUpdate.of(before, request, requester));
     ConsumerMember after = update(change, requester, before, updated, owned);
-    return Decision.of(change.records(), response(change, request, requester, before, after));
+    return Decision.of(change.records(), response(change, request, sender, before, after));
   }
 
   /**
@@ -144,7 +146,7 @@ final class ConsumerHeartbeats {
   private ConsumerGroupHeartbeatResponse response(
       GroupChange change,
       ConsumerGroupHeartbeatRequest request,
-      Requester requester,
+      Heartbeater sender,
       ConsumerMember before,
       ConsumerMember after) {
     int settledMs = settings.heartbeatIntervalMs(change.group().groupId());
@@ -155,7 +157,7 @@ final class ConsumerHeartbeats {
             .heartbeatIntervalMs(
                 new HeartbeatPace(settledMs, context.clock().wallMs())
                     .of(
-                        requester,
+                        sender,
                         isReconciled(change, after),
                         change.group().epoch().sinceMs(),
                         change.memberCount()));

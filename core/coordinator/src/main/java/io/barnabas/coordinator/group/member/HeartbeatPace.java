@@ -1,6 +1,7 @@
 package io.barnabas.coordinator.group.member;
 
-import io.barnabas.coordinator.group.Requester;
+import io.barnabas.coordinator.group.Heartbeater;
+import io.barnabas.environment.Internal;
 
 /**
  * Tells members how soon to send the next heartbeat. A group that is not settled asks for
@@ -11,7 +12,8 @@ public record HeartbeatPace(int settledMs, long nowMs) {
   private static final int LEAST_MS = 200;
 
   /** The interval for a member; never shortened for a client that would time out by it. */
-  public int of(Requester member, boolean isReconciled, long epochSinceMs, int memberCount) {
+  @Internal
+  public int of(Heartbeater member, boolean isReconciled, long epochSinceMs, int memberCount) {
     return member.takesShortInterval() ? of(isReconciled, epochSinceMs, memberCount) : settledMs;
   }
 

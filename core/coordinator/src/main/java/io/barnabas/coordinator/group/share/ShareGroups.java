@@ -2,6 +2,7 @@ package io.barnabas.coordinator.group.share;
 
 import io.barnabas.coordinator.group.GroupCoordinator;
 import io.barnabas.coordinator.group.GroupProtocol;
+import io.barnabas.coordinator.group.Heartbeater;
 import io.barnabas.coordinator.group.Requester;
 import io.barnabas.coordinator.group.TopicCatalog;
 import io.barnabas.coordinator.group.member.MemberErrors;
@@ -10,6 +11,7 @@ import io.barnabas.coordinator.runtime.CoordinatorRecord;
 import io.barnabas.coordinator.runtime.Decision;
 import io.barnabas.coordinator.runtime.RecordOrigin;
 import io.barnabas.coordinator.share.state.ShareStateAdmin;
+import io.barnabas.environment.Internal;
 import io.barnabas.protocol.message.ShareGroupDescribeResponse;
 import io.barnabas.protocol.message.ShareGroupDescribeResponse.DescribedGroup;
 import io.barnabas.protocol.message.ShareGroupDescribeResponse.Member;
@@ -63,18 +65,29 @@ public final class ShareGroups implements GroupProtocol {
   }
 
   /**
+   * @deprecated it gives every client a short interval; pass a {@link Heartbeater}
+   */
+  @Deprecated
+  @SuppressWarnings("InlineMeSuggester")
+  public Decision<ShareGroupHeartbeatResponse> heartbeat(
+      ShareGroupHeartbeatRequest request, Requester requester) {
+    return heartbeat(request, new Heartbeater(requester, true));
+  }
+
+  /**
    * Answers a member's heartbeat.
    *
    * @throws RefusedException what the member is told
    */
+  @Internal
   public Decision<ShareGroupHeartbeatResponse> heartbeat(
-      ShareGroupHeartbeatRequest request, Requester requester) {
+      ShareGroupHeartbeatRequest request, Heartbeater sender) {
     validate(request);
     String groupId = request.groupId();
     return switch (request.memberEpoch()) {
       case LEAVE_EPOCH -> heartbeats.leave(groups.require(groupId), request);
-      case 0 -> heartbeats.heartbeat(groups.findOrNew(groupId), request, requester);
-      default -> heartbeats.heartbeat(groups.require(groupId), request, requester);
+      case 0 -> heartbeats.heartbeat(groups.findOrNew(groupId), request, sender);
+      default -> heartbeats.heartbeat(groups.require(groupId), request, sender);
     };
   }
 

@@ -2,7 +2,7 @@ package io.barnabas.coordinator.group.share;
 
 import io.barnabas.coordinator.group.GroupProtocol;
 import io.barnabas.coordinator.group.GroupType;
-import io.barnabas.coordinator.group.Requester;
+import io.barnabas.coordinator.group.Heartbeater;
 import io.barnabas.coordinator.group.TopicCatalog;
 import io.barnabas.coordinator.group.assignor.Assignment;
 import io.barnabas.coordinator.group.member.HeartbeatPace;
@@ -45,9 +45,9 @@ final class ShareHeartbeats {
 
   /** A member that joins hears of its partitions in the response, if their state comes in time. */
   Decision<ShareGroupHeartbeatResponse> heartbeat(
-      ShareGroup group, ShareGroupHeartbeatRequest request, Requester requester) {
+      ShareGroup group, ShareGroupHeartbeatRequest request, Heartbeater sender) {
     Decision<ShareGroupHeartbeatResponse> decision =
-        update(group, admit(group, request), request, requester);
+        update(group, admit(group, request), request, sender);
     if (request.memberEpoch() != 0 || !states.isBusy(group.groupId())) {
       return decision;
     }
@@ -55,14 +55,14 @@ final class ShareHeartbeats {
         decision.records(),
         states
             .soonIdle(group.groupId())
-            .thenCompose(_ -> host.context().ask(() -> resume(request, requester))),
+            .thenCompose(_ -> host.context().ask(() -> resume(request, sender))),
         decision.outcome());
   }
 
   private Decision<ShareGroupHeartbeatResponse> resume(
-      ShareGroupHeartbeatRequest request, Requester requester) {
+      ShareGroupHeartbeatRequest request, Heartbeater sender) {
     if (host.groups().find(request.groupId()) instanceof ShareGroup group) {
-      return update(group, known(group, request.memberId()), request, requester);
+      return update(group, known(group, request.memberId()), request, sender);
     }
     throw MemberErrors.unknownMember(request.groupId(), request.memberId());
   }
@@ -95,9 +95,9 @@ final class ShareHeartbeats {
       ShareGroup group,
       ShareMember before,
       ShareGroupHeartbeatRequest request,
-      Requester requester) {
+      Heartbeater sender) {
     ShareChange change = new ShareChange(group, host.catalog().get());
-    ShareMember updated = before.updatedBy(request, requester);
+    ShareMember updated = before.updatedBy(request, sender.requester());
     boolean subscribes = putMetadata(change, before, updated);
     Assignment initializing =
         subscribes || group.isToBeCheckedWith(change.catalog())
@@ -114,7 +114,7 @@ final class ShareHeartbeats {
         new ShareGroupHeartbeatResponse()
             .memberId(after.memberId())
             .memberEpoch(after.epoch())
-            .heartbeatIntervalMs(pace(change, terms, requester));
+            .heartbeatIntervalMs(pace(change, terms, sender));
     // A member with its previous epoch has lost the response with its partitions.
     if (request.subscribedTopicNames() != null
         || request.memberEpoch() != before.epoch()
@@ -200,12 +200,12 @@ final class ShareHeartbeats {
     return after;
   }
 
-  private int pace(ShareChange change, MemberSettings terms, Requester requester) {
+  private int pace(ShareChange change, MemberSettings terms, Heartbeater sender) {
     ShareGroup group = change.group();
     boolean isReconciled =
         change.epoch() == group.epoch().epoch() && change.targetEpoch() == change.epoch();
     return new HeartbeatPace(terms.heartbeatIntervalMs(), host.context().clock().wallMs())
-        .of(requester, isReconciled, group.epoch().sinceMs(), group.members().size());
+        .of(sender, isReconciled, group.epoch().sinceMs(), group.members().size());
   }
 
   Decision<ShareGroupHeartbeatResponse> leave(

@@ -4,12 +4,14 @@ import io.barnabas.coordinator.group.Group;
 import io.barnabas.coordinator.group.GroupCoordinator;
 import io.barnabas.coordinator.group.GroupProtocol;
 import io.barnabas.coordinator.group.GroupType;
+import io.barnabas.coordinator.group.Heartbeater;
 import io.barnabas.coordinator.group.Requester;
 import io.barnabas.coordinator.group.streams.topology.StreamsStatus;
 import io.barnabas.coordinator.group.streams.topology.Topology;
 import io.barnabas.coordinator.runtime.CoordinatorRecord;
 import io.barnabas.coordinator.runtime.Decision;
 import io.barnabas.coordinator.runtime.RecordOrigin;
+import io.barnabas.environment.Internal;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.RefusedException;
 import io.barnabas.protocol.message.StreamsGroupDescribeResponse.DescribedGroup;
@@ -42,27 +44,37 @@ public final class StreamsGroups implements GroupProtocol {
   }
 
   /**
+   * @deprecated it gives every client a short interval; pass a {@link Heartbeater}
+   */
+  @Deprecated
+  @SuppressWarnings("InlineMeSuggester")
+  public Decision<StreamsHeartbeat> heartbeat(
+      StreamsGroupHeartbeatRequest request, Requester requester) {
+    return heartbeat(request, new Heartbeater(requester, true));
+  }
+
+  /**
    * Answers a member's heartbeat.
    *
    * @throws RefusedException what the member is told
    */
+  @Internal
   public Decision<StreamsHeartbeat> heartbeat(
-      StreamsGroupHeartbeatRequest request, Requester requester) {
+      StreamsGroupHeartbeatRequest request, Heartbeater sender) {
     StreamsAdmission.validate(request);
     String groupId = request.groupId();
     if (request.topology() != null) {
-      return join(request, Topology.of(request.topology()), requester);
+      return join(request, Topology.of(request.topology()), sender);
     }
     return request.memberEpoch() < 0
         ? sessions.leave(require(groupId), request)
-        : heartbeats.heartbeat(new StreamsChange(require(groupId)), request, null, requester);
+        : heartbeats.heartbeat(new StreamsChange(require(groupId)), request, null, sender);
   }
 
   private Decision<StreamsHeartbeat> join(
-      StreamsGroupHeartbeatRequest request, Topology topology, Requester requester) {
+      StreamsGroupHeartbeatRequest request, Topology topology, Heartbeater sender) {
     StreamsChange change = open(request.groupId());
-    Decision<StreamsHeartbeat> decision =
-        heartbeats.heartbeat(change, request, topology, requester);
+    Decision<StreamsHeartbeat> decision = heartbeats.heartbeat(change, request, topology, sender);
     if (host.groups().find(request.groupId()) instanceof StreamsGroup) {
       return decision;
     }

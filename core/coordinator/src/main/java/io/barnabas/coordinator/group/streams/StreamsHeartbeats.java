@@ -1,7 +1,7 @@
 package io.barnabas.coordinator.group.streams;
 
 import io.barnabas.coordinator.group.GroupProtocol;
-import io.barnabas.coordinator.group.Requester;
+import io.barnabas.coordinator.group.Heartbeater;
 import io.barnabas.coordinator.group.member.MemberErrors;
 import io.barnabas.coordinator.group.streams.StreamsSoftState.TaskOffsets;
 import io.barnabas.coordinator.group.streams.task.TaskId;
@@ -34,14 +34,14 @@ record StreamsHeartbeats(
       StreamsChange change,
       StreamsGroupHeartbeatRequest request,
       @Nullable Topology sent,
-      Requester requester) {
+      Heartbeater sender) {
     host.context().requireCommittedEnd();
     StreamsGroup group = change.group();
     StreamsSettings terms = settings.apply(group.groupId());
     Tasks owned = StreamsAdmission.owned(request);
     StreamsMember before =
         StreamsAdmission.admit(change, request, owned, terms.members().maxSize());
-    StreamsMember updated = before.with(before.metadata().updatedBy(request, requester));
+    StreamsMember updated = before.with(before.metadata().updatedBy(request, sender.requester()));
     StreamsSoftState.Check check = group.soft().check(topology(change, sent), host.catalog().get());
     requireKnownTasks(check.plan(), owned);
     advance(change, putMetadata(change, before, updated), check, terms);
@@ -60,7 +60,7 @@ record StreamsHeartbeats(
     return sessions.guarded(
         change,
         new StreamsHeartbeat(
-            response.build(before, requester, clock.wallMs()),
+            response.build(before, sender, clock.wallMs()),
             creates ? check.plan().missingTopics() : List.of()));
   }
 

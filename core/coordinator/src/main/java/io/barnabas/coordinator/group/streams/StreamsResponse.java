@@ -4,7 +4,7 @@ import static io.barnabas.coordinator.group.streams.task.TaskRole.ACTIVE;
 import static io.barnabas.coordinator.group.streams.task.TaskRole.STANDBY;
 import static io.barnabas.coordinator.group.streams.task.TaskRole.WARMUP;
 
-import io.barnabas.coordinator.group.Requester;
+import io.barnabas.coordinator.group.Heartbeater;
 import io.barnabas.coordinator.group.member.HeartbeatPace;
 import io.barnabas.coordinator.group.streams.task.TaskId;
 import io.barnabas.coordinator.group.streams.task.Tasks;
@@ -46,16 +46,16 @@ record StreamsResponse(
         || (endpoint != null && !member.current().assigned().equals(before.current().assigned()));
   }
 
-  StreamsGroupHeartbeatResponse build(StreamsMember before, Requester requester, long nowMs) {
+  StreamsGroupHeartbeatResponse build(StreamsMember before, Heartbeater sender, long nowMs) {
     int endpointEpoch = change.group().soft().endpointEpoch();
     StreamsGroupHeartbeatResponse response =
         new StreamsGroupHeartbeatResponse()
             .memberId(member.memberId())
             .memberEpoch(member.epoch())
-            .heartbeatIntervalMs(pace(requester, nowMs))
+            .heartbeatIntervalMs(pace(sender, nowMs))
             .taskOffsetIntervalMs(settings.taskOffsetIntervalMs())
             .acceptableRecoveryLag(settings.acceptableRecoveryLag())
-            .status(status(requester.apiVersion()))
+            .status(status(sender.requester().apiVersion()))
             .endpointInformationEpoch(endpointEpoch);
     if (request.endpointInformationEpoch() != endpointEpoch || changesEndpoints(before)) {
       response.partitionsByUserEndpoint(endpoints());
@@ -84,7 +84,7 @@ record StreamsResponse(
   /**
    * Kafka Streams waits for a missing source topic for two intervals, so those are not shortened.
    */
-  private int pace(Requester requester, long nowMs) {
+  private int pace(Heartbeater sender, long nowMs) {
     int settledMs = settings.members().heartbeatIntervalMs();
     if (StreamsStatus.MISSING_SOURCE_TOPICS.is(plan.obstacle())) {
       return settledMs;
@@ -92,7 +92,7 @@ record StreamsResponse(
     StreamsGroup group = change.group();
     boolean isReconciled = !change.advances() && member.current().isReconciledTo(change.epoch());
     return new HeartbeatPace(settledMs, nowMs)
-        .of(requester, isReconciled, group.epoch().group().sinceMs(), group.members().size());
+        .of(sender, isReconciled, group.epoch().group().sinceMs(), group.members().size());
   }
 
   private List<Status> status(short version) {

@@ -114,7 +114,7 @@ final class ClassicVocabulary implements Vocabulary {
             .protocolType(event.get("type", "consumer"))
             .protocols(protocols(event.get("protocols", "range:" + who)))
             .reason(event.get("reason"));
-    Requester requester = new Requester(who, "/10.0.0.1", version(event, 9), null, true);
+    Requester requester = new Requester(who, "/10.0.0.1", version(event, 9), null);
     CompletionStage<JoinGroupResponse> answer =
         stage.runtime().ask(machine -> machine.joinGroup(requester, request));
     transcript.answer(who, answer.thenApply(response -> noted(who, response)));

@@ -89,7 +89,7 @@ final class RandomMember {
             .rebalanceTimeoutMs(8_000 + randomness.nextInt(5_000))
             .protocolType("consumer")
             .protocols(List.of(new JoinGroupRequestProtocol().name("range")));
-    Requester requester = new Requester(name, "/10.0.0.1", version, null, true);
+    Requester requester = new Requester(name, "/10.0.0.1", version, null);
     owned = null;
     ask(machine -> machine.classic().join(requester, request), this::onJoined);
   }

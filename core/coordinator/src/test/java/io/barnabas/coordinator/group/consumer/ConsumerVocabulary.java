@@ -2,6 +2,7 @@ package io.barnabas.coordinator.group.consumer;
 
 import io.barnabas.coordinator.group.Group;
 import io.barnabas.coordinator.group.GroupCoordinator;
+import io.barnabas.coordinator.group.Heartbeater;
 import io.barnabas.coordinator.group.OffsetCommitter;
 import io.barnabas.coordinator.group.Requester;
 import io.barnabas.coordinator.group.script.Event;
@@ -108,10 +109,14 @@ public final class ConsumerVocabulary implements Vocabulary {
 
   private void ask(Event event, ConsumerGroupHeartbeatRequest request) {
     Requester requester =
-        new Requester("client", "/host", (short) event.number("version", 1), null, true);
+        new Requester("client", "/host", (short) event.number("version", 1), null);
     transcript.answer(
         request.memberId().isEmpty() ? "?" : request.memberId(),
-        stage.runtime().ask(machine -> machine.consumer().heartbeat(request, requester)));
+        stage
+            .runtime()
+            .ask(
+                machine ->
+                    machine.consumer().heartbeat(request, new Heartbeater(requester, true))));
   }
 
   private void describe(Event event) {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.barnabas.coordinator.group.GroupConfig;
 import io.barnabas.coordinator.group.GroupCoordinator;
 import io.barnabas.coordinator.group.GroupMetrics;
+import io.barnabas.coordinator.group.Heartbeater;
 import io.barnabas.coordinator.group.Requester;
 import io.barnabas.coordinator.group.TopicCatalog.Topic;
 import io.barnabas.coordinator.group.classic.ClassicConfig;
@@ -24,8 +25,7 @@ import org.jspecify.annotations.Nullable;
 
 /** A coordinator, its topics and members, and what must be true of them at any time. */
 final class SimulatedGroup {
-  private static final Requester REQUESTER =
-      new Requester("client", "/host", (short) 1, null, true);
+  private static final Requester REQUESTER = new Requester("client", "/host", (short) 1, null);
   private static final GroupConfig CONFIG =
       new GroupConfig(
           ClassicConfig.DEFAULT,
@@ -72,7 +72,9 @@ final class SimulatedGroup {
       return;
     }
     CompletionStage<ConsumerGroupHeartbeatResponse> answer =
-        stage.runtime().ask(it -> it.consumer().heartbeat(member.request(), REQUESTER));
+        stage
+            .runtime()
+            .ask(it -> it.consumer().heartbeat(member.request(), new Heartbeater(REQUESTER, true)));
     answer.whenComplete(
         (response, failure) -> {
           if (lost) {
@@ -91,7 +93,12 @@ final class SimulatedGroup {
 
   void leave(SimulatedMember member, int farewell) {
     members.remove(member.memberId());
-    stage.runtime().ask(it -> it.consumer().heartbeat(member.goodbye(farewell), REQUESTER));
+    stage
+        .runtime()
+        .ask(
+            it ->
+                it.consumer()
+                    .heartbeat(member.goodbye(farewell), new Heartbeater(REQUESTER, true)));
   }
 
   private static RefusedException refusal(Throwable failure) {

@@ -87,8 +87,7 @@ final class ClassicMemberVocabulary implements Vocabulary {
             .protocolType(event.get("type", "consumer"))
             .protocols(protocols);
     String who = event.word(1);
-    Requester requester =
-        new Requester(who, "/host", (short) event.number("version", 9), null, true);
+    Requester requester = new Requester(who, "/host", (short) event.number("version", 9), null);
     transcript.answer(
         who,
         stage

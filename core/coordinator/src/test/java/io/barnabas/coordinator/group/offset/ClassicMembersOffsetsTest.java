@@ -47,8 +47,7 @@ class ClassicMembersOffsetsTest {
     var joined =
         stage
             .runtime()
-            .ask(
-                it -> it.joinGroup(new Requester("c", "/10.0.0.1", (short) 3, null, true), request))
+            .ask(it -> it.joinGroup(new Requester("c", "/10.0.0.1", (short) 3, null), request))
             .toCompletableFuture();
     stage.pass(SESSION_MS / 2);
     JoinGroupResponse member = Objects.requireNonNull(joined.getNow(null));

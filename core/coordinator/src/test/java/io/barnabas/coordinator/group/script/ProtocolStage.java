@@ -20,7 +20,7 @@ import java.util.function.Function;
 
 /** A coordinator with one further protocol, on a {@link Stage}. Empty groups expire in 10 s. */
 public final class ProtocolStage<P extends GroupProtocol> {
-  public static final Requester CLIENT = new Requester("client", "/host", (short) 1, null, true);
+  public static final Requester CLIENT = new Requester("client", "/host", (short) 1, null);
 
   public final ChangingTopics topics = new ChangingTopics();
   public final Stage<GroupCoordinator> stage;

@@ -5,6 +5,7 @@ import static io.barnabas.coordinator.group.script.ProtocolStage.errorOf;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.barnabas.coordinator.group.GroupCoordinator;
+import io.barnabas.coordinator.group.Heartbeater;
 import io.barnabas.coordinator.group.assignor.Assignment;
 import io.barnabas.coordinator.group.assignor.GroupAssignment;
 import io.barnabas.coordinator.group.assignor.MemberSpec;
@@ -57,7 +58,7 @@ final class ShareGroupsTest {
   }
 
   private CompletableFuture<ShareGroupHeartbeatResponse> send(ShareGroupHeartbeatRequest request) {
-    return world.ask(it -> it.heartbeat(request.groupId("g"), CLIENT));
+    return world.ask(it -> it.heartbeat(request.groupId("g"), new Heartbeater(CLIENT, true)));
   }
 
   private static List<Integer> partitions(CompletableFuture<ShareGroupHeartbeatResponse> response) {
@@ -192,7 +193,10 @@ final class ShareGroupsTest {
             .rebalanceTimeoutMs(1)
             .subscribedTopicNames(List.of())
             .topicPartitions(List.of());
-    assertThat(errorOf(world.askCoordinator(it -> it.consumer().heartbeat(consumer, CLIENT))))
+    assertThat(
+            errorOf(
+                world.askCoordinator(
+                    it -> it.consumer().heartbeat(consumer, new Heartbeater(CLIENT, true)))))
         .isEqualTo(ErrorCode.GROUP_ID_NOT_FOUND);
     var classic =
         new JoinGroupRequest()

@@ -10,7 +10,7 @@ import io.barnabas.broker.partition.Failure;
 import io.barnabas.broker.request.ApiHandler;
 import io.barnabas.broker.request.Call;
 import io.barnabas.coordinator.group.GroupCoordinator;
-import io.barnabas.coordinator.group.Requester;
+import io.barnabas.coordinator.group.Heartbeater;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.message.ConsumerGroupHeartbeatRequest;
 import io.barnabas.protocol.message.ConsumerGroupHeartbeatResponse;
@@ -40,7 +40,7 @@ public final class ConsumerGroupHeartbeatHandler
       return;
     }
     ConsumerGroupHeartbeatRequest request = call.request();
-    Requester requester = Requesters.of(call);
+    Heartbeater sender = Requesters.ofHeartbeat(call);
     call.answer(
         call.rights()
             .ifAllowed(
@@ -52,7 +52,7 @@ public final class ConsumerGroupHeartbeatHandler
                   return coordinators.ask(
                       call.shard(),
                       request.groupId(),
-                      coordinator -> coordinator.consumer().heartbeat(request, requester));
+                      coordinator -> coordinator.consumer().heartbeat(request, sender));
                 })
             .exceptionally(ConsumerGroupHeartbeatHandler::refusal));
   }

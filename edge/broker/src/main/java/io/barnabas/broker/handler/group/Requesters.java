@@ -5,6 +5,7 @@ import static io.barnabas.metadata.acl.ResourceType.TOPIC;
 
 import io.barnabas.broker.access.Rights;
 import io.barnabas.broker.request.Call;
+import io.barnabas.coordinator.group.Heartbeater;
 import io.barnabas.coordinator.group.Requester;
 import java.net.InetAddress;
 import java.util.Set;
@@ -24,12 +25,15 @@ final class Requesters {
     InetAddress address = call.connection().remoteAddress().getAddress();
     String host = "/" + address.getHostAddress();
     Rights rights = call.rights();
-    String software = call.clientSoftware();
     return new Requester(
         call.info().clientId(),
         host,
         call.version(),
-        rights.areLimited() ? topic -> rights.cover(DESCRIBE, TOPIC, topic) : null,
-        software != null && TAKE_SHORT_INTERVALS.contains(software));
+        rights.areLimited() ? topic -> rights.cover(DESCRIBE, TOPIC, topic) : null);
+  }
+
+  static Heartbeater ofHeartbeat(Call<?> call) {
+    String software = call.clientSoftware();
+    return new Heartbeater(of(call), software != null && TAKE_SHORT_INTERVALS.contains(software));
   }
 }

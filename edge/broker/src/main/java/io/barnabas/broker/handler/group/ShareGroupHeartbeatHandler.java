@@ -9,7 +9,7 @@ import io.barnabas.broker.group.ProtocolGate;
 import io.barnabas.broker.request.ApiHandler;
 import io.barnabas.broker.request.Call;
 import io.barnabas.coordinator.group.GroupCoordinator;
-import io.barnabas.coordinator.group.Requester;
+import io.barnabas.coordinator.group.Heartbeater;
 import io.barnabas.coordinator.group.share.ShareGroups;
 import io.barnabas.protocol.message.ShareGroupHeartbeatRequest;
 import io.barnabas.protocol.message.ShareGroupHeartbeatResponse;
@@ -37,8 +37,8 @@ public record ShareGroupHeartbeatHandler(
     if (topics != null) {
       topics.forEach(topic -> call.rights().require(DESCRIBE, TOPIC, topic));
     }
-    Requester requester = Requesters.of(call);
+    Heartbeater sender = Requesters.ofHeartbeat(call);
     return coordinators.ask(
-        call.shard(), request.groupId(), it -> ShareGroups.of(it).heartbeat(request, requester));
+        call.shard(), request.groupId(), it -> ShareGroups.of(it).heartbeat(request, sender));
   }
 }

@@ -14,7 +14,7 @@ import io.barnabas.broker.partition.Failure;
 import io.barnabas.broker.request.ApiHandler;
 import io.barnabas.broker.request.Call;
 import io.barnabas.coordinator.group.GroupCoordinator;
-import io.barnabas.coordinator.group.Requester;
+import io.barnabas.coordinator.group.Heartbeater;
 import io.barnabas.coordinator.group.streams.StreamsGroups;
 import io.barnabas.environment.Shard;
 import io.barnabas.metadata.controller.Command;
@@ -72,12 +72,9 @@ public record StreamsGroupHeartbeatHandler(
       topics.forEach(StreamsGroupHeartbeatHandler::requireUsable);
       topics.forEach(topic -> call.rights().require(DESCRIBE, TOPIC, topic));
     }
-    Requester requester = Requesters.of(call);
+    Heartbeater sender = Requesters.ofHeartbeat(call);
     return coordinators
-        .ask(
-            call.shard(),
-            request.groupId(),
-            it -> StreamsGroups.of(it).heartbeat(request, requester))
+        .ask(call.shard(), request.groupId(), it -> StreamsGroups.of(it).heartbeat(request, sender))
         .thenCompose(
             result -> create(call, result.topicsToCreate()).thenApply(_ -> result.response()));
   }
