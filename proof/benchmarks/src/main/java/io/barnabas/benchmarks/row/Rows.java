@@ -158,10 +158,11 @@ public record Rows(int coldGigabytes, int restartGigabytes) {
         named("quiet-p99"),
         named("journal-200"),
         named("batches-16kb"),
-        named("fetch"),
+        new HeadlineReadRow(named("fetch")),
         named("perf-tools"),
-        new FirstReadRow("fresh-1gb-then-uncached", GIGABYTE, List.of(FRESH, UNCACHED)),
-        named("fresh-3gb"),
+        new HeadlineReadRow(
+            new FirstReadRow("fresh-1gb-then-uncached", GIGABYTE, List.of(FRESH, UNCACHED))),
+        new HeadlineReadRow(named("fresh-3gb")),
         named("batches-1mb"),
         new SustainedDiskRow(GIGABYTE));
   }

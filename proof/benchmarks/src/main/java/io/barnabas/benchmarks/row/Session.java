@@ -82,6 +82,12 @@ public record Session(
     return new Session(contestant, other, data, windows, profiler, results, isEncrypted);
   }
 
+  Session warmingUpLonger(int factor) {
+    Windows longer =
+        new Windows(windows.warmUp(), windows.maxWarmUp().multipliedBy(factor), windows.measured());
+    return new Session(contestant, broker, data, longer, profiler, results, isEncrypted);
+  }
+
   Session encrypted() {
     return new Session(contestant, broker, data, windows, profiler, results, true);
   }
