@@ -85,7 +85,7 @@ final class PacedDeletion {
   /** As {@link Files#deleteIfExists}. */
   boolean delete(Path path) throws IOException {
     Optional<Executor> worker = workerFor(path);
-    Optional<HeldFile> held = worker.flatMap(_ -> HeldFile.open(path));
+    Optional<HeldFile> held = worker.flatMap(found -> HeldFile.open(path));
     boolean isHandedOver = false;
     try {
       boolean existed = Files.deleteIfExists(path);
@@ -109,7 +109,7 @@ final class PacedDeletion {
       }
       long device = (Long) Files.getAttribute(path, "unix:dev");
       return discards.test(device) && hasRoom.test(path) && HeldFile.pageBytes() == PAGE_BYTES
-          ? Optional.of(workers.computeIfAbsent(device, _ -> newWorker.get()))
+          ? Optional.of(workers.computeIfAbsent(device, unknown -> newWorker.get()))
           : Optional.empty();
     } catch (IOException | UnsupportedOperationException e) {
       return Optional.empty(); // deleting it will tell

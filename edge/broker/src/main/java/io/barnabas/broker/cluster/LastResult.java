@@ -13,6 +13,8 @@ public final class LastResult<T> {
   private volatile @Nullable Known<T> last;
 
   /**
+   * The last result if the inputs are equal, else a new one.
+   *
    * @param inputs all that the result depends on; none may change afterwards
    */
   public T of(List<?> inputs, Supplier<T> compute) {

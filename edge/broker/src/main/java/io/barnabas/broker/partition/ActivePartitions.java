@@ -25,6 +25,8 @@ public final class ActivePartitions {
   private long segmentBytes;
 
   /**
+   * Sums over all partitions of the shard.
+   *
    * @param offsetChanges goes up when the checkpoint files should say something else
    */
   public record Totals(int partitions, long offsetChanges, long producerBytes, long segmentBytes) {}
