@@ -198,8 +198,15 @@ public final class WriteQueue {
     isChanging = true;
     writer
         .settle()
-        .thenCompose(_ -> lane.submit(FileChange.work(change.work().get())))
+        .thenCompose(_ -> submit(change))
         .whenComplete((_, error) -> onChanged(change, error));
+  }
+
+  /** After a failure the files may be recovered or deleted on another lane. */
+  private CompletionStage<Boolean> submit(WriteStep.Change change) {
+    return failure == null
+        ? lane.submit(FileChange.work(change.work().get()))
+        : CompletableFuture.failedFuture(failure);
   }
 
   private void onWritten(WriteStep.Group group, @Nullable Throwable error) {
