@@ -110,14 +110,7 @@ class ParallelSyncTest {
   void aLeaderWhoseWriteFailsAppendsNothingMoreInItsEpoch() throws IOException {
     getFollowersAhead();
     cluster.kill(CONTROLLER);
-    topic
-        .disk(1)
-        .setFaults(
-            FaultPlan.onNth(
-                1,
-                it ->
-                    it.kind() == FaultPlan.Kind.WRITE && it.path().toString().endsWith(".journal"),
-                FaultPlan.Fault.FAIL));
+    failLeadersNextJournalWrite();
     topic.pass(5);
 
     assertThat(topic.tryProduce()).isEqualTo(ErrorCode.KAFKA_STORAGE_ERROR);
@@ -126,6 +119,32 @@ class ParallelSyncTest {
     topic.acknowledged.add("value-0003"); // the next leader has it
     topic.assertHealed();
     assertThat(topic.partition().leaderEpoch()).isPositive();
+  }
+
+  @Test
+  void theLastLiveReplicaLeadsAgainAfterItsWriteFails() throws IOException {
+    getFollowersAhead();
+    cluster.kill(2);
+    cluster.kill(3);
+    failLeadersNextJournalWrite();
+    topic.pass(30);
+
+    assertThat(topic.partition().leader()).isEqualTo(1);
+    assertThat(topic.partition().leaderEpoch()).isPositive();
+    assertThat(topic.read(1)).hasSize(3);
+    topic.start(2, 3);
+    topic.assertHealed();
+  }
+
+  private void failLeadersNextJournalWrite() {
+    topic
+        .disk(1)
+        .setFaults(
+            FaultPlan.onNth(
+                1,
+                it ->
+                    it.kind() == FaultPlan.Kind.WRITE && it.path().toString().endsWith(".journal"),
+                FaultPlan.Fault.FAIL));
   }
 
   @Test
