@@ -108,7 +108,6 @@ final class CachedFile implements FileCache, VerifiedRanges.Probe {
     VerifiedRanges ranges = memory.of(key);
     long end = position;
     long startNs = System.nanoTime();
-
     ranges.beforeRead(this, position, startNs); // a write into a part of a page reads the rest
     ranges.beginWrite(this);
     try {

@@ -86,7 +86,6 @@ public final class LogLoader {
   }
 
   private LoadedLog load(Volume volume, long endOffset, boolean rewrites) throws IOException {
-
     boolean isClaimed = claimFolder(volume);
     List<Volume.Entry> entries = volume.list(identity.folder());
     EpochCheckpoint checkpoint = new EpochCheckpoint(volume, identity.folder());
