@@ -232,4 +232,17 @@ class JournalBypassTest {
     assertThat(fixture.volume.fileSizes()).containsEntry(SEGMENT, bypassedBytes);
     assertThat(afterCrash()).isEqualTo(acknowledged);
   }
+
+  @Test
+  void aSmallerBatchAfterAPauseTakesTheJournal() {
+    open(1, LogFixture.CONFIG);
+    append(LARGE);
+    long bypassedBytes = log.sizeBytes();
+    fixture.world.runFor(300_000_000);
+
+    append("y".repeat(BYPASS_BYTES / 2));
+
+    assertThat(fixture.volume.fileSizes()).containsEntry(SEGMENT, bypassedBytes);
+    assertThat(afterCrash()).isEqualTo(acknowledged);
+  }
 }

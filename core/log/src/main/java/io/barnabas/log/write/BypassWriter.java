@@ -21,6 +21,9 @@ public final class BypassWriter implements LogWriter {
   private static final int SMALLEST_PART = 16;
   private static final long MAX_CREDIT_BYTES = 2 << 20;
 
+  /** After such a pause the disk has kept up, and one sync is quicker than two. */
+  private static final long CREDIT_LIFETIME_NS = 250_000_000;
+
   private final TailWriter tails;
   private final JournaledLog journaled;
   private final Flusher flusher;
@@ -39,6 +42,8 @@ public final class BypassWriter implements LogWriter {
    */
   private long creditBytes;
 
+  private long busyAtNs;
+
   public BypassWriter(TailWriter tails, JournaledLog journaled, Flusher flusher) {
     this.tails = tails;
     this.journaled = journaled;
@@ -50,14 +55,20 @@ public final class BypassWriter implements LogWriter {
   boolean takes(WriteStep.Group group) {
     long minBytes = journaled.bypassBytes();
     return group.position() > 0
-        && group.sizeBytes() >= Math.max(minBytes / SMALLEST_PART, minBytes - creditBytes);
+        && group.sizeBytes() >= minBytes / SMALLEST_PART
+        && group.sizeBytes() >= minBytes - creditLeft();
+  }
+
+  private long creditLeft() {
+    return journaled.nowNs() - busyAtNs > CREDIT_LIFETIME_NS ? 0 : creditBytes;
   }
 
   @Override
   public CompletionStage<Void> write(WriteStep.Group group) {
     isWaiting = true;
     creditBytes =
-        Math.min(MAX_CREDIT_BYTES, creditBytes + group.sizeBytes() - journaled.bypassBytes());
+        Math.min(MAX_CREDIT_BYTES, creditLeft() + group.sizeBytes() - journaled.bypassBytes());
+    busyAtNs = journaled.nowNs();
     return prepare(group.segment())
         .thenCompose(_ -> roomFor(group))
         .thenCompose(_ -> writeAndSync(group))
@@ -98,6 +109,7 @@ public final class BypassWriter implements LogWriter {
   }
 
   private void onMarked(WriteStep.Group group, long sequence) {
+    busyAtNs = journaled.nowNs();
     group.segment().noteWritten(group.endPosition());
     journaled.note(sequence, group.endOffset());
     tails.noteInFile(group.segment(), group.endPosition());

@@ -76,6 +76,10 @@ public final class JournaledLog {
     return underWay(journal.append(shard, key, span, List.of()));
   }
 
+  long nowNs() {
+    return shard.clock().monotonicNs();
+  }
+
   long bypassBytes() {
     return journal.terms().bypassBytes();
   }
