@@ -32,6 +32,9 @@ import org.jspecify.annotations.Nullable;
  * appends do not use, looks into the indexes.
  */
 public final class LogReader {
+  /** From this size on, asking the page cache costs less than copying the tail into a socket. */
+  private static final int MIN_SENDFILE_BYTES = 512 << 10;
+
   private final LogState state;
   private final Lane lane;
   private final ReadAheadCheck ahead;
@@ -139,6 +142,13 @@ public final class LogReader {
       int sizeBytes = span.sizeBytes(request);
       if (sizeBytes == 0) {
         return ReadResult.EMPTY;
+      }
+      VolumeFile cached = sizeBytes < MIN_SENDFILE_BYTES ? null : segment.file();
+      long end = span.start() + sizeBytes;
+      if (cached != null
+          && end <= segment.fileBytes()
+          && cached.cache().isVerified(span.start(), end)) {
+        return slice(segment, cached.retain(), span, request, true);
       }
       FileSlice lent = tail.lend(state.shard(), span.start(), sizeBytes);
       if (lent != null) {
