@@ -197,7 +197,7 @@ public enum Metric {
   FRESH_LARGE_READ("… device bytes read per stored byte", "B/B", 2, Kind.NONE, 0),
   UNCACHED("fetch of 1 GB that is in no cache, 2 connections", "MB/s", 0, Kind.NONE, 0),
   UNCACHED_EACH(
-      "… each connection",
+      "… on one connection",
       "MB/s",
       0,
       new Target(Kind.AT_LEAST_TIMES, 0.8, new Yardstick.OtherFigure(DISK_READS, "the disk"))),

@@ -39,9 +39,7 @@ record FirstReadRow(String name, long bytes, List<Pass> passes) implements Row {
       double slowest =
           readers.stream().mapToDouble(ColdReader::bytesPerSecondAtTheEnd).min().orElseThrow();
       session.record(pass.rate(), pass.connections() * slowest / 1e6);
-      if (pass.isCold()) {
-        session.record(Metric.UNCACHED_EACH, slowest / 1e6);
-      }
+
     } finally {
       readers.forEach(ColdReader::close);
       session.profiler().end(session.broker().pid(), session.contestant().title() + " " + name);

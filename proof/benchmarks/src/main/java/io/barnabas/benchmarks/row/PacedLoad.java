@@ -45,6 +45,7 @@ record PacedLoad(
 
   private static PacedLoad on(LoadGenerator generator, Uuid topic, Duration interval)
       throws IOException {
+    System.gc(); // a pause of this JVM would count as the server's latency
     Batch batch = Batch.of(1, ProduceRow.VALUE_BYTES, System.currentTimeMillis());
     PacedProducer paced =
         new PacedProducer(

@@ -125,13 +125,15 @@ public record Rows(int coldGigabytes, int restartGigabytes) {
       new FirstReadRow.Pass(2, false, Metric.FRESH_LARGE, Metric.FRESH_LARGE_READ);
   private static final FirstReadRow.Pass UNCACHED =
       new FirstReadRow.Pass(2, true, Metric.UNCACHED, Metric.UNCACHED_READ);
+  private static final FirstReadRow.Pass UNCACHED_ALONE =
+      new FirstReadRow.Pass(1, true, Metric.UNCACHED_EACH, Metric.UNCACHED_READ);
 
   private static final List<Row> FIRST_READS =
       List.of(
           new PerfToolsRow(),
           new FirstReadRow("fresh-1gb", GIGABYTE, List.of(FRESH)),
           new FirstReadRow("fresh-3gb", 3 * GIGABYTE, List.of(FRESH_LARGE)),
-          new FirstReadRow("uncached", GIGABYTE, List.of(UNCACHED)));
+          new FirstReadRow("uncached", GIGABYTE, List.of(UNCACHED, UNCACHED_ALONE)));
 
   /** Apart from the others, whose data would not leave it enough disk. */
   public static final Row CLIENTS = new ClientsRow();
@@ -161,7 +163,8 @@ public record Rows(int coldGigabytes, int restartGigabytes) {
         new HeadlineReadRow(named("fetch")),
         named("perf-tools"),
         new HeadlineReadRow(
-            new FirstReadRow("fresh-1gb-then-uncached", GIGABYTE, List.of(FRESH, UNCACHED))),
+            new FirstReadRow(
+                "fresh-1gb-then-uncached", GIGABYTE, List.of(FRESH, UNCACHED, UNCACHED_ALONE))),
         new HeadlineReadRow(named("fresh-3gb")),
         named("batches-1mb"),
         new SustainedDiskRow(GIGABYTE));
@@ -188,7 +191,7 @@ public record Rows(int coldGigabytes, int restartGigabytes) {
             new ReplicatedLatencyRow(),
             new CappedRow(),
             new RetentionRow(coldGigabytes * GIGABYTE),
-            new ThreadsRow(Shape.batches(4, 5, BATCH_RECORDS), LARGE),
+            new ThreadsRow(new Shape(64, 5, BATCH_RECORDS, 100, 64, Spread.ONE_EACH, false), LARGE),
             new ManyPartitionsRow("partitions-20000", 2, 10_000));
     return Stream.of(
             EVERYDAY,

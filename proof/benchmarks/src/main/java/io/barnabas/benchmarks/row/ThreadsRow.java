@@ -30,7 +30,7 @@ record ThreadsRow(ProduceRow.Shape medium, ProduceRow.Shape large) implements Ro
     }
     List<Row> loads =
         List.of(
-            new ProduceRow("batches-16kb", Metric.MEDIUM, Optional.of(CPU), medium),
+            new ProduceRow("wide-16kb", Metric.MEDIUM, Optional.of(CPU), medium),
             new FetchRow("fetch", Metric.FETCH, CPU),
             new ProduceRow("batches-1mb", Metric.LARGE, Optional.of(CPU), large));
     for (int shards = 1; shards <= 2; shards++) {
