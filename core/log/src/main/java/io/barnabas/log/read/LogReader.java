@@ -143,7 +143,9 @@ public final class LogReader {
       if (sizeBytes == 0) {
         return ReadResult.EMPTY;
       }
-      VolumeFile cached = sizeBytes < MIN_SENDFILE_BYTES ? null : segment.file();
+      // A truncation may rewrite uncommitted bytes of the file while they are being sent.
+      boolean isCommitted = request.upperBoundOffset() <= state.highWatermark();
+      VolumeFile cached = isCommitted && sizeBytes >= MIN_SENDFILE_BYTES ? segment.file() : null;
       long end = span.start() + sizeBytes;
       if (cached != null
           && end <= segment.fileBytes()
