@@ -67,7 +67,7 @@ public final class BypassWriter implements LogWriter {
   public CompletionStage<Void> write(WriteStep.Group group) {
     isWaiting = true;
     creditBytes =
-        Math.min(MAX_CREDIT_BYTES, creditLeft() + group.sizeBytes() - journaled.bypassBytes());
+        Math.clamp(creditLeft() + group.sizeBytes() - journaled.bypassBytes(), 0, MAX_CREDIT_BYTES);
     busyAtNs = journaled.nowNs();
     return prepare(group.segment())
         .thenCompose(_ -> roomFor(group))
