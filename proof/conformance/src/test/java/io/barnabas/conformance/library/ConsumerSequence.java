@@ -173,6 +173,12 @@ final class ConsumerSequence implements ConsumerRebalanceListener {
                     Map.of(one, offset),
                     (_, why) -> heard.complete(why == null ? "ok" : why.getClass().getName()));
                 consumer.commitSync(Map.of());
+                // Kafka's heartbeat thread may count the commit as done before it queues the
+                // callback.
+                long deadlineNs = System.nanoTime() + LONG.toNanos();
+                while (side == Side.OFFICIAL && !heard.isDone() && System.nanoTime() < deadlineNs) {
+                  consumer.commitSync(Map.of());
+                }
                 return heard.getNow("no callback");
               });
     }
