@@ -1,0 +1,31 @@
+package io.barnabas.environment;
+
+/** A failed request to an {@link ObjectStore}. The message is for operators, and has no secret. */
+@Internal
+public final class ObjectStoreException extends RuntimeException {
+  /** Why it failed. */
+  public enum Reason {
+    /** The bucket exists, and has no such object. */
+    MISSING,
+    /** The object is not what was written. */
+    CORRUPT,
+    /** There are no credentials, or they are refused. */
+    DENIED,
+    /** No such bucket, a wrong region, or a store without conditional writes. */
+    MISCONFIGURED,
+    THROTTLED,
+    /** Down or too slow, or any other failure. */
+    UNAVAILABLE
+  }
+
+  private final Reason reason;
+
+  public ObjectStoreException(Reason reason, String message) {
+    super(message);
+    this.reason = reason;
+  }
+
+  public Reason reason() {
+    return reason;
+  }
+}
