@@ -300,6 +300,7 @@ public final class SimulatedObjectStore {
       answer(Math.min(delayNs, TIMEOUT_NS), result, () -> result.completeExceptionally(failure));
     }
 
+    @SuppressWarnings("CollectionUndefinedEquality") // by identity, in a repeatable order
     private void answer(long delayNs, CompletableFuture<?> result, Runnable completion) {
       world.add(
           world.nowNs() + delayNs,
