@@ -1,5 +1,6 @@
 package io.barnabas.metadata.config;
 
+import io.barnabas.environment.Internal;
 import io.barnabas.environment.text.ConfigProviders;
 import io.barnabas.environment.text.UserTextException;
 import io.barnabas.metadata.acl.Authorizer;
@@ -73,6 +74,7 @@ public final class BrokerConfig {
     }
     BrokerConfig config = parseUnresolved(resolved, host);
     ConfigRules.checkFile(resolved);
+    config.objectStore();
     return config;
   }
 
@@ -259,6 +261,12 @@ public final class BrokerConfig {
 
   public StorageConfig storage() {
     return new StorageConfig(values);
+  }
+
+  /** The store that {@code remote.storage.url} names; empty where it is not set. */
+  @Internal
+  public Optional<ObjectStoreConfig> objectStore() {
+    return ObjectStoreConfig.read(values);
   }
 
   public ReplicationConfig replication() {
