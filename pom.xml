@@ -27,6 +27,7 @@
     <module>edge/client</module>
     <module>adapters/kafka-clients</module>
     <module>examples</module>
+    <module>edge/object-store</module>
     <module>edge/quorum</module>
     <module>edge/zookeeper</module>
     <module>edge/observability</module>
@@ -74,6 +75,7 @@
     <tinylog.version>2.7.0</tinylog.version>
     <jackson.version>2.22.4</jackson.version>
     <zookeeper.version>3.9.6</zookeeper.version>
+    <aws-sdk.version>2.59.7</aws-sdk.version>
     <avro.version>1.12.2</avro.version>
     <protobuf.version>4.36.2</protobuf.version>
     <wire.version>7.2.2</wire.version>
@@ -134,6 +136,7 @@
       <dependency><groupId>io.barnabas</groupId><artifactId>barnabas-kafka-clients</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.barnabas</groupId><artifactId>barnabas-examples</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.barnabas</groupId><artifactId>barnabas-quorum</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.barnabas</groupId><artifactId>barnabas-object-store</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.barnabas</groupId><artifactId>barnabas-zookeeper</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.barnabas</groupId><artifactId>barnabas-console</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.barnabas</groupId><artifactId>barnabas-cli</artifactId><version>${project.version}</version></dependency>

@@ -16,6 +16,7 @@
     <dependency><groupId>io.barnabas</groupId><artifactId>barnabas-replication</artifactId></dependency>
     <dependency><groupId>io.barnabas</groupId><artifactId>barnabas-metadata</artifactId></dependency>
     <dependency><groupId>io.barnabas</groupId><artifactId>barnabas-coordinator</artifactId></dependency>
+    <dependency><groupId>io.barnabas</groupId><artifactId>barnabas-object-store</artifactId></dependency>
     <dependency><groupId>io.barnabas</groupId><artifactId>barnabas-quorum</artifactId></dependency>
     <dependency><groupId>io.barnabas</groupId><artifactId>barnabas-zookeeper</artifactId></dependency>
     <dependency><groupId>io.barnabas</groupId><artifactId>barnabas-observability</artifactId></dependency>

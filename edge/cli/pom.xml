@@ -107,6 +107,7 @@
                 <argument>${project.build.directory}/jars</argument>
                 <argument>${project.build.directory}/assembly/libs</argument>
                 <argument>${project.basedir}/../../build/archive/licenses/README.md</argument>
+                <argument>${project.basedir}/../object-store/target/s3</argument>
               </arguments>
             </configuration>
           </execution>

@@ -31,6 +31,9 @@ public final class BrokerLogging implements SLF4JServiceProvider, ILoggerFactory
     levels.set("io.netty", LogLevel.WARN);
     // ZooKeeper's client logs each retry with a stack trace; the broker reports an outage once.
     levels.set("org.apache.zookeeper", LogLevel.ERROR);
+    // At DEBUG the S3 client prints session tokens and every byte of an object.
+    levels.set("org.apache.hc", LogLevel.WARN);
+    levels.set("software.amazon", LogLevel.WARN);
     // The Raft library logs each step of an election in lines of a thousand characters.
     levels.set("org.apache.kafka", LogLevel.WARN);
     // Loggers exist from their first use on, and an operator may want to raise these before.

@@ -37,6 +37,7 @@ class ArchitectureTest {
           entry("edge/network", List.of("security")),
           // Of network only NettyTransport, which a deprecated method of ClientSecurity takes.
           entry("edge/client", List.of("network", "security")),
+          entry("edge/object-store", List.of("config")),
           entry("edge/quorum", List.of("config", "metadata")),
           entry("edge/zookeeper", List.of("config", "metadata")),
           entry("edge/observability", List.of("client", "config")),
@@ -66,6 +67,7 @@ class ArchitectureTest {
                   "log",
                   "metadata",
                   "network",
+                  "object-store",
                   "observability",
                   "quorum",
                   "replication",

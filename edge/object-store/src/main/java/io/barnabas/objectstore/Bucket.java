@@ -1,0 +1,40 @@
+package io.barnabas.objectstore;
+
+import io.barnabas.environment.ObjectStore;
+import io.barnabas.environment.ObjectStoreException;
+import io.barnabas.environment.ObjectStoreException.Reason;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.List;
+
+/**
+ * The blocking side of an {@link ObjectStore}, with the same meanings. Many threads call it, with
+ * valid keys. The caller adds the request and the URL to a failure's message.
+ */
+public interface Bucket {
+  /** False where the key exists and may not be overwritten. */
+  boolean put(String key, ByteBuffer content, boolean overwrites) throws IOException;
+
+  ByteBuffer get(String key, int maxBytes) throws IOException;
+
+  ByteBuffer getRange(String key, long position, int sizeBytes) throws IOException;
+
+  List<ObjectStore.Entry> list(String prefix, String after, int limit) throws IOException;
+
+  void delete(String key) throws IOException;
+
+  default void close() {}
+
+  static ObjectStoreException missing() {
+    return new ObjectStoreException(Reason.MISSING, "no such object");
+  }
+
+  static ObjectStoreException tooLarge(int maxBytes) {
+    return new ObjectStoreException(
+        Reason.CORRUPT, "the object has more than " + maxBytes + " bytes");
+  }
+
+  static ObjectStoreException tooShort() {
+    return new ObjectStoreException(Reason.CORRUPT, "the object ends before the range does");
+  }
+}
