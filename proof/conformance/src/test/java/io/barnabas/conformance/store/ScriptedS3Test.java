@@ -1,0 +1,286 @@
+package io.barnabas.conformance.store;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.sun.net.httpserver.HttpExchange;
+import com.sun.net.httpserver.HttpHandler;
+import com.sun.net.httpserver.HttpServer;
+import io.barnabas.conformance.broker.Command;
+import io.barnabas.conformance.broker.Ports;
+import io.barnabas.conformance.group.Eventually;
+import io.barnabas.environment.ObjectStore;
+import io.barnabas.environment.ObjectStoreException.Reason;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.nio.ByteBuffer;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Phaser;
+import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** The S3 client against answers that a healthy server does not give. */
+class ScriptedS3Test extends StoreFixture {
+  private final ExecutorService threads = Executors.newCachedThreadPool();
+  private final Set<InetSocketAddress> connections = ConcurrentHashMap.newKeySet();
+  private volatile HttpHandler script = it -> answer(it, 200, "x");
+  private HttpServer server;
+  private Map<String, String> settings;
+  @TempDir Path home;
+
+  @BeforeEach
+  void listen() throws IOException {
+    server =
+        HttpServer.create(
+            new InetSocketAddress(InetAddress.getLoopbackAddress(), Ports.free()), 100);
+    server.createContext(
+        "/",
+        it -> {
+          connections.add(it.getRemoteAddress());
+          script.handle(it);
+        });
+    server.setExecutor(threads);
+    server.start();
+    settings = S3Server.settingsAt(endpoint("127.0.0.1"), "");
+  }
+
+  @AfterEach
+  void stop() {
+    server.stop(0);
+    threads.shutdownNow();
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "503, Busy, THROTTLED, the store is busy (HTTP 503 Busy)",
+    "404, '', MISCONFIGURED, remote.storage.s3.endpoint",
+    "301, PermanentRedirect, MISCONFIGURED, remote.storage.s3.region",
+    "400, ExpiredToken, DENIED, check the credentials",
+    "409, ConditionalRequestConflict, UNAVAILABLE, HTTP 409",
+    "501, NotImplemented, MISCONFIGURED, conditional writes"
+  })
+  void aRefusalHasItsReason(int status, String code, Reason reason, String message) {
+    script =
+        it -> answer(it, status, code.isEmpty() ? "" : "<Error><Code>" + code + "</Code></Error>");
+    ObjectStore store = open(settings);
+    List.of(store.get("a", 1), store.putIfAbsent("a", bytes("x")))
+        .forEach(it -> assertFails(it, reason, message));
+  }
+
+  @Test
+  void aWebPageIsNeitherARangeNorAnEmptyListing() {
+    script = it -> answer(it, 200, "<html></html>");
+    ObjectStore store = open(settings);
+    assertFails(store.getRange("a", 1, 2), Reason.MISCONFIGURED, "ignores ranges");
+    assertFails(store.list("", "", 1), Reason.UNAVAILABLE, "not a complete listing");
+  }
+
+  @Test
+  void aShortPageIsContinued() {
+    String first =
+        "<IsTruncated>true</IsTruncated><NextContinuationToken>more</NextContinuationToken>";
+    String last =
+        "<IsTruncated>false</IsTruncated><Contents><Key>a</Key><Size>2</Size>"
+            + "<LastModified>1970-01-01T00:00:03Z</LastModified></Contents>";
+    script =
+        it ->
+            answer(
+                it,
+                200,
+                "<ListBucketResult>"
+                    + (it.getRequestURI().getQuery().contains("more") ? last : first)
+                    + "</ListBucketResult>");
+    assertThat(await(open(settings).list("", "", 5)))
+        .containsExactly(new ObjectStore.Entry("a", 2, 3000));
+  }
+
+  @Test
+  void aBodyThatBreaksOffIsNotCalledCorrupt() {
+    script =
+        it -> {
+          it.sendResponseHeaders(200, 9);
+          it.getResponseBody().flush();
+          throw new IOException("closes the connection");
+        };
+    assertFails(open(settings).get("a", 9), Reason.UNAVAILABLE, "broke off");
+  }
+
+  @Test
+  void hungTricklingAndQueuedCallsExpireAndFreeTheirThreads() {
+    settings.put("remote.storage.threads", "1");
+    settings.put("remote.storage.request.timeout.ms", "300");
+    ObjectStore store = open(settings);
+    script =
+        it -> {
+          if (it.getRequestURI().getPath().endsWith("trickles")) {
+            it.sendResponseHeaders(200, 99_999);
+            while (!Thread.interrupted()) {
+              it.getResponseBody().write(0);
+              it.getResponseBody().flush();
+              LockSupport.parkNanos(20_000_000);
+            }
+          } else if (!it.getRequestURI().getPath().endsWith("hangs")) {
+            answer(it, 200, "");
+          }
+        };
+    awaitService(store);
+    List.of(
+            store.get("trickles", 99_999),
+            store.get("hangs", 1),
+            store.put("hangs", ByteBuffer.allocate(8 << 20)))
+        .forEach(it -> assertFails(it, Reason.UNAVAILABLE, "timeout.ms=300"));
+    awaitService(store);
+  }
+
+  private void awaitService(ObjectStore store) {
+    Eventually.holds(
+        () ->
+            await(
+                store.get("a", 1).thenCompose(_ -> store.delete("a")).handle((_, e) -> e == null)),
+        () -> "no free thread");
+  }
+
+  @Test
+  void hungWritesHoldUpNeitherReadsNorClosing() {
+    settings.put("remote.storage.threads", "1");
+    script =
+        it -> {
+          if (it.getRequestMethod().equals("GET")) {
+            answer(it, 200, "x");
+          }
+        };
+    ObjectStore store = open(settings);
+    var writes = Stream.generate(() -> store.put("a", bytes("x"))).limit(5).toList();
+    assertThat(await(store.get("a", 1))).isEqualTo(bytes("x"));
+    store.close();
+    writes.forEach(it -> assertFails(it, Reason.UNAVAILABLE, "the store is closed"));
+  }
+
+  @Test
+  void eachReadingThreadReusesAConnection() {
+    settings.put("remote.storage.threads", "24");
+    Phaser together = new Phaser(24);
+    String body = "x".repeat(1 << 20);
+    script =
+        it -> {
+          together.arriveAndAwaitAdvance();
+          it.getResponseHeaders().add("Content-Range", "bytes 0-1048575/9999999");
+          answer(it, 206, body);
+        };
+    ObjectStore store = open(settings);
+    for (int count : List.of(48, 24)) {
+      Stream.generate(() -> store.getRange("a", 0, 1 << 20).thenApply(ByteBuffer::remaining))
+          .limit(count)
+          .toList()
+          .forEach(this::await);
+    }
+    assertThat(connections).hasSize(24);
+  }
+
+  @Test
+  @Tag("long")
+  void idleThreadsEnd() {
+    CompletableFuture<Void> watched = new CompletableFuture<>();
+    script =
+        it -> {
+          watched.join();
+          answer(it, 200, "x");
+        };
+    CompletableFuture<Thread> reader = new CompletableFuture<>();
+    var _ = open(settings).get("a", 1).thenRun(() -> reader.complete(Thread.currentThread()));
+    watched.complete(null);
+    Eventually.holds(() -> !reader.join().isAlive(), reader::join);
+  }
+
+  @Test
+  @Tag("long")
+  void aToolLoadsTheSdkAtItsFirstRequestAndSignsWithAWebIdentity() throws IOException {
+    String granted =
+        """
+        <AssumeRoleWithWebIdentityResponse><AssumeRoleWithWebIdentityResult><Credentials>
+        <AccessKeyId>GRANTED</AccessKeyId><SecretAccessKey>s</SecretAccessKey>
+        <SessionToken>t</SessionToken><Expiration>2099-01-01T00:00:00Z</Expiration>
+        </Credentials></AssumeRoleWithWebIdentityResult></AssumeRoleWithWebIdentityResponse>
+        """;
+    script =
+        it ->
+            answer(
+                it,
+                200,
+                it.getRequestMethod().equals("POST")
+                    ? granted
+                    : it.getRequestHeaders().entrySet().toString());
+    settings.put("remote.storage.s3.endpoint", endpoint("store.test"));
+    settings.put("remote.storage.s3.path.style", "false");
+    settings.put("remote.storage.s3.region", "eu-west-1");
+    String output =
+        runWithoutKeys(
+            "AWS_REGION=us-east-1",
+            "AWS_ROLE_ARN=arn:aws:iam::123456789012:role/test",
+            "AWS_WEB_IDENTITY_TOKEN_FILE=" + Files.writeString(home.resolve("token"), "token"),
+            "JDK_JAVA_OPTIONS=-verbose:class");
+    assertThat(output.substring(0, output.indexOf("opened"))).doesNotContain("awssdk", "S3Classes");
+    assertThat(output)
+        .contains("awssdk", "Credential=GRANTED/", "/eu-west-1/s3/", "barnabas.store.test");
+  }
+
+  @Test
+  @Tag("long")
+  void withoutCredentialsNothingIsSent() throws IOException {
+    assertThat(runWithoutKeys()).contains("DENIED", "no credentials");
+    assertThat(connections).isEmpty();
+  }
+
+  /** On the jars of the archive. It has no environment, home or host names but this test's. */
+  private String runWithoutKeys(String... environment) throws IOException {
+    settings.keySet().removeIf(it -> it.contains("access.key"));
+    Path hosts = Files.writeString(home.resolve("hosts"), "127.0.0.1 barnabas.store.test\n");
+    List<String> command =
+        Command.ofJava(
+            "../../edge/cli/target/assembly/libs/*:target/test-classes",
+            ReadObject.class.getName(),
+            settings.entrySet().stream().map(Object::toString).toList());
+    command.addAll(1, List.of("-Duser.home=" + home, "-Djdk.net.hosts.file=" + hosts));
+    command.addAll(0, List.of(environment));
+    command.addAll(
+        0,
+        List.of(
+            "env",
+            "-i",
+            "AWS_EC2_METADATA_DISABLED=true",
+            "AWS_ENDPOINT_URL_STS=" + endpoint("127.0.0.1")));
+    Command tool = Command.run("", command);
+    assertThat(tool.exitCode()).as(tool.errors()).isZero();
+    return tool.output();
+  }
+
+  private String endpoint(String host) {
+    return "http://" + host + ":" + server.getAddress().getPort();
+  }
+
+  private static void answer(HttpExchange exchange, int status, String body) throws IOException {
+    try (exchange) {
+      exchange.getRequestBody().readAllBytes();
+      exchange.sendResponseHeaders(status, body.isEmpty() ? -1 : body.length());
+      if (!body.isEmpty()) {
+        exchange.getResponseBody().write(body.getBytes(UTF_8));
+      }
+    }
+  }
+}
