@@ -23,6 +23,7 @@ final class LayeringRule implements JavaRule {
           "cli",
           "console",
           "http",
+          "objectstore",
           "observability",
           "quorum",
           "registry",
