@@ -17,6 +17,7 @@ public final class MemoryFile implements VolumeFile {
   private final List<ByteBuffer> bytes;
   private final Runnable onClosed;
   private final Owners owners;
+  private final boolean outlivesClose;
 
   /**
    * @param start position in the file of the first byte that is here
@@ -24,6 +25,18 @@ public final class MemoryFile implements VolumeFile {
    * @param onClosed gives the memory back; runs on the thread of the last owner
    */
   public MemoryFile(Path path, long start, List<ByteBuffer> bytes, Runnable onClosed) {
+    this(path, start, bytes, onClosed, false);
+  }
+
+  /** For bytes that nobody overwrites: closing only ends their being counted. */
+  @Internal
+  public static MemoryFile ofImmutable(Path path, ByteBuffer bytes, Runnable onClosed) {
+    return new MemoryFile(path, 0, List.of(bytes), onClosed, true);
+  }
+
+  private MemoryFile(
+      Path path, long start, List<ByteBuffer> bytes, Runnable onClosed, boolean outlivesClose) {
+    this.outlivesClose = outlivesClose;
     this.path = path;
     owners = new Owners(path);
     this.start = start;
@@ -39,6 +52,12 @@ public final class MemoryFile implements VolumeFile {
   @Override
   public long size() {
     return start + heldBytes();
+  }
+
+  /** Whether it is one buffer that may still be read after the close. */
+  @Internal
+  public boolean outlivesClose() {
+    return outlivesClose;
   }
 
   /** How much of the file is here. */

@@ -8,6 +8,7 @@ import io.barnabas.log.directory.FolderEnd;
 import io.barnabas.log.segment.SegmentPaths;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.concurrent.CompletionStage;
 
 /**
@@ -46,10 +47,9 @@ public record FutureEnd(LogIdentity source, LogIdentity copy, long endOffset)
     SegmentPaths end = new SegmentPaths(source.folder(), endOffset);
     SegmentPaths copiedEnd = new SegmentPaths(copy.folder(), endOffset);
     copyIfThere(volume, end.producerSnapshot(), copiedEnd.producerSnapshot());
-    copyIfThere(
-        volume,
-        source.folder().resolve(LeaderEpochs.FILE_NAME),
-        copy.folder().resolve(LeaderEpochs.FILE_NAME));
+    for (String name : List.of(LeaderEpochs.FILE_NAME, LocalTier.CHECKPOINT_FILE)) {
+      copyIfThere(volume, source.folder().resolve(name), copy.folder().resolve(name));
+    }
     if (endsBefore(volume)) {
       volume.open(copiedEnd.log(), OpenMode.WRITE).close();
     }

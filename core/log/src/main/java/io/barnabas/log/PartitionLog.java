@@ -398,15 +398,13 @@ public final class PartitionLog {
                 .thenCompose(
                     start ->
                         start.isPresent() && life.unavailable() == null && state() == parts.state()
-                            ? deleteOldSegments(start.getAsLong())
+                            ? deleteOldSegments(start.getAsLong(), LogRetention.reason(config()))
                             : done()));
   }
 
-  private CompletionStage<Void> deleteOldSegments(long startOffset) {
+  CompletionStage<Void> deleteOldSegments(long startOffset, String reason) {
     life.parts().trimmer().rollBefore(startOffset);
-    return startOffset > logStartOffset()
-        ? trimTo(startOffset, LogRetention.reason(config()))
-        : done();
+    return startOffset > logStartOffset() ? trimTo(startOffset, reason) : done();
   }
 
   /** Below it compaction has been; a checkpoint keeps it from one opening to the next. */

@@ -3,7 +3,10 @@ package io.barnabas.replication;
 import io.barnabas.log.PartitionLog;
 import io.barnabas.log.UnsyncedEnd;
 import io.barnabas.log.read.ReadResult;
+import io.barnabas.protocol.ErrorCode;
+import io.barnabas.protocol.RefusedException;
 import io.barnabas.replication.fetch.FetchPartition;
+import io.barnabas.replication.remote.TieredLog;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.IntConsumer;
@@ -72,14 +75,22 @@ final class FollowerFeed {
       return readWritten(wanted, reading, seenMark);
     }
     replica.noteSent(unsynced.endOffset());
-    return CompletableFuture.completedStage(LogReads.found(replica.log(), data, seenMark));
+    return CompletableFuture.completedStage(LogReads.found(replica.whole(), data, seenMark));
   }
 
   CompletionStage<ReplicaRead> readWritten(FetchPartition wanted, Reading reading, long seenMark) {
     PartitionLog log = replica.log();
+    if (replica.whole() instanceof TieredLog tiered
+        && tiered.startOffset() < log.logStartOffset()
+        && wanted.fetchOffset() < log.logStartOffset()) {
+      tiered.confirm(); // the follower will begin by the catalog, which may have a diverged end
+      return CompletableFuture.failedStage(
+          new RefusedException(
+              ErrorCode.OFFSET_MOVED_TO_TIERED_STORAGE, "the offset is in remote storage only"));
+    }
     if (wanted.fetchOffset() >= log.writtenOffset()) {
       announcedOffset = Math.min(announcedOffset, wanted.fetchOffset());
     }
-    return LogReads.read(log, wanted, reading, log.writtenOffset(), seenMark);
+    return LogReads.read(replica.whole(), wanted, reading, log.writtenOffset(), seenMark);
   }
 }

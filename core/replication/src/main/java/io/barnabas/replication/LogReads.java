@@ -1,7 +1,6 @@
 package io.barnabas.replication;
 
 import io.barnabas.log.LeaderEpochs.EpochEnd;
-import io.barnabas.log.PartitionLog;
 import io.barnabas.log.read.ReadResult;
 import io.barnabas.replication.fetch.FetchPartition;
 import java.nio.ByteBuffer;
@@ -20,50 +19,44 @@ final class LogReads {
    * @param bound nothing from here on
    */
   static CompletionStage<ReplicaRead> read(
-      PartitionLog log, FetchPartition wanted, Reading reading, long bound, long mark) {
-    long offset = wanted.fetchOffset();
-    int maxBytes = wanted.maxBytes();
-    CompletionStage<ReadResult> data =
-        switch (reading) {
-          case AS_STORED -> log.read(offset, maxBytes, bound, true);
-          case COMMITTED -> log.readStable(offset, maxBytes);
-        };
-    return data.thenApply(read -> found(log, read, mark));
+      WholeLog log, FetchPartition wanted, Reading reading, long bound, long mark) {
+    return log.read(wanted.fetchOffset(), wanted.maxBytes(), reading, bound)
+        .thenApply(read -> found(log, read, mark));
   }
 
-  static ReplicaRead found(PartitionLog log, ReadResult data, long mark) {
+  static ReplicaRead found(WholeLog log, ReadResult data, long mark) {
     return new ReplicaRead(
         data,
-        log.highWatermark(),
-        log.lastStableOffset(),
-        log.logStartOffset(),
+        log.local().highWatermark(),
+        log.local().lastStableOffset(),
+        log.startOffset(),
         mark,
         null,
         ReplicaRead.NONE);
   }
 
   /** Gives no records, though there may be some. */
-  static ReplicaRead nothing(PartitionLog log, long mark) {
+  static ReplicaRead nothing(WholeLog log, long mark) {
     return withoutData(log, mark, null, ReplicaRead.NONE);
   }
 
   /** Tells a reader where its log parted from this one. */
-  static ReplicaRead diverging(PartitionLog log, EpochEnd end) {
+  static ReplicaRead diverging(WholeLog log, EpochEnd end) {
     return withoutData(log, 0, end, ReplicaRead.NONE);
   }
 
   /** Sends a consumer to another replica. */
-  static ReplicaRead elsewhere(PartitionLog log, int replica) {
+  static ReplicaRead elsewhere(WholeLog log, int replica) {
     return withoutData(log, 0, null, replica);
   }
 
   private static ReplicaRead withoutData(
-      PartitionLog log, long mark, @Nullable EpochEnd diverging, int nearerReplica) {
+      WholeLog log, long mark, @Nullable EpochEnd diverging, int nearerReplica) {
     return new ReplicaRead(
         NOTHING,
-        log.highWatermark(),
-        log.lastStableOffset(),
-        log.logStartOffset(),
+        log.local().highWatermark(),
+        log.local().lastStableOffset(),
+        log.startOffset(),
         mark,
         diverging,
         nearerReplica);

@@ -13,6 +13,7 @@ import io.barnabas.record.RecordBatch;
 import io.barnabas.record.RecordBatches;
 import io.barnabas.replication.fetch.FetchKey;
 import io.barnabas.replication.fetch.FetchPartition;
+import io.barnabas.replication.remote.TieredLog;
 import java.nio.ByteBuffer;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -32,6 +33,7 @@ public final class PartitionFollower implements Role {
   private static final long MOVE_NO_ROOM_MS = 10_000;
   private static final long FIRST_BACKOFF_MS = 10;
   private static final long MAX_BACKOFF_MS = 100;
+  private static final long SEED_RETRY_MS = 1_000;
 
   private final Replica replica;
   private final ReplicaWorld world;
@@ -45,6 +47,7 @@ public final class PartitionFollower implements Role {
   private long leadersHighWatermark;
   private boolean isConfirmed;
   private boolean asked;
+  private boolean isSeeding;
   private boolean ended;
 
   PartitionFollower(Replica replica, ReplicaWorld world, Assignment assignment) {
@@ -61,6 +64,12 @@ public final class PartitionFollower implements Role {
 
   public PartitionLog log() {
     return replica.log();
+  }
+
+  /** The log with what is in remote storage. */
+  @Internal
+  public WholeLog whole() {
+    return replica.whole();
   }
 
   /** How many committed records it lacks, by the leader's last response. */
@@ -95,6 +104,7 @@ public final class PartitionFollower implements Role {
     long nowNs = world.shard().clock().monotonicNs();
     boolean mustWait =
         ended
+            || isSeeding
             || replica.isHeldBack()
             || log.unavailable().isPresent()
             || log.writtenOffset() < log.logEndOffset()
@@ -107,8 +117,8 @@ public final class PartitionFollower implements Role {
             key(),
             assignment.leaderEpoch(),
             log.writtenOffset(),
-            log.leaderEpochs().latest().orElse(-1),
-            log.logStartOffset(),
+            whole().lastEpoch(),
+            whole().startOffset(),
             maxBytes);
   }
 
@@ -266,8 +276,8 @@ public final class PartitionFollower implements Role {
       consumers.complete(bytes.committed());
     }
     long startOffset = Math.min(answer.logStartOffset(), log.highWatermark());
-    return startOffset > log.logStartOffset()
-        ? log.deleteRecordsBefore(startOffset)
+    return startOffset > whole().startOffset()
+        ? whole().deleteRecordsBefore(startOffset)
         : Replica.done();
   }
 
@@ -277,7 +287,7 @@ public final class PartitionFollower implements Role {
    */
   private CompletionStage<Void> cut(FetchResponse.EpochEndOffset leaders) {
     PartitionLog log = log();
-    EpochEnd own = log.leaderEpochs().endOffsetFor(leaders.epoch(), log.logEndOffset());
+    EpochEnd own = whole().epochs().endOffsetFor(leaders.epoch(), log.logEndOffset());
     boolean knowsEpoch = own.epoch() == leaders.epoch() || own.endOffset() < 0;
     long offset = knowsEpoch ? leaders.endOffset() : own.endOffset();
     if (own.endOffset() >= 0) {
@@ -311,6 +321,36 @@ public final class PartitionFollower implements Role {
             });
   }
 
+  /**
+   * The leader's disk has nothing that would continue this log. Other partitions do not wait for
+   * the bucket.
+   */
+  @Internal
+  public void beginFromRemote(long leadersLocalStart) {
+    if (!isExpected()
+        || leadersLocalStart <= log().logEndOffset()
+        || !(whole() instanceof TieredLog tiered)) {
+      pause();
+      return;
+    }
+    isSeeding = true;
+    tiered
+        .findSeed(leadersLocalStart)
+        .thenCompose(
+            seed -> {
+              if (seed.isEmpty()
+                  || ended
+                  || replica.isHeldBack()
+                  || log().unavailable().isPresent()) {
+                pause(SEED_RETRY_MS);
+                return Replica.done();
+              }
+              bytes.onCut(0);
+              return replica.beginAt(seed.get());
+            })
+        .whenComplete((_, _) -> isSeeding = false);
+  }
+
   /** The leader has refused: most often one of the two brokers has yet to hear of an election. */
   public void onRefused(ErrorCode error) {
     LOG.debug("Partition {} is refused by its leader: {}", log().topicPartition(), error);
@@ -336,7 +376,7 @@ public final class PartitionFollower implements Role {
     // Clients may take this broker for the leader, and would reset their offsets on its word.
     boolean isBeyondUnledLog =
         assignment.leader() == Assignment.NO_LEADER
-            && (wanted.fetchOffset() < log().logStartOffset()
+            && (wanted.fetchOffset() < whole().startOffset()
                 || wanted.fetchOffset() > log().logEndOffset());
     if (reader.rack() == null || replica.isBeingCut() || isBeyondUnledLog) {
       return CompletableFuture.failedStage(
@@ -344,7 +384,7 @@ public final class PartitionFollower implements Role {
               ErrorCode.NOT_LEADER_OR_FOLLOWER, "another broker leads the partition"));
     }
     return leaderEpoch.admits(wanted.currentLeaderEpoch())
-        ? LogReads.read(log(), wanted, reading, log().highWatermark(), bytes.committed())
+        ? LogReads.read(replica.whole(), wanted, reading, log().highWatermark(), bytes.committed())
         : leaderEpoch.refuse(wanted.currentLeaderEpoch());
   }
 

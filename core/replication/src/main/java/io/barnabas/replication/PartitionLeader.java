@@ -4,6 +4,7 @@ import io.barnabas.environment.Clock;
 import io.barnabas.environment.Internal;
 import io.barnabas.log.AppendOrigin;
 import io.barnabas.log.AppendResult;
+import io.barnabas.log.LeaderEpochs;
 import io.barnabas.log.LeaderEpochs.EpochEnd;
 import io.barnabas.log.LogException;
 import io.barnabas.log.PartitionLog;
@@ -77,6 +78,12 @@ public final class PartitionLeader implements Role {
     return replica.log();
   }
 
+  /** The log with what is in remote storage. */
+  @Internal
+  public WholeLog whole() {
+    return replica.whole();
+  }
+
   public int leaderEpoch() {
     return leaderEpoch.number();
   }
@@ -118,7 +125,7 @@ public final class PartitionLeader implements Role {
   }
 
   private long commonStart() {
-    return inSync.commonStart(log().logStartOffset());
+    return inSync.commonStart(whole().startOffset());
   }
 
   /**
@@ -126,7 +133,7 @@ public final class PartitionLeader implements Role {
    * service when none of them has those records any more.
    */
   public CompletionStage<Long> deleteRecordsBefore(long offset, int timeoutMs) {
-    return log()
+    return whole()
         .deleteRecordsBefore(offset)
         .thenCompose(
             _ -> {
@@ -216,7 +223,7 @@ public final class PartitionLeader implements Role {
             .thenApply(
                 result -> {
                   onAppended(result, countedBytes);
-                  return result;
+                  return whole().withStart(result);
                 });
     if (inSync.size() > 1) {
       feed.announceEarly();
@@ -274,13 +281,15 @@ public final class PartitionLeader implements Role {
   /** What is below it is gone for good. Above it, another replica may bring a lost segment back. */
   @Internal
   public long deletedBelow() {
-    return awaitsLostStart() ? 0 : log().logStartOffset();
+    return awaitsLostStart() ? 0 : whole().startOffset();
   }
 
   /** Reads, or has the reader retry where the offset is in a lost segment that may come back. */
   @Internal
   public <T> CompletionStage<T> unlessAwaited(long offset, Supplier<CompletionStage<T>> read) {
-    return offset >= deletedBelow() && offset < log().logStartOffset()
+    return awaitsLostStart()
+            && offset >= whole().tieredEndOffset()
+            && offset < log().logStartOffset()
         ? refused(ErrorCode.KAFKA_STORAGE_ERROR, "the first segment of the leader's log is missing")
         : read.get();
   }
@@ -294,17 +303,21 @@ public final class PartitionLeader implements Role {
     }
     OptionalInt nearer = nearerReplica(wanted, reader);
     if (nearer.isPresent()) {
-      return CompletableFuture.completedStage(LogReads.elsewhere(log(), nearer.getAsInt()));
+      return CompletableFuture.completedStage(
+          LogReads.elsewhere(replica.whole(), nearer.getAsInt()));
     }
-    if (wanted.lastFetchedEpoch() >= 0 && wanted.fetchOffset() >= log().logStartOffset()) {
+    if (wanted.lastFetchedEpoch() >= 0 && wanted.fetchOffset() >= whole().startOffset()) {
+      if (!whole().knowsEndOf(wanted.lastFetchedEpoch())) {
+        return epochsUnknown();
+      }
       EpochEnd end = endOfEpoch(wanted.lastFetchedEpoch());
       if (end.epoch() < wanted.lastFetchedEpoch() || end.endOffset() < wanted.fetchOffset()) {
-        return CompletableFuture.completedStage(LogReads.diverging(log(), end));
+        return CompletableFuture.completedStage(LogReads.diverging(replica.whole(), end));
       }
     }
     long mark = mark(reader);
     if (!reader.isFollower()) {
-      return LogReads.read(log(), wanted, reading, log().highWatermark(), mark);
+      return LogReads.read(replica.whole(), wanted, reading, log().highWatermark(), mark);
     }
     noteFetch(wanted, reader);
     if (inSync.isInSync(reader.brokerId())) {
@@ -320,7 +333,7 @@ public final class PartitionLeader implements Role {
       FetchPartition wanted, Reading reading, Reader reader, long mark) {
     long offset = wanted.fetchOffset();
     if (!limitedCopies.admits(reader.brokerId(), offset, clock.monotonicNs())) {
-      return CompletableFuture.completedStage(LogReads.nothing(log(), mark));
+      return CompletableFuture.completedStage(LogReads.nothing(replica.whole(), mark));
     }
     return feed.readWritten(wanted, reading, mark)
         .thenApply(
@@ -332,7 +345,7 @@ public final class PartitionLeader implements Role {
 
   private OptionalInt nearerReplica(FetchPartition wanted, Reader reader) {
     String rack = reader.rack();
-    return sendsToNearest && rack != null
+    return sendsToNearest && rack != null && !whole().isRemote(wanted.fetchOffset())
         ? inSync.nearest(rack, wanted.fetchOffset())
         : OptionalInt.empty();
   }
@@ -411,9 +424,16 @@ public final class PartitionLeader implements Role {
    * @param currentLeaderEpoch the leader epoch that the asker knows, -1 when it knows none
    */
   public CompletionStage<EpochEnd> endOfEpoch(int epoch, int currentLeaderEpoch) {
-    return leaderEpoch.admits(currentLeaderEpoch)
-        ? CompletableFuture.completedStage(endOfEpoch(epoch))
-        : leaderEpoch.refuse(currentLeaderEpoch);
+    return inEpoch(currentLeaderEpoch)
+        .thenCompose(
+            _ ->
+                whole().knowsEndOf(epoch)
+                    ? CompletableFuture.completedStage(endOfEpoch(epoch))
+                    : epochsUnknown());
+  }
+
+  private static <T> CompletionStage<T> epochsUnknown() {
+    return refused(ErrorCode.KAFKA_STORAGE_ERROR, "remote storage has not been read yet");
   }
 
   /**
@@ -426,11 +446,12 @@ public final class PartitionLeader implements Role {
     }
 
     long startOffset = epochStart();
-    OptionalInt latest = log().leaderEpochs().latest();
+    LeaderEpochs epochs = whole().epochsSince(epoch);
+    OptionalInt latest = epochs.latest();
     boolean isAfterAll = epoch < leaderEpoch() && epoch > latest.orElse(LeaderEpoch.UNKNOWN);
     return isAfterAll
         ? new EpochEnd(latest.orElse(epoch), startOffset)
-        : log().leaderEpochs().endOffsetFor(epoch, startOffset);
+        : epochs.endOffsetFor(epoch, startOffset);
   }
 
   /**

@@ -1,6 +1,8 @@
 package io.barnabas.replication;
 
 import io.barnabas.environment.Internal;
+import io.barnabas.environment.Lane;
+import io.barnabas.log.FileChange;
 import io.barnabas.log.LogException.StorageFailure;
 import io.barnabas.log.LogIdentity;
 import io.barnabas.log.LogListener;
@@ -11,6 +13,9 @@ import io.barnabas.log.write.ShardJournal;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.RefusedException;
 import io.barnabas.replication.fetch.FetchPartition;
+import io.barnabas.replication.remote.RemoteSeed;
+import io.barnabas.replication.remote.RemoteShard;
+import io.barnabas.replication.remote.TieredLog;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
@@ -30,6 +35,7 @@ public final class Replica {
   private final ReplicaWorld world;
   private final Owner owner;
   private PartitionLog log;
+  private WholeLog whole;
   private ReplicaTerms terms;
   private Role role;
 
@@ -87,14 +93,22 @@ public final class Replica {
 
     /** The follower has taken so much from its leader. */
     default void onReplicated(int bytes) {}
+
+    /** Null where the broker has no bucket. */
+    @Internal
+    default @Nullable RemoteShard remote() {
+      return null;
+    }
   }
 
-  private Replica(ReplicaWorld world, Owner owner, PartitionLog log, ReplicaTerms terms) {
+  private Replica(ReplicaWorld world, Owner owner, WholeLog whole, ReplicaTerms terms) {
     this.world = world;
     this.owner = owner;
-    this.log = log;
+    this.whole = whole;
+    this.log = whole.local();
     this.terms = terms;
     this.role = newRole();
+    configureRemote();
   }
 
   /**
@@ -113,13 +127,34 @@ public final class Replica {
     Listening listening = new Listening(owner);
     return PartitionLog.open(
             world.shard(), identity, terms.logConfig(), start, listening, owner.journal())
+        .thenCompose(log -> wholeOf(log, owner))
         .thenApply(
-            log -> {
-              log.advanceHighWatermark(highWatermark);
-              Replica replica = new Replica(world, owner, log, terms);
+            whole -> {
+              whole.local().advanceHighWatermark(highWatermark);
+              Replica replica = new Replica(world, owner, whole, terms);
               listening.replica = replica;
               return replica;
             });
+  }
+
+  private static CompletionStage<WholeLog> wholeOf(PartitionLog log, Owner owner) {
+    RemoteShard remote = owner.remote();
+    return remote == null
+        ? CompletableFuture.completedStage(new WholeLog(log))
+        : TieredLog.open(log, remote, owner::mayHaveLostStart);
+  }
+
+  private void configureRemote() {
+    if (whole instanceof TieredLog tiered && !ended) {
+      tiered.configure(
+          role instanceof PartitionLeader leader ? leader.leaderEpoch() : TieredLog.FOLLOWING);
+    }
+  }
+
+  private void closeRemote() {
+    if (whole instanceof TieredLog tiered) {
+      tiered.close();
+    }
   }
 
   /** Tells the role and the owner; a log that was replaced has nothing to tell any more. */
@@ -169,6 +204,12 @@ public final class Replica {
     return log;
   }
 
+  /** The log with what is in remote storage. */
+  @Internal
+  public WholeLog whole() {
+    return whole;
+  }
+
   ReplicaWorld world() {
     return world;
   }
@@ -188,7 +229,7 @@ public final class Replica {
   /** Reads up to the written offset, whatever the role is. */
   @Internal
   public CompletionStage<ReplicaRead> readStored(FetchPartition wanted) {
-    return LogReads.read(log, wanted, Reading.AS_STORED, log.writtenOffset(), 0);
+    return LogReads.read(new WholeLog(log), wanted, Reading.AS_STORED, log.writtenOffset(), 0);
   }
 
   /** A follower may have the records below an offset, though they are not written here yet. */
@@ -253,6 +294,7 @@ public final class Replica {
     } else if (role instanceof PartitionLeader leader) {
       leader.update(next);
     }
+    configureRemote();
   }
 
   private void changeRole() {
@@ -285,11 +327,15 @@ public final class Replica {
     Listening listening = new Listening(owner);
     long highWatermark = log.highWatermark();
     return PartitionLog.open(world.shard(), identity, log.config(), start, listening, journal)
+        .thenCompose(opened -> wholeOf(opened, owner))
         .thenAccept(
             opened -> {
+              closeRemote();
               listening.replica = this;
-              log = opened;
-              opened.advanceHighWatermark(highWatermark);
+              whole = opened;
+              log = opened.local();
+              log.advanceHighWatermark(highWatermark);
+              configureRemote();
               role.onWritten();
             });
   }
@@ -309,6 +355,11 @@ public final class Replica {
           log.topicPartition(),
           offset,
           log.highWatermark());
+    }
+    if (whole instanceof TieredLog tiered
+        && tiered.isTiered()
+        && offset < Math.max(log.logStartOffset(), tiered.promisedStartOffset())) {
+      return beginAt(0); // the producer state of that offset is not on this disk
     }
     return cutting(log.truncateTo(offset).thenCompose(_ -> owner.onCut()));
   }
@@ -337,6 +388,20 @@ public final class Replica {
 
   /** Lets all of the log go and begins it anew at an offset, where its leader's begins. */
   CompletionStage<Void> beginAt(long offset) {
+    return beginAt(offset, Replica::done);
+  }
+
+  /** Lets all of the local log go, and begins it anew behind records in remote storage. */
+  CompletionStage<Void> beginAt(RemoteSeed seed) {
+    LogIdentity identity = log.identity();
+    Lane lane = world.shard().disk().lane(identity.topicPartition().hashCode());
+    return beginAt(
+        seed.offset(),
+        () -> lane.submit(FileChange.work(it -> seed.write(it, identity))).thenAccept(_ -> {}));
+  }
+
+  private CompletionStage<Void> beginAt(long offset, Supplier<CompletionStage<Void>> preparation) {
+    closeRemote();
     LOG.info("Truncating {} fully and starting at offset {}", log.topicPartition(), offset);
     StartPoint start = new StartPoint(offset, offset, false);
     LogIdentity identity = log.identity();
@@ -345,6 +410,7 @@ public final class Replica {
     return cutting(
         log.delete()
             .exceptionallyCompose(_ -> untilDone(deletion))
+            .thenCompose(_ -> untilDone(preparation))
             .thenCompose(_ -> untilDone(() -> continueIn(identity, start, owner.journal())))
             .thenCompose(_ -> owner.onCut()));
   }
@@ -369,6 +435,7 @@ public final class Replica {
    */
   public CompletionStage<Void> end(RuntimeException why) {
     ended = true;
+    closeRemote();
     role.end(why);
     return cutting == null ? done() : cutting.exceptionally(_ -> null);
   }

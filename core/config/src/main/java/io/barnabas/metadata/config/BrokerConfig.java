@@ -269,6 +269,11 @@ public final class BrokerConfig {
     return ObjectStoreConfig.read(values);
   }
 
+  @Internal
+  public RemoteLogConfig remoteLog() {
+    return RemoteLogConfig.read(values);
+  }
+
   public ReplicationConfig replication() {
     return new ReplicationConfig(values);
   }

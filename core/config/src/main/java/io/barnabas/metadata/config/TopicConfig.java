@@ -1,5 +1,6 @@
 package io.barnabas.metadata.config;
 
+import io.barnabas.environment.Internal;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -156,6 +157,11 @@ public final class TopicConfig {
 
   public int indexIntervalBytes() {
     return values.intOf("index.interval.bytes");
+  }
+
+  @Internal
+  public TieringConfig tiering() {
+    return TieringConfig.read(values);
   }
 
   public long retentionMs() {

@@ -1,5 +1,6 @@
 package io.barnabas.log.read;
 
+import io.barnabas.environment.Internal;
 import io.barnabas.environment.Volume;
 import io.barnabas.environment.Volume.OpenMode;
 import io.barnabas.environment.VolumeFile;
@@ -140,7 +141,9 @@ public record TimeLookup(List<Candidate> candidates, long firstOffset) {
         : 0;
   }
 
-  private Optional<TimestampedOffset> search(RecordBatch batch, long timestampMs) {
+  /** The first record of one batch that is at or after a time. */
+  @Internal
+  public Optional<TimestampedOffset> search(RecordBatch batch, long timestampMs) {
     int epoch = batch.partitionLeaderEpoch();
     try (RecordScanner record = LegacyMessages.scanAnyFormat(batch, Long.MAX_VALUE)) {
       while (record.next()) {

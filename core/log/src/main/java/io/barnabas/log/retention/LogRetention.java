@@ -1,5 +1,6 @@
 package io.barnabas.log.retention;
 
+import io.barnabas.environment.Internal;
 import io.barnabas.environment.Lane;
 import io.barnabas.environment.Volume;
 import io.barnabas.log.LogConfig;
@@ -40,8 +41,13 @@ public final class LogRetention {
 
   /** Where the log is to begin; empty if nothing is to go. */
   public CompletionStage<OptionalLong> newStartOffset() {
+    return newStartOffset(state.config().retention());
+  }
+
+  /** Where the log would begin under other limits. */
+  @Internal
+  public CompletionStage<OptionalLong> newStartOffset(LogConfig.Retention limits) {
     List<Segment> committed = committed();
-    LogConfig.Retention limits = state.config().retention();
     int tooMany = countBySize(committed, limits.bytes());
     if (limits.ms() < 0 || committed.isEmpty()) {
       return CompletableFuture.completedFuture(startAfter(committed, tooMany));

@@ -202,8 +202,10 @@ final class LeaderFetcher {
     if (error == ErrorCode.NONE) {
       return follower.take(partition);
     }
-    if (error == ErrorCode.OFFSET_OUT_OF_RANGE && channel != null) {
-      return new LeaderStart(channel, brokers.self(), settings.timeoutMs()).find(follower);
+    boolean isTiered = error == ErrorCode.OFFSET_MOVED_TO_TIERED_STORAGE;
+    if ((isTiered || error == ErrorCode.OFFSET_OUT_OF_RANGE) && channel != null) {
+      return new LeaderStart(channel, brokers.self(), settings.timeoutMs(), isTiered)
+          .find(follower);
     }
     follower.onRefused(error == null ? ErrorCode.UNKNOWN_SERVER_ERROR : error);
     return CompletableFuture.completedStage(null);

@@ -9,13 +9,15 @@ import io.barnabas.protocol.message.ListOffsetsResponse;
 import io.barnabas.protocol.message.ListOffsetsResponse.ListOffsetsPartitionResponse;
 import io.barnabas.replication.PartitionFollower;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 /**
  * Asks a leader where its log begins, for a follower whose next offset the leader does not have any
  * more.
  */
-record LeaderStart(RequestChannel channel, int self, int timeoutMs) {
+record LeaderStart(RequestChannel channel, int self, int timeoutMs, boolean isTiered) {
+  private static final long EARLIEST_LOCAL_TIMESTAMP = -4;
   private static final long EARLIEST_TIMESTAMP = -2;
 
   /** Has the follower begin there; completes when it has, or when it is to try again later. */
@@ -24,7 +26,7 @@ record LeaderStart(RequestChannel channel, int self, int timeoutMs) {
         new ListOffsetsPartition()
             .partitionIndex(follower.key().partition())
             .currentLeaderEpoch(follower.leaderEpoch())
-            .timestamp(EARLIEST_TIMESTAMP);
+            .timestamp(isTiered ? EARLIEST_LOCAL_TIMESTAMP : EARLIEST_TIMESTAMP);
     ListOffsetsRequest request =
         new ListOffsetsRequest()
             .replicaId(self)
@@ -38,12 +40,15 @@ record LeaderStart(RequestChannel channel, int self, int timeoutMs) {
         .thenCompose(answer -> begin(follower, answer));
   }
 
-  private static CompletionStage<Void> begin(
+  private CompletionStage<Void> begin(
       PartitionFollower follower, ListOffsetsPartitionResponse answer) {
     if (answer == null || answer.errorCode() != ErrorCode.NONE.code()) {
       follower.onRefused(ErrorCode.OFFSET_OUT_OF_RANGE);
-      return java.util.concurrent.CompletableFuture.completedStage(null);
+    } else if (isTiered) {
+      follower.beginFromRemote(answer.offset());
+    } else {
+      return follower.beginAt(answer.offset());
     }
-    return follower.beginAt(answer.offset());
+    return CompletableFuture.completedStage(null);
   }
 }

@@ -29,6 +29,7 @@ import io.barnabas.replication.ReplicaTerms;
 import io.barnabas.replication.ReplicaWorld;
 import io.barnabas.replication.Role;
 import io.barnabas.replication.fetch.FetchPartition;
+import io.barnabas.replication.remote.RemoteShard;
 import io.barnabas.replication.repair.CopySearch.Result;
 import io.barnabas.replication.repair.Verdict.Finding;
 import io.barnabas.replication.repair.Verdict.Peers;
@@ -180,6 +181,11 @@ public final class ReplicaLifecycle {
     void onLogStartOffset();
 
     void onReplicated(int bytes);
+
+    /** Null where the broker has no bucket. */
+    default @Nullable RemoteShard remote() {
+      return null;
+    }
   }
 
   /** Where a log is, and what its directory's checkpoints say of it. */
@@ -726,6 +732,11 @@ public final class ReplicaLifecycle {
   /** Hears of the open log and its role. */
   private final class Events implements Replica.Owner {
     @Override
+    public @Nullable RemoteShard remote() {
+      return host.remote();
+    }
+
+    @Override
     public @Nullable ShardJournal journal() {
       return host.journal();
     }
@@ -1002,7 +1013,7 @@ public final class ReplicaLifecycle {
 
   private LogEnd ownEnd() {
     if (replica != null) {
-      return LogEnd.of(replica.log());
+      return LogEnd.of(replica.whole().epochs(), replica.log().writtenOffset());
     }
     long journaled = ShardJournal.recovered(host.journal(), identity(), stored.start()).endOffset();
     return LogEnd.of(

@@ -1,4 +1,5 @@
 package io.barnabas.broker.cluster;
+import java.util.Optional;
 
 import io.barnabas.broker.storage.LogDirs;
 import io.barnabas.environment.Shard;
@@ -106,7 +107,7 @@ final class BrokerIdentity {
 
   private boolean isAllJournaled() {
     ClusterImage image = controller.image();
-    TopicSettings settings = new TopicSettings(config);
+    TopicSettings settings = new TopicSettings(config, Optional.empty());
     return image.topics().all().stream()
         .filter(this::isReplicatedHere)
         .allMatch(topic -> settings.of(image, topic.name()).logConfig().flush().journaled());

@@ -56,6 +56,7 @@ public final class ClusterMember {
   private final ControllerLink controller;
   private final Heartbeats heartbeats;
   private final LocalPartitions local;
+  private final Optional<RemoteStorage> remote;
   private final DirectoryReports directories;
   private final LongAdder failedIsrUpdates = new LongAdder();
 
@@ -83,6 +84,10 @@ public final class ClusterMember {
         new AlteredPartitions(
             config.nodeId(), heartbeats, new ControllerClient(home, controller), failedIsrUpdates);
     this.local = new LocalPartitions(config, shards, network.toBrokers(), logDirs, inSyncChanges);
+    this.remote =
+        network
+            .openObjectStore(config)
+            .map(store -> new RemoteStorage(config, store, local.partitions()));
     this.directories =
         new DirectoryReports(
             home, config, controller, logDirs, local.logDirWatch(), local.partitions().faults());
@@ -146,6 +151,7 @@ public final class ClusterMember {
 
   /** A start that fails before any log is open leaves the directories as they were. */
   private CompletionStage<ClusterMember> giveBack(Throwable failure) {
+    remote.ifPresent(RemoteStorage::close);
     return controller
         .close()
         .exceptionally(ClusterMember::warn)
@@ -157,7 +163,9 @@ public final class ClusterMember {
     return KafkaTakeover.of(home, logDirs, config)
         .thenCompose(_ -> openDoor(door))
         .thenCompose(_ -> controller.open())
-        .thenApply(loaded -> TieredTopics.requireNone(loaded, config.nodeId()))
+        .thenApply(
+            loaded ->
+                remote.isPresent() ? loaded : TieredTopics.requireNone(loaded, config.nodeId()))
         .thenCompose(loaded -> strays(loaded).clear())
         .thenCompose(
             _ -> logDirs.losses().assess(controller.image().brokers().get(config.nodeId())))
@@ -168,7 +176,7 @@ public final class ClusterMember {
                     : logDirs.backUpOwners())
         .thenCompose(_ -> beginEpochs())
         .thenCompose(_ -> clearWhatWentMeanwhile())
-        .thenAccept(_ -> controller.addListener(local.host(controller.image())));
+        .thenAccept(_ -> controller.addListener(local.host(controller.image(), remote)));
   }
 
   private StrayLogs strays(ClusterImage image) {
@@ -235,6 +243,7 @@ public final class ClusterMember {
               }
               return heartbeats.start(epoch, directories::failed);
             })
+        .thenRun(() -> remote.ifPresent(RemoteStorage::start))
         .thenCompose(_ -> showInZooKeeper());
   }
 
@@ -309,6 +318,7 @@ public final class ClusterMember {
     directories.close();
     return local
         .close()
+        .whenComplete((_, _) -> remote.ifPresent(RemoteStorage::close))
         .thenCompose(
             inOrder ->
                 controller

@@ -32,6 +32,7 @@ import io.barnabas.replication.follow.ShardFetchers;
 import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Predicate;
@@ -115,8 +116,14 @@ public final class LocalPartitions {
    * Begins to host what an image gives to this node.
    *
    * @return who is to be told of every later image, on the home shard
+   * @deprecated a {@link ClusterMember} hosts its partitions, with their remote storage
    */
+  @Deprecated
   public ImageListener host(ClusterImage loaded) {
+    return host(loaded, Optional.empty());
+  }
+
+  ImageListener host(ClusterImage loaded, Optional<RemoteStorage> remote) {
     Journals opened = logDirs.journals();
     long tailBytes = config.storage().tailCacheBytes() / partitions.shards().size();
     partitions.orderAll(shard -> shard.useJournals(opened.byDirectory(), tailBytes));
@@ -127,7 +134,7 @@ public final class LocalPartitions {
         new PartitionUpdates(
             home,
             config.nodeId(),
-            new TopicSettings(config),
+            new TopicSettings(config, remote),
             logDirs,
             checkpoints.files(),
             partitions,
@@ -140,15 +147,18 @@ public final class LocalPartitions {
     logDirMoves.start();
     beginHousekeeping();
     limitCopies(loaded);
+    remote.ifPresent(it -> it.configure(EffectiveConfig.of(config, loaded)));
     Cleaners cleaners = new Cleaners(home, partitions, config.storage());
     cleaners.configure(EffectiveConfig.of(config, loaded).storage());
     cleaners.start();
     return (before, after, delta) -> {
       if (!delta.configs().changed().isEmpty()) {
         limitCopies(after);
+        remote.ifPresent(it -> it.configure(EffectiveConfig.of(config, after)));
         cleaners.configure(EffectiveConfig.of(config, after).storage());
       }
       updates.onImage(before, after, delta);
+      remote.ifPresent(it -> delta.topics().deleted().forEach(it::onDeleted));
     };
   }
 

@@ -1,10 +1,21 @@
 package io.barnabas.broker.cluster;
 
+import io.barnabas.environment.Internal;
+import io.barnabas.environment.ObjectStore;
 import io.barnabas.environment.Transport;
+import io.barnabas.metadata.config.BrokerConfig;
+import io.barnabas.objectstore.ObjectStores;
+import java.util.Optional;
 
 /** How this node reaches the others, with the security of their listeners. */
 public interface NodeTransports {
   Transport toBrokers();
 
   Transport toControllers();
+
+  /** Opens the store of {@code remote.storage.url}; the caller closes it. */
+  @Internal
+  default Optional<ObjectStore> openObjectStore(BrokerConfig config) {
+    return ObjectStores.open(config);
+  }
 }

@@ -211,7 +211,7 @@ final class PartitionUpdates implements ImageListener {
   private ReplicaTerms terms(
       ClusterImage image, TopicImage topic, int partition, @Nullable PartitionImage before) {
     PartitionImage state = topic.partitions().get(partition);
-    ReplicaTerms terms = settings.of(image, topic.name()).on(partition, state, before, nodeId);
+    ReplicaTerms terms = settings.announce(image, topic).on(partition, state, before, nodeId);
     TopicPartition name = new TopicPartition(topic.name(), partition);
     if (!hasEnteredService && state.leader() == nodeId && state.replicas().size() > 1) {
       inherited.add(name);

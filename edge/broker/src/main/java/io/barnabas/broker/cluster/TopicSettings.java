@@ -6,8 +6,10 @@ import io.barnabas.metadata.config.TopicConfig;
 import io.barnabas.metadata.controller.EffectiveConfig;
 import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.metadata.image.ConfigResource;
+import io.barnabas.metadata.image.TopicImage;
 import java.util.HashSet;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -23,12 +25,14 @@ final class TopicSettings {
 
   private final BrokerConfig started;
   private final ConfigResource self;
+  private final Optional<RemoteStorage> remote;
   private @Nullable BrokerLayers layers;
   private BrokerConfig broker;
   private @Nullable Map<String, String> topicLayer;
   private @Nullable TopicTerms terms;
 
-  TopicSettings(BrokerConfig config) {
+  TopicSettings(BrokerConfig config, Optional<RemoteStorage> remote) {
+    this.remote = remote;
     this.started = config;
     this.broker = config;
     this.self = ConfigResource.ofBroker(config.nodeId());
@@ -36,6 +40,13 @@ final class TopicSettings {
 
   /** What was set at run time for this broker, and for all. */
   private record BrokerLayers(Map<String, String> own, Map<String, String> all) {}
+
+  /** Remote storage hears of them before the topic's replicas do. */
+  TopicTerms announce(ClusterImage image, TopicImage topic) {
+    TopicTerms current = of(image, topic.name());
+    remote.ifPresent(it -> it.onTopic(topic, current.tiering()));
+    return current;
+  }
 
   TopicTerms of(ClusterImage image, String topic) {
     readBroker(image);

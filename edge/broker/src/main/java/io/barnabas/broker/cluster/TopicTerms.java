@@ -6,6 +6,7 @@ import io.barnabas.log.LogConfig.Flush;
 import io.barnabas.log.LogConfig.Messages;
 import io.barnabas.log.LogConfig.Retention;
 import io.barnabas.log.LogConfig.Segments;
+import io.barnabas.metadata.config.TieringConfig;
 import io.barnabas.metadata.config.TopicConfig;
 import io.barnabas.metadata.image.PartitionImage;
 import io.barnabas.metadata.image.ReplicaSet;
@@ -25,14 +26,16 @@ record TopicTerms(
     LogConfig logConfig,
     List<String> limitedSenders,
     List<String> limitedGetters,
-    boolean allowsUnclean) {
+    boolean allowsUnclean,
+    TieringConfig tiering) {
   static TopicTerms of(TopicConfig config, long producerIdExpirationMs) {
     return new TopicTerms(
         config.minInsyncReplicas(),
         logConfig(config, producerIdExpirationMs),
         config.limitedSenders(),
         config.limitedGetters(),
-        config.allowsUncleanElection());
+        config.allowsUncleanElection(),
+        config.tiering());
   }
 
   /** The terms of one partition on a broker. */

@@ -3,6 +3,7 @@ package io.barnabas.broker.fetch;
 import io.barnabas.broker.partition.Failure;
 import io.barnabas.environment.FileSlice;
 import io.barnabas.environment.Lane;
+import io.barnabas.environment.MemoryFile;
 import io.barnabas.environment.Outbound;
 import io.barnabas.environment.Shard;
 import io.barnabas.log.TopicPartition;
@@ -121,6 +122,13 @@ final class FetchTarget {
 
   /** Verifies what comes from a file; only the batches before a corrupt one are sent. */
   CompletionStage<Void> verify(Shard shard) {
+    if (data instanceof Outbound.FileBytes(FileSlice lent)
+        && lent.file() instanceof MemoryFile memory
+        && memory.outlivesClose()) {
+      // From here on it counts as a response: a stalled consumer must not hold the remote cache.
+      data = new Outbound.Bytes(memory.range(lent.position(), lent.sizeBytes())[0]);
+      memory.close();
+    }
     ReadCheck check = read == null ? null : read.data().check();
     if (check == null || !(data instanceof Outbound.FileBytes(FileSlice slice))) {
       return CompletableFuture.completedStage(null);

@@ -6,7 +6,6 @@ import static io.barnabas.metadata.acl.ResourceType.TOPIC;
 import io.barnabas.broker.partition.Failure;
 import io.barnabas.broker.request.ApiHandler;
 import io.barnabas.broker.request.Call;
-import io.barnabas.log.PartitionLog;
 import io.barnabas.log.TimestampedOffset;
 import io.barnabas.log.TopicPartition;
 import io.barnabas.protocol.ErrorCode;
@@ -18,6 +17,7 @@ import io.barnabas.protocol.message.ListOffsetsResponse;
 import io.barnabas.protocol.message.ListOffsetsResponse.ListOffsetsPartitionResponse;
 import io.barnabas.protocol.message.ListOffsetsResponse.ListOffsetsTopicResponse;
 import io.barnabas.replication.PartitionLeader;
+import io.barnabas.replication.WholeLog;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -106,7 +106,7 @@ public final class ListOffsetsHandler implements ApiHandler<ListOffsetsRequest> 
                             .thenCompose(
                                 current ->
                                     call.version() == 0
-                                        ? oldStyle(wanted, current.log(), asked.maxNumOffsets())
+                                        ? oldStyle(wanted, current.whole(), asked.maxNumOffsets())
                                         : find(wanted, current).thenApply(List::of))));
   }
 
@@ -114,7 +114,7 @@ public final class ListOffsetsHandler implements ApiHandler<ListOffsetsRequest> 
   private static CompletionStage<TimestampedOffset> find(
       WantedOffset wanted, PartitionLeader leader) {
     return wanted
-        .findIn(leader.log())
+        .findIn(leader.whole())
         .thenApply(
             found ->
                 wanted instanceof WantedOffset.Latest
@@ -129,8 +129,12 @@ public final class ListOffsetsHandler implements ApiHandler<ListOffsetsRequest> 
    */
   private static CompletionStage<PartitionLeader> requireKnown(
       PartitionLeader leader, WantedOffset wanted, short version) {
-    boolean isStartKnown = wanted instanceof WantedOffset.Latest || !leader.awaitsLostStart();
-    boolean isEndKnown = wanted instanceof WantedOffset.Earliest || leader.knowsHighWatermark();
+    boolean isLocalStart = wanted == WantedOffset.Tiered.EARLIEST_LOCAL;
+    boolean isStartKnown =
+        wanted instanceof WantedOffset.Latest
+            || (!leader.awaitsLostStart() && (isLocalStart || leader.whole().knowsStart()));
+    boolean isEndKnown =
+        isLocalStart || wanted instanceof WantedOffset.Earliest || leader.knowsHighWatermark();
     if (isStartKnown && isEndKnown) {
       return CompletableFuture.completedStage(leader);
     }
@@ -147,14 +151,14 @@ public final class ListOffsetsHandler implements ApiHandler<ListOffsetsRequest> 
    * best, which is the end where no record is as new, and the start.
    */
   private static CompletionStage<List<TimestampedOffset>> oldStyle(
-      WantedOffset wanted, PartitionLog log, int maxOffsets) {
+      WantedOffset wanted, WholeLog log, int maxOffsets) {
     return wanted
         .findIn(log)
         .thenApply(
             found -> {
               boolean isNothing = found.equals(WantedOffset.NOTHING);
-              TimestampedOffset newest = isNothing ? log.latestOffset() : found;
-              TimestampedOffset oldest = log.earliestOffset();
+              TimestampedOffset newest = isNothing ? log.local().latestOffset() : found;
+              TimestampedOffset oldest = log.at(log.startOffset());
               List<TimestampedOffset> all =
                   newest.offset() == oldest.offset() ? List.of(newest) : List.of(newest, oldest);
               return all.subList(0, Math.clamp(maxOffsets, 0, all.size()));

@@ -1,7 +1,7 @@
 package io.barnabas.broker.handler;
 
-import io.barnabas.log.PartitionLog;
 import io.barnabas.log.TimestampedOffset;
+import io.barnabas.replication.WholeLog;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -14,7 +14,7 @@ sealed interface WantedOffset {
   /** The first version in which it may be asked for. */
   short firstVersion();
 
-  CompletionStage<TimestampedOffset> findIn(PartitionLog log);
+  CompletionStage<TimestampedOffset> findIn(WholeLog log);
 
   /**
    * Reads the field. What is unknown is as if it came in a version that is yet to be.
@@ -25,13 +25,12 @@ sealed interface WantedOffset {
     return switch (Math.clamp(timestamp, Integer.MIN_VALUE, 0)) {
       case 0 -> new AtTime(timestamp, readCommitted);
       case -1 -> new Latest(readCommitted);
-      // Without tiered storage the first offset on local disk is the first of all (KIP-405).
       case -2 -> new Earliest((short) 0);
-      case -4 -> new Earliest((short) 8);
       case -3 -> new MaxTimestamp(readCommitted);
-      case -5 -> new Tiered((short) 9);
-      case -6 -> new Tiered((short) 11);
-      default -> new Tiered(Short.MAX_VALUE);
+      case -4 -> Tiered.EARLIEST_LOCAL;
+      case -5 -> Tiered.LAST_TIERED;
+      case -6 -> Tiered.EARLIEST_PENDING_UPLOAD;
+      default -> new Earliest(Short.MAX_VALUE);
     };
   }
 
@@ -43,7 +42,7 @@ sealed interface WantedOffset {
     }
 
     @Override
-    public CompletionStage<TimestampedOffset> findIn(PartitionLog log) {
+    public CompletionStage<TimestampedOffset> findIn(WholeLog log) {
       return log.offsetForTimestamp(timestampMs)
           .thenApply(found -> readable(found, log, readCommitted));
     }
@@ -57,8 +56,8 @@ sealed interface WantedOffset {
     }
 
     @Override
-    public CompletionStage<TimestampedOffset> findIn(PartitionLog log) {
-      TimestampedOffset latest = log.latestOffset();
+    public CompletionStage<TimestampedOffset> findIn(WholeLog log) {
+      TimestampedOffset latest = log.local().latestOffset();
       return CompletableFuture.completedStage(
           new TimestampedOffset(
               latest.timestampMs(), endOf(log, readCommitted), latest.leaderEpoch()));
@@ -68,8 +67,8 @@ sealed interface WantedOffset {
   /** The first offset. */
   record Earliest(short firstVersion) implements WantedOffset {
     @Override
-    public CompletionStage<TimestampedOffset> findIn(PartitionLog log) {
-      return CompletableFuture.completedStage(log.earliestOffset());
+    public CompletionStage<TimestampedOffset> findIn(WholeLog log) {
+      return CompletableFuture.completedStage(log.at(log.startOffset()));
     }
   }
 
@@ -81,25 +80,45 @@ sealed interface WantedOffset {
     }
 
     @Override
-    public CompletionStage<TimestampedOffset> findIn(PartitionLog log) {
+    public CompletionStage<TimestampedOffset> findIn(WholeLog log) {
       return log.offsetOfMaxTimestamp().thenApply(found -> readable(found, log, readCommitted));
     }
   }
 
-  /** A place in tiered storage, of which there is none. */
-  record Tiered(short firstVersion) implements WantedOffset {
+  /** The borders between local and remote storage (KIP-405, KIP-1005, KIP-1023). */
+  enum Tiered implements WantedOffset {
+    EARLIEST_LOCAL,
+    LAST_TIERED,
+    EARLIEST_PENDING_UPLOAD;
+
     @Override
-    public CompletionStage<TimestampedOffset> findIn(PartitionLog log) {
-      return CompletableFuture.completedStage(NOTHING);
+    public short firstVersion() {
+      return switch (this) {
+        case EARLIEST_LOCAL -> 8;
+        case LAST_TIERED -> 9;
+        case EARLIEST_PENDING_UPLOAD -> 11;
+      };
+    }
+
+    @Override
+    public CompletionStage<TimestampedOffset> findIn(WholeLog log) {
+      long end = log.tieredEndOffset();
+      return CompletableFuture.completedStage(
+          switch (this) {
+            case EARLIEST_LOCAL -> log.at(log.local().logStartOffset());
+            case LAST_TIERED -> end == 0 ? NOTHING : log.at(end - 1);
+            case EARLIEST_PENDING_UPLOAD ->
+                end == 0 ? NOTHING : log.at(Math.max(end, log.startOffset()));
+          });
     }
   }
 
   private static TimestampedOffset readable(
-      Optional<TimestampedOffset> found, PartitionLog log, boolean readCommitted) {
+      Optional<TimestampedOffset> found, WholeLog log, boolean readCommitted) {
     return found.filter(record -> record.offset() < endOf(log, readCommitted)).orElse(NOTHING);
   }
 
-  private static long endOf(PartitionLog log, boolean readCommitted) {
-    return readCommitted ? log.lastStableOffset() : log.highWatermark();
+  private static long endOf(WholeLog log, boolean readCommitted) {
+    return readCommitted ? log.local().lastStableOffset() : log.local().highWatermark();
   }
 }

@@ -61,7 +61,7 @@ record ReplicaCount(ClusterImage image, Set<Integer> unreachable, long lateBefor
     return new PartitionFigures(
         log.topicPartition().topic(),
         log.topicPartition().partition(),
-        log.logStartOffset(),
+        replica.whole().startOffset(),
         log.logEndOffset(),
         log.sizeBytes(),
         replicas,

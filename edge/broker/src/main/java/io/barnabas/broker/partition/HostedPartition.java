@@ -14,6 +14,7 @@ import io.barnabas.replication.Replica;
 import io.barnabas.replication.ReplicaTerms;
 import io.barnabas.replication.ReplicaWorld;
 import io.barnabas.replication.Role;
+import io.barnabas.replication.remote.RemoteShard;
 import io.barnabas.replication.repair.ReplicaFault;
 import io.barnabas.replication.repair.ReplicaLifecycle;
 import java.io.IOException;
@@ -307,5 +308,10 @@ final class HostedPartition implements ReplicaLifecycle.Host, PartitionMover.Hos
     activity.onMoved();
     room = owner.roomIn(place.identity().directory());
     owner.onMoved(from, place.identity());
+  }
+
+  @Override
+  public @Nullable RemoteShard remote() {
+    return owner.remote();
   }
 }

@@ -5,6 +5,7 @@ import io.barnabas.log.TopicPartition;
 import io.barnabas.log.write.ShardJournal;
 import io.barnabas.replication.PartitionLeader;
 import io.barnabas.replication.Replica;
+import io.barnabas.replication.remote.RemoteShard;
 import java.nio.file.Path;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
@@ -45,4 +46,6 @@ interface PartitionOwner {
   ActivePartitions active();
 
   ReplicatedBytes replicated();
+
+  @Nullable RemoteShard remote();
 }

@@ -1,10 +1,12 @@
 package io.barnabas.broker.partition;
 
+import io.barnabas.environment.Internal;
 import io.barnabas.log.PartitionLog;
 import io.barnabas.replication.PartitionFollower;
 import io.barnabas.replication.PartitionLeader;
 import io.barnabas.replication.ReplicaTerms;
 import io.barnabas.replication.Role;
+import io.barnabas.replication.WholeLog;
 
 /** A replica whose log is open, to be looked at on its shard. */
 public record ReplicaStatus(Role role, ReplicaTerms terms) {
@@ -13,9 +15,14 @@ public record ReplicaStatus(Role role, ReplicaTerms terms) {
   }
 
   public PartitionLog log() {
+    return whole().local();
+  }
+
+  @Internal
+  public WholeLog whole() {
     return switch (role) {
-      case PartitionLeader leader -> leader.log();
-      case PartitionFollower follower -> follower.log();
+      case PartitionLeader leader -> leader.whole();
+      case PartitionFollower follower -> follower.whole();
     };
   }
 

@@ -18,11 +18,14 @@ import io.barnabas.replication.Replica;
 import io.barnabas.replication.ReplicaTerms;
 import io.barnabas.replication.ReplicaWorld;
 import io.barnabas.replication.Role;
+import io.barnabas.replication.WholeLog;
+import io.barnabas.replication.remote.RemoteShard;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
@@ -62,6 +65,7 @@ public final class ShardPartitions {
 
   private Runnable onLogStartOffset = () -> {};
   private boolean isClosed;
+  private @Nullable RemoteShard remote;
 
   /** Those that were here at the close: a checkpoint that is written meanwhile must have them. */
   private List<HostedPartition> closed = List.of();
@@ -94,6 +98,17 @@ public final class ShardPartitions {
   public void useJournals(Map<Path, Journal> opened, long tailBytes) {
     TailMemory memory = new TailMemory(tailBytes);
     opened.forEach((path, journal) -> journals.put(path, ShardJournal.of(shard, journal, memory)));
+  }
+
+  /** Partitions that come from now on can use the bucket. */
+  @Internal
+  public void use(RemoteShard storage) {
+    remote = storage;
+  }
+
+  @Internal
+  public Optional<RemoteShard> remote() {
+    return Optional.ofNullable(remote);
   }
 
   /** What is to be remembered of the logs here, those too that are being opened or closed. */
@@ -146,7 +161,7 @@ public final class ShardPartitions {
         .schedule(
             intervalMs,
             () -> {
-              logs().forEach(ShardPartitions::deleteOldSegments);
+              replicas().forEach(it -> deleteOldSegments(it.whole()));
               deleteOldSegmentsEvery(intervalMs);
             });
   }
@@ -172,11 +187,11 @@ public final class ShardPartitions {
   }
 
   /** A log whose disk fails is told of elsewhere, and tried again the next time. */
-  private static void deleteOldSegments(PartitionLog log) {
+  private static void deleteOldSegments(WholeLog log) {
     log.deleteOldSegments()
         .exceptionally(
             failure -> {
-              LOG.debug("The retention check of {} failed", log.topicPartition(), failure);
+              LOG.debug("The retention check of {} failed", log.local().topicPartition(), failure);
               return null;
             });
   }
@@ -261,6 +276,11 @@ public final class ShardPartitions {
 
   /** A partition's shard, which is told what happens to it, tells others. */
   private final class Listening implements PartitionOwner {
+    @Override
+    public @Nullable RemoteShard remote() {
+      return remote;
+    }
+
     @Override
     public ActivePartitions active() {
       return active;

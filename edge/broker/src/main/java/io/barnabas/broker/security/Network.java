@@ -1,22 +1,38 @@
 package io.barnabas.broker.security;
 
 import io.barnabas.broker.cluster.NodeTransports;
+import io.barnabas.environment.Internal;
+import io.barnabas.environment.ObjectStore;
 import io.barnabas.environment.Transport;
 import io.barnabas.metadata.config.BrokerConfig;
 import io.barnabas.metadata.config.InvalidConfigException;
 import io.barnabas.metadata.config.Listener;
 import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.network.login.ClientSecurity;
+import io.barnabas.objectstore.ObjectStores;
 import io.barnabas.protocol.login.TokenVerifier;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.IntStream;
 
 /** Gives each listener, and the way to other nodes, a transport that speaks its protocol. */
 public interface Network extends NodeTransports {
   /** All of it in plaintext, as in a simulation. */
   static Network plain(Transport transport) {
+    return plain(transport, ObjectStores::open);
+  }
+
+  /** All of it in plaintext, with an object store of the caller's. */
+  @Internal
+  static Network plain(Transport transport, Function<BrokerConfig, Optional<ObjectStore>> stores) {
     return new Network() {
+      @Override
+      public Optional<ObjectStore> openObjectStore(BrokerConfig config) {
+        return stores.apply(config);
+      }
+
       @Override
       public Transport at(Listener listener) {
         return transport;

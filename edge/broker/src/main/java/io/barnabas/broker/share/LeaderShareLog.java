@@ -7,13 +7,14 @@ import io.barnabas.environment.Outbound;
 import io.barnabas.environment.Shard;
 import io.barnabas.log.AbortedTransaction;
 import io.barnabas.log.LogException;
-import io.barnabas.log.PartitionLog;
 import io.barnabas.log.TimestampedOffset;
 import io.barnabas.log.integrity.ReadCheck;
 import io.barnabas.log.read.ReadResult;
 import io.barnabas.replication.PartitionLeader;
 import io.barnabas.replication.Reader;
+import io.barnabas.replication.Reading;
 import io.barnabas.replication.WaitTicket;
+import io.barnabas.replication.WholeLog;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
@@ -62,18 +63,27 @@ final class LeaderShareLog implements ShareLog {
   public CompletionStage<Long> offsetAt(long timestampMs) {
     long end = endOffset(false);
     return leader
-        .unlessAwaited(leader.deletedBelow(), () -> leader.log().offsetForTimestamp(timestampMs))
+        .unlessAwaited(leader.deletedBelow(), () -> leader.whole().offsetForTimestamp(timestampMs))
         .thenApply(found -> Math.min(end, found.map(TimestampedOffset::offset).orElse(end)));
   }
 
   @Override
   public CompletionStage<Slice> read(long offset, int maxBytes, boolean isReadCommitted) {
     int bytes = Math.min(maxBytes, memory.maxReadBytes());
-    return memory.inTurn(
-        () ->
-            find(offset, bytes, isReadCommitted)
-                .thenCompose(
-                    read -> load(read).thenApply(batches -> sliceOf(batches, read.aborted()))));
+    // The wait for a remote read takes no turn: readers of local records need those.
+    CompletionStage<Integer> cached =
+        leader.whole().isRemote(offset)
+            ? sizeFrom(offset, bytes, isReadCommitted)
+            : CompletableFuture.completedStage(0);
+    return cached.thenCompose(
+        _ ->
+            memory.inTurn(
+                () ->
+                    find(offset, bytes, isReadCommitted)
+                        .thenCompose(
+                            read ->
+                                load(read)
+                                    .thenApply(batches -> sliceOf(batches, read.aborted())))));
   }
 
   @Override
@@ -90,13 +100,18 @@ final class LeaderShareLog implements ShareLog {
   }
 
   private CompletionStage<ReadResult> find(long offset, int maxBytes, boolean isReadCommitted) {
-    PartitionLog log = leader.log();
-    return leader.unlessAwaited(
-        offset,
-        () ->
-            isReadCommitted
-                ? log.readStable(offset, maxBytes)
-                : log.read(offset, maxBytes, log.highWatermark(), true));
+    WholeLog log = leader.whole();
+    Reading reading = isReadCommitted ? Reading.COMMITTED : Reading.AS_STORED;
+    return leader
+        .unlessAwaited(offset, () -> log.read(offset, maxBytes, reading, endOffset(false)))
+        .thenApply(
+            read -> {
+              if (read.isEmpty() && log.isRemote(offset)) {
+                // Empty would pass for a gap that compaction has left.
+                throw new LogException.StorageFailure("Remote storage has not answered yet", null);
+              }
+              return read;
+            });
   }
 
   /** The check tells the log of corruption, so that the replica is repaired. */

@@ -1,4 +1,5 @@
 package io.barnabas.broker.cluster;
+import java.util.Optional;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -13,7 +14,7 @@ import org.junit.jupiter.api.Test;
 
 class TopicSettingsTest {
   private final TopicSettings settings =
-      new TopicSettings(BrokerConfig.parse(Map.of(), new HostDefaults(1, "data")));
+      new TopicSettings(BrokerConfig.parse(Map.of(), new HostDefaults(1, "data")), Optional.empty());
 
   private static ClusterImage with(
       ClusterImage image, ConfigResource resource, String name, String value) {

@@ -6,6 +6,7 @@ import io.barnabas.broker.Broker;
 import io.barnabas.broker.security.Network;
 import io.barnabas.environment.Lane;
 import io.barnabas.environment.simulated.SimulatedLink;
+import io.barnabas.environment.simulated.SimulatedObjectStore;
 import io.barnabas.environment.simulated.SimulatedProcess;
 import io.barnabas.environment.simulated.SimulatedVolume;
 import io.barnabas.environment.simulated.SimulatedWorld;
@@ -25,6 +26,7 @@ public final class SimulatedCluster {
   private static final long LOOK_NS = 10_000_000;
 
   private final SimulatedWorld world;
+  private SimulatedObjectStore bucket;
   private final Map<Integer, Machine> machines = new TreeMap<>();
 
   private static final class Machine {
@@ -85,7 +87,9 @@ public final class SimulatedCluster {
     return Broker.start(
             config,
             machine.process.shards(),
-            Network.plain(machine.process.transport()),
+            Network.plain(
+                machine.process.transport(),
+                it -> it.objectStore().map(_ -> bucket().connect(machine.process))),
             "127.0.0.1")
         .toCompletableFuture();
   }
@@ -146,5 +150,13 @@ public final class SimulatedCluster {
   public <T> T await(CompletableFuture<T> stage) {
     assertThat(world.runUntil(stage::isDone, PATIENCE_NS)).as("in time").isTrue();
     return stage.join();
+  }
+
+  /** What any {@code remote.storage.url} names. */
+  public SimulatedObjectStore bucket() {
+    if (bucket == null) {
+      bucket = new SimulatedObjectStore(world);
+    }
+    return bucket;
   }
 }

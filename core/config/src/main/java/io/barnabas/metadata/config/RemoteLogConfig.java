@@ -1,0 +1,21 @@
+package io.barnabas.metadata.config;
+
+import io.barnabas.environment.Internal;
+
+/** A broker's settings for the work on remote storage. */
+@Internal
+public record RemoteLogConfig(
+    long taskIntervalMs,
+    int fetchMaxWaitMs,
+    long listOffsetsTimeoutMs,
+    long copyBytesPerSecond,
+    long fetchBytesPerSecond) {
+  static RemoteLogConfig read(ConfigValues values) {
+    return new RemoteLogConfig(
+        values.longOf("remote.log.manager.task.interval.ms"),
+        values.intOf("remote.fetch.max.wait.ms"),
+        values.longOf("remote.list.offsets.request.timeout.ms"),
+        values.longOf("remote.log.manager.copy.max.bytes.per.second"),
+        values.longOf("remote.log.manager.fetch.max.bytes.per.second"));
+  }
+}

@@ -1,0 +1,76 @@
+package io.barnabas.log;
+
+import io.barnabas.environment.DiskWork;
+import io.barnabas.environment.FileSlice;
+import io.barnabas.environment.Internal;
+import io.barnabas.environment.Lane;
+import io.barnabas.environment.Outbound;
+import io.barnabas.log.integrity.ReadCheck;
+import io.barnabas.log.read.ReadResult;
+import io.barnabas.log.retention.LogRetention;
+import java.nio.ByteBuffer;
+import java.nio.file.Path;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
+
+/** What tiered storage needs of the local part of a log. To be used on the log's shard. */
+@Internal
+public record LocalTier(PartitionLog log) {
+  /** The file in a partition's folder that tells what lies below the local log start offset. */
+  public static final String CHECKPOINT_FILE = "remote-log-checkpoint";
+
+  /** The end of the committed segments that are beyond an age or a size; -1 is no limit. */
+  public CompletionStage<Long> endOfExpired(long ms, long bytes) {
+    return new LogRetention(log.state(), lanes().read())
+        .newStartOffset(new LogConfig.Retention(ms, bytes, false))
+        .thenApply(end -> end.orElse(0));
+  }
+
+  /** Deletes the committed segments that lie wholly below an offset, the active one too. */
+  public CompletionStage<Void> deleteSegmentsBelow(long offset, String reason) {
+    long end = Math.min(offset, log.highWatermark());
+    return ifAvailable(
+        () ->
+            log.deleteOldSegments(
+                end == log.logEndOffset() ? end : log.segments().floor(end).baseOffset(), reason));
+  }
+
+  /** Works on a file of the folder, before the log is moved or deleted. */
+  public <T> CompletionStage<T> inFolder(DiskWork<T> work) {
+    return ifAvailable(() -> lanes().flush().submit(work));
+  }
+
+  /** The producer snapshot as of a written offset at which a batch begins. */
+  public CompletionStage<ByteBuffer> producersAt(long offset) {
+    Path folder = log.identity().folder();
+    return (offset <= log.recoveryPoint()
+            ? CompletableFuture.<Void>completedStage(null)
+            : log.flush())
+        .thenCompose(_ -> coldLane().submit(new ProducersAt(folder, offset)));
+  }
+
+  /** Brings a read into the heap. Corruption is reported to the log's owner. */
+  public CompletionStage<ByteBuffer> load(ReadResult read) {
+    if (!(read.data() instanceof Outbound.FileBytes(FileSlice slice))) {
+      return CompletableFuture.completedStage(((Outbound.Bytes) read.data()).buffer());
+    }
+    Lane lane = coldLane();
+    ReadCheck check = read.check();
+    return (check == null ? CompletableFuture.completedStage(slice) : check.verify(lane, slice))
+        .thenCompose(intact -> lane.submit(_ -> intact.load()));
+  }
+
+  /** For work that no append must wait for. */
+  public Lane coldLane() {
+    return log.state().shard().disk().coldLane(log.topicPartition().hashCode());
+  }
+
+  private LogLanes lanes() {
+    return LogLanes.of(log.state().shard(), log.topicPartition());
+  }
+
+  private <T> CompletionStage<T> ifAvailable(Supplier<CompletionStage<T>> work) {
+    return log.unavailable().map(CompletableFuture::<T>failedStage).orElseGet(work);
+  }
+}

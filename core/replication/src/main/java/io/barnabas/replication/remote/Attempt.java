@@ -1,0 +1,22 @@
+package io.barnabas.replication.remote;
+
+import java.util.HexFormat;
+import java.util.Locale;
+
+/**
+ * One try at writing a catalog. Objects are named by it, so no key is written twice, and an object
+ * that the catalog of its number does not name is never needed.
+ *
+ * @param number of the catalog; 0 before the first
+ * @param id random
+ */
+public record Attempt(long number, long id) {
+  /** Begins the names of its objects, which so sort by number. */
+  String prefix() {
+    return digits(number) + "-" + HexFormat.of().toHexDigits(id) + "-";
+  }
+
+  static String digits(long value) {
+    return String.format(Locale.ROOT, "%020d", value);
+  }
+}

@@ -1,0 +1,65 @@
+package io.barnabas.replication.remote;
+
+import io.barnabas.environment.ObjectStoreException;
+import io.barnabas.environment.ReserveFile;
+import io.barnabas.environment.Volume;
+import io.barnabas.log.FileChange;
+import io.barnabas.log.LocalTier;
+import io.barnabas.log.LogIdentity;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.file.Path;
+import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * A tiered replica's file. It begins with a copy of a catalog, which covers all that the replica
+ * has deleted locally. Blocking.
+ *
+ * @param startOffset the log start offset, of which the bucket may not have heard yet
+ * @param sweptNumber the expired objects up to this number are deleted
+ */
+public record RemoteCheckpoint(Catalog catalog, long startOffset, long sweptNumber) {
+  /** Claims nothing, so that the bucket is asked. */
+  static final RemoteCheckpoint UNKNOWN = new RemoteCheckpoint(Catalog.EMPTY, 0, 0);
+
+  private static final Logger LOG = LoggerFactory.getLogger(RemoteCheckpoint.class);
+
+  public static Optional<RemoteCheckpoint> read(Volume volume, Path folder) throws IOException {
+    Path file = folder.resolve(LocalTier.CHECKPOINT_FILE);
+    if (!volume.exists(file)) {
+      return Optional.empty();
+    }
+    try {
+      ByteBuffer bytes = volume.readFully(file);
+      Catalog catalog = Catalog.decode(file.toString(), bytes);
+      ByteBuffer rest = Frame.read(file.toString(), bytes);
+      return Optional.of(new RemoteCheckpoint(catalog, rest.getLong(), rest.getLong()));
+    } catch (ObjectStoreException e) {
+      LOG.warn("{}; reading the catalog from the bucket", e.getMessage());
+      return Optional.of(UNKNOWN);
+    }
+  }
+
+  /** It may use the disk's reserve: no local segment can go before it is written. */
+  RemoteCheckpoint write(Volume volume, LogIdentity log) throws IOException {
+    ByteBuffer content =
+        Frame.join(
+            catalog.encode(),
+            Frame.write(16, out -> out.putLong(startOffset).putLong(sweptNumber)));
+    new ReserveFile(log.directory())
+        .retryForLog(
+            volume,
+            FileChange.work(
+                it ->
+                    it.replace(
+                        log.folder().resolve(LocalTier.CHECKPOINT_FILE), content.duplicate())));
+    return this;
+  }
+
+  static void delete(Volume volume, Path folder) throws IOException {
+    volume.delete(folder.resolve(LocalTier.CHECKPOINT_FILE));
+    volume.syncDirectory(folder);
+  }
+}

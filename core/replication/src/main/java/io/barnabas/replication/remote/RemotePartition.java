@@ -1,0 +1,247 @@
+package io.barnabas.replication.remote;
+
+import io.barnabas.environment.ObjectStore;
+import io.barnabas.log.LogIdentity;
+import io.barnabas.log.segment.SegmentPaths;
+import io.barnabas.protocol.primitive.Uuid;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/**
+ * The objects of one partition. All that is read is verified. It keeps no state.
+ *
+ * <pre>
+ * topics/TOPIC-ID/PARTITION/catalog/INVERTED_NUMBER
+ * topics/TOPIC-ID/PARTITION/data/NUMBER-ATTEMPT-OFFSET.{log,manifest,page,diverged}
+ * </pre>
+ */
+public record RemotePartition(ObjectStore store, String prefix) {
+  public static final String TOPICS = "topics/";
+
+  private static final int MAX_METADATA_BYTES = 1 << 30;
+  private static final int PARALLEL_DELETIONS = 8;
+
+  /** Leaves room for the id within the longest name of a folder. */
+  private static final int MAX_TOPIC_CHARS = 200;
+
+  public static RemotePartition of(ObjectStore store, LogIdentity log) {
+    return new RemotePartition(
+        store,
+        prefixOf(log.topicPartition().topic(), log.topicId())
+            + log.topicPartition().partition()
+            + "/");
+  }
+
+  public static String prefixOf(String topic, Uuid topicId) {
+    return TOPICS
+        + topic.substring(0, Math.min(topic.length(), MAX_TOPIC_CHARS))
+        + "-"
+        + topicId
+        + "/";
+  }
+
+  /** The highest number sorts first. */
+  public String catalogKey(long number) {
+    return prefix + "catalog/" + Attempt.digits(Long.MAX_VALUE - number);
+  }
+
+  public String dataPrefix() {
+    return prefix + "data/";
+  }
+
+  String key(Attempt attempt, long offset, String suffix) {
+    return dataPrefix() + attempt.prefix() + Attempt.digits(offset) + suffix;
+  }
+
+  /** Of a manifest or page. */
+  public String key(Extent extent) {
+    return key(extent.attempt(), extent.baseOffset(), extent.isPage() ? ".page" : ".manifest");
+  }
+
+  public String key(Extent segment, Manifest.Block block) {
+    return key(segment.attempt(), block.objectOffset(), SegmentPaths.LOG);
+  }
+
+  /** Descending. Names that are not ours, such as a console's folder markers, are passed over. */
+  private CompletionStage<List<Long>> catalogNumbers() {
+    String folder = prefix + "catalog/";
+    return store
+        .list(folder, "", ObjectStore.MAX_LISTED)
+        .thenApply(
+            listed ->
+                listed.stream()
+                    .flatMapToLong(
+                        it ->
+                            SegmentPaths.baseOffsetOf(it.key().substring(folder.length()), "")
+                                .stream())
+                    .mapToObj(inverted -> Long.MAX_VALUE - inverted)
+                    .toList());
+  }
+
+  /** {@link Catalog#EMPTY} if there is none. */
+  public CompletionStage<Catalog> latest() {
+    return latest(0);
+  }
+
+  /** A catalog may be replaced between the listing and the read. */
+  private CompletionStage<Catalog> latest(long missed) {
+    return catalogNumbers()
+        .thenCompose(
+            numbers -> {
+              if (numbers.isEmpty()) {
+                return CompletableFuture.completedStage(Catalog.EMPTY);
+              }
+              long number = numbers.getFirst();
+              return catalog(number)
+                  .exceptionallyCompose(
+                      failure ->
+                          number > missed && Stages.isLoss(failure)
+                              ? latest(number)
+                              : CompletableFuture.failedStage(failure));
+            });
+  }
+
+  CompletionStage<Catalog> catalog(long number) {
+    String key = catalogKey(number);
+    return store.get(key, MAX_METADATA_BYTES).thenApply(bytes -> Catalog.decode(key, bytes));
+  }
+
+  /**
+   * Writes the successor of the latest catalog. After false or a failure, only {@link #latest}
+   * tells whether it counts. Old numbers become free again, so a write also needs no higher one to
+   * exist.
+   */
+  public CompletionStage<Boolean> commit(Catalog next) {
+    return store
+        .putIfAbsent(catalogKey(next.number()), next.encode())
+        .thenCompose(
+            isWritten ->
+                isWritten ? catalogNumbers() : CompletableFuture.completedStage(List.<Long>of()))
+        .thenCompose(
+            numbers ->
+                numbers.indexOf(next.number()) != 0
+                    ? CompletableFuture.completedStage(false)
+                    : delete(numbers.stream().skip(1).map(this::catalogKey).toList())
+                        .handle((_, _) -> true));
+  }
+
+  /** The segments of a page; a segment stands for itself. */
+  public CompletionStage<List<Extent>> segments(Extent extent) {
+    return !extent.isPage()
+        ? CompletableFuture.completedStage(List.of(extent))
+        : index(extent).thenApply(bytes -> Extent.read(Frame.read(key(extent), bytes)));
+  }
+
+  public CompletionStage<Manifest> manifest(Extent segment) {
+    return index(segment).thenApply(bytes -> Manifest.decode(key(segment), bytes));
+  }
+
+  private CompletionStage<ByteBuffer> index(Extent extent) {
+    return store.getRange(key(extent), 0, extent.indexBytes());
+  }
+
+  /** The producer snapshot at the end of a segment, in Kafka's format. */
+  public CompletionStage<ByteBuffer> producers(Extent segment) {
+    return store
+        .get(key(segment), MAX_METADATA_BYTES)
+        .thenApply(
+            bytes -> {
+              Frame.read(key(segment), bytes);
+              return Frame.read(key(segment), bytes);
+            });
+  }
+
+  public CompletionStage<ByteBuffer> block(Extent segment, Manifest.Block block) {
+    return store
+        .getRange(key(segment, block), block.position(), block.sizeBytes())
+        .thenApply(
+            bytes -> {
+              if (Frame.crc(bytes) != block.crc()) {
+                throw Frame.corrupt(key(segment, block));
+              }
+              return bytes.slice();
+            });
+  }
+
+  /** The catalog with the segments of one page in that page's place. */
+  CompletionStage<Catalog> unfold(Catalog catalog, Extent page) {
+    return segments(page)
+        .thenApply(
+            segments ->
+                catalog.with(
+                    catalog.extents().stream()
+                        .flatMap(it -> it.equals(page) ? segments.stream() : Stream.of(it))
+                        .toList()));
+  }
+
+  /** Moves full runs of segments into pages. The first stays, for retention looks at it. */
+  CompletionStage<Catalog> fold(Catalog catalog) {
+    List<Extent> extents = new ArrayList<>(catalog.extents());
+    int from = extents.size();
+    while (from > 1 && !extents.get(from - 1).isPage()) {
+      from--;
+    }
+    if (extents.size() - from < Extent.PAGE_SEGMENTS) {
+      return CompletableFuture.completedStage(catalog);
+    }
+    List<Extent> run = extents.subList(from, from + Extent.PAGE_SEGMENTS);
+    ByteBuffer content =
+        Frame.write(Integer.BYTES + run.size() * Extent.BYTES, out -> Extent.write(out, run));
+    Extent page =
+        new Extent(
+            Extent.Kind.PAGE,
+            catalog.author().attempt(),
+            run.getFirst().baseOffset(),
+            run.getLast().endOffset(),
+            Extent.sizeOf(run),
+            Extent.maxTimestampOf(run),
+            content.remaining());
+    run.clear();
+    run.add(page);
+    return store.put(key(page), content).thenCompose(_ -> fold(catalog.with(extents)));
+  }
+
+  /** Deletes one listing of expired objects, orphans too; true if none is left. */
+  CompletionStage<Boolean> deleteExpired(Catalog catalog) {
+    String end = dataPrefix() + Attempt.digits(catalog.expiredNumber() + 1);
+    return deleteIf(dataPrefix() + "0", "", key -> key.compareTo(end) < 0)
+        .thenApply(
+            listed ->
+                listed.size() < ObjectStore.MAX_LISTED || listed.getLast().compareTo(end) >= 0);
+  }
+
+  /** Deletes what the other attempts at a committed catalog have uploaded. */
+  CompletionStage<Void> deleteRivals(Attempt winner, String after) {
+    return deleteIf(
+            dataPrefix() + Attempt.digits(winner.number()),
+            after,
+            key -> !key.startsWith(dataPrefix() + winner.prefix()))
+        .thenCompose(
+            listed ->
+                listed.size() < ObjectStore.MAX_LISTED
+                    ? Stages.done()
+                    : deleteRivals(winner, listed.getLast()));
+  }
+
+  private CompletionStage<List<String>> deleteIf(
+      String below, String after, Predicate<String> isGarbage) {
+    return store
+        .list(below, after, ObjectStore.MAX_LISTED)
+        .thenApply(listed -> listed.stream().map(ObjectStore.Entry::key).toList())
+        .thenCompose(keys -> delete(keys.stream().filter(isGarbage).toList()).thenApply(_ -> keys));
+  }
+
+  /** Deletes a few objects at a time. */
+  public CompletionStage<Void> delete(List<String> keys) {
+    int count = Math.min(keys.size(), PARALLEL_DELETIONS);
+    return count == 0
+        ? Stages.done()
+        : Stages.all(keys.subList(0, count).stream().map(store::delete).toList())
+            .thenCompose(_ -> delete(keys.subList(count, keys.size())));
+  }
+}

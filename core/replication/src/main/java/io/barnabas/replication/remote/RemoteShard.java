@@ -1,0 +1,130 @@
+package io.barnabas.replication.remote;
+
+import io.barnabas.environment.Shard;
+import io.barnabas.log.TopicPartition;
+import io.barnabas.protocol.primitive.Uuid;
+import io.barnabas.replication.CopyLimit;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletionStage;
+
+/** What the partitions of one shard share for remote storage: memory, turns and settings. */
+public final class RemoteShard {
+  private static final int MAX_TASKS = 16;
+  private static final int MAX_OBJECTS_IN_FLIGHT = 8;
+  private static final int MAX_OBJECT_BYTES = 8 << 20;
+
+  private final Shard shard;
+  private final Host host;
+  private final ShardStore store;
+  private final RemoteCache cache;
+  private final Permits tasks;
+  private final Permits uploads;
+  private final int objectBytes;
+  private final Set<TieredLog> logs = new LinkedHashSet<>();
+  private boolean isStarted;
+
+  /** The broker around it. Any shard may ask. */
+  public interface Host {
+    Bucket bucket();
+
+    /** Current before a replica is told of changed terms. */
+    RemoteTerms termsOf(Uuid topicId);
+
+    Settings settings();
+
+    /** Called on the partition's shard. */
+    void count(TopicPartition partition, Event event, long amount);
+  }
+
+  /** The broker's settings, of which some change at run time. */
+  public record Settings(
+      long taskIntervalMs,
+      long fetchMaxWaitMs,
+      long lookupTimeoutMs,
+      CopyLimit copies,
+      CopyLimit fetches) {}
+
+  /** What Kafka's metrics count. */
+  public enum Event {
+    COPY_REQUESTS,
+    COPY_BYTES,
+    COPY_ERRORS,
+    FETCH_REQUESTS,
+    FETCH_BYTES,
+    FETCH_ERRORS,
+    DELETE_REQUESTS,
+    DELETE_ERRORS,
+    BUILD_AUX_STATE_REQUESTS,
+    BUILD_AUX_STATE_ERRORS
+  }
+
+  /**
+   * @param memoryBytes heap: a quarter for uploads, the rest for reads
+   */
+  public RemoteShard(Shard shard, Host host, long memoryBytes) {
+    this.shard = shard;
+    this.host = host;
+    store = new ShardStore(host.bucket().store(), shard);
+    objectBytes = Math.clamp(memoryBytes / 8, 1, MAX_OBJECT_BYTES);
+    uploads =
+        new Permits(shard, Math.clamp(memoryBytes / 4 / objectBytes, 1, MAX_OBJECTS_IN_FLIGHT));
+    tasks = new Permits(shard, MAX_TASKS);
+    cache = new RemoteCache(shard, memoryBytes * 3 / 4);
+  }
+
+  /** To be called when the broker's metadata is current: outdated settings must delete nothing. */
+  public void start() {
+    isStarted = true;
+    cache.dropIdle();
+    List.copyOf(logs).forEach(TieredLog::wake);
+    shard.timers().schedule(host.settings().taskIntervalMs(), this::start);
+  }
+
+  /** The open logs that use the bucket. */
+  public Set<TieredLog> logs() {
+    return logs;
+  }
+
+  boolean isStarted() {
+    return isStarted;
+  }
+
+  Shard shard() {
+    return shard;
+  }
+
+  Host host() {
+    return host;
+  }
+
+  ShardStore store() {
+    return store;
+  }
+
+  RemoteCache cache() {
+    return cache;
+  }
+
+  Permits tasks() {
+    return tasks;
+  }
+
+  /** One for each object in memory. */
+  Permits uploads() {
+    return uploads;
+  }
+
+  int objectBytes() {
+    return objectBytes;
+  }
+
+  CompletionStage<Long> generation() {
+    return store.here(host.bucket().generation());
+  }
+
+  long nowNs() {
+    return shard.clock().monotonicNs();
+  }
+}

@@ -1,0 +1,269 @@
+package io.barnabas.replication.remote;
+
+import io.barnabas.environment.ObjectStoreException;
+import io.barnabas.log.LocalTier;
+import io.barnabas.log.LogException;
+import io.barnabas.log.retention.LogRetention;
+import io.barnabas.protocol.ErrorCode;
+import io.barnabas.protocol.RefusedException;
+import java.io.IOException;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Runs the rounds of a replica in one role, one at a time. A round first decides from local state
+ * whether there is work, so an idle partition makes no request. Then it reads the catalog; a leader
+ * changes it; and last, local segments go that it covers.
+ */
+final class RemoteTask {
+  private static final Logger LOG = LoggerFactory.getLogger(RemoteTask.class);
+  private static final long MS = 1_000_000;
+  private static final long FIRST_RETRY_MS = 500;
+  private static final long MAX_POLL_MS = 3_600_000;
+
+  private final TieredLog log;
+  private final RemoteShard remote;
+  private final int leaderEpoch;
+  private final @Nullable CatalogWriter writer;
+  private boolean isRunning;
+  private boolean isWokenAgain;
+  private boolean isEnded;
+  private boolean isAskedToConfirm;
+  private long retryMs = FIRST_RETRY_MS;
+  private @Nullable String trouble;
+
+  // A replica that waits for an upload asks ever more rarely while its log and the catalog rest.
+  private long polledState = -1;
+  private long polledSinceNs;
+  private long nextPollNs;
+
+  RemoteTask(TieredLog log, int leaderEpoch) {
+    this.log = log;
+    this.remote = log.remote();
+    this.leaderEpoch = leaderEpoch;
+    writer = leaderEpoch == TieredLog.FOLLOWING ? null : new CatalogWriter(log, this);
+  }
+
+  int leaderEpoch() {
+    return leaderEpoch;
+  }
+
+  Optional<String> trouble() {
+    return Optional.ofNullable(trouble);
+  }
+
+  void end() {
+    isEnded = true;
+  }
+
+  void requireCurrent() {
+    if (isEnded) {
+      throw new LogException.Unavailable("the replica has another role");
+    }
+  }
+
+  boolean confirm() {
+    boolean isCurrent = writer != null && writer.isCurrent();
+    if (!isCurrent && !isAskedToConfirm) {
+      isAskedToConfirm = true;
+      remote.shard().timers().schedule(FIRST_RETRY_MS, log::wake);
+    }
+    return isCurrent;
+  }
+
+  void wake() {
+    isWokenAgain = isRunning;
+    if (!isRunning) {
+      isRunning = true;
+      if (writer != null) {
+        writer.onWake();
+      }
+      run();
+    }
+  }
+
+  private void run() {
+    remote
+        .tasks()
+        .acquire()
+        .thenComposeAsync(_ -> round(), remote.shard())
+        .whenComplete(
+            (hasMore, failure) -> {
+              remote.tasks().release();
+              if (isEnded) {
+                return;
+              }
+              if (failure != null) {
+                note(failure);
+                long pauseMs = Math.min(retryMs, remote.host().settings().taskIntervalMs());
+                retryMs = 2 * pauseMs;
+                remote.shard().timers().schedule(pauseMs, () -> goOn(true));
+                return;
+              }
+              if (trouble != null) {
+                LOG.info("Partition {} uses remote storage again", log.local().topicPartition());
+              }
+              trouble = null;
+              retryMs = FIRST_RETRY_MS;
+              goOn(hasMore);
+            });
+  }
+
+  private void goOn(boolean hasMore) {
+    isRunning = hasMore && !isWokenAgain;
+    if (isWokenAgain) {
+      wake();
+    } else if (hasMore) {
+      run();
+    }
+  }
+
+  /** A log that is moved, truncated or trimmed during a round is no trouble. */
+  void note(Throwable failure) {
+    Throwable cause = Stages.causeOf(failure);
+    if (cause instanceof LogException.Unavailable
+        || cause instanceof LogException.OffsetOutOfRange) {
+      return;
+    }
+    if (trouble == null) {
+      LOG.warn(
+          "Partition {} can't use remote storage: {}", log.local().topicPartition(), textOf(cause));
+    }
+    trouble = textOf(cause);
+  }
+
+  static String textOf(Throwable cause) {
+    if (cause instanceof ObjectStoreException || cause instanceof RefusedException) {
+      return String.valueOf(cause.getMessage());
+    }
+    if (!(cause instanceof IOException)) {
+      LOG.error("Remote storage failed", cause);
+    }
+    return cause.toString();
+  }
+
+  /** Completes with whether more is to be done at once. */
+  private CompletionStage<Boolean> round() {
+    requireCurrent();
+    RemoteTerms.Limits limits = log.terms().localRetention();
+    return followStart()
+        .thenCompose(_ -> log.disableIfAsked())
+        .thenCompose(
+            _ ->
+                log.terms().offloads()
+                    ? log.tier().endOfExpired(limits.ms(), limits.bytes())
+                    : CompletableFuture.completedStage(0L))
+        .thenCompose(
+            due -> {
+              requireCurrent();
+              boolean isWanted =
+                  isAskedToConfirm
+                      || !log.knowsStart()
+                      || (due > log.local().logStartOffset() && isPollDue());
+              if (writer != null) {
+                return writer.round(due, isWanted);
+              }
+              return (isWanted ? follow(due) : Stages.done()).thenApply(_ -> false);
+            });
+  }
+
+  private long state() {
+    return log.local().highWatermark()
+        + log.local().logStartOffset()
+        + log.summary().head().number();
+  }
+
+  private boolean isPollDue() {
+    return state() != polledState || remote.nowNs() >= nextPollNs;
+  }
+
+  /** A catalog that lacks what is remote only here is of another history, and not taken over. */
+  private CompletionStage<Void> follow(long due) {
+    return remote
+        .generation()
+        .thenCompose(_ -> latest())
+        .thenCompose(
+            catalog -> {
+              long common = catalog.commonEnd(log.epochs(), log.local().writtenOffset());
+              boolean fits =
+                  common == catalog.endOffset() || common >= log.local().logStartOffset();
+              boolean shrinks =
+                  common < Math.min(log.summary().head().endOffset(), log.local().logStartOffset());
+              return fits && !shrinks
+                  ? adopt(catalog, common).thenCompose(_ -> offload(due))
+                  : offload(0);
+            });
+  }
+
+  CompletionStage<Catalog> latest() {
+    return log.objects()
+        .latest()
+        .thenApply(
+            catalog -> {
+              requireCurrent();
+              long known = log.summary().head().number();
+              if (log.isTiered() && catalog.number() < known) {
+                throw new ObjectStoreException(
+                    ObjectStoreException.Reason.MISSING,
+                    log.objects().catalogKey(known)
+                        + " is missing; "
+                        + log.local().identity().folder().resolve(LocalTier.CHECKPOINT_FILE)
+                        + " is a copy");
+              }
+              if (log.mayHaveLostStart() && catalog.endOffset() < log.local().logStartOffset()) {
+                throw new RefusedException(
+                    ErrorCode.KAFKA_STORAGE_ERROR,
+                    "its first local segment is missing, and a peer may have it");
+              }
+              return catalog;
+            });
+  }
+
+  /** Where the log begins, given a catalog that is the same as the log up to an offset. */
+  long startWith(Catalog catalog, long common) {
+    long start = Math.max(log.promisedStartOffset(), Math.min(catalog.startOffset(), common));
+    long localStart = log.local().logStartOffset();
+    // Nothing is offloaded beyond a catalog's end: such a start is from before the topic was
+    // tiered.
+    boolean predates = !log.knowsStart() && catalog.endOffset() < localStart;
+    return predates || common <= start ? Math.max(start, localStart) : start;
+  }
+
+  CompletionStage<Void> adopt(Catalog catalog, long common) {
+    requireCurrent();
+    long start = startWith(catalog, common);
+    boolean isKnown =
+        catalog.author().equals(log.summary().head().author())
+            && start <= log.promisedStartOffset()
+            && !log.lacksCheckpoint();
+    return isKnown ? Stages.done() : log.save(catalog, start, 0).thenCompose(_ -> followStart());
+  }
+
+  private CompletionStage<Void> followStart() {
+    long start = Math.min(log.promisedStartOffset(), log.local().highWatermark());
+    return log.tier()
+        .deleteSegmentsBelow(start, LogRetention.reason(log.local().config()))
+        .thenCompose(_ -> log.local().deleteRecordsBefore(start));
+  }
+
+  /** Deletes local segments. The bucket must have shown the saved catalog in this round. */
+  CompletionStage<Void> offload(long due) {
+    requireCurrent();
+    long nowNs = remote.nowNs();
+    polledSinceNs = state() == polledState ? polledSinceNs : nowNs;
+    polledState = state();
+    nextPollNs = nowNs + Math.min(nowNs - polledSinceNs, MAX_POLL_MS * MS);
+    isAskedToConfirm = false;
+    if (!log.terms().offloads() || log.lacksCheckpoint()) {
+      return Stages.done();
+    }
+    long covered = log.summary().head().commonEnd(log.epochs(), log.local().writtenOffset());
+    return log.tier()
+        .deleteSegmentsBelow(
+            Math.min(due, covered), "local retention; they stay readable in remote storage");
+  }
+}

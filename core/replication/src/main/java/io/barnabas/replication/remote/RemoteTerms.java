@@ -1,0 +1,36 @@
+package io.barnabas.replication.remote;
+
+/**
+ * What a topic's settings ask of the bucket. A limit of -1 is none.
+ *
+ * @param isTiered {@code remote.storage.enable}
+ * @param isCopyDisabled {@code remote.log.copy.disable}
+ * @param deletesOnDisable {@code remote.log.delete.on.disable}
+ * @param isBackedUp whether all stable records are uploaded, tiered or not
+ */
+public record RemoteTerms(
+    boolean isTiered,
+    boolean isCopyDisabled,
+    boolean deletesOnDisable,
+    boolean isBackedUp,
+    Limits localRetention,
+    Limits copyLag) {
+  public static final RemoteTerms NONE =
+      new RemoteTerms(false, false, false, false, new Limits(-1, -1), new Limits(0, -1));
+
+  /** A segment is beyond them if it is older, or if so many bytes follow it. */
+  public record Limits(long ms, long bytes) {}
+
+  /** Whether segments are uploaded, and then deleted locally. */
+  boolean offloads() {
+    return isTiered && !isCopyDisabled;
+  }
+
+  boolean uploads() {
+    return offloads() || isBackedUp;
+  }
+
+  boolean purges() {
+    return deletesOnDisable && !isTiered && !isBackedUp;
+  }
+}

@@ -1,0 +1,206 @@
+package io.barnabas.replication.remote;
+
+import io.barnabas.log.AbortedTransaction;
+import io.barnabas.log.read.ReadResult;
+import io.barnabas.log.segment.SegmentPaths;
+import io.barnabas.record.RecordBatch;
+import io.barnabas.record.RecordBatches;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+
+/**
+ * Uploads stable batches as one remote segment: objects in the format of Kafka's log files, then a
+ * manifest. It may begin and end at any batch, so replicas need not roll alike. To be used once.
+ */
+final class SegmentUpload {
+  /** What a consumer fetches of a partition by default. */
+  static final int BLOCK_BYTES = 1 << 20;
+
+  // A segment ends early at these, which bounds its manifest.
+  private static final int MAX_BLOCKS = 2048;
+  private static final int MAX_ABORTED = 8192;
+
+  private static final long THROTTLE_MS = 50;
+
+  private final TieredLog log;
+  private final RemoteShard remote;
+  private final Attempt attempt;
+  private final long baseOffset;
+  private final long endOffset;
+  private final Runnable requireCurrent;
+  private final List<Manifest.Block> blocks = new ArrayList<>();
+  private final Set<AbortedTransaction> aborted =
+      new TreeSet<>(Comparator.comparingLong(AbortedTransaction::lastOffset));
+  private final List<String> keys = new ArrayList<>();
+  private final List<CompletionStage<Void>> puts = new ArrayList<>();
+  private final CompletableFuture<Void> read = new CompletableFuture<>();
+  private long nextOffset;
+
+  /**
+   * @param requireCurrent throws once the replica has another role
+   */
+  SegmentUpload(
+      TieredLog log, Attempt attempt, long baseOffset, long endOffset, Runnable requireCurrent) {
+    this.log = log;
+    this.remote = log.remote();
+    this.attempt = attempt;
+    this.baseOffset = baseOffset;
+    this.endOffset = endOffset;
+    this.requireCurrent = requireCurrent;
+    nextOffset = baseOffset;
+  }
+
+  /** The segment may end before the end offset. After a failure it deletes what it can. */
+  CompletionStage<Extent> run() {
+    log.count(RemoteShard.Event.COPY_REQUESTS, 1);
+    next();
+    return read.thenCompose(_ -> Stages.all(puts))
+        .thenCompose(
+            _ ->
+                remote
+                    .uploads()
+                    .acquire()
+                    .thenCompose(_ -> log.tier().producersAt(nextOffset))
+                    .thenCompose(this::putManifest)
+                    .whenComplete((_, _) -> remote.uploads().release()))
+        .exceptionallyCompose(
+            failure ->
+                Stages.all(puts)
+                    .handle((_, _) -> keys)
+                    .thenCompose(log.objects()::delete)
+                    .handle((_, _) -> failure)
+                    .thenCompose(CompletableFuture::failedStage));
+  }
+
+  private void next() {
+    if (read.isDone()
+        || nextOffset >= endOffset
+        || blocks.size() >= MAX_BLOCKS
+        || aborted.size() >= MAX_ABORTED) {
+      read.complete(null);
+    } else if (!remote.host().settings().copies().admits(remote.nowNs())) {
+      remote.shard().timers().schedule(THROTTLE_MS, this::next);
+    } else {
+      puts.add(
+          remote
+              .uploads()
+              .acquire()
+              .thenRun(requireCurrent)
+              .thenCompose(_ -> log.local().readStable(nextOffset, remote.objectBytes()))
+              .thenCompose(this::upload)
+              .whenComplete(
+                  (_, failure) -> {
+                    remote.uploads().release();
+                    if (failure != null) {
+                      read.completeExceptionally(failure);
+                    }
+                  }));
+    }
+  }
+
+  private CompletionStage<Void> upload(ReadResult found) {
+    long offset = nextOffset;
+    return log.tier()
+        .load(found)
+        .thenCompose(
+            bytes ->
+                log.tier()
+                    .coldLane()
+                    .submit(_ -> split(bytes, offset, endOffset))
+                    .thenCompose(
+                        added -> {
+                          requireCurrent.run();
+                          remote.shard().execute(this::next);
+                          nextOffset = added.isEmpty() ? endOffset : added.getLast().endOffset();
+                          if (added.isEmpty()) {
+                            return Stages.done(); // compaction has left nothing here
+                          }
+                          blocks.addAll(added);
+                          found.aborted().stream()
+                              .filter(it -> it.firstOffset() < nextOffset)
+                              .forEach(aborted::add);
+                          int sizeBytes = added.getLast().position() + added.getLast().sizeBytes();
+                          remote.host().settings().copies().count(sizeBytes, remote.nowNs());
+                          return put(
+                                  log.objects().key(attempt, offset, SegmentPaths.LOG),
+                                  bytes.slice(0, sizeBytes))
+                              .thenRun(() -> log.count(RemoteShard.Event.COPY_BYTES, sizeBytes));
+                        }));
+  }
+
+  /** Verifies the very bytes that are uploaded: they will be the only copy. */
+  private static List<Manifest.Block> split(ByteBuffer bytes, long offset, long endOffset)
+      throws IOException {
+    List<Manifest.Block> blocks = new ArrayList<>();
+    int wholeBytes = RecordBatches.withPartialTail(bytes).wholeBytes();
+    int start = 0;
+    int end = 0;
+    long next = offset;
+    long maxTimestampMs = -1;
+    for (RecordBatch batch : RecordBatches.withPartialTail(bytes)) {
+      // No checksum covers an offset. Behind a gap, the next read confirms it by what follows.
+      if (batch.baseOffset() >= endOffset
+          || (end > 0 && batch.baseOffset() > next && end + batch.sizeBytes() == wholeBytes)) {
+        break;
+      }
+      if (!batch.isCrcValid() || batch.nextOffset() <= next) {
+        throw new IOException("the local batch at offset " + next + " is corrupt");
+      }
+      if (end > start && end - start + batch.sizeBytes() > BLOCK_BYTES) {
+        blocks.add(block(bytes, offset, start, end, next, maxTimestampMs));
+        start = end;
+        maxTimestampMs = -1;
+      }
+      end += batch.sizeBytes();
+      next = batch.nextOffset();
+      maxTimestampMs = Math.max(maxTimestampMs, batch.maxTimestamp());
+    }
+    if (end > start) {
+      blocks.add(block(bytes, offset, start, end, next, maxTimestampMs));
+    } else if (wholeBytes == 0 && bytes.hasRemaining()) {
+      throw new IOException("the local batch at offset " + next + " is incomplete");
+    }
+    return blocks;
+  }
+
+  private static Manifest.Block block(
+      ByteBuffer bytes, long objectOffset, int start, int end, long endOffset, long timestampMs) {
+    return new Manifest.Block(
+        objectOffset,
+        start,
+        end - start,
+        endOffset,
+        timestampMs,
+        Frame.crc(bytes.slice(start, end - start)));
+  }
+
+  private CompletionStage<Extent> putManifest(ByteBuffer producers) {
+    ByteBuffer index = new Manifest(blocks, List.copyOf(aborted)).encode();
+    long maxTimestampMs = blocks.stream().mapToLong(Manifest.Block::maxTimestampMs).max().orElse(0);
+    Extent segment =
+        new Extent(
+            Extent.Kind.SEGMENT,
+            attempt,
+            baseOffset,
+            nextOffset,
+            blocks.stream().mapToLong(Manifest.Block::sizeBytes).sum(),
+            maxTimestampMs < 0 ? remote.shard().clock().wallMs() : maxTimestampMs,
+            index.remaining());
+    return put(
+            log.objects().key(segment),
+            Frame.join(index, Frame.write(producers.remaining(), out -> out.put(producers))))
+        .thenApply(_ -> segment);
+  }
+
+  private CompletionStage<Void> put(String key, ByteBuffer content) {
+    keys.add(key);
+    return remote.store().put(key, content);
+  }
+}

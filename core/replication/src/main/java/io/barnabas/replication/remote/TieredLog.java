@@ -1,0 +1,398 @@
+package io.barnabas.replication.remote;
+
+import io.barnabas.log.FileChange;
+import io.barnabas.log.LeaderEpochs;
+import io.barnabas.log.LocalTier;
+import io.barnabas.log.LogException;
+import io.barnabas.log.LogIdentity;
+import io.barnabas.log.PartitionLog;
+import io.barnabas.log.TimestampedOffset;
+import io.barnabas.log.read.ReadResult;
+import io.barnabas.replication.Reading;
+import io.barnabas.replication.WholeLog;
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A replica's log on a broker that has a bucket. Offsets from the start offset up to the local log
+ * start offset are remote only. While it is tiered, what it knows of them changes only after its
+ * {@link RemoteCheckpoint} has. A log that is merely backed up has no such file.
+ */
+public final class TieredLog extends WholeLog {
+  /** In place of a leader epoch. */
+  public static final int FOLLOWING = -1;
+
+  private static final Catalog.Summary NOTHING = Catalog.EMPTY.summary();
+
+  private final RemoteShard remote;
+  private final BooleanSupplier mayHaveLostStart;
+  private RemoteTerms terms;
+  private boolean isTiered;
+  private boolean hasCheckpoint;
+  private long startOffset;
+  private long sweptNumber;
+  private Catalog.Summary summary = NOTHING;
+
+  /** One for each role; null while the topic does not use the bucket. */
+  private @Nullable RemoteTask task;
+
+  private @Nullable RemoteReader reader;
+
+  private TieredLog(PartitionLog local, RemoteShard remote, BooleanSupplier mayHaveLostStart) {
+    super(local);
+    this.remote = remote;
+    this.mayHaveLostStart = mayHaveLostStart;
+    terms = remote.host().termsOf(local.identity().topicId());
+    isTiered = terms.isTiered();
+  }
+
+  /** Reads the checkpoint of a log that was just opened. It needs no object store. */
+  public static CompletionStage<WholeLog> open(
+      PartitionLog local, RemoteShard remote, BooleanSupplier mayHaveLostStart) {
+    Path folder = local.identity().folder();
+    long endOffset = local.logEndOffset();
+    return new LocalTier(local)
+        .inFolder(
+            volume -> {
+              Optional<RemoteCheckpoint> found = RemoteCheckpoint.read(volume, folder);
+              // Of a log that has lost its files: it would delete the records that come next.
+              return found.isPresent() && found.get().startOffset() > endOffset
+                  ? Optional.of(RemoteCheckpoint.UNKNOWN.write(volume, local.identity()))
+                  : found;
+            })
+        .<WholeLog>thenApply(
+            found -> {
+              TieredLog log = new TieredLog(local, remote, mayHaveLostStart);
+              found.ifPresent(log::onSaved);
+              return log;
+            })
+        .exceptionallyCompose(
+            failure ->
+                local
+                    .close()
+                    .handle(
+                        (_, _) -> {
+                          throw new LogException.StorageFailure(
+                              "The log can't be opened: " + failure, failure);
+                        }));
+  }
+
+  /**
+   * Takes over the topic's current settings, and the replica's leader epoch or {@link #FOLLOWING}.
+   */
+  public void configure(int leaderEpoch) {
+    terms = remote.host().termsOf(local().identity().topicId());
+    boolean isEnabled = terms.isTiered() && !isTiered;
+    if (isEnabled) {
+      // Only a leader with current metadata knows that nothing has been offloaded yet.
+      isTiered = true;
+      startOffset = remote.isStarted() && leaderEpoch != FOLLOWING ? local().logStartOffset() : 0;
+      summary = NOTHING;
+    }
+    boolean usesBucket = isTiered || terms.isBackedUp() || terms.purges();
+    if (task != null && (isEnabled || !usesBucket || task.leaderEpoch() != leaderEpoch)) {
+      close();
+    }
+    if (usesBucket && task == null) {
+      task = new RemoteTask(this, leaderEpoch);
+      remote.logs().add(this);
+      wake();
+    }
+  }
+
+  /** Ends its uploads and deletions. */
+  public void close() {
+    if (task != null) {
+      task.end();
+      task = null;
+      remote.logs().remove(this);
+    }
+  }
+
+  /** Looks for work now. */
+  public void wake() {
+    if (task != null && remote.isStarted()) {
+      task.wake();
+    }
+  }
+
+  /** Has the catalog read again, unless this is the leader and has it; true in that case. */
+  public boolean confirm() {
+    return task != null && task.confirm();
+  }
+
+  /** Why uploads, deletions or reads fail, for the operator. */
+  public Optional<String> trouble() {
+    return Optional.ofNullable(task)
+        .flatMap(RemoteTask::trouble)
+        .or(() -> Optional.ofNullable(reader).flatMap(RemoteReader::trouble));
+  }
+
+  public boolean isLeader() {
+    return task != null && task.leaderEpoch() != FOLLOWING;
+  }
+
+  public boolean isTiered() {
+    return isTiered;
+  }
+
+  public RemoteTerms terms() {
+    return terms;
+  }
+
+  /** Of the last catalog that this replica has seen. */
+  public Catalog.Summary summary() {
+    return summary;
+  }
+
+  @Override
+  public long startOffset() {
+    return isTiered ? Math.min(startOffset, local().logStartOffset()) : local().logStartOffset();
+  }
+
+  /** The start offset, also where the local log has yet to follow it. */
+  public long promisedStartOffset() {
+    return isTiered ? startOffset : local().logStartOffset();
+  }
+
+  private boolean hasRemoteOnly() {
+    return startOffset() < local().logStartOffset();
+  }
+
+  @Override
+  public boolean knowsStart() {
+    return !hasRemoteOnly() || summary.head().number() > 0;
+  }
+
+  @Override
+  public long tieredEndOffset() {
+    return isTiered && summary.segments() > 0 ? summary.head().endOffset() : 0;
+  }
+
+  @Override
+  public LeaderEpochs epochs() {
+    if (!hasRemoteOnly()) {
+      return local().leaderEpochs();
+    }
+    LeaderEpochs all = summary.head().epochsBelow(local().logStartOffset(), local().leaderEpochs());
+    all.truncateFromStart(startOffset);
+    return all;
+  }
+
+  private RemoteReader reader() {
+    if (reader == null) {
+      reader = new RemoteReader(this);
+    }
+    return reader;
+  }
+
+  @Override
+  public CompletionStage<ReadResult> read(long offset, int maxBytes, Reading reading, long bound) {
+    if (isRemote(offset)) {
+      return reader().read(offset, maxBytes, reading, bound);
+    }
+    CompletionStage<ReadResult> read = super.read(offset, maxBytes, reading, bound);
+    // The segment may leave the disk during the read.
+    return !isTiered
+        ? read
+        : read.exceptionallyCompose(
+            failure ->
+                isRemote(offset)
+                    ? read(offset, maxBytes, reading, bound)
+                    : CompletableFuture.failedStage(failure));
+  }
+
+  @Override
+  public CompletionStage<Optional<TimestampedOffset>> offsetForTimestamp(long timestampMs) {
+    return atRest(
+        () ->
+            remoteOffsetFor(timestampMs)
+                .thenCompose(
+                    found ->
+                        found.isPresent()
+                            ? CompletableFuture.completedStage(found)
+                            : super.offsetForTimestamp(timestampMs)));
+  }
+
+  @Override
+  public CompletionStage<Optional<TimestampedOffset>> offsetOfMaxTimestamp() {
+    return atRest(
+        () ->
+            super.offsetOfMaxTimestamp()
+                .thenCompose(
+                    local -> {
+                      long largestMs =
+                          Math.max(
+                              summary.maxTimestampMs(),
+                              local.map(TimestampedOffset::timestampMs).orElse(0L));
+                      return remoteOffsetFor(largestMs).thenApply(found -> found.or(() -> local));
+                    }));
+  }
+
+  private CompletionStage<Optional<TimestampedOffset>> remoteOffsetFor(long timestampMs) {
+    return hasRemoteOnly() && summary.maxTimestampMs() >= timestampMs
+        ? reader().offsetForTimestamp(timestampMs)
+        : CompletableFuture.completedStage(Optional.empty());
+  }
+
+  /** A segment that is offloaded during a lookup would be searched in neither place. */
+  private <T> CompletionStage<T> atRest(Supplier<CompletionStage<T>> lookup) {
+    if (!knowsStart()) {
+      return CompletableFuture.failedStage(
+          new LogException.StorageFailure("Remote storage has not been read yet", null));
+    }
+    long before = local().logStartOffset();
+    return lookup
+        .get()
+        .thenCompose(
+            found ->
+                isTiered && before != local().logStartOffset()
+                    ? atRest(lookup)
+                    : CompletableFuture.completedStage(found));
+  }
+
+  @Override
+  public CompletionStage<Void> deleteRecordsBefore(long offset) {
+    boolean moves = isTiered && offset > startOffset && offset <= local().highWatermark();
+    return (moves ? save(null, offset, 0) : Stages.done())
+        .thenCompose(_ -> super.deleteRecordsBefore(offset));
+  }
+
+  /** Of a tiered log, only its {@link RemoteTask} deletes segments. */
+  @Override
+  public CompletionStage<Void> deleteOldSegments() {
+    return isTiered ? Stages.done() : super.deleteOldSegments();
+  }
+
+  /** For a follower whose leader has nothing on its disk below an offset. */
+  public CompletionStage<Optional<RemoteSeed>> findSeed(long offset) {
+    RemoteTask current = task;
+    if (current == null || !terms.isTiered()) {
+      return CompletableFuture.completedStage(Optional.empty());
+    }
+    count(RemoteShard.Event.BUILD_AUX_STATE_REQUESTS, 1);
+    return remote
+        .tasks()
+        .acquire()
+        .thenCompose(_ -> objects().latest())
+        .thenCompose(catalog -> RemoteSeed.find(objects(), catalog, offset))
+        .handle(
+            (seed, failure) -> {
+              remote.tasks().release();
+              if (failure == null) {
+                return seed;
+              }
+              count(RemoteShard.Event.BUILD_AUX_STATE_ERRORS, 1);
+              current.note(failure);
+              return Optional.empty();
+            });
+  }
+
+  /**
+   * Takes over what is known now. The two numbers only rise.
+   *
+   * @param catalog null leaves it as it is
+   */
+  CompletionStage<Void> save(@Nullable Catalog catalog, long start, long swept) {
+    if (!isTiered) {
+      summary = catalog == null ? summary : catalog.summary();
+      sweptNumber = Math.max(sweptNumber, swept);
+      return Stages.done();
+    }
+    LogIdentity identity = local().identity();
+    long leastStart = Math.max(start, startOffset);
+    return tier()
+        .inFolder(
+            volume -> {
+              RemoteCheckpoint old =
+                  RemoteCheckpoint.read(volume, identity.folder()).orElse(RemoteCheckpoint.UNKNOWN);
+              return new RemoteCheckpoint(
+                      catalog == null ? old.catalog() : catalog,
+                      Math.max(leastStart, old.startOffset()),
+                      Math.max(swept, old.sweptNumber()))
+                  .write(volume, identity);
+            })
+        .exceptionally(
+            failure -> {
+              throw Stages.causeOf(failure) instanceof LogException known
+                  ? known
+                  : new LogException.StorageFailure(
+                      LocalTier.CHECKPOINT_FILE + " can't be written: " + failure, failure);
+            })
+        .thenAccept(this::onSaved);
+  }
+
+  private void onSaved(RemoteCheckpoint saved) {
+    isTiered = true;
+    hasCheckpoint = true;
+    summary = saved.catalog().summary();
+    startOffset = saved.startOffset();
+    sweptNumber = saved.sweptNumber();
+  }
+
+  /**
+   * Ends the tiering of a topic that has it switched off, unless that would drop records unasked.
+   */
+  CompletionStage<Void> disableIfAsked() {
+    if (!isTiered || terms.isTiered() || (hasRemoteOnly() && !terms.deletesOnDisable())) {
+      return Stages.done();
+    }
+    Path folder = local().identity().folder();
+    return tier()
+        .inFolder(FileChange.work(volume -> RemoteCheckpoint.delete(volume, folder)))
+        .thenRun(
+            () -> {
+              hasCheckpoint = false;
+              isTiered = terms.isTiered();
+            });
+  }
+
+  /** The catalog of the summary, or a later one. */
+  CompletionStage<Catalog> catalog() {
+    Catalog head = summary.head();
+    if (summary.segments() <= 1) {
+      return CompletableFuture.completedStage(head);
+    }
+    Path folder = local().identity().folder();
+    return tier()
+        .inFolder(volume -> RemoteCheckpoint.read(volume, folder).orElse(RemoteCheckpoint.UNKNOWN))
+        .thenCompose(
+            saved ->
+                saved.catalog().number() >= head.number()
+                    ? CompletableFuture.completedStage(saved.catalog())
+                    : objects().catalog(head.number()));
+  }
+
+  boolean lacksCheckpoint() {
+    return isTiered && !hasCheckpoint;
+  }
+
+  boolean hasExpiredObjects() {
+    return summary.head().expiredNumber() > sweptNumber;
+  }
+
+  boolean mayHaveLostStart() {
+    return mayHaveLostStart.getAsBoolean();
+  }
+
+  void count(RemoteShard.Event event, long amount) {
+    remote.host().count(local().topicPartition(), event, amount);
+  }
+
+  RemoteShard remote() {
+    return remote;
+  }
+
+  RemotePartition objects() {
+    return RemotePartition.of(remote.store(), local().identity());
+  }
+
+  LocalTier tier() {
+    return new LocalTier(local());
+  }
+}
