@@ -28,6 +28,9 @@ public final class FutureReplica {
   /** Stands for the source: the id of no broker. */
   private static final int LEADER = -2;
 
+  /** No batch of the source has a later one. */
+  private static final int LEADER_EPOCH = Integer.MAX_VALUE;
+
   private final Shard shard;
   private final Replica source;
   private final LogIdentity identity;
@@ -101,7 +104,7 @@ public final class FutureReplica {
   /** While producers wait for the rest, it is not throttled. */
   private ReplicaTerms terms() {
     return new ReplicaTerms(
-        Assignment.alone(LEADER, 0), 1, source.log().config(), false, !holdsBack, false);
+        Assignment.alone(LEADER, LEADER_EPOCH), 1, source.log().config(), false, !holdsBack, false);
   }
 
   private <T> void after(CompletionStage<T> step, Consumer<T> next) {

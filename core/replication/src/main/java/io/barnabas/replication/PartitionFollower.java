@@ -46,6 +46,7 @@ public final class PartitionFollower implements Role {
   private long notBeforeNs;
   private long leadersHighWatermark;
   private boolean isConfirmed;
+  private boolean isAskingAgain;
   private boolean asked;
   private boolean isSeeding;
   private boolean ended;
@@ -153,12 +154,17 @@ public final class PartitionFollower implements Role {
     if (!isExpected()) {
       return Replica.done();
     }
+    ByteBuffer batches = wholeBatches(answer);
+    isAskingAgain = !isAskingAgain && hasLaterEpoch(batches);
+    if (isAskingAgain) {
+      return Replica.done();
+    }
     leadersHighWatermark = answer.highWatermark();
     isConfirmed |= answer.divergingEpoch().epoch() < 0;
     CompletionStage<Void> done =
         answer.divergingEpoch().epoch() >= 0
             ? cut(answer.divergingEpoch())
-            : copy(wholeBatches(answer)).thenCompose(_ -> follow(answer));
+            : copy(batches).thenCompose(_ -> follow(answer));
     return done.exceptionally(
         failure -> {
           LOG.warn("Replication of {} failed: {}", log().topicPartition(), failure.toString());
@@ -170,6 +176,19 @@ public final class PartitionFollower implements Role {
   /** An answer to what was asked before the last change of role says nothing of use. */
   private boolean isExpected() {
     return asked && !ended && !replica.isHeldBack();
+  }
+
+  /**
+   * A deposed leader may rewrite its file while that is being sent (KAFKA-18723). It refuses the
+   * next fetch; a leader that sends such a batch again really has it.
+   */
+  private boolean hasLaterEpoch(ByteBuffer batches) {
+    for (RecordBatch batch : RecordBatches.withPartialTail(batches)) {
+      if (batch.partitionLeaderEpoch() > assignment.leaderEpoch()) {
+        return true;
+      }
+    }
+    return false;
   }
 
   /** The last batch may be cut off. */

@@ -108,6 +108,7 @@ class PartitionFollowerTest {
 
   @Test
   void anEpochThatIsNotKnownHereIsLookedForStepByStep() {
+    replica.apply(terms(led(2, 7), 1));
     take(answer(2, batch(3, 5), batch(4, 7)));
     EpochEndOffset end = new EpochEndOffset().epoch(6).endOffset(9);
     take(new PartitionData().divergingEpoch(end));
@@ -168,5 +169,14 @@ class PartitionFollowerTest {
 
     assertThat(next().fetchOffset()).isEqualTo(12);
     assertThat(replica.log().logStartOffset()).isEqualTo(11);
+  }
+
+  @Test
+  void aBatchOfALaterEpochIsTakenOnlyIfTheLeaderSendsItAgain() {
+    take(answer(9, batch(3, 1), batch(4, 2)));
+    assertThat(next().fetchOffset()).isEqualTo(3);
+    assertThat(replica.log().highWatermark()).isEqualTo(2);
+    take(answer(9, batch(3, 1), batch(4, 2)));
+    assertThat(next().fetchOffset()).isEqualTo(5);
   }
 }
