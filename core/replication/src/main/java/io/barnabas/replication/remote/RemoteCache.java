@@ -2,6 +2,7 @@ package io.barnabas.replication.remote;
 
 import io.barnabas.environment.ObjectStoreException;
 import io.barnabas.environment.Shard;
+import io.barnabas.environment.Timers;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.RefusedException;
 import java.util.HashMap;
@@ -11,14 +12,17 @@ import java.util.Map;
 import java.util.SequencedSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What one shard has read from the bucket, on the heap. Loads under way and bytes that fetches hold
- * count against its size, so it bounds all reads. One item may be larger than the whole.
+ * count against its size, so it bounds all reads. The last item admitted may exceed it, so that
+ * large batches have the same chance as small ones.
  */
 final class RemoteCache {
-  /** There is no room for a load now. */
+  /** There is no room for a load now, or it is overdue. The reader asks again. */
   static final class Busy extends RefusedException {
     Busy() {
       super(ErrorCode.KAFKA_STORAGE_ERROR, "too many reads of remote storage are under way");
@@ -33,27 +37,38 @@ final class RemoteCache {
   /** Clients retry at once; a failure is kept so long, to spare the store. */
   private static final long FAILURE_MS = 500;
 
+  /**
+   * Time for a reader to come back for its block; else readers would evict each other's forever.
+   */
+  private static final long LEASE_MS = 2_000;
+
   private final Shard shard;
   private final long maxBytes;
+  private final LongSupplier maxWaitMs;
 
   /** Neither loading nor held, the longest unused first. */
   private final SequencedSet<Slot> spent = new LinkedHashSet<>();
 
-  /** Read ahead, and not asked for yet. */
+  /** Blocks whose lease has ended before they were read. */
   private final SequencedSet<Slot> unread = new LinkedHashSet<>();
 
   private final Map<String, Slot> slots = new HashMap<>();
   private long allBytes;
   private long spentBytes;
+  private long heldBytes;
   private int loads;
+
+  /** Until then nothing is read ahead: it would be evicted unread. */
+  private long crowdedUntilNs = Long.MIN_VALUE;
 
   private static final class Slot {
     final String key;
     final long bytes;
     final CompletableFuture<Object> value = new CompletableFuture<>();
     int holders;
-    boolean isAhead;
+    boolean isUnread;
     long usedNs;
+    Timers.@Nullable Timer lease;
 
     Slot(String key, long bytes) {
       this.key = key;
@@ -61,12 +76,20 @@ final class RemoteCache {
     }
   }
 
-  /** Something to load. Equal keys have equal types. */
-  record Item<T>(String key, long heapBytes, Supplier<CompletionStage<T>> load) {}
+  /**
+   * Something to load. Equal keys have equal types.
+   *
+   * @param isLeased whether it is kept for its reader, who calls {@link #onRead}
+   */
+  record Item<T>(String key, long heapBytes, boolean isLeased, Supplier<CompletionStage<T>> load) {}
 
-  RemoteCache(Shard shard, long maxBytes) {
+  /**
+   * @param maxWaitMs nobody joins an older load: a hung store must not hold up every fetch
+   */
+  RemoteCache(Shard shard, long maxBytes, LongSupplier maxWaitMs) {
     this.shard = shard;
     this.maxBytes = maxBytes;
+    this.maxWaitMs = maxWaitMs;
   }
 
   /**
@@ -79,13 +102,15 @@ final class RemoteCache {
     Slot slot = slots.get(item.key());
     if (slot == null) {
       slot = new Slot(item.key(), item.heapBytes());
-      slot.isAhead = isAhead;
-      if (!makeRoom(slot)) {
+      if (!(isAhead ? makeRoomAhead(slot.bytes) : makeRoom(slot.bytes))) {
         return CompletableFuture.failedStage(new Busy());
       }
       load(slot, item);
+    } else if (!slot.value.isDone()) {
+      if (isAhead || (nowNs() - slot.usedNs) / 1_000_000 >= maxWaitMs.getAsLong()) {
+        return CompletableFuture.failedStage(new Busy());
+      }
     } else if (!isAhead) {
-      slot.isAhead = false;
       file(slot, 0);
     }
     return (CompletionStage<T>) slot.value;
@@ -101,15 +126,73 @@ final class RemoteCache {
     return () -> shard.execute(() -> file(slot, -1));
   }
 
-  private boolean makeRoom(Slot wanted) {
-    if (loads >= (wanted.isAhead ? MAX_LOADS_AHEAD : MAX_LOADS)
-        || (wanted.isAhead && allBytes - spentBytes + wanted.bytes > maxBytes / 2)) {
+  /** Its reader needs a block no more. */
+  void onRead(String key) {
+    Slot slot = slots.get(key);
+    if (slot != null) {
+      slot.isUnread = false;
+      endLease(slot);
+    }
+  }
+
+  private void endLease(Slot slot) {
+    Timers.Timer lease = slot.lease;
+    slot.lease = null;
+    if (lease != null) {
+      lease.cancel();
+    }
+    file(slot, lease == null ? 0 : -1);
+  }
+
+  boolean contains(String key) {
+    return slots.containsKey(key);
+  }
+
+  int loads() {
+    return loads;
+  }
+
+  /** Whether a load would be admitted after so many others of a block each. */
+  boolean hasRoomAfter(int blocks) {
+    boolean hasRoom =
+        loads + blocks < MAX_LOADS
+            && heldBytes + (long) blocks * SegmentUpload.BLOCK_BYTES <= maxBytes;
+    if (!hasRoom) {
+      onCrowded();
+    }
+    return hasRoom;
+  }
+
+  private void onCrowded() {
+    crowdedUntilNs = nowNs() + LEASE_MS * 1_000_000;
+  }
+
+  boolean mayReadAhead(long bytes) {
+    return loads < MAX_LOADS_AHEAD
+        && nowNs() >= crowdedUntilNs
+        && allBytes - spentBytes + bytes <= maxBytes / 2;
+  }
+
+  private boolean makeRoomAhead(long bytes) {
+    return mayReadAhead(bytes) && makeRoom(bytes);
+  }
+
+  private boolean makeRoom(long bytes) {
+    if (!hasRoomAfter(0)) {
       return false;
     }
-    while (allBytes + wanted.bytes > maxBytes && !(spent.isEmpty() && unread.isEmpty())) {
-      remove(spent.isEmpty() ? unread.getFirst() : spent.getFirst());
+    while (allBytes + bytes > maxBytes && !spent.isEmpty()) {
+      remove(spent.getFirst());
     }
-    return allBytes + wanted.bytes <= maxBytes || allBytes <= maxBytes / 2;
+    while (allBytes + bytes > maxBytes && !unread.isEmpty()) {
+      remove(unread.getFirst());
+      onCrowded();
+    }
+    return true;
+  }
+
+  private long nowNs() {
+    return shard.clock().monotonicNs();
   }
 
   private void load(Slot slot, Item<?> item) {
@@ -122,7 +205,12 @@ final class RemoteCache {
         .whenComplete(
             (value, failure) -> {
               loads--;
-              file(slot, -1);
+              slot.isUnread = failure == null && item.isLeased();
+              if (slot.isUnread) {
+                slot.lease = shard.timers().schedule(LEASE_MS, () -> endLease(slot));
+              } else {
+                file(slot, -1);
+              }
               if (failure == null) {
                 slot.value.complete(value);
                 return;
@@ -139,11 +227,13 @@ final class RemoteCache {
   /** Puts a slot at the end of the list that it belongs in. */
   private void file(Slot slot, int moreHolders) {
     unlist(slot);
+    heldBytes +=
+        slot.bytes * (Integer.signum(slot.holders + moreHolders) - Integer.signum(slot.holders));
     slot.holders += moreHolders;
-    slot.usedNs = shard.clock().monotonicNs();
+    slot.usedNs = nowNs();
     if (slot.holders == 0) {
-      (slot.isAhead ? unread : spent).add(slot);
-      spentBytes += slot.isAhead ? 0 : slot.bytes;
+      (slot.isUnread ? unread : spent).add(slot);
+      spentBytes += slot.isUnread ? 0 : slot.bytes;
     }
   }
 
@@ -161,7 +251,7 @@ final class RemoteCache {
 
   /** Gives back the memory of readers that have gone. */
   void dropIdle() {
-    long nowNs = shard.clock().monotonicNs();
+    long nowNs = nowNs();
     for (SequencedSet<Slot> list : List.of(spent, unread)) {
       while (!list.isEmpty() && nowNs - list.getFirst().usedNs > IDLE_NS) {
         remove(list.getFirst());

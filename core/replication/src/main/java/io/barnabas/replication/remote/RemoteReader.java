@@ -19,12 +19,11 @@ import io.barnabas.replication.Reading;
 import java.nio.ByteBuffer;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.function.Consumer;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -47,11 +46,6 @@ final class RemoteReader {
   /** Where recent reads have ended, and how many blocks the next one is to read ahead. */
   private final SequencedMap<Long, Integer> streams = new LinkedHashMap<>();
 
-  /**
-   * Reads that were given up. While there is one, no fetch waits, for it may have local records.
-   */
-  private int overdue;
-
   private @Nullable String trouble;
   private long troubleNs;
 
@@ -61,16 +55,18 @@ final class RemoteReader {
     this.objects = log.objects();
   }
 
-  private record Wanted(long offset, int maxBytes, Reading reading, long bound) {}
+  private record Wanted(
+      long offset, int maxBytes, Reading reading, long bound, BooleanSupplier isGivenUp) {}
 
   /** Why a read has failed within the last minute. */
   Optional<String> trouble() {
     return Optional.ofNullable(trouble).filter(_ -> remote.nowNs() - troubleNs < TROUBLE_NS);
   }
 
+  /** Empty if the records can't be had in time; their load goes on. */
   CompletionStage<ReadResult> read(long offset, int maxBytes, Reading reading, long bound) {
-    log.count(RemoteShard.Event.FETCH_REQUESTS, 1);
-    Wanted wanted = new Wanted(offset, maxBytes, reading, bound);
+    CompletableFuture<ReadResult> answer = new CompletableFuture<>();
+    Wanted wanted = new Wanted(offset, maxBytes, reading, bound, answer::isDone);
     CompletableFuture<ReadResult> read =
         segmentsFrom(offset)
             .thenCompose(segments -> read(wanted, segments))
@@ -85,38 +81,25 @@ final class RemoteReader {
                       : refusal(failure);
                 })
             .toCompletableFuture();
-    return read.isDone()
-        ? read
-        : within(
-            overdue > 0 ? 0 : remote.host().settings().fetchMaxWaitMs(),
-            read,
-            answer -> {
-              overdue++;
-              CompletionStage<ReadResult> _ =
-                  read.whenComplete(
-                      (late, _) -> {
-                        overdue--;
-                        if (late != null
-                            && late.data() instanceof Outbound.FileBytes(FileSlice slice)) {
-                          Segment.close(slice.file());
-                        }
-                      });
-              answer.complete(NOTHING);
-            });
+    if (read.isDone()) {
+      return read;
+    }
+    return within(
+        remote.host().settings().fetchMaxWaitMs(), read, answer, () -> answer.complete(NOTHING));
   }
 
   private <T> CompletionStage<T> within(
-      long timeoutMs, CompletionStage<T> work, Consumer<CompletableFuture<T>> onTimeout) {
-    CompletableFuture<T> answer = new CompletableFuture<>();
-    Timers.Timer timer =
-        remote.shard().timers().schedule(timeoutMs, () -> onTimeout.accept(answer));
+      long timeoutMs, CompletionStage<T> work, CompletableFuture<T> answer, Runnable onTimeout) {
+    Timers.Timer timer = remote.shard().timers().schedule(timeoutMs, onTimeout);
     work.whenComplete(
         (value, failure) -> {
           timer.cancel();
-          if (failure == null) {
-            answer.complete(value);
-          } else {
+          if (failure != null) {
             answer.completeExceptionally(failure);
+          } else if (!answer.complete(value)
+              && value instanceof ReadResult late
+              && late.data() instanceof Outbound.FileBytes(FileSlice slice)) {
+            Segment.close(slice.file());
           }
         });
     return answer;
@@ -163,12 +146,22 @@ final class RemoteReader {
                 return readBehind(segment, wanted);
               }
               RemoteCache.Item<ByteBuffer> block = block(segment, blocks.getFirst());
-              CompletionStage<ByteBuffer> loaded = remote.cache().get(block, false);
-              int ahead = streams.getOrDefault(wanted.offset(), 0);
+              CompletableFuture<ByteBuffer> loaded =
+                  remote.blocks().get(block, false).toCompletableFuture();
+              int ahead =
+                  loaded.isCompletedExceptionally() ? 0 : streams.getOrDefault(wanted.offset(), 0);
               readAhead(segment, blocks.subList(1, blocks.size()), ahead);
               readAhead(segments.subList(1, segments.size()), ahead - blocks.size() + 1);
+              // It grows only while a reader goes on and has to wait.
+              int nextAhead = loaded.isDone() ? ahead : Math.clamp(4L * ahead, 4, MAX_BLOCKS_AHEAD);
               return loaded.thenCompose(
-                  bytes -> slice(wanted, segment, manifest, block.key(), bytes));
+                  bytes -> {
+                    if (wanted.isGivenUp().getAsBoolean()) {
+                      streams.replace(wanted.offset(), nextAhead);
+                      return CompletableFuture.completedStage(NOTHING);
+                    }
+                    return slice(wanted, segment, manifest, block.key(), bytes, nextAhead);
+                  });
             });
   }
 
@@ -183,7 +176,12 @@ final class RemoteReader {
   }
 
   private CompletionStage<ReadResult> slice(
-      Wanted wanted, Extent segment, Manifest manifest, String key, ByteBuffer bytes) {
+      Wanted wanted,
+      Extent segment,
+      Manifest manifest,
+      String key,
+      ByteBuffer bytes,
+      int nextAhead) {
     int position = 0;
     int sizeBytes = 0;
     long nextOffset = wanted.offset();
@@ -202,10 +200,14 @@ final class RemoteReader {
       return readBehind(segment, wanted);
     }
     long endOffset = nextOffset;
-    noteRead(wanted.offset(), endOffset);
+    boolean isSequential = noteRead(wanted.offset(), endOffset, nextAhead);
+    if (!isSequential || position + sizeBytes == bytes.limit()) {
+      remote.blocks().onRead(key);
+    }
+    log.count(RemoteShard.Event.FETCH_REQUESTS, 1);
     log.count(RemoteShard.Event.FETCH_BYTES, sizeBytes);
     MemoryFile held =
-        MemoryFile.ofImmutable(log.local().identity().folder(), bytes, remote.cache().hold(key));
+        MemoryFile.ofImmutable(log.local().identity().folder(), bytes, remote.blocks().hold(key));
     return CompletableFuture.completedStage(
         new ReadResult(
             new Outbound.FileBytes(new FileSlice(held, position, sizeBytes)),
@@ -218,21 +220,31 @@ final class RemoteReader {
                     .toList()));
   }
 
-  /** The read-ahead grows while a reader goes on, so a look at one record costs one block. */
-  private void noteRead(long offset, long nextOffset) {
-    int ahead = Objects.requireNonNullElse(streams.remove(offset), 1);
-    streams.merge(nextOffset, Math.min(MAX_BLOCKS_AHEAD, 4 * ahead), Math::max);
+  /** Whether the read has begun where another ended. A look at one record costs one block. */
+  private boolean noteRead(long offset, long nextOffset, int ahead) {
+    boolean isSequential = streams.remove(offset) != null;
+    streams.merge(nextOffset, ahead, Math::max);
     if (streams.size() > MAX_STREAMS) {
       streams.pollFirstEntry();
     }
+    return isSequential;
   }
 
   private void readAhead(Extent segment, List<Manifest.Block> blocks, long count) {
-    blocks.stream().limit(count).forEach(it -> remote.cache().get(block(segment, it), true));
+    RemoteCache cache = remote.blocks();
+    blocks.stream()
+        .limit(count)
+        .takeWhile(it -> cache.mayReadAhead(it.sizeBytes()))
+        .map(it -> block(segment, it))
+        .filter(it -> !cache.contains(it.key()))
+        .forEach(it -> cache.get(it, true));
   }
 
   private void readAhead(List<Extent> extents, long blocks) {
-    if (blocks <= 0 || extents.isEmpty() || !log.isRemote(extents.getFirst().baseOffset())) {
+    if (blocks <= 0
+        || extents.isEmpty()
+        || !remote.blocks().mayReadAhead(0)
+        || !log.isRemote(extents.getFirst().baseOffset())) {
       return;
     }
     Extent next = extents.getFirst();
@@ -249,10 +261,12 @@ final class RemoteReader {
   /** The first remote-only record that is not older than a time. */
   CompletionStage<Optional<TimestampedOffset>> offsetForTimestamp(long timestampMs) {
     long timeoutMs = remote.host().settings().lookupTimeoutMs();
+    CompletableFuture<Optional<TimestampedOffset>> answer = new CompletableFuture<>();
     return within(
         timeoutMs,
         lookUp(timestampMs, remote.nowNs() + timeoutMs * 1_000_000),
-        answer ->
+        answer,
+        () ->
             answer.completeExceptionally(
                 new RefusedException(ErrorCode.REQUEST_TIMED_OUT, "remote storage is too slow")));
   }
@@ -296,11 +310,12 @@ final class RemoteReader {
             it -> {
               RemoteCache.Item<ByteBuffer> block = block(segment, it);
               return remote
-                  .cache()
+                  .blocks()
                   .get(block, false)
                   .thenCompose(
                       bytes -> {
-                        Runnable release = remote.cache().hold(block.key());
+                        Runnable release = remote.blocks().hold(block.key());
+                        remote.blocks().onRead(block.key());
                         return log.tier()
                             .coldLane()
                             .submit(_ -> search(lookup, bytes.duplicate(), timestampMs))
@@ -329,14 +344,13 @@ final class RemoteReader {
     long extents =
         Math.min(
             known.segments(), 2 * Extent.PAGE_SEGMENTS + known.segments() / Extent.PAGE_SEGMENTS);
-    return remote
-        .cache()
-        .get(
-            new RemoteCache.Item<>(
-                objects.prefix() + known.head().author().attempt().id(),
-                2 * extents * Extent.BYTES,
-                log::catalog),
-            false);
+    return index(
+        new RemoteCache.Item<>(
+            objects.prefix() + known.head().author().attempt().id(),
+            2 * extents * Extent.BYTES,
+            false,
+            log::catalog),
+        false);
   }
 
   private CompletionStage<List<Extent>> segments(Extent extent, boolean isAhead) {
@@ -349,18 +363,27 @@ final class RemoteReader {
 
   private <T> CompletionStage<T> index(
       Extent extent, Function<Extent, CompletionStage<T>> load, boolean isAhead) {
-    return remote
-        .cache()
-        .get(
-            new RemoteCache.Item<>(
-                objects.key(extent), 2L * extent.indexBytes(), () -> load.apply(extent)),
-            isAhead);
+    return index(
+        new RemoteCache.Item<>(
+            objects.key(extent), 2L * extent.indexBytes(), false, () -> load.apply(extent)),
+        isAhead);
+  }
+
+  /**
+   * An index is loaded only if its block will find room, or a wide fetch would load all in vain.
+   */
+  private <T> CompletionStage<T> index(RemoteCache.Item<T> item, boolean isAhead) {
+    RemoteCache indexes = remote.indexes();
+    return isAhead || indexes.contains(item.key()) || remote.blocks().hasRoomAfter(indexes.loads())
+        ? indexes.get(item, isAhead)
+        : CompletableFuture.failedStage(new RemoteCache.Busy());
   }
 
   private RemoteCache.Item<ByteBuffer> block(Extent segment, Manifest.Block block) {
     return new RemoteCache.Item<>(
         objects.prefix() + segment.attempt().id() + "@" + block.endOffset(),
         block.sizeBytes(),
+        true,
         () -> {
           CopyLimit limit = remote.host().settings().fetches();
           if (!limit.admits(remote.nowNs())) {
@@ -383,6 +406,7 @@ final class RemoteReader {
     if (cause instanceof RefusedException refused) {
       return refused;
     }
+    log.count(RemoteShard.Event.FETCH_REQUESTS, 1);
     log.count(RemoteShard.Event.FETCH_ERRORS, 1);
     boolean isLost = Stages.isLoss(cause) && log.confirm();
     String text = "A remote read failed: " + RemoteTask.textOf(cause);

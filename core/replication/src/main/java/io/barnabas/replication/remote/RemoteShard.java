@@ -18,7 +18,8 @@ public final class RemoteShard {
   private final Shard shard;
   private final Host host;
   private final ShardStore store;
-  private final RemoteCache cache;
+  private final RemoteCache blocks;
+  private final RemoteCache indexes;
   private final Permits tasks;
   private final Permits uploads;
   private final int objectBytes;
@@ -71,13 +72,15 @@ public final class RemoteShard {
     uploads =
         new Permits(shard, Math.clamp(memoryBytes / 4 / objectBytes, 1, MAX_OBJECTS_IN_FLIGHT));
     tasks = new Permits(shard, MAX_TASKS);
-    cache = new RemoteCache(shard, memoryBytes * 3 / 4);
+    blocks = new RemoteCache(shard, memoryBytes * 5 / 8, () -> host.settings().fetchMaxWaitMs());
+    indexes = new RemoteCache(shard, memoryBytes / 8, () -> host.settings().fetchMaxWaitMs());
   }
 
   /** To be called when the broker's metadata is current: outdated settings must delete nothing. */
   public void start() {
     isStarted = true;
-    cache.dropIdle();
+    blocks.dropIdle();
+    indexes.dropIdle();
     List.copyOf(logs).forEach(TieredLog::wake);
     shard.timers().schedule(host.settings().taskIntervalMs(), this::start);
   }
@@ -103,8 +106,13 @@ public final class RemoteShard {
     return store;
   }
 
-  RemoteCache cache() {
-    return cache;
+  RemoteCache blocks() {
+    return blocks;
+  }
+
+  /** Catalogs, pages and manifests, which blocks must not push out. */
+  RemoteCache indexes() {
+    return indexes;
   }
 
   Permits tasks() {

@@ -162,6 +162,9 @@ final class SegmentUpload {
       next = batch.nextOffset();
       maxTimestampMs = Math.max(maxTimestampMs, batch.maxTimestamp());
     }
+    if (start > 0 && end - start < BLOCK_BYTES / 2 && next < endOffset) {
+      return blocks; // a short rest would cost each reader a request; the next object takes it
+    }
     if (end > start) {
       blocks.add(block(bytes, offset, start, end, next, maxTimestampMs));
     } else if (wholeBytes == 0 && bytes.hasRemaining()) {

@@ -20,6 +20,9 @@ import org.jspecify.annotations.Nullable;
  * or the time is up. Use it once, on the connection's shard.
  */
 final class DataWait {
+  private static final long POLL_MS = 10;
+  private static final int POLLED_PER_MS = 8;
+
   private final Partitions partitions;
   private final Shard shard;
   private final Reader reader;
@@ -50,9 +53,18 @@ final class DataWait {
     this.onEnd = onEnd;
   }
 
-  /** Begins to wait; ends at once where enough has come since the targets were read. */
+  /**
+   * Begins to wait; ends at once where enough has come since the targets were read, and soon where
+   * one is pending.
+   */
   void start(List<FetchTarget> targets, long maxMs) {
-    timer = shard.timers().schedule(maxMs, this::end);
+    for (FetchTarget target : targets) {
+      if (!reader.isFollower() && target.isPending()) {
+        changed.add(target);
+      }
+    }
+    long pollMs = changed.isEmpty() ? maxMs : POLL_MS + targets.size() / POLLED_PER_MS;
+    timer = shard.timers().schedule(Math.min(maxMs, pollMs), this::end);
     for (FetchTarget target : targets) {
       ReplicaRead read = target.read();
       if (read != null && !ended) {

@@ -12,6 +12,7 @@ import io.barnabas.protocol.ErrorCode;
 import io.barnabas.replication.ReplicaRead;
 import io.barnabas.replication.fetch.FetchPartition;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
@@ -87,7 +88,23 @@ final class FetchTarget {
 
   /** Whether there is something to tell that does not get better by waiting. */
   boolean isUrgent() {
-    return failure != null || (read != null && read.isUrgent());
+    return failure != null || (read != null && read.isUrgent()) || remoteBlock() != null;
+  }
+
+  /** Whether there are records that remote storage has yet to deliver. No append tells of them. */
+  boolean isPending() {
+    return read != null
+        && read.data().isEmpty()
+        && wanted.maxBytes() > 0
+        && wanted.fetchOffset() < read.lastStableOffset();
+  }
+
+  private @Nullable MemoryFile remoteBlock() {
+    return data instanceof Outbound.FileBytes(FileSlice lent)
+            && lent.file() instanceof MemoryFile memory
+            && memory.outlivesClose()
+        ? memory
+        : null;
   }
 
   void succeed(ReplicaRead newRead) {
@@ -122,12 +139,17 @@ final class FetchTarget {
 
   /** Verifies what comes from a file; only the batches before a corrupt one are sent. */
   CompletionStage<Void> verify(Shard shard) {
-    if (data instanceof Outbound.FileBytes(FileSlice lent)
-        && lent.file() instanceof MemoryFile memory
-        && memory.outlivesClose()) {
-      // From here on it counts as a response: a stalled consumer must not hold the remote cache.
-      data = new Outbound.Bytes(memory.range(lent.position(), lent.sizeBytes())[0]);
-      memory.close();
+    MemoryFile block = remoteBlock();
+    if (block != null && data instanceof Outbound.FileBytes(FileSlice lent)) {
+      // From here on it counts as a response: a stalled consumer must not hold the remote cache,
+      // nor a whole block for a few bytes.
+      ByteBuffer part = block.range(lent.position(), lent.sizeBytes())[0];
+      data =
+          new Outbound.Bytes(
+              part.remaining() < block.size() / 2
+                  ? ByteBuffer.allocate(part.remaining()).put(part).flip()
+                  : part);
+      block.close();
     }
     ReadCheck check = read == null ? null : read.data().check();
     if (check == null || !(data instanceof Outbound.FileBytes(FileSlice slice))) {

@@ -27,11 +27,14 @@ import org.jspecify.annotations.Nullable;
 
 /** A partition as one share partition reads it, through its leader. To be used on its shard. */
 final class LeaderShareLog implements ShareLog {
+  private static final long RETRY_NS = 20_000_000;
+
   private final Shard shard;
   private final PartitionLeader leader;
   private final ReadMemory memory;
   private final WaitTicket ticket = new WaitTicket();
   private @Nullable Runnable onGrowth;
+  private long retryNs = Long.MIN_VALUE;
 
   LeaderShareLog(Shard shard, PartitionLeader leader, ReadMemory memory) {
     this.shard = shard;
@@ -73,7 +76,12 @@ final class LeaderShareLog implements ShareLog {
     // The wait for a remote read takes no turn: readers of local records need those.
     CompletionStage<Integer> cached =
         leader.whole().isRemote(offset)
-            ? sizeFrom(offset, bytes, isReadCommitted)
+            ? whenRetryIsDue()
+                .thenCompose(_ -> sizeFrom(offset, bytes, isReadCommitted))
+                .whenComplete(
+                    (_, failure) ->
+                        retryNs =
+                            failure == null ? retryNs : shard.clock().monotonicNs() + RETRY_NS)
             : CompletableFuture.completedStage(0);
     return cached.thenCompose(
         _ ->
@@ -84,6 +92,17 @@ final class LeaderShareLog implements ShareLog {
                             read ->
                                 load(read)
                                     .thenApply(batches -> sliceOf(batches, read.aborted())))));
+  }
+
+  /** After a storage error, members fetch again without a pause. */
+  private CompletionStage<Void> whenRetryIsDue() {
+    long nowNs = shard.clock().monotonicNs();
+    if (nowNs >= retryNs) {
+      return CompletableFuture.completedStage(null);
+    }
+    CompletableFuture<Void> due = new CompletableFuture<>();
+    shard.timers().schedule((retryNs - nowNs) / 1_000_000, () -> due.complete(null));
+    return due;
   }
 
   @Override
