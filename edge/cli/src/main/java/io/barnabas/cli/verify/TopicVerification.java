@@ -5,6 +5,7 @@ import io.barnabas.client.Cluster;
 import io.barnabas.client.TopicPartition;
 import io.barnabas.client.admin.OffsetLookup;
 import io.barnabas.client.admin.OffsetSpec;
+import io.barnabas.client.consume.PendingRecords;
 import io.barnabas.client.metadata.PartitionView;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.message.FetchRequest;
@@ -25,6 +26,8 @@ record TopicVerification(Cluster cluster, String topic, Report report) {
   private static final short FETCH_VERSION = 12;
 
   private static final int FETCH_BYTES = 4 << 20;
+  private static final int WAIT_MS = 500;
+  private static final int MAX_WAITS = 60;
 
   void run() {
     List<PartitionView> partitions =
@@ -45,7 +48,7 @@ record TopicVerification(Cluster cluster, String topic, Report report) {
     long startOffset = startOffset(partition);
     long endOffset = Long.MAX_VALUE;
     for (long offset = startOffset; offset < endOffset; ) {
-      FetchResponse.PartitionData read = fetch(broker, partition, offset);
+      FetchResponse.PartitionData read = read(broker, partition, offset);
       ByteBuffer bytes = read.records() == null ? ByteBuffer.allocate(0) : read.records().bytes();
       boolean isRead = read.errorCode() == ErrorCode.NONE.code();
       endOffset = isRead ? Math.min(endOffset, read.highWatermark()) : endOffset;
@@ -88,7 +91,17 @@ record TopicVerification(Cluster cluster, String topic, Report report) {
         .offset();
   }
 
-  private FetchResponse.PartitionData fetch(int broker, int partition, long offset) {
+  private FetchResponse.PartitionData read(int broker, int partition, long offset) {
+    for (int waits = 0; waits <= MAX_WAITS; waits++) {
+      FetchResponse.PartitionData read = fetch(broker, partition, offset, waits == 0 ? 0 : WAIT_MS);
+      if (!PendingRecords.in(read, offset)) {
+        return read;
+      }
+    }
+    throw PendingRecords.failure(new TopicPartition(topic, partition), offset);
+  }
+
+  private FetchResponse.PartitionData fetch(int broker, int partition, long offset, int waitMs) {
     FetchRequest.FetchPartition wanted =
         new FetchRequest.FetchPartition()
             .partition(partition)
@@ -96,6 +109,8 @@ record TopicVerification(Cluster cluster, String topic, Report report) {
             .partitionMaxBytes(FETCH_BYTES);
     FetchRequest request =
         new FetchRequest()
+            .minBytes(1)
+            .maxWaitMs(waitMs)
             .maxBytes(FETCH_BYTES)
             .topics(
                 List.of(new FetchRequest.FetchTopic().topic(topic).partitions(List.of(wanted))));

@@ -5,6 +5,7 @@ import io.barnabas.client.Cluster;
 import io.barnabas.client.ServerErrorException;
 import io.barnabas.client.TopicPartition;
 import io.barnabas.client.cluster.Leaders;
+import io.barnabas.client.consume.PendingRecords;
 import io.barnabas.client.metadata.ClusterView;
 import io.barnabas.client.metadata.Outcome;
 import io.barnabas.environment.Internal;
@@ -186,9 +187,11 @@ public final class RecordTimes {
       if (readTo > offset) {
         return;
       }
-      // At the largest size it was asked alone, and so would have got a batch of any size.
-      if (maxBytes == RESPONSE_BYTES || offset >= data.highWatermark()) {
+      if (offset >= data.highWatermark()) {
         found.put(ranges.remove(), new Outcome.Answered<>(RecordBatch.NO_TIMESTAMP));
+      } else if (maxBytes == RESPONSE_BYTES) {
+        // At the largest size it was asked alone, and so would have got a batch of any size.
+        throw PendingRecords.failure(ranges.getFirst().partition(), offset);
       } else {
         maxBytes *= GROWTH;
       }

@@ -6,6 +6,7 @@ import io.barnabas.client.TopicPartition;
 import io.barnabas.client.admin.OffsetLookup;
 import io.barnabas.client.admin.OffsetSpec;
 import io.barnabas.client.cluster.Leaders;
+import io.barnabas.client.consume.PendingRecords;
 import io.barnabas.client.metadata.Outcome;
 import io.barnabas.client.metadata.TopicView;
 import io.barnabas.client.network.ResponseTooLargeException;
@@ -23,6 +24,7 @@ import org.jspecify.annotations.Nullable;
 /** Fetches one piece of a partition when asked. Unlike a consumer it reads nothing ahead. */
 final class PartitionFetcher {
   private static final int PIECE_BYTES = 1 << 20;
+  private static final int PENDING_WAIT_MS = 500;
 
   private final Cluster cluster;
 
@@ -37,7 +39,11 @@ final class PartitionFetcher {
    * OFFSET_OUT_OF_RANGE, and the log's start.
    */
   PartitionData fetch(TopicPartition partition, long offset, Isolation isolation) {
-    PartitionData data = ask(partition, offset, isolation);
+    PartitionData first = ask(partition, offset, isolation, 0);
+    PartitionData data =
+        PendingRecords.in(first, offset)
+            ? ask(partition, offset, isolation, PENDING_WAIT_MS)
+            : first;
     if (data.errorCode() != 0) {
       new OffsetLookup(cluster)
           .find(Map.of(partition, OffsetSpec.EARLIEST), false)
@@ -46,7 +52,8 @@ final class PartitionFetcher {
     return data;
   }
 
-  private PartitionData ask(TopicPartition partition, long offset, Isolation isolation) {
+  private PartitionData ask(
+      TopicPartition partition, long offset, Isolation isolation, int waitMs) {
     TopicView topic = topics.computeIfAbsent(partition.topic(), cluster::topic);
     FetchPartition wanted =
         new FetchPartition()
@@ -55,6 +62,8 @@ final class PartitionFetcher {
             .partitionMaxBytes(PIECE_BYTES);
     FetchRequest request =
         new FetchRequest()
+            .minBytes(1)
+            .maxWaitMs(waitMs)
             .maxBytes(PIECE_BYTES)
             .isolationLevel((byte) (isolation == Isolation.READ_COMMITTED ? 1 : 0))
             .topics(

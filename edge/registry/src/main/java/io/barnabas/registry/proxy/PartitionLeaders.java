@@ -6,6 +6,7 @@ import io.barnabas.client.ServerErrorException;
 import io.barnabas.client.TopicPartition;
 import io.barnabas.client.admin.OffsetLookup;
 import io.barnabas.client.admin.OffsetSpec;
+import io.barnabas.client.consume.PendingRecords;
 import io.barnabas.client.metadata.Outcome;
 import io.barnabas.client.metadata.TopicView;
 import io.barnabas.client.network.BrokerConnection;
@@ -109,6 +110,9 @@ record PartitionLeaders(Cluster cluster) {
       throw new HttpError(41601, place + " is out of range");
     }
     ServerErrorException.check(data.errorCode(), null);
+    if (PendingRecords.in(data, offset)) {
+      throw PendingRecords.failure(new TopicPartition(topic.name(), partition), offset);
+    }
     return data;
   }
 
