@@ -339,6 +339,7 @@
             <configuration>
               <artifactItems>
                 <artifactItem><groupId>org.gaul</groupId><artifactId>s3proxy</artifactId><version>4.1.0</version><classifier>jar-with-dependencies</classifier><outputDirectory>${project.build.directory}</outputDirectory><destFileName>s3proxy.jar</destFileName></artifactItem>
+                <artifactItem><groupId>org.apache.kafka</groupId><artifactId>kafka-storage</artifactId><version>${kafka.tools.version}</version><classifier>test</classifier><outputDirectory>${project.build.directory}</outputDirectory><destFileName>kafka-storage-test.jar</destFileName></artifactItem>
               </artifactItems>
             </configuration>
           </execution>

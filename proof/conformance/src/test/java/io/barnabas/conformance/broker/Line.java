@@ -12,6 +12,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 
 /**
@@ -25,6 +26,7 @@ public final class Line implements AutoCloseable {
   private final ServerSocket entrance;
   private final int exitPort;
   private final Set<Socket> open = ConcurrentHashMap.newKeySet();
+  private final AtomicLong responseBytes = new AtomicLong();
   private volatile boolean isCut;
   private volatile Duration responseDelay = Duration.ZERO;
 
@@ -55,6 +57,10 @@ public final class Line implements AutoCloseable {
   /** From now on each byte from the broker is so late; that does not limit their rate. */
   public void delayResponses(Duration delay) {
     responseDelay = delay;
+  }
+
+  public long responseBytes() {
+    return responseBytes.get();
   }
 
   public void mend() {
@@ -107,6 +113,7 @@ public final class Line implements AutoCloseable {
       InputStream in = from.getInputStream();
       int count;
       while ((count = in.read(buffer)) >= 0) {
+        responseBytes.addAndGet(from.getPort() == exitPort ? count : 0);
         byte[] bytes = Arrays.copyOf(buffer, count);
         long dueNs = System.nanoTime() + delay.get().toNanos();
         writer.execute(() -> deliver(bytes, dueNs, to));
