@@ -105,7 +105,7 @@ public final class Main implements Callable<Integer> {
       names = "--cold-gb",
       defaultValue = "10",
       description =
-          "Size of what cold-p99 reads and retention-p99 removes. Default: ${DEFAULT-VALUE}")
+          "Size of what cold-p99 reads, tiered-replica copies and retention-p99 removes. Default: ${DEFAULT-VALUE}")
   private int coldGigabytes;
 
   @Option(

@@ -16,6 +16,8 @@ public final class FetchWorkload implements Workload {
 
   private int turn;
   private long fetchOffset;
+  private long startOffset;
+  private long endOffset = Long.MAX_VALUE;
   private long bytes;
 
   /**
@@ -32,6 +34,14 @@ public final class FetchWorkload implements Workload {
     this.recordsPerBatch = recordsPerBatch;
   }
 
+  /** Keeps to a range of offsets. */
+  public FetchWorkload between(long start, long end) {
+    startOffset = start;
+    fetchOffset = start;
+    endOffset = end;
+    return this;
+  }
+
   @Override
   public ByteBuffer next(int correlationId) {
     return partitions.get(turn).numbered(correlationId, fetchOffset);
@@ -43,9 +53,9 @@ public final class FetchWorkload implements Workload {
     int batches = recordBytes / batchBytes;
     bytes += (long) batches * batchBytes;
     fetchOffset += (long) batches * recordsPerBatch;
-    if (recordBytes == 0) {
+    if (recordBytes == 0 || fetchOffset >= endOffset) {
       turn = (turn + 1) % partitions.size();
-      fetchOffset = 0;
+      fetchOffset = startOffset;
     } else if (batches == 0) {
       throw new IllegalStateException("Fetch answered less than a batch: " + recordBytes);
     }

@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Fills a new topic with batches.
@@ -56,11 +57,18 @@ record Filling(String topic, int partitions, long bytes, int recordsPerBatch, in
 
   /** Does it, with pauses in which the disk catches up. */
   Filled into(BrokerProcess broker, Path data) throws IOException {
+    return into(broker, data, null);
+  }
+
+  /**
+   * @param existing the topic's id, or null to create it
+   */
+  Filled into(BrokerProcess broker, Path data, @Nullable Uuid existing) throws IOException {
     Batch batch = Batch.of(recordsPerBatch, valueBytes, System.currentTimeMillis());
     try (AdminConnection admin = AdminConnection.open(broker.address());
         LoadGenerator generator = LoadGenerator.towards(broker.address())) {
       long creating = System.nanoTime();
-      Uuid id = admin.createTopic(topic, partitions);
+      Uuid id = existing == null ? admin.createTopic(topic, partitions) : existing;
       admin.awaitReady(topic, partitions);
       double createdSeconds = (System.nanoTime() - creating) / 1e9;
       List<ProduceFrame> frames =

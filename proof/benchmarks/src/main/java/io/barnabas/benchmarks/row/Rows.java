@@ -190,6 +190,14 @@ public record Rows(int coldGigabytes, int restartGigabytes) {
             new ClusterRow(),
             new ReplicatedLatencyRow(),
             new CappedRow(),
+            new TieredReadRow(),
+            new TieredProduceRow(
+                produce(
+                    "tiered-produce",
+                    Metric.TIERED_PRODUCE_BEFORE,
+                    Shape.batches(4, 5, BATCH_RECORDS))),
+            new TieredReplicaRow(coldGigabytes * GIGABYTE),
+            new TieredHeapRow(),
             new RetentionRow(coldGigabytes * GIGABYTE),
             new ThreadsRow(new Shape(64, 5, BATCH_RECORDS, 100, 64, Spread.ONE_EACH, false), LARGE),
             new ManyPartitionsRow("partitions-20000", 2, 10_000));

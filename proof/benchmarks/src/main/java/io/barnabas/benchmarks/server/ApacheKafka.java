@@ -47,6 +47,32 @@ public record ApacheKafka(
         encrypts);
   }
 
+  /** Aiven's plugin caches on the heap and reads 32 MB ahead, as Barnabas does. */
+  @Override
+  public Contestant tieringTo(LoopbackS3 store) {
+    String plugin = "io.aiven.kafka.tieredstorage.";
+    return with(
+        "remote.log.storage.system.enable=true",
+        "remote.log.storage.manager.class.path="
+            + libraries.resolveSibling("tiering/*")
+            + ":"
+            + libraries.resolveSibling("tiering"),
+        "remote.log.storage.manager.class.name=" + plugin + "RemoteStorageManager",
+        "remote.log.metadata.manager.listener.name=PLAINTEXT",
+        "rlmm.config.remote.log.metadata.topic.replication.factor=1",
+        "rlmm.config.remote.log.metadata.topic.min.isr=1",
+        "rlmm.config.remote.log.metadata.topic.num.partitions=1",
+        "log.initial.task.delay.ms=0",
+        "log.retention.check.interval.ms=500",
+        "rsm.config.chunk.size=" + (4 << 20),
+        "rsm.config.fetch.chunk.cache.class=" + plugin + "fetch.cache.MemoryChunkCache",
+        "rsm.config.fetch.chunk.cache.size=" + (256 << 20),
+        "rsm.config.fetch.chunk.cache.prefetch.max.size=" + (32 << 20),
+        "rsm.config.fetch.chunk.cache.thread.pool.size=32",
+        "rsm.config.storage.backend.class=HttpBackend",
+        "rsm.config.storage.url=" + store.endpoint() + "/" + LoopbackS3.BUCKET);
+  }
+
   @Override
   public Contestant encrypting() {
     return new ApacheKafka(title, libraries, loggingConfig, moreSettings, true);

@@ -24,6 +24,16 @@ public record Barnabas(String title, Path root, List<String> settings, boolean e
   }
 
   @Override
+  public Contestant tieringTo(LoopbackS3 store) {
+    return with(
+        "remote.storage.url=s3://" + LoopbackS3.BUCKET,
+        "remote.storage.s3.endpoint=" + store.endpoint(),
+        "remote.storage.s3.region=us-east-1",
+        "remote.storage.s3.access.key.id=unused",
+        "remote.storage.s3.secret.access.key=unused");
+  }
+
+  @Override
   public Contestant encrypting() {
     return new Barnabas(title, root, settings, true);
   }

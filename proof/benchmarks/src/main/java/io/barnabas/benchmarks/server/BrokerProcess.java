@@ -91,6 +91,7 @@ public final class BrokerProcess implements AutoCloseable {
             .redirectErrorStream(true)
             .redirectOutput(folder.resolve("console.out").toFile());
     builder.environment().put("JAVA_HOME", System.getProperty("java.home"));
+    builder.environment().put("AWS_EC2_METADATA_DISABLED", "true");
     long start = System.nanoTime();
     BrokerProcess broker = new BrokerProcess(command, builder.start(), folder, address);
     try {

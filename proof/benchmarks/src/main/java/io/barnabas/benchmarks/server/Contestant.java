@@ -32,6 +32,9 @@ public sealed interface Contestant permits ApacheKafka, Barnabas {
   /** This broker with more settings, {@code name=value} each. */
   Contestant with(String... more);
 
+  /** This broker with tiered storage in a bucket. */
+  Contestant tieringTo(LoopbackS3 store);
+
   /** How the table calls it. */
   String title();
 
