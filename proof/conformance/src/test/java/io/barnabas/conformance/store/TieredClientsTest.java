@@ -193,7 +193,6 @@ class TieredClientsTest {
                             try {
                               return TieredBroker.values(consumer, sent.size());
                             } finally {
-                              System.err.println(
                               consumer.close(CloseOptions.timeout(Duration.ZERO));
                             }
                           }))
