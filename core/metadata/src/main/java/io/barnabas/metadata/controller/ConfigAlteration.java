@@ -199,6 +199,7 @@ final class ConfigAlteration {
           throw invalid(fault.get());
         }
       } else {
+        TieringRules.checkClaim(resource, before, wanted);
         ConfigRules.checkBroker(
             before, wanted, resource.name().isEmpty(), EffectiveConfig.of(broker, image));
       }

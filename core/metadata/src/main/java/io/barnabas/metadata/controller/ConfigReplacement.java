@@ -32,7 +32,8 @@ final class ConfigReplacement {
                         new ConfigAlteration.Asked(
                             resource.resourceType(),
                             resource.resourceName(),
-                            _ -> wanted(resource)))
+                            known ->
+                                TieringRules.keepingClaim(image.configs(known), wanted(resource))))
                 .toList(),
             request.validateOnly(),
             limit);

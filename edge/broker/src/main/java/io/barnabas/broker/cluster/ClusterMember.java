@@ -87,7 +87,10 @@ public final class ClusterMember {
     this.remote =
         network
             .openObjectStore(config)
-            .map(store -> new RemoteStorage(config, store, local.partitions()));
+            .map(
+                store ->
+                    new OwnedBucket(home, store, controller, config.remoteLog().taskIntervalMs()))
+            .map(bucket -> new RemoteStorage(config, bucket, local.partitions()));
     this.directories =
         new DirectoryReports(
             home, config, controller, logDirs, local.logDirWatch(), local.partitions().faults());

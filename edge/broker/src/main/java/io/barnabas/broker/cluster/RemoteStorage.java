@@ -1,7 +1,6 @@
 package io.barnabas.broker.cluster;
 
 import io.barnabas.broker.partition.Partitions;
-import io.barnabas.environment.ObjectStore;
 import io.barnabas.environment.ResourceBudget;
 import io.barnabas.log.TopicPartition;
 import io.barnabas.metadata.config.BrokerConfig;
@@ -13,23 +12,21 @@ import io.barnabas.replication.remote.Bucket;
 import io.barnabas.replication.remote.RemoteShard;
 import io.barnabas.replication.remote.RemoteTerms;
 import java.util.Map;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 
 /** Gives the shards' partitions the bucket, and the settings of their topics. Any thread. */
-final class RemoteStorage implements RemoteShard.Host, Bucket {
+final class RemoteStorage implements RemoteShard.Host {
   private static final long MAX_SHARD_BYTES = 256 << 20;
 
-  private final ObjectStore store;
+  private final OwnedBucket bucket;
   private final Partitions partitions;
   private final Map<Uuid, RemoteTerms> terms = new ConcurrentHashMap<>();
   private final SharedCopyLimit copies = new SharedCopyLimit();
   private final SharedCopyLimit fetches = new SharedCopyLimit();
   private volatile RemoteShard.Settings settings;
 
-  RemoteStorage(BrokerConfig config, ObjectStore store, Partitions partitions) {
-    this.store = store;
+  RemoteStorage(BrokerConfig config, OwnedBucket bucket, Partitions partitions) {
+    this.bucket = bucket;
     this.partitions = partitions;
     configure(config);
     partitions.orderAll(
@@ -71,26 +68,17 @@ final class RemoteStorage implements RemoteShard.Host, Bucket {
 
   /** The broker is in service, so its metadata is current. */
   void start() {
+    bucket.inspect();
     partitions.orderAll(hosted -> hosted.remote().ifPresent(RemoteShard::start));
   }
 
   void close() {
-    store.close();
+    bucket.close();
   }
 
   @Override
   public Bucket bucket() {
-    return this;
-  }
-
-  @Override
-  public ObjectStore store() {
-    return store;
-  }
-
-  @Override
-  public CompletionStage<Long> generation() {
-    return CompletableFuture.completedStage(1L);
+    return bucket;
   }
 
   @Override

@@ -1,0 +1,103 @@
+package io.barnabas.replication.remote;
+
+import io.barnabas.environment.Internal;
+import io.barnabas.environment.ObjectStore;
+import io.barnabas.environment.ObjectStoreException;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+
+/**
+ * The cluster that may write to a bucket. Each owner is an immutable object {@code
+ * owner/GENERATION}, and the highest counts. It is a line of text, so that an operator can put it
+ * back.
+ *
+ * @param id random, and kept in the cluster's metadata: a cluster that was formatted anew may have
+ *     the old cluster id
+ */
+@Internal
+public record BucketOwner(long generation, String id, String clusterId) {
+  /** A broker relies on a check for so long, from the time it asked. */
+  public static final long TRUSTED_MS = 5_000;
+
+  private static final String FOLDER = "owner/";
+  private static final String PROBE = FOLDER + "probe";
+  private static final int MAX_BYTES = 1024;
+
+  /** Empty if nobody has claimed the bucket. */
+  public static CompletionStage<Optional<BucketOwner>> latest(ObjectStore store) {
+    return highest(store, "", 0)
+        .thenCompose(
+            generation ->
+                generation == 0
+                    ? CompletableFuture.completedStage(Optional.empty())
+                    : store
+                        .get(keyOf(generation), MAX_BYTES)
+                        .thenApply(bytes -> Optional.of(decode(generation, bytes))));
+  }
+
+  private static CompletionStage<Long> highest(ObjectStore store, String after, long soFar) {
+    return store
+        .list(FOLDER, after, ObjectStore.MAX_LISTED)
+        .thenCompose(
+            listed -> {
+              long highest =
+                  listed.stream()
+                      .map(it -> it.key().substring(FOLDER.length()))
+                      .filter(it -> it.matches("[1-9]\\d{0,17}"))
+                      .mapToLong(Long::parseLong)
+                      .reduce(soFar, Math::max);
+              return listed.size() < ObjectStore.MAX_LISTED
+                  ? CompletableFuture.completedStage(highest)
+                  : highest(store, listed.getLast().key(), highest);
+            });
+  }
+
+  public static String keyOf(long generation) {
+    return FOLDER + generation;
+  }
+
+  private static BucketOwner decode(long generation, ByteBuffer bytes) {
+    String[] words = StandardCharsets.UTF_8.decode(bytes).toString().strip().split(" ", 2);
+    if (words.length != 2) {
+      throw new ObjectStoreException(
+          ObjectStoreException.Reason.CORRUPT, keyOf(generation) + " names no owner");
+    }
+    return new BucketOwner(generation, words[0], words[1]);
+  }
+
+  /** Fails if the store ignores conditions. */
+  public static CompletionStage<Void> probe(ObjectStore store) {
+    return store
+        .putIfAbsent(PROBE, ByteBuffer.allocate(1))
+        .thenCompose(
+            isNew ->
+                isNew
+                    ? store.putIfAbsent(PROBE, ByteBuffer.allocate(1))
+                    : CompletableFuture.completedStage(false))
+        .thenAccept(
+            isOverwritten -> {
+              if (isOverwritten) {
+                throw new ObjectStoreException(
+                    ObjectStoreException.Reason.MISCONFIGURED,
+                    "the store ignores conditional writes (If-None-Match), so two leaders could overwrite each other");
+              }
+            });
+  }
+
+  /**
+   * Takes this generation unless another has. Completes with whether this is the owner now; can be
+   * repeated.
+   */
+  public CompletionStage<Boolean> claim(ObjectStore store) {
+    return probe(store)
+        .thenCompose(
+            _ ->
+                store.putIfAbsent(
+                    keyOf(generation), StandardCharsets.UTF_8.encode(id + " " + clusterId + "\n")))
+        .thenCompose(_ -> latest(store))
+        .thenApply(Optional.of(this)::equals);
+  }
+}

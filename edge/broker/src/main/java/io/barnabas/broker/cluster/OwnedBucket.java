@@ -1,0 +1,240 @@
+package io.barnabas.broker.cluster;
+
+import io.barnabas.environment.ObjectStore;
+import io.barnabas.environment.ObjectStoreException;
+import io.barnabas.environment.Shard;
+import io.barnabas.metadata.controller.Command;
+import io.barnabas.metadata.controller.ControllerLink;
+import io.barnabas.metadata.image.BucketClaim;
+import io.barnabas.metadata.image.ConfigResource;
+import io.barnabas.protocol.ErrorCode;
+import io.barnabas.protocol.message.IncrementalAlterConfigsRequest;
+import io.barnabas.protocol.primitive.Uuid;
+import io.barnabas.replication.remote.Bucket;
+import io.barnabas.replication.remote.BucketOwner;
+import io.barnabas.replication.remote.RemotePartition;
+import io.barnabas.replication.remote.ShardStore;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Holds the bucket's owner against the cluster's metadata. The first use claims an empty bucket in
+ * three steps, each of which any broker can repeat: the cluster stores an owner id, the bucket gets
+ * it, and the cluster stores the generation. After that no other bucket is claimed. Its state
+ * belongs to the home shard.
+ */
+final class OwnedBucket implements Bucket {
+  private static final Logger LOG = LoggerFactory.getLogger(OwnedBucket.class);
+  private static final long MS = 1_000_000;
+  private static final long RETRY_MS = 400;
+
+  private final Shard home;
+  private final ShardStore store;
+  private final ControllerLink controller;
+  private final long recheckMs;
+  private CompletableFuture<Long> check = CompletableFuture.completedFuture(0L);
+  private long validUntilNs = Long.MIN_VALUE;
+  private boolean isProbed;
+  private boolean isRecheckDue;
+  private volatile boolean isClosed;
+  private volatile @Nullable String trouble;
+
+  OwnedBucket(Shard home, ObjectStore store, ControllerLink controller, long recheckMs) {
+    this.home = home;
+    this.store = new ShardStore(store, home);
+    this.controller = controller;
+    this.recheckMs = recheckMs;
+  }
+
+  @Override
+  public ObjectStore store() {
+    return store.store();
+  }
+
+  /** Why the last check failed. Any thread. */
+  Optional<String> trouble() {
+    return Optional.ofNullable(trouble);
+  }
+
+  /** Checks the bucket without claiming it, and again for as long as that fails. */
+  void inspect() {
+    ownGeneration().whenComplete((_, failure) -> note(failure));
+  }
+
+  void close() {
+    isClosed = true;
+    store().close();
+  }
+
+  @Override
+  public CompletionStage<Long> generation() {
+    return CompletableFuture.completedStage(null).thenComposeAsync(_ -> currentCheck(), home);
+  }
+
+  private CompletionStage<Long> currentCheck() {
+    long nowNs = home.clock().monotonicNs();
+    if (check.isDone() && nowNs >= validUntilNs) {
+      check =
+          ownGeneration()
+              .thenCompose(found -> found > 0 ? CompletableFuture.completedStage(found) : claim())
+              .thenCompose(
+                  found ->
+                      found == remembered().generation()
+                          ? CompletableFuture.completedStage(found)
+                          : remember(BucketClaim.GENERATION, found.toString())
+                              .thenApply(_ -> found))
+              .whenComplete(
+                  (_, failure) -> {
+                    validUntilNs =
+                        nowNs + MS * (failure == null ? BucketOwner.TRUSTED_MS : RETRY_MS);
+                    note(failure);
+                  })
+              .toCompletableFuture();
+    }
+    return check;
+  }
+
+  private BucketClaim remembered() {
+    return BucketClaim.of(controller.image());
+  }
+
+  /** 0 for a bucket that is free to be claimed. */
+  private CompletionStage<Long> ownGeneration() {
+    long claimed = remembered().generation();
+    return BucketOwner.latest(store)
+        .thenCompose(
+            owner ->
+                owner.isPresent()
+                    ? CompletableFuture.completedStage(requireOwn(owner.get()))
+                    : requireFree(claimed))
+        .thenCompose(
+            found ->
+                isProbed
+                    ? CompletableFuture.completedStage(found)
+                    : BucketOwner.probe(store)
+                        .thenRun(() -> isProbed = true)
+                        .thenApply(_ -> found));
+  }
+
+  private long requireOwn(BucketOwner owner) {
+    BucketClaim own = remembered();
+    if (owner.id().equals(own.ownerId())) {
+      return owner.generation();
+    }
+    throw refusal(
+        own.generation() > 0 && owner.generation() > own.generation()
+            ? "a restore has given the bucket to cluster %s, so this cluster no longer writes there"
+                .formatted(owner.clusterId())
+            : "the bucket belongs to another cluster, with the id %s: correct remote.storage.url, or restore from it"
+                .formatted(owner.clusterId()));
+  }
+
+  private CompletionStage<Long> requireFree(long claimed) {
+    if (claimed > 0) {
+      throw refusal(
+          "this is not the bucket that the cluster has claimed, as %s is missing: check remote.storage.url, and that a folder is mounted"
+              .formatted(BucketOwner.keyOf(claimed)));
+    }
+    // Another broker may have claimed it and uploaded since the first look.
+    return store
+        .list(RemotePartition.TOPICS, "", 1)
+        .thenCompose(
+            listed ->
+                listed.isEmpty()
+                    ? CompletableFuture.completedStage(0L)
+                    : BucketOwner.latest(store)
+                        .thenApply(
+                            owner ->
+                                requireOwn(
+                                    owner.orElseThrow(
+                                        () ->
+                                            refusal(
+                                                "the bucket has objects below topics/ but no owner: give remote.storage.url an empty prefix")))));
+  }
+
+  private CompletionStage<Long> claim() {
+    return ownerId()
+        .thenCompose(id -> new BucketOwner(1, id, controller.image().clusterId()).claim(store))
+        .thenApply(
+            isOwn -> {
+              if (!isOwn) {
+                throw refusal("another cluster has just claimed the bucket");
+              }
+              return 1L;
+            });
+  }
+
+  /** The controller takes the first id that a broker proposes. */
+  private CompletionStage<String> ownerId() {
+    String known = remembered().ownerId();
+    if (!known.isEmpty()) {
+      return CompletableFuture.completedStage(known);
+    }
+    String proposed = Uuid.random(home.randomness()::nextUuid).toString();
+    return remember(BucketClaim.OWNER_ID, proposed)
+        .thenApply(_ -> proposed)
+        .exceptionallyCompose(
+            failure -> {
+              CompletableFuture<String> winner = new CompletableFuture<>();
+              home.timers().schedule(RETRY_MS, () -> winner.complete(remembered().ownerId()));
+              return winner.thenCompose(
+                  id -> id.isEmpty() ? CompletableFuture.failedStage(failure) : winner);
+            });
+  }
+
+  private CompletionStage<Void> remember(String name, String value) {
+    var change =
+        new IncrementalAlterConfigsRequest.AlterConfigsResource()
+            .resourceType(ConfigResource.Type.BROKER.id())
+            .resourceName("")
+            .configs(
+                List.of(
+                    new IncrementalAlterConfigsRequest.AlterableConfig().name(name).value(value)));
+    return new ControllerClient(home, controller)
+        .submit(
+            home,
+            new Command.IncrementalAlterConfigs(
+                new IncrementalAlterConfigsRequest().resources(List.of(change))))
+        .thenApply(answer -> answer.responses().getFirst())
+        .thenAccept(
+            outcome -> {
+              if (outcome.errorCode() != ErrorCode.NONE.code()) {
+                throw refusal(
+                    "the controller does not store %s: %s, %s"
+                        .formatted(
+                            name, ErrorCode.forCode(outcome.errorCode()), outcome.errorMessage()));
+              }
+            });
+  }
+
+  private void note(@Nullable Throwable failure) {
+    if (failure == null || isClosed) {
+      trouble = null;
+      return;
+    }
+    String cause = String.valueOf(ControllerClient.told(failure).getMessage());
+    if (trouble == null) {
+      LOG.warn("Remote storage can't be used: {}", cause);
+    }
+    trouble = cause;
+    if (!isRecheckDue) {
+      isRecheckDue = true;
+      home.timers()
+          .schedule(
+              recheckMs,
+              () -> {
+                isRecheckDue = false;
+                inspect();
+              });
+    }
+  }
+
+  private static ObjectStoreException refusal(String cause) {
+    return new ObjectStoreException(ObjectStoreException.Reason.MISCONFIGURED, cause);
+  }
+}
