@@ -3,10 +3,12 @@ package io.barnabas.broker;
 import io.barnabas.environment.ResourceBudget;
 import io.barnabas.environment.ResourceBudget.Share;
 import io.barnabas.metadata.config.BrokerConfig;
+import io.barnabas.metadata.config.ObjectStoreConfig;
 import io.barnabas.metadata.controller.PartitionLimit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * A node's resources, and its settings clamped to what fits them.
@@ -35,6 +37,9 @@ record BrokerBudget(ResourceBudget resources, BrokerConfig config) {
   /** Requests 5, and as much for its producer, fetches and schemas; see {@code HttpLimits}. */
   private static final int PROXY_PERCENT = 10;
 
+  /** Remote storage takes a tenth of the budget's heap beside the shares. */
+  private static final int REMOTE_PERCENT = 10;
+
   static BrokerBudget of(BrokerConfig given, ResourceBudget process) {
     long direct = process.directBytes();
     long maxShards =
@@ -44,9 +49,14 @@ record BrokerBudget(ResourceBudget resources, BrokerConfig config) {
                 direct / DIRECT_BYTES_PER_SHARD, process.descriptors() / DESCRIPTORS_PER_SHARD));
     ResourceBudget budget =
         new ResourceBudget(
-            process.heapBytes() * (BROKER_PERCENT - httpPercent(given)) / BROKER_PERCENT,
+            process.heapBytes()
+                * (BROKER_PERCENT - httpPercent(given))
+                / (BROKER_PERCENT + (storeOf(given).isPresent() ? REMOTE_PERCENT : 0)),
             direct,
-            process.descriptors(),
+            process.descriptors()
+                - Math.min(
+                    process.descriptors() / 2,
+                    storeOf(given).map(BrokerBudget::descriptorsOf).orElse(0)),
             (int) Math.min(maxShards, given.numNetworkThreads()));
     Map<String, Long> ceilings =
         Map.of(
@@ -66,6 +76,15 @@ record BrokerBudget(ResourceBudget resources, BrokerConfig config) {
   private static int httpPercent(BrokerConfig config) {
     return (config.schemaRegistry().isPresent() ? REGISTRY_PERCENT : 0)
         + (config.httpProxy().isPresent() ? PROXY_PERCENT : 0);
+  }
+
+  private static Optional<ObjectStoreConfig> storeOf(BrokerConfig config) {
+    return config.objectStore().filter(_ -> config.cluster().isBroker());
+  }
+
+  /** A socket or file for each reading and each writing thread, and the SDK's jars. */
+  private static int descriptorsOf(ObjectStoreConfig store) {
+    return store.threads() + Math.ceilDiv(store.threads(), 2) + 40;
   }
 
   long requestBytes() {

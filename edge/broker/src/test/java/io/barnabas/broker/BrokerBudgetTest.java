@@ -36,6 +36,12 @@ class BrokerBudgetTest {
   }
 
   @Test
+  void theSharesMakeRoomForRemoteStorage() {
+    assertThat(budget(Map.of("remote.storage.url", "file:///bucket")).resources())
+        .isEqualTo(new ResourceBudget(88_888_888, 64 << 20, 936, 4));
+  }
+
+  @Test
   void whatWasSetIsClampedWithAWarningAlsoAtRunTime() {
     Map<String, String> large = Map.of("log.cleaner.dedupe.buffer.size", "268435456");
     BrokerBudget budget = budget(large);

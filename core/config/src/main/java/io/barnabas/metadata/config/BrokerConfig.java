@@ -269,6 +269,13 @@ public final class BrokerConfig {
     return ObjectStoreConfig.read(values);
   }
 
+  /** A bucket is enough, unless Kafka's switch is expressly off. */
+  @Internal
+  public boolean canTier() {
+    String name = "remote.log.storage.system.enable";
+    return objectStore().isPresent() && (layers.text(name) == null || values.booleanOf(name));
+  }
+
   @Internal
   public RemoteLogConfig remoteLog() {
     return RemoteLogConfig.read(values);

@@ -37,7 +37,11 @@ public final class ConfigRules {
               }
               checkValue(key, value);
             });
-    TopicConfig.resolve(broker, overrides).checkAgreement();
+    TopicConfig wanted = TopicConfig.resolve(broker, overrides);
+    wanted.checkAgreement();
+    TieringConfig.check(
+        wanted.values(),
+        !before.isEmpty() && TopicConfig.resolve(broker, before).tiering().isEnabled());
   }
 
   /**
@@ -71,6 +75,10 @@ public final class ConfigRules {
             ? current.withDynamic(layers.dynamicBroker(), values)
             : current.withDynamic(values, layers.dynamicDefault());
     changed.checkAgreement();
+    if (changed(before, values).keySet().stream()
+        .anyMatch(it -> it.matches("log\\.(local\\.)?retention\\..*"))) {
+      TieringConfig.checkLocalRetention(changed.topicDefaults().values());
+    }
   }
 
   private static void checkNames(Map<String, String> values, boolean isForAll) {

@@ -101,6 +101,10 @@ final class ConfigWarnings {
     if (properties.containsKey("zookeeper.connect") && isKraft(properties)) {
       warnings.add("zookeeper.connect has no effect beside process.roles");
     }
+    if (Boolean.parseBoolean(properties.get("remote.log.storage.system.enable"))
+        && properties.getOrDefault("remote.storage.url", "").isBlank()) {
+      warnings.add("remote.log.storage.system.enable has no effect without remote.storage.url");
+    }
     if (!unused.isEmpty()) {
       warnings.add(
           "Known to Kafka, but without effect in this release: " + String.join(", ", unused));

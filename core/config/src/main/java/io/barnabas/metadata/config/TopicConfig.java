@@ -84,6 +84,10 @@ public final class TopicConfig {
     }
   }
 
+  ConfigValues values() {
+    return values;
+  }
+
   /** The largest batch taken. */
   public int maxMessageBytes() {
     return maxMessageBytes;

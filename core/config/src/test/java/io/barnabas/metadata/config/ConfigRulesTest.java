@@ -3,6 +3,7 @@ package io.barnabas.metadata.config;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.util.HashMap;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -27,11 +28,30 @@ class ConfigRulesTest {
         .hasMessage("min.compaction.lag.ms (10) must not be above max.compaction.lag.ms (5)");
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "cleanup.policy, 'delete,compact', compacted",
+    "local.retention.ms, -1, (unlimited) must not be above",
+    "retention.bytes, 99, (100) must not be above retention.bytes",
+    "remote.copy.lag.bytes, 101, above local.retention.bytes",
+    "remote.copy.lag.ms, 604800001, above local.retention.ms",
+    "remote.log.copy.disable, true, must be -2 or equal",
+    "remote.storage.enable, false, remote.log.delete.on.disable"
+  })
+  void aTieredTopicHasKafkasRules(String name, String value, String cause) {
+    Map<String, String> before =
+        Map.of("remote.storage.enable", "true", "local.retention.bytes", "100");
+    ConfigRules.checkTopic(before, NOTHING_SET);
+    Map<String, String> after = new HashMap<>(before);
+    after.put(name, value);
+    assertThatThrownBy(() -> ConfigRules.checkTopic(before, after, NOTHING_SET))
+        .hasMessageContaining(cause);
+  }
+
   @Test
-  void tieredStorageIsRefused() {
-    assertThatThrownBy(
-            () -> ConfigRules.checkTopic(Map.of("remote.storage.enable", "true"), NOTHING_SET))
-        .isInstanceOf(InvalidConfigException.class);
+  void aBrokersLocalRetentionIsWithinItsRetention() {
+    assertThatThrownBy(() -> checkBroker(Map.of("log.local.retention.ms", "-1"), true))
+        .hasMessageContaining("must not be above retention.ms");
   }
 
   @Test

@@ -47,7 +47,7 @@ final class BrokerRegistry {
           List.of(),
           new BrokerRegistrationResponse().errorCode(ErrorCode.INCONSISTENT_CLUSTER_ID.code()));
     }
-    if (!hasAllFeatures(request)) {
+    if (!hasAllFeatures(request) || !TieringRules.admits(image, request)) {
       return new ControllerResult<>(
           List.of(),
           new BrokerRegistrationResponse().errorCode(ErrorCode.UNSUPPORTED_VERSION.code()));

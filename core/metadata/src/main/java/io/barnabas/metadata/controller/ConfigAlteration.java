@@ -190,6 +190,7 @@ final class ConfigAlteration {
     Map<String, String> before = image.configs(resource);
     try {
       if (resource.type() == ConfigResource.Type.TOPIC) {
+        TieringRules.checkTopic(image, broker, resource.name(), wanted);
         ConfigRules.checkTopic(before, wanted, EffectiveConfig.of(broker, image).layers());
       } else if (resource.type() == ConfigResource.Type.GROUP) {
         ConfigRules.checkGroup(before, wanted, EffectiveConfig.of(broker, image));

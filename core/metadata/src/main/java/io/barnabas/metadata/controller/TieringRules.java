@@ -1,8 +1,13 @@
 package io.barnabas.metadata.controller;
 
+import io.barnabas.metadata.config.BrokerConfig;
 import io.barnabas.metadata.config.InvalidConfigException;
 import io.barnabas.metadata.image.BucketClaim;
+import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.metadata.image.ConfigResource;
+import io.barnabas.metadata.image.Tiering;
+import io.barnabas.protocol.message.BrokerRegistrationRequest;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -32,5 +37,50 @@ final class TieringRules {
     kept.keySet().retainAll(Set.of(BucketClaim.OWNER_ID, BucketClaim.GENERATION));
     kept.putAll(wanted);
     return kept;
+  }
+
+  /** Judged by registrations, as a dedicated controller has no bucket of its own. */
+  static void checkTopic(
+      ClusterImage image, BrokerConfig controller, String topic, Map<String, String> wanted) {
+    if (!Tiering.isEnabled(wanted)
+        || Tiering.isEnabled(image.configs(ConfigResource.ofTopic(topic)))) {
+      return;
+    }
+    if (PartitionLimit.isExempt(topic)) {
+      throw new InvalidConfigException("The internal topic " + topic + " can't be tiered");
+    }
+    List<Integer> brokers = new Tiering(image).unableBrokers();
+    if (!brokers.isEmpty()) {
+      throw new InvalidConfigException(
+          "Tiered storage is off on the brokers "
+              + brokers
+              + ". Each needs a Barnabas with tiered storage, and remote.storage.url without remote.log.storage.system.enable=false. Unregister those that are gone for good");
+    }
+    List<Integer> controllers =
+        image.controllers().values().stream()
+            .filter(
+                it ->
+                    it.controllerId() != controller.nodeId()
+                        && !image.brokers().containsKey(it.controllerId()))
+            .filter(it -> it.features().stream().noneMatch(feature -> isTiering(feature.name())))
+            .map(it -> it.controllerId())
+            .sorted()
+            .toList();
+    if (controller.cluster().isQuorum() && !controllers.isEmpty()) {
+      throw new InvalidConfigException(
+          "The controllers "
+              + controllers
+              + " run Apache Kafka or a Barnabas without tiered storage: upgrade or unregister them");
+    }
+  }
+
+  static boolean admits(ClusterImage image, BrokerRegistrationRequest broker) {
+    Tiering tiering = new Tiering(image);
+    return broker.features().stream().anyMatch(it -> isTiering(it.name()))
+        || tiering.topics().noneMatch(tiering::isOwn);
+  }
+
+  private static boolean isTiering(String feature) {
+    return feature.equals(Tiering.FEATURE.name());
   }
 }

@@ -105,7 +105,7 @@ final class TopicCreation {
       ClusterImage image, CreatableTopic topic, PartitionLimit limit, MetadataLimit configLimit) {
     TopicNameRules.check(topic.name(), image.topics());
     BrokerConfig effective = EffectiveConfig.of(broker, image);
-    Map<String, String> configs = configs(topic, effective);
+    Map<String, String> configs = configs(image, topic, effective);
     List<List<Integer>> replicas = assignment.of(image, topic);
     Uuid id = Uuid.random(randomness::nextUuid);
     List<Message> records = new ArrayList<>();
@@ -131,7 +131,8 @@ final class TopicCreation {
     return new NewTopic(delta.apply(), records, result);
   }
 
-  private static Map<String, String> configs(CreatableTopic topic, BrokerConfig effective) {
+  private static Map<String, String> configs(
+      ClusterImage image, CreatableTopic topic, BrokerConfig effective) {
     Map<String, String> configs = new TreeMap<>();
     for (CreatableTopicConfig config : topic.configs()) {
       String value = config.value();
@@ -143,6 +144,7 @@ final class TopicCreation {
       configs.put(config.name(), value);
     }
     try {
+      TieringRules.checkTopic(image, effective, topic.name(), configs);
       ConfigRules.checkTopic(configs, effective.layers());
     } catch (InvalidConfigException e) {
       throw new RefusedException(ErrorCode.INVALID_CONFIG, String.valueOf(e.getMessage()));

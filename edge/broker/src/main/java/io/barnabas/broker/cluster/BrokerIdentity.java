@@ -1,5 +1,4 @@
 package io.barnabas.broker.cluster;
-import java.util.Optional;
 
 import io.barnabas.broker.storage.LogDirs;
 import io.barnabas.environment.Shard;
@@ -12,6 +11,7 @@ import io.barnabas.metadata.image.BrokerRegistration;
 import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.metadata.image.FeatureRange;
 import io.barnabas.metadata.image.PartitionImage;
+import io.barnabas.metadata.image.Tiering;
 import io.barnabas.metadata.image.TopicImage;
 import io.barnabas.metadata.session.FailureDetection;
 import io.barnabas.protocol.ErrorCode;
@@ -21,6 +21,7 @@ import io.barnabas.protocol.message.BrokerRegistrationRequest.Feature;
 import io.barnabas.protocol.message.BrokerRegistrationResponse;
 import io.barnabas.protocol.primitive.Uuid;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.Stream;
@@ -135,7 +136,7 @@ final class BrokerIdentity {
   private List<Feature> features() {
     return Stream.of(
             FeatureRange.ofThisRelease(),
-            List.of(JOURNAL),
+            config.canTier() ? List.of(JOURNAL, Tiering.FEATURE) : List.of(JOURNAL),
             diskFeatures,
             new FailureDetection(config).features())
         .flatMap(List::stream)

@@ -166,9 +166,7 @@ public final class ClusterMember {
     return KafkaTakeover.of(home, logDirs, config)
         .thenCompose(_ -> openDoor(door))
         .thenCompose(_ -> controller.open())
-        .thenApply(
-            loaded ->
-                remote.isPresent() ? loaded : TieredTopics.requireNone(loaded, config.nodeId()))
+        .thenApply(loaded -> TieredTopics.requireReadable(loaded, config))
         .thenCompose(loaded -> strays(loaded).clear())
         .thenCompose(
             _ -> logDirs.losses().assess(controller.image().brokers().get(config.nodeId())))

@@ -4,11 +4,13 @@ import io.barnabas.metadata.config.BrokerConfig;
 import io.barnabas.metadata.config.Listener;
 import io.barnabas.metadata.controller.Command;
 import io.barnabas.metadata.image.FeatureRange;
+import io.barnabas.metadata.image.Tiering;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.message.ControllerRegistrationRequest;
 import io.barnabas.protocol.message.ControllerRegistrationRequest.Feature;
 import io.barnabas.protocol.primitive.Uuid;
 import java.util.UUID;
+import java.util.stream.Stream;
 
 /**
  * Makes this controller known to the active one (KIP-919). Tools find the controllers by that, and
@@ -47,7 +49,7 @@ public final class ControllerIdentity {
                         .map(it -> endpoint(it, host))
                         .toList())
                 .features(
-                    FeatureRange.ofThisRelease().stream()
+                    Stream.concat(FeatureRange.ofThisRelease().stream(), Stream.of(Tiering.FEATURE))
                         .map(ControllerIdentity::feature)
                         .toList()));
     quorum.addListener((_, _, _) -> identity.begin());

@@ -1,5 +1,6 @@
 package io.barnabas.broker.cluster;
 
+import io.barnabas.broker.partition.ShardQuestion;
 import io.barnabas.environment.ObjectStore;
 import io.barnabas.environment.ObjectStoreException;
 import io.barnabas.environment.Shard;
@@ -73,7 +74,7 @@ final class OwnedBucket implements Bucket {
 
   @Override
   public CompletionStage<Long> generation() {
-    return CompletableFuture.completedStage(null).thenComposeAsync(_ -> currentCheck(), home);
+    return ShardQuestion.askLater(home, home, this::currentCheck);
   }
 
   private CompletionStage<Long> currentCheck() {

@@ -6,6 +6,7 @@ import io.barnabas.metadata.config.TopicConfig;
 import io.barnabas.metadata.controller.EffectiveConfig;
 import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.metadata.image.ConfigResource;
+import io.barnabas.metadata.image.Tiering;
 import io.barnabas.metadata.image.TopicImage;
 import java.util.HashSet;
 import java.util.Map;
@@ -41,10 +42,12 @@ final class TopicSettings {
   /** What was set at run time for this broker, and for all. */
   private record BrokerLayers(Map<String, String> own, Map<String, String> all) {}
 
-  /** Remote storage hears of them before the topic's replicas do. */
+  /** Remote storage hears of them before the topic's replicas do, unless Apache Kafka tiers it. */
   TopicTerms announce(ClusterImage image, TopicImage topic) {
     TopicTerms current = of(image, topic.name());
-    remote.ifPresent(it -> it.onTopic(topic, current.tiering()));
+    remote
+        .filter(_ -> !current.tiering().isEnabled() || new Tiering(image).isOwn(topic))
+        .ifPresent(it -> it.onTopic(topic, current.tiering()));
     return current;
   }
 

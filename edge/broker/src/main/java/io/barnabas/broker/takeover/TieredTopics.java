@@ -1,30 +1,55 @@
 package io.barnabas.broker.takeover;
 
+import io.barnabas.environment.Internal;
+import io.barnabas.metadata.config.BrokerConfig;
 import io.barnabas.metadata.image.ClusterImage;
-import io.barnabas.metadata.image.ConfigResource;
+import io.barnabas.metadata.image.Tiering;
 import io.barnabas.metadata.image.TopicImage;
+import java.util.stream.Stream;
 
-/** Keeps a broker from serving a topic that Apache Kafka has moved to remote storage in part. */
+/** Keeps a broker from serving a topic whose remote part it can't read. */
 public final class TieredTopics {
   private TieredTopics() {}
 
   /**
    * Returns the image.
    *
-   * @throws TakeoverRefusedException if this node has a replica of such a topic
+   * @throws TakeoverRefusedException if this node has a replica of a topic that Apache Kafka tiers
    */
   public static ClusterImage requireNone(ClusterImage image, int nodeId) {
-
-    for (TopicImage topic : image.topics().all()) {
-      String tiered =
-          image.configs(ConfigResource.ofTopic(topic.name())).get("remote.storage.enable");
-      if (Boolean.parseBoolean(tiered)
-          && topic.partitions().stream().anyMatch(it -> it.replicas().contains(nodeId))) {
-        throw new TakeoverRefusedException(
-            "Topic %s is tiered, and this release can't read remote storage: start Apache Kafka here again, and move the topic to brokers that stay Kafka's"
-                .formatted(topic.name()));
-      }
-    }
+    Tiering tiering = new Tiering(image);
+    refuse(
+        tiering
+            .topics()
+            .filter(
+                topic ->
+                    !tiering.isOwn(topic)
+                        && topic.partitions().stream()
+                            .anyMatch(it -> it.replicas().contains(nodeId))),
+        "by Apache Kafka, whose remote storage Barnabas can't read: start Apache Kafka here again, and move the topic to brokers that stay Kafka's");
     return image;
+  }
+
+  /** As {@link #requireNone}; a broker without a bucket also stays out of a cluster that tiers. */
+  @Internal
+  public static ClusterImage requireReadable(ClusterImage image, BrokerConfig config) {
+    if (config.cluster().isBroker() && !config.canTier()) {
+      Tiering tiering = new Tiering(image);
+      refuse(
+          tiering.topics().filter(tiering::isOwn),
+          config.objectStore().isEmpty()
+              ? "and this broker has no bucket: set remote.storage.url"
+              : "and this broker has remote.log.storage.system.enable=false: remove that");
+    }
+    return requireNone(image, config.nodeId());
+  }
+
+  private static void refuse(Stream<TopicImage> topics, String cause) {
+    topics
+        .findFirst()
+        .ifPresent(
+            topic -> {
+              throw new TakeoverRefusedException("Topic " + topic.name() + " is tiered " + cause);
+            });
   }
 }
