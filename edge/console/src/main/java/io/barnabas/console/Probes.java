@@ -22,6 +22,16 @@ import java.util.function.Supplier;
  */
 @Internal
 public record Probes(ObservedBroker broker, Supplier<Optional<String>> whyServicesNotReady) {
+  /** A node that waits for its quorum or recovers its logs gains nothing by a restart. */
+  public static Routes whileStarting() {
+    Routes.Handler starting = _ -> probe(Optional.of("the node is starting"));
+    return new Routes()
+        .get("/health", _ -> probe(Optional.empty()))
+        .get("/ready", starting)
+        .get("/ready/in-sync", starting)
+        .get("/metrics", starting);
+  }
+
   /** Consumer lag is missing then, since it is the console that measures it. */
   public Routes withoutConsole(Path logDir) {
     Administrator administrator = new Administrator(logDir.resolve(Administrator.FILE));
@@ -34,7 +44,10 @@ public record Probes(ObservedBroker broker, Supplier<Optional<String>> whyServic
     return new Routes()
         .get("/metrics", logins.forPrograms(request -> metrics(groups.get(), Sight.of(request))))
         .get("/health", _ -> probe(broker.whyUnhealthy()))
-        .get("/ready", _ -> probe(broker.whyNotReady().or(whyServicesNotReady)));
+        .get("/ready", _ -> probe(broker.whyNotReady().or(whyServicesNotReady)))
+        .get(
+            "/ready/in-sync",
+            _ -> probe(broker.whyNotReady().or(whyServicesNotReady).or(broker::whyNotCaughtUp)));
   }
 
   private Answer metrics(List<GroupLag> groups, Sight sight) {

@@ -2,6 +2,8 @@ package io.barnabas.network;
 
 import io.barnabas.environment.Outbound;
 import io.barnabas.environment.OutboundConnection;
+import io.barnabas.environment.OutboundConnection.AnswerHandler;
+import io.barnabas.environment.OutboundConnection.LentFrame;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelHandlerContext;
@@ -16,6 +18,8 @@ import java.net.UnknownHostException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -29,6 +33,11 @@ final class NettyOutboundConnection extends ChannelInboundHandlerAdapter
    * More than any answer; less than the first letters of a peer that speaks HTTP or TLS come to.
    */
   private static final int MAX_ANSWER_BYTES = 1 << 30;
+
+  private static final long LOOK_UP_AGAIN_MS = 250;
+
+  /** Opens when the connection is established or closed. */
+  private final CountDownLatch settled = new CountDownLatch(1);
 
   private final Channel channel;
   private final ShardConnections siblings;
@@ -63,13 +72,29 @@ final class NettyOutboundConnection extends ChannelInboundHandlerAdapter
     }
   }
 
-  /** Blocks, so it has a thread of its own. */
+  /**
+   * Blocks, so it has a thread of its own. An address that a host has left often drops packets, so
+   * the attempt ends when the name moves on, and not only at its timeout.
+   */
   private void lookUp(InetSocketAddress address) {
     try {
       InetAddress found = InetAddress.getByName(address.getHostString());
       onShard(() -> register(new InetSocketAddress(found, address.getPort())));
-    } catch (UnknownHostException e) {
-      onShard(() -> end(e));
+      while (!settled.await(LOOK_UP_AGAIN_MS, TimeUnit.MILLISECONDS)
+          && !siblings.shard().loop().isShuttingDown()) {
+        if (!List.of(InetAddress.getAllByName(address.getHostString())).contains(found)) {
+          throw new UnknownHostException(
+              address.getHostString() + " no longer resolves to " + found.getHostAddress());
+        }
+      }
+    } catch (UnknownHostException | InterruptedException e) {
+      onShard(() -> endAttempt(asIo(e)));
+    }
+  }
+
+  private void endAttempt(IOException cause) {
+    if (!established) {
+      end(cause);
     }
   }
 
@@ -96,6 +121,7 @@ final class NettyOutboundConnection extends ChannelInboundHandlerAdapter
   private void onConnected(Future<? super Void> connected) {
     if (connected.isSuccess()) {
       established = true;
+      settled.countDown();
       early.forEach(this::send);
       early.clear();
     } else {
@@ -166,6 +192,7 @@ final class NettyOutboundConnection extends ChannelInboundHandlerAdapter
 
   /** The reader may be in use further up the stack, so its memory goes with the channel. */
   private void release() {
+    settled.countDown();
     early.forEach(FrameWriter::discard);
     early.clear();
     writer.discard();

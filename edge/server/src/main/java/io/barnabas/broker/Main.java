@@ -42,6 +42,7 @@ public final class Main {
 
   /** Runs a broker until the process is told to end. */
   public static void main(String[] arguments) {
+    AddressCache.shorten();
     BrokerLogging logging = BrokerLogging.install();
     try {
       CommandLine commandLine = CommandLine.parse(List.of(arguments));

@@ -45,6 +45,7 @@ public final class InnerView implements ObservedBroker, ObservedNode {
   private final AuditLog audit;
   private final BootstrapUsers bootstrapUsers;
   private final LastResult<PartitionFaults> lastFaults = new LastResult<>();
+  private volatile boolean hasCaughtUp;
 
   /**
    * How the console reaches brokers.
@@ -114,6 +115,16 @@ public final class InnerView implements ObservedBroker, ObservedNode {
   @Override
   public Optional<String> whyNotReady() {
     return metrics.health(config).whyNotReady();
+  }
+
+  /** Holds only once: a slow leader must not take all its followers out of service later. */
+  @Override
+  public Optional<String> whyNotCaughtUp() {
+    Optional<String> why = hasCaughtUp ? Optional.empty() : metrics.health(config).whyOutOfSync();
+    if (why.isEmpty()) {
+      hasCaughtUp = true;
+    }
+    return why;
   }
 
   @Override

@@ -1,9 +1,11 @@
 package io.barnabas.broker.metrics;
 
 import io.barnabas.broker.cluster.ClusterMember;
+import io.barnabas.environment.Internal;
 import io.barnabas.environment.Shard;
 import io.barnabas.metadata.config.BrokerConfig;
 import io.barnabas.metadata.image.BrokerRegistration;
+import io.barnabas.metadata.image.PartitionImage;
 import io.barnabas.quorum.QuorumStore;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -31,6 +33,22 @@ public record NodeHealth(BrokerConfig config, ClusterMember member) {
                 ask(
                     member.home(),
                     config.cluster().isBroker() ? this::ofBroker : this::ofController));
+  }
+
+  /**
+   * A partition without a leader does not count: it may wait for a node that is started only after
+   * this one is ready. Nor does a replica that a reassignment adds.
+   */
+  @Internal
+  public Optional<String> whyOutOfSync() {
+    int self = config.nodeId();
+    long behind =
+        member.image().get().topics().all().stream()
+            .flatMap(topic -> topic.partitions().stream())
+            .filter(it -> it.leader() != PartitionImage.NO_LEADER && it.replicas().contains(self))
+            .filter(it -> !it.isr().contains(self) && !it.replicaSet().adding().contains(self))
+            .count();
+    return behind == 0 ? Optional.empty() : Optional.of("replicas not yet in sync: " + behind);
   }
 
   private Optional<String> ofBroker() {

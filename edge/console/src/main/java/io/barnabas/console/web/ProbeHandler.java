@@ -12,22 +12,23 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.Set;
+import java.util.function.Supplier;
 
 /** Answers health checks and scrapes, which wait for no page, no body and no slow client. */
 final class ProbeHandler implements HttpServer.Handler {
   private static final String METRICS = "/metrics";
-  static final Set<String> PATHS = Set.of("/health", "/ready", METRICS);
+  static final Set<String> PATHS = Set.of("/health", "/ready", "/ready/in-sync", METRICS);
 
   /** Each holds a page of metrics while its client reads. */
   private static final int MAX_SENDING = 4;
 
-  private final Routes routes;
+  private final Supplier<Routes> routes;
   private final BrowserGuard guard;
   private final HttpServer.Handler others;
   private final WorkLimit rendering = new WorkLimit("scrapes", 1);
   private final Queue<Exchange> sending = new ArrayDeque<>();
 
-  ProbeHandler(Routes routes, BrowserGuard guard, HttpServer.Handler others) {
+  ProbeHandler(Supplier<Routes> routes, BrowserGuard guard, HttpServer.Handler others) {
     this.routes = routes;
     this.guard = guard;
     this.others = others;
@@ -40,7 +41,7 @@ final class ProbeHandler implements HttpServer.Handler {
     // HAProxy checks with OPTIONS unless it is told otherwise.
     Optional<Router.Match<Routes.Handler>> match =
         PATHS.contains(path) && (head.isRead() || head.method().equals("OPTIONS"))
-            ? routes.find("GET", path)
+            ? routes.get().find("GET", path)
             : Optional.empty();
     if (match.isEmpty()) {
       others.handle(exchange);

@@ -77,14 +77,14 @@ public final class WebServer implements AutoCloseable {
   public void start(Routes first, Supplier<Routes> others, Entrance entrance) {
     BrowserGuard guard = new BrowserGuard(server.host(), site, "console");
     server.start(
-        new ProbeHandler(first, guard, new PageHandler(first, others, entrance, guard)),
+        new ProbeHandler(() -> first, guard, new PageHandler(first, others, entrance, guard)),
         site,
         ServerLimits.of(ProcessResources.budget(1)),
         ProbeHandler.PATHS);
   }
 
   /** Begins to answer health checks and scrapes, and nothing else. */
-  public void startProbes(Routes probes) {
+  public void startProbes(Supplier<Routes> probes) {
     server.start(
         new ProbeHandler(
             probes,

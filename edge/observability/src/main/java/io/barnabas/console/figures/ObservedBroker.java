@@ -32,4 +32,10 @@ public interface ObservedBroker extends ObservedCluster, ConsoleHost {
   default Optional<String> whyNotReady() {
     return whyUnhealthy();
   }
+
+  /** Why a rolling restart should not go on from this ready node yet. Anybody may read it. */
+  @Internal
+  default Optional<String> whyNotCaughtUp() {
+    return Optional.of("this broker does not report its replicas");
+  }
 }

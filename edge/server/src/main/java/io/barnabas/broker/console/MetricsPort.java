@@ -3,6 +3,7 @@ package io.barnabas.broker.console;
 import io.barnabas.console.Console;
 import io.barnabas.console.Probes;
 import io.barnabas.console.web.Endpoint;
+import io.barnabas.console.web.Routes;
 import io.barnabas.console.web.WebServer;
 import io.barnabas.environment.Internal;
 import io.barnabas.http.Site;
@@ -19,12 +20,13 @@ import java.util.Optional;
 public final class MetricsPort implements AutoCloseable {
   private final WebServer server;
   private final Path logDir;
+  private volatile Routes routes = Probes.whileStarting();
 
   private record Address(String host, int port, boolean anyPort, Optional<TlsContext> tls)
       implements Endpoint {}
 
   /**
-   * Takes the port.
+   * Takes the port, and answers for a node that is starting.
    *
    * @throws InvalidConfigException if it can't be had: a node must not run unwatched
    */
@@ -41,11 +43,11 @@ public final class MetricsPort implements AutoCloseable {
               .formatted(address.host(), address.port(), e.getMessage()),
           e);
     }
+    server.startProbes(() -> routes);
   }
 
   public void start(Probes probes, Optional<Console> console) {
-    server.startProbes(
-        console.map(it -> it.routesOf(probes)).orElseGet(() -> probes.withoutConsole(logDir)));
+    routes = console.map(it -> it.routesOf(probes)).orElseGet(() -> probes.withoutConsole(logDir));
   }
 
   public String url() {
