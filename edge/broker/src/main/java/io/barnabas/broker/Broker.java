@@ -214,7 +214,8 @@ public final class Broker {
         listeners,
         member.partitions(),
         new ControllerClient(member.home(), member.controller()),
-        new LogDirSizes(member.partitions(), member.logDirWatch()::states),
+        new LogDirSizes(
+            member.partitions(), member.logDirWatch()::states, member.logDirWatch()::isCordoned),
         member.logDirMoves()::alter,
         coordination,
         member.quorum());

@@ -100,6 +100,13 @@ public final class BrokerConfig {
     config.listeners.checkControllerProtocols(config.values);
     config.cluster.checkNotAloneByOversight();
     new InterBrokerListener(config).check();
+    config
+        .storage()
+        .cordonFault()
+        .ifPresent(
+            fault -> {
+              throw new InvalidConfigException(fault);
+            });
   }
 
   /**

@@ -1,6 +1,9 @@
 package io.barnabas.metadata.config;
 
+import io.barnabas.environment.Internal;
+import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 
 /** Holds the broker's storage settings; what may differ by topic is in TopicConfig. */
 public final class StorageConfig {
@@ -15,6 +18,27 @@ public final class StorageConfig {
   public List<String> logDirs() {
     Object dirs = values.find("log.dirs");
     return dirs != null ? (List<String>) dirs : values.listOf("log.dir");
+  }
+
+  /** The log directories that take no new partitions (KIP-1066). */
+  @Internal
+  public List<Path> cordonedLogDirs() {
+    List<String> named = values.listOf("cordoned.log.dirs");
+    return logDirs().stream()
+        .filter(it -> named.contains("*") || named.contains(it))
+        .map(Path::of)
+        .toList();
+  }
+
+  /** What is wrong with {@code cordoned.log.dirs}. Only the broker itself knows its directories. */
+  @Internal
+  public Optional<String> cordonFault() {
+    List<String> named = values.listOf("cordoned.log.dirs");
+    return named.equals(List.of("*")) || logDirs().containsAll(named)
+        ? Optional.empty()
+        : Optional.of(
+            "cordoned.log.dirs is %s, but must be * alone or entries of log.dirs %s"
+                .formatted(named, logDirs()));
   }
 
   /** The folder of the metadata log: {@code metadata.log.dir}, else the first log folder. */

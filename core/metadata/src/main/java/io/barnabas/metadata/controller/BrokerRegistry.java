@@ -5,6 +5,7 @@ import io.barnabas.metadata.election.Elections;
 import io.barnabas.metadata.image.BrokerRegistration;
 import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.metadata.image.FeatureRange;
+import io.barnabas.metadata.image.MetadataVersion;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.Message;
 import io.barnabas.protocol.message.BrokerHeartbeatRequest;
@@ -18,6 +19,7 @@ import io.barnabas.protocol.metadata.RegisterBrokerRecord;
 import io.barnabas.protocol.metadata.RegisterBrokerRecord.BrokerEndpoint;
 import io.barnabas.protocol.metadata.RegisterBrokerRecord.BrokerFeature;
 import io.barnabas.protocol.metadata.UnregisterBrokerRecord;
+import io.barnabas.protocol.primitive.Uuid;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -144,6 +146,13 @@ final class BrokerRegistry {
     if (records.isEmpty()) {
       // Two elections on one image would not see each other. The next heartbeat tells it again.
       records = new ReplicaDirectories(elections, image).onHeartbeat(broker, request);
+    }
+    // In the same commit as the unfencing, so that no partition is placed in between.
+    List<Uuid> cordoned = request.cordonedLogDirs();
+    if (cordoned != null
+        && !cordoned.equals(broker.cordonedLogDirs())
+        && MetadataVersion.V4_3_IV0.isReachedBy(image)) {
+      records = with(change(broker).cordonedLogDirs(cordoned), records);
     }
     boolean isFenced = isFencedAfter(broker, records);
     return new ControllerResult<>(

@@ -8,6 +8,7 @@ import io.barnabas.metadata.election.Elections;
 import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.metadata.image.ConfigResource;
 import io.barnabas.metadata.image.ImageDelta;
+import io.barnabas.metadata.image.MetadataVersion;
 import io.barnabas.metadata.image.TextSizes;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.Message;
@@ -201,6 +202,7 @@ final class ConfigAlteration {
       } else {
         ConfigRules.checkBroker(
             before, wanted, resource.name().isEmpty(), EffectiveConfig.of(broker, image));
+        checkCordon(image, before, wanted);
       }
     } catch (InvalidConfigException e) {
       // Kafka has another error for brokers.
@@ -211,6 +213,17 @@ final class ConfigAlteration {
           String.valueOf(e.getMessage()));
     }
     return differences(resource, new TreeMap<>(before), wanted);
+  }
+
+  private static void checkCordon(
+      ClusterImage image, Map<String, String> before, Map<String, String> wanted) {
+    String name = "cordoned.log.dirs";
+    if (wanted.containsKey(name)
+        && !before.containsKey(name)
+        && !MetadataVersion.V4_3_IV0.isReachedBy(image)) {
+      throw new RefusedException(
+          ErrorCode.INVALID_CONFIG, name + " needs metadata.version 4.3-IV0 or later.");
+    }
   }
 
   private static List<Message> differences(

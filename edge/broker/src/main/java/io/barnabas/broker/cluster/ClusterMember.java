@@ -19,7 +19,10 @@ import io.barnabas.metadata.config.Listener;
 import io.barnabas.metadata.config.StorageConfig;
 import io.barnabas.metadata.controller.Controller;
 import io.barnabas.metadata.controller.ControllerLink;
+import io.barnabas.metadata.controller.EffectiveConfig;
 import io.barnabas.metadata.image.ClusterImage;
+import io.barnabas.metadata.image.ConfigResource;
+import io.barnabas.metadata.image.MetadataVersion;
 import io.barnabas.metadata.store.LocalMetadataStore;
 import io.barnabas.protocol.primitive.Uuid;
 import io.barnabas.replication.InSyncChanges;
@@ -168,7 +171,32 @@ public final class ClusterMember {
                     : logDirs.backUpOwners())
         .thenCompose(_ -> beginEpochs())
         .thenCompose(_ -> clearWhatWentMeanwhile())
-        .thenAccept(_ -> controller.addListener(local.host(controller.image())));
+        .thenAccept(_ -> host());
+  }
+
+  /** Cordons come first, since the same image may bring new partitions. */
+  private void host() {
+    cordon(controller.image());
+    controller.addListener(
+        (before, after, _) -> {
+          ConfigResource self = ConfigResource.ofBroker(config.nodeId());
+          if (!before.configs(self).equals(after.configs(self))
+              || !before.features().equals(after.features())) {
+            cordon(after);
+          }
+        });
+    controller.addListener(local.host(controller.image()));
+  }
+
+  private void cordon(ClusterImage image) {
+    StorageConfig storage = EffectiveConfig.of(config, image).storage();
+    storage.cordonFault().ifPresent(log::warn);
+    if (MetadataVersion.V4_3_IV0.isReachedBy(image)) {
+      logDirs.cordon(storage.cordonedLogDirs());
+      heartbeats.reportCordoned(logDirs.cordonedIds());
+    } else if (!storage.cordonedLogDirs().isEmpty()) {
+      log.warn("cordoned.log.dirs has no effect until metadata.version is 4.3-IV0 or later");
+    }
   }
 
   private StrayLogs strays(ClusterImage image) {

@@ -44,6 +44,10 @@ final class Heartbeats {
   private volatile long epoch = -1;
   private volatile long takenNs;
   private Supplier<List<Uuid>> failedDirectories = List::of;
+
+  /** Null until one is cordoned: other values make a record that older nodes cannot read. */
+  private @Nullable List<Uuid> cordoned;
+
   private boolean isLeaving;
   private boolean isFailing;
   private boolean isReplaced;
@@ -72,6 +76,16 @@ final class Heartbeats {
     takenNs = home.clock().monotonicNs();
     beat();
     return inService;
+  }
+
+  /** Tells of a change at once: a single node sends no regular heartbeats. */
+  void reportCordoned(List<Uuid> directories) {
+    if (!directories.equals(cordoned == null ? List.of() : cordoned)) {
+      cordoned = directories;
+      if (epoch >= 0 && !ended) {
+        beat();
+      }
+    }
   }
 
   /** The epoch of this run's registration, -1 before it. Any thread. */
@@ -117,6 +131,7 @@ final class Heartbeats {
             .brokerEpoch(epoch)
             .currentMetadataOffset(controller.image().offset())
             .offlineLogDirs(failedDirectories.get())
+            .cordonedLogDirs(cordoned)
             .wantShutDown(isLeaving);
     boolean wasLeaving = isLeaving;
     controller

@@ -55,7 +55,7 @@ public final class DescribeLogDirsHandler implements ApiHandler<DescribeLogDirsR
     return named::contains;
   }
 
-  private static DescribeLogDirsResult result(LogDir dir, Predicate<TopicPartition> asked) {
+  private DescribeLogDirsResult result(LogDir dir, Predicate<TopicPartition> asked) {
     Map<String, List<LogSize>> byTopic =
         dir.logs().stream()
             .filter(log -> asked.test(log.partition()))
@@ -65,6 +65,7 @@ public final class DescribeLogDirsHandler implements ApiHandler<DescribeLogDirsR
     return new DescribeLogDirsResult()
         .errorCode(dir.error().code())
         .logDir(dir.path())
+        .isCordoned(logDirs.isCordoned(dir.path()))
         .totalBytes(dir.totalBytes())
         .usableBytes(dir.usableBytes())
         .topics(

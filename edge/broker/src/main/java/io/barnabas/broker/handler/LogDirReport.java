@@ -1,5 +1,6 @@
 package io.barnabas.broker.handler;
 
+import io.barnabas.environment.Internal;
 import io.barnabas.environment.Shard;
 import io.barnabas.log.TopicPartition;
 import io.barnabas.protocol.ErrorCode;
@@ -11,6 +12,12 @@ import java.util.concurrent.CompletionStage;
 public interface LogDirReport {
   /** All log directories; completes on the asking shard. */
   CompletionStage<List<LogDir>> report(Shard asker);
+
+  /** Whether the directory of a report takes no new partitions. */
+  @Internal
+  default boolean isCordoned(String path) {
+    return false;
+  }
 
   /**
    * One log directory.

@@ -49,6 +49,18 @@ record LogDirMetrics(LogDirWatch watch, List<Path> uncleanable) implements Metri
                 Collections.frequency(uncleanable, it.path()),
                 LABEL,
                 it.path().toString()));
+    out.gauge(
+        LOGS,
+        "CordonedLogDirectoryCount",
+        states.stream().filter(it -> watch.isCordoned(it.path())).count());
+    for (DirectoryState it : states) {
+      out.gauge(
+          LOGS,
+          "LogDirectoryCordoned",
+          watch.isCordoned(it.path()) ? 1 : 0,
+          LABEL,
+          it.path().toString());
+    }
     space(out, states, "UsableBytes", DiskSpace::usableBytes);
     space(out, states, "TotalBytes", DiskSpace::totalBytes);
   }

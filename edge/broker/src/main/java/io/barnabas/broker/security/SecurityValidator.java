@@ -28,8 +28,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Validates a run-time change of this broker's security settings. The controller can't: the stores
- * are on this machine. Any shard.
+ * Validates a run-time change of this broker's security settings and cordoned directories. The
+ * controller can't: the files are on this machine. Any shard.
  */
 public final class SecurityValidator {
   /** For a controller's listener, where brokers have validated already. */
@@ -79,7 +79,7 @@ public final class SecurityValidator {
    */
   public CompletionStage<Optional<Failure>> validate(
       Shard asker, List<Edit> edits, boolean replacesAll) {
-    if (started == null || (edits.isEmpty() && !replacesAll) || isAllPlaintext(started)) {
+    if (started == null || (edits.isEmpty() && !replacesAll)) {
       return CompletableFuture.completedStage(Optional.empty());
     }
     BrokerConfig before = EffectiveConfig.of(started, image.get());
@@ -90,7 +90,15 @@ public final class SecurityValidator {
       names.add(edit.name());
       wanted.compute(edit.name(), (name, old) -> apply(edit, old));
     }
-    if (names.stream().noneMatch(name -> name.contains("ssl.") || name.contains("sasl."))) {
+    if (names.contains("cordoned.log.dirs")) {
+      Optional<String> fault = before.withDynamic(wanted, Map.of()).storage().cordonFault();
+      if (fault.isPresent()) {
+        return CompletableFuture.completedStage(
+            Optional.of(new Failure(ErrorCode.INVALID_REQUEST, fault.get())));
+      }
+    }
+    if (isAllPlaintext(started)
+        || names.stream().noneMatch(name -> name.contains("ssl.") || name.contains("sasl."))) {
       return CompletableFuture.completedStage(Optional.empty());
     }
     return CompletableFuture.supplyAsync(

@@ -79,6 +79,9 @@ public final class LogDirMoves {
     if (!watch.isUsable(path) || partitions.offline().get().contains(partition)) {
       return ErrorCode.KAFKA_STORAGE_ERROR;
     }
+    if (logDirs.isCordoned(path)) {
+      return ErrorCode.INVALID_REPLICA_ASSIGNMENT;
+    }
     TopicImage topic = image.get().topics().find(partition.topic());
     if (topic == null || topic.partition(partition.partition()) == null) {
       logDirs.wish(partition, path);

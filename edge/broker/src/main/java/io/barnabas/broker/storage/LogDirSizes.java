@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -27,11 +28,24 @@ public final class LogDirSizes implements LogDirReport {
 
   private final Partitions partitions;
   private final Supplier<Collection<DirectoryState>> directories;
+  private final Predicate<Path> cordoned;
 
   /**
    * @param directories which there are, and whether they can be used; asked on any thread
+   * @deprecated use {@link #LogDirSizes(Partitions, Supplier, Predicate)}
    */
+  @Deprecated
+  @SuppressWarnings("InlineMeSuggester")
   public LogDirSizes(Partitions partitions, Supplier<Collection<DirectoryState>> directories) {
+    this(partitions, directories, _ -> false);
+  }
+
+  /** Both functions are asked on any thread. */
+  public LogDirSizes(
+      Partitions partitions,
+      Supplier<Collection<DirectoryState>> directories,
+      Predicate<Path> cordoned) {
+    this.cordoned = cordoned;
     this.partitions = partitions;
     this.directories = directories;
   }
@@ -56,6 +70,11 @@ public final class LogDirSizes implements LogDirReport {
     return partitions
         .askAll(asker, owner -> CompletableFuture.completedStage(logsOf(owner)))
         .thenCompose(logs -> measureAll(asker, logs.stream().flatMap(List::stream).toList()));
+  }
+
+  @Override
+  public boolean isCordoned(String path) {
+    return cordoned.test(Path.of(path));
   }
 
   private static List<Placed> logsOf(ShardPartitions owner) {

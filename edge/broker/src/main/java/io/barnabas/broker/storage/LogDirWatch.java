@@ -2,6 +2,7 @@ package io.barnabas.broker.storage;
 
 import io.barnabas.broker.partition.Partitions;
 import io.barnabas.broker.partition.ShardPartitions;
+import io.barnabas.environment.Internal;
 import io.barnabas.environment.Shard;
 import io.barnabas.environment.Timers.Timer;
 import io.barnabas.log.directory.DirectoryLook;
@@ -64,6 +65,12 @@ public final class LogDirWatch {
   /** Whether produce requests are refused for lack of space. Any thread. */
   public boolean isFull(Path directory) {
     return full.contains(directory);
+  }
+
+  /** Any thread. */
+  @Internal
+  public boolean isCordoned(Path directory) {
+    return logDirs.isCordoned(directory);
   }
 
   /** Whether a directory worked when it was last looked at. */

@@ -1,6 +1,7 @@
 package io.barnabas.broker.storage;
 
 import io.barnabas.broker.partition.PartitionPlace;
+import io.barnabas.environment.Internal;
 import io.barnabas.environment.Lane;
 import io.barnabas.environment.Shard;
 import io.barnabas.log.FileChange;
@@ -51,6 +52,7 @@ public final class LogDirs {
   private final Map<TopicPartition, Path> wishes = new LinkedHashMap<>();
   private Supplier<CompletionStage<Boolean>> metadataDirBackup =
       () -> CompletableFuture.completedStage(true);
+  private volatile List<Path> cordoned = List.of();
   private Optional<Uuid> metadataDirId = Optional.empty();
   private Function<Path, OptionalLong> usableBytes = _ -> OptionalLong.of(0);
 
@@ -234,6 +236,25 @@ public final class LogDirs {
     usableBytes = newUsableBytes;
   }
 
+  /** From now on these get a new partition only where no other directory works. */
+  @Internal
+  public void cordon(List<Path> directories) {
+    cordoned = directories;
+  }
+
+  /** Any thread. */
+  boolean isCordoned(Path directory) {
+    return cordoned.contains(directory);
+  }
+
+  @Internal
+  public List<Uuid> cordonedIds() {
+    return owned.stream()
+        .filter(it -> isCordoned(it.path()))
+        .flatMap(it -> it.owner().directoryId().stream())
+        .toList();
+  }
+
   /** Whether a partition has a place already. */
   public boolean has(TopicPartition partition) {
     return !placement.directoriesOf(partition).isEmpty();
@@ -286,6 +307,7 @@ public final class LogDirs {
     Path path = wishes.remove(partition);
     return directories().stream()
         .filter(directory -> directory.path().equals(path) && !hasFailed(directory))
+        .filter(directory -> !isCordoned(directory.path()))
         .findFirst();
   }
 
@@ -300,11 +322,15 @@ public final class LogDirs {
     }
   }
 
-  /** One that works, of those the one with the fewest partitions, of those the roomiest. */
+  /**
+   * One that works and is not cordoned, of those the one with the fewest partitions, of those the
+   * roomiest.
+   */
   private LogDirectory leastUsed() {
     return directories().stream()
         .min(
             Comparator.comparing((LogDirectory directory) -> hasFailed(directory))
+                .thenComparing(directory -> isCordoned(directory.path()))
                 .thenComparing(placement::count)
                 .thenComparing(directory -> -room(directory)))
         .orElseThrow();

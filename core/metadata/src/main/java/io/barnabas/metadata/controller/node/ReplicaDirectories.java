@@ -4,7 +4,6 @@ import io.barnabas.metadata.controller.ControllerResult;
 import io.barnabas.metadata.election.Elections;
 import io.barnabas.metadata.image.BrokerRegistration;
 import io.barnabas.metadata.image.ClusterImage;
-import io.barnabas.metadata.image.MetadataVersion;
 import io.barnabas.metadata.image.PartitionImage;
 import io.barnabas.metadata.image.ReplicaSet;
 import io.barnabas.metadata.image.TopicImage;
@@ -82,7 +81,7 @@ public final class ReplicaDirectories {
     return ErrorCode.NONE;
   }
 
-  /** The records that follow from the directories that a heartbeat calls failed or cordoned. */
+  /** The records that follow from the directories that a heartbeat calls failed. */
   public List<Message> onHeartbeat(BrokerRegistration broker, BrokerHeartbeatRequest heartbeat) {
     List<Uuid> failed = heartbeat.offlineLogDirs();
     List<Uuid> working = broker.logDirs().stream().filter(id -> !failed.contains(id)).toList();
@@ -93,12 +92,7 @@ public final class ReplicaDirectories {
         records.add(change(broker).logDirs(working));
       }
     }
-    List<Uuid> cordoned = heartbeat.cordonedLogDirs();
-    if (cordoned != null
-        && !cordoned.equals(broker.cordonedLogDirs())
-        && MetadataVersion.V4_3_IV0.isReachedBy(image)) {
-      records.add(change(broker).cordonedLogDirs(cordoned));
-    }
+
     return records;
   }
 

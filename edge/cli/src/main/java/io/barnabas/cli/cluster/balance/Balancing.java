@@ -1,6 +1,5 @@
 package io.barnabas.cli.cluster.balance;
 
-import io.barnabas.cli.reassign.Disks;
 import io.barnabas.client.Cluster;
 import io.barnabas.metadata.placement.Balance;
 import io.barnabas.metadata.placement.Move;
@@ -35,7 +34,7 @@ public final class Balancing {
   List<Move> propose() throws InterruptedException {
     ClusterLoads loads = new ClusterLoads(cluster);
     List<PartitionLoad> partitions = loads.measure(watch);
-    Map<Integer, Long> room = Disks.of(cluster).roomBytes();
+    Map<Integer, Long> room = loads.roomBytes();
     List<Move> moves = Balance.propose(loads.brokers(), leaving, partitions, room);
     moves.forEach(this::explain);
     out.flush();

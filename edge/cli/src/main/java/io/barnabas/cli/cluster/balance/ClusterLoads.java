@@ -11,8 +11,12 @@ import io.barnabas.client.metadata.PartitionView;
 import io.barnabas.client.metadata.TopicView;
 import io.barnabas.metadata.placement.PartitionLoad;
 import io.barnabas.metadata.placement.ReplicaSpread.Place;
+import io.barnabas.protocol.ErrorCode;
+import io.barnabas.protocol.message.DescribeLogDirsRequest;
+import io.barnabas.protocol.message.DescribeLogDirsResponse;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
@@ -24,6 +28,27 @@ record ClusterLoads(Cluster cluster) {
     return cluster.view().nodes().values().stream()
         .map(node -> new Place(node.id(), node.rack()))
         .toList();
+  }
+
+  /** What more each broker can take; less than an empty partition where it is cordoned. */
+  Map<Integer, Long> roomBytes() {
+    Map<Integer, Long> room = new HashMap<>(Disks.of(cluster).roomBytes());
+    patiently(
+            cluster,
+            () -> cluster.view().nodes().keySet().stream().filter(this::isCordoned).toList())
+        .forEach(broker -> room.put(broker, -1L));
+    return room;
+  }
+
+  private boolean isCordoned(int broker) {
+    return cluster
+        .ask(broker, new DescribeLogDirsRequest().topics(List.of()), DescribeLogDirsResponse.class)
+        .results()
+        .stream()
+        .filter(it -> it.errorCode() == ErrorCode.NONE.code())
+        .map(it -> it.isCordoned())
+        .reduce(Boolean::logicalAnd)
+        .orElse(false);
   }
 
   /**
