@@ -7,6 +7,7 @@ import io.barnabas.broker.cluster.ClusterMember;
 import io.barnabas.broker.cluster.ControllerClient;
 import io.barnabas.broker.cluster.ControllerIdentity;
 import io.barnabas.broker.cluster.InternalTopics;
+import io.barnabas.broker.cluster.OtherBrokers;
 import io.barnabas.broker.controller.SharedListener;
 import io.barnabas.broker.metrics.CountedListener;
 import io.barnabas.broker.metrics.ShardMetrics;
@@ -22,6 +23,7 @@ import io.barnabas.metadata.config.BrokerConfig;
 import io.barnabas.metadata.config.Listener;
 import io.barnabas.metadata.controller.Controller;
 import io.barnabas.metadata.image.ClusterImage;
+import io.barnabas.metadata.session.Balancer;
 import io.barnabas.metadata.session.BrokerSessions;
 import io.barnabas.metadata.session.LeaderBalance;
 import io.barnabas.metadata.session.TopicGrowth;
@@ -48,6 +50,7 @@ final class ControllerEndpoint implements ClusterMember.Door {
   private final OpenListeners listeners = new OpenListeners();
   private final Map<Integer, ShardMetrics> metrics = new ConcurrentHashMap<>();
   private @Nullable LeaderBalance balance;
+  private @Nullable Balancer balancer;
   private Entrance.@Nullable Service withoutListener;
   private @Nullable ControllerIdentity identity;
 
@@ -116,6 +119,11 @@ final class ControllerEndpoint implements ClusterMember.Door {
             new ClientService(table, this::metricsOf, audit),
             id -> home.execute(() -> sessions.onConnectionClosed(id)));
     balance = LeaderBalance.start(home, controller, config.cluster());
+    OtherBrokers brokers = new OtherBrokers(config, List.of(home), network.toBrokers(), image::get);
+    controller.addListener((before, after, _) -> brokers.onImage(before, after));
+    balancer =
+        Balancer.start(
+            home, controller, config, new BrokerDisks(home, brokers, image::get)::measure);
     if (config.cluster().zooKeeper().isPresent()) {
       withoutListener = service;
     }
@@ -188,6 +196,9 @@ final class ControllerEndpoint implements ClusterMember.Door {
   CompletionStage<Void> close() {
     if (balance != null) {
       balance.close();
+    }
+    if (balancer != null) {
+      balancer.close();
     }
     if (identity != null) {
       identity.close();

@@ -18,12 +18,14 @@ sealed interface Allowed {
   /**
    * Reads the column of the tables: {@code -} for anything; {@code 1..9}, {@code 0..}, {@code
    * ..-1,1..9} for numbers; {@code {a,b}} for one of, or elements of, a set, with {@code ~} before
-   * it where case does not matter; {@code nonempty}; {@code replicas}; {@code hostcounts}.
+   * it where case does not matter; {@code nonempty}; {@code replicas}; {@code hostcounts}; {@code
+   * ids}.
    */
   static Allowed parse(String text) {
     return switch (text) {
       case "-" -> new Anything();
       case "nonempty" -> new NotEmpty();
+      case "ids" -> new BrokerIds();
       case "hostcounts" -> new HostCounts();
       case "replicas" -> new ThrottledReplicas();
       default -> text.endsWith("}") ? parseSet(text) : parseRanges(text);
@@ -154,6 +156,19 @@ sealed interface Allowed {
         }
       }
       return counts;
+    }
+  }
+
+  /** A list of broker ids. */
+  record BrokerIds() implements Allowed {
+    @Override
+    public void check(Object value) {
+      for (Object element : (List<?>) value) {
+        String id = (String) element;
+        if (!id.matches("\\d{1,10}") || Long.parseLong(id) > Integer.MAX_VALUE) {
+          throw new IllegalArgumentException("Value must be a list of broker ids, for example 3,4");
+        }
+      }
     }
   }
 }

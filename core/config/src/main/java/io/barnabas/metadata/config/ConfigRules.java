@@ -65,6 +65,9 @@ public final class ConfigRules {
       boolean isForAll,
       BrokerConfig current) {
     checkNames(changed(before, values), isForAll);
+    if (!isForAll) {
+      BalancerConfig.checkOfOneNode(changed(before, values));
+    }
     ConfigLayers layers = current.layers();
     BrokerConfig changed =
         isForAll
@@ -134,6 +137,7 @@ public final class ConfigRules {
 
   /** Refuses a file with a setting that can be neither honoured nor safely ignored. */
   static void checkFile(Map<String, String> properties) {
+    BalancerConfig.checkOfOneNode(properties);
     List<String> refusals = refusals(properties);
     if (!refusals.isEmpty()) {
       throw new InvalidConfigException(refusals.getFirst());

@@ -1,5 +1,7 @@
 package io.barnabas.metadata.config;
 
+import io.barnabas.environment.Internal;
+
 /** What followers and leaders of partitions go by. */
 public final class ReplicationConfig {
   private static final String RACK_AWARE =
@@ -34,6 +36,11 @@ public final class ReplicationConfig {
   /** Bytes a second by which replicas that are moved here catch up, unless they are limited. */
   public long arrivingRate() {
     return values.longOf("replica.move.max.bytes.per.second");
+  }
+
+  @Internal
+  public BalancerConfig balancer() {
+    return BalancerConfig.of(values);
   }
 
   /** Bytes a second that are copied from one log directory to another. */

@@ -1,5 +1,6 @@
 package io.barnabas.metadata.controller;
 
+import io.barnabas.metadata.controller.node.Drains;
 import io.barnabas.metadata.controller.node.ReplicaDirectories;
 import io.barnabas.metadata.election.Elections;
 import io.barnabas.metadata.image.BrokerRegistration;
@@ -212,11 +213,12 @@ final class BrokerRegistry {
               .errorCode(ErrorCode.BROKER_ID_NOT_REGISTERED.code())
               .errorMessage("Broker ID " + request.brokerId() + " is not currently registered"));
     }
-    return new ControllerResult<>(
+    List<Message> records =
         with(
             new UnregisterBrokerRecord().brokerId(broker.id()).brokerEpoch(broker.epoch()),
-            elections.withoutBroker(broker.id())),
-        new UnregisterBrokerResponse().errorMessage(null));
+            elections.withoutBroker(broker.id()));
+    records.addAll(Drains.forget(image, broker.id()));
+    return new ControllerResult<>(records, new UnregisterBrokerResponse().errorMessage(null));
   }
 
   /** Whether a request comes from the broker's last registration. */

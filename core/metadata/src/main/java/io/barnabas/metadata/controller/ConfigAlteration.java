@@ -4,6 +4,7 @@ import io.barnabas.metadata.config.BrokerConfig;
 import io.barnabas.metadata.config.ClientMetricsRules;
 import io.barnabas.metadata.config.ConfigRules;
 import io.barnabas.metadata.config.InvalidConfigException;
+import io.barnabas.metadata.controller.node.Drains;
 import io.barnabas.metadata.election.Elections;
 import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.metadata.image.ConfigResource;
@@ -203,6 +204,9 @@ final class ConfigAlteration {
         ConfigRules.checkBroker(
             before, wanted, resource.name().isEmpty(), EffectiveConfig.of(broker, image));
         checkCordon(image, before, wanted);
+        if (resource.name().isEmpty()) {
+          Drains.checkChange(image, wanted, EffectiveConfig.of(broker, image));
+        }
       }
     } catch (InvalidConfigException e) {
       // Kafka has another error for brokers.

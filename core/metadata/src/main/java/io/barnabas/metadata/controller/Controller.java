@@ -1,5 +1,6 @@
 package io.barnabas.metadata.controller;
 
+import io.barnabas.environment.Internal;
 import io.barnabas.environment.Shard;
 import io.barnabas.metadata.config.BrokerConfig;
 import io.barnabas.metadata.controller.node.QuorumFeatures;
@@ -169,6 +170,12 @@ public final class Controller implements ControllerLink {
   /** Whether this is the active controller, and knows all that is committed. */
   public boolean isLeading() {
     return opened && epoch != NOT_LEADING;
+  }
+
+  /** Whether a command that is submitted now is decided on {@link #image} as it is. */
+  @Internal
+  public boolean isIdle() {
+    return !committing && waiting.isEmpty();
   }
 
   /** The epoch under which this controller leads, -1 where it does not. */

@@ -1,5 +1,6 @@
 package io.barnabas.metadata.controller;
 
+import io.barnabas.metadata.controller.node.Drains;
 import io.barnabas.metadata.election.Elections;
 import io.barnabas.metadata.election.ReplicaPlan;
 import io.barnabas.metadata.image.ClusterImage;
@@ -86,8 +87,9 @@ final class Reassignment {
     if (!mayChangeFactor) {
       checkFactor(plan.goal().size(), wanted.size());
     }
-    limit.add(
-        name, List.of(wanted.stream().filter(id -> !partition.replicas().contains(id)).toList()));
+    List<Integer> added = wanted.stream().filter(id -> !partition.replicas().contains(id)).toList();
+    Drains.of(image).checkNewReplicas(added);
+    limit.add(name, List.of(added));
     elections
         .moved(topic, wish.partitionIndex(), plan.towards(wanted), partition.isr())
         .ifPresent(records::add);

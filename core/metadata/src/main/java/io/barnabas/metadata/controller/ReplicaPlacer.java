@@ -1,6 +1,7 @@
 package io.barnabas.metadata.controller;
 
 import io.barnabas.environment.Randomness;
+import io.barnabas.metadata.controller.node.Drains;
 import io.barnabas.metadata.image.BrokerRegistration;
 import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.metadata.placement.ReplicaSpread;
@@ -9,6 +10,7 @@ import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.RefusedException;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -28,7 +30,15 @@ final class ReplicaPlacer {
   List<List<Integer>> place(ClusterImage image, int partitions, int replicationFactor) {
     List<Place> up = places(image, BrokerRegistration::takesNewReplicas);
     List<Place> down = places(image, broker -> !broker.isInService() && !broker.isCordoned());
-    check(replicationFactor, up.size(), up.size() + down.size());
+    int open = up.size() + down.size();
+    int registered = image.brokers().size();
+    if (open < registered && (replicationFactor > open || up.isEmpty())) {
+      throw unreplicable(
+          replicationFactor,
+          "%d of %d broker(s) have all their log directories cordoned, or are drained."
+              .formatted(registered - open, registered));
+    }
+    check(replicationFactor, up.size(), open);
     int start = randomness.nextInt(up.size());
     if (replicationFactor <= up.size()) {
       return ReplicaSpread.over(up, partitions, replicationFactor, start);
@@ -42,8 +52,10 @@ final class ReplicaPlacer {
   }
 
   private static List<Place> places(ClusterImage image, Predicate<BrokerRegistration> isWanted) {
+    Set<Integer> draining = Drains.of(image).brokers();
     return image.brokers().values().stream()
         .filter(isWanted)
+        .filter(broker -> !draining.contains(broker.id()))
         .map(broker -> new Place(broker.id(), broker.rack()))
         .toList();
   }
@@ -69,6 +81,7 @@ final class ReplicaPlacer {
   /** Checks the replicas a user chose for one partition. */
   static void checkManual(ClusterImage image, List<Integer> replicas, int expectedFactor) {
     checkManual(image, replicas);
+    Drains.of(image).checkNewReplicas(replicas);
     if (replicas.size() != expectedFactor) {
       throw invalid(
           "The manual partition assignment includes a partition with "

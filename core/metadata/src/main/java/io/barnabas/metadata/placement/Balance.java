@@ -1,5 +1,6 @@
 package io.barnabas.metadata.placement;
 
+import io.barnabas.environment.Internal;
 import io.barnabas.metadata.placement.ReplicaSpread.Place;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -10,6 +11,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,12 +29,23 @@ public final class Balance {
   private final Map<Integer, Double> shares = new TreeMap<>();
   private final Map<Integer, Long> roomBytes = new TreeMap<>();
   private final Set<String> moved = new HashSet<>();
-  private final List<Move> moves = new ArrayList<>();
+  private final Map<String, Move> moves = new LinkedHashMap<>();
+  private final Scope scope;
   private final double totalBytes;
   private final double totalRate;
   private final double totalReplicas;
 
-  private Balance(List<Place> brokers, Set<Integer> leaving, List<PartitionLoad> all) {
+  /** Which brokers may give, which may take, and how many partitions may be copied. */
+  private record Scope(IntPredicate gives, IntPredicate takes, int maxCopies) {}
+
+  private Balance(
+      List<Place> brokers,
+      Set<Integer> leaving,
+      List<PartitionLoad> all,
+      Map<Integer, Long> roomBytes,
+      Scope scope) {
+    this.scope = scope;
+    this.roomBytes.putAll(roomBytes);
     brokers.forEach(place -> places.put(place.broker(), place));
     this.leaving = leaving;
     this.totalBytes = sum(all, PartitionLoad::bytes);
@@ -65,14 +78,41 @@ public final class Balance {
       Set<Integer> leaving,
       List<PartitionLoad> partitions,
       Map<Integer, Long> roomBytes) {
-    Balance balance = new Balance(brokers, leaving, partitions);
-    balance.roomBytes.putAll(roomBytes);
-    leaving.forEach(balance::empty);
-    while (balance.moveOne()) {
+    Scope all = new Scope(_ -> true, _ -> true, Integer.MAX_VALUE);
+    return new Balance(brokers, leaving, partitions, roomBytes, all).plan();
+  }
+
+  /**
+   * The next few moves to some receivers: off the leaving brokers if there are any, else off all
+   * others. Replicas go one way only, so repeated steps end however the load changes.
+   */
+  @Internal
+  public static List<Move> step(
+      List<Place> brokers,
+      Set<Integer> leaving,
+      Set<Integer> receivers,
+      List<PartitionLoad> partitions,
+      Map<Integer, Long> roomBytes,
+      int maxCopies) {
+    Scope scope =
+        new Scope(
+            id -> leaving.isEmpty() && !receivers.contains(id), receivers::contains, maxCopies);
+    return new Balance(brokers, leaving, partitions, roomBytes, scope).plan();
+  }
+
+  private List<Move> plan() {
+    leaving.forEach(this::empty);
+    while (mayCopyMore() && moveOne()) {
       // The next one is chosen by what is then where.
     }
-    balance.shareLeads();
-    return balance.moves;
+    if (mayCopyMore()) {
+      shareLeads();
+    }
+    return new ArrayList<>(moves.values());
+  }
+
+  private boolean mayCopyMore() {
+    return moved.size() < scope.maxCopies();
   }
 
   /** What a replica is of all there is; the number of replicas decides between empty ones. */
@@ -95,9 +135,10 @@ public final class Balance {
 
   private void empty(int broker) {
     for (PartitionLoad partition : List.copyOf(partitions.values())) {
-      if (partition.replicas().contains(broker)) {
+      if (partition.replicas().contains(broker)
+          && (mayCopyMore() || moved.contains(partition.toString()))) {
         staying().stream()
-            .filter(id -> canMove(partition, id))
+            .filter(id -> scope.takes().test(id) && canMove(partition, id))
             .min(Comparator.comparing((Integer id) -> !keepsRacks(partition, broker, id)))
             .ifPresent(
                 id -> move(partition, broker, id, "broker %d is to be emptied".formatted(broker)));
@@ -115,7 +156,8 @@ public final class Balance {
         if (gap <= TOLERANCE * fair) {
           break;
         }
-        PartitionLoad best = best(from, to, gap);
+        PartitionLoad best =
+            scope.gives().test(from) && scope.takes().test(to) ? best(from, to, gap) : null;
         if (best != null) {
           move(best, from, to, reason(from, to));
           return true;
@@ -175,18 +217,10 @@ public final class Balance {
 
   private void change(PartitionLoad partition, List<Integer> replicas, String reason) {
     partitions.put(partition.toString(), partition.on(replicas));
-    Move before =
-        moves.stream()
-            .filter(move -> move.partition().toString().equals(partition.toString()))
-            .findFirst()
-            .orElse(null);
-    if (before == null) {
-      moves.add(new Move(partition, replicas, reason));
-    } else {
-      moves.set(
-          moves.indexOf(before),
-          new Move(before.partition(), replicas, before.reason() + "; " + reason));
-    }
+    moves.merge(
+        partition.toString(),
+        new Move(partition, replicas, reason),
+        (before, _) -> new Move(before.partition(), replicas, before.reason() + "; " + reason));
   }
 
   /** Has a follower lead in place of a broker that leads more than one partition more. */
@@ -203,10 +237,11 @@ public final class Balance {
         int leader = partition.replicas().getFirst();
         int other =
             partition.replicas().stream()
+                .filter(scope.takes()::test)
                 .min(Comparator.comparingInt(id -> leads.getOrDefault(id, Integer.MAX_VALUE)))
                 .orElse(leader);
         int gap = leads.getOrDefault(leader, 0) - leads.getOrDefault(other, 0);
-        if (gap > 1) {
+        if (gap > 1 && scope.gives().test(leader)) {
           leads.merge(leader, -1, Integer::sum);
           leads.merge(other, 1, Integer::sum);
           change(

@@ -3,8 +3,8 @@ package io.barnabas.metadata.session;
 import io.barnabas.metadata.controller.Command;
 import io.barnabas.metadata.controller.Controller;
 import io.barnabas.metadata.controller.ImageListener;
+import io.barnabas.metadata.controller.node.Drains;
 import io.barnabas.metadata.election.ReplicaPlan;
-import io.barnabas.metadata.image.BrokerRegistration;
 import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.metadata.image.ConfigResource;
 import io.barnabas.metadata.image.ImageDelta;
@@ -60,7 +60,9 @@ public final class TopicGrowth implements ImageListener {
 
   @Override
   public void onImage(ClusterImage before, ClusterImage after, ImageDelta delta) {
-    if (!delta.brokers().changed().isEmpty() || hasChanged(before, after)) {
+    if (!delta.brokers().changed().isEmpty()
+        || hasChanged(before, after)
+        || !Drains.of(before).equals(Drains.of(after))) {
       grow(after);
     }
   }
@@ -72,11 +74,7 @@ public final class TopicGrowth implements ImageListener {
   }
 
   private void grow(ClusterImage image) {
-    List<Integer> brokers =
-        image.brokers().values().stream()
-            .filter(BrokerRegistration::isInService)
-            .map(BrokerRegistration::id)
-            .toList();
+    List<Integer> brokers = Drains.of(image).receivers(image);
     List<ReassignableTopic> wishes = new ArrayList<>();
     replicasByTopic.forEach(
         (name, wanted) -> {

@@ -4,6 +4,7 @@ import io.barnabas.cli.Console;
 import io.barnabas.cli.UsageException;
 import io.barnabas.cli.cluster.balance.BalanceCommand;
 import io.barnabas.cli.cluster.hosts.DistributeCommand;
+import io.barnabas.cli.cluster.hosts.DrainCommand;
 import io.barnabas.cli.cluster.hosts.JoinCommand;
 import io.barnabas.cli.cluster.hosts.LeaveCommand;
 import io.barnabas.cli.cluster.hosts.RollingRestartCommand;
@@ -30,12 +31,13 @@ public final class ClusterCommand implements Callable<Integer> {
         .addSubcommand(new RollingRestartCommand(console))
         .addSubcommand(new BalanceCommand(console))
         .addSubcommand(new JoinCommand(console))
+        .addSubcommand(new DrainCommand(console))
         .addSubcommand(new LeaveCommand(console));
   }
 
   @Override
   public Integer call() {
     throw new UsageException(
-        "say what to do: try, distribute, start, stop, status, rolling-restart, balance, join or leave");
+        "say what to do: try, distribute, start, stop, status, rolling-restart, balance, join, drain or leave");
   }
 }

@@ -6,6 +6,7 @@ import io.barnabas.cli.cluster.balance.Balancing;
 import io.barnabas.client.ClientException;
 import io.barnabas.client.Cluster;
 import io.barnabas.client.ServerErrorException;
+import io.barnabas.client.admin.LogDirAdmin;
 import io.barnabas.client.metadata.PartitionView;
 import io.barnabas.client.metadata.TopicView;
 import io.barnabas.protocol.ErrorCode;
@@ -26,17 +27,20 @@ import java.util.function.Predicate;
 record Departure(Cluster cluster, int broker, PrintStream out) {
   private static final Duration LOOK = Duration.ofMillis(300);
 
+  /** Also those that are fenced. */
+  static List<Integer> registered(Cluster cluster) {
+    return cluster
+        .askAny(
+            new DescribeClusterRequest().includeFencedBrokers(true), DescribeClusterResponse.class)
+        .brokers()
+        .stream()
+        .map(it -> it.brokerId())
+        .sorted()
+        .toList();
+  }
+
   void requireKnown() {
-    List<Integer> known =
-        cluster
-            .askAny(
-                new DescribeClusterRequest().includeFencedBrokers(true),
-                DescribeClusterResponse.class)
-            .brokers()
-            .stream()
-            .map(it -> it.brokerId())
-            .sorted()
-            .toList();
+    List<Integer> known = registered(cluster);
     if (!known.contains(broker) && topicsWith(_ -> true).isEmpty()) {
       throw new ClientException("there is no broker " + broker + "; there are " + known);
     }
@@ -74,6 +78,19 @@ record Departure(Cluster cluster, int broker, PrintStream out) {
         .toList();
   }
 
+  /** The broker is asked too, since the metadata lack topics that this user may not describe. */
+  long replicasLeft() {
+    long assigned =
+        cluster.describeAllTopics().allTopics().stream()
+            .flatMap(topic -> topic.partitions().stream())
+            .filter(it -> it.replicas().contains(broker))
+            .count();
+    return assigned > 0 || !isInService()
+        ? assigned
+        : new LogDirAdmin(cluster)
+            .describe(broker).stream().mapToLong(it -> it.replicas().size()).sum();
+  }
+
   private void requireNone(List<String> topics) {
     if (!topics.isEmpty()) {
       throw new ClientException(
@@ -95,7 +112,7 @@ record Departure(Cluster cluster, int broker, PrintStream out) {
     out.println(patiently(cluster, this::unregister));
   }
 
-  private boolean isInService() {
+  boolean isInService() {
     return patiently(cluster, cluster::view).nodes().containsKey(broker);
   }
 
@@ -124,7 +141,7 @@ record Departure(Cluster cluster, int broker, PrintStream out) {
             + (left < 3 ? " None of them may fail until a third joins." : ""));
   }
 
-  private String unregister() {
+  String unregister() {
     UnregisterBrokerResponse answer =
         cluster.askController(
             new UnregisterBrokerRequest().brokerId(broker), UnregisterBrokerResponse.class);

@@ -1,0 +1,121 @@
+package io.barnabas.metadata.controller.node;
+
+import io.barnabas.environment.Internal;
+import io.barnabas.metadata.config.BalancerConfig;
+import io.barnabas.metadata.config.BrokerConfig;
+import io.barnabas.metadata.election.ReplicaPlan;
+import io.barnabas.metadata.image.BrokerRegistration;
+import io.barnabas.metadata.image.ClusterImage;
+import io.barnabas.metadata.image.ConfigResource;
+import io.barnabas.metadata.image.PartitionImage;
+import io.barnabas.metadata.image.TopicImage;
+import io.barnabas.protocol.ErrorCode;
+import io.barnabas.protocol.Message;
+import io.barnabas.protocol.RefusedException;
+import io.barnabas.protocol.metadata.ConfigRecord;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+
+/** The brokers that are to be emptied, and what the controller refuses because of them. */
+@Internal
+public record Drains(Set<Integer> brokers) {
+  public static Drains of(ClusterImage image) {
+    return new Drains(listed(image, BalancerConfig.DRAIN));
+  }
+
+  /** A copy of one of the balancer's lists. */
+  public static Set<Integer> listed(ClusterImage image, String name) {
+    return BalancerConfig.parseIds(image.configs(ConfigResource.ALL_BROKERS).get(name));
+  }
+
+  /** The brokers that may be given replicas now, in the order of their ids. */
+  public List<Integer> receivers(ClusterImage image) {
+    return image.brokers().values().stream()
+        .filter(it -> it.takesNewReplicas() && !brokers.contains(it.id()))
+        .map(BrokerRegistration::id)
+        .sorted()
+        .toList();
+  }
+
+  /** A broker that was reported empty has to stay so, for it may be stopped at any time. */
+  public void checkNewReplicas(List<Integer> replicas) {
+    for (int broker : replicas) {
+      if (brokers.contains(broker)) {
+        throw new RefusedException(
+            ErrorCode.INVALID_REPLICA_ASSIGNMENT,
+            "Broker %d takes no new replicas: it is in %s."
+                .formatted(broker, BalancerConfig.DRAIN));
+      }
+    }
+  }
+
+  /** Refuses new cluster-wide settings with a drain that could not keep every replica. */
+  public static void checkChange(
+      ClusterImage image, Map<String, String> wanted, BrokerConfig controller) {
+    Drains after = new Drains(BalancerConfig.parseIds(wanted.get(BalancerConfig.DRAIN)));
+    Set<Integer> added = new TreeSet<>(after.brokers);
+    added.removeAll(of(image).brokers);
+    if (added.isEmpty()) {
+      return;
+    }
+    if (!controller
+        .withDynamic(controller.layers().dynamicBroker(), wanted)
+        .replication()
+        .balancer()
+        .isEnabled()) {
+      throw after.refusal("balancer.enable is false");
+    }
+    List<Integer> receivers = after.receivers(image);
+    if (receivers.isEmpty()) {
+      throw after.refusal("no other broker takes replicas");
+    }
+    added.removeAll(image.brokers().keySet());
+    for (TopicImage topic : image.topics().all()) {
+      for (PartitionImage partition : topic.partitions()) {
+        partition.replicas().forEach(added::remove);
+        after.checkReplaceable(topic.name(), partition, receivers);
+      }
+    }
+    if (!added.isEmpty()) {
+      throw after.refusal("the cluster does not know " + added);
+    }
+  }
+
+  private void checkReplaceable(String topic, PartitionImage partition, List<Integer> receivers) {
+    List<Integer> goal = ReplicaPlan.of(partition).goal();
+    long leaving = goal.stream().filter(brokers::contains).count();
+    if (leaving > 0 && partition.leader() == PartitionImage.NO_LEADER) {
+      throw refusal("a partition of " + topic + " has no leader to copy from");
+    }
+    if (leaving > 0 && leaving > receivers.stream().filter(id -> !goal.contains(id)).count()) {
+      throw refusal(
+          "%s has %d replicas, and only brokers %s can take them"
+              .formatted(topic, goal.size(), receivers));
+    }
+  }
+
+  private RefusedException refusal(String why) {
+    return new RefusedException(
+        ErrorCode.INVALID_REQUEST, "Brokers %s can't be drained: %s.".formatted(brokers, why));
+  }
+
+  /** The records by which an unregistered id counts as new if it returns. */
+  public static List<Message> forget(ClusterImage image, int broker) {
+    List<Message> records = new ArrayList<>();
+    for (String name : List.of(BalancerConfig.DRAIN, BalancerConfig.KNOWN)) {
+      Set<Integer> ids = listed(image, name);
+      if (ids.remove(broker)) {
+        records.add(
+            new ConfigRecord()
+                .resourceType(ConfigResource.Type.BROKER.id())
+                .resourceName("")
+                .name(name)
+                .value(ids.isEmpty() ? null : BalancerConfig.formatIds(ids)));
+      }
+    }
+    return records;
+  }
+}

@@ -1,0 +1,89 @@
+package io.barnabas.broker;
+
+import io.barnabas.broker.cluster.OtherBrokers;
+import io.barnabas.broker.partition.Failure;
+import io.barnabas.broker.storage.DiskReserve;
+import io.barnabas.environment.Shard;
+import io.barnabas.log.directory.DiskSpace;
+import io.barnabas.metadata.image.BrokerRegistration;
+import io.barnabas.metadata.image.ClusterImage;
+import io.barnabas.metadata.session.Balancer;
+import io.barnabas.metadata.session.Balancer.PartitionName;
+import io.barnabas.protocol.ErrorCode;
+import io.barnabas.protocol.message.DescribeLogDirsRequest;
+import io.barnabas.protocol.message.DescribeLogDirsResponse;
+import io.barnabas.protocol.message.DescribeLogDirsResponse.DescribeLogDirsResult;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Asks the brokers for their log directories, for the balancer. To be used on the home shard. */
+final class BrokerDisks {
+  private static final Logger log = LoggerFactory.getLogger(BrokerDisks.class);
+
+  private final Shard home;
+  private final OtherBrokers brokers;
+  private final Supplier<ClusterImage> image;
+  private boolean hasWarned;
+
+  BrokerDisks(Shard home, OtherBrokers brokers, Supplier<ClusterImage> image) {
+    this.home = home;
+    this.brokers = brokers;
+    this.image = image;
+  }
+
+  /** Gives no sizes unless all answer: a dedicated controller may have no way to the brokers. */
+  CompletionStage<Balancer.Disks> measure() {
+    Balancer.Disks disks = new Balancer.Disks(new HashMap<>(), new HashMap<>());
+    return CompletableFuture.allOf(
+            image.get().brokers().values().stream()
+                .filter(BrokerRegistration::isInService)
+                .map(it -> ask(it.id(), disks).toCompletableFuture())
+                .toArray(CompletableFuture[]::new))
+        .handle(
+            (_, failure) -> {
+              brokers.close();
+              if (failure != null && !hasWarned) {
+                log.warn(
+                    "The balancer counts replicas, not bytes: DescribeLogDirs failed at the inter-broker listener: {}",
+                    Failure.causeOf(failure).getMessage());
+              }
+              hasWarned = failure != null;
+              return failure == null ? disks : new Balancer.Disks(Map.of(), Map.of());
+            });
+  }
+
+  private CompletionStage<Void> ask(int broker, Balancer.Disks disks) {
+    return brokers
+        .ask(home, broker, new DescribeLogDirsRequest().topics(null), DescribeLogDirsResponse.class)
+        .thenAccept(
+            response -> {
+              if (response.errorCode() != ErrorCode.NONE.code()) {
+                throw new IllegalStateException(
+                    "Broker " + broker + " answers " + ErrorCode.forCode(response.errorCode()));
+              }
+              response.results().forEach(directory -> add(broker, directory, disks));
+            });
+  }
+
+  private static void add(int broker, DescribeLogDirsResult directory, Balancer.Disks disks) {
+    for (var topic : directory.topics()) {
+      for (var it : topic.partitions()) {
+        disks
+            .sizeBytes()
+            .merge(
+                new PartitionName(topic.name(), it.partitionIndex()),
+                it.partitionSize(),
+                Math::max);
+      }
+    }
+    if (directory.usableBytes() >= 0 && !directory.isCordoned()) {
+      DiskSpace space = new DiskSpace(directory.totalBytes(), directory.usableBytes());
+      disks.roomBytes().merge(broker, DiskReserve.DEFAULT.allowed(space), Long::sum);
+    }
+  }
+}

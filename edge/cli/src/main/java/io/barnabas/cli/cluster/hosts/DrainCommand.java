@@ -1,0 +1,168 @@
+package io.barnabas.cli.cluster.hosts;
+
+import static io.barnabas.cli.Patience.patiently;
+
+import io.barnabas.cli.ConnectionOptions;
+import io.barnabas.cli.Console;
+import io.barnabas.cli.UsageException;
+import io.barnabas.client.ClientException;
+import io.barnabas.client.Cluster;
+import io.barnabas.client.admin.ConfigAdmin;
+import io.barnabas.client.admin.ConfigChange;
+import io.barnabas.client.admin.ConfigResource;
+import io.barnabas.environment.Internal;
+import io.barnabas.metadata.config.BalancerConfig;
+import java.time.Duration;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.Callable;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** Tells the controller's balancer which brokers to empty, and waits for it. */
+@Internal
+@Command(
+    name = "drain",
+    sortOptions = false,
+    description = {
+      "Have the controller move all replicas off some brokers, and wait until they may be stopped. Needs balancer.enable=true."
+    },
+    footer = {
+      "",
+      "Example:",
+      "  barnabas cluster drain --bootstrap-server localhost:9092 --broker 4"
+    })
+public final class DrainCommand implements Callable<Integer> {
+  private static final ConfigResource ALL_BROKERS =
+      new ConfigResource(ConfigResource.Type.BROKER, "");
+  private static final Duration LOOK = Duration.ofSeconds(1);
+
+  private final Console console;
+
+  @Mixin private final ConnectionOptions connection = new ConnectionOptions();
+
+  @Option(names = "--broker", paramLabel = "ID", split = ",", description = "The brokers to drain.")
+  private @Nullable List<Integer> brokers;
+
+  @Option(
+      names = "--keep",
+      paramLabel = "ID",
+      split = ",",
+      description =
+          "Drain all brokers but these, and unregister those that are drained and stopped.")
+  private @Nullable List<Integer> kept;
+
+  @Option(names = "--cancel", description = "End all drains; the brokers get their share again.")
+  private boolean cancel;
+
+  @Option(
+      names = "--timeout",
+      paramLabel = "SECONDS",
+      description = "Fail after so long; the drain goes on. Default: no limit.")
+  private int timeoutSeconds = Integer.MAX_VALUE;
+
+  public DrainCommand(Console console) {
+    this.console = console;
+  }
+
+  @Override
+  public Integer call() throws InterruptedException {
+    if (Stream.of(brokers != null, kept != null, cancel).filter(it -> it).count() != 1) {
+      throw new UsageException("give one of --broker, --keep and --cancel");
+    }
+    if (timeoutSeconds < 0) {
+      throw new UsageException("--timeout must be 0 or more");
+    }
+    try (Cluster cluster = connection.cluster()) {
+      cluster.refresh();
+      Set<Integer> before = patiently(cluster, () -> draining(cluster));
+      Set<Integer> wanted = patiently(cluster, () -> wanted(cluster, before));
+      if (!wanted.equals(before)) {
+        store(cluster, wanted);
+      }
+      List<Departure> departures =
+          wanted.stream().map(id -> new Departure(cluster, id, console.out())).toList();
+      await(cluster, departures);
+      for (Departure it : departures) {
+        boolean isGone = kept != null && before.contains(it.broker()) && !it.isInService();
+        console
+            .out()
+            .println(
+                isGone
+                    ? patiently(cluster, it::unregister)
+                    : "Broker " + it.broker() + " is empty and may be stopped.");
+      }
+    }
+    return 0;
+  }
+
+  private static Set<Integer> draining(Cluster cluster) {
+    return new ConfigAdmin(cluster)
+        .describe(ALL_BROKERS).stream()
+            .filter(it -> it.name().equals(BalancerConfig.DRAIN))
+            .findFirst()
+            .map(it -> BalancerConfig.parseIds(it.value()))
+            .orElse(Set.of());
+  }
+
+  private Set<Integer> wanted(Cluster cluster, Set<Integer> before) {
+    Set<Integer> wanted = new TreeSet<>(cancel ? Set.of() : before);
+    if (brokers != null) {
+      wanted.addAll(brokers);
+    } else if (kept != null) {
+      wanted.addAll(Departure.registered(cluster));
+      kept.forEach(wanted::remove);
+      if (!wanted.isEmpty()) {
+        requireNoVoter(cluster, wanted);
+      }
+    }
+    return wanted;
+  }
+
+  /** Whoever scales down by --keep stops the others unseen, which could cost the quorum. */
+  private static void requireNoVoter(Cluster cluster, Set<Integer> leaving) {
+    List<Integer> voters =
+        Voters.ofControllers(cluster).all().stream().filter(leaving::contains).toList();
+    if (!voters.isEmpty()) {
+      throw new ClientException(
+          "nodes "
+              + voters
+              + " are voters of the controller quorum: keep them, or use barnabas cluster leave");
+    }
+  }
+
+  private static void store(Cluster cluster, Set<Integer> wanted) {
+    ConfigChange change =
+        wanted.isEmpty()
+            ? ConfigChange.delete(BalancerConfig.DRAIN)
+            : ConfigChange.set(BalancerConfig.DRAIN, BalancerConfig.formatIds(wanted));
+    new ConfigAdmin(cluster).alter(ALL_BROKERS, List.of(change));
+  }
+
+  private void await(Cluster cluster, List<Departure> departures) throws InterruptedException {
+    if (departures.isEmpty()) {
+      console.out().println("No broker is draining.");
+      return;
+    }
+    long startNs = System.nanoTime();
+    for (long told = -1; told != 0; ) {
+      Thread.sleep(LOOK);
+      long left =
+          patiently(cluster, () -> departures.stream().mapToLong(Departure::replicasLeft).sum());
+      if (left != told) {
+        console.out().println("Replicas left to move: " + left);
+        console.out().flush();
+        told = left;
+      }
+      if (left > 0 && Duration.ofNanos(System.nanoTime() - startNs).toSeconds() >= timeoutSeconds) {
+        throw new ClientException(
+            "not empty after %d s. The drain goes on; see kafka-reassign-partitions.sh --list and the active controller's log"
+                .formatted(timeoutSeconds));
+      }
+    }
+  }
+}
