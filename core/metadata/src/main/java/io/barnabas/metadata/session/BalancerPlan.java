@@ -148,7 +148,7 @@ final class BalancerPlan {
 
   /** A reassignment ends only when all replicas that stay are in sync. */
   private boolean isMovable(PartitionImage partition) {
-    return partition.leader() != PartitionImage.NO_LEADER
+    return Drains.hasLiveLeader(image, partition)
         && partition.replicas().stream()
             .allMatch(id -> partition.isr().contains(id) || draining.contains(id));
   }

@@ -5,6 +5,7 @@ import io.barnabas.environment.Internal;
 import io.barnabas.metadata.config.CoordinatorConfig;
 import io.barnabas.metadata.config.ShareConfig;
 import io.barnabas.metadata.config.TransactionTerms;
+import io.barnabas.metadata.controller.node.Drains;
 import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.metadata.image.PartitionImage;
 import io.barnabas.metadata.image.TopicImage;
@@ -12,6 +13,7 @@ import io.barnabas.protocol.message.CreateTopicsRequest.CreatableTopic;
 import io.barnabas.protocol.message.CreateTopicsRequest.CreatableTopicConfig;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 
 /**
  * The topic in which coordinators of one kind keep their state. It is made when a client looks for
@@ -69,7 +71,11 @@ public record CoordinatorTopic(
    * @param image tells how many brokers there are, beyond which there can be no replicas
    */
   public CreatableTopic creatable(ClusterImage image) {
-    long working = image.brokers().values().stream().filter(broker -> !broker.isFenced()).count();
+    Set<Integer> draining = Drains.of(image).brokers();
+    long working =
+        image.brokers().values().stream()
+            .filter(it -> !it.isFenced() && !it.isCordoned() && !draining.contains(it.id()))
+            .count();
     int replicas = Math.clamp(working, 1, plannedReplicas);
     List<CreatableTopicConfig> configs = new ArrayList<>();
     if (name.equals(InternalTopics.SHARE_STATE)) {

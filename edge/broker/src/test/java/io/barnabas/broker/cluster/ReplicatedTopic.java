@@ -123,6 +123,10 @@ final class ReplicatedTopic {
     }
   }
 
+  Broker broker(int node) {
+    return brokers.get(node);
+  }
+
   void pass(int seconds) {
     cluster.world().runFor(seconds * SECOND_NS);
   }

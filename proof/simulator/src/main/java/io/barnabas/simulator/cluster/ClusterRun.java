@@ -157,6 +157,12 @@ final class ClusterRun {
     amidTroubles(() -> operator.moveLogsTo(ClusterNode.ROOT));
   }
 
+  void balancerPhase() {
+    Operator operator = new Operator(this, cluster, clients, partitions);
+    amidTroubles(operator::drain);
+    amidTroubles(operator::endDrain);
+  }
+
   private void amidTroubles(Runnable task) {
     Troubles troubles = new Troubles(world, cluster, quorum);
     troubles.start();

@@ -55,6 +55,14 @@ public final class ClusterSimulation implements Simulation {
         ClusterRun::operationPhase);
   }
 
+  /** The controller's balancer drains a broker and fills it again, amid troubles. */
+  static Outcome runWithBalancer(long seed) {
+    return run(
+        new ClusterRun(
+            seed, ClusterShape.of(seed), Flaws.NONE, Map.of("balancer.interval.ms", "100")),
+        ClusterRun::balancerPhase);
+  }
+
   /** The same without anything that goes wrong. */
   static Outcome runInPeace(long seed, int brokers) {
     return run(

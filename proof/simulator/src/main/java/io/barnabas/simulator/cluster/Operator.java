@@ -1,8 +1,11 @@
 package io.barnabas.simulator.cluster;
 
 import io.barnabas.environment.simulated.SeededRandomness;
+import io.barnabas.metadata.config.BalancerConfig;
+import io.barnabas.metadata.controller.node.Drains;
 import io.barnabas.metadata.election.ReplicaPlan;
 import io.barnabas.metadata.image.BrokerRegistration;
+import io.barnabas.metadata.image.ConfigResource;
 import io.barnabas.metadata.placement.Balance;
 import io.barnabas.metadata.placement.Move;
 import io.barnabas.metadata.placement.PartitionLoad;
@@ -12,6 +15,7 @@ import io.barnabas.protocol.Message;
 import io.barnabas.protocol.message.AlterReplicaLogDirsRequest;
 import io.barnabas.protocol.message.AlterReplicaLogDirsRequest.AlterReplicaLogDir;
 import io.barnabas.protocol.message.AlterReplicaLogDirsRequest.AlterReplicaLogDirTopic;
+import io.barnabas.protocol.message.IncrementalAlterConfigsRequest;
 import io.barnabas.protocol.message.UnregisterBrokerRequest;
 import java.nio.file.Path;
 import java.util.List;
@@ -116,6 +120,42 @@ final class Operator {
       successor.start();
     }
     balance(Set.of());
+  }
+
+  /** Has the controller's balancer empty the first replica's broker, if another can stand in. */
+  void drain() {
+    int id = partitions.getFirst().image().replicas().getFirst();
+    setForAll("balancer.enable", "true");
+    if (cluster.shape().brokers() > 3) {
+      setForAll(BalancerConfig.DRAIN, Integer.toString(id));
+      run.require(
+          () -> partitions.stream().noneMatch(it -> it.image().replicas().contains(id)),
+          () -> "Broker " + id + " is never drained");
+    }
+  }
+
+  /** The balancer comes to rest with all brokers served, and has changed no replication factor. */
+  void endDrain() {
+    setForAll(BalancerConfig.DRAIN, "");
+    run.require(
+        () ->
+            Drains.listed(cluster.image(), BalancerConfig.KNOWN).size() == cluster.shape().brokers()
+                && partitions.stream().allMatch(it -> it.image().replicas().size() == 3),
+        () -> "The balancer does not end: " + cluster.image().configs());
+  }
+
+  private void setForAll(String name, String value) {
+    var all =
+        new IncrementalAlterConfigsRequest.AlterConfigsResource()
+            .resourceType(ConfigResource.Type.BROKER.id())
+            .resourceName("")
+            .configs(
+                List.of(
+                    new IncrementalAlterConfigsRequest.AlterableConfig().name(name).value(value)));
+    insist(
+        () -> ask(anyBroker(), 1, new IncrementalAlterConfigsRequest().resources(List.of(all))),
+        () -> value.equals(cluster.image().configs(ConfigResource.ALL_BROKERS).get(name)),
+        name + " is never set");
   }
 
   private boolean isRegisteredUpTo(int broker, long epoch) {

@@ -76,7 +76,7 @@ public record Drains(Set<Integer> brokers) {
     for (TopicImage topic : image.topics().all()) {
       for (PartitionImage partition : topic.partitions()) {
         partition.replicas().forEach(added::remove);
-        after.checkReplaceable(topic.name(), partition, receivers);
+        after.checkReplaceable(image, topic.name(), partition, receivers);
       }
     }
     if (!added.isEmpty()) {
@@ -84,10 +84,17 @@ public record Drains(Set<Integer> brokers) {
     }
   }
 
-  private void checkReplaceable(String topic, PartitionImage partition, List<Integer> receivers) {
+  /** A partition's only replica stays its leader in name while the broker is down. */
+  public static boolean hasLiveLeader(ClusterImage image, PartitionImage partition) {
+    BrokerRegistration leader = image.brokers().get(partition.leader());
+    return leader != null && leader.isInService();
+  }
+
+  private void checkReplaceable(
+      ClusterImage image, String topic, PartitionImage partition, List<Integer> receivers) {
     List<Integer> goal = ReplicaPlan.of(partition).goal();
     long leaving = goal.stream().filter(brokers::contains).count();
-    if (leaving > 0 && partition.leader() == PartitionImage.NO_LEADER) {
+    if (leaving > 0 && !hasLiveLeader(image, partition)) {
       throw refusal("a partition of " + topic + " has no leader to copy from");
     }
     if (leaving > 0 && leaving > receivers.stream().filter(id -> !goal.contains(id)).count()) {

@@ -1,0 +1,171 @@
+package io.barnabas.conformance.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.barnabas.conformance.broker.BrokerProcess;
+import io.barnabas.conformance.broker.BrokerSettings;
+import io.barnabas.conformance.broker.Command;
+import io.barnabas.conformance.broker.Ports;
+import io.barnabas.conformance.broker.Tools;
+import io.barnabas.conformance.group.Eventually;
+import io.barnabas.conformance.zookeeper.Ensemble;
+import java.io.IOException;
+import java.net.HttpURLConnection;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.AlterConfigOp;
+import org.apache.kafka.clients.admin.ConfigEntry;
+import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.common.config.ConfigResource;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Real processes as an orchestrator runs them. */
+@Tag("long")
+@Timeout(400)
+class ScalingTest {
+  private final int controller = Ports.free();
+  private final int probes = Ports.free();
+
+  @TempDir Path folder;
+
+  private BrokerSettings node(int id) {
+    return BrokerSettings.in(folder.resolve("node-" + id))
+        .with("node.id", "" + id)
+        .with("console.port", "-1")
+        .with("broker.session.timeout.ms", "60000")
+        .with("balancer.enable", "true")
+        .with("balancer.interval.ms", "200");
+  }
+
+  private BrokerSettings inQuorum(int id, String host) {
+    return node(id)
+        .with("process.roles", "broker")
+        .with("controller.listener.names", "CONTROLLER")
+        .with("controller.quorum.bootstrap.servers", host + ":" + controller);
+  }
+
+  private BrokerSettings founder() {
+    return inQuorum(1, "127.0.0.1")
+        .with("process.roles", "broker,controller")
+        .with(
+            "listeners",
+            "PLAINTEXT://127.0.0.1:%d,CONTROLLER://127.0.0.1:%d"
+                .formatted(Ports.free(), controller));
+  }
+
+  @Test
+  void aNodeIsAliveBeforeNamesResolveAndReadyAfter() throws Exception {
+    Path hosts = Files.writeString(folder.resolve("hosts"), "127.0.0.1 localhost\n");
+    BrokerSettings late =
+        inQuorum(2, "first.test")
+            .with("metrics.port", "" + probes)
+            .with("initial.broker.registration.timeout.ms", "300000");
+    try (BrokerProcess _ = BrokerProcess.start(founder());
+        BrokerProcess second =
+            BrokerProcess.launch(
+                new BrokerSettings(
+                    late.folder(),
+                    late.configs(),
+                    List.of("-Xmx256m", "-Djdk.net.hosts.file=" + hosts),
+                    late.make()))) {
+      Eventually.holds(() -> status("/health") == 200, () -> "not alive");
+      assertThat(Stream.of("/ready", "/ready/in-sync", "/metrics").map(this::status))
+          .containsOnly(503);
+      Files.writeString(hosts, "127.0.0.1 localhost first.test\n");
+      second.awaitReady();
+      Eventually.holds(() -> status("/ready/in-sync") == 200, () -> "not ready");
+    }
+  }
+
+  private int status(String path) {
+    try {
+      var connection =
+          (HttpURLConnection)
+              URI.create("http://127.0.0.1:" + probes + path).toURL().openConnection();
+      connection.setReadTimeout(10_000);
+      return connection.getResponseCode();
+    } catch (IOException notYet) {
+      return -1;
+    }
+  }
+
+  @Test
+  void aQuorumScalesUpAndDown() throws Exception {
+    try (BrokerProcess first = BrokerProcess.start(founder())) {
+      scale(first, inQuorum(2, "127.0.0.1"));
+      assertThat(cluster(first, 1, "drain --keep 2")).contains("[1] are voters");
+      assertThat(cluster(first, 1, "drain --broker 1")).contains("no other broker");
+      assertThat(cluster(first, 2, "drain")).contains("give one of");
+    }
+  }
+
+  @Test
+  void aClusterWithZooKeeperScalesUpAndDown() throws Exception {
+    try (Ensemble ensemble = Ensemble.of(folder, 1);
+        BrokerProcess first =
+            BrokerProcess.start(node(1).with("zookeeper.connect", ensemble.address()))) {
+      scale(first, node(2).with("zookeeper.connect", ensemble.address()));
+    }
+  }
+
+  private static void scale(BrokerProcess first, BrokerSettings next) throws Exception {
+    first.awaitReady();
+    try (Admin admin =
+        Admin.create(Map.of("bootstrap.servers", first.broker().bootstrapServers()))) {
+      admin.createTopics(List.of(new NewTopic("t", 4, (short) 1))).all().get();
+      try (BrokerProcess second = BrokerProcess.start(next.with("cordoned.log.dirs", "*"))) {
+        second.awaitReady();
+        assertThat(admin.describeLogDirs(List.of(2)).allDescriptions().get().get(2).values())
+            .singleElement()
+            .matches(it -> it.isCordoned());
+        assertThat(cluster(first, 0, "balance --watch 0")).contains("nothing to move");
+        assertThat(ledBySecond(admin)).isZero();
+        var lift =
+            new AlterConfigOp(new ConfigEntry("cordoned.log.dirs", ""), AlterConfigOp.OpType.SET);
+        admin
+            .incrementalAlterConfigs(
+                Map.of(new ConfigResource(ConfigResource.Type.BROKER, "2"), List.of(lift)))
+            .all()
+            .get();
+        Eventually.holds(() -> ledBySecond(admin) == 2, () -> "no share");
+        assertThat(cluster(first, 0, "drain --broker 2")).contains("Broker 2 is empty");
+        assertThat(ledBySecond(admin)).isZero();
+        cluster(first, 0, "drain --cancel");
+        Eventually.holds(() -> ledBySecond(admin) == 2, () -> "no share again");
+        assertThat(cluster(first, 0, "drain --keep 1")).contains("Broker 2 is empty");
+      }
+      assertThat(cluster(first, 0, "drain --keep 1")).contains("forgotten broker 2");
+      assertThat(cluster(first, 0, "drain --keep 1")).contains("No broker is draining");
+    }
+  }
+
+  private static long ledBySecond(Admin admin) {
+    return admin
+        .describeTopics(List.of("t"))
+        .allTopicNames()
+        .toCompletionStage()
+        .toCompletableFuture()
+        .join()
+        .get("t")
+        .partitions()
+        .stream()
+        .filter(it -> it.leader() != null && it.leader().id() == 2)
+        .count();
+  }
+
+  private static String cluster(BrokerProcess at, int exitCode, String words) throws IOException {
+    String line = "cluster " + words + " --bootstrap-server " + at.broker().bootstrapServers();
+    Command ran =
+        Tools.ofBarnabas("io.barnabas.cli.front.BarnabasCommand", List.of(line.split(" ")));
+    assertThat(ran.exitCode()).as(ran.errors()).isEqualTo(exitCode);
+    return ran.output() + ran.errors();
+  }
+}

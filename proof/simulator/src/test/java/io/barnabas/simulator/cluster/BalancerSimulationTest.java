@@ -1,0 +1,11 @@
+package io.barnabas.simulator.cluster;
+
+import io.barnabas.simulator.SeedRange;
+import org.junit.jupiter.api.Test;
+
+class BalancerSimulationTest {
+  @Test
+  void everySeedHolds() {
+    SeedRange.fromProperties(1).run("BalancerSimulationTest", ClusterSimulation::runWithBalancer);
+  }
+}
