@@ -171,7 +171,7 @@ class ScalingTest {
     String line = "cluster " + words + " --bootstrap-server " + at.broker().bootstrapServers();
     Command ran =
         Tools.ofBarnabas("io.barnabas.cli.front.BarnabasCommand", List.of(line.split(" ")));
-    assertThat(ran.exitCode()).as(ran.errors()).isEqualTo(exitCode);
+    assertThat(ran.exitCode()).as("%s", ran).isEqualTo(exitCode);
     return ran.output() + ran.errors();
   }
 }

@@ -69,12 +69,14 @@ record Voters(
                 () ->
                     ServerErrorException.of(
                         ErrorCode.LEADER_NOT_AVAILABLE.code(), "no broker is in service"));
-    return new ConfigAdmin(cluster)
-        .describe(new ConfigResource(ConfigResource.Type.BROKER, broker)).stream()
-            .anyMatch(
-                it ->
-                    it.name().equals("process.roles")
-                        && !Objects.requireNonNullElse(it.value(), "").isEmpty());
+    List<String> set =
+        new ConfigAdmin(cluster)
+            .describe(new ConfigResource(ConfigResource.Type.BROKER, broker)).stream()
+                .filter(it -> !Objects.requireNonNullElse(it.value(), "").isEmpty())
+                .map(it -> it.name())
+                .toList();
+    // process.roles has a default, which a broker with ZooKeeper reports too.
+    return set.contains("process.roles") && !set.contains("zookeeper.connect");
   }
 
   /** A ZooKeeper server tells its mode only while it is in step with a leader. */
