@@ -276,6 +276,11 @@ public final class BrokerConfig {
     return ObjectStoreConfig.read(values);
   }
 
+  @Internal
+  public RemoteLogConfig remoteLog() {
+    return RemoteLogConfig.read(values);
+  }
+
   public ReplicationConfig replication() {
     return new ReplicationConfig(values);
   }

@@ -20,6 +20,7 @@ import io.barnabas.protocol.message.BrokerRegistrationRequest.Feature;
 import io.barnabas.protocol.message.BrokerRegistrationResponse;
 import io.barnabas.protocol.primitive.Uuid;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.Stream;
@@ -106,7 +107,7 @@ final class BrokerIdentity {
 
   private boolean isAllJournaled() {
     ClusterImage image = controller.image();
-    TopicSettings settings = new TopicSettings(config);
+    TopicSettings settings = new TopicSettings(config, Optional.empty());
     return image.topics().all().stream()
         .filter(this::isReplicatedHere)
         .allMatch(topic -> settings.of(image, topic.name()).logConfig().flush().journaled());
