@@ -86,6 +86,9 @@ public final class Main {
       if (http.isPresent()) {
         http.get().addresses().forEach(line -> print(logging, LogLevel.INFO, line));
       }
+      if (Boolean.getBoolean("barnabas.container")) {
+        print(logging, LogLevel.INFO, kafkaReadyLine(config));
+      }
     } catch (RuntimeException | Error failure) {
       print(logging, LogLevel.ERROR, "Barnabas can't start: " + reason(failure));
       logging.close();
@@ -149,6 +152,13 @@ public final class Main {
             page,
             address,
             isOpen(config) ? "" : CLIENT_FILE);
+  }
+
+  /** Each of Testcontainers' Kafka modules waits for one of these phrases. */
+  private static String kafkaReadyLine(BrokerConfig config) {
+    return "For tools that wait for Kafka's log: [KafkaServer id="
+        + config.nodeId()
+        + "] started; Transitioning from RECOVERY to RUNNING; Kafka Server started";
   }
 
   private static boolean isOpen(BrokerConfig config) {
