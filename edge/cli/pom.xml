@@ -11,6 +11,11 @@
   </parent>
   <artifactId>barnabas-cli</artifactId>
 
+  <properties>
+    <!-- Whose native libraries the assembly keeps. The Dockerfile may name another. -->
+    <assembly.processor>${os.arch}</assembly.processor>
+  </properties>
+
   <dependencies>
     <dependency><groupId>io.barnabas</groupId><artifactId>barnabas-client</artifactId></dependency>
     <dependency><groupId>io.barnabas</groupId><artifactId>barnabas-log</artifactId></dependency>
@@ -103,6 +108,7 @@
             <configuration>
               <executable>${java.home}/bin/java</executable>
               <arguments>
+                <argument>-Dos.arch=${assembly.processor}</argument>
                 <argument>${project.basedir}/src/assembly/AssembleLibraries.java</argument>
                 <argument>${project.build.directory}/jars</argument>
                 <argument>${project.build.directory}/assembly/libs</argument>
