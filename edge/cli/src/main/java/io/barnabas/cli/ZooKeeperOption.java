@@ -9,7 +9,9 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
+import java.util.concurrent.locks.LockSupport;
 
 /**
  * Lets tools take {@code --zookeeper}, as guides for Kafka before 3.0 give it: finds the brokers
@@ -20,6 +22,8 @@ public final class ZooKeeperOption {
   private static final String BOOTSTRAP = "--bootstrap-server";
   private static final int BROKER_PORT = 9092;
   private static final int TIME_OUT_MS = 1_000;
+  private static final int LOOKS = 30;
+  private static final long PAUSE_NS = 100_000_000;
 
   private ZooKeeperOption() {}
 
@@ -56,9 +60,7 @@ public final class ZooKeeperOption {
   public static String brokersAt(String address) {
     try (Znodes znodes = Znodes.visit(ZooKeeperSettings.at(address))) {
       List<String> brokers =
-          LiveBroker.all(znodes).values().stream()
-              .flatMap(it -> it.bootstrapServer().stream())
-              .toList();
+          awaitBrokers(znodes).stream().flatMap(it -> it.bootstrapServer().stream()).toList();
       if (brokers.isEmpty()) {
         throw refusal(
             "ZooKeeper at "
@@ -69,6 +71,17 @@ public final class ZooKeeperOption {
       return String.join(",", brokers);
     } catch (MetadataStoreException | InvalidConfigException e) {
       throw refusal(String.valueOf(e.getMessage()), address);
+    }
+  }
+
+  /** A broker's port opens just before its znode is there, and scripts wait only for the port. */
+  private static Collection<LiveBroker> awaitBrokers(Znodes znodes) {
+    for (int look = 1; ; look++) {
+      Collection<LiveBroker> brokers = LiveBroker.all(znodes).values();
+      if (!brokers.isEmpty() || look == LOOKS) {
+        return brokers;
+      }
+      LockSupport.parkNanos(PAUSE_NS);
     }
   }
 
