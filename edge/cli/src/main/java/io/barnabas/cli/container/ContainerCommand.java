@@ -48,6 +48,13 @@ public final class ContainerCommand implements Callable<Integer> {
       description = "Where the settings go. Left out, only the first log directory is printed.")
   private @Nullable Path target;
 
+  @Option(names = "--no-format", hidden = true)
+  private boolean skipsFormat;
+
+  /** An earlier step wrote the file. What was edited or formatted since wins over the variables. */
+  @Option(names = "--configured", hidden = true)
+  private boolean isConfigured;
+
   @Option(names = "--override", paramLabel = "NAME=VALUE")
   private List<String> overrides = new ArrayList<>();
 
@@ -75,7 +82,7 @@ public final class ContainerCommand implements Callable<Integer> {
     try {
       ContainerSettings settings =
           new ContainerSettings(
-              container,
+              isConfigured ? new Container(Map.of(), container.root()) : container,
               named,
               home.resolve("config/server.properties"),
               ClientSettings.parse(overrides));
@@ -85,6 +92,9 @@ public final class ContainerCommand implements Callable<Integer> {
         return 0;
       }
       write(target, settings.values());
+      if (skipsFormat) {
+        return 0;
+      }
       console.out().println("Data is kept in " + String.join(", ", config.storage().logDirs()));
       return format(target, config, settings.scramUsers());
     } catch (UserTextException | InvalidConfigException e) {
@@ -145,7 +155,7 @@ public final class ContainerCommand implements Callable<Integer> {
    * One formatted directory is enough: an empty one beside it is a new disk, which the broker
    * handles.
    */
-  private static boolean isFormatted(BrokerConfig config, Optional<String> id) {
+  private boolean isFormatted(BrokerConfig config, Optional<String> id) {
     List<Path> formatted =
         Stream.concat(
                 config.storage().logDirs().stream(), Stream.of(config.storage().metadataLogDir()))
@@ -155,9 +165,14 @@ public final class ContainerCommand implements Callable<Integer> {
     for (Path directory : formatted) {
       String stored = LogDirectories.metadata(directory).get("cluster.id");
       if (stored != null && !isSameId(id.orElse(stored), stored)) {
-        throw new ClientException(
+        String conflict =
             "%s belongs to the cluster %s, but CLUSTER_ID is %s"
-                .formatted(directory, stored, id.orElseThrow()));
+                .formatted(directory, stored, id.orElseThrow());
+        if (!isConfigured) {
+          throw new ClientException(conflict);
+        }
+        // Testcontainers for Go formats with a random id, whatever CLUSTER_ID it has set.
+        console.err().println("Warning: " + conflict);
       }
     }
     return !formatted.isEmpty();
