@@ -1,0 +1,34 @@
+package io.barnabas.conformance.archive;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+@Tag("long")
+class BsdTarTest {
+  /** In a copy of the checkout, since other tests are reading its archive. */
+  @Test
+  void aMacsTarPacksTheSameFilesInTheSameOrder(@TempDir Path folder) throws Exception {
+    assumeTrue(Files.exists(Path.of("/usr/bin/bsdtar")), "needs Debian's libarchive-tools");
+    Path ofGnu = Archive.made().getFirst();
+    Job.begin(
+            folder,
+            """
+        set -e; checkout='%s'; mkdir build path
+        for part in bin conf config LICENSE NOTICE build/archive; do cp -a "$checkout/$part" $part; done
+        ln -s "$checkout/edge" .; ln -sf "$checkout/bin/barnabas" bin; ln -s /usr/bin/bsdtar path/tar
+        PATH=$PWD/path:$PATH build/archive/make
+        """
+                .formatted(Archive.checkout().home()))
+        .awaitExit(0);
+
+    assertThat(Job.begin(folder, "tar -tf target/*.tgz").awaitExit(0))
+        .isEqualTo(Job.begin(folder, "tar -tf '" + ofGnu + "'").awaitExit(0))
+        .endsWith("/libs/complete\n");
+  }
+}
