@@ -33,6 +33,15 @@ jobs:
           name: long-test-reports
           path: '**/target/surefire-reports'
 
+  image:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 30
+    steps:
+      - uses: actions/checkout@v4
+        with:
+          persist-credentials: false
+      - run: docker build .
+
   fresh-seeds:
     runs-on: ubuntu-24.04
     timeout-minutes: 300

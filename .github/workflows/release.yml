@@ -45,6 +45,7 @@ jobs:
           image=ghcr.io/${GITHUB_REPOSITORY,,}:${GITHUB_REF_NAME#v}-$ARCHITECTURE
           docker build -t "$image" -f build/archive/Dockerfile target
           docker run --rm --entrypoint barnabas "$image" --version
+          docker run --rm --network none --read-only "$image" kafka-broker-api-versions --version
           docker login ghcr.io --username "$GITHUB_ACTOR" --password-stdin <<< "$GH_TOKEN"
           docker push "$image"
       - uses: actions/upload-artifact@v4
