@@ -19,6 +19,7 @@ import io.barnabas.log.segment.SegmentPaths;
 import io.barnabas.log.segment.SwapFiles;
 import io.barnabas.metadata.store.MetadataLogCheck;
 import io.barnabas.protocol.primitive.Uuid;
+import io.barnabas.replication.remote.RemoteCheckpoint;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -157,6 +158,16 @@ final class FolderVerification {
     if (isMetadata && !findings.hasAny) {
       MetadataLogCheck.findCorruption(volume, path).ifPresent(findings::onCorruption);
     }
+    RemoteCheckpoint.read(volume, path)
+        .ifPresent(
+            it ->
+                report.say(
+                    folder.name()
+                        + ": tiered"
+                        + (it.catalog().number() > 0
+                            ? " below offset " + it.catalog().endOffset()
+                            : "")
+                        + "; --bucket verifies the remote part"));
     report.countLog();
     if (findings.hasAny && repairs) {
       Path old = Salvage.run(volume, log, note -> report.say(folder.name() + ": " + note));

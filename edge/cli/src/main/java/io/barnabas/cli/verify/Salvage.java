@@ -3,6 +3,7 @@ package io.barnabas.cli.verify;
 import io.barnabas.environment.Volume;
 import io.barnabas.environment.Volume.OpenMode;
 import io.barnabas.environment.VolumeFile;
+import io.barnabas.log.LocalTier;
 import io.barnabas.log.LogIdentity;
 import io.barnabas.log.directory.PartitionFolder;
 import io.barnabas.log.directory.PartitionMetadata;
@@ -59,6 +60,10 @@ final class Salvage implements LogWalk.Visitor, Closeable {
     try (Salvage salvage =
         new Salvage(volume, copy, new LostMarkers(volume, identity.folder(), output))) {
       new LogWalk(volume, log, salvage).run();
+      Path remote = identity.folder().resolve(LocalTier.CHECKPOINT_FILE);
+      if (volume.exists(remote)) {
+        volume.replace(copy.resolve(LocalTier.CHECKPOINT_FILE), volume.readFully(remote));
+      }
       if (!identity.topicId().equals(Uuid.ZERO)) {
         volume.replace(
             copy.resolve(PartitionMetadata.FILE_NAME),

@@ -5,16 +5,22 @@ import io.barnabas.cli.Console;
 import io.barnabas.cli.ToolVersion;
 import io.barnabas.cli.UsageException;
 import io.barnabas.client.Cluster;
+import io.barnabas.environment.ObjectStore;
 import io.barnabas.environment.Volume;
 import io.barnabas.environment.real.NioVolume;
 import io.barnabas.log.LogException;
 import io.barnabas.log.directory.DirectorySummary;
 import io.barnabas.log.directory.MetaProperties;
 import io.barnabas.log.directory.MetaPropertiesBackup;
+import io.barnabas.metadata.config.ConfigFile;
+import io.barnabas.metadata.config.HostDefaults;
+import io.barnabas.metadata.config.InvalidConfigException;
+import io.barnabas.objectstore.ObjectStores;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -27,7 +33,7 @@ import picocli.CommandLine.Parameters;
     name = "verify",
     versionProvider = ToolVersion.class,
     description = {
-      "Checks records for corruption: all replicas of a topic in a running cluster, or the data folder of a stopped broker.",
+      "Checks records for corruption: all replicas of a topic in a running cluster, the data folder of a stopped broker, or a bucket.",
       "Exits with 1 if a problem is left."
     },
     footer = {
@@ -35,6 +41,7 @@ import picocli.CommandLine.Parameters;
       "Examples:",
       "  barnabas verify --bootstrap-server localhost:9092 --topic orders",
       "  barnabas verify /var/lib/barnabas",
+      "  barnabas verify --bucket config/server.properties",
       "  barnabas verify --salvage --topic orders /var/lib/barnabas"
     })
 public final class VerifyCommand implements Callable<Integer> {
@@ -51,7 +58,7 @@ public final class VerifyCommand implements Callable<Integer> {
   @Option(
       names = "--topic",
       paramLabel = "NAME",
-      description = "The topic. In a folder: all, if left out.")
+      description = "The topic. In a folder or bucket: all, if left out.")
   private @Nullable String topic;
 
   @Option(
@@ -65,6 +72,13 @@ public final class VerifyCommand implements Callable<Integer> {
       description = "Allows --salvage on a cluster's node: no other replica has the records.")
   private boolean isLastCopy;
 
+  @Option(
+      names = "--bucket",
+      paramLabel = "FILE",
+      description =
+          "A broker's properties file: reads all partitions below its remote.storage.url. The cluster may be running.")
+  private @Nullable Path bucketConfig;
+
   public VerifyCommand(Console console) {
     this.console = console;
   }
@@ -72,7 +86,9 @@ public final class VerifyCommand implements Callable<Integer> {
   @Override
   public Integer call() throws IOException {
     Report report = new Report(console);
-    if (folder != null) {
+    if (bucketConfig != null) {
+      verifyBucket(bucketConfig, report);
+    } else if (folder != null) {
       verifyFolder(folder.toAbsolutePath(), report);
     } else if (salvages) {
       throw new UsageException("--salvage needs the data folder of a stopped broker");
@@ -84,6 +100,19 @@ public final class VerifyCommand implements Callable<Integer> {
       }
     }
     return report.finish();
+  }
+
+  private void verifyBucket(Path file, Report report) {
+    if (folder != null || salvages) {
+      throw new UsageException("--bucket goes with neither a data folder nor --salvage");
+    }
+    try (ObjectStore store =
+        ObjectStores.open(new ConfigFile(file, List.of()).read(new HostDefaults(1, "data")))
+            .orElseThrow(() -> new UsageException(file + " has no remote.storage.url"))) {
+      new BucketVerification(store, report).run(topic);
+    } catch (InvalidConfigException e) {
+      throw new UsageException(String.valueOf(e.getMessage()));
+    }
   }
 
   private void verifyFolder(Path path, Report report) throws IOException {

@@ -1,0 +1,68 @@
+package io.barnabas.cli.verify;
+
+import io.barnabas.environment.ObjectStore;
+import io.barnabas.environment.ObjectStoreException;
+import io.barnabas.protocol.primitive.Uuid;
+import io.barnabas.replication.remote.BucketOwner;
+import io.barnabas.replication.remote.RemotePartition;
+import java.util.List;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.CompletionStage;
+import org.jspecify.annotations.Nullable;
+
+/** Verifies the partitions in a bucket, one after the other. It only reads. */
+record BucketVerification(ObjectStore store, Report report) {
+  /**
+   * @param topic null for all
+   */
+  void run(@Nullable String topic) {
+    try {
+      await(BucketOwner.latest(store))
+          .ifPresentOrElse(
+              it -> report.say("The bucket belongs to cluster " + it.clusterId() + "."),
+              () -> report.problem("The bucket has no owner: it is the wrong one, or unused"));
+      if (walk(topic) == 0 && topic != null) {
+        report.problem("The bucket has nothing of the topic " + topic);
+      }
+    } catch (ObjectStoreException e) {
+      report.problem("Not verified to the end: " + e.getMessage());
+    }
+  }
+
+  /** Returns the number of partitions. */
+  private int walk(@Nullable String topic) {
+    String sample = RemotePartition.prefixOf(topic == null ? "" : topic, Uuid.ZERO);
+    String prefix =
+        topic == null ? RemotePartition.TOPICS : sample.substring(0, sample.lastIndexOf('-') + 1);
+    int count = 0;
+    String after = "";
+    while (true) {
+      List<ObjectStore.Entry> next = await(store.list(prefix, after, 1));
+      if (next.isEmpty()) {
+        return count;
+      }
+      after = next.getFirst().key();
+      String[] names = after.split("/", 4);
+      if (names.length == 4) {
+        String folder = RemotePartition.TOPICS + names[1] + "/";
+        String partition = folder + names[2] + "/";
+        // A stray key may sort behind the tilde.
+        if (after.compareTo(partition + "~") < 0) {
+          after = partition + "~";
+          if (topic == null || folder.length() == sample.length()) {
+            new RemoteLogWalk(new RemotePartition(store, partition), report).run();
+            count++;
+          }
+        }
+      }
+    }
+  }
+
+  static <T> T await(CompletionStage<T> request) {
+    try {
+      return request.toCompletableFuture().join();
+    } catch (CompletionException e) {
+      throw e.getCause() instanceof ObjectStoreException known ? known : e;
+    }
+  }
+}
