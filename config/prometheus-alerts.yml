@@ -103,6 +103,12 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: '{{ $labels.instance }} cannot write dead letters; its log says why'
+      - alert: BarnabasRemoteStorage
+        expr: barnabas_remotestorage_bucketunusable + barnabas_remotestorage_failingreplicacount > 0
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: 'Remote storage fails on {{ $labels.instance }}; barnabas doctor says why'
       - alert: BarnabasNearLimit
         expr: barnabas_limit_usedpercent >= 80
         for: 5m

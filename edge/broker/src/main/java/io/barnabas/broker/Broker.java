@@ -215,7 +215,10 @@ public final class Broker {
         member.partitions(),
         new ControllerClient(member.home(), member.controller()),
         new LogDirSizes(
-            member.partitions(), member.logDirWatch()::states, member.logDirWatch()::isCordoned),
+            member.partitions(),
+            member.logDirWatch()::states,
+            member.logDirWatch()::isCordoned,
+            member.remoteMetrics()),
         member.logDirMoves()::alter,
         coordination,
         member.quorum());

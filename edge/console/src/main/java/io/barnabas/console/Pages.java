@@ -33,6 +33,7 @@ import io.barnabas.console.registry.SubjectRoutes;
 import io.barnabas.console.schema.Schemas;
 import io.barnabas.console.sql.QueryCsv;
 import io.barnabas.console.sql.QueryRun;
+import io.barnabas.console.topic.TieredTopicPage;
 import io.barnabas.console.topic.TopicChanges;
 import io.barnabas.console.topic.TopicPage;
 import io.barnabas.console.topic.TopicTable;
@@ -202,7 +203,11 @@ final class Pages {
                     topic,
                     traffic.messagesPerSecond(topic),
                     meanings(topic)));
-    return Answer.json(Sight.of(request).topic(page));
+    TopicPage seen = Sight.of(request).topic(page);
+    return Answer.json(
+        TieredTopicPage.isTiered(page)
+            ? clients.ask(client -> TieredTopicPage.of(client, seen))
+            : seen);
   }
 
   /** They are the same for all topics, and do not change. */

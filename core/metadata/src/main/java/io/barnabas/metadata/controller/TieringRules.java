@@ -14,6 +14,9 @@ import java.util.TreeMap;
 
 /** Keeps tiered topics and brokers that can't read the bucket out of one cluster. */
 final class TieringRules {
+  private static final Set<String> INTERNAL =
+      Set.of("__consumer_offsets", "__transaction_state", "__share_group_state");
+
   private TieringRules() {}
 
   /** Brokers race to choose the owner id, and a cluster that lost it would lose its bucket. */
@@ -46,7 +49,7 @@ final class TieringRules {
         || Tiering.isEnabled(image.configs(ConfigResource.ofTopic(topic)))) {
       return;
     }
-    if (PartitionLimit.isExempt(topic)) {
+    if (INTERNAL.contains(topic)) {
       throw new InvalidConfigException("The internal topic " + topic + " can't be tiered");
     }
     List<Integer> brokers = new Tiering(image).unableBrokers();
@@ -64,13 +67,17 @@ final class TieringRules {
                         && !image.brokers().containsKey(it.controllerId()))
             .filter(it -> it.features().stream().noneMatch(feature -> isTiering(feature.name())))
             .map(it -> it.controllerId())
+            .filter(
+                id ->
+                    !controller.cluster().hasFixedVoters()
+                        || controller.cluster().quorum().voters().containsKey(id))
             .sorted()
             .toList();
     if (controller.cluster().isQuorum() && !controllers.isEmpty()) {
       throw new InvalidConfigException(
           "The controllers "
               + controllers
-              + " run Apache Kafka or a Barnabas without tiered storage: upgrade or unregister them");
+              + " run Apache Kafka or a Barnabas without tiered storage: upgrade them, or call UnregisterController for those that are gone");
     }
   }
 

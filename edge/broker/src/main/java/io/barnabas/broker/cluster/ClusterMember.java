@@ -10,6 +10,7 @@ import io.barnabas.broker.storage.LogDirs;
 import io.barnabas.broker.storage.StrayLogs;
 import io.barnabas.broker.takeover.KafkaTakeover;
 import io.barnabas.broker.takeover.TieredTopics;
+import io.barnabas.environment.Internal;
 import io.barnabas.environment.Shard;
 import io.barnabas.log.directory.LogDirectory;
 import io.barnabas.log.directory.MetaProperties;
@@ -305,6 +306,11 @@ public final class ClusterMember {
   /** How many AlterPartition requests have failed. Any thread. */
   public long failedIsrUpdates() {
     return failedIsrUpdates.sum();
+  }
+
+  @Internal
+  public Optional<RemoteMetrics> remoteMetrics() {
+    return remote.map(RemoteStorage::metrics);
   }
 
   public Shard home() {

@@ -157,6 +157,9 @@ public final class LocalPartitions {
         remote.ifPresent(it -> it.configure(EffectiveConfig.of(config, after)));
         cleaners.configure(EffectiveConfig.of(config, after).storage());
       }
+      // Before a new topic of the same name is announced.
+      remote.ifPresent(
+          it -> delta.topics().deleted().forEach(gone -> it.metrics().track(gone.name(), false)));
       updates.onImage(before, after, delta);
       remote.ifPresent(it -> delta.topics().deleted().forEach(it::onDeleted));
     };

@@ -23,11 +23,13 @@ final class RemoteStorage implements RemoteShard.Host {
   private final Map<Uuid, RemoteTerms> terms = new ConcurrentHashMap<>();
   private final SharedCopyLimit copies = new SharedCopyLimit();
   private final SharedCopyLimit fetches = new SharedCopyLimit();
+  private final RemoteMetrics metrics;
   private volatile RemoteShard.Settings settings;
 
   RemoteStorage(BrokerConfig config, OwnedBucket bucket, Partitions partitions) {
     this.bucket = bucket;
     this.partitions = partitions;
+    metrics = new RemoteMetrics(bucket, partitions);
     configure(config);
     partitions.orderAll(
         hosted -> {
@@ -51,6 +53,7 @@ final class RemoteStorage implements RemoteShard.Host {
   }
 
   void onTopic(TopicImage topic, TieringConfig config) {
+    metrics.track(topic.name(), config.isEnabled());
     terms.put(
         topic.id(),
         new RemoteTerms(
@@ -92,5 +95,11 @@ final class RemoteStorage implements RemoteShard.Host {
   }
 
   @Override
-  public void count(TopicPartition partition, RemoteShard.Event event, long amount) {}
+  public void count(TopicPartition partition, RemoteShard.Event event, long amount) {
+    metrics.count(partition.topic(), event, amount);
+  }
+
+  RemoteMetrics metrics() {
+    return metrics;
+  }
 }

@@ -103,6 +103,16 @@ public final class InnerView implements ObservedBroker, ObservedNode {
   }
 
   @Override
+  public Map<String, String> remoteTroubles() {
+    return metrics
+        .health(config)
+        .member()
+        .remoteMetrics()
+        .map(it -> it.status(shard, _ -> false).toCompletableFuture().join().troubles())
+        .orElse(Map.of());
+  }
+
+  @Override
   public Map<String, Long> limitUsage() {
     return metrics.limitUsage();
   }

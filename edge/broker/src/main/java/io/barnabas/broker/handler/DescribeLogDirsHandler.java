@@ -7,6 +7,7 @@ import io.barnabas.broker.handler.LogDirReport.LogSize;
 import io.barnabas.broker.partition.Failure;
 import io.barnabas.broker.request.ApiHandler;
 import io.barnabas.broker.request.Call;
+import io.barnabas.console.figures.RemoteStatus;
 import io.barnabas.log.TopicPartition;
 import io.barnabas.protocol.message.DescribeLogDirsRequest;
 import io.barnabas.protocol.message.DescribeLogDirsRequest.DescribableLogDirTopic;
@@ -19,6 +20,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -39,9 +42,25 @@ public final class DescribeLogDirsHandler implements ApiHandler<DescribeLogDirsR
             .ifAllowed(DESCRIBE, () -> logDirs.report(call.shard()))
             .thenApply(all -> all.stream().map(dir -> result(dir, asked)).toList())
             .thenApply(results -> new DescribeLogDirsResponse().results(results))
+            .thenCompose(response -> withRemote(call, asked, response))
             .exceptionally(
                 failure ->
                     new DescribeLogDirsResponse().errorCode(Failure.of(failure).error().code())));
+  }
+
+  private CompletionStage<DescribeLogDirsResponse> withRemote(
+      Call<DescribeLogDirsRequest> call,
+      Predicate<TopicPartition> asked,
+      DescribeLogDirsResponse response) {
+    boolean isWanted =
+        call.request().unknownTaggedFields().stream().anyMatch(it -> it.tag() == RemoteStatus.TAG);
+    return !isWanted || logDirs.remote().isEmpty()
+        ? CompletableFuture.completedStage(response)
+        : logDirs
+            .remote()
+            .get()
+            .status(call.shard(), asked)
+            .thenApply(status -> response.unknownTaggedFields(List.of(status.encode())));
   }
 
   private static Predicate<TopicPartition> asked(@Nullable List<DescribableLogDirTopic> topics) {

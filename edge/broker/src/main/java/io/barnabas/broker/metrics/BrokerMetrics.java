@@ -159,6 +159,9 @@ public final class BrokerMetrics {
     List<MetricSource> sources = new ArrayList<>(List.of(controller, process, limits));
     sources.add(out -> totals.writeTo(out, isBroker));
     if (isBroker) {
+      member
+          .remoteMetrics()
+          .ifPresent(it -> sources.add(it.read(member.home()).toCompletableFuture().join()));
       sources.add(new LogDirMetrics(member.logDirWatch(), totals.uncleanable));
       sources.add(out -> writeBrokerEvents(out, controller.events()));
     }

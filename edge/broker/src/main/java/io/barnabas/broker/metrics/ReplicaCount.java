@@ -9,6 +9,7 @@ import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.metadata.image.PartitionImage;
 import io.barnabas.metadata.image.ReplicaSet;
 import io.barnabas.metadata.image.TopicImage;
+import io.barnabas.replication.remote.TieredLog;
 import java.util.Set;
 
 /**
@@ -71,6 +72,8 @@ record ReplicaCount(ClusterImage image, Set<Integer> unreachable, long lateBefor
             Math.min(replica.terms().minInsyncReplicas(), replicas),
             log.highWatermark() - log.lastStableOffset(),
             log.segmentCount(),
-            log.config().retention().bytes()));
+            replica.whole() instanceof TieredLog tiered && tiered.isTiered()
+                ? tiered.terms().localRetention().bytes()
+                : log.config().retention().bytes()));
   }
 }

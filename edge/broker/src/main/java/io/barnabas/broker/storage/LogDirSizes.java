@@ -1,10 +1,12 @@
 package io.barnabas.broker.storage;
 
+import io.barnabas.broker.cluster.RemoteMetrics;
 import io.barnabas.broker.handler.LogDirReport;
 import io.barnabas.broker.handler.LogDirReport.LogDir;
 import io.barnabas.broker.handler.LogDirReport.LogSize;
 import io.barnabas.broker.partition.Partitions;
 import io.barnabas.broker.partition.ShardPartitions;
+import io.barnabas.environment.Internal;
 import io.barnabas.environment.Shard;
 import io.barnabas.log.LogIdentity;
 import io.barnabas.log.PartitionLog;
@@ -15,6 +17,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Predicate;
@@ -29,25 +32,35 @@ public final class LogDirSizes implements LogDirReport {
   private final Partitions partitions;
   private final Supplier<Collection<DirectoryState>> directories;
   private final Predicate<Path> cordoned;
+  private final Optional<RemoteMetrics> remote;
 
   /**
    * @param directories which there are, and whether they can be used; asked on any thread
-   * @deprecated use {@link #LogDirSizes(Partitions, Supplier, Predicate)}
+   * @deprecated use {@link #LogDirSizes(Partitions, Supplier, Predicate, Optional)}
    */
   @Deprecated
   @SuppressWarnings("InlineMeSuggester")
   public LogDirSizes(Partitions partitions, Supplier<Collection<DirectoryState>> directories) {
-    this(partitions, directories, _ -> false);
+    this(partitions, directories, _ -> false, Optional.empty());
   }
 
   /** Both functions are asked on any thread. */
+  @Internal
   public LogDirSizes(
       Partitions partitions,
       Supplier<Collection<DirectoryState>> directories,
-      Predicate<Path> cordoned) {
+      Predicate<Path> cordoned,
+      Optional<RemoteMetrics> remote) {
+    this.remote = remote;
     this.cordoned = cordoned;
     this.partitions = partitions;
     this.directories = directories;
+  }
+
+  @Internal
+  @Override
+  public Optional<RemoteMetrics> remote() {
+    return remote;
   }
 
   /** A log and the directory it is in. */

@@ -3,6 +3,8 @@ package io.barnabas.broker.takeover;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.barnabas.metadata.config.BrokerConfig;
+import io.barnabas.metadata.config.HostDefaults;
 import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.metadata.image.ConfigResource;
 import io.barnabas.metadata.image.ImageDelta;
@@ -11,6 +13,7 @@ import io.barnabas.protocol.metadata.PartitionRecord;
 import io.barnabas.protocol.metadata.TopicRecord;
 import io.barnabas.protocol.primitive.Uuid;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 class TieredTopicsTest {
@@ -30,5 +33,10 @@ class TieredTopicsTest {
     assertThat(TieredTopics.requireNone(image, 2)).isSameAs(image);
     assertThatThrownBy(() -> TieredTopics.requireNone(image, 1))
         .hasMessageContaining("Topic far is tiered");
+    BrokerConfig withBucket =
+        BrokerConfig.parse(
+            Map.of("remote.storage.url", "file:///bucket"), new HostDefaults(1, "data"));
+    assertThatThrownBy(() -> TieredTopics.requireReadable(image, withBucket))
+        .hasMessageContaining("tiered by Apache Kafka");
   }
 }

@@ -4,9 +4,12 @@ import io.barnabas.client.ClientException;
 import io.barnabas.client.Cluster;
 import io.barnabas.client.admin.LogDir;
 import io.barnabas.client.admin.LogDirAdmin;
+import io.barnabas.console.figures.RemoteStatus;
 import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
 
-/** Looks at the room that is left in every broker's log directories. */
+/** Looks at the room that is left in every broker's log directories, and at its bucket. */
 record DiskSpace(Cluster cluster, ClusterFaults faults) {
   /** From here on, retention is often too late for a burst. */
   private static final double SCARCE = 0.1;
@@ -22,15 +25,34 @@ record DiskSpace(Cluster cluster, ClusterFaults faults) {
 
   private List<Finding> ofBroker(int node) {
     try {
-      return new LogDirAdmin(cluster)
-          .describe(node).stream().map(directory -> check(node, directory)).toList();
+      List<LogDir> directories = new LogDirAdmin(cluster).describe(node);
+      // Brokers too old to tell their free space may know no tagged fields either.
+      Optional<RemoteStatus> remote =
+          directories.stream().anyMatch(it -> it.totalBytes() > 0)
+              ? RemoteStatus.ask(cluster, node, List.of())
+              : Optional.empty();
+      String advice =
+          remote.isPresent()
+              ? "Tier more topics, lower log.local.retention.bytes or log.local.retention.ms"
+              : "Lower log.retention.bytes or log.retention.hours";
+      return Stream.concat(
+              directories.stream().map(it -> check(node, it, advice)),
+              remote.stream().flatMap(it -> check(node, it)))
+          .toList();
     } catch (ClientException e) {
       return List.of(
           Finding.warning("The disks of broker " + node + " were not checked: " + e.getMessage()));
     }
   }
 
-  private static Finding check(int node, LogDir directory) {
+  private static Stream<Finding> check(int node, RemoteStatus remote) {
+    return remote.troubles().isEmpty()
+        ? Stream.of(Finding.good("Broker " + node + " has met no failure of remote storage."))
+        : remote.troubles().values().stream()
+            .map(cause -> Finding.fault("Remote storage fails on broker " + node + ": " + cause));
+  }
+
+  private static Finding check(int node, LogDir directory, String advice) {
     String where = "Broker " + node + " has ";
     if (directory.usableBytes() < 0 || directory.totalBytes() <= 0) {
       return Finding.fault(where + "a log directory " + directory.path() + " that is offline.");
@@ -43,7 +65,7 @@ record DiskSpace(Cluster cluster, ClusterFaults faults) {
                 (double) directory.totalBytes() / GIB,
                 directory.path());
     return directory.usableBytes() < directory.totalBytes() * SCARCE
-        ? Finding.warning(left + ". Lower log.retention.bytes or log.retention.hours, or add room.")
+        ? Finding.warning(left + ". " + advice + ", or add room.")
         : Finding.good(left + ".");
   }
 }

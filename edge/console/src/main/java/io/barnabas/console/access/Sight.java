@@ -99,6 +99,9 @@ public record Sight(Permit permit) {
   }
 
   private boolean seesAlert(String kind, String about) {
+    if (kind.equals("REMOTE_STORAGE")) {
+      return about.isEmpty() || seesTopic(about);
+    }
     return !ALERTS_OF_GROUPS.contains(kind) || permit.allows(DESCRIBE, GROUP, about);
   }
 

@@ -34,6 +34,7 @@ final class AlertText {
       case CONTROLLER_DOWN -> "Controller %1$s is down: it does not fetch from the active one.";
       case DISK_FILLS -> "Low disk space: log directory %1$s has %2$d%% free.";
       case NEAR_LIMIT -> "The limit on %1$s is %2$d%% used. At 100%% this node refuses new ones.";
+      case REMOTE_STORAGE -> "Remote storage fails on this broker: %4$s";
       case UNDER_REPLICATED -> "Under-replicated partitions: %2$,d.";
       case DEAD_LETTERS_BLOCKED ->
           "Share group %1$s can't write its dead letters, and holds %2$,d records. This broker's log says why.";
@@ -63,6 +64,10 @@ final class AlertText {
           case CONTROLLER_DOWN -> "controller %1$s is no longer down.";
           case DISK_FILLS -> "log directory %1$s has enough free space.";
           case NEAR_LIMIT -> "the limit on %1$s is less than 80%% used.";
+          case REMOTE_STORAGE ->
+              finding.about().isEmpty()
+                  ? "this broker can use the bucket."
+                  : "topic %1$s has no remote storage failure of its own.";
           case UNDER_REPLICATED -> "no partition with a leader is under-replicated.";
           case DEAD_LETTERS_BLOCKED -> "this broker holds back no dead letter of share group %1$s.";
           case DEAD_LETTERS -> "share group %1$s has had no new dead letter for five minutes.";

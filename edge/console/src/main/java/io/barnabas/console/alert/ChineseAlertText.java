@@ -23,6 +23,7 @@ final class ChineseAlertText {
       case REPLICA_UNWRITABLE -> "此 Broker 有 %2$,d 个副本无法写入：磁盘已满、无响应或故障。";
       case CONTROLLER_DOWN -> "Controller %1$s 已宕机：未从活跃的 Controller 拉取元数据。";
       case DISK_FILLS -> "磁盘空间不足：日志目录 %1$s 仅剩 %2$d%%。";
+      case REMOTE_STORAGE -> "此 Broker 的远程存储出错：%4$s";
       case NEAR_LIMIT -> "%1$s 已用到上限的 %2$d%%，达到 100%% 时此节点将拒绝新增。";
       case UNDER_REPLICATED -> "副本不足的分区：%2$,d 个。";
       case DEAD_LETTERS_BLOCKED -> "共享组 %1$s 无法写入死信，%2$,d 条记录被保留，原因见此 Broker 的日志。";
@@ -49,6 +50,8 @@ final class ChineseAlertText {
           case REPLICA_UNWRITABLE -> "此 Broker 的所有副本均可写入。";
           case CONTROLLER_DOWN -> "Controller %1$s 不再处于宕机状态。";
           case DISK_FILLS -> "日志目录 %1$s 空间充足。";
+          case REMOTE_STORAGE ->
+              finding.about().isEmpty() ? "此 Broker 可以使用存储桶。" : "%1$s 自身已没有远程存储错误。";
           case NEAR_LIMIT -> "%1$s 的用量已低于上限的 80%%。";
           case UNDER_REPLICATED -> "有 Leader 的分区均无副本不足。";
           case DEAD_LETTERS_BLOCKED -> "此 Broker 上没有共享组 %1$s 受阻的死信。";

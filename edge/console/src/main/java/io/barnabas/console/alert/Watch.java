@@ -189,6 +189,11 @@ public final class Watch implements AutoCloseable {
     if (cluster instanceof ObservedBroker broker) {
       alerting.report(queueCheck.add(broker.shares().partitions()), queueCheck::checks);
       alerting.report(LimitCheck.findings(broker.limitUsage()), LimitCheck::checks);
+      alerting.report(
+          broker.remoteTroubles().entrySet().stream()
+              .map(it -> new Finding(Kind.REMOTE_STORAGE, it.getKey(), 0, 0, it.getValue()))
+              .toList(),
+          it -> it.kind() == Kind.REMOTE_STORAGE);
     }
   }
 

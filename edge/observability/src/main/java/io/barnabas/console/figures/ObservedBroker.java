@@ -23,6 +23,12 @@ public interface ObservedBroker extends ObservedCluster, ConsoleHost {
     return Map.of();
   }
 
+  /** As {@link RemoteStatus#troubles}. Waits for all shards. */
+  @Internal
+  default Map<String, String> remoteTroubles() {
+    return Map.of();
+  }
+
   /** Why the process should be restarted. Anybody may read it, so it names no topic or path. */
   default Optional<String> whyUnhealthy() {
     return Optional.of("this broker does not report its health");

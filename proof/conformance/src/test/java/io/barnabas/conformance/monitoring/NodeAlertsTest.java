@@ -114,6 +114,35 @@ class NodeAlertsTest {
     }
   }
 
+  @Test
+  @Tag("long")
+  void tieringHasKafkasMetricsAndALostBucketFiresItsRule() throws Exception {
+    Path bucket = Files.createDirectory(folder.resolve("bucket"));
+    BrokerSettings settings =
+        settings()
+            .with("remote.storage.url", bucket.toUri().toString())
+            .with("remote.log.manager.task.interval.ms", "100");
+    String remote = "kafka_server_brokertopicmetrics_remote";
+    try (Prometheus prometheus = Prometheus.scraping(folder, List.of(port));
+        BrokerProcess broker = BrokerProcess.start(settings);
+        Operator operator = new Operator(broker)) {
+      operator.create(
+          "orders",
+          List.of(1),
+          Map.of("remote.storage.enable", "true", "segment.bytes", "1048576"));
+      operator.write("orders", 6_000);
+      prometheus.await(remote + "copybytes_total{topic='orders'} > 1e6");
+      prometheus.await(remote + "logsizebytes{topic='orders'} > 1e6");
+      prometheus.await(remote + "copylagbytes{topic='orders'} == 0");
+      assertThat(prometheus.firing()).doesNotContain("RemoteStorage");
+      Files.move(bucket, folder.resolve("unmounted"));
+      operator.write("orders", 6_000);
+      prometheus.awaitFiring("RemoteStorage");
+      prometheus.await(remote + "copylagsegments{topic='orders'} == 1");
+      prometheus.await(remote + "copyerrors_total{topic=''} > 0");
+    }
+  }
+
   private BrokerSettings controller(int id, List<Integer> ports) throws IOException {
     BrokerSettings settings =
         BrokerSettings.in(folder.resolve("controller-" + id))

@@ -16,6 +16,7 @@ const places = {
   LAG_UNKNOWN: '/groups',
   MORE_GROUPS_BEHIND: '/groups',
   HISTORY_FAILED: '/alerts',
+  REMOTE_STORAGE: '/alerts',
   CLUSTER_UNREACHABLE: '/clusters',
 };
 

@@ -10,11 +10,16 @@ import { Messages } from './messages.js';
 import { ReassignDialog } from './reassignments.js';
 import { SubjectLinks } from './subjects.js';
 
-const Partitions = ({ partitions, onReassign }) => html`
+const sizeOf = ({ topic, remoteBytes }) => (remoteBytes
+  ? t('{local} local, {remote} remote', { local: bytes(topic.bytes), remote: remoteBytes.includes(-1) ? '?' : bytes(remoteBytes.reduce((a, b) => a + b, 0)) })
+  : bytes(topic.bytes));
+
+const Partitions = ({ partitions, remoteBytes, onReassign }) => html`
   <div class="card scroll"><table>
     <thead><tr><th>${t('Partition')}</th><th>${t('Leader')}</th><th>${t('Replicas')}</th><th><${Tip} text=${t('In-sync replicas')}>ISR<//></th>
-      <th class="num">${t('Start offset')}</th><th class="num">${t('End offset')}</th><th class="num">${t('Size')}</th><th></th></tr></thead>
-    <tbody>${partitions.map((partition) => html`
+      <th class="num">${t('Start offset')}</th><th class="num">${t('End offset')}</th><th class="num">${remoteBytes ? t('Local size') : t('Size')}</th>
+      ${remoteBytes && html`<th class="num">${t('Remote size')}</th>`}<th></th></tr></thead>
+    <tbody>${partitions.map((partition, index) => html`
       <tr>
         <td>${partition.partition}</td>
         <td>${partition.leader < 0 ? html`<span class="tag bad">${t('Offline')}</span>` : partition.leader}</td>
@@ -23,6 +28,7 @@ const Partitions = ({ partitions, onReassign }) => html`
         <td class="num">${partition.start < 0 ? '–' : number(partition.start)}</td>
         <td class="num">${partition.end < 0 ? '–' : number(partition.end)}</td>
         <td class="num">${partition.bytes < 0 ? '–' : bytes(partition.bytes)}</td>
+        ${remoteBytes && html`<td class="num">${remoteBytes[index] < 0 ? '–' : bytes(remoteBytes[index])}</td>`}
         <td class="num">${session.value.isAdministrator && html`<button class="button quiet" onClick=${() => onReassign(partition)}>${t('Reassign…')}</button>`}</td>
       </tr>`)}</tbody>
   </table></div>`;
@@ -139,7 +145,7 @@ export const Topic = ({ parts: [name, tab = ''] }) => {
   const topic = useData(`/api/topics/${encodeURIComponent(name)}`, 5000);
   return html`<${Loaded} of=${topic}>${(data) => html`
     <${Head} title=${name} above=${html`<a class="crumb" href="/topics">${t('Topics')}</a>`}
-      note=${data.topic.uncounted ? t('size unknown') : html`<${Tip} text=${offsetsTip}>${t('Messages: {n}', { n: brief(data.topic.messages) })}<//> · ${bytes(data.topic.bytes)}${data.topic.perSecond > 0 && ` · ${rate(data.topic.perSecond)}`}`}>
+      note=${data.topic.uncounted ? t('size unknown') : html`<${Tip} text=${offsetsTip}>${t('Messages: {n}', { n: brief(data.topic.messages) })}<//> · ${sizeOf(data)}${data.topic.perSecond > 0 && ` · ${rate(data.topic.perSecond)}`}`}>
       <${SubjectLinks} topic=${name} />
       ${tab === '' && html`<${Files} topic=${name} onChange=${() => setVersion(version + 1)} />`}
     <//>
@@ -147,7 +153,7 @@ export const Topic = ({ parts: [name, tab = ''] }) => {
       ${tabs.map(([part, title]) => html`<a href=${part ? `${path}/${part}` : path} aria-current=${part === tab ? 'page' : undefined}>${title}</a>`)}
     </nav>
     ${tab === '' && html`<${Messages} key=${version} topic=${name} partitions=${data.partitions} />`}
-    ${tab === 'partitions' && html`<${Partitions} partitions=${data.partitions} onReassign=${setMoved} />`}
+    ${tab === 'partitions' && html`<${Partitions} partitions=${data.partitions} remoteBytes=${data.remoteBytes} onReassign=${setMoved} />`}
     ${moved && html`<${ReassignDialog} topic=${name} partition=${moved} onClose=${() => setMoved(null)} />`}
     ${tab === 'readers' && html`<${Consumers} topic=${name} />`}
     ${tab === 'settings' && html`<div class="stack"><${Settings} topic=${name} settings=${data.settings} onDone=${topic.reload} />

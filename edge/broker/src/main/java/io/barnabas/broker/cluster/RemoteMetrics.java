@@ -1,0 +1,176 @@
+package io.barnabas.broker.cluster;
+
+import io.barnabas.broker.partition.Partitions;
+import io.barnabas.console.figures.RemoteStatus;
+import io.barnabas.environment.Internal;
+import io.barnabas.environment.Shard;
+import io.barnabas.log.TopicPartition;
+import io.barnabas.log.segment.Segment;
+import io.barnabas.observability.metrics.MetricSource;
+import io.barnabas.observability.metrics.MetricType;
+import io.barnabas.observability.metrics.MetricWriter;
+import io.barnabas.replication.remote.Catalog;
+import io.barnabas.replication.remote.RemoteShard;
+import io.barnabas.replication.remote.TieredLog;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLongArray;
+import java.util.function.Predicate;
+import java.util.function.ToLongFunction;
+
+/** The metrics and troubles of remote storage. Only topics that use it have series. Any thread. */
+@Internal
+public final class RemoteMetrics {
+  private static final MetricType TOPICS = new MetricType("kafka.server", "BrokerTopicMetrics");
+  private static final MetricType OWN = new MetricType("barnabas", "RemoteStorage");
+  private static final int MAX_TROUBLES = 10;
+  private static final List<RemoteShard.Event> EVENTS = List.of(RemoteShard.Event.values());
+
+  private final OwnedBucket bucket;
+  private final Partitions partitions;
+  private final AtomicLongArray total = new AtomicLongArray(EVENTS.size());
+  private final Map<String, AtomicLongArray> byTopic = new ConcurrentHashMap<>();
+
+  RemoteMetrics(OwnedBucket bucket, Partitions partitions) {
+    this.bucket = bucket;
+    this.partitions = partitions;
+  }
+
+  /** A replica. As in Kafka, the lag is of the sealed segments that await their upload. */
+  private record Sample(
+      TopicPartition partition,
+      boolean leadsTiered,
+      Catalog.Summary remote,
+      long lagBytes,
+      long lagSegments,
+      Optional<String> trouble) {
+    static Sample of(TieredLog log) {
+      List<Segment> all = log.local().segments().all();
+      boolean copies = log.terms().isTiered() && !log.terms().isCopyDisabled();
+      long bytes = 0;
+      long segments = 0;
+      for (int next = all.size() - 1;
+          copies && next > 0 && all.get(next).baseOffset() > log.tieredEndOffset();
+          next--) {
+        bytes += all.get(next - 1).sizeBytes();
+        segments++;
+      }
+      return new Sample(
+          log.local().topicPartition(),
+          log.isLeader() && log.isTiered(),
+          log.summary(),
+          bytes,
+          segments,
+          log.trouble());
+    }
+  }
+
+  /** Counts are kept by topic only while it is tiered. */
+  void track(String topic, boolean isTiered) {
+    if (isTiered) {
+      byTopic.computeIfAbsent(topic, _ -> new AtomicLongArray(EVENTS.size()));
+    } else {
+      byTopic.remove(topic);
+    }
+  }
+
+  void count(String topic, RemoteShard.Event event, long amount) {
+    total.addAndGet(EVENTS.indexOf(event), amount);
+    AtomicLongArray counts = byTopic.get(topic);
+    if (counts != null) {
+      counts.addAndGet(EVENTS.indexOf(event), amount);
+    }
+  }
+
+  private CompletionStage<List<Sample>> sample(Shard asker) {
+    return partitions
+        .askAll(
+            asker,
+            owner ->
+                CompletableFuture.completedStage(
+                    owner.remote().stream()
+                        .flatMap(it -> it.logs().stream())
+                        .map(Sample::of)
+                        .toList()))
+        .thenApply(byShard -> byShard.stream().flatMap(List::stream).toList());
+  }
+
+  /** With the sizes of the wanted partitions that this broker leads. */
+  public CompletionStage<RemoteStatus> status(Shard asker, Predicate<TopicPartition> wanted) {
+    return sample(asker)
+        .thenApply(
+            samples -> {
+              Map<String, Long> sizes = new TreeMap<>();
+              TreeMap<String, String> troubles = new TreeMap<>();
+              for (Sample it : samples) {
+                if (it.leadsTiered() && wanted.test(it.partition())) {
+                  sizes.put(it.partition().toString(), it.remote().sizeBytes());
+                }
+                it.trouble()
+                    .ifPresent(
+                        cause ->
+                            troubles.put(it.partition().topic(), it.partition() + ": " + cause));
+                if (troubles.size() > MAX_TROUBLES) {
+                  troubles.pollLastEntry();
+                }
+              }
+              return new RemoteStatus(
+                  bucket.trouble().map(cause -> Map.of("", cause)).orElse(troubles), sizes);
+            });
+  }
+
+  public CompletionStage<MetricSource> read(Shard asker) {
+    return sample(asker).thenApply(samples -> out -> write(out, samples));
+  }
+
+  private void write(MetricWriter out, List<Sample> samples) {
+    for (RemoteShard.Event event : EVENTS) {
+      String name = nameOf(event) + "PerSec";
+      String unit = name.contains("Bytes") ? "bytes" : "requests";
+      int index = EVENTS.indexOf(event);
+      out.meter(TOPICS, name, total.get(index), unit);
+      byTopic.forEach(
+          (topic, counts) ->
+              out.meter(TOPICS, name, counts.get(index), unit, List.of("topic", topic)));
+    }
+    gauge(out, "RemoteCopyLagBytes", samples, Sample::lagBytes);
+    gauge(out, "RemoteCopyLagSegments", samples, Sample::lagSegments);
+    gauge(out, "RemoteLogSizeBytes", samples, it -> it.remote().sizeBytes());
+    gauge(out, "RemoteLogMetadataCount", samples, it -> it.remote().segments());
+    out.gauge(OWN, "BucketUnusable", bucket.trouble().isPresent() ? 1 : 0);
+    out.gauge(
+        OWN,
+        "FailingReplicaCount",
+        samples.stream().filter(it -> it.trouble().isPresent()).count());
+  }
+
+  private static void gauge(
+      MetricWriter out, String name, List<Sample> samples, ToLongFunction<Sample> value) {
+    Map<String, Long> sums = new TreeMap<>();
+    samples.stream()
+        .filter(Sample::leadsTiered)
+        .forEach(it -> sums.merge(it.partition().topic(), value.applyAsLong(it), Long::sum));
+    out.gauge(TOPICS, name, sums.values().stream().mapToLong(Long::longValue).sum());
+    sums.forEach((topic, sum) -> out.gauge(TOPICS, name, sum, "topic", topic));
+  }
+
+  private static String nameOf(RemoteShard.Event event) {
+    return switch (event) {
+      case COPY_REQUESTS -> "RemoteCopyRequests";
+      case COPY_BYTES -> "RemoteCopyBytes";
+      case COPY_ERRORS -> "RemoteCopyErrors";
+      case FETCH_REQUESTS -> "RemoteFetchRequests";
+      case FETCH_BYTES -> "RemoteFetchBytes";
+      case FETCH_ERRORS -> "RemoteFetchErrors";
+      case DELETE_REQUESTS -> "RemoteDeleteRequests";
+      case DELETE_ERRORS -> "RemoteDeleteErrors";
+      case BUILD_AUX_STATE_REQUESTS -> "BuildRemoteLogAuxStateRequests";
+      case BUILD_AUX_STATE_ERRORS -> "BuildRemoteLogAuxStateErrors";
+    };
+  }
+}

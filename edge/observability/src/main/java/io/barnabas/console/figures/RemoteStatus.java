@@ -1,0 +1,66 @@
+package io.barnabas.console.figures;
+
+import io.barnabas.client.Cluster;
+import io.barnabas.environment.Internal;
+import io.barnabas.protocol.message.DescribeLogDirsRequest;
+import io.barnabas.protocol.message.DescribeLogDirsResponse;
+import io.barnabas.protocol.primitive.RawTaggedField;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/**
+ * What a broker tells of its remote storage. Kafka's protocol has no place for it, so it is a
+ * tagged field of DescribeLogDirs, sent only to those who ask with the same tag.
+ *
+ * @param troubles causes by topic, of a few topics; the empty name stands for the whole bucket
+ * @param sizeBytes of the tiered partitions that were asked about, by their names, such as {@code
+ *     orders-0}
+ */
+@Internal
+public record RemoteStatus(Map<String, String> troubles, Map<String, Long> sizeBytes) {
+  public static final int TAG = 10_000;
+
+  /** Empty from a broker without a bucket, or Kafka's. */
+  public static Optional<RemoteStatus> ask(
+      Cluster cluster, int broker, List<DescribeLogDirsRequest.DescribableLogDirTopic> topics) {
+    var request =
+        new DescribeLogDirsRequest()
+            .topics(topics)
+            .unknownTaggedFields(List.of(new RawTaggedField(TAG, ByteBuffer.allocate(0))));
+    return cluster
+        .ask(broker, request, DescribeLogDirsResponse.class)
+        .unknownTaggedFields()
+        .stream()
+        .filter(it -> it.tag() == TAG)
+        .findFirst()
+        .map(RemoteStatus::decode);
+  }
+
+  /** Lines of a kind, a name and a value, so that readers can pass over what they do not know. */
+  public RawTaggedField encode() {
+    StringBuilder lines = new StringBuilder();
+    troubles.forEach(
+        (topic, cause) ->
+            lines.append("trouble " + topic + " " + cause.replaceAll("\\p{Cc}", " ") + "\n"));
+    sizeBytes.forEach((partition, size) -> lines.append("size " + partition + " " + size + "\n"));
+    return new RawTaggedField(TAG, StandardCharsets.UTF_8.encode(lines.toString()));
+  }
+
+  public static RemoteStatus decode(RawTaggedField field) {
+    RemoteStatus status = new RemoteStatus(new TreeMap<>(), new TreeMap<>());
+    for (String line :
+        StandardCharsets.UTF_8.decode(field.bytes().duplicate()).toString().lines().toList()) {
+      String[] words = line.split(" ", 3);
+      if (words.length == 3 && words[0].equals("trouble")) {
+        status.troubles.put(words[1], words[2]);
+      } else if (words.length == 3 && words[0].equals("size") && words[2].matches("\\d{1,18}")) {
+        status.sizeBytes.put(words[1], Long.valueOf(words[2]));
+      }
+    }
+    return status;
+  }
+}
