@@ -75,6 +75,7 @@ public final class BrokerConfig {
     BrokerConfig config = parseUnresolved(resolved, host);
     ConfigRules.checkFile(resolved);
     config.objectStore();
+    config.backup().check();
     return config;
   }
 
@@ -286,6 +287,11 @@ public final class BrokerConfig {
   @Internal
   public RemoteLogConfig remoteLog() {
     return RemoteLogConfig.read(values);
+  }
+
+  @Internal
+  public BackupConfig backup() {
+    return new BackupConfig(values, layers());
   }
 
   public ReplicationConfig replication() {
