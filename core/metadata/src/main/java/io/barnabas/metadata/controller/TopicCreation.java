@@ -20,12 +20,14 @@ import io.barnabas.protocol.message.CreateTopicsResponse;
 import io.barnabas.protocol.message.CreateTopicsResponse.CreatableTopicConfigs;
 import io.barnabas.protocol.message.CreateTopicsResponse.CreatableTopicResult;
 import io.barnabas.protocol.metadata.ConfigRecord;
+import io.barnabas.protocol.metadata.PartitionRecord;
 import io.barnabas.protocol.metadata.TopicRecord;
 import io.barnabas.protocol.primitive.Uuid;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 
@@ -107,11 +109,15 @@ final class TopicCreation {
     BrokerConfig effective = EffectiveConfig.of(broker, image);
     Map<String, String> configs = configs(image, topic, effective);
     List<List<Integer>> replicas = assignment.of(image, topic);
-    Uuid id = Uuid.random(randomness::nextUuid);
+    Optional<RestoredTopic> restored = RestoredTopic.in(topic, image);
+    Uuid id = restored.map(RestoredTopic::id).orElseGet(() -> Uuid.random(randomness::nextUuid));
     List<Message> records = new ArrayList<>();
     records.add(new TopicRecord().name(topic.name()).topicId(id));
     configs.forEach((name, value) -> records.add(configRecord(topic.name(), name, value)));
-    records.addAll(NewPartitions.records(image, id, 0, replicas));
+    for (Message partition : NewPartitions.records(image, id, 0, replicas)) {
+      records.add(
+          restored.isEmpty() ? partition : restored.get().begin((PartitionRecord) partition));
+    }
     if (!PartitionLimit.isExempt(topic.name())) {
       configLimit.grow(
           TextSizes.Kind.TOPIC_CONFIGS,

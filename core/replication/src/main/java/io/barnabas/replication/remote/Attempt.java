@@ -16,7 +16,7 @@ public record Attempt(long number, long id) {
     return digits(number) + "-" + HexFormat.of().toHexDigits(id) + "-";
   }
 
-  static String digits(long value) {
+  public static String digits(long value) {
     return String.format(Locale.ROOT, "%020d", value);
   }
 }

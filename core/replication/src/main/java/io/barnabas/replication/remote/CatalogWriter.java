@@ -43,6 +43,8 @@ final class CatalogWriter {
   /** Fixed between wakes, or a busy partition would upload ever smaller segments. */
   private long backupEnd;
 
+  private long nextBackupNs = Long.MIN_VALUE;
+
   CatalogWriter(TieredLog log, RemoteTask task) {
     this.log = log;
     this.local = log.local();
@@ -55,7 +57,11 @@ final class CatalogWriter {
   }
 
   void onWake() {
-    backupEnd = local.lastStableOffset();
+    long nowNs = log.remote().nowNs();
+    if (nowNs >= nextBackupNs && backupEnd != local.lastStableOffset()) {
+      backupEnd = local.lastStableOffset();
+      nextBackupNs = nowNs + log.remote().host().backupIntervalMs() * 1_000_000;
+    }
   }
 
   private Catalog head() {
@@ -135,8 +141,9 @@ final class CatalogWriter {
   /** The end of the sealed segments beyond the copy lag, or of all that a backup wants. */
   private CompletionStage<Long> uploadEnd(long due) {
     RemoteTerms.Limits lag = log.terms().copyLag();
-    if (log.terms().isBackedUp() || !log.terms().offloads()) {
-      return CompletableFuture.completedStage(log.terms().isBackedUp() ? backupEnd : 0);
+    long wanted = log.terms().isBackedUp() ? backupEnd : 0;
+    if (!log.terms().offloads()) {
+      return CompletableFuture.completedStage(wanted);
     }
     return (lag.ms() == 0 || lag.bytes() == 0
             ? CompletableFuture.completedStage(Long.MAX_VALUE)
@@ -146,7 +153,8 @@ final class CatalogWriter {
               long sealed = local.segments().floor(local.lastStableOffset()).baseOffset();
               return Math.max(
                   Math.min(eligible, sealed), due <= local.lastStableOffset() ? due : sealed);
-            });
+            })
+        .thenApply(end -> Math.max(end, wanted));
   }
 
   private long uploadStart(Catalog catalog) {
@@ -260,7 +268,7 @@ final class CatalogWriter {
         && !log.isTiered()
         && local.config().retention().compact()
         && known.segments() > 0
-        && backupEnd >= Math.max(head().endOffset(), local.cleanedOffset())
+        && local.lastStableOffset() >= Math.max(head().endOffset(), local.cleanedOffset())
         && (local.cleanedOffset() > head().endOffset()
             || known.sizeBytes() + known.segments() * SEGMENT_COST_BYTES
                 > 2 * local.sizeBytes() + SLACK_BYTES);
@@ -273,7 +281,10 @@ final class CatalogWriter {
     if (isOutdatedCopy()) {
       long start = Math.max(head().startOffset(), local.logStartOffset());
       return append(
-              attempt, head().emptyAt(start, head().number()), start, Math.max(start, backupEnd))
+              attempt,
+              head().emptyAt(start, head().number()),
+              start,
+              Math.max(start, local.lastStableOffset()))
           .thenCompose(next -> commit(attempt, next));
     }
     if (from >= end || from > head().endOffset()) {
@@ -302,10 +313,17 @@ final class CatalogWriter {
         .thenCompose(
             segment -> {
               Catalog next = catalog.append(List.of(segment), local.leaderEpochs());
-              return segment.endOffset() >= to
+              long end = from < to && mayBeCleanedBeyond(to) ? local.lastStableOffset() : to;
+              return segment.endOffset() >= end
                   ? CompletableFuture.completedStage(next)
-                  : append(attempt, next, segment.endOffset(), to);
+                  : append(attempt, next, segment.endOffset(), end);
             });
+  }
+
+  /** A copy that ended there would lack the keys whose latest record comes later. */
+  private boolean mayBeCleanedBeyond(long offset) {
+    return local.config().retention().compact()
+        && local.segments().floor(local.lastStableOffset()).baseOffset() > offset;
   }
 
   private Attempt attemptAfter(Catalog catalog) {

@@ -1,6 +1,7 @@
 package io.barnabas.replication.remote;
 
 import io.barnabas.environment.Shard;
+import io.barnabas.log.LogIdentity;
 import io.barnabas.log.TopicPartition;
 import io.barnabas.protocol.primitive.Uuid;
 import io.barnabas.replication.CopyLimit;
@@ -12,6 +13,7 @@ import java.util.concurrent.CompletionStage;
 /** What the partitions of one shard share for remote storage: memory, turns and settings. */
 public final class RemoteShard {
   private static final int MAX_TASKS = 16;
+  private static final int DOWNLOAD_BYTES = 32 << 20;
   private static final int MAX_OBJECTS_IN_FLIGHT = 8;
   private static final int MAX_OBJECT_BYTES = 8 << 20;
 
@@ -21,6 +23,7 @@ public final class RemoteShard {
   private final RemoteCache cache;
   private final Permits tasks;
   private final Permits uploads;
+  private final Permits downloads;
   private final int objectBytes;
   private final Set<TieredLog> logs = new LinkedHashSet<>();
   private boolean isStarted;
@@ -33,6 +36,16 @@ public final class RemoteShard {
     RemoteTerms termsOf(Uuid topicId);
 
     Settings settings();
+
+    /** The least time between two backups of a partition. */
+    default long backupIntervalMs() {
+      return 0;
+    }
+
+    /** Whether the metadata has the partition as a restore made it. */
+    default boolean isRestored(LogIdentity log) {
+      return false;
+    }
 
     /** Called on the partition's shard. */
     void count(TopicPartition partition, Event event, long amount);
@@ -71,6 +84,7 @@ public final class RemoteShard {
     uploads =
         new Permits(shard, Math.clamp(memoryBytes / 4 / objectBytes, 1, MAX_OBJECTS_IN_FLIGHT));
     tasks = new Permits(shard, MAX_TASKS);
+    downloads = new Permits(shard, Math.clamp(memoryBytes / DOWNLOAD_BYTES, 1, MAX_TASKS));
     cache = new RemoteCache(shard, memoryBytes * 3 / 4);
   }
 
@@ -105,6 +119,11 @@ public final class RemoteShard {
 
   RemoteCache cache() {
     return cache;
+  }
+
+  /** One for each log that is being restored. */
+  Permits downloads() {
+    return downloads;
   }
 
   Permits tasks() {

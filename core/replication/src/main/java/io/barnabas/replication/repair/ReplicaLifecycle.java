@@ -29,6 +29,7 @@ import io.barnabas.replication.ReplicaTerms;
 import io.barnabas.replication.ReplicaWorld;
 import io.barnabas.replication.Role;
 import io.barnabas.replication.fetch.FetchPartition;
+import io.barnabas.replication.remote.LogDownload;
 import io.barnabas.replication.remote.RemoteShard;
 import io.barnabas.replication.repair.CopySearch.Result;
 import io.barnabas.replication.repair.Verdict.Finding;
@@ -108,6 +109,9 @@ public final class ReplicaLifecycle {
 
   /** Requests, in the order in which they came: an idempotent producer needs that. */
   private List<CompletableFuture<Void>> waiting = new ArrayList<>();
+
+  /** Until a restored log is open, which takes too long for requests to wait. */
+  private @Nullable LogDownload download;
 
   private boolean isMoving;
   private @Nullable RefusedException moveFailure;
@@ -533,6 +537,9 @@ public final class ReplicaLifecycle {
     if (opening != null && opening.isCompletedExceptionally()) {
       return CompletableFuture.failedStage(opening.exceptionNow());
     }
+    if (download != null) {
+      return CompletableFuture.failedStage(goodbye(partition() + " is being restored"));
+    }
     CompletableFuture<Void> turn = new CompletableFuture<>();
     waiting.add(turn);
     return turn.thenCompose(_ -> ask(request));
@@ -849,8 +856,26 @@ public final class ReplicaLifecycle {
   /** Begins to open the log, unless that has begun or the replica is closed. */
   public void open() {
     if (opening == null && !isClosed()) {
-      load(() -> CompletableFuture.completedStage(null));
+      load(this::downloadIfRestored);
     }
+  }
+
+  private CompletionStage<?> downloadIfRestored() {
+    RemoteShard remote = host.remote();
+    if (remote == null || !LogDownload.isDue(remote, identity())) {
+      return CompletableFuture.completedStage(null);
+    }
+    download = new LogDownload(remote, identity(), terms.logConfig(), host::roomBytes);
+    CompletionStage<Optional<StartPoint>> downloaded = download.run();
+    askWaiting();
+    return downloaded.thenAccept(start -> start.ifPresent(this::onDownloaded));
+  }
+
+  /** That its folder was missing is explained now. */
+  private void onDownloaded(StartPoint start) {
+    stored = new Stored(identity(), start, 0);
+    doubt = doubt.isLikely() ? doubt : DataLoss.NONE;
+    host.onLogStartOffset();
   }
 
   /**
@@ -931,6 +956,7 @@ public final class ReplicaLifecycle {
     }
     opened.apply(allowedTerms());
     replica = opened;
+    download = null;
     attempt.complete(opened);
     if (!isClosed()) {
       askWaiting();
@@ -1379,6 +1405,9 @@ public final class ReplicaLifecycle {
       Function<PartitionLog, CompletionStage<Void>> how,
       Function<Throwable, CompletionStage<Void>> unopened) {
     enter(new ReplicaState.Closed(why), why);
+    if (download != null) {
+      download.cancel();
+    }
     stopRetrying();
     lastFetch = cancel(lastFetch);
     askWaiting();

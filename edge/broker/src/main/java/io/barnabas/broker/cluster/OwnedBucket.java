@@ -1,5 +1,6 @@
 package io.barnabas.broker.cluster;
 
+import io.barnabas.broker.backup.CurrentImage;
 import io.barnabas.broker.partition.ShardQuestion;
 import io.barnabas.environment.ObjectStore;
 import io.barnabas.environment.ObjectStoreException;
@@ -98,6 +99,10 @@ final class OwnedBucket implements Bucket {
               .toCompletableFuture();
     }
     return check;
+  }
+
+  CurrentImage currentImage(int nodeId) {
+    return new CurrentImage(home, controller, this, nodeId);
   }
 
   private BucketClaim remembered() {

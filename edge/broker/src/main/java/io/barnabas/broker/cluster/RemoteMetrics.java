@@ -1,5 +1,6 @@
 package io.barnabas.broker.cluster;
 
+import io.barnabas.broker.backup.Backup;
 import io.barnabas.broker.partition.Partitions;
 import io.barnabas.console.figures.RemoteStatus;
 import io.barnabas.environment.Internal;
@@ -33,10 +34,12 @@ public final class RemoteMetrics {
 
   private final OwnedBucket bucket;
   private final Partitions partitions;
+  private final Backup backup;
   private final AtomicLongArray total = new AtomicLongArray(EVENTS.size());
   private final Map<String, AtomicLongArray> byTopic = new ConcurrentHashMap<>();
 
-  RemoteMetrics(OwnedBucket bucket, Partitions partitions) {
+  RemoteMetrics(OwnedBucket bucket, Partitions partitions, Backup backup) {
+    this.backup = backup;
     this.bucket = bucket;
     this.partitions = partitions;
   }
@@ -119,6 +122,7 @@ public final class RemoteMetrics {
                   troubles.pollLastEntry();
                 }
               }
+              troubles.putAll(backup.overdue());
               return new RemoteStatus(
                   bucket.trouble().map(cause -> Map.of("", cause)).orElse(troubles), sizes);
             });
@@ -142,6 +146,7 @@ public final class RemoteMetrics {
     gauge(out, "RemoteCopyLagSegments", samples, Sample::lagSegments);
     gauge(out, "RemoteLogSizeBytes", samples, it -> it.remote().sizeBytes());
     gauge(out, "RemoteLogMetadataCount", samples, it -> it.remote().segments());
+    backup.writeMetrics(out, OWN);
     out.gauge(OWN, "BucketUnusable", bucket.trouble().isPresent() ? 1 : 0);
     out.gauge(
         OWN,

@@ -1,17 +1,22 @@
 package io.barnabas.broker.cluster;
 
+import io.barnabas.broker.backup.Backup;
 import io.barnabas.broker.partition.Partitions;
 import io.barnabas.environment.ResourceBudget;
+import io.barnabas.log.LogIdentity;
 import io.barnabas.log.TopicPartition;
+import io.barnabas.metadata.config.BackupConfig;
 import io.barnabas.metadata.config.BrokerConfig;
 import io.barnabas.metadata.config.RemoteLogConfig;
 import io.barnabas.metadata.config.TieringConfig;
 import io.barnabas.metadata.image.TopicImage;
 import io.barnabas.protocol.primitive.Uuid;
 import io.barnabas.replication.remote.Bucket;
+import io.barnabas.replication.remote.CatalogSeal;
 import io.barnabas.replication.remote.RemoteShard;
 import io.barnabas.replication.remote.RemoteTerms;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 
 /** Gives the shards' partitions the bucket, and the settings of their topics. Any thread. */
@@ -20,6 +25,9 @@ final class RemoteStorage implements RemoteShard.Host {
 
   private final OwnedBucket bucket;
   private final Partitions partitions;
+  private final Backup backup;
+  private final BackupConfig backupConfig;
+  private final Map<Uuid, TopicImage> topics = new ConcurrentHashMap<>();
   private final Map<Uuid, RemoteTerms> terms = new ConcurrentHashMap<>();
   private final SharedCopyLimit copies = new SharedCopyLimit();
   private final SharedCopyLimit fetches = new SharedCopyLimit();
@@ -29,7 +37,9 @@ final class RemoteStorage implements RemoteShard.Host {
   RemoteStorage(BrokerConfig config, OwnedBucket bucket, Partitions partitions) {
     this.bucket = bucket;
     this.partitions = partitions;
-    metrics = new RemoteMetrics(bucket, partitions);
+    backupConfig = config.backup();
+    backup = new Backup(config, bucket.currentImage(config.nodeId()), partitions);
+    metrics = new RemoteMetrics(bucket, partitions, backup);
     configure(config);
     partitions.orderAll(
         hosted -> {
@@ -45,7 +55,7 @@ final class RemoteStorage implements RemoteShard.Host {
     fetches.set(config.fetchBytesPerSecond());
     settings =
         new RemoteShard.Settings(
-            config.taskIntervalMs(),
+            backupConfig.checkIntervalMs(config.taskIntervalMs()),
             config.fetchMaxWaitMs(),
             config.listOffsetsTimeoutMs(),
             copies,
@@ -54,34 +64,51 @@ final class RemoteStorage implements RemoteShard.Host {
 
   void onTopic(TopicImage topic, TieringConfig config) {
     metrics.track(topic.name(), config.isEnabled());
+    topics.put(topic.id(), topic);
     terms.put(
         topic.id(),
         new RemoteTerms(
             config.isEnabled(),
             config.isCopyDisabled(),
             config.deletesOnDisable(),
-            false,
+            backupConfig.isEnabled() && Backup.covers(topic.name()),
             new RemoteTerms.Limits(config.localRetentionMs(), config.localRetentionBytes()),
             new RemoteTerms.Limits(config.copyLagMs(), config.copyLagBytes())));
   }
 
   void onDeleted(TopicImage topic) {
     terms.remove(topic.id());
+    topics.remove(topic.id());
   }
 
   /** The broker is in service, so its metadata is current. */
   void start() {
     bucket.inspect();
+    backup.start();
     partitions.orderAll(hosted -> hosted.remote().ifPresent(RemoteShard::start));
   }
 
   void close() {
+    backup.close();
     bucket.close();
   }
 
   @Override
   public Bucket bucket() {
     return bucket;
+  }
+
+  @Override
+  public long backupIntervalMs() {
+    return backupConfig.uploadIntervalMs();
+  }
+
+  @Override
+  public boolean isRestored(LogIdentity log) {
+    return Optional.ofNullable(topics.get(log.topicId()))
+        .map(it -> it.partition(log.topicPartition().partition()))
+        .filter(it -> it.leaderRecoveryState() != 0 && it.leaderEpoch() > CatalogSeal.EPOCH_GAP)
+        .isPresent();
   }
 
   @Override

@@ -11,7 +11,9 @@ import io.barnabas.broker.partition.Failure;
 import io.barnabas.broker.quota.Limited;
 import io.barnabas.broker.request.ApiHandler;
 import io.barnabas.broker.request.Call;
+import io.barnabas.metadata.acl.Operation;
 import io.barnabas.metadata.controller.Command;
+import io.barnabas.metadata.controller.RestoredTopic;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.message.CreateTopicsRequest;
 import io.barnabas.protocol.message.CreateTopicsRequest.CreatableTopic;
@@ -38,7 +40,10 @@ public final class CreateTopicsHandler implements ApiHandler<CreateTopicsRequest
     Rights rights = call.rights();
     Sifted<CreatableTopic> topics =
         Sifted.of(
-            call.request().topics(), topic -> rights.allowOnTopicOrCluster(CREATE, topic.name()));
+            call.request().topics(),
+            topic ->
+                rights.allowOnTopicOrCluster(CREATE, topic.name())
+                    && (!RestoredTopic.isIn(topic) || rights.coverCluster(Operation.ALTER)));
     Failure refused = new Failure(ErrorCode.TOPIC_AUTHORIZATION_FAILED, "Authorization failed.");
     call.answer(
         call.quotas()

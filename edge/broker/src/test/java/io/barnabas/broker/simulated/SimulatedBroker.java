@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.barnabas.broker.Broker;
 import io.barnabas.broker.security.Network;
+import io.barnabas.environment.simulated.SimulatedObjectStore;
 import io.barnabas.environment.simulated.SimulatedProcess;
 import io.barnabas.environment.simulated.SimulatedVolume;
 import io.barnabas.environment.simulated.SimulatedWorld;
@@ -32,6 +33,7 @@ public final class SimulatedBroker {
   private SimulatedProcess process;
   private CountedExchanges exchanges;
   private Broker broker;
+  private SimulatedObjectStore bucket;
 
   public SimulatedBroker(int shards) {
     this.shards = shards;
@@ -78,15 +80,30 @@ public final class SimulatedBroker {
     return exchanges.listenedAt();
   }
 
+  /** What any {@code remote.storage.url} names. */
+  public SimulatedObjectStore bucket() {
+    bucket = bucket == null ? new SimulatedObjectStore(world) : bucket;
+    return bucket;
+  }
+
+  /** Of the next start. */
+  public BrokerConfig config() {
+    return BrokerConfig.parse(properties, new HostDefaults(shards, LOG_DIR.toString()));
+  }
+
   /** Starts it; fails as {@link Broker#start} does. */
   public void start() {
-    BrokerConfig config =
-        BrokerConfig.parse(properties, new HostDefaults(shards, LOG_DIR.toString()));
+    BrokerConfig config = config();
     process = world.start(volume, shards);
     exchanges = new CountedExchanges(process.transport());
     broker =
         await(
-            Broker.start(config, process.shards(), Network.plain(exchanges), "here")
+            Broker.start(
+                    config,
+                    process.shards(),
+                    Network.plain(
+                        exchanges, it -> it.objectStore().map(_ -> bucket().connect(process))),
+                    "here")
                 .toCompletableFuture());
   }
 

@@ -8,6 +8,7 @@ import io.barnabas.cli.cluster.ClusterCommand;
 import io.barnabas.cli.demo.DemoCommand;
 import io.barnabas.cli.doctor.DoctorCommand;
 import io.barnabas.cli.metadata.MetadataCommand;
+import io.barnabas.cli.metadata.RestoreCommand;
 import io.barnabas.cli.secure.SecureCommand;
 import io.barnabas.cli.ship.ShipCommand;
 import io.barnabas.cli.verify.VerifyCommand;
@@ -43,6 +44,7 @@ public final class BarnabasCommand implements Callable<Integer> {
         .addSubcommand(new ImportKafkaCommand(console))
         .addSubcommand(MetadataCommand.create(console))
         .addSubcommand(new PasswordCommand(console))
+        .addSubcommand(new RestoreCommand(console))
         .addSubcommand(new SecureCommand(console))
         .addSubcommand(new ShipCommand(console))
         .addSubcommand(new VerifyCommand(console));
@@ -56,6 +58,6 @@ public final class BarnabasCommand implements Callable<Integer> {
   @Override
   public Integer call() {
     throw new UsageException(
-        "say what to do: cluster, demo, doctor, import-kafka, metadata, password, secure, ship or verify");
+        "say what to do: cluster, demo, doctor, import-kafka, metadata, password, restore, secure, ship or verify");
   }
 }

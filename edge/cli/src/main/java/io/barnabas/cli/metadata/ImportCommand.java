@@ -2,13 +2,10 @@ package io.barnabas.cli.metadata;
 
 import io.barnabas.cli.Console;
 import io.barnabas.cli.ToolVersion;
-import io.barnabas.cli.UsageException;
-import io.barnabas.cli.storage.InitialControllers;
 import io.barnabas.cli.storage.LogDirectories;
 import io.barnabas.cli.storage.ServerConfigFile;
 import io.barnabas.client.ClientException;
 import io.barnabas.metadata.config.BrokerConfig;
-import io.barnabas.metadata.config.ClusterConfig;
 import io.barnabas.metadata.image.MetadataReplayException;
 import io.barnabas.metadata.store.MetadataStoreException;
 import io.barnabas.metadata.takeover.MetadataCopy;
@@ -62,16 +59,11 @@ final class ImportCommand implements Runnable {
   @Override
   public void run() {
     BrokerConfig server = ServerConfigFile.read(config);
-    ClusterConfig cluster = server.cluster();
-    boolean logNamesVoters = cluster.isQuorum() && !cluster.hasFixedVoters();
-    if (standalone && !(logNamesVoters && cluster.isController())) {
-      throw new UsageException(
-          "--standalone is for a controller with controller.quorum.bootstrap.servers");
-    }
-    MetadataCopy copy = MetadataFile.read(file);
+
     MetadataFolder folder = new MetadataFolder(server);
-    boolean isOnlyVoter = standalone || (logNamesVoters && InitialControllers.knowsNoOther(server));
-    boolean fetches = logNamesVoters && !isOnlyVoter;
+    boolean isOnlyVoter = folder.isOnlyVoter(standalone);
+    boolean fetches = folder.fetches(isOnlyVoter);
+    MetadataCopy copy = MetadataFile.read(file);
     try {
       claim(server, folder, copy.image().clusterId());
       try (Closeable _ = folder.lock()) {

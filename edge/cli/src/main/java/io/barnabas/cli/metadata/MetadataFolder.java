@@ -1,5 +1,6 @@
 package io.barnabas.cli.metadata;
 
+import io.barnabas.cli.UsageException;
 import io.barnabas.cli.storage.InitialControllers;
 import io.barnabas.cli.storage.LogDirectories;
 import io.barnabas.client.ClientException;
@@ -50,6 +51,24 @@ final class MetadataFolder {
     return LogDirectories.isFormatted(directory)
         ? directory
         : Path.of(config.storage().logDirs().getFirst());
+  }
+
+  /** Whether this node is to begin a dynamic quorum, given the option {@code --standalone}. */
+  boolean isOnlyVoter(boolean standalone) {
+    if (standalone && !(logNamesVoters() && config.cluster().isController())) {
+      throw new UsageException(
+          "--standalone is for a controller with controller.quorum.bootstrap.servers");
+    }
+    return standalone || (logNamesVoters() && InitialControllers.knowsNoOther(config));
+  }
+
+  /** Whether it gets the metadata from the node that does. */
+  boolean fetches(boolean isOnlyVoter) {
+    return logNamesVoters() && !isOnlyVoter;
+  }
+
+  private boolean logNamesVoters() {
+    return config.cluster().isQuorum() && !config.cluster().hasFixedVoters();
   }
 
   /** Empty for a node that is new. */

@@ -1,0 +1,70 @@
+package io.barnabas.metadata.controller;
+
+import io.barnabas.environment.Internal;
+import io.barnabas.metadata.image.ClusterImage;
+import io.barnabas.protocol.ErrorCode;
+import io.barnabas.protocol.RefusedException;
+import io.barnabas.protocol.message.CreateTopicsRequest.CreatableTopic;
+import io.barnabas.protocol.metadata.PartitionRecord;
+import io.barnabas.protocol.primitive.RawTaggedField;
+import io.barnabas.protocol.primitive.Uuid;
+import java.nio.ByteBuffer;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * How a topic from the bucket begins. In CreateTopics it is a tagged field.
+ *
+ * @param epoch above every leader epoch and partition epoch that the topic has had
+ */
+@Internal
+public record RestoredTopic(Uuid id, int epoch) {
+  /** Far above what Kafka will number. */
+  private static final int TAG = 10_000;
+
+  private static final int BYTES = 20;
+  private static final byte RECOVERING = 1;
+
+  public static boolean isIn(CreatableTopic topic) {
+    return topic.unknownTaggedFields().stream().anyMatch(it -> it.tag() == TAG);
+  }
+
+  static Optional<RestoredTopic> in(CreatableTopic topic, ClusterImage image) {
+    return topic.unknownTaggedFields().stream()
+        .filter(it -> it.tag() == TAG)
+        .findFirst()
+        .map(it -> decode(it.bytes().slice(), image));
+  }
+
+  private static RestoredTopic decode(ByteBuffer in, ClusterImage image) {
+    if (in.remaining() == BYTES) {
+      var topic = new RestoredTopic(new Uuid(in.getLong(), in.getLong()), in.getInt());
+      if (topic.epoch > 0
+          && topic.epoch < Integer.MAX_VALUE / 2
+          && topic.id.mostSignificantBits() != 0
+          && image.topics().find(topic.id) == null) {
+        return topic;
+      }
+    }
+    throw new RefusedException(
+        ErrorCode.INVALID_REQUEST, "A restored topic needs an unused id and a valid epoch.");
+  }
+
+  public CreatableTopic addTo(CreatableTopic topic) {
+    ByteBuffer bytes =
+        ByteBuffer.allocate(BYTES)
+            .putLong(id.mostSignificantBits())
+            .putLong(id.leastSignificantBits());
+    return topic.unknownTaggedFields(List.of(new RawTaggedField(TAG, bytes.putInt(epoch).flip())));
+  }
+
+  /** While the leader is recovering (KIP-704), a replica without files looks into the bucket. */
+  public PartitionRecord begin(PartitionRecord partition) {
+    return partition
+        .topicId(id)
+        .isr(List.of(partition.leader()))
+        .leaderEpoch(epoch)
+        .partitionEpoch(epoch)
+        .leaderRecoveryState(RECOVERING);
+  }
+}

@@ -1,0 +1,108 @@
+package io.barnabas.replication.remote;
+
+import io.barnabas.environment.Shard;
+import io.barnabas.record.RecordBatch;
+import io.barnabas.record.RecordBatches;
+import java.nio.ByteBuffer;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+import java.util.function.Supplier;
+
+/** Reads all batches of a catalog in order, a few requests ahead. One shard. */
+record CatalogScan(Shard shard, RemotePartition objects, Catalog catalog) {
+  private static final int AHEAD = 8;
+  private static final long FIRST_RETRY_MS = 200;
+  private static final long LAST_RETRY_MS = 15_000;
+
+  private record Piece(Extent segment, Manifest.Block block) {}
+
+  /** Hands over the batches of one block at a time, when the one before is dealt with. */
+  CompletionStage<Void> batches(Function<List<RecordBatch>, CompletionStage<?>> sink) {
+    List<Piece> pieces = new ArrayList<>();
+    Supplier<CompletionStage<Void>> drain =
+        () ->
+            inOrder(
+                    pieces,
+                    it -> objects.block(it.segment(), it.block()),
+                    (piece, bytes) -> sink.apply(batchesOf(piece, bytes)))
+                .thenRun(pieces::clear);
+    return manifests(
+            catalog.startOffset(),
+            (segment, manifest) -> {
+              manifest.blocks().stream()
+                  .filter(it -> it.endOffset() > catalog.startOffset())
+                  .forEach(it -> pieces.add(new Piece(segment, it)));
+              return pieces.size() < AHEAD ? Stages.done() : drain.get();
+            })
+        .thenCompose(_ -> drain.get());
+  }
+
+  private List<RecordBatch> batchesOf(Piece piece, ByteBuffer bytes) {
+    List<RecordBatch> batches = new ArrayList<>();
+    for (RecordBatch batch : RecordBatches.whole(bytes)) {
+      if (batch.nextOffset() > catalog.startOffset()
+          && batch.nextOffset() <= piece.segment().endOffset()) {
+        batches.add(batch);
+      }
+    }
+    return batches;
+  }
+
+  /** Visits the segments that reach beyond an offset. */
+  CompletionStage<Void> manifests(
+      long offset, BiFunction<Extent, Manifest, CompletionStage<?>> visit) {
+    List<Extent> segments = new ArrayList<>();
+    Supplier<CompletionStage<Void>> drain =
+        () -> inOrder(beyond(offset, segments), objects::manifest, visit).thenRun(segments::clear);
+    return inOrder(
+            beyond(offset, catalog.extents()),
+            objects::segments,
+            (_, found) -> {
+              segments.addAll(found);
+              return segments.size() < Extent.PAGE_SEGMENTS ? Stages.done() : drain.get();
+            })
+        .thenCompose(_ -> drain.get());
+  }
+
+  private static List<Extent> beyond(long offset, List<Extent> extents) {
+    return extents.stream().filter(it -> it.endOffset() > offset).toList();
+  }
+
+  private <T, R> CompletionStage<Void> inOrder(
+      List<T> items,
+      Function<T, CompletionStage<R>> load,
+      BiFunction<T, R, CompletionStage<?>> visit) {
+    Iterator<T> unasked = items.iterator();
+    Queue<CompletionStage<R>> asked = new ArrayDeque<>();
+    return Stages.each(
+        shard,
+        items,
+        1,
+        item -> {
+          while (asked.size() < AHEAD && unasked.hasNext()) {
+            T next = unasked.next();
+            asked.add(retrying(() -> load.apply(next), FIRST_RETRY_MS));
+          }
+          return asked.remove().thenCompose(loaded -> visit.apply(item, loaded));
+        });
+  }
+
+  /** Under throttling a large log would never be read as a whole. */
+  private <R> CompletionStage<R> retrying(Supplier<CompletionStage<R>> request, long pauseMs) {
+    return request
+        .get()
+        .exceptionallyCompose(
+            failure ->
+                pauseMs > LAST_RETRY_MS || Stages.isLoss(failure)
+                    ? CompletableFuture.failedStage(failure)
+                    : Stages.after(shard, pauseMs)
+                        .thenCompose(_ -> retrying(request, 2 * pauseMs)));
+  }
+}

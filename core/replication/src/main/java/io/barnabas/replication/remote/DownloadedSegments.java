@@ -1,0 +1,108 @@
+package io.barnabas.replication.remote;
+
+import io.barnabas.environment.Volume;
+import io.barnabas.environment.VolumeFile;
+import io.barnabas.log.LeaderEpochs;
+import io.barnabas.log.LogConfig;
+import io.barnabas.log.LogIdentity;
+import io.barnabas.log.directory.PartitionMetadata;
+import io.barnabas.log.segment.SegmentPaths;
+import io.barnabas.record.RecordBatch;
+import io.barnabas.record.RecordBatchBuilder;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Writes a catalog's batches as log files. The log's recovery then makes the indexes. Blocking. */
+final class DownloadedSegments {
+  private final Path folder;
+  private final LogConfig.Segments limits;
+  private final Catalog catalog;
+  private final LeaderEpochs epochs;
+  private final List<ByteBuffer> unwritten = new ArrayList<>();
+  private long baseOffset;
+  private long nextOffset;
+  private long sizeBytes;
+  private long firstTimestampMs;
+
+  DownloadedSegments(Path folder, LogConfig.Segments limits, Catalog catalog) {
+    this.folder = folder;
+    this.limits = limits;
+    this.catalog = catalog;
+    epochs = catalog.epochsBelow(catalog.endOffset(), new LeaderEpochs());
+    baseOffset = catalog.startOffset();
+    nextOffset = baseOffset;
+  }
+
+  void append(Volume volume, List<RecordBatch> batches) throws IOException {
+    for (RecordBatch batch : batches) {
+      add(volume, batch);
+    }
+    if (!batches.isEmpty()) {
+      write(volume, false);
+    }
+  }
+
+  /** Recovery takes a gap between two files for a loss, so each begins where the last one ends. */
+  private void add(Volume volume, RecordBatch batch) throws IOException {
+    // The log may start within its first batch.
+    baseOffset = Math.min(baseOffset, batch.baseOffset());
+    while (batch.lastOffset() - nextOffset > Integer.MAX_VALUE) {
+      add(volume, emptyAt(Math.min(nextOffset + Integer.MAX_VALUE, batch.baseOffset() - 1)));
+    }
+    if (sizeBytes > 0
+        && (sizeBytes + batch.sizeBytes() > limits.bytes()
+            || batch.maxTimestamp() - firstTimestampMs > limits.ms()
+            || batch.lastOffset() - baseOffset > Integer.MAX_VALUE)) {
+      write(volume, true);
+      baseOffset = nextOffset;
+      sizeBytes = 0;
+    }
+    firstTimestampMs = sizeBytes == 0 ? batch.maxTimestamp() : firstTimestampMs;
+    unwritten.add(batch.bytes());
+    sizeBytes += batch.sizeBytes();
+    nextOffset = batch.nextOffset();
+  }
+
+  /** Stands for offsets that compaction has removed. */
+  private RecordBatch emptyAt(long offset) {
+    return RecordBatch.at(
+        new RecordBatchBuilder()
+            .baseOffset(offset)
+            .partitionLeaderEpoch(epochs.epochAt(offset).orElse(-1))
+            .endingAt(offset, RecordBatch.NO_TIMESTAMP)
+            .build(),
+        0);
+  }
+
+  private void write(Volume volume, boolean syncs) throws IOException {
+    volume.createDirectories(folder);
+    try (VolumeFile file =
+        volume.open(new SegmentPaths(folder, baseOffset).log(), Volume.OpenMode.WRITE)) {
+      ByteBuffer bytes =
+          ByteBuffer.allocate(unwritten.stream().mapToInt(ByteBuffer::remaining).sum());
+      unwritten.forEach(bytes::put);
+      unwritten.clear();
+      file.write(file.size(), bytes.flip());
+      if (syncs) {
+        file.sync();
+      }
+    }
+  }
+
+  /** Gives the folder the log's name, so that a crash leaves all of it or nothing. */
+  void finish(Volume volume, LogIdentity log) throws IOException {
+    if (nextOffset < catalog.endOffset()) {
+      add(volume, emptyAt(catalog.endOffset() - 1));
+    }
+    write(volume, true);
+    volume.replace(folder.resolve(LeaderEpochs.FILE_NAME), epochs.encode());
+    volume.replace(
+        folder.resolve(PartitionMetadata.FILE_NAME), new PartitionMetadata(log.topicId()).encode());
+    volume.deleteRecursively(log.folder());
+    volume.move(folder, log.folder());
+    volume.syncDirectory(log.directory());
+  }
+}

@@ -1,0 +1,160 @@
+package io.barnabas.replication.remote;
+
+import io.barnabas.environment.Internal;
+import io.barnabas.environment.Lane;
+import io.barnabas.log.FileChange;
+import io.barnabas.log.LogConfig;
+import io.barnabas.log.LogException;
+import io.barnabas.log.LogIdentity;
+import io.barnabas.log.StartPoint;
+import io.barnabas.log.directory.PartitionFolder;
+import io.barnabas.log.segment.SegmentPaths;
+import io.barnabas.record.RecordBatch;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.LongSupplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Makes the folder of a restored replica from its sealed catalog, before the log opens. One shard.
+ */
+@Internal
+public final class LogDownload {
+  private static final Logger LOG = LoggerFactory.getLogger(LogDownload.class);
+  private static final long REPORT_NS = 10_000_000_000L;
+
+  private final RemoteShard remote;
+  private final LogIdentity log;
+  private final LogConfig config;
+  private final LongSupplier roomBytes;
+  private final RemotePartition objects;
+  private final CompletableFuture<Optional<StartPoint>> result = new CompletableFuture<>();
+  private boolean isFinishing;
+  private long reportedNs;
+
+  public LogDownload(
+      RemoteShard remote, LogIdentity log, LogConfig config, LongSupplier roomBytes) {
+    this.remote = remote;
+    this.log = log;
+    this.config = config;
+    this.roomBytes = roomBytes;
+    objects = RemotePartition.of(remote.store(), log);
+  }
+
+  /** Whether a restore may have made the partition, so that a replica must not begin empty. */
+  public static boolean isDue(RemoteShard remote, LogIdentity log) {
+    return remote.host().isRestored(log);
+  }
+
+  /** Completes with nothing if the replica has files, or a leader has written since the restore. */
+  public CompletionStage<Optional<StartPoint>> run() {
+    Path folder = log.folder();
+    lane()
+        .submit(
+            volume ->
+                volume.exists(folder)
+                    && volume.list(folder).stream()
+                        .anyMatch(it -> it.name().endsWith(SegmentPaths.LOG)))
+        .thenCompose(
+            exists ->
+                exists
+                    ? Stages.done()
+                    : remote
+                        .downloads()
+                        .acquire()
+                        .thenCompose(_ -> remote.generation())
+                        .thenCompose(_ -> objects.latest())
+                        .thenCompose(
+                            catalog ->
+                                CatalogSeal.isSealed(catalog) ? fetch(catalog) : Stages.done())
+                        .whenComplete((_, _) -> remote.downloads().release()))
+        .whenComplete(
+            (_, failure) -> {
+              if (failure == null) {
+                result.complete(Optional.empty());
+              } else {
+                result.completeExceptionally(failure);
+              }
+            });
+    return result;
+  }
+
+  /** Fails it without waiting for the store. */
+  public void cancel() {
+    if (!isFinishing) {
+      result.completeExceptionally(new LogException.Unavailable("the restore was interrupted"));
+    }
+  }
+
+  private CompletionStage<Void> fetch(Catalog catalog) {
+    if (!remote.host().termsOf(log.topicId()).isTiered() || catalog.extents().isEmpty()) {
+      return download(catalog);
+    }
+    return RemoteSeed.find(objects, catalog, catalog.endOffset())
+        .thenApply(Optional::orElseThrow)
+        .thenCompose(seed -> finish(volume -> seed.write(volume, log), seed.offset()));
+  }
+
+  /** A start deletes what a crash has left under the temporary name. */
+  private CompletionStage<Void> download(Catalog catalog) {
+    long sizeBytes = catalog.summary().sizeBytes();
+    if (sizeBytes > roomBytes.getAsLong()) {
+      return CompletableFuture.failedStage(
+          new IOException(
+              "its restore needs %d bytes in %s".formatted(sizeBytes, log.directory())));
+    }
+    Path folder =
+        log.directory()
+            .resolve(
+                PartitionFolder.deletedName(
+                    log.topicPartition(), remote.shard().randomness().nextUuid()));
+    var files = new DownloadedSegments(folder, config.segments(), catalog);
+    reportedNs = remote.nowNs();
+    return new CatalogScan(remote.shard(), objects, catalog)
+        .batches(
+            batches -> {
+              report(catalog, batches);
+              return change(volume -> files.append(volume, batches));
+            })
+        .thenCompose(_ -> finish(volume -> files.finish(volume, log), catalog.startOffset()))
+        .exceptionallyCompose(
+            failure ->
+                lane()
+                    .submit(volume -> volume.deleteRecursively(folder))
+                    .thenCompose(_ -> CompletableFuture.failedStage(failure)));
+  }
+
+  private void report(Catalog catalog, List<RecordBatch> batches) {
+    if (!batches.isEmpty() && remote.nowNs() - reportedNs >= REPORT_NS) {
+      reportedNs = remote.nowNs();
+      LOG.info(
+          "Restoring {}: at offset {} of {}",
+          log.topicPartition(),
+          batches.getFirst().baseOffset(),
+          catalog.endOffset());
+    }
+  }
+
+  private CompletionStage<Void> finish(FileChange last, long startOffset) {
+    isFinishing = true;
+    return change(last)
+        .thenRun(
+            () -> {
+              LOG.info("Restored {} from remote storage", log.topicPartition());
+              result.complete(Optional.of(new StartPoint(startOffset, 0, false)));
+            });
+  }
+
+  private CompletionStage<?> change(FileChange change) {
+    return result.isDone() ? result : lane().submit(FileChange.work(change));
+  }
+
+  private Lane lane() {
+    return remote.shard().disk().coldLane(log.topicPartition().hashCode());
+  }
+}

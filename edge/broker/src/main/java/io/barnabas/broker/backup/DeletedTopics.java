@@ -1,0 +1,212 @@
+package io.barnabas.broker.backup;
+
+import io.barnabas.environment.ObjectStore;
+import io.barnabas.metadata.config.BackupConfig;
+import io.barnabas.metadata.image.ClusterImage;
+import io.barnabas.metadata.image.TopicImage;
+import io.barnabas.metadata.image.TopicsImage;
+import io.barnabas.protocol.primitive.Uuid;
+import io.barnabas.replication.remote.RemotePartition;
+import io.barnabas.replication.remote.ShardStore;
+import io.barnabas.replication.remote.Stages;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.SequencedMap;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Removes the objects of deleted topics after the grace time. All it needs is in the bucket, so any
+ * broker can go on. A topic counts as deleted if its objects were listed first, and a {@link
+ * CurrentImage} lacks it afterwards. Home shard.
+ */
+final class DeletedTopics {
+  private static final Logger LOG = LoggerFactory.getLogger(DeletedTopics.class);
+  private static final int MAX_REMEMBERED = 1_000;
+
+  private final CurrentImage current;
+  private final ShardStore store;
+  private final BackupConfig config;
+
+  /** The configs of the latest deleted topics, which the metadata has no more. */
+  private final SequencedMap<Uuid, SavedTopic> remembered = new LinkedHashMap<>();
+
+  private Map<Uuid, Deletion> known = new TreeMap<>();
+  private int scansDue = 1;
+
+  DeletedTopics(CurrentImage current, BackupConfig config) {
+    this.current = current;
+    this.config = config;
+    store = current.store();
+  }
+
+  /** The second scan finds a first upload that was under way. */
+  void onDeleted(SavedTopic topic) {
+    scansDue = 2;
+    remembered.putLast(topic.id(), topic);
+    if (remembered.size() > MAX_REMEMBERED) {
+      remembered.pollFirstEntry();
+    }
+  }
+
+  /** Another broker does the work, or a scan has failed. */
+  void invalidate() {
+    scansDue = Math.max(1, scansDue);
+  }
+
+  /** Notes deletions and restores in the bucket. Without any it makes no request. */
+  CompletionStage<Void> scan() {
+    TopicsImage live = current.controller().image().topics();
+    if (scansDue == 0 && known.keySet().stream().allMatch(id -> live.find(id) == null)) {
+      return Stages.done();
+    }
+    scansDue = Math.max(0, scansDue - 1);
+    return current
+        .generation()
+        .thenCompose(_ -> Deletion.list(store))
+        .thenAccept(found -> known = found)
+        .thenCompose(_ -> new Listing(store).topics())
+        .thenCompose(
+            stored ->
+                known.isEmpty() && unnoted(stored, live).isEmpty()
+                    ? Stages.done()
+                    : current
+                        .get()
+                        .thenCompose(
+                            image ->
+                                forgetRestored(image)
+                                    .thenCompose(_ -> note(unnoted(stored, image.topics())))))
+        .whenComplete(
+            (_, failure) -> {
+              if (failure != null) {
+                invalidate();
+              }
+            });
+  }
+
+  private List<SavedTopic> unnoted(List<SavedTopic> stored, TopicsImage live) {
+    return stored.stream()
+        .filter(it -> live.find(it.id()) == null && !known.containsKey(it.id()))
+        .toList();
+  }
+
+  private CompletionStage<Void> forgetRestored(ClusterImage image) {
+    return Stages.each(
+        store.shard(),
+        known.values(),
+        1,
+        it -> image.topics().find(it.topic().id()) == null ? Stages.done() : forget(it));
+  }
+
+  private CompletionStage<Void> forget(Deletion deletion) {
+    return deletion.forget(store).thenRun(() -> known.remove(deletion.topic().id()));
+  }
+
+  private CompletionStage<Void> note(List<SavedTopic> topics) {
+    return lastCopy(topics)
+        .thenCompose(
+            copy ->
+                Stages.each(
+                    store.shard(),
+                    topics,
+                    1,
+                    found -> {
+                      TopicImage copied = copy.topics().find(found.id());
+                      SavedTopic topic =
+                          remembered.getOrDefault(
+                              found.id(), copied == null ? found : SavedTopic.of(copy, copied));
+                      LOG.info(
+                          "The deleted topic {} stays in remote storage for {} ms",
+                          topic.name(),
+                          config.graceMs());
+                      return write(new Deletion(1, Deletion.State.KEPT, nowMs(), topic));
+                    }));
+  }
+
+  /** The backup has the configs of a topic that was deleted just before this broker started. */
+  private CompletionStage<ClusterImage> lastCopy(List<SavedTopic> topics) {
+    CompletionStage<ClusterImage> none = CompletableFuture.completedStage(ClusterImage.empty(""));
+    if (!config.isEnabled() || topics.stream().allMatch(it -> remembered.containsKey(it.id()))) {
+      return none;
+    }
+    MetadataCopies copies = new MetadataCopies(store, config);
+    return copies
+        .list()
+        .thenCompose(
+            names ->
+                names.stream()
+                    .filter(it -> it.number() > 0)
+                    .findFirst()
+                    .map(it -> copies.read(it).thenApply(MetadataCopies.Copy::image))
+                    .orElse(none));
+  }
+
+  private CompletionStage<Deletion> write(Deletion next) {
+    return next.write(store)
+        .thenApply(
+            stored -> {
+              known.put(stored.topic().id(), stored);
+              return stored;
+            });
+  }
+
+  /** Purges the topics whose time is up. */
+  CompletionStage<Void> purge() {
+    return Stages.each(
+        store.shard(),
+        known.values().stream()
+            .filter(it -> it.remainingMs(config.graceMs(), nowMs()) <= 0)
+            .toList(),
+        1,
+        this::purge);
+  }
+
+  /** The image is taken after the claim, for a restore may have come and gone since the scan. */
+  private CompletionStage<Void> purge(Deletion due) {
+    SavedTopic topic = due.topic();
+    return current
+        .generation()
+        .thenCompose(
+            _ ->
+                write(
+                    due.state() == Deletion.State.PURGING
+                        ? due
+                        : new Deletion(due.number() + 1, Deletion.State.PURGING, nowMs(), topic)))
+        .thenCompose(
+            claim ->
+                claim.state() != Deletion.State.PURGING
+                    ? Stages.done()
+                    : current
+                        .get()
+                        .thenCompose(
+                            image ->
+                                image.topics().find(topic.id()) == null
+                                    ? deleteObjects(topic)
+                                    : Stages.done())
+                        .thenCompose(_ -> forget(claim)));
+  }
+
+  private CompletionStage<Void> deleteObjects(SavedTopic topic) {
+    RemotePartition objects = new RemotePartition(store, topic.prefix());
+    return Stages.repeat(
+            store.shard(),
+            () ->
+                current
+                    .generation()
+                    .thenCompose(_ -> store.list(topic.prefix(), "", ObjectStore.MAX_LISTED))
+                    .thenCompose(
+                        listed ->
+                            objects
+                                .delete(listed.stream().map(ObjectStore.Entry::key).toList())
+                                .thenApply(_ -> listed.size() == ObjectStore.MAX_LISTED)))
+        .thenRun(() -> LOG.info("Removed the deleted topic {} from remote storage", topic.name()));
+  }
+
+  private long nowMs() {
+    return store.shard().clock().wallMs();
+  }
+}

@@ -1,0 +1,105 @@
+package io.barnabas.broker.backup;
+
+import io.barnabas.environment.ObjectStore;
+import io.barnabas.protocol.primitive.Uuid;
+import io.barnabas.replication.remote.Frame;
+import io.barnabas.replication.remote.ShardStore;
+import io.barnabas.replication.remote.Stages;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.CompletionStage;
+import java.util.stream.LongStream;
+
+/**
+ * The object {@code deleted/TOPIC_ID/NUMBER}: a deleted topic that the bucket still has. The
+ * highest number counts. A restore and a purge both write the next one first, so only one of them
+ * begins.
+ *
+ * @param timeMs when it came into this state
+ */
+record Deletion(long number, State state, long timeMs, SavedTopic topic) {
+  /** How long a restore keeps a purge away at least. */
+  static final long HOLD_MS = 3_600_000;
+
+  private static final String FOLDER = "deleted/";
+  private static final int MAX_BYTES = 4 << 20;
+
+  enum State {
+    KEPT,
+    RESTORING,
+    PURGING
+  }
+
+  static CompletionStage<Map<Uuid, Deletion>> list(ShardStore store) {
+    Map<Uuid, Deletion> found = new TreeMap<>();
+    return new Listing(store)
+        .names(FOLDER)
+        .thenApply(names -> names.stream().filter(it -> it.matches("[\\w-]{22}/\\d+")).toList())
+        .thenCompose(
+            names ->
+                Stages.each(
+                    store.shard(),
+                    names,
+                    8,
+                    name ->
+                        read(store, FOLDER + name)
+                            .thenAccept(
+                                it ->
+                                    found.merge(
+                                        it.topic.id(), it, (a, b) -> a.number > b.number ? a : b))))
+        .thenApply(_ -> found);
+  }
+
+  private static CompletionStage<Deletion> read(ObjectStore store, String key) {
+    return store
+        .get(key, MAX_BYTES)
+        .thenApply(
+            bytes ->
+                Fields.read(
+                    Fields.bytesOf(Frame.read(key, bytes)),
+                    in ->
+                        new Deletion(
+                            in.readLong(),
+                            State.valueOf(in.readUTF()),
+                            in.readLong(),
+                            SavedTopic.read(in))));
+  }
+
+  /** Negative or 0 when the purge is due. */
+  long remainingMs(long graceMs, long nowMs) {
+    long ageMs = Math.max(0, nowMs - timeMs);
+    return switch (state) {
+      case KEPT -> graceMs - ageMs;
+      case RESTORING -> Math.max(graceMs, HOLD_MS) - ageMs;
+      case PURGING -> 0;
+    };
+  }
+
+  /** Completes with what the bucket has under this number, which may be another's. */
+  CompletionStage<Deletion> write(ObjectStore store) {
+    byte[] body =
+        Fields.write(
+            out -> {
+              out.writeLong(number);
+              out.writeUTF(state.name());
+              out.writeLong(timeMs);
+              topic.write(out);
+            });
+    return store
+        .putIfAbsent(key(number), Frame.write(body.length, out -> out.put(body)))
+        .thenCompose(_ -> read(store, key(number)));
+  }
+
+  /** The one that counts goes last. */
+  CompletionStage<Void> forget(ShardStore store) {
+    return Stages.each(
+        store.shard(),
+        LongStream.rangeClosed(1, number).boxed().toList(),
+        1,
+        it -> store.delete(key(it)));
+  }
+
+  private String key(long of) {
+    return FOLDER + topic.id() + "/" + of;
+  }
+}

@@ -1,0 +1,73 @@
+package io.barnabas.broker.backup;
+
+import io.barnabas.environment.ObjectStore;
+import io.barnabas.replication.remote.RemotePartition;
+import io.barnabas.replication.remote.ShardStore;
+import io.barnabas.replication.remote.Stages;
+import java.util.Collections;
+import java.util.List;
+import java.util.TreeSet;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
+
+/** Lists more than one request gives. The store's stages complete on the shard. */
+record Listing(ShardStore store) {
+  /** Sorts behind the names that we put into a folder. */
+  private static final String LAST = "/~";
+
+  /** The names of the folders below a prefix, with at most one request for each. */
+  CompletionStage<List<String>> folders(String prefix) {
+    return list(
+            prefix, name -> name.contains("/") ? name.substring(0, name.indexOf('/')) + LAST : name)
+        .thenApply(
+            names ->
+                names.stream()
+                    .filter(it -> it.endsWith(LAST))
+                    .map(it -> it.substring(0, it.length() - LAST.length()))
+                    .toList());
+  }
+
+  /** The keys below a prefix, without it. */
+  CompletionStage<List<String>> names(String prefix) {
+    return list(prefix, name -> name);
+  }
+
+  private CompletionStage<List<String>> list(String prefix, Function<String, String> entryOf) {
+    TreeSet<String> found = new TreeSet<>();
+    String[] after = {""};
+    return Stages.repeat(
+            store.shard(),
+            () ->
+                store
+                    .list(prefix, after[0], ObjectStore.MAX_LISTED)
+                    .thenApply(
+                        listed -> {
+                          for (ObjectStore.Entry object : listed) {
+                            String entry = entryOf.apply(object.key().substring(prefix.length()));
+                            found.add(entry);
+                            after[0] = Collections.max(List.of(object.key(), prefix + entry));
+                          }
+                          return listed.size() == ObjectStore.MAX_LISTED;
+                        }))
+        .thenApply(_ -> List.copyOf(found));
+  }
+
+  /** The topics that have objects, with what their keys tell. */
+  CompletionStage<List<SavedTopic>> topics() {
+    return folders(RemotePartition.TOPICS)
+        .thenApply(
+            names -> names.stream().flatMap(it -> SavedTopic.ofFolder(it).stream()).toList());
+  }
+
+  /** The topic with the partitions that were added since it was saved. */
+  CompletionStage<SavedTopic> grown(SavedTopic topic) {
+    return folders(topic.prefix())
+        .thenApply(
+            names ->
+                topic.withPartitions(
+                    names.stream()
+                        .filter(it -> it.matches("\\d{1,6}"))
+                        .mapToInt(it -> Integer.parseInt(it) + 1)
+                        .reduce(topic.partitions(), Math::max)));
+  }
+}

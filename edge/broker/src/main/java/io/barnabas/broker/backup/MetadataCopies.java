@@ -1,0 +1,136 @@
+package io.barnabas.broker.backup;
+
+import io.barnabas.environment.Lane;
+import io.barnabas.metadata.config.BackupConfig;
+import io.barnabas.metadata.config.InvalidConfigException;
+import io.barnabas.metadata.image.ClusterImage;
+import io.barnabas.metadata.image.ImageDelta;
+import io.barnabas.metadata.store.MetadataRecordCodec;
+import io.barnabas.protocol.Message;
+import io.barnabas.replication.remote.Attempt;
+import io.barnabas.replication.remote.Frame;
+import io.barnabas.replication.remote.ShardStore;
+import java.io.DataInput;
+import java.io.DataOutput;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.security.GeneralSecurityException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletionStage;
+import javax.crypto.Cipher;
+import javax.crypto.spec.GCMParameterSpec;
+import javax.crypto.spec.SecretKeySpec;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The objects {@code metadata/GENERATION-NUMBER}. They hold secrets, so all of each is encrypted
+ * with AES-GCM, which also authenticates its name. Number 0 is what a restored cluster begins with.
+ */
+record MetadataCopies(ShardStore store, BackupConfig config) {
+  private static final String FOLDER = "metadata/";
+  private static final int MAX_BYTES = 1 << 30;
+  private static final int NONCE_BYTES = 12;
+  private static final int TAG_BITS = 128;
+
+  record Name(long generation, long number) {
+    String key() {
+      return FOLDER + Attempt.digits(generation) + "-" + Attempt.digits(number);
+    }
+  }
+
+  /**
+   * @param settings {@link BackupConfig#retentionDefaults}; in number 0, the operator's choices
+   */
+  record Copy(long timeMs, Map<String, String> settings, ClusterImage image) {
+    private void write(DataOutput out) throws IOException {
+      List<Message> records = new ArrayList<>();
+      image.forEachRecord(records::add);
+      out.writeLong(timeMs);
+      Fields.writeMap(out, settings);
+      out.writeUTF(image.clusterId());
+      out.writeInt(records.size());
+      for (Message record : records) {
+        byte[] bytes = Fields.bytesOf(MetadataRecordCodec.encode(record));
+        out.writeInt(bytes.length);
+        out.write(bytes);
+      }
+    }
+
+    private static Copy read(DataInput in) throws IOException {
+      long timeMs = in.readLong();
+      Map<String, String> settings = Fields.readMap(in);
+      ImageDelta delta = new ImageDelta(ClusterImage.empty(in.readUTF()));
+      for (int left = in.readInt(); left > 0; left--) {
+        byte[] bytes = new byte[in.readInt()];
+        in.readFully(bytes);
+        delta.replay(MetadataRecordCodec.decode(ByteBuffer.wrap(bytes)));
+      }
+      return new Copy(timeMs, settings, delta.apply());
+    }
+  }
+
+  /** The latest first. */
+  CompletionStage<List<Name>> list() {
+    return new Listing(store)
+        .names(FOLDER)
+        .thenApply(
+            names ->
+                names.reversed().stream()
+                    .filter(it -> it.matches("00\\d{18}-00\\d{18}"))
+                    .map(it -> it.split("-", 2))
+                    .map(it -> new Name(Long.parseLong(it[0]), Long.parseLong(it[1])))
+                    .toList());
+  }
+
+  CompletionStage<Copy> read(Name name) {
+    return store
+        .get(name.key(), MAX_BYTES)
+        .thenCompose(bytes -> lane().submit(_ -> Fields.read(decrypt(name, bytes), Copy::read)));
+  }
+
+  /** False if the name is taken. */
+  CompletionStage<Boolean> write(Name name, Copy copy) {
+    return lane()
+        .submit(_ -> encrypt(name, Fields.write(copy::write)))
+        .thenCompose(bytes -> store.putIfAbsent(name.key(), bytes));
+  }
+
+  private Lane lane() {
+    return store.shard().disk().coldLane(FOLDER.hashCode());
+  }
+
+  /** The JDK draws the nonce: a shard's randomness is not made for secrets. */
+  private ByteBuffer encrypt(Name name, byte[] plain) {
+    try {
+      Cipher cipher = cipher(Cipher.ENCRYPT_MODE, name, null);
+      byte[] nonce = cipher.getIV();
+      byte[] sealed = cipher.doFinal(plain);
+      return Frame.write(NONCE_BYTES + sealed.length, out -> out.put(nonce).put(sealed));
+    } catch (GeneralSecurityException e) {
+      throw new IllegalStateException(e);
+    }
+  }
+
+  /** The frame's checksum tells corruption from a wrong key. */
+  private byte[] decrypt(Name name, ByteBuffer frame) {
+    byte[] body = Fields.bytesOf(Frame.read(name.key(), frame));
+    try {
+      return cipher(Cipher.DECRYPT_MODE, name, new GCMParameterSpec(TAG_BITS, body, 0, NONCE_BYTES))
+          .doFinal(body, NONCE_BYTES, body.length - NONCE_BYTES);
+    } catch (GeneralSecurityException e) {
+      throw new InvalidConfigException(
+          "remote.backup.key is not the key that " + name.key() + " was written with", e);
+    }
+  }
+
+  private Cipher cipher(int mode, Name name, @Nullable GCMParameterSpec nonce)
+      throws GeneralSecurityException {
+    Cipher cipher = Cipher.getInstance("AES/GCM/NoPadding");
+    cipher.init(mode, new SecretKeySpec(config.key(), "AES"), nonce);
+    cipher.updateAAD(StandardCharsets.UTF_8.encode(name.key()));
+    return cipher;
+  }
+}

@@ -1,0 +1,121 @@
+package io.barnabas.broker.backup;
+
+import io.barnabas.metadata.config.BrokerConfig;
+import io.barnabas.metadata.controller.RestoredTopic;
+import io.barnabas.metadata.image.BucketClaim;
+import io.barnabas.metadata.image.ClusterImage;
+import io.barnabas.metadata.image.ConfigResource;
+import io.barnabas.metadata.image.ImageDelta;
+import io.barnabas.metadata.image.ReplicaSet;
+import io.barnabas.metadata.placement.ReplicaSpread;
+import io.barnabas.protocol.Message;
+import io.barnabas.protocol.metadata.ConfigRecord;
+import io.barnabas.protocol.metadata.PartitionRecord;
+import io.barnabas.protocol.metadata.ProducerIdsRecord;
+import io.barnabas.protocol.metadata.RegisterBrokerRecord;
+import io.barnabas.protocol.metadata.RegisterControllerRecord;
+import io.barnabas.protocol.metadata.TopicRecord;
+import io.barnabas.replication.remote.BucketOwner;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+
+/**
+ * Builds the metadata of a restored cluster: that of the old one, without all that names a node.
+ */
+final class RestoredImage {
+  /** More producer ids than a cluster is taken to have given since its last copy. */
+  private static final long PRODUCER_ID_GAP = 100_000_000;
+
+  private final ImageDelta delta;
+  private final List<ReplicaSpread.Place> brokers;
+  private final Consumer<String> out;
+  private final Map<String, String> lostDefaults;
+  private int placed;
+
+  RestoredImage(
+      MetadataCopies.Copy copy,
+      BrokerConfig config,
+      ClusterRestore.Target target,
+      BucketOwner owner,
+      Consumer<String> out) {
+    this.out = out;
+    brokers = target.brokers();
+    delta = new ImageDelta(ClusterImage.empty(target.clusterId()));
+    ClusterImage old = copy.image();
+    old.forEachRecord(
+        record -> {
+          if (isKept(record)) {
+            delta.replay(record);
+          }
+        });
+    new BucketClaim(owner.id(), owner.generation()).records().forEach(delta::replay);
+    long restores = owner.generation() - BucketClaim.of(old).generation();
+    delta.replay(
+        new ProducerIdsRecord()
+            .brokerId(-1)
+            .nextProducerId(old.nextProducerId() + restores * PRODUCER_ID_GAP));
+    lostDefaults = new TreeMap<>(copy.settings());
+    lostDefaults
+        .entrySet()
+        .removeAll(
+            config
+                .withDynamic(Map.of(), old.configs(ConfigResource.ALL_BROKERS))
+                .backup()
+                .retentionDefaults()
+                .entrySet());
+    if (!lostDefaults.isEmpty()) {
+      out.accept(
+          "This node has other defaults, so topics get the old ones as configs: " + lostDefaults);
+    }
+  }
+
+  private boolean isKept(Message record) {
+    if (record instanceof ConfigRecord config) {
+      if (config.resourceType() == ConfigResource.Type.BROKER.id()
+          && !config.resourceName().isEmpty()) {
+        out.accept("Not restored: %s of broker %s".formatted(config.name(), config.resourceName()));
+        return false;
+      }
+      return config.resourceType() != ConfigResource.Type.TOPIC.id();
+    }
+    return !(record instanceof RegisterBrokerRecord
+        || record instanceof RegisterControllerRecord
+        || record instanceof TopicRecord
+        || record instanceof PartitionRecord);
+  }
+
+  void add(SavedTopic topic, int epoch) {
+    delta.replay(new TopicRecord().name(topic.name()).topicId(topic.id()));
+    Map<String, String> configs = new TreeMap<>(lostDefaults);
+    configs.putAll(topic.configs());
+    configs.forEach(
+        (name, value) ->
+            delta.replay(
+                new ConfigRecord()
+                    .resourceType(ConfigResource.Type.TOPIC.id())
+                    .resourceName(topic.name())
+                    .name(name)
+                    .value(value)));
+    int factor = topic.replicasOn(brokers.size(), out);
+    int number = 0;
+    for (List<Integer> replicas :
+        ReplicaSpread.over(brokers, topic.partitions(), factor, placed % brokers.size())) {
+      delta.replay(
+          new RestoredTopic(topic.id(), epoch)
+              .begin(
+                  new PartitionRecord()
+                      .partitionId(number++)
+                      .replicas(replicas)
+                      .leader(replicas.getFirst())
+                      .directories(Collections.nCopies(factor, ReplicaSet.MIGRATING_DIRECTORY))));
+    }
+    placed += topic.partitions();
+  }
+
+  ClusterImage build() {
+    return delta.apply();
+  }
+}

@@ -1,0 +1,330 @@
+package io.barnabas.broker.backup;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.barnabas.broker.simulated.TransactionalProducer;
+import io.barnabas.environment.ObjectStore;
+import io.barnabas.environment.ObjectStoreException;
+import io.barnabas.environment.simulated.SimulatedObjectStore;
+import io.barnabas.metadata.image.ConfigResource;
+import io.barnabas.metadata.image.ScramUsers;
+import io.barnabas.protocol.ErrorCode;
+import io.barnabas.protocol.message.AlterConfigsRequest;
+import io.barnabas.protocol.message.AlterUserScramCredentialsRequest;
+import io.barnabas.protocol.message.DeleteRecordsRequest;
+import io.barnabas.protocol.message.FindCoordinatorRequest;
+import io.barnabas.protocol.message.InitializeShareGroupStateRequest;
+import io.barnabas.protocol.message.OffsetCommitRequest;
+import io.barnabas.protocol.message.OffsetFetchRequest;
+import io.barnabas.protocol.message.OffsetFetchResponse;
+import io.barnabas.protocol.message.ReadShareGroupStateSummaryRequest;
+import io.barnabas.protocol.message.ReadShareGroupStateSummaryResponse;
+import io.barnabas.protocol.primitive.Uuid;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class ClusterRestoreTest {
+  private final BackedUpNode node = new BackedUpNode().start();
+
+  @ParameterizedTest
+  @CsvSource({"false,false", "false,true", "true,false", "true,true"})
+  void aTransactionThatIsOpenAtTheBackupsEndKeepsItsFate(boolean isTiered, boolean commits)
+      throws IOException {
+    node.topics.create("t", 1, Map.of("remote.storage.enable", "" + isTiered));
+    var first = new TransactionalProducer(node.broker, "first");
+    var open = new TransactionalProducer(node.broker, "open");
+    first.write("t", 0);
+    first.end(false);
+    node.fill("t", 1);
+    first.write("t", 0);
+    open.write("t", 0);
+    first.end(commits);
+    node.awaitBackup();
+    node.awaitBackup();
+    assertThat(node.troubles())
+        .singleElement()
+        .asString()
+        .contains("the backup is", "t-0: a transaction is open at offset 4");
+
+    node.restore().start();
+    var next = new TransactionalProducer(node.broker, "first");
+    next.write("t", 0);
+    next.end(true);
+    node.awaitBackup();
+
+    Set<Long> visible = commits ? Set.of(2L, 3L, 5L) : Set.of(2L, 5L);
+    assertThat(node.read("t", 0).keySet()).isEqualTo(visible);
+    assertThat(next.producerId()).isGreaterThan(open.producerId());
+    assertThat(node.report).anyMatch(it -> it.contains("t-0: start offset 0, end offset 4"));
+    assertThat(node.troubles()).isEmpty();
+    assertThat(node.restore().start().read("t", 0).keySet()).isEqualTo(visible);
+  }
+
+  @Test
+  void aCompactedTopicKeepsItsLatestValuesAndNoDeletedKey() throws IOException {
+    node.topics.create(
+        "t",
+        1,
+        Map.of(
+            "cleanup.policy",
+            "compact",
+            "segment.ms",
+            "200",
+            "delete.retention.ms",
+            "100",
+            "min.cleanable.dirty.ratio",
+            "0"));
+    node.put("t", "gone", "1");
+    node.put("t", "kept", "1");
+    node.awaitBackup();
+    node.bucket.refuse(ObjectStoreException.Reason.UNAVAILABLE, 8_000_000_000L);
+    node.put("t", "gone", null);
+    for (int i = 0; i < 40; i++) {
+      node.broker.runForMs(300);
+      node.put("t", "k", "v" + i);
+    }
+    node.awaitBackup();
+    assertThat(node.read("t", 0).values()).noneMatch(it -> it.startsWith("gone"));
+
+    Map<Long, String> restored = node.restore().start().read("t", 0);
+
+    assertThat(restored)
+        .containsEntry(1L, "kept=1")
+        .containsEntry(42L, "k=v39")
+        .doesNotContainKey(0L)
+        .hasSizeLessThan(20);
+  }
+
+  @Test
+  void groupsThatWereBeyondTheRestoredEndGoOnThere() throws IOException {
+    Uuid id = node.topics.create("t", 1);
+    node.fill("t", 3);
+    node.client.ask(3, new FindCoordinatorRequest().key("g"));
+    node.client.ask(
+        6,
+        new FindCoordinatorRequest().keyType((byte) 2).coordinatorKeys(List.of("s:" + id + ":0")));
+    node.broker.runForMs(1_000);
+    commit("ahead", 9);
+    commit("behind", 9);
+    commit("behind", 2);
+    var start =
+        new InitializeShareGroupStateRequest.InitializeStateData()
+            .topicId(id)
+            .partitions(
+                List.of(new InitializeShareGroupStateRequest.PartitionData().startOffset(9)));
+    node.client.ask(0, new InitializeShareGroupStateRequest().groupId("s").topics(List.of(start)));
+    node.awaitBackup();
+
+    node.restore().start();
+
+    assertThat(committed("ahead")).isEqualTo(3);
+    assertThat(committed("behind")).isEqualTo(2);
+    var wanted =
+        new ReadShareGroupStateSummaryRequest.ReadStateSummaryData()
+            .topicId(id)
+            .partitions(List.of(new ReadShareGroupStateSummaryRequest.PartitionData()));
+    ReadShareGroupStateSummaryResponse state =
+        node.client.ask(
+            0, new ReadShareGroupStateSummaryRequest().groupId("s").topics(List.of(wanted)));
+    assertThat(state.results().getFirst().partitions().getFirst().startOffset()).isEqualTo(3);
+  }
+
+  private void commit(String group, long offset) {
+    var topic =
+        new OffsetCommitRequest.OffsetCommitRequestTopic()
+            .name("t")
+            .partitions(
+                List.of(
+                    new OffsetCommitRequest.OffsetCommitRequestPartition()
+                        .committedOffset(offset)));
+    node.client.ask(7, new OffsetCommitRequest().groupId(group).topics(List.of(topic)));
+  }
+
+  private long committed(String group) {
+    OffsetFetchResponse answer =
+        node.client.ask(7, new OffsetFetchRequest().groupId(group).topics(null));
+    return answer.topics().getFirst().partitions().getFirst().committedOffset();
+  }
+
+  @Test
+  void usersComeBackThoughNoObjectShowsThemAndSettingsOfOneBrokerDoNot() throws IOException {
+    String salt = "salt-of-alice";
+    var user =
+        new AlterUserScramCredentialsRequest.ScramCredentialUpsertion()
+            .name("alice")
+            .mechanism((byte) 1)
+            .iterations(4096)
+            .salt(StandardCharsets.UTF_8.encode(salt))
+            .saltedPassword(ByteBuffer.allocate(32));
+    node.client.ask(0, new AlterUserScramCredentialsRequest().upsertions(List.of(user)));
+    var own =
+        new AlterConfigsRequest.AlterConfigsResource()
+            .resourceType((byte) 4)
+            .resourceName("1")
+            .configs(
+                List.of(
+                    new AlterConfigsRequest.AlterableConfig()
+                        .name("log.cleaner.backoff.ms")
+                        .value("700")));
+    node.client.ask(1, new AlterConfigsRequest().resources(List.of(own)));
+    node.topics.create("t", 1);
+    node.awaitBackup();
+    ScramUsers users = node.image.users();
+    node.broker.unset("log.retention.ms");
+
+    node.restore().start();
+
+    assertThat(users.byName()).containsKey("alice");
+    assertThat(node.image.users()).isEqualTo(users);
+    assertThat(node.bucket.content().values())
+        .noneMatch(it -> StandardCharsets.ISO_8859_1.decode(it).toString().contains(salt));
+    assertThat(node.image.configs(ConfigResource.ofBroker(1))).isEmpty();
+    assertThat(node.report).contains("Not restored: log.cleaner.backoff.ms of broker 1");
+    assertThat(node.image.configs(ConfigResource.ofTopic("t")))
+        .isEqualTo(Map.of("retention.ms", "-1"));
+  }
+
+  private Map<Long, String> backUpRecords() {
+    node.topics.create("t", 3);
+    node.fill("t", 5);
+    node.awaitBackup();
+    return node.read("t", 0);
+  }
+
+  @Test
+  void aDryRunAWrongKeyAndACorruptCatalogFenceNothing() {
+    backUpRecords();
+    long puts = node.bucket.requests(SimulatedObjectStore.Request.PUT);
+
+    assertThat(node.plan(true).topics().find("t")).isNotNull();
+    node.bucket.corrupt(node.keys("topics/").getFirst());
+    assertThatThrownBy(() -> node.plan(false))
+        .hasMessageContainingAll("/0/catalog/", "wrong checksum");
+    node.broker.set("remote.backup.key", "Q".repeat(43));
+    assertThatThrownBy(() -> node.plan(false))
+        .hasMessageContaining("remote.backup.key is not the key");
+
+    assertThat(node.bucket.requests(SimulatedObjectStore.Request.PUT)).isEqualTo(puts);
+  }
+
+  @Test
+  void theOldClusterServesOnButWritesNoMore() throws IOException {
+    Map<Long, String> records = backUpRecords();
+    node.plan(false);
+    node.fill("t", 1);
+    node.awaitBackup();
+    List<String> keys = node.keys("");
+    node.topics.delete("t");
+    node.topics.create("u", 1);
+    node.fill("u", 1);
+    node.broker.runForMs(2 * BackedUpNode.GRACE_MS);
+
+    assertThat(node.keys("")).isEqualTo(keys);
+    assertThat(node.troubles())
+        .singleElement()
+        .asString()
+        .contains("a restore has given the bucket");
+    assertThat(node.restore().start().read("t", 0)).isEqualTo(records);
+  }
+
+  @Test
+  void aRestoreAndADownloadThatAreKilledCanBeRepeated() throws IOException {
+    Map<Long, String> records = backUpRecords();
+    for (int ms = 100; ms < 700; ms += 20) {
+      try (ObjectStore store = node.bucket.connect()) {
+        node.beginRestore(store, false);
+        node.beginRestore(store, false);
+        node.broker.runForMs(ms);
+      }
+    }
+    assertThat(node.plan(false)).isEqualTo(node.plan(false));
+    node.restore();
+    for (int ms = 0; ms < 400; ms += 25) {
+      node.broker.start();
+      node.broker.runForMs(ms);
+      node.broker.crash();
+    }
+
+    assertThat(node.start().read("t", 0)).isEqualTo(records);
+    assertThat(node.keys("owner/")).containsExactly("owner/1", "owner/2", "owner/probe");
+  }
+
+  @Test
+  void aMissingObjectKeepsItsPartitionOfflineUntilItIsBack() throws IOException {
+    Map<Long, String> records = backUpRecords();
+    String key =
+        node.keys("topics/").stream().filter(it -> it.endsWith(".log")).findFirst().orElseThrow();
+    ByteBuffer content = node.bucket.content().get(key);
+    node.bucket.remove(key);
+
+    assertThat(node.restore().start().fetch("t", 0).errorCode())
+        .isEqualTo(ErrorCode.KAFKA_STORAGE_ERROR.code());
+    node.await(node.bucket.connect().put(key, content));
+    node.awaitBackup();
+    assertThat(node.read("t", 0)).isEqualTo(records);
+  }
+
+  @Test
+  void aTopicThatIsNewerThanTheMetadataIsNamedAndCanBeBroughtBack() throws IOException {
+    node.awaitBackup();
+    Map<Long, String> records = backUpRecords();
+    node.bucket.remove(node.keys("metadata/").getLast());
+
+    node.restore().start().awaitBackup();
+
+    assertThat(node.report).anyMatch(it -> it.startsWith("Not restored: topic t "));
+    node.create(node.prepare("t"));
+    assertThat(node.read("t", 0)).isEqualTo(records);
+  }
+
+  @Test
+  void aBackupThatWasSwitchedOffStaysAndLaterGoesOnAtTheLogStart() throws IOException {
+    backUpRecords();
+    List<String> keys = node.keys("");
+    node.broker.set("remote.backup.enable", "false").crash();
+    node.start().fill("t", 5);
+    var before =
+        new DeleteRecordsRequest.DeleteRecordsTopic()
+            .name("t")
+            .partitions(List.of(new DeleteRecordsRequest.DeleteRecordsPartition().offset(7)));
+    node.client.ask(2, new DeleteRecordsRequest().timeoutMs(1_000).topics(List.of(before)));
+    node.broker.runForMs(2 * BackedUpNode.GRACE_MS);
+    assertThat(node.keys("")).isEqualTo(keys);
+
+    node.broker.set("remote.backup.enable", "true").crash();
+    node.start().awaitBackup();
+
+    assertThat(node.restore().start().read("t", 7)).containsOnlyKeys(7L, 8L, 9L);
+    assertThat(node.fetch("t", 6).errorCode()).isEqualTo(ErrorCode.OFFSET_OUT_OF_RANGE.code());
+  }
+
+  @Test
+  void aBusyPartitionIsUploadedEveryTwoMinutesAndAnIdleOneCostsNothing() {
+    backUpRecords();
+    node.broker.unset("remote.backup.max.lag.ms");
+    node.broker.crash();
+    node.start().broker.runForMs(300_000);
+    long requests = node.bucket.requests();
+    long puts = node.bucket.requests(SimulatedObjectStore.Request.PUT);
+    node.broker.runForMs(240_000);
+    assertThat(node.bucket.requests()).isEqualTo(requests);
+
+    for (int i = 0; i < 60; i++) {
+      node.fill("t", 1);
+      node.broker.runForMs(20_000);
+      assertThat(node.troubles()).isEmpty();
+    }
+
+    System.out.println("COST " + (node.bucket.requests() - requests));
+    assertThat(node.bucket.requests(SimulatedObjectStore.Request.PUT) - puts).isEqualTo(10 * 3);
+    assertThat(node.bucket.requests() - requests).isLessThanOrEqualTo(10 * 9);
+  }
+}
