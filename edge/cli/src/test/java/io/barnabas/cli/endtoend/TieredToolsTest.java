@@ -117,15 +117,16 @@ class TieredToolsTest {
         .contains("t-0: tiered below offset 4", "Problems left: 0");
     flipLastByte(find(data, "t-0/00000000000000000003.log"));
     assertThat(barnabas("verify", "--salvage", data.toString()).out()).contains("t-0: salvaged");
+    assertThat(data.resolve("t-0/remote-log-checkpoint")).exists();
     try (TestBroker broker = start()) {
       assertThat(
               broker
                   .run(
                       ConsoleConsumerCommand::new,
-                      "--topic t --partition 0 --offset earliest --max-messages 4")
+                      "--topic t --partition 0 --offset earliest --max-messages 3")
                   .out()
                   .lines())
-          .containsExactly("a", "b", "c", "e");
+          .containsExactly("a", "b", "c");
       assertThat(
               barnabas("verify", "--bootstrap-server", broker.server(), "--topic", "t").exitCode())
           .isZero();

@@ -23,7 +23,7 @@ record Finding(Kind kind, String about, long count, long seconds, String detail)
     REPLICA_UNWRITABLE(2, true),
     CONTROLLER_DOWN(2, false),
     DISK_FILLS(2, false),
-    REMOTE_STORAGE(4, false),
+    REMOTE_STORAGE(2, false),
     NEAR_LIMIT(2, false),
     UNDER_REPLICATED(12, false),
     DEAD_LETTERS_BLOCKED(2, false),

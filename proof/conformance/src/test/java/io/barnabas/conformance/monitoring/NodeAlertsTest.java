@@ -8,6 +8,7 @@ import io.barnabas.conformance.broker.BrokerSettings;
 import io.barnabas.conformance.broker.Make;
 import io.barnabas.conformance.broker.Ports;
 import java.io.IOException;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -140,6 +141,20 @@ class NodeAlertsTest {
       prometheus.awaitFiring("RemoteStorage");
       prometheus.await(remote + "copylagsegments{topic='orders'} == 1");
       prometheus.await(remote + "copyerrors_total{topic=''} > 0");
+      awaitInConsole("topics/orders", "\"remoteBytes\":[10");
+      awaitInConsole("alerts", "is the folder still mounted?");
+    }
+  }
+
+  private void awaitInConsole(String route, String text) throws Exception {
+    while (true) {
+      try (var page =
+          URI.create("http://127.0.0.1:" + port + "/api/" + route).toURL().openStream()) {
+        if (new String(page.readAllBytes(), UTF_8).contains(text)) {
+          return;
+        }
+      }
+      Thread.sleep(200);
     }
   }
 
