@@ -1,5 +1,4 @@
 package io.barnabas.broker.cluster;
-import java.util.Optional;
 
 import io.barnabas.broker.storage.LogDirs;
 import io.barnabas.environment.Shard;
@@ -21,6 +20,7 @@ import io.barnabas.protocol.message.BrokerRegistrationRequest.Feature;
 import io.barnabas.protocol.message.BrokerRegistrationResponse;
 import io.barnabas.protocol.primitive.Uuid;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.Stream;

@@ -1,5 +1,4 @@
 package io.barnabas.broker.cluster;
-import java.util.Optional;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -10,11 +9,13 @@ import io.barnabas.metadata.image.ConfigResource;
 import io.barnabas.metadata.image.ImageDelta;
 import io.barnabas.protocol.metadata.ConfigRecord;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class TopicSettingsTest {
   private final TopicSettings settings =
-      new TopicSettings(BrokerConfig.parse(Map.of(), new HostDefaults(1, "data")), Optional.empty());
+      new TopicSettings(
+          BrokerConfig.parse(Map.of(), new HostDefaults(1, "data")), Optional.empty());
 
   private static ClusterImage with(
       ClusterImage image, ConfigResource resource, String name, String value) {
