@@ -90,19 +90,19 @@ final class CatalogWriter {
                                   || (log.terms().purges()
                                       && (!isCurrent || log.summary().segments() > 0));
                           return hasWork
-                              ? work(due, end, expired)
+                              ? work(due, end, expired, isWanted)
                               : CompletableFuture.completedStage(false);
                         }));
   }
 
   /** A step that fails does not hold up the others: retention may be what cures it. */
-  private CompletionStage<Boolean> work(long due, long end, long expired) {
+  private CompletionStage<Boolean> work(long due, long end, long expired, boolean isWanted) {
     List<Throwable> failures = new ArrayList<>();
     long before = head().number();
     return step(
             RemoteShard.Event.COPY_ERRORS,
             failures,
-            refresh(Math.max(due, expired) > local.logStartOffset()))
+            refresh(isWanted || Math.max(due, expired) > local.logStartOffset()))
         .thenCompose(
             _ ->
                 step(
@@ -162,7 +162,7 @@ final class CatalogWriter {
   }
 
   /**
-   * @param needsProof whether local segments are about to go
+   * @param needsProof whether local segments are about to go, or the catalog is in doubt
    */
   private CompletionStage<Void> refresh(boolean needsProof) {
     boolean isTrusted = isCurrent && !needsProof && !mayHaveRivals && !log.lacksCheckpoint();

@@ -45,7 +45,7 @@ public record Manifest(List<Block> blocks, List<AbortedTransaction> aborted) {
         });
   }
 
-  static Manifest decode(String name, ByteBuffer bytes) {
+  public static Manifest decode(String name, ByteBuffer bytes) {
     ByteBuffer in = Frame.read(name, bytes);
     return new Manifest(
         Frame.getList(

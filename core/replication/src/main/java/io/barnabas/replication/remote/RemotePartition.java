@@ -85,28 +85,30 @@ public record RemotePartition(ObjectStore store, String prefix) {
 
   /** {@link Catalog#EMPTY} if there is none. */
   public CompletionStage<Catalog> latest() {
-    return latest(0);
+    return latestNumber().thenCompose(this::latest);
   }
 
-  /** A catalog may be replaced between the listing and the read. */
-  private CompletionStage<Catalog> latest(long missed) {
-    return catalogNumbers()
-        .thenCompose(
-            numbers -> {
-              if (numbers.isEmpty()) {
-                return CompletableFuture.completedStage(Catalog.EMPTY);
-              }
-              long number = numbers.getFirst();
-              return catalog(number)
-                  .exceptionallyCompose(
-                      failure ->
-                          number > missed && Stages.isLoss(failure)
-                              ? latest(number)
-                              : CompletableFuture.failedStage(failure));
-            });
+  private CompletionStage<Long> latestNumber() {
+    return catalogNumbers().thenApply(numbers -> numbers.isEmpty() ? 0 : numbers.getFirst());
   }
 
-  CompletionStage<Catalog> catalog(long number) {
+  /**
+   * Only a number that is still the highest after the read can't have been deleted meanwhile, and
+   * then taken by a late write that was never committed.
+   */
+  private CompletionStage<Catalog> latest(long number) {
+    if (number == 0) {
+      return CompletableFuture.completedStage(Catalog.EMPTY);
+    }
+    CompletionStage<Catalog> read = catalog(number);
+    return read.exceptionallyCompose(
+            failure ->
+                Stages.isLoss(failure) ? CompletableFuture.completedStage(Catalog.EMPTY) : read)
+        .thenCompose(_ -> latestNumber())
+        .thenCompose(highest -> highest > number ? latest(highest) : read);
+  }
+
+  private CompletionStage<Catalog> catalog(long number) {
     String key = catalogKey(number);
     return store.get(key, MAX_METADATA_BYTES).thenApply(bytes -> Catalog.decode(key, bytes));
   }

@@ -353,7 +353,9 @@ final class RemoteReader {
         .cache()
         .get(
             new RemoteCache.Item<>(
-                objects.key(extent), 2L * extent.indexBytes(), () -> load.apply(extent)),
+                objects.key(extent),
+                2L * extent.indexBytes(),
+                () -> log.unlessExpired(extent, load.apply(extent))),
             isAhead);
   }
 
@@ -367,7 +369,7 @@ final class RemoteReader {
             return CompletableFuture.failedStage(new RemoteCache.Busy());
           }
           limit.count(block.sizeBytes(), remote.nowNs());
-          return objects.block(segment, block);
+          return log.unlessExpired(segment, objects.block(segment, block));
         });
   }
 

@@ -67,12 +67,11 @@ final class RemoteTask {
   }
 
   boolean confirm() {
-    boolean isCurrent = writer != null && writer.isCurrent();
-    if (!isCurrent && !isAskedToConfirm) {
+    if (!isAskedToConfirm) {
       isAskedToConfirm = true;
       remote.shard().timers().schedule(FIRST_RETRY_MS, log::wake);
     }
-    return isCurrent;
+    return writer != null && writer.isCurrent();
   }
 
   void wake() {

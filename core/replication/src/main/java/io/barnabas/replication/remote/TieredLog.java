@@ -8,6 +8,8 @@ import io.barnabas.log.LogIdentity;
 import io.barnabas.log.PartitionLog;
 import io.barnabas.log.TimestampedOffset;
 import io.barnabas.log.read.ReadResult;
+import io.barnabas.protocol.ErrorCode;
+import io.barnabas.protocol.RefusedException;
 import io.barnabas.replication.Reading;
 import io.barnabas.replication.WholeLog;
 import java.nio.file.Path;
@@ -121,7 +123,7 @@ public final class TieredLog extends WholeLog {
     }
   }
 
-  /** Has the catalog read again, unless this is the leader and has it; true in that case. */
+  /** Has the catalog read again; true if this is the leader, and has read it before. */
   public boolean confirm() {
     return task != null && task.confirm();
   }
@@ -352,6 +354,27 @@ public final class TieredLog extends WholeLog {
             });
   }
 
+  /** An object that another leader has expired is no loss: this replica's catalog is outdated. */
+  <T> CompletionStage<T> unlessExpired(Extent extent, CompletionStage<T> read) {
+    return read.exceptionallyCompose(
+        failure ->
+            !Stages.isLoss(failure)
+                ? read
+                : objects()
+                    .latest()
+                    .thenCompose(
+                        latest ->
+                            latest.expiredNumber() < extent.attempt().number()
+                                ? read
+                                : outdated()));
+  }
+
+  private <T> CompletionStage<T> outdated() {
+    confirm();
+    return CompletableFuture.failedStage(
+        new RefusedException(ErrorCode.KAFKA_STORAGE_ERROR, "the catalog has changed"));
+  }
+
   /** The catalog of the summary, or a later one. */
   CompletionStage<Catalog> catalog() {
     Catalog head = summary.head();
@@ -365,7 +388,13 @@ public final class TieredLog extends WholeLog {
             saved ->
                 saved.catalog().number() >= head.number()
                     ? CompletableFuture.completedStage(saved.catalog())
-                    : objects().catalog(head.number()));
+                    : objects()
+                        .latest()
+                        .thenCompose(
+                            latest ->
+                                latest.author().equals(head.author())
+                                    ? CompletableFuture.completedStage(latest)
+                                    : outdated()));
   }
 
   boolean lacksCheckpoint() {

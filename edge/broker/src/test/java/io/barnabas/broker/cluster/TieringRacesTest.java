@@ -1,0 +1,60 @@
+package io.barnabas.broker.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.barnabas.protocol.ErrorCode;
+import io.barnabas.replication.remote.Attempt;
+import io.barnabas.replication.remote.Catalog;
+import io.barnabas.replication.remote.Extent;
+import io.barnabas.replication.remote.RemotePartition;
+import java.util.List;
+import java.util.concurrent.CompletionStage;
+import org.junit.jupiter.api.Test;
+
+/** What other leaders and late requests do to a tiered partition. Three records fill a segment. */
+class TieringRacesTest {
+  private final TieredTopic tiered = new TieredTopic().fill(19);
+  private final ReplicatedTopic topic = tiered.topic;
+  private final String key = tiered.keys("/catalog/").getFirst();
+  private final Catalog catalog = Catalog.decode(key, tiered.bucket.content().get(key));
+  private final RemotePartition objects =
+      new RemotePartition(tiered.bucket.connect(), key.substring(0, key.indexOf("catalog/")));
+
+  private Catalog.Author rival(long number) {
+    Catalog.Author last = catalog.author();
+    return new Catalog.Author(new Attempt(number, 7), last.generation(), last.leaderEpoch(), 0);
+  }
+
+  /** Its reader would delete the committed objects of that number as a rival's. */
+  @Test
+  void aLateWriteOfAFreedNumberIsNotTakenForTheCatalog() {
+    Catalog next = catalog.by(rival(catalog.number() + 1));
+    tiered.bucket.delay(1_800_000_000, 1_800_000_000);
+    CompletionStage<Catalog> read = objects.latest();
+    topic.pass(1);
+    tiered.bucket.delay(1_000, 1_000);
+    CompletionStage<Boolean> late =
+        objects.commit(next).thenCompose(_ -> objects.commit(catalog.by(rival(catalog.number()))));
+    topic.pass(2);
+    assertThat(late).isCompletedWithValue(false);
+    assertThat(read).isCompletedWithValue(next);
+  }
+
+  @Test
+  void whatAnotherLeaderHasExpiredIsNoCorruption() {
+    List<Extent> kept = catalog.extents().stream().skip(1).toList();
+    objects.commit(
+        new Catalog(
+            rival(catalog.number() + 1),
+            3,
+            catalog.endOffset(),
+            kept.getFirst().attempt().number() - 1,
+            catalog.epochs(),
+            kept));
+    topic.pass(1);
+    tiered.keys("00000.").forEach(tiered.bucket::remove);
+    assertThat(topic.fetch(1, 0).errorCode()).isEqualTo(ErrorCode.KAFKA_STORAGE_ERROR.code());
+    topic.pass(2);
+    tiered.assertStartsAt(3);
+  }
+}
