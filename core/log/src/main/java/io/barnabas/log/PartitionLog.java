@@ -404,7 +404,11 @@ public final class PartitionLog {
 
   CompletionStage<Void> deleteOldSegments(long startOffset, String reason) {
     life.parts().trimmer().rollBefore(startOffset);
-    return startOffset > logStartOffset() ? trimTo(startOffset, reason) : done();
+    // Records may have been deleted up to the end of a segment while it was the active one.
+    boolean isLeftOver =
+        startOffset == logStartOffset()
+            && !segments().floor(startOffset).equals(segments().first());
+    return startOffset > logStartOffset() || isLeftOver ? trimTo(startOffset, reason) : done();
   }
 
   /** Below it compaction has been; a checkpoint keeps it from one opening to the next. */

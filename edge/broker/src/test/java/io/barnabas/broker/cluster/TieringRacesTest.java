@@ -9,6 +9,7 @@ import io.barnabas.replication.remote.Extent;
 import io.barnabas.replication.remote.RemotePartition;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** What other leaders and late requests do to a tiered partition. Three records fill a segment. */
@@ -38,6 +39,13 @@ class TieringRacesTest {
     topic.pass(2);
     assertThat(late).isCompletedWithValue(false);
     assertThat(read).isCompletedWithValue(next);
+  }
+
+  @Test
+  void aSegmentThatWasEmptiedWhileActiveLeavesTheDisk() {
+    tiered.deleteRecords(19);
+    topic.pass(2);
+    assertThat(Stream.of(1, 2, 3).map(tiered::localStart)).containsOnly(19L);
   }
 
   @Test
