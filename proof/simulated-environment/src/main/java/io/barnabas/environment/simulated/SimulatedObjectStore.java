@@ -12,10 +12,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -57,6 +59,7 @@ public final class SimulatedObjectStore {
   private Reason refusal = Reason.UNAVAILABLE;
   private long refusesUntilNs;
   private boolean ignoresConditions;
+  private BiConsumer<Request, String> observer = (_, _) -> {};
 
   public SimulatedObjectStore(SimulatedWorld world) {
     this.world = world;
@@ -126,6 +129,16 @@ public final class SimulatedObjectStore {
     return all;
   }
 
+  /** One object, read-only, which counts as no request. */
+  public Optional<ByteBuffer> content(String key) {
+    return Optional.ofNullable(objects.get(key)).map(it -> it.content().asReadOnlyBuffer());
+  }
+
+  /** Tells the key or prefix of each request that has just been carried out. */
+  public void observe(BiConsumer<Request, String> next) {
+    observer = next;
+  }
+
   /** Calls so far, failed ones too. */
   public long requests(Request kind) {
     return counts.getOrDefault(kind, 0L);
@@ -167,19 +180,20 @@ public final class SimulatedObjectStore {
     @Override
     public CompletionStage<Void> put(String key, ByteBuffer content) {
       ByteBuffer bytes = content.slice();
-      return send(Request.PUT, () -> write(key, bytes, true)).thenAccept(_ -> {});
+      return send(Request.PUT, key, () -> write(key, bytes, true)).thenAccept(_ -> {});
     }
 
     @Override
     public CompletionStage<Boolean> putIfAbsent(String key, ByteBuffer content) {
       ByteBuffer bytes = content.slice();
-      return send(Request.PUT, () -> write(key, bytes, ignoresConditions));
+      return send(Request.PUT, key, () -> write(key, bytes, ignoresConditions));
     }
 
     @Override
     public CompletionStage<ByteBuffer> get(String key, int maxBytes) {
       return send(
           Request.GET,
+          key,
           () -> {
             ByteBuffer content = find(key).content();
             if (content.limit() > maxBytes) {
@@ -196,6 +210,7 @@ public final class SimulatedObjectStore {
       }
       return send(
           Request.GET,
+          key,
           () -> {
             ByteBuffer content = find(key).content();
             if (position > content.limit() - sizeBytes) {
@@ -210,6 +225,7 @@ public final class SimulatedObjectStore {
       Objects.checkIndex(limit - 1, MAX_LISTED);
       return send(
           Request.LIST,
+          prefix,
           () ->
               objects.tailMap(prefix).entrySet().stream()
                   .takeWhile(it -> it.getKey().startsWith(prefix))
@@ -226,7 +242,7 @@ public final class SimulatedObjectStore {
 
     @Override
     public CompletionStage<Void> delete(String key) {
-      return send(Request.DELETE, () -> objects.remove(ObjectKeys.checked(key)) != null)
+      return send(Request.DELETE, key, () -> objects.remove(ObjectKeys.checked(key)) != null)
           .thenAccept(_ -> {});
     }
 
@@ -240,7 +256,13 @@ public final class SimulatedObjectStore {
       return new ObjectStoreException(Reason.UNAVAILABLE, "the store is closed");
     }
 
-    private <T> CompletionStage<T> send(Request kind, Supplier<T> effect) {
+    private <T> CompletionStage<T> send(Request kind, String key, Supplier<T> work) {
+      Supplier<T> effect =
+          () -> {
+            T value = work.get();
+            observer.accept(kind, key);
+            return value;
+          };
       if (closed) {
         return CompletableFuture.failedFuture(closedFailure());
       }

@@ -5,6 +5,7 @@ import io.barnabas.environment.simulated.SimulatedWorld;
 import io.barnabas.simulator.Patience;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
@@ -28,6 +29,7 @@ interface Accident {
     CLOCK_JUMP(() -> Accidents::clockJump),
     FULL_CONTROLLER_DISK(() -> Accidents::fullControllerDisk),
     REVERTED_FOLDER(() -> Accidents::revertedFolder),
+    WIPED_DISK(() -> Accidents::wipedDisk),
     SAME_FILES_DELETED(() -> Accidents::sameFilesDeleted),
     OLDEST_SEGMENT_DELETED(() -> Accidents::oldestSegmentDeleted);
 
@@ -56,7 +58,8 @@ interface Accident {
       Patience patience,
       SeededRandomness chance,
       Path dataDirectory,
-      List<SimulatedPartition> plainPartitions) {
+      List<SimulatedPartition> plainPartitions,
+      Optional<TieredWorkload> tiered) {
     void pass(int minMs, int maxMs) {
       patience.waitFor(() -> false, (minMs + chance.nextInt(maxMs - minMs)) * 1_000_000L);
     }

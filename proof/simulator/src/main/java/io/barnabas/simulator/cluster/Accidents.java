@@ -89,6 +89,19 @@ final class Accidents {
     scene.pass(500, 1_500);
   }
 
+  /** A broker starts with an empty disk. A voter keeps its identity and its metadata log. */
+  static void wipedDisk(Scene scene) {
+    ClusterNode node = scene.chance().oneOf(scene.cluster().brokers());
+    boolean isVoter = scene.cluster().shape().isController(node.id());
+    node.end(false);
+    DiskCopy rest = DiskCopy.of(node.volume(), ClusterNode.ROOT);
+    rest.files()
+        .keySet()
+        .removeIf(file -> !isVoter || !(isMetadata(file) || file.endsWith("meta.properties")));
+    rest.restoreTo(node.volume());
+    scene.pass(0, 1_000);
+  }
+
   private static boolean isMetadata(Path file) {
     return file.toString().contains("__cluster_metadata");
   }
@@ -106,6 +119,7 @@ final class Accidents {
                     "leader-epoch-checkpoint",
                     "offset-checkpoint",
                     "journal-checkpoint",
+                    "remote-log-checkpoint",
                     "broker-incarnation"));
     scene.cluster().brokers().forEach(node -> node.end(false));
     for (ClusterNode node : scene.cluster().brokers()) {
@@ -117,7 +131,8 @@ final class Accidents {
 
   /**
    * The first aid for full disks. Replicas roll at their own pace, so they lose different offsets.
-   * Nobody deletes a partition's only segment.
+   * Nobody deletes a partition's only segment. Of a tiered one, only an uploaded segment goes, and
+   * then nothing may be lost.
    */
   static void oldestSegmentDeleted(Scene scene) {
     if (scene.chance().chance(500)) {
@@ -134,10 +149,17 @@ final class Accidents {
                 .filter(file -> file.startsWith(folder) && file.toString().endsWith(".log"))
                 .map(file -> folder.relativize(file).toString().replace(".log", ""))
                 .toList();
-        if (baseOffsets.size() > 1) {
+        long uploaded =
+            scene
+                .tiered()
+                .map(it -> it.witnessOf(partition).catalog().endOffset())
+                .orElse(Long.MAX_VALUE);
+        if (baseOffsets.size() > 1 && Long.parseLong(baseOffsets.get(1)) <= uploaded) {
           String oldest = folder.resolve(baseOffsets.getFirst() + ending).toString();
           rest.files().keySet().removeIf(file -> file.toString().startsWith(oldest));
-          partition.history().deletionAsked(Long.parseLong(baseOffsets.get(1)));
+          if (scene.tiered().isEmpty()) {
+            partition.history().deletionAsked(Long.parseLong(baseOffsets.get(1)));
+          }
         }
       }
       rest.restoreTo(node.volume());

@@ -4,6 +4,7 @@ import io.barnabas.broker.Broker;
 import io.barnabas.broker.security.Network;
 import io.barnabas.environment.simulated.FaultPlan;
 import io.barnabas.environment.simulated.SeededRandomness;
+import io.barnabas.environment.simulated.SimulatedObjectStore;
 import io.barnabas.environment.simulated.SimulatedProcess;
 import io.barnabas.environment.simulated.SimulatedShard;
 import io.barnabas.environment.simulated.SimulatedVolume;
@@ -13,11 +14,13 @@ import io.barnabas.metadata.config.HostDefaults;
 import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.simulator.Watch;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -28,6 +31,7 @@ final class ClusterNode {
 
   static final Path ROOT = Path.of("/data");
   static final Path SECOND_DIRECTORY = Path.of("/data/.second");
+  static final List<Path> DIRECTORIES = List.of(ROOT, SECOND_DIRECTORY);
 
   /** As whoever starts processes again does it. */
   private static final long RESTART_NS = 50_000_000;
@@ -36,6 +40,7 @@ final class ClusterNode {
   private final Watch watch;
   private final BrokerConfig config;
   private final Consumer<ClusterImage> onImage;
+  private final Supplier<SimulatedObjectStore> bucket;
   private final SeededRandomness chance;
   private final SimulatedVolume volume;
   private @Nullable Life life;
@@ -53,11 +58,13 @@ final class ClusterNode {
       SimulatedWorld world,
       Watch watch,
       Map<String, String> properties,
+      Supplier<SimulatedObjectStore> bucket,
       Consumer<ClusterImage> onImage) {
     this.world = world;
     this.watch = watch;
     this.config = BrokerConfig.parse(properties, new HostDefaults(1, ROOT.toString()));
     this.onImage = onImage;
+    this.bucket = bucket;
     this.chance = world.randomness().fork();
     this.volume = world.newVolume(ROOT);
   }
@@ -100,7 +107,12 @@ final class ClusterNode {
 
     watch.when(
         Broker.start(
-            config, begun.process.shards(), Network.plain(begun.process.transport()), "127.0.0.1"),
+            config,
+            begun.process.shards(),
+            Network.plain(
+                begun.process.transport(),
+                it -> it.objectStore().map(_ -> bucket.get().connect(begun.process))),
+            "127.0.0.1"),
         (broker, failure) -> {
           lastFailure = failure;
           LOG.info(failure == null ? "Started {}" : "Failed to start {}", this);

@@ -16,6 +16,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
@@ -31,7 +32,8 @@ record Mix(
     Set<Feature> features,
     List<Troubles.Kind> troubles,
     List<BadDisk.Kind> diskFaults,
-    List<Accident.Kind> accidents) {
+    List<Accident.Kind> accidents,
+    Tiering tiering) {
   enum Feature {
     TRANSACTIONS,
     STALE_MARKERS,
@@ -70,7 +72,12 @@ record Mix(
           """,
           List.of());
 
+  /** Every third seed has tiered storage. */
   static Mix of(long seed) {
+    return of(seed, seed % 3 == 2);
+  }
+
+  static Mix of(long seed, boolean isTiered) {
     SeededRandomness chance = new SeededRandomness(seed).fork();
     boolean isCombined = chance.chance(600);
     ClusterShape shape =
@@ -87,12 +94,20 @@ record Mix(
         Stream.generate(() -> BadDisk.Kind.any(chance)).limit(chance.chance(150) ? 2 : 1).toList();
     List<Accident.Kind> accidents =
         chance.chance(500) ? List.of(chance.oneOf(List.of(Accident.Kind.values()))) : List.of();
-    return new Mix(shape, features, troubles, diskFaults, accidents);
+    return new Mix(
+        shape,
+        features,
+        troubles,
+        diskFaults,
+        accidents,
+        isTiered
+            ? Tiering.any(chance, !features.contains(Feature.SEPARATE_METADATA))
+            : Tiering.NONE);
   }
 
   /** The same cluster and features, with nothing but one accident. */
   Mix withOnly(Accident.Kind accident) {
-    return new Mix(shape, features, List.of(), List.of(), List.of(accident));
+    return new Mix(shape, features, List.of(), List.of(), List.of(accident), tiering);
   }
 
   boolean has(Feature feature) {
@@ -110,6 +125,7 @@ record Mix(
     settings.put("log.cleaner.enable", Boolean.toString(has(Feature.COMPACTION)));
     settings.put("group.consumer.session.timeout.ms", Integer.toString(GroupWorkload.SESSION_MS));
     settings.putAll(ShareWorkload.SETTINGS);
+    settings.putAll(tiering.brokerSettings());
     if (accidents.contains(Accident.Kind.CLONED_NODE)) {
       // A broker holds its id for a session, and an election outlasts the simulation's short one.
       settings.put("broker.session.timeout.ms", "");
@@ -161,11 +177,17 @@ record Mix(
     return topics;
   }
 
-  private static CreatableTopic topic(String name, int partitions, String setting, String value) {
+  private CreatableTopic topic(String name, int partitions, String setting, String value) {
+    Map<String, String> configs =
+        new TreeMap<>(value.equals("compact") ? Map.of() : tiering.topicSettings());
+    configs.put(setting, value);
     return new CreatableTopic()
         .name(name)
         .numPartitions(partitions)
         .replicationFactor((short) 3)
-        .configs(List.of(new CreatableTopicConfig().name(setting).value(value)));
+        .configs(
+            configs.entrySet().stream()
+                .map(it -> new CreatableTopicConfig().name(it.getKey()).value(it.getValue()))
+                .toList());
   }
 }

@@ -59,6 +59,7 @@ final class MixedRun {
   private final List<BadDisk> badDisks = new ArrayList<>();
   private final List<Accident> accidents = new ArrayList<>();
   private @Nullable ShareWorkload shares;
+  private @Nullable TieredWorkload tiered;
 
   MixedRun(long seed, Mix mix) {
     this.mix = mix;
@@ -187,6 +188,10 @@ final class MixedRun {
               mix.topics().stream().map(CreatableTopic::name).toList());
       workloads.add(shares);
     }
+    if (mix.tiering().isOn()) {
+      tiered = new TieredWorkload(cluster, clients, watch, mix.tiering(), partitions);
+      workloads.add(tiered);
+    }
     return workloads;
   }
 
@@ -235,7 +240,14 @@ final class MixedRun {
     accidents.add(accident);
     accident.happen(
         new Accident.Scene(
-            world, cluster, quorum, patience, chance, mix.dataDirectory(), plainPartitions()));
+            world,
+            cluster,
+            quorum,
+            patience,
+            chance,
+            mix.dataDirectory(),
+            plainPartitions(),
+            Optional.ofNullable(tiered)));
     LOG.info("End of {}", kind);
     new Troubles(world, cluster, quorum).end();
     patience.resolve(this::unhealthy);
@@ -297,7 +309,8 @@ final class MixedRun {
   private boolean lacksSegments(ClusterNode node) {
     Set<Path> files = node.volume().fileSizes().keySet();
     return partitions.stream()
-        .map(it -> mix.dataDirectory().resolve(it.toString()).resolve(MissingSegments.FILE_NAME))
+        .flatMap(it -> ClusterNode.DIRECTORIES.stream().map(root -> root.resolve(it.toString())))
+        .map(folder -> folder.resolve(MissingSegments.FILE_NAME))
         .anyMatch(files::contains);
   }
 
@@ -323,6 +336,7 @@ final class MixedRun {
     List<StoredLog> logs =
         partition.image().replicas().stream()
             .map(id -> StoredLog.of(partition, cluster.broker(id)))
+            .map(log -> tiered == null ? log : tiered.witnessOf(partition).complete(log))
             .toList();
     // Coordinators write on timers, also while their brokers shut down one after the other.
     long endOffset =

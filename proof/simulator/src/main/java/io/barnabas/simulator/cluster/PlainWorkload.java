@@ -88,6 +88,10 @@ final class PlainWorkload implements ClusterWorkload {
 
   /** Checks all that one replica holds. */
   static void audit(SimulatedPartition partition, StoredLog log) {
+    if (log.batches().isEmpty()
+        && partition.history().deletedBelow() >= partition.history().promisedEnd()) {
+      return;
+    }
     List<SeenBatch> batches =
         log.batches().stream()
             .flatMap(batch -> BatchFormat.decode(batch.bytes()).stream())

@@ -42,7 +42,7 @@ record ReplicaAudit(SimulatedPartition partition, SimulatedCluster cluster) {
   private List<SeenBatch> batchesOn(int brokerId) {
     ClusterNode node = cluster.broker(brokerId);
     List<SeenBatch> batches = new ArrayList<>();
-    for (Path directory : List.of(ClusterNode.ROOT, ClusterNode.SECOND_DIRECTORY)) {
+    for (Path directory : ClusterNode.DIRECTORIES) {
       node.volume()
           .sureFiles(directory.resolve(partition.toString()))
           .forEach(

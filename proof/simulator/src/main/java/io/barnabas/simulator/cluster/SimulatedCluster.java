@@ -1,5 +1,6 @@
 package io.barnabas.simulator.cluster;
 
+import io.barnabas.environment.simulated.SimulatedObjectStore;
 import io.barnabas.environment.simulated.SimulatedProcess;
 import io.barnabas.environment.simulated.SimulatedWorld;
 import io.barnabas.metadata.image.ClusterImage;
@@ -38,6 +39,7 @@ final class SimulatedCluster implements Routes {
   private final MetadataHistory history = new MetadataHistory();
   private final Set<Uuid> lostDirectories = new HashSet<>();
   private ClusterImage image = ClusterImage.empty("");
+  private @Nullable SimulatedObjectStore bucket;
 
   /** All machines are off. */
   SimulatedCluster(
@@ -90,11 +92,12 @@ final class SimulatedCluster implements Routes {
   ClusterNode twinOf(ClusterNode broker) {
     Map<String, String> properties = propertiesOf(broker.id());
     properties.put("listeners", "PLAINTEXT://127.0.0.1:" + ClusterShape.brokerPort(TWIN));
-    return new ClusterNode(world, watch, properties, _ -> {});
+    return new ClusterNode(world, watch, properties, this::bucket, _ -> {});
   }
 
   private ClusterNode add(int id) {
-    ClusterNode node = new ClusterNode(world, watch, propertiesOf(id), known -> onImage(id, known));
+    ClusterNode node =
+        new ClusterNode(world, watch, propertiesOf(id), this::bucket, known -> onImage(id, known));
     node.setFlaws(flaws.disks());
     nodes.put(id, node);
     return node;
@@ -137,6 +140,14 @@ final class SimulatedCluster implements Routes {
 
   Set<Uuid> lostDirectories() {
     return lostDirectories;
+  }
+
+  /** What any {@code remote.storage.url} names. */
+  SimulatedObjectStore bucket() {
+    if (bucket == null) {
+      bucket = new SimulatedObjectStore(world);
+    }
+    return bucket;
   }
 
   ClusterShape shape() {

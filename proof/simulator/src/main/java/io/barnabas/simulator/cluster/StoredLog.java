@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 record StoredLog(String name, List<RecordBatch> batches) {
   static StoredLog of(SimulatedPartition partition, ClusterNode node) {
     StoredLog log = new StoredLog(partition + " on " + node, new ArrayList<>());
-    for (Path directory : List.of(ClusterNode.ROOT, ClusterNode.SECOND_DIRECTORY)) {
+    for (Path directory : ClusterNode.DIRECTORIES) {
       node.volume()
           .sureFiles(directory.resolve(partition.toString()))
           .forEach(

@@ -19,7 +19,8 @@ public final class CompactedMoves implements Simulation {
             EnumSet.of(Feature.COMPACTION, Feature.REASSIGNMENT),
             List.of(Troubles.Kind.POWER_CUT),
             Collections.nCopies(4, BadDisk.Kind.NONE),
-            List.of());
+            List.of(),
+            Tiering.NONE);
     return new MixedRun(seed, mix).run();
   }
 }

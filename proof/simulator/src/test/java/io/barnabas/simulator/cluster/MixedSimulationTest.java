@@ -187,7 +187,7 @@ class MixedSimulationTest {
   }
 
   /** Some seed must show the symptom with the fault, and hold without it. */
-  private static void assertFound(
+  static void assertFound(
       Simulation sound, Predicate<Mix> isRelevant, String symptom, Change... fault)
       throws ReflectiveOperationException {
     Simulation flawed = new PlantedFault(fault).simulation(sound.getClass());

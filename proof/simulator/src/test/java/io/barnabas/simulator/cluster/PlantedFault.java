@@ -25,7 +25,7 @@ import java.util.function.Predicate;
 final class PlantedFault extends ClassLoader {
   private final List<Change> changes;
 
-  /** What becomes of all methods of a name. */
+  /** What becomes of all methods whose names match. */
   record Change(String className, String methodName, CodeTransform transform) {
     /**
      * @param change works on the result, which is on top of the stack
@@ -76,7 +76,8 @@ final class PlantedFault extends ClassLoader {
 
     byte[] applyTo(byte[] sound) {
       ClassModel model = ClassFile.of().parse(sound);
-      Predicate<MethodModel> isMeant = method -> method.methodName().equalsString(methodName);
+      Predicate<MethodModel> isMeant =
+          method -> method.methodName().stringValue().matches(methodName);
       assertThat(model.methods()).as("the method %s", methodName).anyMatch(isMeant);
       return ClassFile.of()
           .transformClass(model, ClassTransform.transformingMethodBodies(isMeant, transform));

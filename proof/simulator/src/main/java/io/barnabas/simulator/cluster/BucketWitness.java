@@ -1,0 +1,194 @@
+package io.barnabas.simulator.cluster;
+
+import io.barnabas.environment.simulated.SimulatedObjectStore;
+import io.barnabas.metadata.image.ConfigResource;
+import io.barnabas.record.RecordBatch;
+import io.barnabas.record.RecordBatches;
+import io.barnabas.replication.remote.Catalog;
+import io.barnabas.replication.remote.Extent;
+import io.barnabas.replication.remote.Manifest;
+import io.barnabas.replication.remote.RemotePartition;
+import io.barnabas.simulator.Violation;
+import java.nio.ByteBuffer;
+import java.util.HashSet;
+import java.util.NavigableMap;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Sees each request for one partition's objects take effect, and checks the bucket after it. */
+final class BucketWitness {
+  private static final Logger LOG = LoggerFactory.getLogger(BucketWitness.class);
+
+  private final SimulatedPartition partition;
+  private final SimulatedObjectStore bucket;
+  private final RemotePartition objects;
+  private final boolean isTiered;
+  private final Set<String> data = new TreeSet<>();
+
+  /** What the latest catalog names, itself too. */
+  private Set<String> needed = Set.of();
+
+  /** What a catalog has dropped or expired, and is still there. */
+  private final Set<String> garbage = new TreeSet<>();
+
+  private final NavigableMap<Long, RecordBatch> batches = new TreeMap<>();
+  private Catalog catalog = Catalog.EMPTY;
+  private long requests;
+  private long dataReads;
+
+  BucketWitness(SimulatedPartition partition) {
+    this.partition = partition;
+    isTiered =
+        partition
+            .cluster()
+            .image()
+            .configs(ConfigResource.ofTopic(partition.topic()))
+            .containsKey("remote.storage.enable");
+    bucket = partition.cluster().bucket();
+    objects =
+        new RemotePartition(
+            bucket.connect(),
+            RemotePartition.prefixOf(partition.topic(), partition.topicId())
+                + partition.index()
+                + "/");
+  }
+
+  SimulatedPartition partition() {
+    return partition;
+  }
+
+  Catalog catalog() {
+    return catalog;
+  }
+
+  /** Of the latest catalog, by base offset. */
+  NavigableMap<Long, RecordBatch> batches() {
+    return batches;
+  }
+
+  long requests() {
+    return requests;
+  }
+
+  long dataReads() {
+    return dataReads;
+  }
+
+  Set<String> garbage() {
+    return garbage;
+  }
+
+  boolean isTiered() {
+    return isTiered;
+  }
+
+  void onRequest(SimulatedObjectStore.Request kind, String key) {
+    if (key.startsWith(objects.prefix())) {
+      requests++;
+      switch (kind) {
+        case PUT -> onPut(key);
+        case DELETE -> onDelete(key);
+        case GET -> dataReads += data.contains(key) ? 1 : 0;
+        case LIST -> {}
+      }
+    }
+  }
+
+  private void onDelete(String key) {
+    require(!needed.contains(key), "has lost " + key);
+    data.remove(key);
+    garbage.remove(key);
+  }
+
+  private void onPut(String key) {
+    require(!key.endsWith(".diverged"), "is cut, though no election was unclean");
+    if (key.startsWith(objects.dataPrefix())) {
+      data.add(key);
+    } else if (key.compareTo(objects.catalogKey(catalog.number())) < 0) {
+      onCatalog(key, Catalog.decode(key, content(key)));
+    }
+  }
+
+  private void onCatalog(String key, Catalog next) {
+    LOG.info(
+        "The bucket has {} from {} to {}: {}",
+        partition,
+        next.startOffset(),
+        next.endOffset(),
+        next.author());
+    require(
+        next.startOffset() >= catalog.startOffset() && next.endOffset() >= catalog.endOffset(),
+        "goes back");
+    require(
+        !isTiered() || next.startOffset() <= partition.history().deletedBelow(),
+        "starts at " + next.startOffset() + " without a reason");
+    catalog = next;
+    garbage.addAll(needed);
+    garbage.retainAll(data);
+    needed = new HashSet<>(Set.of(key));
+    batches.clear();
+    next.extents().forEach(this::read);
+    String end = objects.dataPrefix() + "%020d".formatted(next.expiredNumber() + 1);
+    data.stream().filter(it -> it.compareTo(end) < 0).forEach(garbage::add);
+    garbage.removeAll(needed);
+    require(!isTiered() || end() == next.endOffset(), "has a gap at " + end());
+  }
+
+  private long end() {
+    return batches.isEmpty() ? catalog.startOffset() : batches.lastEntry().getValue().nextOffset();
+  }
+
+  /** No run is long enough for a page. */
+  private void read(Extent segment) {
+    needed.add(objects.key(segment));
+    for (Manifest.Block block :
+        Manifest.decode(objects.key(segment), content(objects.key(segment))).blocks()) {
+      needed.add(objects.key(segment, block));
+      ByteBuffer bytes =
+          ByteBuffer.allocate(block.sizeBytes())
+              .put(0, content(objects.key(segment, block)), block.position(), block.sizeBytes());
+      for (RecordBatch batch : RecordBatches.whole(bytes)) {
+        require(batch.isCrcValid(), "has a corrupt batch");
+        require(batches.isEmpty() || batch.baseOffset() >= end(), "has segments that overlap");
+        require(batch.baseOffset() <= end() || !isTiered(), "has a gap");
+        batches.put(batch.baseOffset(), RecordBatch.at(bytes, batch.position()));
+      }
+    }
+  }
+
+  private ByteBuffer content(String key) {
+    return bucket.content(key).orElseThrow(() -> violation("lacks " + key));
+  }
+
+  /** A replica's batches, preceded by those that only the bucket has. */
+  StoredLog complete(StoredLog local) {
+    if (!isTiered()) {
+      return local;
+    }
+    long start =
+        local.batches().isEmpty() ? Long.MAX_VALUE : local.batches().getFirst().baseOffset();
+    for (RecordBatch batch : local.batches()) {
+      require(
+          batches.getOrDefault(batch.baseOffset(), batch).bytes().equals(batch.bytes()),
+          "has diverged from " + local.name());
+    }
+    return new StoredLog(
+        local.name(),
+        Stream.concat(batches.headMap(start).values().stream(), local.batches().stream()).toList());
+  }
+
+  private void require(boolean holds, String otherwise) {
+    if (!holds) {
+      throw violation(otherwise);
+    }
+  }
+
+  private Violation violation(String what) {
+    return new Violation(
+        "%s in the bucket %s, at catalog %d".formatted(partition, what, catalog.number()));
+  }
+}

@@ -1,0 +1,61 @@
+package io.barnabas.simulator.cluster;
+
+import io.barnabas.environment.simulated.SeededRandomness;
+import java.util.EnumSet;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+
+/**
+ * How one seed uses the bucket.
+ *
+ * @param topicSettings of all topics that are not compacted
+ */
+record Tiering(Set<Option> options, Map<String, String> topicSettings, int taskIntervalMs) {
+  static final Tiering NONE = new Tiering(Set.of(), Map.of(), 0);
+
+  enum Option {
+    /** Requests are slow, lost, late or repeated, and there are outages. */
+    STORE_FAULTS,
+    DELETE_RECORDS,
+    /** Between a broker's two log directories. */
+    MOVES,
+    /** In the end all brokers are killed, and start while the store refuses. */
+    COLD_START
+  }
+
+  static Tiering any(SeededRandomness chance, boolean mayMove) {
+    Set<Option> options = EnumSet.allOf(Option.class);
+    options.removeIf(it -> chance.chance(500) || (it == Option.MOVES && !mayMove));
+    Map<String, String> settings = new TreeMap<>();
+    settings.put("remote.storage.enable", "true");
+    settings.put("segment.ms", chance.oneOf(List.of("150", "400", "800")));
+    settings.put("local.retention.bytes", chance.oneOf(List.of("1", "700", "2500")));
+    settings.put("local.retention.ms", chance.oneOf(List.of("-2", "-2", "100", "1000")));
+    settings.put("remote.copy.lag.ms", chance.chance(200) ? "-1" : "0");
+    return new Tiering(options, settings, 100 + chance.nextInt(400));
+  }
+
+  boolean isOn() {
+    return !topicSettings.isEmpty();
+  }
+
+  boolean has(Option option) {
+    return options.contains(option);
+  }
+
+  Map<String, String> brokerSettings() {
+    Map<String, String> settings = new HashMap<>();
+    if (isOn()) {
+      settings.put("remote.storage.url", "s3://bucket");
+      settings.put("remote.log.manager.task.interval.ms", Integer.toString(taskIntervalMs));
+      settings.put("remote.fetch.max.wait.ms", "100");
+    }
+    if (has(Option.MOVES)) {
+      settings.put("log.dirs", ClusterNode.ROOT + "," + ClusterNode.SECOND_DIRECTORY);
+    }
+    return settings;
+  }
+}

@@ -1,0 +1,40 @@
+package io.barnabas.simulator.cluster;
+
+import io.barnabas.simulator.DefectLog;
+import io.barnabas.simulator.SeedRange;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+class TieredSimulationTest {
+  /** Even seeds have all features, odd ones more elections. */
+  @Test
+  void everySeedHolds() {
+    SeedRange.fromProperties(2, 20)
+        .run(
+            "TieredSimulationTest",
+            DefectLog.watching(
+                seed ->
+                    seed % 2 == 0
+                        ? new MixedRun(seed, Mix.of(seed, true)).run()
+                        : new TieredElections().run(seed)));
+  }
+
+  /** {@code -Dbug=REGEX} chooses some. */
+  static Stream<TieringBugs.Bug> bugs() {
+    return Stream.of(TieringBugs.ofRetention(), TieringBugs.ofUploads(), TieringBugs.ofReads())
+        .flatMap(List::stream)
+        .filter(it -> it.name().matches(".*(" + System.getProperty("bug", "") + ").*"));
+  }
+
+  @ParameterizedTest
+  @MethodSource("bugs")
+  @Tag("long")
+  void aPublishedBugIsFound(TieringBugs.Bug bug) throws ReflectiveOperationException {
+    System.out.println(bug);
+    MixedSimulationTest.assertFound(new TieredElections(), _ -> true, bug.symptom(), bug.change());
+  }
+}
