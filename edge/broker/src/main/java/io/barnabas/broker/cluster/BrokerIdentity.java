@@ -11,6 +11,7 @@ import io.barnabas.metadata.image.BrokerRegistration;
 import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.metadata.image.FeatureRange;
 import io.barnabas.metadata.image.PartitionImage;
+import io.barnabas.metadata.image.Tiering;
 import io.barnabas.metadata.image.TopicImage;
 import io.barnabas.metadata.session.FailureDetection;
 import io.barnabas.protocol.ErrorCode;
@@ -135,7 +136,7 @@ final class BrokerIdentity {
   private List<Feature> features() {
     return Stream.of(
             FeatureRange.ofThisRelease(),
-            List.of(JOURNAL),
+            config.canTier() ? List.of(JOURNAL, Tiering.FEATURE) : List.of(JOURNAL),
             diskFeatures,
             new FailureDetection(config).features())
         .flatMap(List::stream)
