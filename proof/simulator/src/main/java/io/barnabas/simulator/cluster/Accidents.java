@@ -5,6 +5,7 @@ import io.barnabas.simulator.cluster.Accident.Scene;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /** The accidents that need no state. They last longer than the {@link Troubles} of their kind. */
 final class Accidents {
@@ -149,15 +150,13 @@ final class Accidents {
                 .filter(file -> file.startsWith(folder) && file.toString().endsWith(".log"))
                 .map(file -> folder.relativize(file).toString().replace(".log", ""))
                 .toList();
-        long uploaded =
-            scene
-                .tiered()
-                .map(it -> it.witnessOf(partition).catalog().endOffset())
-                .orElse(Long.MAX_VALUE);
+        Optional<BucketWitness> witness =
+            scene.tiered().map(it -> it.witnessOf(partition)).filter(BucketWitness::isTiered);
+        long uploaded = witness.map(it -> it.catalog().endOffset()).orElse(Long.MAX_VALUE);
         if (baseOffsets.size() > 1 && Long.parseLong(baseOffsets.get(1)) <= uploaded) {
           String oldest = folder.resolve(baseOffsets.getFirst() + ending).toString();
           rest.files().keySet().removeIf(file -> file.toString().startsWith(oldest));
-          if (scene.tiered().isEmpty()) {
+          if (witness.isEmpty()) {
             partition.history().deletionAsked(Long.parseLong(baseOffsets.get(1)));
           }
         }

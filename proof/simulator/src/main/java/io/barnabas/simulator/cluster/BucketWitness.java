@@ -11,6 +11,7 @@ import io.barnabas.replication.remote.RemotePartition;
 import io.barnabas.simulator.Violation;
 import java.nio.ByteBuffer;
 import java.util.HashSet;
+import java.util.List;
 import java.util.NavigableMap;
 import java.util.Set;
 import java.util.TreeMap;
@@ -167,6 +168,8 @@ final class BucketWitness {
   /** A replica's batches, preceded by those that only the bucket has. */
   StoredLog complete(StoredLog local) {
     if (!isTiered()) {
+      new StoredLog("its backup", List.copyOf(batches.values()))
+          .requireBackupOf(local, catalog.endOffset());
       return local;
     }
     long start =

@@ -89,6 +89,10 @@ final class ClusterNode {
     return isReady() && life != null && life.image != null && fact.test(life.image);
   }
 
+  BrokerConfig config() {
+    return config;
+  }
+
   SimulatedVolume volume() {
     return volume;
   }

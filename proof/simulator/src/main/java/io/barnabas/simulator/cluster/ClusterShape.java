@@ -3,18 +3,21 @@ package io.barnabas.simulator.cluster;
 import io.barnabas.environment.simulated.SeededRandomness;
 import io.barnabas.environment.simulated.SimulatedVolume;
 import io.barnabas.metadata.config.PropertiesText;
+import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.protocol.primitive.Uuid;
 import io.barnabas.quorum.InitialVoters;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Says which nodes a cluster has, and how they are set up. The brokers' ids begin with 1.
@@ -130,17 +133,31 @@ record ClusterShape(
     return (hasFixedVoters ? voter + "@" : "") + "127.0.0.1:" + controllerPort(voter);
   }
 
-  /** Prepares the disk of one of the first voters, as {@code kafka-storage.sh format} does. */
-  void format(int id, SimulatedVolume volume) {
+  /**
+   * Prepares the disk of one of the first voters, as {@code kafka-storage.sh format} or a restore
+   * does.
+   */
+  void format(int id, SimulatedVolume volume, @Nullable ClusterImage restored) {
     String owner =
-        "version=1\ncluster.id=simulated\nnode.id=%d\ndirectory.id=%s\n"
-            .formatted(id, firstDirectoryOf(id));
+        "version=1\ncluster.id=%s\nnode.id=%d\ndirectory.id=%s\n"
+            .formatted(
+                restored == null ? "simulated" : restored.clusterId(), id, firstDirectoryOf(id));
     try {
       volume.replace(
           volume.root().resolve("meta.properties"), StandardCharsets.UTF_8.encode(owner));
-      if (!hasFixedVoters) {
-        new InitialVoters("CONTROLLER", firstVoters().stream().map(ClusterShape::voter).toList())
-            .write(volume, volume.root().resolve("__cluster_metadata-0"), List.of());
+      Path folder = volume.root().resolve("__cluster_metadata-0");
+      var voters =
+          new InitialVoters(
+              "CONTROLLER",
+              hasFixedVoters
+                  ? List.of()
+                  : firstVoters().stream().map(ClusterShape::voter).toList());
+      if (restored != null) {
+        volume.createDirectoriesDurably(folder);
+        voters.writeAgreed(volume, folder, restored, 1);
+        voters.writeElection(volume, folder, 1);
+      } else if (!hasFixedVoters) {
+        voters.write(volume, folder, List.of());
       }
     } catch (IOException e) {
       throw new UncheckedIOException(e);

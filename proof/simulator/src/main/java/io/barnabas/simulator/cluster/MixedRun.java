@@ -190,6 +190,7 @@ final class MixedRun {
     }
     if (mix.tiering().isOn()) {
       tiered = new TieredWorkload(cluster, clients, watch, mix.tiering(), partitions);
+      tiered.awaitMetadata(patience);
       workloads.add(tiered);
     }
     return workloads;
@@ -330,14 +331,24 @@ final class MixedRun {
     if (shares != null) {
       shares.requireNothingLost();
     }
+    if (tiered != null) {
+      tiered
+          .copy()
+          .ifPresent(
+              copy ->
+                  new RestoreRun(chance.nextLong(), mix).run(copy, it -> logsOf(it).getFirst()));
+    }
+  }
+
+  private List<StoredLog> logsOf(SimulatedPartition partition) {
+    return partition.image().replicas().stream()
+        .map(id -> StoredLog.of(partition, cluster.broker(id)))
+        .map(log -> tiered == null ? log : tiered.witnessOf(partition).complete(log))
+        .toList();
   }
 
   private void audit(SimulatedPartition partition) {
-    List<StoredLog> logs =
-        partition.image().replicas().stream()
-            .map(id -> StoredLog.of(partition, cluster.broker(id)))
-            .map(log -> tiered == null ? log : tiered.witnessOf(partition).complete(log))
-            .toList();
+    List<StoredLog> logs = logsOf(partition);
     // Coordinators write on timers, also while their brokers shut down one after the other.
     long endOffset =
         InternalTopics.contains(partition.topic())

@@ -44,11 +44,6 @@ final class OffsetProbe {
     chance = clients.newChance();
   }
 
-  /** A lost checkpoint may take a deletion along that the bucket has not heard of. */
-  void forgetDeletions() {
-    leastStart = 0;
-  }
-
   /** Up to the end, or to any offset; that may be within a batch. */
   void deleteRecords() {
     long offset =
@@ -107,7 +102,7 @@ final class OffsetProbe {
   Optional<String> staleStart() {
     askStart();
     long start = witness.catalog().startOffset();
-    return lastStart == start
+    return lastStart == start || !witness.isTiered()
         ? Optional.empty()
         : Optional.of(
             "%s has the stale start %d; the bucket has %d".formatted(partition, lastStart, start));
@@ -119,7 +114,7 @@ final class OffsetProbe {
         EARLIEST,
         start -> {
           lastStart = start;
-          if (start < Math.min(least, leastStart)) {
+          if (start < least) {
             throw new Violation(
                 "%s has deleted records again: %d to %d".formatted(partition, start, least));
           }

@@ -53,7 +53,7 @@ final class SimulatedCluster implements Routes {
     this.shape = shape;
     this.flaws = flaws;
     this.settings = settings;
-    shape.firstVoters().forEach(id -> shape.format(id, add(id).volume()));
+    shape.firstVoters().forEach(id -> shape.format(id, add(id).volume(), null));
     IntStream.rangeClosed(1, shape.brokers())
         .filter(id -> !shape.isController(id))
         .forEach(this::add);
@@ -136,6 +136,11 @@ final class SimulatedCluster implements Routes {
     nodes.remove(lost.id());
     lostDirectories.add(ClusterShape.firstDirectoryOf(lost.id()));
     return add(successorId);
+  }
+
+  /** Before the first start: the voters get new disks, with the metadata of a restore. */
+  void restore(ClusterImage restored) {
+    shape.firstVoters().forEach(id -> shape.format(id, add(id).volume(), restored));
   }
 
   Set<Uuid> lostDirectories() {

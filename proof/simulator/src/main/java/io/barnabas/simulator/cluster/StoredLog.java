@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The batches in the segment files of one replica, whose broker has shut down cleanly. */
@@ -72,10 +73,23 @@ record StoredLog(String name, List<RecordBatch> batches) {
     }
   }
 
+  /** Continued with a replica's later batches, a backup is as good as that replica. */
+  void requireBackupOf(StoredLog replica, long endOffset) {
+    continuedBy(replica, endOffset).requireSameAs(replica, replica.endOffset());
+  }
+
+  StoredLog continuedBy(StoredLog other, long offset) {
+    return new StoredLog(
+        name,
+        Stream.concat(
+                batches.stream(), other.batches.stream().filter(it -> it.baseOffset() >= offset))
+            .toList());
+  }
+
   /**
    * @param transaction the id of the producer in whose transaction it is, else -1
    */
-  private record Stored(
+  record Stored(
       long offset,
       int leaderEpoch,
       long transaction,
@@ -83,7 +97,7 @@ record StoredLog(String name, List<RecordBatch> batches) {
       @Nullable ByteBuffer key,
       @Nullable ByteBuffer value) {}
 
-  private List<Stored> records(long belowOffset) {
+  List<Stored> records(long belowOffset) {
     List<Stored> records = new ArrayList<>();
     for (RecordBatch batch : batches) {
       for (Record record : batch.records(batch.sizeBytes())) {
@@ -103,17 +117,26 @@ record StoredLog(String name, List<RecordBatch> batches) {
   }
 
   private Set<Long> latestOfKeys(long belowOffset) {
-    Map<Long, Boolean> commits = new HashMap<>(Map.of(-1L, true));
     Map<ByteBuffer, Long> latest = new HashMap<>();
+    committed(belowOffset).stream()
+        .filter(it -> it.key() != null)
+        .forEach(it -> latest.put(it.key(), it.offset()));
+    return new TreeSet<>(latest.values());
+  }
+
+  /** What a consumer with {@code read_committed} gets. */
+  List<Stored> committed(long belowOffset) {
+    Map<Long, Boolean> commits = new HashMap<>(Map.of(-1L, true));
+    List<Stored> committed = new ArrayList<>();
     for (Stored record : records(belowOffset).reversed()) {
       if (record.isMarker()) {
         commits.put(
             record.transaction(),
             ControlRecordType.ofKey(record.key()) == ControlRecordType.COMMIT);
-      } else if (record.key() != null && commits.getOrDefault(record.transaction(), false)) {
-        latest.putIfAbsent(record.key(), record.offset());
+      } else if (commits.getOrDefault(record.transaction(), false)) {
+        committed.add(record);
       }
     }
-    return new TreeSet<>(latest.values());
+    return committed.reversed();
   }
 }

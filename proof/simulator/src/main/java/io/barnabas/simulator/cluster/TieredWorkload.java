@@ -16,6 +16,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -32,6 +33,7 @@ final class TieredWorkload implements ClusterWorkload {
   private final List<BucketWitness> witnesses;
   private final List<OffsetProbe> probes;
   private boolean isCalm;
+  private @Nullable BucketCopy copy;
 
   TieredWorkload(
       SimulatedCluster cluster,
@@ -56,6 +58,13 @@ final class TieredWorkload implements ClusterWorkload {
             (kind, key) -> watch.guard(() -> witnesses.forEach(it -> it.onRequest(kind, key))));
   }
 
+  /** A restore needs a copy of the metadata with the topics, which is due within the lag. */
+  void awaitMetadata(Patience patience) {
+    if (tiering.has(Option.BACKUP)) {
+      patience.waitFor(() -> false, Tiering.BACKUP_LAG_MS * MS);
+    }
+  }
+
   @Override
   public void start() {
     cluster.bucket().delay(MS, chance.oneOf(List.of(3, 10, 40)) * MS);
@@ -65,6 +74,9 @@ final class TieredWorkload implements ClusterWorkload {
     }
     if (tiering.has(Option.DELETE_RECORDS)) {
       repeat(1_500, () -> chance.oneOf(probes).deleteRecords());
+    }
+    if (tiering.has(Option.BACKUP)) {
+      repeat(1_000, this::copyBucket);
     }
     if (tiering.has(Option.MOVES)) {
       repeat(700, this::moveLog);
@@ -82,6 +94,17 @@ final class TieredWorkload implements ClusterWorkload {
         });
   }
 
+  private void copyBucket() {
+    if (copy == null || chance.chance(300)) {
+      copy = BucketCopy.of(cluster.bucket(), witnesses);
+    }
+  }
+
+  /** What would have been left, had all machines been lost at some moment. */
+  Optional<BucketCopy> copy() {
+    return Optional.ofNullable(copy);
+  }
+
   private void disturbStore() {
     cluster.bucket().misbehave(chance.oneOf(List.of(0, 20, 100)));
     if (chance.chance(200)) {
@@ -91,7 +114,7 @@ final class TieredWorkload implements ClusterWorkload {
   }
 
   private void moveLog() {
-    SimulatedPartition partition = chance.oneOf(tiered().toList()).partition();
+    SimulatedPartition partition = chance.oneOf(witnesses).partition();
     var topic =
         new AlterReplicaLogDirsRequest.AlterReplicaLogDirTopic()
             .name(partition.topic())
@@ -124,6 +147,13 @@ final class TieredWorkload implements ClusterWorkload {
     patience.poll(() -> isIdle(patience), () -> "Idle partitions keep making requests");
     tiered().forEach(it -> patience.resolve(() -> backlog(it)));
     probes.forEach(it -> patience.resolve(it::staleStart));
+    if (tiering.has(Option.BACKUP)) {
+      for (BucketWitness plain : witnesses.subList(0, PlainWorkload.PARTITIONS)) {
+        patience.poll(
+            () -> plain.catalog().endOffset() >= plain.partition().history().promisedEnd(),
+            () -> "The backup's uploads of %s are stuck".formatted(plain.partition()));
+      }
+    }
     if (tiering.has(Option.COLD_START)) {
       requireCheapRead(patience);
     }

@@ -16,6 +16,8 @@ import java.util.TreeMap;
 record Tiering(Set<Option> options, Map<String, String> topicSettings, int taskIntervalMs) {
   static final Tiering NONE = new Tiering(Set.of(), Map.of(), 0);
 
+  static final int BACKUP_LAG_MS = 1_500;
+
   enum Option {
     /** Requests are slow, lost, late or repeated, and there are outages. */
     STORE_FAULTS,
@@ -23,7 +25,9 @@ record Tiering(Set<Option> options, Map<String, String> topicSettings, int taskI
     /** Between a broker's two log directories. */
     MOVES,
     /** In the end all brokers are killed, and start while the store refuses. */
-    COLD_START
+    COLD_START,
+    /** A new cluster is restored from the bucket as it was at some moment. */
+    BACKUP
   }
 
   static Tiering any(SeededRandomness chance, boolean mayMove) {
@@ -35,6 +39,9 @@ record Tiering(Set<Option> options, Map<String, String> topicSettings, int taskI
     settings.put("local.retention.bytes", chance.oneOf(List.of("1", "700", "2500")));
     settings.put("local.retention.ms", chance.oneOf(List.of("-2", "-2", "100", "1000")));
     settings.put("remote.copy.lag.ms", chance.chance(200) ? "-1" : "0");
+    if (options.contains(Option.BACKUP) && chance.chance(250)) {
+      settings.keySet().retainAll(Set.of("segment.ms"));
+    }
     return new Tiering(options, settings, 100 + chance.nextInt(400));
   }
 
@@ -52,6 +59,11 @@ record Tiering(Set<Option> options, Map<String, String> topicSettings, int taskI
       settings.put("remote.storage.url", "s3://bucket");
       settings.put("remote.log.manager.task.interval.ms", Integer.toString(taskIntervalMs));
       settings.put("remote.fetch.max.wait.ms", "100");
+    }
+    if (has(Option.BACKUP)) {
+      settings.put("remote.backup.enable", "true");
+      settings.put("remote.backup.key", "A".repeat(43));
+      settings.put("remote.backup.max.lag.ms", Integer.toString(BACKUP_LAG_MS));
     }
     if (has(Option.MOVES)) {
       settings.put("log.dirs", ClusterNode.ROOT + "," + ClusterNode.SECOND_DIRECTORY);
