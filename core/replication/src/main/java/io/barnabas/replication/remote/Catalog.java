@@ -130,6 +130,18 @@ public record Catalog(
     return end;
   }
 
+  /** Where the latest leader epoch ends that both have; 0 if there is none. */
+  long endOfSharedEpoch(LeaderEpochs ofLog, long logEndOffset) {
+    long end = Math.min(endOffset, logEndOffset);
+    for (LeaderEpochs.Entry own : epochs.reversed()) {
+      if (ofLog.entries().stream().anyMatch(it -> it.epoch() == own.epoch())) {
+        return Math.min(end, ofLog.endOffsetFor(own.epoch(), logEndOffset).endOffset());
+      }
+      end = Math.min(end, own.startOffset());
+    }
+    return 0;
+  }
+
   public ByteBuffer encode() {
     return Frame.write(
         68 + 12 * epochs.size() + Extent.BYTES * extents.size(),

@@ -69,7 +69,7 @@ final class CatalogWriter {
   }
 
   private long commonEnd(Catalog catalog) {
-    return catalog.commonEnd(log.epochs(), Math.min(comparableEnd, local.writtenOffset()));
+    return log.commonEnd(catalog, Math.min(comparableEnd, local.writtenOffset()));
   }
 
   /**

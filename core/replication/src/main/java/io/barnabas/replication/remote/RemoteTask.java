@@ -187,7 +187,7 @@ final class RemoteTask {
         .thenCompose(_ -> latest())
         .thenCompose(
             catalog -> {
-              long common = catalog.commonEnd(log.epochs(), log.local().writtenOffset());
+              long common = log.commonEnd(catalog, log.local().writtenOffset());
               boolean fits =
                   common == catalog.endOffset() || common >= log.local().logStartOffset();
               boolean shrinks =
@@ -260,7 +260,7 @@ final class RemoteTask {
     if (!log.terms().offloads() || log.lacksCheckpoint()) {
       return Stages.done();
     }
-    long covered = log.summary().head().commonEnd(log.epochs(), log.local().writtenOffset());
+    long covered = log.commonEnd(log.summary().head(), log.local().writtenOffset());
     return log.tier()
         .deleteSegmentsBelow(
             Math.min(due, covered), "local retention; they stay readable in remote storage");

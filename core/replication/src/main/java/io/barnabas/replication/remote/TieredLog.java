@@ -397,6 +397,17 @@ public final class TieredLog extends WholeLog {
                                     : outdated()));
   }
 
+  /**
+   * Up to where a catalog has this log's records. A replica that has copied a compacted log knows
+   * later starts of its epochs, so there those are not compared.
+   */
+  long commonEnd(Catalog catalog, long endOffset) {
+    boolean mayHaveGaps = local().config().retention().compact() || local().cleanedOffset() > 0;
+    return Math.max(
+        catalog.commonEnd(epochs(), endOffset),
+        mayHaveGaps ? catalog.endOfSharedEpoch(epochs(), endOffset) : 0);
+  }
+
   boolean lacksCheckpoint() {
     return isTiered && !hasCheckpoint;
   }

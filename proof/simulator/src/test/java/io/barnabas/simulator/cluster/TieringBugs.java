@@ -1,7 +1,6 @@
 package io.barnabas.simulator.cluster;
 
 import io.barnabas.environment.ObjectStore;
-import io.barnabas.log.LeaderEpochs;
 import io.barnabas.log.PartitionLog;
 import io.barnabas.replication.WholeLog;
 import io.barnabas.replication.remote.Catalog;
@@ -152,7 +151,7 @@ public final class TieringBugs {
     return catalog.expiredNumber() - 1;
   }
 
-  public static long endOfFirstEpoch(Catalog catalog, LeaderEpochs epochs, long end) {
+  public static long endOfFirstEpoch(TieredLog log, Catalog catalog, long end) {
     return catalog.epochs().size() > 1
         ? catalog.epochs().get(1).startOffset()
         : catalog.endOffset();
