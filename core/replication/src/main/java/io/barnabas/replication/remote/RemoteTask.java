@@ -162,7 +162,8 @@ final class RemoteTask {
               boolean isWanted =
                   isAskedToConfirm
                       || !log.knowsStart()
-                      || (due > log.local().logStartOffset() && isPollDue());
+                      || ((due > log.local().logStartOffset() || log.hasUnlistedRange())
+                          && isPollDue());
               if (writer != null) {
                 return writer.round(due, isWanted);
               }

@@ -71,6 +71,12 @@ public final class TieredLog extends WholeLog {
             found -> {
               TieredLog log = new TieredLog(local, remote, mayHaveLostStart);
               found.ifPresent(log::onSaved);
+              if (log.startOffset > local.logStartOffset()) {
+                // The directory's checkpoints are older. The first round repeats it after a
+                // failure.
+                local.advanceHighWatermark(log.startOffset);
+                local.deleteRecordsBefore(log.startOffset);
+              }
               return log;
             })
         .exceptionallyCompose(
@@ -244,7 +250,7 @@ public final class TieredLog extends WholeLog {
 
   /** A segment that is offloaded during a lookup would be searched in neither place. */
   private <T> CompletionStage<T> atRest(Supplier<CompletionStage<T>> lookup) {
-    if (!knowsStart()) {
+    if (hasUnlistedRange()) {
       return CompletableFuture.failedStage(
           new LogException.StorageFailure("Remote storage has not been read yet", null));
     }
@@ -403,9 +409,17 @@ public final class TieredLog extends WholeLog {
    */
   long commonEnd(Catalog catalog, long endOffset) {
     boolean mayHaveGaps = local().config().retention().compact() || local().cleanedOffset() > 0;
+    LeaderEpochs known = hasUnlistedRange() ? local().leaderEpochs() : epochs();
     return Math.max(
-        catalog.commonEnd(epochs(), endOffset),
-        mayHaveGaps ? catalog.endOfSharedEpoch(epochs(), endOffset) : 0);
+        catalog.commonEnd(known, endOffset),
+        mayHaveGaps ? catalog.endOfSharedEpoch(known, endOffset) : 0);
+  }
+
+  /**
+   * Whether local segments were lost beyond the known catalog's end, and their epochs with them.
+   */
+  boolean hasUnlistedRange() {
+    return hasRemoteOnly() && summary.head().endOffset() < local().logStartOffset();
   }
 
   boolean lacksCheckpoint() {

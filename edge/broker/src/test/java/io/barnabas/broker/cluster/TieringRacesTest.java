@@ -7,6 +7,7 @@ import io.barnabas.replication.remote.Attempt;
 import io.barnabas.replication.remote.Catalog;
 import io.barnabas.replication.remote.Extent;
 import io.barnabas.replication.remote.RemotePartition;
+import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.Stream;
@@ -46,6 +47,40 @@ class TieringRacesTest {
     tiered.deleteRecords(19);
     topic.pass(2);
     assertThat(Stream.of(1, 2, 3).map(tiered::localStart)).containsOnly(19L);
+  }
+
+  @Test
+  void deletedRecordsStayDeletedWithoutTheDirectorysCheckpoints() throws IOException {
+    tiered.set("min.insync.replicas=2");
+    tiered.deleteRecords(14);
+    topic.kill(3, 2, 1);
+    for (String name : List.of("log-start-offset-checkpoint", "replication-offset-checkpoint")) {
+      topic.damage(1, ReplicatedTopic.FOLDER.resolveSibling(name), "delete");
+    }
+    topic.start(1);
+    tiered.cluster.await(() -> topic.partition().leader() == 1);
+    topic.pass(1);
+    assertThat(tiered.offset(-2)).isEqualTo(14);
+  }
+
+  @Test
+  void aReplicaThatLostTheSegmentInWhichAnEpochBeganDoesNotCutTheCatalog() throws IOException {
+    tiered.set("local.retention.bytes=-1");
+    topic.stop(1);
+    topic.pass(2);
+    tiered.fill(12);
+    topic.stop(3);
+    while (tiered.localStart(3) < 24) {
+      topic.damage(
+          3, ReplicatedTopic.FOLDER.resolve("%020d.log".formatted(tiered.localStart(3))), "delete");
+    }
+    tiered.set("local.retention.bytes=500");
+    topic.start(3, 1);
+    topic.pass(10);
+    topic.stop(1, 2);
+    topic.pass(3);
+    assertThat(tiered.keys(".diverged")).isEmpty();
+    tiered.assertStartsAt(0);
   }
 
   @Test

@@ -127,6 +127,7 @@ final class BucketWitness {
     require(
         !isTiered() || next.startOffset() <= partition.history().deletedBelow(),
         "starts at " + next.startOffset() + " without a reason");
+    boolean expires = next.expiredNumber() > catalog.expiredNumber();
     catalog = next;
     garbage.addAll(needed);
     garbage.retainAll(data);
@@ -134,7 +135,8 @@ final class BucketWitness {
     batches.clear();
     next.extents().forEach(this::read);
     String end = objects.dataPrefix() + "%020d".formatted(next.expiredNumber() + 1);
-    data.stream().filter(it -> it.compareTo(end) < 0).forEach(garbage::add);
+    // A write that arrives after a sweep stays until the next.
+    data.stream().filter(it -> expires && it.compareTo(end) < 0).forEach(garbage::add);
     garbage.removeAll(needed);
     require(!isTiered() || end() == next.endOffset(), "has a gap at " + end());
   }
