@@ -317,8 +317,10 @@ final class CatalogWriter {
     var author =
         new Catalog.Author(
             attempt, generation, task.leaderEpoch(), log.remote().shard().clock().wallMs());
-    return log.objects()
-        .fold(changed.by(author))
+    // An upload may take long enough for a restore to take the bucket.
+    return log.remote()
+        .generation()
+        .thenCompose(_ -> log.objects().fold(changed.by(author)))
         .thenCompose(
             next ->
                 log.objects()

@@ -68,6 +68,20 @@ class BucketOwnershipTest {
   }
 
   @Test
+  void anUploadThatOutlastsARestoreIsNotCommitted() {
+    assertThat(alter(4, "", "remote.log.manager.copy.max.bytes.per.second", "40")).isNull();
+    tiered.fill(15);
+    tiered.cluster.await(
+        new BucketOwner(2, "next", "new").claim(tiered.bucket.connect()).toCompletableFuture());
+    tiered.topic.pass(6);
+    List<String> catalogs = tiered.keys("/catalog/");
+    int manifests = tiered.keys(".manifest").size();
+    tiered.topic.pass(40);
+    assertThat(tiered.keys(".manifest")).hasSize(manifests + 1);
+    assertThat(tiered.keys("/catalog/")).isEqualTo(catalogs);
+  }
+
+  @Test
   void aClusterWithTheSameClusterIdIsStillAnother() {
     tiered.fill(15);
     String owner = StandardCharsets.UTF_8.decode(tiered.bucket.content().get("owner/1")).toString();
