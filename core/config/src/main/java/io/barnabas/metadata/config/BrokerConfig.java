@@ -75,6 +75,7 @@ public final class BrokerConfig {
     BrokerConfig config = parseUnresolved(resolved, host);
     ConfigRules.checkFile(resolved);
     config.objectStore();
+    config.backup().check();
     return config;
   }
 
@@ -102,6 +103,13 @@ public final class BrokerConfig {
     config.listeners.checkControllerProtocols(config.values);
     config.cluster.checkNotAloneByOversight();
     new InterBrokerListener(config).check();
+    config
+        .storage()
+        .cordonFault()
+        .ifPresent(
+            fault -> {
+              throw new InvalidConfigException(fault);
+            });
   }
 
   /**
@@ -269,9 +277,21 @@ public final class BrokerConfig {
     return ObjectStoreConfig.read(values);
   }
 
+  /** A bucket is enough, unless Kafka's switch is expressly off. */
+  @Internal
+  public boolean canTier() {
+    String name = "remote.log.storage.system.enable";
+    return objectStore().isPresent() && (layers.text(name) == null || values.booleanOf(name));
+  }
+
   @Internal
   public RemoteLogConfig remoteLog() {
     return RemoteLogConfig.read(values);
+  }
+
+  @Internal
+  public BackupConfig backup() {
+    return new BackupConfig(values, layers());
   }
 
   public ReplicationConfig replication() {

@@ -37,7 +37,11 @@ public final class ConfigRules {
               }
               checkValue(key, value);
             });
-    TopicConfig.resolve(broker, overrides).checkAgreement();
+    TopicConfig wanted = TopicConfig.resolve(broker, overrides);
+    wanted.checkAgreement();
+    TieringConfig.check(
+        wanted.values(),
+        !before.isEmpty() && TopicConfig.resolve(broker, before).tiering().isEnabled());
   }
 
   /**
@@ -65,12 +69,19 @@ public final class ConfigRules {
       boolean isForAll,
       BrokerConfig current) {
     checkNames(changed(before, values), isForAll);
+    if (!isForAll) {
+      BalancerConfig.checkOfOneNode(changed(before, values));
+    }
     ConfigLayers layers = current.layers();
     BrokerConfig changed =
         isForAll
             ? current.withDynamic(layers.dynamicBroker(), values)
             : current.withDynamic(values, layers.dynamicDefault());
     changed.checkAgreement();
+    if (changed(before, values).keySet().stream()
+        .anyMatch(it -> it.matches("log\\.(local\\.)?retention\\..*"))) {
+      TieringConfig.checkLocalRetention(changed.topicDefaults().values());
+    }
   }
 
   private static void checkNames(Map<String, String> values, boolean isForAll) {
@@ -134,6 +145,7 @@ public final class ConfigRules {
 
   /** Refuses a file with a setting that can be neither honoured nor safely ignored. */
   static void checkFile(Map<String, String> properties) {
+    BalancerConfig.checkOfOneNode(properties);
     List<String> refusals = refusals(properties);
     if (!refusals.isEmpty()) {
       throw new InvalidConfigException(refusals.getFirst());

@@ -20,12 +20,14 @@ import io.barnabas.protocol.message.CreateTopicsResponse;
 import io.barnabas.protocol.message.CreateTopicsResponse.CreatableTopicConfigs;
 import io.barnabas.protocol.message.CreateTopicsResponse.CreatableTopicResult;
 import io.barnabas.protocol.metadata.ConfigRecord;
+import io.barnabas.protocol.metadata.PartitionRecord;
 import io.barnabas.protocol.metadata.TopicRecord;
 import io.barnabas.protocol.primitive.Uuid;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 
@@ -105,13 +107,17 @@ final class TopicCreation {
       ClusterImage image, CreatableTopic topic, PartitionLimit limit, MetadataLimit configLimit) {
     TopicNameRules.check(topic.name(), image.topics());
     BrokerConfig effective = EffectiveConfig.of(broker, image);
-    Map<String, String> configs = configs(topic, effective);
+    Map<String, String> configs = configs(image, topic, effective);
     List<List<Integer>> replicas = assignment.of(image, topic);
-    Uuid id = Uuid.random(randomness::nextUuid);
+    Optional<RestoredTopic> restored = RestoredTopic.in(topic, image);
+    Uuid id = restored.map(RestoredTopic::id).orElseGet(() -> Uuid.random(randomness::nextUuid));
     List<Message> records = new ArrayList<>();
     records.add(new TopicRecord().name(topic.name()).topicId(id));
     configs.forEach((name, value) -> records.add(configRecord(topic.name(), name, value)));
-    records.addAll(NewPartitions.records(image, id, 0, replicas));
+    for (Message partition : NewPartitions.records(image, id, 0, replicas)) {
+      records.add(
+          restored.isEmpty() ? partition : restored.get().begin((PartitionRecord) partition));
+    }
     if (!PartitionLimit.isExempt(topic.name())) {
       configLimit.grow(
           TextSizes.Kind.TOPIC_CONFIGS,
@@ -131,7 +137,8 @@ final class TopicCreation {
     return new NewTopic(delta.apply(), records, result);
   }
 
-  private static Map<String, String> configs(CreatableTopic topic, BrokerConfig effective) {
+  private static Map<String, String> configs(
+      ClusterImage image, CreatableTopic topic, BrokerConfig effective) {
     Map<String, String> configs = new TreeMap<>();
     for (CreatableTopicConfig config : topic.configs()) {
       String value = config.value();
@@ -143,6 +150,7 @@ final class TopicCreation {
       configs.put(config.name(), value);
     }
     try {
+      TieringRules.checkTopic(image, effective, topic.name(), configs);
       ConfigRules.checkTopic(configs, effective.layers());
     } catch (InvalidConfigException e) {
       throw new RefusedException(ErrorCode.INVALID_CONFIG, String.valueOf(e.getMessage()));

@@ -363,9 +363,13 @@ final class RemoteReader {
 
   private <T> CompletionStage<T> index(
       Extent extent, Function<Extent, CompletionStage<T>> load, boolean isAhead) {
+
     return index(
         new RemoteCache.Item<>(
-            objects.key(extent), 2L * extent.indexBytes(), false, () -> load.apply(extent)),
+            objects.key(extent),
+            2L * extent.indexBytes(),
+            false,
+            () -> log.unlessExpired(extent, load.apply(extent))),
         isAhead);
   }
 
@@ -390,7 +394,7 @@ final class RemoteReader {
             return CompletableFuture.failedStage(new RemoteCache.Busy());
           }
           limit.count(block.sizeBytes(), remote.nowNs());
-          return objects.block(segment, block);
+          return log.unlessExpired(segment, objects.block(segment, block));
         });
   }
 

@@ -8,6 +8,8 @@ import io.barnabas.log.LogIdentity;
 import io.barnabas.log.PartitionLog;
 import io.barnabas.log.TimestampedOffset;
 import io.barnabas.log.read.ReadResult;
+import io.barnabas.protocol.ErrorCode;
+import io.barnabas.protocol.RefusedException;
 import io.barnabas.replication.Reading;
 import io.barnabas.replication.WholeLog;
 import java.nio.file.Path;
@@ -69,6 +71,12 @@ public final class TieredLog extends WholeLog {
             found -> {
               TieredLog log = new TieredLog(local, remote, mayHaveLostStart);
               found.ifPresent(log::onSaved);
+              if (log.startOffset > local.logStartOffset()) {
+                // The directory's checkpoints are older. The first round repeats it after a
+                // failure.
+                local.advanceHighWatermark(log.startOffset);
+                local.deleteRecordsBefore(log.startOffset);
+              }
               return log;
             })
         .exceptionallyCompose(
@@ -121,7 +129,7 @@ public final class TieredLog extends WholeLog {
     }
   }
 
-  /** Has the catalog read again, unless this is the leader and has it; true in that case. */
+  /** Has the catalog read again; true if this is the leader, and has read it before. */
   public boolean confirm() {
     return task != null && task.confirm();
   }
@@ -242,7 +250,7 @@ public final class TieredLog extends WholeLog {
 
   /** A segment that is offloaded during a lookup would be searched in neither place. */
   private <T> CompletionStage<T> atRest(Supplier<CompletionStage<T>> lookup) {
-    if (!knowsStart()) {
+    if (hasUnlistedRange()) {
       return CompletableFuture.failedStage(
           new LogException.StorageFailure("Remote storage has not been read yet", null));
     }
@@ -352,6 +360,27 @@ public final class TieredLog extends WholeLog {
             });
   }
 
+  /** An object that another leader has expired is no loss: this replica's catalog is outdated. */
+  <T> CompletionStage<T> unlessExpired(Extent extent, CompletionStage<T> read) {
+    return read.exceptionallyCompose(
+        failure ->
+            !Stages.isLoss(failure)
+                ? read
+                : objects()
+                    .latest()
+                    .thenCompose(
+                        latest ->
+                            latest.expiredNumber() < extent.attempt().number()
+                                ? read
+                                : outdated()));
+  }
+
+  private <T> CompletionStage<T> outdated() {
+    confirm();
+    return CompletableFuture.failedStage(
+        new RefusedException(ErrorCode.KAFKA_STORAGE_ERROR, "the catalog has changed"));
+  }
+
   /** The catalog of the summary, or a later one. */
   CompletionStage<Catalog> catalog() {
     Catalog head = summary.head();
@@ -365,7 +394,32 @@ public final class TieredLog extends WholeLog {
             saved ->
                 saved.catalog().number() >= head.number()
                     ? CompletableFuture.completedStage(saved.catalog())
-                    : objects().catalog(head.number()));
+                    : objects()
+                        .latest()
+                        .thenCompose(
+                            latest ->
+                                latest.author().equals(head.author())
+                                    ? CompletableFuture.completedStage(latest)
+                                    : outdated()));
+  }
+
+  /**
+   * Up to where a catalog has this log's records. A replica that has copied a compacted log knows
+   * later starts of its epochs, so there those are not compared.
+   */
+  long commonEnd(Catalog catalog, long endOffset) {
+    boolean mayHaveGaps = local().config().retention().compact() || local().cleanedOffset() > 0;
+    LeaderEpochs known = hasUnlistedRange() ? local().leaderEpochs() : epochs();
+    return Math.max(
+        catalog.commonEnd(known, endOffset),
+        mayHaveGaps ? catalog.endOfSharedEpoch(known, endOffset) : 0);
+  }
+
+  /**
+   * Whether local segments were lost beyond the known catalog's end, and their epochs with them.
+   */
+  boolean hasUnlistedRange() {
+    return hasRemoteOnly() && summary.head().endOffset() < local().logStartOffset();
   }
 
   boolean lacksCheckpoint() {

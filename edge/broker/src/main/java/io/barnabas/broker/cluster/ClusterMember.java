@@ -10,6 +10,7 @@ import io.barnabas.broker.storage.LogDirs;
 import io.barnabas.broker.storage.StrayLogs;
 import io.barnabas.broker.takeover.KafkaTakeover;
 import io.barnabas.broker.takeover.TieredTopics;
+import io.barnabas.environment.Internal;
 import io.barnabas.environment.Shard;
 import io.barnabas.log.directory.LogDirectory;
 import io.barnabas.log.directory.MetaProperties;
@@ -19,7 +20,10 @@ import io.barnabas.metadata.config.Listener;
 import io.barnabas.metadata.config.StorageConfig;
 import io.barnabas.metadata.controller.Controller;
 import io.barnabas.metadata.controller.ControllerLink;
+import io.barnabas.metadata.controller.EffectiveConfig;
 import io.barnabas.metadata.image.ClusterImage;
+import io.barnabas.metadata.image.ConfigResource;
+import io.barnabas.metadata.image.MetadataVersion;
 import io.barnabas.metadata.store.LocalMetadataStore;
 import io.barnabas.protocol.primitive.Uuid;
 import io.barnabas.replication.InSyncChanges;
@@ -87,7 +91,10 @@ public final class ClusterMember {
     this.remote =
         network
             .openObjectStore(config)
-            .map(store -> new RemoteStorage(config, store, local.partitions()));
+            .map(
+                store ->
+                    new OwnedBucket(home, store, controller, config.remoteLog().taskIntervalMs()))
+            .map(bucket -> new RemoteStorage(config, bucket, local.partitions()));
     this.directories =
         new DirectoryReports(
             home, config, controller, logDirs, local.logDirWatch(), local.partitions().faults());
@@ -163,9 +170,7 @@ public final class ClusterMember {
     return KafkaTakeover.of(home, logDirs, config)
         .thenCompose(_ -> openDoor(door))
         .thenCompose(_ -> controller.open())
-        .thenApply(
-            loaded ->
-                remote.isPresent() ? loaded : TieredTopics.requireNone(loaded, config.nodeId()))
+        .thenApply(loaded -> TieredTopics.requireReadable(loaded, config))
         .thenCompose(loaded -> strays(loaded).clear())
         .thenCompose(
             _ -> logDirs.losses().assess(controller.image().brokers().get(config.nodeId())))
@@ -176,7 +181,32 @@ public final class ClusterMember {
                     : logDirs.backUpOwners())
         .thenCompose(_ -> beginEpochs())
         .thenCompose(_ -> clearWhatWentMeanwhile())
-        .thenAccept(_ -> controller.addListener(local.host(controller.image(), remote)));
+        .thenAccept(_ -> host());
+  }
+
+  /** Cordons come first, since the same image may bring new partitions. */
+  private void host() {
+    cordon(controller.image());
+    controller.addListener(
+        (before, after, _) -> {
+          ConfigResource self = ConfigResource.ofBroker(config.nodeId());
+          if (!before.configs(self).equals(after.configs(self))
+              || !before.features().equals(after.features())) {
+            cordon(after);
+          }
+        });
+    controller.addListener(local.host(controller.image(), remote));
+  }
+
+  private void cordon(ClusterImage image) {
+    StorageConfig storage = EffectiveConfig.of(config, image).storage();
+    storage.cordonFault().ifPresent(log::warn);
+    if (MetadataVersion.V4_3_IV0.isReachedBy(image)) {
+      logDirs.cordon(storage.cordonedLogDirs());
+      heartbeats.reportCordoned(logDirs.cordonedIds());
+    } else if (!storage.cordonedLogDirs().isEmpty()) {
+      log.warn("cordoned.log.dirs has no effect until metadata.version is 4.3-IV0 or later");
+    }
   }
 
   private StrayLogs strays(ClusterImage image) {
@@ -276,6 +306,11 @@ public final class ClusterMember {
   /** How many AlterPartition requests have failed. Any thread. */
   public long failedIsrUpdates() {
     return failedIsrUpdates.sum();
+  }
+
+  @Internal
+  public Optional<RemoteMetrics> remoteMetrics() {
+    return remote.map(RemoteStorage::metrics);
   }
 
   public Shard home() {

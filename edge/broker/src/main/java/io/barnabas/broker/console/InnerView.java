@@ -45,6 +45,7 @@ public final class InnerView implements ObservedBroker, ObservedNode {
   private final AuditLog audit;
   private final BootstrapUsers bootstrapUsers;
   private final LastResult<PartitionFaults> lastFaults = new LastResult<>();
+  private volatile boolean hasCaughtUp;
 
   /**
    * How the console reaches brokers.
@@ -102,6 +103,16 @@ public final class InnerView implements ObservedBroker, ObservedNode {
   }
 
   @Override
+  public Map<String, String> remoteTroubles() {
+    return metrics
+        .health(config)
+        .member()
+        .remoteMetrics()
+        .map(it -> it.status(shard, _ -> false).toCompletableFuture().join().troubles())
+        .orElse(Map.of());
+  }
+
+  @Override
   public Map<String, Long> limitUsage() {
     return metrics.limitUsage();
   }
@@ -114,6 +125,16 @@ public final class InnerView implements ObservedBroker, ObservedNode {
   @Override
   public Optional<String> whyNotReady() {
     return metrics.health(config).whyNotReady();
+  }
+
+  /** Holds only once: a slow leader must not take all its followers out of service later. */
+  @Override
+  public Optional<String> whyNotCaughtUp() {
+    Optional<String> why = hasCaughtUp ? Optional.empty() : metrics.health(config).whyOutOfSync();
+    if (why.isEmpty()) {
+      hasCaughtUp = true;
+    }
+    return why;
   }
 
   @Override

@@ -8,6 +8,7 @@ import io.barnabas.conformance.broker.BrokerSettings;
 import io.barnabas.conformance.broker.Make;
 import io.barnabas.conformance.broker.Ports;
 import java.io.IOException;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -111,6 +112,49 @@ class NodeAlertsTest {
 
       prometheus.awaitFiring("QuorumLost", "NoActiveController");
       assertThat(Operator.logOf(first)).contains("Lost the controller quorum");
+    }
+  }
+
+  @Test
+  @Tag("long")
+  void tieringHasKafkasMetricsAndALostBucketFiresItsRule() throws Exception {
+    Path bucket = Files.createDirectory(folder.resolve("bucket"));
+    BrokerSettings settings =
+        settings()
+            .with("remote.storage.url", bucket.toUri().toString())
+            .with("remote.log.manager.task.interval.ms", "100");
+    String remote = "kafka_server_brokertopicmetrics_remote";
+    try (Prometheus prometheus = Prometheus.scraping(folder, List.of(port));
+        BrokerProcess broker = BrokerProcess.start(settings);
+        Operator operator = new Operator(broker)) {
+      operator.create(
+          "orders",
+          List.of(1),
+          Map.of("remote.storage.enable", "true", "segment.bytes", "1048576"));
+      operator.write("orders", 6_000);
+      prometheus.await(remote + "copybytes_total{topic='orders'} > 1e6");
+      prometheus.await(remote + "logsizebytes{topic='orders'} > 1e6");
+      prometheus.await(remote + "copylagbytes{topic='orders'} == 0");
+      assertThat(prometheus.firing()).doesNotContain("RemoteStorage");
+      Files.move(bucket, folder.resolve("unmounted"));
+      operator.write("orders", 6_000);
+      prometheus.awaitFiring("RemoteStorage");
+      prometheus.await(remote + "copylagsegments{topic='orders'} == 1");
+      prometheus.await(remote + "copyerrors_total{topic=''} > 0");
+      awaitInConsole("topics/orders", "\"remoteBytes\":[10");
+      awaitInConsole("alerts", "is the folder still mounted?");
+    }
+  }
+
+  private void awaitInConsole(String route, String text) throws Exception {
+    while (true) {
+      try (var page =
+          URI.create("http://127.0.0.1:" + port + "/api/" + route).toURL().openStream()) {
+        if (new String(page.readAllBytes(), UTF_8).contains(text)) {
+          return;
+        }
+      }
+      Thread.sleep(200);
     }
   }
 

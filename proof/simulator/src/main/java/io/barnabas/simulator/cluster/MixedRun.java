@@ -59,6 +59,7 @@ final class MixedRun {
   private final List<BadDisk> badDisks = new ArrayList<>();
   private final List<Accident> accidents = new ArrayList<>();
   private @Nullable ShareWorkload shares;
+  private @Nullable TieredWorkload tiered;
 
   MixedRun(long seed, Mix mix) {
     this.mix = mix;
@@ -187,6 +188,11 @@ final class MixedRun {
               mix.topics().stream().map(CreatableTopic::name).toList());
       workloads.add(shares);
     }
+    if (mix.tiering().isOn()) {
+      tiered = new TieredWorkload(cluster, clients, watch, mix.tiering(), partitions);
+      tiered.awaitMetadata(patience);
+      workloads.add(tiered);
+    }
     return workloads;
   }
 
@@ -235,7 +241,14 @@ final class MixedRun {
     accidents.add(accident);
     accident.happen(
         new Accident.Scene(
-            world, cluster, quorum, patience, chance, mix.dataDirectory(), plainPartitions()));
+            world,
+            cluster,
+            quorum,
+            patience,
+            chance,
+            mix.dataDirectory(),
+            plainPartitions(),
+            Optional.ofNullable(tiered)));
     LOG.info("End of {}", kind);
     new Troubles(world, cluster, quorum).end();
     patience.resolve(this::unhealthy);
@@ -297,7 +310,8 @@ final class MixedRun {
   private boolean lacksSegments(ClusterNode node) {
     Set<Path> files = node.volume().fileSizes().keySet();
     return partitions.stream()
-        .map(it -> mix.dataDirectory().resolve(it.toString()).resolve(MissingSegments.FILE_NAME))
+        .flatMap(it -> ClusterNode.DIRECTORIES.stream().map(root -> root.resolve(it.toString())))
+        .map(folder -> folder.resolve(MissingSegments.FILE_NAME))
         .anyMatch(files::contains);
   }
 
@@ -317,13 +331,24 @@ final class MixedRun {
     if (shares != null) {
       shares.requireNothingLost();
     }
+    if (tiered != null) {
+      tiered
+          .copy()
+          .ifPresent(
+              copy ->
+                  new RestoreRun(chance.nextLong(), mix).run(copy, it -> logsOf(it).getFirst()));
+    }
+  }
+
+  private List<StoredLog> logsOf(SimulatedPartition partition) {
+    return partition.image().replicas().stream()
+        .map(id -> StoredLog.of(partition, cluster.broker(id)))
+        .map(log -> tiered == null ? log : tiered.witnessOf(partition).complete(log))
+        .toList();
   }
 
   private void audit(SimulatedPartition partition) {
-    List<StoredLog> logs =
-        partition.image().replicas().stream()
-            .map(id -> StoredLog.of(partition, cluster.broker(id)))
-            .toList();
+    List<StoredLog> logs = logsOf(partition);
     // Coordinators write on timers, also while their brokers shut down one after the other.
     long endOffset =
         InternalTopics.contains(partition.topic())

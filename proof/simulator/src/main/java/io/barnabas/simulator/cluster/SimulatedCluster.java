@@ -1,5 +1,6 @@
 package io.barnabas.simulator.cluster;
 
+import io.barnabas.environment.simulated.SimulatedObjectStore;
 import io.barnabas.environment.simulated.SimulatedProcess;
 import io.barnabas.environment.simulated.SimulatedWorld;
 import io.barnabas.metadata.image.ClusterImage;
@@ -38,6 +39,7 @@ final class SimulatedCluster implements Routes {
   private final MetadataHistory history = new MetadataHistory();
   private final Set<Uuid> lostDirectories = new HashSet<>();
   private ClusterImage image = ClusterImage.empty("");
+  private @Nullable SimulatedObjectStore bucket;
 
   /** All machines are off. */
   SimulatedCluster(
@@ -51,7 +53,7 @@ final class SimulatedCluster implements Routes {
     this.shape = shape;
     this.flaws = flaws;
     this.settings = settings;
-    shape.firstVoters().forEach(id -> shape.format(id, add(id).volume()));
+    shape.firstVoters().forEach(id -> shape.format(id, add(id).volume(), null));
     IntStream.rangeClosed(1, shape.brokers())
         .filter(id -> !shape.isController(id))
         .forEach(this::add);
@@ -90,11 +92,12 @@ final class SimulatedCluster implements Routes {
   ClusterNode twinOf(ClusterNode broker) {
     Map<String, String> properties = propertiesOf(broker.id());
     properties.put("listeners", "PLAINTEXT://127.0.0.1:" + ClusterShape.brokerPort(TWIN));
-    return new ClusterNode(world, watch, properties, _ -> {});
+    return new ClusterNode(world, watch, properties, this::bucket, _ -> {});
   }
 
   private ClusterNode add(int id) {
-    ClusterNode node = new ClusterNode(world, watch, propertiesOf(id), known -> onImage(id, known));
+    ClusterNode node =
+        new ClusterNode(world, watch, propertiesOf(id), this::bucket, known -> onImage(id, known));
     node.setFlaws(flaws.disks());
     nodes.put(id, node);
     return node;
@@ -135,8 +138,21 @@ final class SimulatedCluster implements Routes {
     return add(successorId);
   }
 
+  /** Before the first start: the voters get new disks, with the metadata of a restore. */
+  void restore(ClusterImage restored) {
+    shape.firstVoters().forEach(id -> shape.format(id, add(id).volume(), restored));
+  }
+
   Set<Uuid> lostDirectories() {
     return lostDirectories;
+  }
+
+  /** What any {@code remote.storage.url} names. */
+  SimulatedObjectStore bucket() {
+    if (bucket == null) {
+      bucket = new SimulatedObjectStore(world);
+    }
+    return bucket;
   }
 
   ClusterShape shape() {

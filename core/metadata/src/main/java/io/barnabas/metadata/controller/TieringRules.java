@@ -1,0 +1,93 @@
+package io.barnabas.metadata.controller;
+
+import io.barnabas.metadata.config.BrokerConfig;
+import io.barnabas.metadata.config.InvalidConfigException;
+import io.barnabas.metadata.image.BucketClaim;
+import io.barnabas.metadata.image.ClusterImage;
+import io.barnabas.metadata.image.ConfigResource;
+import io.barnabas.metadata.image.Tiering;
+import io.barnabas.protocol.message.BrokerRegistrationRequest;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+
+/** Keeps tiered topics and brokers that can't read the bucket out of one cluster. */
+final class TieringRules {
+  private static final Set<String> INTERNAL =
+      Set.of("__consumer_offsets", "__transaction_state", "__share_group_state");
+
+  private TieringRules() {}
+
+  /** Brokers race to choose the owner id, and a cluster that lost it would lose its bucket. */
+  static void checkClaim(
+      ConfigResource resource, Map<String, String> before, Map<String, String> wanted) {
+    String id = before.get(BucketClaim.OWNER_ID);
+    if (id != null && !id.equals(wanted.get(BucketClaim.OWNER_ID))) {
+      throw new InvalidConfigException(
+          BucketClaim.OWNER_ID + " can't be changed: the bucket knows the cluster by it");
+    }
+    if (!resource.equals(ConfigResource.ALL_BROKERS)
+        && (wanted.containsKey(BucketClaim.OWNER_ID)
+            || wanted.containsKey(BucketClaim.GENERATION))) {
+      throw new InvalidConfigException("remote.storage.owner.* can't be set for one broker");
+    }
+  }
+
+  /** AlterConfigs replaces what users have set, not what the cluster has. */
+  static Map<String, String> keepingClaim(Map<String, String> before, Map<String, String> wanted) {
+    Map<String, String> kept = new TreeMap<>(before);
+    kept.keySet().retainAll(Set.of(BucketClaim.OWNER_ID, BucketClaim.GENERATION));
+    kept.putAll(wanted);
+    return kept;
+  }
+
+  /** Judged by registrations, as a dedicated controller has no bucket of its own. */
+  static void checkTopic(
+      ClusterImage image, BrokerConfig controller, String topic, Map<String, String> wanted) {
+    if (!Tiering.isEnabled(wanted)
+        || Tiering.isEnabled(image.configs(ConfigResource.ofTopic(topic)))) {
+      return;
+    }
+    if (INTERNAL.contains(topic)) {
+      throw new InvalidConfigException("The internal topic " + topic + " can't be tiered");
+    }
+    List<Integer> brokers = new Tiering(image).unableBrokers();
+    if (!brokers.isEmpty()) {
+      throw new InvalidConfigException(
+          "Tiered storage is off on the brokers "
+              + brokers
+              + ". Each needs a Barnabas with tiered storage, and remote.storage.url without remote.log.storage.system.enable=false. Unregister those that are gone for good");
+    }
+    List<Integer> controllers =
+        image.controllers().values().stream()
+            .filter(
+                it ->
+                    it.controllerId() != controller.nodeId()
+                        && !image.brokers().containsKey(it.controllerId()))
+            .filter(it -> it.features().stream().noneMatch(feature -> isTiering(feature.name())))
+            .map(it -> it.controllerId())
+            .filter(
+                id ->
+                    !controller.cluster().hasFixedVoters()
+                        || controller.cluster().quorum().voters().containsKey(id))
+            .sorted()
+            .toList();
+    if (controller.cluster().isQuorum() && !controllers.isEmpty()) {
+      throw new InvalidConfigException(
+          "The controllers "
+              + controllers
+              + " run Apache Kafka or a Barnabas without tiered storage: upgrade them, or call UnregisterController for those that are gone");
+    }
+  }
+
+  static boolean admits(ClusterImage image, BrokerRegistrationRequest broker) {
+    Tiering tiering = new Tiering(image);
+    return broker.features().stream().anyMatch(it -> isTiering(it.name()))
+        || tiering.topics().noneMatch(tiering::isOwn);
+  }
+
+  private static boolean isTiering(String feature) {
+    return feature.equals(Tiering.FEATURE.name());
+  }
+}
