@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.Semaphore;
 import org.jspecify.annotations.Nullable;
 import software.amazon.awssdk.core.exception.RetryableException;
 import software.amazon.awssdk.core.exception.SdkException;
@@ -38,6 +39,12 @@ public final class S3Bucket implements Bucket {
   private final String bucket;
   private final String base;
 
+  /**
+   * Hashing is most of an upload's work. Unbounded, a backlog would take the cores from producers.
+   */
+  private final Semaphore hashing =
+      new Semaphore(Math.ceilDiv(Runtime.getRuntime().availableProcessors(), 4), true);
+
   public S3Bucket(ObjectStoreConfig config, ScheduledExecutorService timer) {
     ObjectStoreConfig.S3 s3 = (ObjectStoreConfig.S3) config.location();
     client = S3Clients.create(config, s3, timer);
@@ -47,7 +54,7 @@ public final class S3Bucket implements Bucket {
 
   @Override
   public boolean put(String key, ByteBuffer content, boolean overwrites) throws IOException {
-    String md5 = Md5Utils.md5AsBase64(new BufferStream(content));
+    String md5 = md5(content);
     try {
       client.putObject(
           it ->
@@ -65,6 +72,15 @@ public final class S3Bucket implements Bucket {
         return false;
       }
       throw S3Failures.translate(e);
+    }
+  }
+
+  private String md5(ByteBuffer content) throws IOException {
+    hashing.acquireUninterruptibly();
+    try {
+      return Md5Utils.md5AsBase64(new BufferStream(content));
+    } finally {
+      hashing.release();
     }
   }
 

@@ -344,6 +344,7 @@ public enum Metric {
       new Target(
           Kind.AT_LEAST_TIMES, 0.9, new Yardstick.OtherFigure(TIERED_PRODUCE_BEFORE, "without"))),
   TIERED_PRODUCE_UPLOAD("those uploads", "MB/s", 0, Kind.NONE, 0),
+  TIERED_PRODUCE_LIMITED("produce during uploads limited to 50 MB/s", "MB/s", 0, Kind.NONE, 0),
   TIERED_UPLOAD("upload of one partition", "MB/s", 0, Kind.NONE, 0),
   TIERED_REPLICA_WHOLE("new replica in sync, all local", "s", 1, Kind.NONE, 0),
   TIERED_REPLICA(

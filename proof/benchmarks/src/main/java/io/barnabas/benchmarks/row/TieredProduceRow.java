@@ -13,6 +13,8 @@ import java.util.function.LongSupplier;
 
 /** Produces as fast as it goes to one topic, before and after tiering is switched on. */
 record TieredProduceRow(ProduceRow load) implements Row {
+  private static final long LIMITED_BYTES_PER_SECOND = 50_000_000;
+
   @Override
   public String name() {
     return load.name();
@@ -41,6 +43,11 @@ record TieredProduceRow(ProduceRow load) implements Row {
       session.record(
           Metric.TIERED_PRODUCE_UPLOAD,
           (store.receivedBytes() - uploaded) / 1e6 / window.seconds());
+      tiering.limitUploads(LIMITED_BYTES_PER_SECOND);
+      session.record(
+          Metric.TIERED_PRODUCE_LIMITED,
+          session.measure(name() + "-limited", generator, bytes, ProduceRow.MAX_BYTES).perSecond()
+              / 1e6);
       broker.kill();
     }
   }

@@ -36,20 +36,26 @@ record Tiering(Admin admin) implements AutoCloseable {
   }
 
   void enable(String topic, long localBytes) {
+    set(
+        new ConfigResource(ConfigResource.Type.TOPIC, topic),
+        Map.of("remote.storage.enable", "true", "local.retention.bytes", "" + localBytes));
+  }
+
+  void limitUploads(long bytesPerSecond) {
+    set(
+        new ConfigResource(ConfigResource.Type.BROKER, ""),
+        Map.of("remote.log.manager.copy.max.bytes.per.second", "" + bytesPerSecond));
+  }
+
+  private void set(ConfigResource resource, Map<String, String> settings) {
     var changes =
-        Map.of("remote.storage.enable", "true", "local.retention.bytes", "" + localBytes)
-            .entrySet()
-            .stream()
+        settings.entrySet().stream()
             .map(
                 it ->
                     new AlterConfigOp(
                         new ConfigEntry(it.getKey(), it.getValue()), AlterConfigOp.OpType.SET))
             .toList();
-    join(
-        admin
-            .incrementalAlterConfigs(
-                Map.of(new ConfigResource(ConfigResource.Type.TOPIC, topic), changes))
-            .all());
+    join(admin.incrementalAlterConfigs(Map.of(resource, changes)).all());
   }
 
   /**
