@@ -139,7 +139,12 @@ public final class Fetch {
             : call.quotas().mostBytesAtOnce(call.info().requester(), call.info().clientId());
     int allBytes = format.limit(Math.min(Math.min(request.maxBytes(), maxBytes), quotaBytes));
     return new FetchLimits(
-        request.maxWaitMs(), Math.min(request.minBytes(), allBytes), allBytes, reading, reader);
+        request.maxWaitMs(),
+        Math.min(request.minBytes(), allBytes),
+        allBytes,
+        reading,
+        reader,
+        !format.isAsStored());
   }
 
   /** Whether the topic of a name may be read; a follower may follow all or none. */

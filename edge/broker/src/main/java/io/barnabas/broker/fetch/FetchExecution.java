@@ -5,6 +5,7 @@ import io.barnabas.broker.partition.Partitions;
 import io.barnabas.environment.Shard;
 import io.barnabas.log.TopicPartition;
 import io.barnabas.replication.ReplicaRead;
+import io.barnabas.replication.fetch.FetchPartition;
 import java.util.Collection;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -61,19 +62,21 @@ final class FetchExecution {
     // One more than there are, so that answers that come at once do not end the round early.
     readsUnderWay = some.size() + 1;
     for (FetchTarget target : some) {
-      TopicPartition partition = target.partition();
-      if (partition == null) {
-        readsUnderWay--;
-      } else {
-        partitions
-            .<ReplicaRead>ask(
-                shard,
-                partition,
-                new ReadQuestion(target.wanted(), target.followersHighWatermark(), limits))
-            .whenComplete((result, failure) -> onRead(target, result, failure));
-      }
+      read(target, target.wanted());
     }
     endOneRead();
+  }
+
+  private void read(FetchTarget target, FetchPartition wanted) {
+    TopicPartition partition = target.partition();
+    if (partition == null) {
+      readsUnderWay--;
+    } else {
+      partitions
+          .<ReplicaRead>ask(
+              shard, partition, new ReadQuestion(wanted, target.followersHighWatermark(), limits))
+          .whenComplete((result, failure) -> onRead(target, result, failure));
+    }
   }
 
   private void onRead(FetchTarget target, ReplicaRead result, @Nullable Throwable failure) {
@@ -82,7 +85,14 @@ final class FetchExecution {
     } else {
       target.fail(Failure.of(failure));
     }
-    endOneRead();
+    // Old formats have no markers, so their consumer would ask for the same offset forever.
+    FetchPartition behind = limits.isConverted() ? target.behindMarkers() : null;
+    if (behind == null) {
+      endOneRead();
+    } else {
+      target.release();
+      shard.execute(() -> read(target, behind));
+    }
   }
 
   private void endOneRead() {

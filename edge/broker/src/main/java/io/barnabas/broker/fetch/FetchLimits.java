@@ -8,4 +8,10 @@ import io.barnabas.replication.Reading;
  *
  * @param maxBytes for all partitions together; the first batch is sent even if it is larger
  */
-record FetchLimits(int maxWaitMs, int minBytes, int maxBytes, Reading reading, Reader reader) {}
+record FetchLimits(
+    int maxWaitMs,
+    int minBytes,
+    int maxBytes,
+    Reading reading,
+    Reader reader,
+    boolean isConverted) {}

@@ -9,6 +9,8 @@ import io.barnabas.environment.Shard;
 import io.barnabas.log.TopicPartition;
 import io.barnabas.log.integrity.ReadCheck;
 import io.barnabas.protocol.ErrorCode;
+import io.barnabas.record.RecordBatch;
+import io.barnabas.record.RecordBatches;
 import io.barnabas.replication.ReplicaRead;
 import io.barnabas.replication.fetch.FetchPartition;
 import java.io.IOException;
@@ -97,6 +99,31 @@ final class FetchTarget {
         && read.data().isEmpty()
         && wanted.maxBytes() > 0
         && wanted.fetchOffset() < read.lastStableOffset();
+  }
+
+  /**
+   * What to read in place of a remote block's rest that has only markers; null if it has records.
+   */
+  @Nullable FetchPartition behindMarkers() {
+    MemoryFile block = remoteBlock();
+    if (block == null || !(data instanceof Outbound.FileBytes(FileSlice lent))) {
+      return null;
+    }
+    long next = wanted.fetchOffset();
+    for (RecordBatch batch :
+        RecordBatches.whole(block.range(lent.position(), lent.sizeBytes())[0])) {
+      if (!batch.isControl()) {
+        return null;
+      }
+      next = batch.nextOffset();
+    }
+    return new FetchPartition(
+        wanted.key(),
+        wanted.currentLeaderEpoch(),
+        next,
+        wanted.lastFetchedEpoch(),
+        wanted.logStartOffset(),
+        wanted.maxBytes());
   }
 
   private @Nullable MemoryFile remoteBlock() {
@@ -195,7 +222,7 @@ final class FetchTarget {
     failure = newFailure;
   }
 
-  private void release() {
+  void release() {
     releaseData();
     read = null;
   }

@@ -6,6 +6,8 @@ import io.barnabas.broker.simulated.Topics;
 import io.barnabas.environment.ObjectStoreException;
 import io.barnabas.log.LocalTier;
 import io.barnabas.protocol.ErrorCode;
+import io.barnabas.protocol.message.FetchRequest;
+import io.barnabas.protocol.message.FetchResponse;
 import io.barnabas.record.RecordBatch;
 import io.barnabas.record.RecordBatchBuilder;
 import java.io.IOException;
@@ -250,6 +252,24 @@ class TieringTest {
     topic.pass(10);
     assertThat(tiered.offset(-6)).isEqualTo(30);
     assertThat(topic.read(1, 3)).hasSize(3);
+  }
+
+  @Test
+  void aFetchWaitsForASlowStoreButNotForItsMinimumSize() {
+    start(31, "remote.fetch.max.wait.ms=50");
+    tiered.bucket.delay(150_000_000, 150_000_000);
+    var wanted =
+        new FetchRequest.FetchTopic()
+            .topic("t")
+            .partitions(List.of(new FetchRequest.FetchPartition().partitionMaxBytes(1 << 20)));
+    long startMs = tiered.cluster.world().wallMs();
+    FetchResponse response =
+        tiered
+            .leader()
+            .ask(11, new FetchRequest().minBytes(1 << 20).maxWaitMs(5_000).topics(List.of(wanted)));
+    assertThat(response.responses().getFirst().partitions().getFirst().records().sizeBytes())
+        .isPositive();
+    assertThat(tiered.cluster.world().wallMs() - startMs).isLessThan(1_000);
   }
 
   @Test
