@@ -274,6 +274,7 @@
                 <artifactItem><groupId>org.apache.kafka</groupId><artifactId>kafka-share-coordinator</artifactId><version>${kafka.tools.version}</version><outputDirectory>${servers.folder}/4.3</outputDirectory></artifactItem>
                 <artifactItem><groupId>org.apache.kafka</groupId><artifactId>kafka-storage</artifactId><version>${kafka.tools.version}</version><outputDirectory>${servers.folder}/4.3</outputDirectory></artifactItem>
                 <artifactItem><groupId>org.apache.kafka</groupId><artifactId>kafka-storage-api</artifactId><version>${kafka.tools.version}</version><outputDirectory>${servers.folder}/4.3</outputDirectory></artifactItem>
+                <artifactItem><groupId>com.github.ben-manes.caffeine</groupId><artifactId>caffeine</artifactId><version>3.2.0</version><outputDirectory>${servers.folder}/4.3</outputDirectory></artifactItem>
                 <artifactItem><groupId>org.apache.kafka</groupId><artifactId>kafka-transaction-coordinator</artifactId><version>${kafka.tools.version}</version><outputDirectory>${servers.folder}/4.3</outputDirectory></artifactItem>
                 <artifactItem><groupId>org.scala-lang</groupId><artifactId>scala-library</artifactId><version>2.13.18</version><outputDirectory>${servers.folder}/4.3</outputDirectory></artifactItem>
                 <artifactItem><groupId>com.typesafe.scala-logging</groupId><artifactId>scala-logging_2.13</artifactId><version>3.9.6</version><outputDirectory>${servers.folder}/4.3</outputDirectory></artifactItem>

@@ -327,8 +327,8 @@ class TieredClientsTest {
   private void tools(String topic) throws IOException {
     Command verify =
         Tools.ofBarnabas(
-            "io.barnabas.cli.verify.VerifyCommand",
-            List.of("--bootstrap-server", broker.servers, "--topic", topic));
+            "io.barnabas.cli.front.BarnabasCommand",
+            List.of("verify", "--bootstrap-server", broker.servers, "--topic", topic));
     assertThat(verify.exitCode()).as("%s", verify).isZero();
     for (var time :
         Map.of(
