@@ -109,6 +109,12 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: 'Remote storage fails on {{ $labels.instance }}; barnabas doctor says why'
+      - alert: BarnabasBackupLag
+        expr: barnabas_remotestorage_backuplagms > barnabas_remotestorage_backupmaxlagms
+        for: 1m
+        labels: {severity: warning}
+        annotations:
+          summary: 'The backup of {{ $labels.instance }} is behind; barnabas doctor says why'
       - alert: BarnabasNearLimit
         expr: barnabas_limit_usedpercent >= 80
         for: 5m

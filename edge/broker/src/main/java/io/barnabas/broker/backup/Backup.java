@@ -55,17 +55,15 @@ public final class Backup {
   private CompletableFuture<?> purge = round;
   private ClusterImage copied = ClusterImage.empty("");
   private long copiedMs;
-  private volatile Lag metadataLag = Lag.NONE;
+  private volatile Lag metadataLag;
   private volatile boolean isClosed;
 
   /**
-   * The bucket has all that was committed so long ago.
+   * The bucket has all that was committed before this monotonic time.
    *
    * @param topic that is furthest behind; empty for the metadata
    */
-  record Lag(long ms, String topic, String cause) {
-    static final Lag NONE = new Lag(0, "", "");
-  }
+  record Lag(long sinceMs, String topic, String cause) {}
 
   public Backup(BrokerConfig broker, CurrentImage current, Partitions partitions) {
     this.broker = broker;
@@ -73,6 +71,7 @@ public final class Backup {
     this.partitions = partitions;
     config = broker.backup();
     home = current.home();
+    metadataLag = new Lag(nowMs(home), "", "this broker, which is starting");
     deleted = new DeletedTopics(current, config);
     copies = new MetadataCopies(current.store(), config);
     intervalMs = config.checkIntervalMs(broker.remoteLog().taskIntervalMs());
@@ -109,7 +108,7 @@ public final class Backup {
     lag()
         .ifPresent(
             it -> {
-              out.gauge(type, "BackupLagMs", it.ms());
+              out.gauge(type, "BackupLagMs", ageMs(it));
               out.gauge(type, "BackupMaxLagMs", config.maxLagMs());
             });
   }
@@ -117,19 +116,19 @@ public final class Backup {
   /** Why the lag is too high, by topic. Any thread. */
   public Map<String, String> overdue() {
     return lag()
-        .filter(it -> it.ms() > config.maxLagMs())
+        .filter(it -> ageMs(it) > config.maxLagMs())
         .map(
             it ->
                 Map.of(
                     it.topic(),
-                    "the backup is %d s behind, in %s".formatted(it.ms() / 1000, it.cause())))
+                    "the backup is %d s behind, in %s".formatted(ageMs(it) / 1000, it.cause())))
         .orElse(Map.of());
   }
 
   /** Of what this broker is to back up; empty if backup is off. */
   private Optional<Lag> lag() {
     return Stream.concat(shardLags.values().stream(), Stream.of(metadataLag))
-        .max(Comparator.comparingLong(Lag::ms))
+        .min(Comparator.comparingLong(Lag::sinceMs))
         .filter(_ -> config.isEnabled());
   }
 
@@ -160,7 +159,7 @@ public final class Backup {
     }
     metadataLag =
         new Lag(
-            nowMs(home) - copiedMs,
+            copiedMs,
             "",
             "the metadata: " + troubles.values().stream().findFirst().orElse("its upload is slow"));
   }
@@ -235,6 +234,10 @@ public final class Backup {
                     older.stream().skip(1).toList(),
                     1,
                     it -> copies.store().delete(it.key())));
+  }
+
+  private long ageMs(Lag lag) {
+    return nowMs(home) - lag.sinceMs();
   }
 
   private static long nowMs(Shard shard) {

@@ -29,7 +29,7 @@ final class BackupLag {
    */
   Backup.Lag measure(Collection<TieredLog> logs, long nowMs) {
     Map<TieredLog, Deque<Sample>> next = new HashMap<>();
-    Backup.Lag worst = Backup.Lag.NONE;
+    Backup.Lag worst = new Backup.Lag(nowMs, "", "a shard that does not respond");
     for (TieredLog log : logs) {
       long saved = Math.max(log.summary().head().endOffset(), log.local().logStartOffset());
       long end = log.local().highWatermark();
@@ -40,11 +40,11 @@ final class BackupLag {
             new Sample(
                 samples.size() < MAX_SAMPLES ? lastMs : samples.removeLast().afterMs(), end));
         next.put(log, samples);
-        long lagMs = nowMs - samples.getFirst().afterMs();
-        if (lagMs > worst.ms()) {
+        long sinceMs = samples.getFirst().afterMs();
+        if (sinceMs < worst.sinceMs()) {
           worst =
               new Backup.Lag(
-                  lagMs,
+                  sinceMs,
                   log.local().topicPartition().topic(),
                   log.local().topicPartition() + ": " + cause(log, saved));
         }

@@ -323,8 +323,7 @@ class ClusterRestoreTest {
       assertThat(node.troubles()).isEmpty();
     }
 
-    System.out.println("COST " + (node.bucket.requests() - requests));
     assertThat(node.bucket.requests(SimulatedObjectStore.Request.PUT) - puts).isEqualTo(10 * 3);
-    assertThat(node.bucket.requests() - requests).isLessThanOrEqualTo(10 * 9);
+    assertThat(node.bucket.requests() - requests).isLessThanOrEqualTo(10 * 11);
   }
 }

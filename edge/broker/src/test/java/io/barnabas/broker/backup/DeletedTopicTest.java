@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.barnabas.metadata.image.ConfigResource;
 import io.barnabas.protocol.ErrorCode;
+import io.barnabas.protocol.message.CreateAclsRequest;
 import io.barnabas.protocol.primitive.Uuid;
 import java.util.List;
 import java.util.Map;
@@ -92,6 +93,29 @@ class DeletedTopicTest {
 
     assertThat(node.read("t", 0)).hasSize(12);
     assertThat(node.keys("topics/t-" + second)).isEmpty();
+  }
+
+  @Test
+  void theRightToCreateTopicsIsNotEnough() {
+    node.broker
+        .set("authorizer.class.name", "org.apache.kafka.metadata.authorizer.StandardAuthorizer")
+        .set("allow.everyone.if.no.acl.found", "true");
+    node.start();
+    createAndDelete(Map.of());
+    node.awaitBackup();
+    var create =
+        new CreateAclsRequest.AclCreation()
+            .resourceType((byte) 4)
+            .resourceName("kafka-cluster")
+            .principal("User:*")
+            .host("*")
+            .operation((byte) 5)
+            .permissionType((byte) 3);
+    node.client.ask(2, new CreateAclsRequest().creations(List.of(create)));
+    var topic = node.prepare("t");
+
+    assertThat(node.create(topic)).isEqualTo(ErrorCode.TOPIC_AUTHORIZATION_FAILED);
+    assertThat(node.create(topic.unknownTaggedFields(List.of()))).isEqualTo(ErrorCode.NONE);
   }
 
   @Test

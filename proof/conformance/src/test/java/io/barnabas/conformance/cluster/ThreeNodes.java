@@ -87,6 +87,10 @@ public final class ThreeNodes implements AutoCloseable {
     return of;
   }
 
+  BrokerSettings settingsOf(int id) {
+    return settings.get(id);
+  }
+
   Path dataFolder(int id) {
     return settings.get(id).dataFolder();
   }

@@ -36,6 +36,7 @@ final class TransactionalLoad implements AutoCloseable {
   private final String servers;
   private final List<String> committed = new CopyOnWriteArrayList<>();
   private final CompletableFuture<Void> running;
+  private volatile Thread thread;
   private volatile boolean isStopped;
 
   TransactionalLoad(String servers) {
@@ -45,6 +46,7 @@ final class TransactionalLoad implements AutoCloseable {
 
   @SuppressWarnings("removal") // a group without members
   private void run() {
+    thread = Thread.currentThread();
     Map<String, Object> settings =
         Map.of(
             "bootstrap.servers",
@@ -84,6 +86,21 @@ final class TransactionalLoad implements AutoCloseable {
     } catch (InterruptedException | ExecutionException e) {
       throw new AssertionError(e);
     }
+  }
+
+  List<String> committed() {
+    return List.copyOf(committed);
+  }
+
+  /** For a cluster that is gone. A send or a close that waits for it is interrupted. */
+  void abandon() {
+    isStopped = true;
+    Eventually.holds(
+        () -> {
+          thread.interrupt();
+          return running.isDone();
+        },
+        () -> "the producer's end");
   }
 
   void awaitCommits(int count) {
