@@ -26,7 +26,8 @@ class DownloadedSegmentsTest {
   void gapsOfAnySizeSurviveRecovery() throws IOException {
     Path root = Path.of("/disk");
     Volume volume = new SimulatedWorld(1).newVolume(root);
-    LogIdentity log = new LogIdentity(root.resolve("t-0"), new TopicPartition("t", 0), new Uuid(1, 1));
+    LogIdentity log =
+        new LogIdentity(root.resolve("t-0"), new TopicPartition("t", 0), new Uuid(1, 1));
     long far = 5_000_000_000L;
     Catalog catalog =
         new Catalog(
