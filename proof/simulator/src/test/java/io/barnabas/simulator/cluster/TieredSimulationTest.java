@@ -10,17 +10,11 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 class TieredSimulationTest {
-  /** Even seeds have all features, odd ones more elections. */
+
   @Test
   void everySeedHolds() {
     SeedRange.fromProperties(2, 20)
-        .run(
-            "TieredSimulationTest",
-            DefectLog.watching(
-                seed ->
-                    seed % 2 == 0
-                        ? new MixedRun(seed, Mix.of(seed, true)).run()
-                        : new TieredElections().run(seed)));
+        .run("TieredSimulationTest", DefectLog.watching(new TieredSimulation()));
   }
 
   /** {@code -Dbug=REGEX} chooses some. */
