@@ -66,8 +66,9 @@ public final class Stages {
 
   private static void repeat(
       Shard shard, Supplier<CompletionStage<Boolean>> step, CompletableFuture<Void> end) {
-    done()
-        .thenComposeAsync(_ -> step.get(), shard)
+    CompletableFuture<Void> turn = new CompletableFuture<>();
+    shard.execute(() -> turn.complete(null));
+    turn.thenCompose(_ -> step.get())
         .whenComplete(
             (goesOn, failure) -> {
               if (failure != null) {
