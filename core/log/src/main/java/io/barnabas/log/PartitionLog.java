@@ -404,11 +404,9 @@ public final class PartitionLog {
 
   CompletionStage<Void> deleteOldSegments(long startOffset, String reason) {
     life.parts().trimmer().rollBefore(startOffset);
-    // Records may have been deleted up to the end of a segment while it was the active one.
-    boolean isLeftOver =
-        startOffset == logStartOffset()
-            && !segments().floor(startOffset).equals(segments().first());
-    return startOffset > logStartOffset() || isLeftOver ? trimTo(startOffset, reason) : done();
+    boolean hasBelow = !segments().floor(startOffset).equals(segments().first());
+    boolean trims = startOffset > logStartOffset() || (startOffset == logStartOffset() && hasBelow);
+    return trims ? trimTo(startOffset, reason) : done();
   }
 
   /** Below it compaction has been; a checkpoint keeps it from one opening to the next. */

@@ -89,7 +89,8 @@ final class RemoteTask {
     remote
         .tasks()
         .acquire()
-        .thenComposeAsync(_ -> round(), remote.shard())
+        .thenCompose(_ -> remote.store().here(Stages.done()))
+        .thenCompose(_ -> round())
         .whenComplete(
             (hasMore, failure) -> {
               remote.tasks().release();
