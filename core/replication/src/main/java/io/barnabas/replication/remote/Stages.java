@@ -66,18 +66,20 @@ public final class Stages {
 
   private static void repeat(
       Shard shard, Supplier<CompletionStage<Boolean>> step, CompletableFuture<Void> end) {
-    done()
-        .thenComposeAsync(_ -> step.get(), shard)
-        .whenComplete(
-            (goesOn, failure) -> {
-              if (failure != null) {
-                end.completeExceptionally(failure);
-              } else if (goesOn) {
-                repeat(shard, step, end);
-              } else {
-                end.complete(null);
-              }
-            });
+    CompletableFuture<Void> turn = new CompletableFuture<>();
+    shard.execute(() -> turn.complete(null));
+    CompletionStage<Boolean> _ =
+        turn.thenCompose(_ -> step.get())
+            .whenComplete(
+                (goesOn, failure) -> {
+                  if (failure != null) {
+                    end.completeExceptionally(failure);
+                  } else if (goesOn) {
+                    repeat(shard, step, end);
+                  } else {
+                    end.complete(null);
+                  }
+                });
   }
 
   /** Asks one after the other, until one has an answer. */
