@@ -68,17 +68,18 @@ public final class Stages {
       Shard shard, Supplier<CompletionStage<Boolean>> step, CompletableFuture<Void> end) {
     CompletableFuture<Void> turn = new CompletableFuture<>();
     shard.execute(() -> turn.complete(null));
-    turn.thenCompose(_ -> step.get())
-        .whenComplete(
-            (goesOn, failure) -> {
-              if (failure != null) {
-                end.completeExceptionally(failure);
-              } else if (goesOn) {
-                repeat(shard, step, end);
-              } else {
-                end.complete(null);
-              }
-            });
+    CompletionStage<Boolean> _ =
+        turn.thenCompose(_ -> step.get())
+            .whenComplete(
+                (goesOn, failure) -> {
+                  if (failure != null) {
+                    end.completeExceptionally(failure);
+                  } else if (goesOn) {
+                    repeat(shard, step, end);
+                  } else {
+                    end.complete(null);
+                  }
+                });
   }
 
   /** Asks one after the other, until one has an answer. */

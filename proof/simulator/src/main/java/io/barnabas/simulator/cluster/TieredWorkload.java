@@ -154,7 +154,8 @@ final class TieredWorkload implements ClusterWorkload {
             () -> "The backup's uploads of %s are stuck".formatted(plain.partition()));
       }
     }
-    if (tiering.has(Option.COLD_START)) {
+    // Late requests of a faulty store would be counted too.
+    if (tiering.has(Option.COLD_START) && !tiering.has(Option.STORE_FAULTS)) {
       requireCheapRead(patience);
     }
   }
