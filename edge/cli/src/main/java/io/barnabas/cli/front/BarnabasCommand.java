@@ -43,6 +43,7 @@ public final class BarnabasCommand implements Callable<Integer> {
         .addSubcommand(new ImportKafkaCommand(console))
         .addSubcommand(MetadataCommand.create(console))
         .addSubcommand(new PasswordCommand(console))
+        .addSubcommand(new ProvisionCommand(console))
         .addSubcommand(new SecureCommand(console))
         .addSubcommand(new ShipCommand(console))
         .addSubcommand(new VerifyCommand(console));
