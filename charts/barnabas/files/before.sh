@@ -1,0 +1,16 @@
+# shellcheck shell=bash disable=SC2154
+# Runs before an upgrade or rollback. OLD_* describe what is installed. Only a scale-down needs a working cluster,
+# so that an upgrade can repair a broken one.
+[ -v OLD_BROKERS ] || exit 0 # Argo CD runs this hook before an install too
+
+if ((CONTROLLERS < OLD_CONTROLLERS || (CONTROLLERS > 0 && OLD_CONTROLLERS == 0))); then
+  fail "controllers.replicas cannot change from $OLD_CONTROLLERS to $CONTROLLERS: the metadata would lose its quorum."
+fi
+if [ "$PROTOCOL" != "$OLD_PROTOCOL" ] && ((OLD_BROKERS + OLD_CONTROLLERS > 1 || BROKERS > 1)); then
+  fail "Nodes with $PROTOCOL cannot talk to nodes with $OLD_PROTOCOL. Uninstall, then install: the volumes are kept."
+fi
+# The name tells of a broker that kubectl scale has added.
+if ((BROKERS < OLD_BROKERS)) || getent hosts "$NAME-$BROKERS.$DOMAIN" > /dev/null; then
+  exec barnabas cluster drain --bootstrap-server "$BOOTSTRAP" --command-config "$client" \
+    --keep "$(seq -s , 0 $((BROKERS - 1)))" --timeout "$TIMEOUT"
+fi

@@ -1,0 +1,133 @@
+{{- $name := include "barnabas.name" . }}
+{{- $pod := .Values.pod }}
+{{- $scheme := include "barnabas.scheme" . | upper }}
+apiVersion: v1
+kind: ServiceAccount
+metadata:
+  name: {{ $name }}
+  labels: {{- include "barnabas.labels" . | nindent 4 }}
+  annotations: {{ toJson .Values.serviceAccountAnnotations }}
+{{- range $component, $group := dict "broker" .Values "controller" .Values.controllers }}
+{{- if int $group.replicas }}
+{{- $isBroker := eq $component "broker" }}
+{{- $set := ternary $name (print $name "-controller") $isBroker }}
+{{- $labels := set (include "barnabas.labels" $ | fromYaml) "app.kubernetes.io/component" $component }}
+---
+apiVersion: policy/v1
+kind: PodDisruptionBudget
+metadata:
+  name: {{ $set }}
+  labels: {{ toJson $labels }}
+spec:
+  maxUnavailable: 1
+  selector: {matchLabels: {{ toJson $labels }}}
+---
+apiVersion: apps/v1
+kind: StatefulSet
+metadata:
+  name: {{ $set }}
+  labels: {{ toJson $labels }}
+spec:
+  replicas: {{ int $group.replicas }}
+  serviceName: {{ $name }}-nodes
+  {{- /* No pod is ready before a majority runs. A roll still takes one pod at a time. */}}
+  podManagementPolicy: Parallel
+  persistentVolumeClaimRetentionPolicy: {whenDeleted: Retain, whenScaled: Retain}
+  selector: {matchLabels: {{ toJson $labels }}}
+  volumeClaimTemplates:
+    - apiVersion: v1
+      kind: PersistentVolumeClaim
+      metadata: {name: data}
+      spec:
+        accessModes: [ReadWriteOnce]
+        resources: {requests: {storage: {{ $group.storage.size }}}}
+        {{- with $group.storage.className }}
+        storageClassName: {{ quote . }}
+        {{- end }}
+  template:
+    metadata:
+      labels: {{ merge dict $labels (default dict $pod.labels) | toJson }}
+      annotations: {{ toJson $pod.annotations }}
+    spec:
+      {{- include "barnabas.pod" (list $ "ca.crt" "tls.crt" "tls.key") | nindent 6 }}
+        {{- range $pod.volumes }}
+        - {{ toJson . }}
+        {{- end }}
+      serviceAccountName: {{ $name }}
+      {{- range $field, $value := pick $pod "affinity" "priorityClassName" "terminationGracePeriodSeconds" "topologySpreadConstraints" }}
+      {{- with $value }}
+      {{ $field }}: {{ toJson . }}
+      {{- end }}
+      {{- end }}
+      {{- if not $pod.affinity }}
+      affinity:
+        podAntiAffinity:
+          preferredDuringSchedulingIgnoredDuringExecution:
+            {{- range list "topology.kubernetes.io/zone" "kubernetes.io/hostname" }}
+            - {weight: 100, podAffinityTerm: {topologyKey: {{ . }}, labelSelector: {matchLabels: {{ toJson $labels }}}}}
+            {{- end }}
+      {{- end }}
+      containers:
+        - name: barnabas
+          {{- include "barnabas.container" (list $ "node") | nindent 10 }}
+            - {name: data, mountPath: /var/lib/barnabas}
+            {{- range $pod.volumeMounts }}
+            - {{ toJson . }}
+            {{- end }}
+          resources: {{ toJson $group.resources }}
+          ports:
+            - {name: metrics, containerPort: 9404}
+            {{- if $isBroker }}
+            - {name: kafka, containerPort: 9092}
+            {{- end }}
+          startupProbe:
+            httpGet: {path: /health, port: 9404, scheme: {{ $scheme }}}
+            periodSeconds: 1
+            timeoutSeconds: 5
+            failureThreshold: 600
+          livenessProbe:
+            httpGet: {path: /health, port: 9404, scheme: {{ $scheme }}}
+            timeoutSeconds: 10
+            failureThreshold: 6
+          readinessProbe:
+            httpGet: {path: /ready/in-sync, port: 9404, scheme: {{ $scheme }}}
+            periodSeconds: 2
+            timeoutSeconds: 5
+          env:
+            {{- include "barnabas.env" $ | nindent 12 }}
+            - {name: POD_NAME, valueFrom: {fieldRef: {fieldPath: metadata.name}}}
+            - {name: COMPONENT, value: {{ $component }}}
+            - {name: FIRST_ID, value: {{ ternary 0 1000 $isBroker | quote }}}
+            - {name: CLUSTER_ID, value: {{ include "barnabas.clusterId" $ | quote }}}
+            - {name: VOTERS, value: {{ include "barnabas.voters" $ }}}
+            {{- /* Not in a ConfigMap: a container that restarts keeps its settings until the roll reaches it. */}}
+            - name: SETTINGS
+              value: |-
+                {{- include "barnabas.settings" (list $ $component) | trim | replace "$" "$$" | nindent 16 }}
+            {{- if $isBroker }}
+            - {name: FIRST_FORWARDED_PORT, value: {{ int $.Values.portForward.firstPort | quote }}}
+            {{- with $.Values.rackLabel }}
+            - {name: RACK, valueFrom: {fieldRef: {fieldPath: "metadata.labels['{{ . }}']"}}}
+            {{- end }}
+            {{- if $.Values.external.host }}
+            - {name: EXTERNAL_HOST, value: {{ quote $.Values.external.host }}}
+            {{- else if $.Values.external.type }}
+            - {name: EXTERNAL_HOST, valueFrom: {fieldRef: {fieldPath: status.hostIP}}}
+            {{- end }}
+            {{- if eq $.Values.external.type "NodePort" }}
+            - {name: FIRST_NODE_PORT, value: {{ int $.Values.external.firstNodePort | quote }}}
+            {{- end }}
+            {{- with $.Values.console.passwordSecret }}
+            - {name: CONSOLE_PASSWORD, valueFrom: {secretKeyRef: {name: {{ quote . }}, key: password}}}
+            {{- end }}
+            {{- end }}
+            {{- with $secret := $.Values.tieredStorage.secret }}
+            {{- range list "AWS_ACCESS_KEY_ID" "AWS_SECRET_ACCESS_KEY" }}
+            - {name: {{ . }}, valueFrom: {secretKeyRef: {name: {{ quote $secret }}, key: {{ . }}}}}
+            {{- end }}
+            {{- end }}
+            {{- range $pod.env }}
+            - {{ toJson . }}
+            {{- end }}
+{{- end }}
+{{- end }}

@@ -1,0 +1,105 @@
+# docs/kubernetes.md shows how these go together.
+
+# Brokers: 1, or 3 and more. The first three are controllers too, unless there are dedicated ones.
+replicas: 1
+
+image:
+  repository: barnabas
+  tag: ''  # the chart's appVersion if empty
+  pullPolicy: IfNotPresent
+  pullSecrets: []  # names of Secrets
+
+# Settings of all nodes, such as "num.partitions: 6". A change rolls the pods.
+config: {}
+
+# One volume for each broker. Kubernetes refuses a later change of these two.
+storage:
+  size: 20Gi
+  className: ''  # the default class if empty
+
+# The heap follows the memory limit.
+resources:
+  requests: {cpu: 500m, memory: 2Gi}
+  limits: {memory: 2Gi}
+
+# Dedicated controllers: 0, 1, 3 or 5. Whether there are any is fixed at the install.
+controllers:
+  replicas: 0
+  storage:
+    size: 5Gi
+    className: ''
+  resources:
+    requests: {cpu: 100m, memory: 1Gi}
+    limits: {memory: 1Gi}
+
+# The pod label that becomes broker.rack; empty for none. Kubernetes 1.35 copies this one from the node.
+rackLabel: topology.kubernetes.io/zone
+
+tls:
+  secret: ''  # a Secret with tls.crt, tls.key and ca.crt; turns on TLS for all listeners
+
+auth:
+  adminSecret: ''  # a Secret with the key "password", for the user admin; turns on SCRAM-SHA-512 and ACLs
+  superUsers: []  # names besides admin
+
+# NAME: {partitions, replicationFactor, config}
+topics: {}
+# NAME: {secret, acls: [{type, name, operations, prefixed, deny, host}]}, or NAME: {deleted: true}
+users: {}
+
+# A Service for each broker. {id} in the host and the annotations stands for the broker's id.
+external:
+  type: ''  # NodePort or LoadBalancer
+  host: ''  # what clients dial; with NodePort, the node's address if empty
+  firstNodePort: 30092  # broker N gets this plus N
+  annotations: {}
+  sourceRanges: []  # who may reach a LoadBalancer
+  allowAnonymous: false  # needed without auth.adminSecret
+
+portForward:
+  firstPort: 19092  # broker N listens on the pod's loopback at this plus N
+
+console:
+  passwordSecret: ''  # a Secret with the key "password", for a cluster without auth.adminSecret
+  ingress:
+    host: ''  # turns the Ingress on
+    className: ''
+    tlsSecret: ''
+    annotations: {}
+
+registry:
+  enabled: false
+
+tieredStorage:
+  url: ''  # such as s3://bucket/prefix; turns it on
+  endpoint: ''  # for a store other than Amazon's
+  region: ''
+  secret: ''  # a Secret with AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY; the pod's own identity if empty
+
+# For the Prometheus Operator.
+monitoring:
+  serviceMonitor: false
+  alertRules: false
+  labels: {}  # by which your Prometheus selects the two
+  loginSecret: ''  # a Secret with "username" and "password"; needed with auth.adminSecret
+
+# How long a drain, or the wait for the brokers after a change, may take. Helm's --timeout must allow it too.
+hookTimeoutSeconds: 3600
+
+clusterDomain: cluster.local
+serviceAccountAnnotations: {}
+
+# Fields of the nodes' pods. The hooks share securityContext, nodeSelector and tolerations.
+pod:
+  labels: {}
+  annotations: {}
+  securityContext: {runAsUser: 1000, runAsGroup: 1000, fsGroup: 1000}
+  nodeSelector: {}
+  tolerations: []
+  affinity: {}  # if empty, pods prefer different zones and machines
+  topologySpreadConstraints: []
+  priorityClassName: ''
+  terminationGracePeriodSeconds: 180
+  env: []
+  volumes: []
+  volumeMounts: []
