@@ -27,7 +27,7 @@ import org.apache.kafka.common.serialization.StringSerializer;
 /**
  * The official producer writes numbered transactions with an offset each, and aborts every third.
  */
-final class TransactionalLoad implements AutoCloseable {
+public final class TransactionalLoad implements AutoCloseable {
   static final String TOPIC = "orders";
   static final List<TopicPartition> PARTITIONS =
       IntStream.range(0, 3).mapToObj(it -> new TopicPartition(TOPIC, it)).toList();
@@ -38,7 +38,7 @@ final class TransactionalLoad implements AutoCloseable {
   private final CompletableFuture<Void> running;
   private volatile boolean isStopped;
 
-  TransactionalLoad(String servers) {
+  public TransactionalLoad(String servers) {
     this.servers = servers;
     running = CompletableFuture.runAsync(this::run, Thread.ofPlatform().daemon()::start);
   }
@@ -86,7 +86,7 @@ final class TransactionalLoad implements AutoCloseable {
     }
   }
 
-  void awaitCommits(int count) {
+  public void awaitCommits(int count) {
     int wanted = committed.size() + count;
     Eventually.holds(
         () -> running.getNow(null) == null && committed.size() >= wanted,
@@ -96,7 +96,7 @@ final class TransactionalLoad implements AutoCloseable {
   /**
    * Each partition has what was committed, once and in order, and nothing else; so has the group.
    */
-  void assertExactlyOnce() {
+  public void assertExactlyOnce() {
     List<String> expected = List.copyOf(committed);
     Map<String, Object> settings =
         Map.of(

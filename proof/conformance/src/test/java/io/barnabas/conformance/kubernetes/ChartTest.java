@@ -1,0 +1,149 @@
+package io.barnabas.conformance.kubernetes;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.barnabas.conformance.broker.Command;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Lints and renders the chart. {@link KubernetesTest} runs it. */
+class ChartTest {
+  private static final String CHART = "../../charts/barnabas";
+  private static final String OPTIONS = "--values=" + Programs.RESOURCES.resolve("options.yaml");
+  private static final String MONITORED =
+      "--set=monitoring.serviceMonitor=true,monitoring.alertRules=true,monitoring.loginSecret=login";
+  private static final String NODES = "--show-only=templates/nodes.yaml";
+
+  private static Path helm;
+
+  @BeforeAll
+  static void install() throws IOException {
+    helm = Programs.helm().resolve("helm");
+  }
+
+  @Test
+  void lintFindsNothing() throws IOException {
+    assertThat(output("lint", "--strict")).contains("0 chart(s) failed");
+    assertThat(output("lint", "--strict", OPTIONS, MONITORED)).contains("0 chart(s) failed");
+  }
+
+  @Test
+  void theImageIsOfThisVersion() throws IOException {
+    String version = found("<version>(.*?)<", "pom.xml").getFirst();
+    assertThat(output("template", NODES)).contains("image: \"barnabas:" + version + "\"");
+  }
+
+  /** Kept volumes refuse any other id. */
+  @Test
+  void theClusterIdNeverChanges() throws IOException {
+    String id = "e118a144be7804f6a7316A";
+    assertThat(output("template", "--name-template=kafka", "--namespace=default")).contains(id);
+    assertThat(output("template", "--name-template=kafka", "--namespace=other")).doesNotContain(id);
+  }
+
+  @Test
+  void scalingAndDeclaringChangeNoPod() throws IOException {
+    assertThat(output("template", NODES, OPTIONS, "--set=replicas=4,topics.more.partitions=1"))
+        .isEqualTo(
+            output("template", NODES, OPTIONS, "--set=replicas=3")
+                .replaceFirst("replicas: 3", "replicas: 4"));
+  }
+
+  @Test
+  void settingsKeepTheirText() throws IOException {
+    assertThat(
+            output(
+                "template",
+                NODES,
+                OPTIONS,
+                "--set=config.balancer\\.enable=false",
+                "--set-literal=config.rule=a\\b\n$(DOMAIN){{ 1 }}"))
+        .contains(
+            "log.retention.bytes=10000000000\n",
+            "balancer.enable=false\n",
+            "rule=a\\\\b\\n$$(DOMAIN){{ 1 }}\n");
+  }
+
+  @Test
+  void everyAlertRuleIsValidAndAboutThisRelease(@TempDir Path folder) throws IOException {
+    Programs.assumeWorks("command -v promtool");
+    String rendered =
+        output("template", MONITORED, "--namespace=shop", "--show-only=templates/monitoring.yaml");
+    String rules = rendered.substring(rendered.indexOf("  groups:")).split("\n---", -1)[0];
+    int count = found("- alert: (\\w+)", "config/prometheus-alerts.yml").size();
+    Path file = Files.writeString(folder.resolve("rules.yml"), rules);
+    assertThat(Command.run("", List.of("promtool", "check", "rules", file.toString())).output())
+        .contains("SUCCESS: " + count + " rules");
+    assertThat(List.of(rules.split("- alert:", -1)).subList(1, count + 1))
+        .allMatch(it -> it.contains("{job=\"shop/release-name\""));
+    assertThat(rendered).contains("replacement: shop/release-name");
+  }
+
+  @Test
+  void theManualsValuesRenderTogether(@TempDir Path folder) throws IOException {
+    List<String> options = new ArrayList<>();
+    for (String values : found("(?s)```yaml\n(.*?)```", "docs/kubernetes.md")) {
+      options.add(
+          "--values=" + Files.writeString(folder.resolve(options.size() + ".yaml"), values));
+    }
+    assertThat(output("template", options.toArray(String[]::new)))
+        .contains(
+            "kind: Ingress",
+            "kind: ServiceMonitor",
+            "remote.storage.url=s3://",
+            "AWS_SECRET_ACCESS_KEY");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+      replica=3 | 'replica'
+      replicas=2 | replicas must be 1, or 3
+      storage.size=20GB | /storage/size
+      topics.orders.partition=3 | 'partition'
+      topics.orders.replicationFactor=3 | topics.orders.replicationFactor
+      config.listeners=x | config.listeners
+      users.ann.secret=s | auth.adminSecret
+      users.ann.acls[0].type=Topic,users.ann.acls[0].operations={Read} | missing property 'name'
+      external.type=NodePort | external.allowAnonymous
+      external.type=LoadBalancer,auth.adminSecret=s | external.host
+      console.ingress.host=h | console.passwordSecret
+      tieredStorage.region=r | tieredStorage.url
+      """)
+  void aMistakeIsRefusedByName(String values, String name) throws IOException {
+    Command result = run("template", "--set=" + values);
+    assertThat(result.exitCode()).isOne();
+    assertThat(result.errors()).contains(name);
+  }
+
+  private static List<String> found(String pattern, String file) throws IOException {
+    return Pattern.compile(pattern)
+        .matcher(Files.readString(Programs.CHECKOUT.resolve(file)))
+        .results()
+        .map(it -> it.group(1))
+        .toList();
+  }
+
+  private static String output(String verb, String... options) throws IOException {
+    Command result = run(verb, options);
+    assertThat(result.exitCode()).as("%s", result).isZero();
+    return result.output();
+  }
+
+  private static Command run(String verb, String... options) throws IOException {
+    List<String> command = new ArrayList<>(List.of(helm.toString(), verb, CHART));
+    command.addAll(List.of(options));
+    return Command.run("", command);
+  }
+}

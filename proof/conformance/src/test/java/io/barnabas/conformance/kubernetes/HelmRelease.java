@@ -1,0 +1,84 @@
+package io.barnabas.conformance.kubernetes;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.barnabas.conformance.archive.Terminal;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Callable;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.common.TopicPartitionInfo;
+import org.apache.kafka.common.config.ConfigResource;
+
+/** What the scenarios do with the release "kafka", inside with-cluster.sh. */
+final class HelmRelease {
+  static final String DOMAIN = ".default.svc.cluster.local";
+  static final String SERVERS = "kafka" + DOMAIN + ":9092";
+  static final String INSTALL = "helm install kafka charts/barnabas --wait --timeout 4m ";
+  static final String UPGRADE =
+      "helm upgrade kafka charts/barnabas --reuse-values --wait --timeout 4m ";
+  static final String UNINSTALL = "helm uninstall kafka --wait --cascade foreground";
+
+  private static final Terminal TERMINAL = new Terminal(Path.of("").toAbsolutePath(), Map.of());
+
+  private HelmRelease() {}
+
+  static String type(String line) {
+    return type(line, 0);
+  }
+
+  static String type(String line, int exitCode) {
+    System.out.println("$ " + line);
+    return TERMINAL.begin("set -e; " + line).awaitExit(exitCode).strip();
+  }
+
+  /** Tries an upgrade that the hook has to refuse for this reason. */
+  static void assertRefused(String options, String reason) {
+    assertThat(type(": > pods/kafka-before.log; " + UPGRADE + options, 1)).contains("kafka-before");
+    assertThat(type("cat pods/kafka-before.log")).contains(reason);
+  }
+
+  /** Differs after any restart of the pod or its container. */
+  static String process(int broker) {
+    return type("cat pods/kafka-%d.pid".formatted(broker));
+  }
+
+  /** Runs a line where kubectl port-forward connects from. */
+  static String forwarded(int broker, String line) {
+    return type("nsenter --net -t " + process(broker) + " " + line);
+  }
+
+  static Admin admin() {
+    return Admin.create(
+        Map.of(
+            "bootstrap.servers",
+            SERVERS,
+            "request.timeout.ms",
+            5_000,
+            "socket.connection.setup.timeout.ms",
+            1_000));
+  }
+
+  static List<TopicPartitionInfo> orders(Admin admin) throws Exception {
+    return admin.describeTopics(List.of("orders")).allTopicNames().get().get("orders").partitions();
+  }
+
+  static String setting(Admin admin, ConfigResource.Type type, String of, String name)
+      throws Exception {
+    ConfigResource resource = new ConfigResource(type, of);
+    return admin.describeConfigs(List.of(resource)).all().get().get(resource).get(name).value();
+  }
+
+  static void await(String what, Callable<Boolean> condition) throws Exception {
+    System.out.println("Waiting until " + what);
+    long startNs = System.nanoTime();
+    while (!condition.call()) {
+      if (Duration.ofNanos(System.nanoTime() - startNs).toMinutes() >= 3) {
+        throw new AssertionError("Never true: " + what);
+      }
+      Thread.sleep(500);
+    }
+  }
+}

@@ -1,0 +1,176 @@
+package io.barnabas.conformance.kubernetes;
+
+import static io.barnabas.conformance.kubernetes.HelmRelease.DOMAIN;
+import static io.barnabas.conformance.kubernetes.HelmRelease.INSTALL;
+import static io.barnabas.conformance.kubernetes.HelmRelease.SERVERS;
+import static io.barnabas.conformance.kubernetes.HelmRelease.UPGRADE;
+import static io.barnabas.conformance.kubernetes.HelmRelease.assertRefused;
+import static io.barnabas.conformance.kubernetes.HelmRelease.await;
+import static io.barnabas.conformance.kubernetes.HelmRelease.forwarded;
+import static io.barnabas.conformance.kubernetes.HelmRelease.process;
+import static io.barnabas.conformance.kubernetes.HelmRelease.type;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.barnabas.conformance.store.S3Server;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+
+/** Installs options.yaml, uses each option as a client, and changes what it declares. */
+final class OptionsScenario {
+  /** Has what JAAS, properties, the shell and kafka-configs.sh treat specially. */
+  private static final String PASSWORD = "a\"b\\c,d=$(e) [f];";
+
+  private static final String KCAT =
+      "kcat -X security.protocol=SASL_SSL -X ssl.ca.location=ca.crt -X sasl.mechanism=SCRAM-SHA-512"
+          + " -X sasl.username=shop -X 'sasl.password="
+          + PASSWORD
+          + "' -m 30 -t orders -b ";
+  private static final String WRITE =
+      "echo key:sold | " + KCAT + "kafka-0-external" + DOMAIN + ":9094 -P -K :";
+  private static final String CURL = "curl -sSi --cacert ca.crt ";
+
+  private OptionsScenario() {}
+
+  public static void main(String[] arguments) throws Exception {
+    Files.writeString(Path.of("password"), PASSWORD + "\n");
+    type(
+        """
+        openssl req -x509 -newkey rsa:2048 -nodes -subj /CN=ca -keyout ca.key -out ca.crt
+        for name in kafka-admin shop prometheus; do kubectl create secret generic $name --from-file=password; done
+        kubectl create secret generic bucket --from-literal=AWS_ACCESS_KEY_ID=test-key --from-literal=AWS_SECRET_ACCESS_KEY=test-secret
+        """);
+    issueCertificate("first");
+    type(INSTALL + "-f options.yaml");
+    String process = process(0);
+    issueCertificate("renewed");
+
+    type(WRITE);
+    assertThat(forwarded(0, KCAT + "localhost:19092 -C -q -c 1")).isEqualTo("sold");
+    assertThat(tool("kafka-topics.sh", "--describe --topic orders"))
+        .contains(
+            "PartitionCount: 2",
+            "retention.ms=2592000000",
+            "cleanup.policy=compact,delete",
+            "retention.bytes=10000000000");
+    assertThat(tool("kafka-acls.sh", "--list")).contains("User:prometheus", "PREFIXED", "DENY");
+    await(
+        "three controllers vote",
+        () ->
+            tool("kafka-metadata-quorum.sh", "describe --replication")
+                    .lines()
+                    .filter(it -> it.matches("100[012]\\s.*(Leader|Follower).*"))
+                    .count()
+                == 3);
+    useHttp();
+    changeDeclarations();
+    declareMistakes();
+    tier();
+    assertRefused("--set tls.secret=", "SASL_PLAINTEXT cannot talk to nodes with SASL_SSL");
+    await(
+        "the new certificate is shown",
+        () -> type("openssl s_client -connect " + SERVERS + " < /dev/null").contains("renewed"));
+    assertThat(process(0)).isEqualTo(process);
+  }
+
+  private static void useHttp() {
+    String scrape = CURL + "https://%s.kafka-nodes" + DOMAIN + ":9404/metrics";
+    String prometheus = " -u 'prometheus:" + PASSWORD + "'";
+    assertThat(type(scrape.formatted("kafka-0"))).startsWith("HTTP/1.1 401");
+    assertThat(type(scrape.formatted("kafka-0") + prometheus)).contains("topic=\"orders\"");
+    assertThat(type(scrape.formatted("kafka-controller-0"))).doesNotContain("orders");
+    assertThat(type(scrape.formatted("kafka-controller-0") + prometheus))
+        .contains("activecontrollercount");
+
+    String register =
+        CURL
+            + "https://kafka"
+            + DOMAIN
+            + ":8081/subjects/orders-value/versions --json '{\"schema\":\"\\\"long\\\"\"}'";
+    assertThat(type(register)).startsWith("HTTP/1.1 401");
+    assertThat(type(register + " -u 'shop:" + PASSWORD + "'")).contains("\"id\":1");
+
+    String console =
+        CURL
+            + "-H 'Host: console.example.com' -H 'Origin: https://console.example.com' https://kafka-console"
+            + DOMAIN
+            + ":8048";
+    String login =
+        "{\"user\":\"admin\",\"password\":\"%s\"}"
+            .formatted(PASSWORD.replaceAll("[\\\\\"]", "\\\\$0"));
+    assertThat(type(console + "/api/topics")).startsWith("HTTP/1.1 401");
+    assertThat(type(console + "/api/session --json '" + login + "'"))
+        .containsIgnoringCase("Set-Cookie");
+  }
+
+  private static void changeDeclarations() {
+    type(
+        UPGRADE
+            + """
+        --set 'topics.orders.partitions=3,topics.orders.config.retention\\.ms=-1,users.prometheus.deleted=true' \
+        --set-json 'users.shop.acls=[{"type": "Topic", "name": "orders", "operations": ["Read"]}]'
+        """);
+    assertThat(tool("kafka-topics.sh", "--describe --topic orders"))
+        .contains("PartitionCount: 3", "retention.ms=-1");
+    assertThat(type(WRITE, 1)).contains("authorization failed");
+    assertThat(type(KCAT + SERVERS + " -C -q -c 1")).isEqualTo("sold");
+    assertThat(tool("kafka-acls.sh", "--list")).doesNotContain("prometheus", "PREFIXED", "DENY");
+    assertThat(tool("kafka-configs.sh", "--describe --entity-type users"))
+        .contains("shop")
+        .doesNotContain("prometheus");
+  }
+
+  /** Without the hook, which would retry for a minute. */
+  private static void declareMistakes() throws Exception {
+    Files.writeString(
+        Path.of("/proc", process(0), "root/tmp/bad.json"),
+        """
+        {"topics": [{"name": "orders", "replicationFactor": 2}, {"name": "typo", "config": {"retension.ms": 1}}, {"name": "good"}],
+         "users": [{"name": "ann"}, {"name": "bob", "acls": [{"type": "Group", "name": "g", "operations": ["Write"]}]}]}
+        """);
+    assertThat(tool("barnabas provision", "/tmp/bad.json || echo status $?"))
+        .contains(
+            "topics.orders failed: it has fewer than 2",
+            "retension.ms",
+            "topics.good is applied",
+            "users.ann failed: the password is empty",
+            "users.bob failed: \"Write\"",
+            "status 1");
+  }
+
+  private static void tier() throws Exception {
+    try (S3Server store = S3Server.start(S3Server.Kind.S3PROXY, Path.of("s3"))) {
+      // Joins the pod's loopback to the server's.
+      forwarded(
+          0,
+          "busybox nc -ll -p 9000 -e nsenter --net -t 1 busybox nc 127.0.0.1 %d &"
+              .formatted(URI.create(store.endpoint()).getPort()));
+      type(
+          UPGRADE
+              + """
+          --set-json 'topics.old={"config": {"remote.storage.enable": true, "segment.bytes": 1048576}}'
+          """);
+      type("seq 200000 > numbers");
+      tool("kafka-console-producer.sh", "--topic old < numbers");
+      await("the bucket has a segment", () -> !type("find s3/data -type f -size +500k").isEmpty());
+    }
+  }
+
+  /** As by kubectl exec. */
+  private static String tool(String name, String arguments) {
+    return forwarded(
+        0,
+        "--mount --pid /opt/barnabas/bin/%s --bootstrap-server localhost:19092 --command-config /run/barnabas/client.properties %s"
+            .formatted(name, arguments));
+  }
+
+  private static void issueCertificate(String name) {
+    type(
+        """
+        openssl req -x509 -CA ca.crt -CAkey ca.key -newkey rsa:2048 -nodes -subj /CN=%s -keyout tls.key -out tls.crt \
+          -addext 'subjectAltName=DNS:localhost,DNS:*%2$s,DNS:*.kafka-nodes%2$s' -addext basicConstraints=CA:FALSE
+        kubectl create secret generic kafka-tls --from-file=tls.key,tls.crt,ca.crt --dry-run=client -o yaml | kubectl apply -f -
+        """
+            .formatted(name, DOMAIN));
+  }
+}
