@@ -45,6 +45,7 @@ public final class BarnabasCommand implements Callable<Integer> {
         .addSubcommand(MetadataCommand.create(console))
         .addSubcommand(new PasswordCommand(console))
         .addSubcommand(new RestoreCommand(console))
+        .addSubcommand(new ProvisionCommand(console))
         .addSubcommand(new SecureCommand(console))
         .addSubcommand(new ShipCommand(console))
         .addSubcommand(new VerifyCommand(console));
