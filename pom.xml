@@ -28,6 +28,7 @@
     <module>adapters/kafka-clients</module>
     <module>examples</module>
     <module>edge/quorum</module>
+    <module>edge/plugin</module>
     <module>edge/zookeeper</module>
     <module>edge/observability</module>
     <module>edge/http</module>
@@ -134,6 +135,7 @@
       <dependency><groupId>io.barnabas</groupId><artifactId>barnabas-kafka-clients</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.barnabas</groupId><artifactId>barnabas-examples</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.barnabas</groupId><artifactId>barnabas-quorum</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.barnabas</groupId><artifactId>barnabas-plugin</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.barnabas</groupId><artifactId>barnabas-zookeeper</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.barnabas</groupId><artifactId>barnabas-console</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.barnabas</groupId><artifactId>barnabas-cli</artifactId><version>${project.version}</version></dependency>

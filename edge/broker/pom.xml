@@ -17,6 +17,7 @@
     <dependency><groupId>io.barnabas</groupId><artifactId>barnabas-metadata</artifactId></dependency>
     <dependency><groupId>io.barnabas</groupId><artifactId>barnabas-coordinator</artifactId></dependency>
     <dependency><groupId>io.barnabas</groupId><artifactId>barnabas-quorum</artifactId></dependency>
+    <dependency><groupId>io.barnabas</groupId><artifactId>barnabas-plugin</artifactId></dependency>
     <dependency><groupId>io.barnabas</groupId><artifactId>barnabas-zookeeper</artifactId></dependency>
     <dependency><groupId>io.barnabas</groupId><artifactId>barnabas-observability</artifactId></dependency>
     <dependency><groupId>org.bitbucket.b_c</groupId><artifactId>jose4j</artifactId></dependency>

@@ -139,6 +139,25 @@
             </configuration>
           </execution>
           <execution>
+            <!-- Public plugins for Kafka's broker. -->
+            <id>broker-plugins</id>
+            <phase>generate-test-resources</phase>
+            <goals><goal>copy</goal></goals>
+            <configuration>
+              <artifactItems>
+                <artifactItem><groupId>io.strimzi</groupId><artifactId>kafka-oauth-common</artifactId><version>0.18.1</version></artifactItem>
+                <artifactItem><groupId>io.strimzi</groupId><artifactId>kafka-oauth-client</artifactId><version>0.18.1</version></artifactItem>
+                <artifactItem><groupId>io.strimzi</groupId><artifactId>kafka-oauth-server</artifactId><version>0.18.1</version></artifactItem>
+                <artifactItem><groupId>io.strimzi</groupId><artifactId>kafka-oauth-server-plain</artifactId><version>0.18.1</version></artifactItem>
+                <artifactItem><groupId>io.strimzi</groupId><artifactId>kafka-oauth-keycloak-authorizer</artifactId><version>0.18.1</version></artifactItem>
+                <artifactItem><groupId>io.strimzi</groupId><artifactId>kafka-env-var-config-provider</artifactId><version>1.1.0</version></artifactItem>
+                <artifactItem><groupId>com.nimbusds</groupId><artifactId>nimbus-jose-jwt</artifactId><version>10.0.2</version></artifactItem>
+                <artifactItem><groupId>com.jayway.jsonpath</groupId><artifactId>json-path</artifactId><version>2.9.0</version></artifactItem>
+              </artifactItems>
+              <outputDirectory>${project.build.directory}/broker-plugins</outputDirectory>
+            </configuration>
+          </execution>
+          <execution>
             <!-- A connector for a database, as its makers pack it for plugin.path. -->
             <id>connectors</id>
             <phase>generate-test-resources</phase>

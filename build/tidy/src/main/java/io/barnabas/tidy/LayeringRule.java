@@ -9,8 +9,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Checks who sees whom (design §2): core sees core, edge sees core and edge, proof sees all; the
- * coordinator and metadata never see the log; at run time only the quorum sees Kafka's own classes,
- * for their Raft library; and the core sees no Netty.
+ * coordinator and metadata never see the log; at run time only the quorum and the host of plugins
+ * see Kafka's own classes; and the core sees no Netty.
  */
 final class LayeringRule implements JavaRule {
   private static final Set<String> CORE =
@@ -24,6 +24,7 @@ final class LayeringRule implements JavaRule {
           "console",
           "http",
           "observability",
+          "plugin",
           "quorum",
           "registry",
           "schema",
@@ -54,8 +55,10 @@ final class LayeringRule implements JavaRule {
   private static @Nullable String complaint(String file, String imported) {
     boolean isCore = file.startsWith("core/");
     boolean isProduct = isCore || file.startsWith("edge/");
-    if (isProduct && !file.startsWith("edge/quorum/") && imported.startsWith("org.apache.kafka.")) {
-      return "only edge/quorum sees classes of Apache Kafka: " + imported;
+    if (isProduct
+        && !file.matches("edge/(quorum|plugin)/.*")
+        && imported.startsWith("org.apache.kafka.")) {
+      return "only edge/quorum and edge/plugin see classes of Apache Kafka: " + imported;
     }
     if (isCore && imported.startsWith("io.netty.")) {
       return "core knows no Netty: " + imported;

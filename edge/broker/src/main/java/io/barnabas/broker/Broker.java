@@ -15,6 +15,7 @@ import io.barnabas.broker.quota.AddressQuota;
 import io.barnabas.broker.request.ApiTable;
 import io.barnabas.broker.request.RequestDispatcher;
 import io.barnabas.broker.security.ClientService;
+import io.barnabas.broker.security.ConsoleAccounts;
 import io.barnabas.broker.security.Entrance;
 import io.barnabas.broker.security.HttpAccess;
 import io.barnabas.broker.security.Network;
@@ -27,6 +28,7 @@ import io.barnabas.metadata.config.BrokerConfig;
 import io.barnabas.metadata.config.Listener;
 import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.observability.http.ListenerAccess;
+import io.barnabas.plugin.Plugins;
 import io.barnabas.protocol.Principal;
 import java.net.InetSocketAddress;
 import java.util.List;
@@ -103,10 +105,12 @@ public final class Broker {
         .thenCompose(
             member ->
                 // What is thrown fails the stage too, and so gives the member up.
-                CompletableFuture.completedStage(member)
+                network
+                    .plugins()
+                    .start(member.image().get().clusterId(), member.home())
                     .thenCompose(
                         _ -> open(config, List.copyOf(shards), member, network, controller))
-                    .thenCompose(broker -> broker.announce(config, hostName))
+                    .thenCompose(broker -> broker.announce(config, hostName, network.plugins()))
                     .exceptionallyCompose(failure -> giveUp(member, failure)))
         .exceptionallyCompose(
             failure -> controller.close().thenCompose(_ -> CompletableFuture.failedStage(failure)));
@@ -121,7 +125,9 @@ public final class Broker {
     OpenListeners listeners = new OpenListeners();
     Coordination coordination = Coordination.start(config, shards, member, network.toBrokers());
     AuditLog audit = controller.audit();
-    AccessControl access = AccessControl.ofBroker(config.authorizer(), member.image(), audit);
+    AccessControl access =
+        AccessControl.ofBroker(config.authorizer(), member.image(), audit)
+            .with(network.plugins(), network.plugins().authorizer());
     ApiTable apis = ServedApis.of(parts(config, member, access, listeners, coordination));
     BrokerMetrics metrics =
         new BrokerMetrics(
@@ -164,7 +170,7 @@ public final class Broker {
                                 .get(Network.ownClientsListener(config)),
                             network::asClient),
                         audit,
-                        network.bootstrapUsers()),
+                        () -> ConsoleAccounts.of(config, member.image(), network)),
                     listeners,
                     controller,
                     metrics,
@@ -229,7 +235,7 @@ public final class Broker {
     return listeners.close().thenCompose(_ -> CompletableFuture.failedStage(failure));
   }
 
-  private CompletionStage<Broker> announce(BrokerConfig config, String hostName) {
+  private CompletionStage<Broker> announce(BrokerConfig config, String hostName, Plugins plugins) {
     if (!config.cluster().isBroker()) {
       return CompletableFuture.completedStage(this);
     }
@@ -242,6 +248,7 @@ public final class Broker {
     return member
         .announce(advertised, listeners::openDeferred)
         .thenRun(listeners::serve)
+        .thenCompose(_ -> plugins.ready(member.home()))
         .thenApply(_ -> this)
         .exceptionallyCompose(failure -> closeAfter(failure, listeners));
   }

@@ -71,6 +71,7 @@ public final class BrokerProcess {
               network.toBrokers(),
               new ProcessMetrics(
                   shards.all(), limits.transport()::requestMemoryBytes, fitted.requestBytes()));
+      broker.metrics().countFailures(network.plugins());
       broker.metrics().countConnections(limits.transport()::connectionUsage);
       Shard home = shards.all().getFirst();
       home.execute(new IdleCollections(home)::adjust);
@@ -78,6 +79,7 @@ public final class BrokerProcess {
     } catch (RuntimeException | Error e) {
       if (network != null) {
         network.close();
+        network.plugins().close();
       }
       diskThreads.close();
       shards.close();
@@ -108,6 +110,7 @@ public final class BrokerProcess {
   public void stop() {
     network.close();
     broker.stop().toCompletableFuture().join();
+    network.plugins().close();
     diskThreads.close();
     shards.close();
   }

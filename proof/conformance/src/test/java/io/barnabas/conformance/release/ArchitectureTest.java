@@ -37,6 +37,7 @@ class ArchitectureTest {
           entry("edge/network", List.of("security")),
           // Of network only NettyTransport, which a deprecated method of ClientSecurity takes.
           entry("edge/client", List.of("network", "security")),
+          entry("edge/plugin", List.of("config", "metadata", "security")),
           entry("edge/quorum", List.of("config", "metadata")),
           entry("edge/zookeeper", List.of("config", "metadata")),
           entry("edge/observability", List.of("client", "config")),
@@ -67,6 +68,7 @@ class ArchitectureTest {
                   "metadata",
                   "network",
                   "observability",
+                  "plugin",
                   "quorum",
                   "replication",
                   "security",
