@@ -2,6 +2,7 @@ package io.barnabas.environment;
 
 import java.net.InetSocketAddress;
 import java.util.Optional;
+import javax.net.ssl.SSLSession;
 
 /** One client's connection. To be used on its shard. */
 public interface Connection {
@@ -20,6 +21,12 @@ public interface Connection {
    * has shown none.
    */
   default Optional<String> certifiedName() {
+    return Optional.empty();
+  }
+
+  /** Empty without TLS. */
+  @Internal
+  default Optional<SSLSession> tlsSession() {
     return Optional.empty();
   }
 

@@ -92,6 +92,13 @@ final class ControllerEndpoint implements ClusterMember.Door {
 
   @Override
   public CompletionStage<Void> open(ActiveController quorum) {
+    return network
+        .plugins()
+        .start(quorum.image().clusterId(), home)
+        .thenCompose(_ -> listen(quorum));
+  }
+
+  private CompletionStage<Void> listen(ActiveController quorum) {
     Controller controller = quorum.own();
     BrokerSessions sessions = quorum.sessions();
     AtomicReference<ClusterImage> image = new AtomicReference<>(controller.image());
@@ -107,7 +114,8 @@ final class ControllerEndpoint implements ClusterMember.Door {
                 home,
                 image::get,
                 new ControllerClient(home, controller),
-                AccessControl.ofController(config.authorizer(), image::get, audit),
+                AccessControl.ofController(config.authorizer(), image::get, audit)
+                    .with(network.plugins(), network.plugins().authorizer()),
                 sessions,
                 quorum.store()));
     Entrance entrance = new Entrance(config, image::get, network);

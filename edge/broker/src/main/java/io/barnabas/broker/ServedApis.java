@@ -51,6 +51,7 @@ import io.barnabas.broker.handler.WriteTxnMarkersHandler;
 import io.barnabas.broker.handler.acl.CreateAclsHandler;
 import io.barnabas.broker.handler.acl.DeleteAclsHandler;
 import io.barnabas.broker.handler.acl.DescribeAclsHandler;
+import io.barnabas.broker.handler.acl.PluginAclHandler;
 import io.barnabas.broker.handler.group.ConsumerGroupDescribeHandler;
 import io.barnabas.broker.handler.group.ConsumerGroupHeartbeatHandler;
 import io.barnabas.broker.handler.group.DeleteGroupsHandler;
@@ -80,6 +81,7 @@ import io.barnabas.broker.request.ApiHandler;
 import io.barnabas.broker.request.ApiTable;
 import io.barnabas.broker.security.LoggedInAlready;
 import io.barnabas.metadata.controller.Command;
+import io.barnabas.plugin.Telemetry;
 import io.barnabas.protocol.ApiKey;
 import io.barnabas.protocol.message.AddRaftVoterResponse;
 import io.barnabas.protocol.message.AlterPartitionReassignmentsResponse;
@@ -240,11 +242,23 @@ public final class ServedApis {
               .needs(ALTER, CLUSTER),
 
           // ACLs
-          both(ApiKey.CREATE_ACLS, it -> new CreateAclsHandler(it.access(), it.controller()))
+          both(
+                  ApiKey.CREATE_ACLS,
+                  it ->
+                      new PluginAclHandler<>(
+                          it.access(), ALTER, new CreateAclsHandler(it.access(), it.controller())))
               .needs(ALTER, CLUSTER),
-          both(ApiKey.DELETE_ACLS, it -> new DeleteAclsHandler(it.access(), it.controller()))
+          both(
+                  ApiKey.DELETE_ACLS,
+                  it ->
+                      new PluginAclHandler<>(
+                          it.access(), ALTER, new DeleteAclsHandler(it.access(), it.controller())))
               .needs(ALTER, CLUSTER),
-          both(ApiKey.DESCRIBE_ACLS, it -> new DescribeAclsHandler(it.access(), it.image()))
+          both(
+                  ApiKey.DESCRIBE_ACLS,
+                  it ->
+                      new PluginAclHandler<>(
+                          it.access(), DESCRIBE, new DescribeAclsHandler(it.access(), it.image())))
               .needs(DESCRIBE, CLUSTER),
 
           // Quotas
@@ -252,6 +266,10 @@ public final class ServedApis {
               .needs(ALTER_CONFIGS, CLUSTER),
           broker(ApiKey.DESCRIBE_CLIENT_QUOTAS, it -> new DescribeClientQuotasHandler(it.image()))
               .needs(DESCRIBE_CONFIGS, CLUSTER),
+
+          // Client metrics, where a plugin receives them
+          telemetry(ApiKey.GET_TELEMETRY_SUBSCRIPTIONS),
+          telemetry(ApiKey.PUSH_TELEMETRY),
 
           // Who may log in
           both(ApiKey.SASL_HANDSHAKE, _ -> LoggedInAlready.HANDSHAKE),
@@ -373,6 +391,19 @@ public final class ServedApis {
               .needs(ALTER, CLUSTER));
 
   private ServedApis() {}
+
+  private static ApiRow<BrokerParts> telemetry(ApiKey key) {
+    return broker(
+            key,
+            it -> {
+              Telemetry receivers = it.access().plugins().telemetry().orElseThrow();
+              return call ->
+                  call.answer(
+                      receivers.answer(
+                          call.asker(), call.request(), it.image().get(), call.shard()));
+            })
+        .when(it -> it.access().plugins().telemetry().isPresent());
+  }
 
   private static ApiHandler<?> describeQuorum(BrokerParts it) {
     return it.leader().isPresent()

@@ -28,6 +28,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import javax.net.ssl.SSLPeerUnverifiedException;
+import javax.net.ssl.SSLSession;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -182,6 +183,12 @@ final class Connection extends ChannelInboundHandlerAdapter {
     exchange = started;
     enter(State.HANDLING, null);
     service.threads().execute(() -> started.run(service.handler()));
+  }
+
+  Optional<SSLSession> tlsSession() {
+    return channel.pipeline().first() instanceof SslHandler tls
+        ? Optional.of(tls.engine().getSession())
+        : Optional.empty();
   }
 
   private Optional<String> certifiedName() {

@@ -24,7 +24,9 @@ import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import javax.net.ssl.SSLSession;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -46,6 +48,7 @@ public final class Exchange {
   private final Connection connection;
   private final RequestHead head;
   private final Sender sender;
+  private final Optional<SSLSession> tlsSession;
   private final ServerLimits limits;
   private final RequestBody body;
   private final HttpHeaders responseHeaders = new DefaultHttpHeaders();
@@ -70,6 +73,7 @@ public final class Exchange {
     this.connection = connection;
     this.head = head;
     this.sender = sender;
+    this.tlsSession = connection.tlsSession();
     this.limits = limits;
     this.keepsAlive = keepsAlive;
     body = new RequestBody(limits.transferTime(), connection::demand);
@@ -118,6 +122,11 @@ public final class Exchange {
 
   public Sender sender() {
     return sender;
+  }
+
+  /** Empty without TLS. */
+  public Optional<SSLSession> tlsSession() {
+    return tlsSession;
   }
 
   RequestBody incoming() {

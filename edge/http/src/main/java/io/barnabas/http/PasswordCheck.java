@@ -91,6 +91,19 @@ public final class PasswordCheck<U> {
     }
   }
 
+  /** For a plugin's check: it is not remembered, and one that hangs holds up no other. */
+  public Verdict<U> checkAnew(String client, Supplier<Optional<U>> plugin) {
+    String key = digest(client);
+    if (attempts.areTooManyOf(key)) {
+      return new Verdict<>(Result.THROTTLED, Optional.empty());
+    }
+    Optional<U> user = plugin.get();
+    if (user.isEmpty()) {
+      attempts.failed(key);
+    }
+    return new Verdict<>(user.isPresent() ? Result.ACCEPTED : Result.WRONG, user);
+  }
+
   private void remember(String key, Known<U> login) {
     synchronized (known) {
       known.put(key, login);

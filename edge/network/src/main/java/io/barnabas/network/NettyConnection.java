@@ -15,6 +15,7 @@ import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.util.Optional;
 import javax.net.ssl.SSLPeerUnverifiedException;
+import javax.net.ssl.SSLSession;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -116,6 +117,12 @@ final class NettyConnection extends ChannelInboundHandlerAdapter
     } catch (SSLPeerUnverifiedException e) {
       return Optional.empty();
     }
+  }
+
+  @Override
+  public Optional<SSLSession> tlsSession() {
+    return Optional.ofNullable(channel.pipeline().get(SslHandler.class))
+        .map(it -> it.engine().getSession());
   }
 
   @Override

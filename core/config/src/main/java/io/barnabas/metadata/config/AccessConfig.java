@@ -21,25 +21,25 @@ final class AccessConfig {
 
   /**
    * The authorizer of {@code authorizer.class.name}, empty where there is none and everybody may do
-   * everything.
-   *
-   * @throws InvalidConfigException for a class that is not known: nobody is to find data open that
-   *     it would have closed
+   * everything. For a plugin it is one that knows no super user; the broker asks the plugin
+   * instead.
    */
   static Optional<Authorizer> authorizer(ConfigValues values) {
     String name = values.stringOf("authorizer.class.name").trim();
     if (name.isEmpty()) {
       return Optional.empty();
     }
-    if (!name.equals(STANDARD) && !EARLIER.contains(name)) {
-      throw new InvalidConfigException(
-          "Invalid value %s for configuration authorizer.class.name: it must be %s, or empty for no authorizer"
-              .formatted(name, STANDARD));
+    if (isPlugin(name)) {
+      return Optional.of(new Authorizer(Set.of(), false));
     }
     return Optional.of(
         new Authorizer(
             superUsers(values.stringOf("super.users")),
             values.booleanOf("allow.everyone.if.no.acl.found")));
+  }
+
+  static boolean isPlugin(String name) {
+    return !name.isEmpty() && !name.equals(STANDARD) && !EARLIER.contains(name);
   }
 
   static TokenTerms tokens(ConfigLayers layers, ConfigValues values) {

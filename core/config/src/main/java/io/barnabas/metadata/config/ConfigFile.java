@@ -1,5 +1,6 @@
 package io.barnabas.metadata.config;
 
+import io.barnabas.environment.Internal;
 import io.barnabas.environment.text.UserProperties;
 import io.barnabas.environment.text.UserTextException;
 import java.nio.file.Files;
@@ -7,6 +8,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Consumer;
 
 /** A broker's properties file, with what the command line sets above it. */
 public record ConfigFile(Path path, List<String> overrides) {
@@ -16,9 +18,17 @@ public record ConfigFile(Path path, List<String> overrides) {
    * @throws InvalidConfigException with the file and, where one setting is at fault, its line
    */
   public BrokerConfig read(HostDefaults host) {
+    return read(host, _ -> {});
+  }
+
+  /** Reads it with one more check, whose complaint gets its line too. */
+  @Internal
+  public BrokerConfig read(HostDefaults host, Consumer<BrokerConfig> check) {
     Map<String, String> properties = PropertiesText.read(path, overrides);
     try {
-      return BrokerConfig.parse(properties, host);
+      BrokerConfig config = BrokerConfig.parse(properties, host);
+      check.accept(config);
+      return config;
     } catch (InvalidConfigException e) {
       String message = String.valueOf(e.getMessage());
       throw new InvalidConfigException(message + placeOf(message), e);

@@ -148,7 +148,7 @@ public final class ConfigRules {
             (name, value) -> {
               ConfigKey key = ConfigTable.BROKER.findPrefixed(name);
               Optional<String> plugin = SecurityPlugins.refusal(name, value);
-              if (plugin.isPresent()) {
+              if (plugin.isPresent() && !PluginSettings.isPlugin(name, value)) {
                 refusals.add(plugin.get());
               } else if (key != null
                   && key.stateOf(value) == Support.State.REFUSED
@@ -160,6 +160,13 @@ public final class ConfigRules {
   }
 
   private static void checkPlugin(String name, String value) {
+    if (PluginSettings.isPlugin(name, value)
+        || (name.equals(PluginSettings.REPORTERS)
+            && !value.isBlank()
+            && !value.strip().equals(PluginSettings.JMX_REPORTER))) {
+      throw new InvalidConfigException(
+          name + ": plugins load only from the broker's properties file");
+    }
     Optional<String> refusal = SecurityPlugins.refusal(name, value);
     if (refusal.isPresent()) {
       throw new InvalidConfigException(refusal.get());

@@ -264,8 +264,8 @@ class BrokerConfigTest {
         .contains(new Authorizer(Set.of("User:a,b", "User:c"), false));
     assertThatThrownBy(() -> parse(AUTHORIZER, "super.users=admin"))
         .hasMessageContaining("User:admin");
-    assertThatThrownBy(() -> parse("authorizer.class.name=com.example.Mine"))
-        .hasMessageContaining("com.example.Mine");
+    assertThat(parse("authorizer.class.name=com.example.Mine", "super.users=User:c").authorizer())
+        .contains(new Authorizer(Set.of(), false));
   }
 
   @Test

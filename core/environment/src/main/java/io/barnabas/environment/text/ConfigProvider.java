@@ -5,10 +5,13 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.ServiceLoader;
 import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
+import java.util.stream.Collectors;
 
-/** One of Kafka's three built-in sources of values (KIP-421, KIP-632, KIP-887, KIP-993). */
+/** A source of values: one of Kafka's three (KIP-421, KIP-632, KIP-887, KIP-993), or a plugin. */
 sealed interface ConfigProvider {
   String PACKAGE = "org.apache.kafka.common.config.provider.";
 
@@ -33,14 +36,39 @@ sealed interface ConfigProvider {
           new Variables(environment, pattern(prefix + ".param.allowlist.pattern", settings));
       case PACKAGE + "FileConfigProvider" -> new PropertiesFile(roots);
       case PACKAGE + "DirectoryConfigProvider" -> new Directory(roots);
-      default ->
-          throw new UserTextException(
-              prefix + ".class",
-              (type.isEmpty() ? "not set" : type + " is not supported")
-                  + "; use "
-                  + PACKAGE
-                  + "EnvVarConfigProvider, FileConfigProvider or DirectoryConfigProvider");
+      default -> plugin(alias, type.strip(), settings);
     };
+  }
+
+  private static ConfigProvider plugin(String alias, String type, Map<String, String> settings)
+      throws UserTextException {
+    String setting = "config.providers." + alias + ".class";
+    Optional<ProviderPlugins> plugins =
+        ServiceLoader.load(ProviderPlugins.class, ProviderPlugins.class.getClassLoader())
+            .findFirst();
+    if (type.isEmpty() || plugins.isEmpty()) {
+      throw new UserTextException(
+          setting,
+          (type.isEmpty() ? "not set" : type + " is not supported")
+              + "; use "
+              + PACKAGE
+              + "EnvVarConfigProvider, FileConfigProvider or DirectoryConfigProvider");
+    }
+    String prefix = "config.providers." + alias + ".param.";
+    Map<String, String> parameters =
+        settings.entrySet().stream()
+            .filter(it -> it.getKey().startsWith(prefix))
+            .collect(
+                Collectors.toMap(
+                    it -> it.getKey().substring(prefix.length()), Map.Entry::getValue));
+    try {
+      return new Fetched(
+          plugins
+              .get()
+              .read(type, parameters, ConfigProviders.keysByPath(alias, settings), settings));
+    } catch (IOException e) {
+      throw new UserTextException(setting, String.valueOf(e.getMessage()));
+    }
   }
 
   static List<String> list(String text) {
@@ -111,6 +139,18 @@ sealed interface ConfigProvider {
         throw new UserTextException(key, "expected ${provider:directory:file name}");
       }
       return UserText.read(allowed(Path.of(path, key), roots)).replaceFirst("\n+\\z", "");
+    }
+  }
+
+  /** What a plugin has given, by path and key. */
+  record Fetched(Map<String, Map<String, String>> values) implements ConfigProvider {
+    @Override
+    public String get(String path, String key) throws UserTextException {
+      String value = values.getOrDefault(path, Map.of()).get(key);
+      if (value == null) {
+        throw new UserTextException(key, "the provider has no such key");
+      }
+      return value;
     }
   }
 }

@@ -7,8 +7,10 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /**
  * Replaces {@code ${provider:[path:]key}} in settings, as {@code config.providers} says.
@@ -50,6 +52,17 @@ public final class ConfigProviders {
       }
     }
     return Collections.unmodifiableMap(resolved);
+  }
+
+  /** What the settings ask of one provider. Kafka asks for all keys of a path at once. */
+  static Map<String, Set<String>> keysByPath(String alias, Map<String, String> settings) {
+    return settings.values().stream()
+        .flatMap(value -> PLACEHOLDER.matcher(value).results())
+        .filter(found -> found.group(1).equals(alias))
+        .collect(
+            Collectors.groupingBy(
+                found -> Objects.requireNonNullElse(found.group(2), ""),
+                Collectors.mapping(found -> found.group(3), Collectors.toSet())));
   }
 
   /** Whether the value is meant for a provider, and so must not be used as it stands. */

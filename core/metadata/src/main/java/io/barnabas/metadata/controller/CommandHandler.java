@@ -36,6 +36,7 @@ import io.barnabas.metadata.election.Elections;
 import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.metadata.image.ImageDelta;
 import io.barnabas.metadata.image.TextSizes.Kind;
+import io.barnabas.metadata.policy.PolicyReview;
 import io.barnabas.metadata.token.TokenOffice;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.Message;
@@ -82,19 +83,21 @@ final class CommandHandler {
 
   /** The result has the type of the command's response, which the compiler can't see. */
   @SuppressWarnings("unchecked")
-  <R> ControllerResult<R> decide(ClusterImage image, Command<R> command) {
-    return (ControllerResult<R>) decideAny(image, command);
+  <R> ControllerResult<R> decide(ClusterImage image, Command<R> command, PolicyReview review) {
+    return (ControllerResult<R>) decideAny(image, command, review);
   }
 
-  private ControllerResult<?> decideAny(ClusterImage image, Command<?> command) {
+  private ControllerResult<?> decideAny(
+      ClusterImage image, Command<?> command, PolicyReview review) {
     return switch (command) {
       case CreateTopics c ->
-          topicCreation.decide(image, c.request(), limit(image), configLimit(image));
+          topicCreation.decide(image, c.request(), limit(image), configLimit(image), review);
       case DeleteTopics c -> topicDeletion.decide(image, c.request());
       case CreatePartitions c -> partitionGrowth.decide(image, c.request(), limit(image));
-      case AlterConfigs c -> configReplacement.decide(image, c.request(), configLimit(image));
+      case AlterConfigs c ->
+          configReplacement.decide(image, c.request(), configLimit(image), review);
       case IncrementalAlterConfigs c ->
-          configIncrement.decide(image, c.request(), configLimit(image));
+          configIncrement.decide(image, c.request(), configLimit(image), review);
       case CreateAcls c ->
           aclCreation.decide(image, c.request(), metadataLimit(image, "ACLs", image.acls().byId()));
       case DeleteAcls c -> AclDeletion.decide(image, c.request());

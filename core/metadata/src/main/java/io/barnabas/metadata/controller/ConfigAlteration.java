@@ -9,6 +9,8 @@ import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.metadata.image.ConfigResource;
 import io.barnabas.metadata.image.ImageDelta;
 import io.barnabas.metadata.image.TextSizes;
+import io.barnabas.metadata.policy.PolicyReview;
+import io.barnabas.metadata.policy.Proposal;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.Message;
 import io.barnabas.protocol.RefusedException;
@@ -44,9 +46,14 @@ final class ConfigAlteration {
   /**
    * A resource of a request.
    *
+   * @param named the configs that the request names
    * @param wanted all that will be set for it; may throw {@link RefusedException}
    */
-  record Asked(byte type, String name, Function<ConfigResource, Map<String, String>> wanted) {
+  record Asked(
+      byte type,
+      String name,
+      List<String> named,
+      Function<ConfigResource, Map<String, String>> wanted) {
     private String key() {
       return type + " " + name;
     }
@@ -57,7 +64,11 @@ final class ConfigAlteration {
    * being changed.
    */
   ControllerResult<List<ConfigOutcome>> decide(
-      ClusterImage image, List<Asked> resources, boolean validateOnly, MetadataLimit limit) {
+      ClusterImage image,
+      List<Asked> resources,
+      boolean validateOnly,
+      MetadataLimit limit,
+      PolicyReview review) {
     List<Message> records = new ArrayList<>();
     List<ConfigOutcome> outcomes = new ArrayList<>();
     List<String> repeated = Repetition.in(resources.stream().map(Asked::key).toList());
@@ -72,6 +83,7 @@ final class ConfigAlteration {
         ConfigResource known = resource(image, asked.type(), asked.name());
         Map<String, String> wanted = asked.wanted().apply(known);
         List<Message> changes = change(image, known, wanted);
+        review.check(proposal(known, asked.named(), image.configs(known), wanted));
         count(known, image.configs(known), wanted, limit);
         records.addAll(changes);
       } catch (RefusedException e) {
@@ -82,6 +94,22 @@ final class ConfigAlteration {
     }
     records.addAll(elections(image, records));
     return new ControllerResult<>(validateOnly ? List.of() : records, outcomes);
+  }
+
+  /** As in Kafka, a policy sees the named configs that change, and all named ones of a broker. */
+  private static Proposal proposal(
+      ConfigResource resource,
+      List<String> named,
+      Map<String, String> before,
+      Map<String, String> wanted) {
+    Map<String, @Nullable String> values = new TreeMap<>();
+    for (String name : named) {
+      if (resource.type() == ConfigResource.Type.BROKER
+          || !Objects.equals(before.get(name), wanted.get(name))) {
+        values.put(name, wanted.get(name));
+      }
+    }
+    return new Proposal.Configs(resource, values);
   }
 
   private static void count(

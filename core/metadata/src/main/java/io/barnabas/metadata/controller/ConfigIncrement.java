@@ -6,6 +6,7 @@ import io.barnabas.metadata.config.ConfigTable;
 import io.barnabas.metadata.config.ConfigType;
 import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.metadata.image.ConfigResource;
+import io.barnabas.metadata.policy.PolicyReview;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.RefusedException;
 import io.barnabas.protocol.message.IncrementalAlterConfigsRequest;
@@ -33,7 +34,10 @@ final class ConfigIncrement {
   }
 
   ControllerResult<IncrementalAlterConfigsResponse> decide(
-      ClusterImage image, IncrementalAlterConfigsRequest request, MetadataLimit limit) {
+      ClusterImage image,
+      IncrementalAlterConfigsRequest request,
+      MetadataLimit limit,
+      PolicyReview review) {
     ControllerResult<List<ConfigOutcome>> decided =
         alteration.decide(
             image,
@@ -43,10 +47,12 @@ final class ConfigIncrement {
                         new ConfigAlteration.Asked(
                             resource.resourceType(),
                             resource.resourceName(),
+                            resource.configs().stream().map(AlterableConfig::name).toList(),
                             known -> wanted(image, known, resource.configs())))
                 .toList(),
             request.validateOnly(),
-            limit);
+            limit,
+            review);
     return new ControllerResult<>(
         decided.records(),
         new IncrementalAlterConfigsResponse()

@@ -2,6 +2,7 @@ package io.barnabas.metadata.controller;
 
 import io.barnabas.metadata.config.BrokerConfig;
 import io.barnabas.metadata.image.ClusterImage;
+import io.barnabas.metadata.policy.PolicyReview;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.RefusedException;
 import io.barnabas.protocol.message.AlterConfigsRequest;
@@ -22,7 +23,7 @@ final class ConfigReplacement {
   }
 
   ControllerResult<AlterConfigsResponse> decide(
-      ClusterImage image, AlterConfigsRequest request, MetadataLimit limit) {
+      ClusterImage image, AlterConfigsRequest request, MetadataLimit limit, PolicyReview review) {
     ControllerResult<List<ConfigOutcome>> decided =
         alteration.decide(
             image,
@@ -32,10 +33,12 @@ final class ConfigReplacement {
                         new ConfigAlteration.Asked(
                             resource.resourceType(),
                             resource.resourceName(),
+                            resource.configs().stream().map(AlterableConfig::name).toList(),
                             _ -> wanted(resource)))
                 .toList(),
             request.validateOnly(),
-            limit);
+            limit,
+            review);
     return new ControllerResult<>(
         decided.records(),
         new AlterConfigsResponse()

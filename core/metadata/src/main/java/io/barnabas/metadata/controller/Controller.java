@@ -1,5 +1,6 @@
 package io.barnabas.metadata.controller;
 
+import io.barnabas.environment.Internal;
 import io.barnabas.environment.Shard;
 import io.barnabas.metadata.config.BrokerConfig;
 import io.barnabas.metadata.controller.node.QuorumFeatures;
@@ -8,6 +9,8 @@ import io.barnabas.metadata.image.ImageDelta;
 import io.barnabas.metadata.image.ImageDifference;
 import io.barnabas.metadata.image.KnownFeature;
 import io.barnabas.metadata.image.MetadataVersion;
+import io.barnabas.metadata.policy.ChangePolicy;
+import io.barnabas.metadata.policy.PolicyReview;
 import io.barnabas.metadata.store.MetadataStore;
 import io.barnabas.metadata.store.MetadataStoreException;
 import io.barnabas.metadata.store.NotLeaderException;
@@ -16,6 +19,7 @@ import io.barnabas.protocol.RefusedException;
 import io.barnabas.protocol.metadata.AbortTransactionRecord;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
@@ -40,6 +44,7 @@ public final class Controller implements ControllerLink {
   private final Shard shard;
   private final MetadataStore store;
   private final CommandHandler handler;
+  private final Optional<ChangePolicy> policy;
   private final int nodeId;
   private final long snapshotBytes;
   private RecordTransactions transactions = new RecordTransactions();
@@ -53,12 +58,27 @@ public final class Controller implements ControllerLink {
   private boolean opened;
   private boolean committing;
 
+  /** No change overtakes one that waits for the policy. Heartbeats and elections do. */
+  private CompletionStage<?> lastChange = CompletableFuture.completedStage(true);
+
   /**
    * @param shard where it is used
    * @param store not opened yet
    * @param broker this process's configs: defaults of topics, and what may be done
    */
   public Controller(Shard shard, MetadataStore store, BrokerConfig broker, String clusterId) {
+    this(shard, store, broker, clusterId, Optional.empty());
+  }
+
+  /** A controller whose new topics and config changes a policy may refuse. */
+  @Internal
+  public Controller(
+      Shard shard,
+      MetadataStore store,
+      BrokerConfig broker,
+      String clusterId,
+      Optional<ChangePolicy> policy) {
+    this.policy = policy;
     this.shard = shard;
     this.store = store;
     this.handler =
@@ -184,6 +204,11 @@ public final class Controller implements ControllerLink {
   @Override
   @SuppressWarnings("unchecked") // the response is that of the command
   public <R> CompletionStage<R> submit(Command<R> command) {
+    if (policy.isPresent() && changesTopicsOrConfigs(command)) {
+      CompletionStage<R> response = lastChange.handle((_, _) -> command).thenCompose(this::enqueue);
+      lastChange = response;
+      return response;
+    }
     return command instanceof Command.UpdateFeatures update
         ? (CompletionStage<R>)
             new QuorumFeatures(store, it -> enqueue(new Command.UpdateFeatures(it)))
@@ -191,13 +216,30 @@ public final class Controller implements ControllerLink {
         : enqueue(command);
   }
 
+  private static boolean changesTopicsOrConfigs(Command<?> command) {
+    return switch (command) {
+      case Command.CreateTopics _,
+          Command.DeleteTopics _,
+          Command.CreatePartitions _,
+          Command.AlterConfigs _,
+          Command.IncrementalAlterConfigs _ ->
+          true;
+      default -> false;
+    };
+  }
+
   private <R> CompletionStage<R> enqueue(Command<R> command) {
-    Waiting<R> asked = new Waiting<>(command, shard.clock().monotonicNs());
+    Waiting<R> asked =
+        new Waiting<>(command, shard.clock().monotonicNs(), new PolicyReview(policy));
+    queue(asked);
+    return asked.response;
+  }
+
+  private void queue(Waiting<?> asked) {
     waiting.add(asked);
     if (!committing && waiting.size() == 1) {
       shard.execute(this::commitWaiting);
     }
-    return asked.response;
   }
 
   private void commitWaiting() {
@@ -211,6 +253,9 @@ public final class Controller implements ControllerLink {
       return;
     }
     List<Message> records = decide(group);
+    List<Waiting<?>> unreviewed = group.stream().filter(it -> it.review.isOpen()).toList();
+    group.removeIf(it -> it.review.isOpen());
+    unreviewed.forEach(it -> it.review.settle(shard, () -> queue(it)));
     if (records.isEmpty()) {
       group.forEach(Waiting::complete);
       return;
@@ -333,21 +378,24 @@ public final class Controller implements ControllerLink {
   private static final class Waiting<R> {
     private final Command<R> command;
     private final long queuedNs;
+    private final PolicyReview review;
     private final CompletableFuture<R> response = new CompletableFuture<>();
     private @Nullable R decided;
     private @Nullable RuntimeException fault;
 
-    Waiting(Command<R> command, long queuedNs) {
+    Waiting(Command<R> command, long queuedNs, PolicyReview review) {
+      this.review = review;
       this.queuedNs = queuedNs;
       this.command = command;
     }
 
     /** A fault of the controller's own ends this command only. */
     List<Message> decide(CommandHandler handler, ClusterImage seen) {
+      fault = null;
       try {
-        ControllerResult<R> result = handler.decide(seen, command);
+        ControllerResult<R> result = handler.decide(seen, command, review);
         decided = result.response();
-        return result.records();
+        return review.isOpen() ? List.of() : result.records();
       } catch (RuntimeException e) {
         fault = e;
         return List.of();

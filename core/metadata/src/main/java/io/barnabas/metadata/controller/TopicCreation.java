@@ -10,6 +10,8 @@ import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.metadata.image.ConfigResource;
 import io.barnabas.metadata.image.ImageDelta;
 import io.barnabas.metadata.image.TextSizes;
+import io.barnabas.metadata.policy.PolicyReview;
+import io.barnabas.metadata.policy.Proposal;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.Message;
 import io.barnabas.protocol.RefusedException;
@@ -50,7 +52,8 @@ final class TopicCreation {
       ClusterImage image,
       CreateTopicsRequest request,
       PartitionLimit limit,
-      MetadataLimit configLimit) {
+      MetadataLimit configLimit,
+      PolicyReview review) {
     ClusterImage seen = image;
     List<Message> records = new ArrayList<>();
     List<CreatableTopicResult> results = new ArrayList<>();
@@ -64,7 +67,7 @@ final class TopicCreation {
       }
       try {
         refuse(isTooMuch, repeated.contains(topic.name()));
-        NewTopic created = create(seen, topic, limit, configLimit);
+        NewTopic created = create(seen, topic, limit, configLimit, review);
         seen = created.after();
         records.addAll(created.records());
         results.add(created.result());
@@ -102,11 +105,27 @@ final class TopicCreation {
   private record NewTopic(ClusterImage after, List<Message> records, CreatableTopicResult result) {}
 
   private NewTopic create(
-      ClusterImage image, CreatableTopic topic, PartitionLimit limit, MetadataLimit configLimit) {
+      ClusterImage image,
+      CreatableTopic topic,
+      PartitionLimit limit,
+      MetadataLimit configLimit,
+      PolicyReview review) {
     TopicNameRules.check(topic.name(), image.topics());
     BrokerConfig effective = EffectiveConfig.of(broker, image);
     Map<String, String> configs = configs(topic, effective);
     List<List<Integer>> replicas = assignment.of(image, topic);
+    // As in Kafka, the policy for configs sees a new topic's too, and first.
+    if (configs.isEmpty()
+        || review.check(
+            new Proposal.Configs(ConfigResource.ofTopic(topic.name()), new TreeMap<>(configs)))) {
+      review.check(
+          new Proposal.Topic(
+              topic.name(),
+              replicas.size(),
+              replicas.getFirst().size(),
+              topic.assignments().isEmpty() ? List.of() : replicas,
+              configs));
+    }
     Uuid id = Uuid.random(randomness::nextUuid);
     List<Message> records = new ArrayList<>();
     records.add(new TopicRecord().name(topic.name()).topicId(id));

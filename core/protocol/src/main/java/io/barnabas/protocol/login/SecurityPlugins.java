@@ -8,9 +8,9 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Refuses security settings that need code which is not here. No class that a setting names is ever
- * loaded, and going on without it would let in whom it keeps out. Kafka's built-in classes stand
- * for behaviour that is built in here too.
+ * Refuses security settings that need code which is not here. Going on without it would let in whom
+ * it keeps out. A broker's file may name some of them all the same: those are loaded as plugins.
+ * Kafka's built-in classes stand for behaviour that is built in here too.
  */
 public final class SecurityPlugins {
   private static final String KAFKA = "org.apache.kafka.common.security.";
@@ -92,7 +92,7 @@ public final class SecurityPlugins {
         .findAny()
         .map(
             row ->
-                "Unsupported value %s for configuration %s: Barnabas does not implement it and loads no plug-ins. Remove the setting%s"
+                "Unsupported value %s for configuration %s: no plugin is loaded by this name (docs/plugins.md). Remove the setting%s"
                     .formatted(
                         value.strip(),
                         name,

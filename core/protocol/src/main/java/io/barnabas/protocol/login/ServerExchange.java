@@ -1,6 +1,8 @@
 package io.barnabas.protocol.login;
 
+import io.barnabas.environment.Internal;
 import io.barnabas.protocol.Principal;
+import java.util.Objects;
 import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
@@ -24,5 +26,11 @@ public interface ServerExchange {
   /** Whether the client's last token gets no answer, unless it came in a request. */
   default boolean endsSilently() {
     return false;
+  }
+
+  /** The name that a known client has proved, before any rule has shortened it. */
+  @Internal
+  default String authorizationId() {
+    return Objects.requireNonNull(principal()).name();
   }
 }

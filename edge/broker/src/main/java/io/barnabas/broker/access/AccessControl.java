@@ -1,6 +1,8 @@
 package io.barnabas.broker.access;
 
 import io.barnabas.console.figures.AuditEvent;
+import io.barnabas.environment.Internal;
+import io.barnabas.environment.Shard;
 import io.barnabas.metadata.acl.Acls;
 import io.barnabas.metadata.acl.Authorizer;
 import io.barnabas.metadata.acl.Operation;
@@ -8,10 +10,14 @@ import io.barnabas.metadata.acl.Requester;
 import io.barnabas.metadata.acl.ResourceType;
 import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.metadata.image.TopicImage;
+import io.barnabas.plugin.Asker;
+import io.barnabas.plugin.ExternalAuthorizer;
+import io.barnabas.plugin.Plugins;
 import io.barnabas.protocol.ApiKey;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.RefusedException;
 import io.barnabas.protocol.primitive.Uuid;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -26,12 +32,26 @@ public final class AccessControl {
   private final Supplier<ClusterImage> image;
   private final boolean trustsBrokers;
   private final @Nullable AuditLog audit;
+  private final Plugins plugins;
+  private final Optional<ExternalAuthorizer> external;
 
   private AccessControl(
       Optional<Authorizer> authorizer,
       Supplier<ClusterImage> image,
       boolean trustsBrokers,
       @Nullable AuditLog audit) {
+    this(authorizer, image, trustsBrokers, audit, Plugins.NONE, Optional.empty());
+  }
+
+  private AccessControl(
+      Optional<Authorizer> authorizer,
+      Supplier<ClusterImage> image,
+      boolean trustsBrokers,
+      @Nullable AuditLog audit,
+      Plugins plugins,
+      Optional<ExternalAuthorizer> external) {
+    this.plugins = plugins;
+    this.external = external;
     this.authorizer = authorizer;
     this.image = image;
     this.trustsBrokers = trustsBrokers;
@@ -67,7 +87,31 @@ public final class AccessControl {
 
   /** The same for requests that no broker has checked. */
   public AccessControl ofClients() {
-    return new AccessControl(authorizer, image, false, audit);
+    return new AccessControl(authorizer, image, false, audit, plugins, external);
+  }
+
+  /** Adds a node's plugins, and the authorizer that decides in place of the ACLs. */
+  @Internal
+  public AccessControl with(Plugins loaded, Optional<ExternalAuthorizer> deciding) {
+    return new AccessControl(authorizer, image, trustsBrokers, audit, loaded, deciding);
+  }
+
+  @Internal
+  public Plugins plugins() {
+    return plugins;
+  }
+
+  @Internal
+  public Optional<ExternalAuthorizer> external() {
+    return external;
+  }
+
+  boolean trustsBrokers() {
+    return trustsBrokers;
+  }
+
+  List<String> topicNames() {
+    return image.get().topics().all().stream().map(TopicImage::name).toList();
   }
 
   boolean isOn() {
@@ -82,12 +126,25 @@ public final class AccessControl {
 
   /** What somebody may do who sends a request. */
   public Rights of(Requester requester, ApiKey api) {
-    return new Rights(this, requester, api);
+    return new Rights(this, requester, api, null);
+  }
+
+  /** The rights of one request, which keep a plugin's verdicts about it. */
+  @Internal
+  public Rights of(Asker asker, Shard shard) {
+    return new Rights(
+        this,
+        asker.requester(),
+        asker.api(),
+        external.isEmpty() ? null : new Verdicts(external.get(), asker, shard, trustsBrokers));
   }
 
   boolean allows(Requester requester, Operation operation, ResourceType type, String name) {
     if (authorizer.isEmpty()) {
       return true;
+    }
+    if (external.isPresent()) {
+      return false; // Stored ACLs must not answer for a plugin.
     }
     Authorizer deciding = authorizer.get();
     ClusterImage current = image.get();

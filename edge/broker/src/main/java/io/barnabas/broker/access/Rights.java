@@ -3,19 +3,26 @@ package io.barnabas.broker.access;
 import static io.barnabas.metadata.acl.Operation.DESCRIBE;
 
 import io.barnabas.console.figures.AuditEvent.Kind;
+import io.barnabas.environment.Internal;
 import io.barnabas.metadata.acl.Operation;
 import io.barnabas.metadata.acl.Requester;
 import io.barnabas.metadata.acl.ResourceType;
+import io.barnabas.plugin.ExternalAuthorizer.Audit;
 import io.barnabas.protocol.ApiKey;
 import io.barnabas.protocol.ErrorCode;
+import io.barnabas.protocol.Message;
 import io.barnabas.protocol.Principal;
 import io.barnabas.protocol.RefusedException;
 import io.barnabas.protocol.primitive.Uuid;
 import java.util.EnumSet;
+import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** What the sender of one request may do. */
@@ -31,11 +38,54 @@ public final class Rights {
   private final AccessControl control;
   private final Requester requester;
   private final ApiKey api;
+  private final @Nullable Verdicts verdicts;
 
-  Rights(AccessControl control, Requester requester, ApiKey api) {
+  Rights(AccessControl control, Requester requester, ApiKey api, @Nullable Verdicts verdicts) {
+    this.verdicts = verdicts;
     this.control = control;
     this.requester = requester;
     this.api = api;
+  }
+
+  /** Null unless a plugin decides. */
+  @Internal
+  public @Nullable Verdicts verdicts() {
+    return verdicts;
+  }
+
+  /** Asks the plugin about what a request names. To be called on its thread. */
+  @Internal
+  public void prepare(Message request, short version) {
+    new Questions(Objects.requireNonNull(verdicts), control, requester.principal(), api, version)
+        .ask(request);
+  }
+
+  /**
+   * Runs work that needs permissions which the request does not name. With a plugin it runs on
+   * another thread, so it must touch no state of a shard. Completes on the request's shard.
+   */
+  @Internal
+  public <T> CompletionStage<T> decide(Supplier<T> work) {
+    return verdicts == null
+        ? CompletableFuture.completedStage(work).thenApply(Supplier::get)
+        : verdicts.decide(work);
+  }
+
+  /** {@link #decide} as a step of {@code thenCompose}. */
+  @Internal
+  public <T, R> Function<T, CompletionStage<R>> deciding(Function<T, R> work) {
+    return value -> decide(() -> work.apply(value));
+  }
+
+  /** Gets a plugin's verdicts on more topics, such as those of a session. */
+  @Internal
+  public CompletionStage<?> prepareTopics(
+      Operation operation, Supplier<Stream<@Nullable String>> names) {
+    if (verdicts == null) {
+      return CompletableFuture.completedStage(true);
+    }
+    List<String> known = names.get().filter(Objects::nonNull).toList();
+    return verdicts.decide(() -> verdicts.ask(operation, ResourceType.TOPIC, known, Audit.ALL));
   }
 
   /** Whether there is anything that some clients may not do. */
@@ -45,7 +95,7 @@ public final class Rights {
 
   /** Whether a super user or an ACL, and no mere lack of ACLs, lets it act for the cluster. */
   public boolean areOfNamedBroker() {
-    return control.namesBroker(requester);
+    return verdicts == null ? control.namesBroker(requester) : verdicts.isBroker();
   }
 
   /**
@@ -53,12 +103,13 @@ public final class Rights {
    * changes.
    */
   public boolean allow(Operation operation, ResourceType type, String name) {
-    return noted(cover(operation, type, name), operation, type, name);
+    return noted(has(operation, type, name, Audit.ALL), operation, type, name);
   }
 
   /** The same for a topic, where a right to do it to all the cluster will do, too. */
   public boolean allowOnTopicOrCluster(Operation operation, String topic) {
-    boolean isAllowed = coverCluster(operation) || cover(operation, ResourceType.TOPIC, topic);
+    boolean isAllowed =
+        coverCluster(operation) || has(operation, ResourceType.TOPIC, topic, Audit.ALL);
     return noted(isAllowed, operation, ResourceType.TOPIC, topic);
   }
 
@@ -88,7 +139,18 @@ public final class Rights {
 
   /** Whether the client may do something that it has not asked for by name, as to see a topic. */
   public boolean cover(Operation operation, ResourceType type, String name) {
-    return control.allows(requester, operation, type, name);
+    // Kafka keeps only what these leave out from a plugin's audit log.
+    boolean isListing =
+        api == ApiKey.METADATA
+            || api == ApiKey.DESCRIBE_TOPIC_PARTITIONS
+            || api == ApiKey.LIST_GROUPS;
+    return has(operation, type, name, isListing ? Audit.ALLOWED : Audit.ALL);
+  }
+
+  private boolean has(Operation operation, ResourceType type, String name, Audit audit) {
+    return verdicts == null
+        ? control.allows(requester, operation, type, name)
+        : verdicts.allows(operation, type, name, audit);
   }
 
   /** The same for a topic that may have an id instead of a name. */
@@ -104,7 +166,9 @@ public final class Rights {
 
   /** Whether there can be a resource of the type to which the client may do something. */
   public boolean coverSome(Operation operation, ResourceType type) {
-    return control.allowsSome(requester, operation, type);
+    return verdicts == null
+        ? control.allowsSome(requester, operation, type)
+        : verdicts.allows(operation, type, null, Audit.ALLOWED);
   }
 
   /**
@@ -164,6 +228,9 @@ public final class Rights {
 
   /** All that the client may do to a topic, a group or the cluster, as bits (KIP-430). */
   public int operationsOn(ResourceType type, String name) {
+    if (verdicts != null) {
+      verdicts.askAllOperations(type, name);
+    }
     int bits = 0;
     for (Operation operation : type.operations()) {
       bits |= cover(operation, type, name) ? 1 << operation.id() : 0;

@@ -15,6 +15,7 @@ import io.barnabas.metadata.session.BrokerSessions;
 import io.barnabas.metadata.session.FailureDetection;
 import io.barnabas.metadata.store.NotLeaderException;
 import io.barnabas.metadata.store.SharedStore;
+import io.barnabas.plugin.Plugins;
 import io.barnabas.protocol.ApiKey;
 import io.barnabas.protocol.Message;
 import io.barnabas.protocol.channel.ChannelSettings;
@@ -60,6 +61,7 @@ public final class ActiveController implements ControllerLink {
 
   private final Shard home;
   private final Transport transport;
+  private final Plugins plugins;
   private final BrokerConfig config;
   private final Controller own;
   private final BrokerSessions sessions;
@@ -94,7 +96,8 @@ public final class ActiveController implements ControllerLink {
       LogDirs logDirs,
       InetSocketAddress address) {
     SharedStore store = storeOf(config, home, network, logDirs, address);
-    Controller own = new Controller(home, store, config, logDirs.clusterId());
+    Controller own =
+        new Controller(home, store, config, logDirs.clusterId(), network.plugins().policy());
     BrokerSessions sessions =
         new BrokerSessions(
             home,
@@ -102,7 +105,7 @@ public final class ActiveController implements ControllerLink {
             config.cluster().sessionTimeoutMs(),
             new BrokerProbe(home, network.toBrokers(), config.interBrokerListener()),
             new FailureDetection(config).shortensSessions());
-    return new ActiveController(home, network.toControllers(), config, own, sessions, store);
+    return new ActiveController(home, network, config, own, sessions, store);
   }
 
   private static SharedStore storeOf(
@@ -135,13 +138,14 @@ public final class ActiveController implements ControllerLink {
    */
   private ActiveController(
       Shard home,
-      Transport transport,
+      NodeTransports network,
       BrokerConfig config,
       Controller own,
       BrokerSessions sessions,
       SharedStore store) {
     this.home = home;
-    this.transport = transport;
+    this.transport = network.toControllers();
+    this.plugins = network.plugins();
     this.config = config;
     this.own = own;
     this.sessions = sessions;
@@ -262,7 +266,10 @@ public final class ActiveController implements ControllerLink {
   private <R> CompletionStage<R> handOn(Command<R> command) {
     if (command instanceof Command.Personal<R> personal) {
       Envelope<R> envelope = new Envelope<>(personal);
-      return this.<EnvelopeResponse>ask(envelope.sealed()).thenApply(envelope::open);
+      return envelope
+          .sealed(plugins, home)
+          .<EnvelopeResponse>thenCompose(this::ask)
+          .thenApply(envelope::open);
     }
     return ask(command.request());
   }

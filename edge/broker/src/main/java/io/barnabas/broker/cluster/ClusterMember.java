@@ -102,7 +102,8 @@ public final class ClusterMember {
         home,
         new LocalMetadataStore(home, metadataDir, config.nodeId()),
         config,
-        logDirs.clusterId());
+        logDirs.clusterId(),
+        network.plugins().policy());
   }
 
   /**

@@ -1,6 +1,8 @@
 package io.barnabas.broker.cluster;
 
+import io.barnabas.environment.Shard;
 import io.barnabas.metadata.controller.Command;
+import io.barnabas.plugin.Plugins;
 import io.barnabas.protocol.ApiKey;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.Principal;
@@ -13,11 +15,21 @@ import io.barnabas.protocol.message.EnvelopeResponse;
 import io.barnabas.protocol.primitive.MessageWriter;
 import java.nio.ByteBuffer;
 import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 
 /** Carries a command to a controller in another process together with who gave it (KIP-590). */
 record Envelope<R>(Command.Personal<R> command) {
-  EnvelopeRequest sealed() {
+  CompletionStage<EnvelopeRequest> sealed(Plugins plugins, Shard back) {
     Principal who = command.asker().principal();
+    return plugins
+        .peers()
+        .map(it -> it.serialize(who, back))
+        .orElseGet(() -> CompletableFuture.completedStage(serialized(who)))
+        .thenApply(this::around);
+  }
+
+  private static ByteBuffer serialized(Principal who) {
     MessageWriter principal = new MessageWriter();
     principal.writeShort(DefaultPrincipalData.HIGHEST_VERSION);
     new DefaultPrincipalData()
@@ -25,10 +37,14 @@ record Envelope<R>(Command.Personal<R> command) {
         .name(who.name())
         .tokenAuthenticated(who.isDelegate())
         .write(principal, DefaultPrincipalData.HIGHEST_VERSION);
+    return principal.toOutbound().bytes();
+  }
+
+  private EnvelopeRequest around(ByteBuffer principal) {
     return new EnvelopeRequest()
         .requestData(
             RequestFrame.encode(api(), api().highestVersion(), 0, "", command.request()).bytes())
-        .requestPrincipal(principal.toOutbound().bytes())
+        .requestPrincipal(principal)
         .clientHostAddress(ByteBuffer.wrap(command.asker().address().getAddress()));
   }
 

@@ -17,6 +17,7 @@ import io.barnabas.console.figures.ObservedNode;
 import io.barnabas.console.figures.PartitionFaults;
 import io.barnabas.console.figures.ShareFigures;
 import io.barnabas.console.login.Accounts;
+import io.barnabas.environment.Internal;
 import io.barnabas.environment.Shard;
 import io.barnabas.environment.Transport.ConnectionAcceptor;
 import io.barnabas.metadata.acl.Requester;
@@ -43,7 +44,7 @@ public final class InnerView implements ObservedBroker, ObservedNode {
   private final Shard shard;
   private final Reach reach;
   private final AuditLog audit;
-  private final BootstrapUsers bootstrapUsers;
+  private final Supplier<Accounts> accounts;
   private final LastResult<PartitionFaults> lastFaults = new LastResult<>();
 
   /**
@@ -73,7 +74,13 @@ public final class InnerView implements ObservedBroker, ObservedNode {
     this(config, metrics, image, shard, reach, audit, BootstrapUsers.NONE);
   }
 
-  /** The same, whose accounts leave out deleted bootstrap users. */
+  /**
+   * Its accounts leave out deleted bootstrap users.
+   *
+   * @deprecated it knows no plugins
+   */
+  @Deprecated
+  @SuppressWarnings("InlineMeSuggester")
   public InnerView(
       BrokerConfig config,
       BrokerMetrics metrics,
@@ -82,13 +89,32 @@ public final class InnerView implements ObservedBroker, ObservedNode {
       Reach reach,
       AuditLog audit,
       BootstrapUsers bootstrapUsers) {
+    this(
+        config,
+        metrics,
+        image,
+        shard,
+        reach,
+        audit,
+        () -> new ConsoleAccounts(config, image, bootstrapUsers));
+  }
+
+  @Internal
+  public InnerView(
+      BrokerConfig config,
+      BrokerMetrics metrics,
+      Supplier<ClusterImage> image,
+      Shard shard,
+      Reach reach,
+      AuditLog audit,
+      Supplier<Accounts> accounts) {
     this.config = config;
     this.metrics = metrics;
     this.image = image;
     this.shard = shard;
     this.reach = reach;
     this.audit = audit;
-    this.bootstrapUsers = bootstrapUsers;
+    this.accounts = accounts;
   }
 
   @Override
@@ -164,7 +190,7 @@ public final class InnerView implements ObservedBroker, ObservedNode {
 
   @Override
   public Accounts accounts() {
-    return new ConsoleAccounts(config, image, bootstrapUsers);
+    return accounts.get();
   }
 
   @Override

@@ -1,9 +1,7 @@
 package io.barnabas.broker.controller;
 
-import static io.barnabas.metadata.acl.ResourceType.CLUSTER;
-import static io.barnabas.metadata.acl.ResourceType.CLUSTER_NAME;
-
 import io.barnabas.broker.cluster.LeadersAnswer;
+import io.barnabas.broker.partition.Failure;
 import io.barnabas.broker.request.ApiHandler;
 import io.barnabas.broker.request.Call;
 import io.barnabas.metadata.acl.Operation;
@@ -21,11 +19,12 @@ import io.barnabas.protocol.message.EnvelopeRequest;
 import io.barnabas.protocol.message.EnvelopeResponse;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
-import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.util.EnumSet;
+import java.util.Objects;
 import java.util.Set;
-import org.jspecify.annotations.Nullable;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 
 /**
  * Answers what a broker of Apache Kafka hands on for a client (KIP-590). That broker has checked
@@ -59,18 +58,29 @@ public final class EnvelopeHandler implements ApiHandler<EnvelopeRequest> {
 
   @Override
   public void handle(Call<EnvelopeRequest> call) {
-    try {
-      call.rights().require(Operation.CLUSTER_ACTION, CLUSTER, CLUSTER_NAME);
-      open(call);
-    } catch (RefusedException e) {
-      call.answer(refusal(e.error()));
-    } catch (MalformedMessageException | UnknownHostException _) {
-      call.answer(refusal(ErrorCode.INVALID_REQUEST));
-    }
+    call.rights()
+        .ifAllowed(Operation.CLUSTER_ACTION, () -> principalIn(call))
+        .whenComplete(
+            (principal, failure) -> {
+              try {
+                if (failure == null) {
+                  open(call, principal);
+                } else {
+                  call.answer(refusal(Failure.of(failure).error()));
+                }
+              } catch (RefusedException e) {
+                call.answer(refusal(e.error()));
+              } catch (MalformedMessageException | UnknownHostException _) {
+                call.answer(refusal(ErrorCode.INVALID_REQUEST));
+              } catch (RuntimeException e) {
+                call.fail(e);
+              }
+            });
   }
 
-  private static void open(Call<EnvelopeRequest> call) throws UnknownHostException {
-    Requester sender = sender(call.request());
+  private static void open(Call<EnvelopeRequest> call, Principal principal)
+      throws UnknownHostException {
+    Requester sender = sender(call.request(), principal);
     RequestFrame frame = RequestFrame.read(call.request().requestData().slice());
     ApiKey api = frame.apiKey();
     if (api == null || !FORWARDED.contains(api)) {
@@ -80,23 +90,33 @@ public final class EnvelopeHandler implements ApiHandler<EnvelopeRequest> {
     }
   }
 
-  private static Requester sender(EnvelopeRequest envelope) throws UnknownHostException {
+  private static Requester sender(EnvelopeRequest envelope, Principal principal)
+      throws UnknownHostException {
     byte[] address = new byte[envelope.clientHostAddress().remaining()];
     envelope.clientHostAddress().slice().get(address);
-    DefaultPrincipalData who = principal(envelope.requestPrincipal());
-    return Requester.of(
-        new Principal(who.type(), who.name(), who.tokenAuthenticated()),
-        InetAddress.getByAddress(address));
+    return Requester.of(principal, InetAddress.getByAddress(address));
+  }
+
+  private static CompletionStage<Principal> principalIn(Call<EnvelopeRequest> call) {
+    ByteBuffer bytes =
+        Objects.requireNonNullElse(call.request().requestPrincipal(), ByteBuffer.allocate(0))
+            .slice();
+    return call.plugins()
+        .peers()
+        .map(it -> it.deserialize(bytes, call.principal(), call.shard()))
+        .orElseGet(
+            () -> CompletableFuture.completedStage(bytes).thenApply(EnvelopeHandler::principal))
+        .exceptionally(
+            failure -> {
+              throw new RefusedException(
+                  ErrorCode.PRINCIPAL_DESERIALIZATION_FAILURE, failure.toString());
+            });
   }
 
   /** As Kafka's default {@code principal.builder.class} writes it: a version, then the fields. */
-  private static DefaultPrincipalData principal(@Nullable ByteBuffer bytes) {
-    try {
-      ByteBuffer in = bytes == null ? ByteBuffer.allocate(0) : bytes.slice();
-      return DefaultPrincipalData.read(in, in.getShort());
-    } catch (MalformedMessageException | BufferUnderflowException e) {
-      throw new RefusedException(ErrorCode.PRINCIPAL_DESERIALIZATION_FAILURE, e.toString());
-    }
+  private static Principal principal(ByteBuffer in) {
+    DefaultPrincipalData who = DefaultPrincipalData.read(in, in.getShort());
+    return new Principal(who.type(), who.name(), who.tokenAuthenticated());
   }
 
   /** The broker looks for another controller only when the envelope itself says so. */

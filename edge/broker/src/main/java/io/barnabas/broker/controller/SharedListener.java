@@ -1,17 +1,22 @@
 package io.barnabas.broker.controller;
 
 import io.barnabas.broker.access.AccessControl;
+import io.barnabas.broker.access.Rights;
 import io.barnabas.broker.security.Entrance;
+import io.barnabas.broker.security.PendingHandler;
 import io.barnabas.environment.Connection;
 import io.barnabas.environment.Exchange;
 import io.barnabas.environment.Transport.FrameHandler;
 import io.barnabas.metadata.acl.Operation;
 import io.barnabas.metadata.acl.Requester;
 import io.barnabas.metadata.store.SharedStore;
+import io.barnabas.plugin.Asker;
 import io.barnabas.protocol.ApiKey;
 import io.barnabas.protocol.MalformedMessageException;
 import io.barnabas.protocol.Principal;
 import io.barnabas.protocol.RequestFrame;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -33,8 +38,10 @@ public record SharedListener(
       public void onFrame(Exchange exchange) {
         if (chosen == null) {
           chosen =
-              (isForController(exchange, principal) ? controller : broker)
-                  .serve(connection, principal);
+              new PendingHandler(
+                  connection,
+                  isForController(exchange, principal)
+                      .thenApply(it -> (it ? controller : broker).serve(connection, principal)));
         }
         chosen.onFrame(exchange);
       }
@@ -49,14 +56,20 @@ public record SharedListener(
   }
 
   /** Only who may act for the cluster gets past the quotas. */
-  private boolean isForController(Exchange first, Principal principal) {
+  private CompletionStage<Boolean> isForController(Exchange first, Principal principal) {
+    if (!asksForController(first)) {
+      return CompletableFuture.completedStage(false);
+    }
+    Requester who = Requester.of(principal, first.connection().remoteAddress().getAddress());
+    Rights rights =
+        access.of(
+            Asker.of(who, ApiKey.API_VERSIONS, SharedStore.CLIENT_ID), first.connection().shard());
+    return rights.decide(() -> rights.coverCluster(Operation.CLUSTER_ACTION));
+  }
+
+  private static boolean asksForController(Exchange first) {
     try {
-      return SharedStore.CLIENT_ID.equals(RequestFrame.read(first.frame().duplicate()).clientId())
-          && access
-              .of(
-                  Requester.of(principal, first.connection().remoteAddress().getAddress()),
-                  ApiKey.API_VERSIONS)
-              .coverCluster(Operation.CLUSTER_ACTION);
+      return SharedStore.CLIENT_ID.equals(RequestFrame.read(first.frame().duplicate()).clientId());
     } catch (MalformedMessageException e) {
       return false;
     }

@@ -7,6 +7,7 @@ import io.barnabas.coordinator.ProducerIdentity;
 import io.barnabas.coordinator.runtime.CoordinatorRuntime;
 import io.barnabas.coordinator.runtime.Decision;
 import io.barnabas.coordinator.runtime.StateMachine;
+import io.barnabas.environment.Internal;
 import io.barnabas.environment.Shard;
 import io.barnabas.log.TopicPartition;
 import io.barnabas.metadata.acl.Operation;
@@ -102,6 +103,12 @@ public final class HostedCoordinators<S extends StateMachine> {
   public CompletionStage<Void> endTransaction(
       Shard asker, int partition, TransactionMarker marker) {
     return onPartition(asker, partition, runtime -> runtime.endTransaction(marker));
+  }
+
+  /** The shard of the coordinator of a group or transactional id. */
+  @Internal
+  public Shard shardOf(String id) {
+    return ownerOf(partitionOf(id));
   }
 
   private Shard ownerOf(int partition) {

@@ -30,6 +30,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /** One fetch request, from its session to its answer. To be used on the connection's shard. */
 public final class Fetch {
@@ -84,6 +85,28 @@ public final class Fetch {
       return;
     }
     FetchFormat format = new FetchFormat(call.version(), call.shard().budget());
+    Reader reader = reader(call.request(), format);
+    if (call.rights().verdicts() == null || reader.isFollower() || reader.isRepair()) {
+      read(context, format, queue, conversions);
+    } else {
+      // The session has topics that this request does not name.
+      call.rights()
+          .prepareTopics(READ, () -> context.partitions().stream().map(it -> nameOf(it.key())))
+          .thenRun(() -> read(context, format, queue, conversions))
+          .exceptionally(call::failed);
+    }
+  }
+
+  private @Nullable String nameOf(FetchKey key) {
+    if (key.topicId().equals(Uuid.ZERO)) {
+      return key.topic();
+    }
+    TopicImage topic = image.topics().find(key.topicId());
+    return topic == null ? null : topic.name();
+  }
+
+  private void read(
+      FetchContext context, FetchFormat format, FetchQueue queue, ConversionQueue conversions) {
     int count = context.partitions().size();
     if (count <= FetchQueue.FEW_PARTITIONS || reader(call.request(), format).isFollower()) {
       execution(context, format, conversions, () -> {}).start();

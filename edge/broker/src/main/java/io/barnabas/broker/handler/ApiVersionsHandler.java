@@ -51,6 +51,7 @@ public final class ApiVersionsHandler implements ApiHandler<ApiVersionsRequest> 
       return;
     }
     call.clientSoftware(call.request().clientSoftwareName());
+    call.clientSoftwareVersion(call.request().clientSoftwareVersion());
     ClusterImage current = image.get();
     call.answer(
         answer

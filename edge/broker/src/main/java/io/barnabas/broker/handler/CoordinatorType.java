@@ -1,5 +1,6 @@
 package io.barnabas.broker.handler;
 
+import io.barnabas.environment.Internal;
 import org.jspecify.annotations.Nullable;
 
 /** What FindCoordinator may look for. */
@@ -15,7 +16,8 @@ public enum CoordinatorType {
   }
 
   /** Null where there is none with this number. */
-  static @Nullable CoordinatorType of(byte keyType) {
+  @Internal
+  public static @Nullable CoordinatorType of(byte keyType) {
     for (CoordinatorType type : values()) {
       if (type.keyType == keyType) {
         return type;

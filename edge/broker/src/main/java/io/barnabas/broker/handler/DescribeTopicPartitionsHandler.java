@@ -54,6 +54,12 @@ public final class DescribeTopicPartitionsHandler
     }
     ListenerView view =
         new ListenerView(image.get(), listeners.listenerOf(call.connection()), offline.get());
+    call.answer(call.rights().decide(() -> describe(call, view)));
+  }
+
+  private DescribeTopicPartitionsResponse describe(
+      Call<DescribeTopicPartitionsRequest> call, ListenerView view) {
+    DescribeTopicPartitionsRequest request = call.request();
     boolean isNamed = !request.topics().isEmpty();
     Sifted<String> names =
         Sifted.of(
@@ -64,12 +70,12 @@ public final class DescribeTopicPartitionsHandler
                     : call.rights().cover(DESCRIBE, TOPIC, name));
     TopicPage page = new TopicPage(view, limit(request), call.rights());
     for (String name : names.allowed()) {
-      page.add(name, firstPartition(cursor, name));
+      page.add(name, firstPartition(request.cursor(), name));
     }
     if (isNamed) {
       names.refused().forEach(page::refuse);
     }
-    call.answer(page.answer());
+    return page.answer();
   }
 
   private int limit(DescribeTopicPartitionsRequest request) {

@@ -69,13 +69,23 @@ public final class MetadataHandler implements ApiHandler<MetadataRequest> {
 
   @Override
   public void handle(Call<MetadataRequest> call) {
+    List<String> missing = missingTopics(call.request());
+    if (missing.isEmpty()) {
+      answer(call, Map.of());
+      return;
+    }
     Rights rights = call.rights();
-    Sifted<String> missing =
-        Sifted.of(
-            missingTopics(call.request()).stream()
-                .filter(name -> rights.cover(DESCRIBE, TOPIC, name))
-                .toList(),
-            name -> rights.allowOnTopicOrCluster(CREATE, name));
+    rights
+        .decide(
+            () ->
+                Sifted.of(
+                    missing.stream().filter(name -> rights.cover(DESCRIBE, TOPIC, name)).toList(),
+                    name -> rights.allowOnTopicOrCluster(CREATE, name)))
+        .thenAccept(sifted -> createAllowed(call, sifted))
+        .exceptionally(call::failed);
+  }
+
+  private void createAllowed(Call<MetadataRequest> call, Sifted<String> missing) {
     Map<String, ErrorCode> errors = new HashMap<>();
     missing.refused().forEach(name -> errors.put(name, ErrorCode.TOPIC_AUTHORIZATION_FAILED));
     if (missing.allowed().isEmpty()) {
@@ -127,7 +137,7 @@ public final class MetadataHandler implements ApiHandler<MetadataRequest> {
               errors.putAll(others);
               answer(call, errors);
             })
-        .exceptionally(failure -> failed(call, failure));
+        .exceptionally(call::failed);
   }
 
   private CreatableTopic creatable(String name) {
@@ -167,15 +177,14 @@ public final class MetadataHandler implements ApiHandler<MetadataRequest> {
     };
   }
 
-  private static @Nullable Void failed(Call<MetadataRequest> call, Throwable failure) {
-    call.fail(failure);
-    return null;
-  }
-
   private void answer(Call<MetadataRequest> call, Map<String, ErrorCode> creationErrors) {
     ListenerView view =
         new ListenerView(image.get(), listeners.listenerOf(call.connection()), offline.get());
     call.answer(
-        new MetadataAnswer(view, call.version(), creationErrors, call.rights()).to(call.request()));
+        call.rights()
+            .decide(
+                () ->
+                    new MetadataAnswer(view, call.version(), creationErrors, call.rights())
+                        .to(call.request())));
   }
 }

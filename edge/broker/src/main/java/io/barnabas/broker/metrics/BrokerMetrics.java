@@ -27,6 +27,7 @@ import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.metadata.image.TopicImage;
 import io.barnabas.observability.metrics.MetricSource;
 import io.barnabas.observability.metrics.MetricWriter;
+import io.barnabas.plugin.Plugins;
 import io.barnabas.quorum.QuorumStore;
 import io.barnabas.quorum.RaftStatus;
 import io.barnabas.replication.repair.ReplicaFault;
@@ -64,6 +65,7 @@ public final class BrokerMetrics {
   private final LastResult<ClusterFigures> lastCount = new LastResult<>();
   private volatile @Nullable Function<Shard, ShardMetrics> ofController;
   private volatile MetricSource process = _ -> {};
+  private volatile MetricSource plugins = _ -> {};
   private volatile Supplier<ShareFigures> shares = () -> ShareFigures.NONE;
 
   public BrokerMetrics(
@@ -131,6 +133,15 @@ public final class BrokerMetrics {
     this.ofController = ofController;
   }
 
+  /** Adds how often each plugin has thrown or missed its deadline. Any thread. */
+  @Internal
+  public void countFailures(Plugins loaded) {
+    plugins =
+        out ->
+            loaded.reportFailures(
+                (name, count) -> out.gauge(MetricTypes.PLUGIN, "Failures", count, "plugin", name));
+  }
+
   /**
    * Adds what a real process does beside counting. Any thread.
    *
@@ -156,7 +167,7 @@ public final class BrokerMetrics {
     Set<Integer> unreachable = controller.contact().unreachable();
     Totals totals = totals(member.image().get(), unreachable);
     boolean isBroker = config.cluster().isBroker();
-    List<MetricSource> sources = new ArrayList<>(List.of(controller, process, limits));
+    List<MetricSource> sources = new ArrayList<>(List.of(controller, process, limits, plugins));
     sources.add(out -> totals.writeTo(out, isBroker));
     if (isBroker) {
       sources.add(new LogDirMetrics(member.logDirWatch(), totals.uncleanable));

@@ -26,6 +26,7 @@ final class MetricTypes {
   static final MetricType CONTROLLER_EVENTS =
       new MetricType("kafka.controller", "ControllerEventManager");
   static final MetricType QUORUM = new MetricType("barnabas", "Quorum");
+  static final MetricType PLUGIN = new MetricType("barnabas", "Plugin");
   static final MetricType LIMIT = new MetricType("barnabas", "Limit");
   static final MetricType LOG_DIRECTORY = new MetricType("barnabas", "LogDirectory");
 

@@ -2,19 +2,26 @@ package io.barnabas.broker.request;
 
 import io.barnabas.broker.access.AccessControl;
 import io.barnabas.broker.access.Rights;
+import io.barnabas.broker.access.Verdicts;
 import io.barnabas.broker.metrics.RequestKind;
 import io.barnabas.broker.metrics.RequestPhases;
 import io.barnabas.broker.metrics.ShardMetrics;
+import io.barnabas.broker.partition.Failure;
 import io.barnabas.broker.quota.ClientQuotas;
 import io.barnabas.broker.quota.Usage;
 import io.barnabas.environment.Connection;
 import io.barnabas.environment.Exchange;
+import io.barnabas.environment.Internal;
 import io.barnabas.environment.Outbound;
 import io.barnabas.environment.Shard;
 import io.barnabas.metadata.acl.Operation;
 import io.barnabas.metadata.acl.Requester;
 import io.barnabas.observability.http.ListenerAccess;
+import io.barnabas.plugin.Asker;
+import io.barnabas.plugin.KafkaMessages;
+import io.barnabas.plugin.Plugins;
 import io.barnabas.protocol.ApiKey;
+import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.MalformedMessageException;
 import io.barnabas.protocol.Message;
 import io.barnabas.protocol.Principal;
@@ -24,6 +31,7 @@ import io.barnabas.protocol.ResponseFrame;
 import io.barnabas.protocol.Throttled;
 import io.barnabas.protocol.primitive.MessageWriter;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -45,6 +53,7 @@ public final class Call<Q extends Message> {
   private final RequestInfo info;
   private final Q request;
   private final CallContext context;
+  private final Rights rights;
   private final int requestBytes;
   private final @Nullable RequestKind kind;
 
@@ -54,6 +63,9 @@ public final class Call<Q extends Message> {
   /** How long its shard was busy with it, until it has left the handler for the first time. */
   private long workNs = -1;
 
+  /** Waiting for an authorizer plugin is no work of the shard's. */
+  private long waitedNs;
+
   private final long startedNs;
 
   /** When it left the handler for the first time, for requests whose phases are measured. */
@@ -62,7 +74,7 @@ public final class Call<Q extends Message> {
   private int throttleTimeMs;
   private @Nullable Runnable endAction;
 
-  Call(Exchange exchange, RequestInfo info, Q request, CallContext context) {
+  Call(Exchange exchange, RequestInfo info, Q request, CallContext context, AccessControl access) {
     this.exchange = exchange;
     this.info = info;
     this.request = request;
@@ -70,6 +82,10 @@ public final class Call<Q extends Message> {
     this.requestBytes = exchange.frame().limit();
     this.kind = kindOf(info, request);
     this.startedNs = kind == null ? 0 : context.metrics().nowNs();
+    this.rights =
+        access.external().isEmpty()
+            ? access.of(info.requester(), info.apiKey())
+            : access.of(asker(), shard());
   }
 
   private static @Nullable RequestKind kindOf(RequestInfo info, Message request) {
@@ -105,10 +121,23 @@ public final class Call<Q extends Message> {
             frame.correlationId(),
             Objects.requireNonNullElse(frame.clientId(), ""),
             sender);
-    Call<Message> inner = new Call<>(exchange, innerInfo, frame.readBody(), context);
+    Call<Message> inner =
+        new Call<>(exchange, innerInfo, frame.readBody(), context, apis().access().ofClients());
     inner.envelope =
         response -> answer(CompletableFuture.completedStage(response).thenApply(sealing));
-    api.handler().handle(inner);
+    if (inner.rights.verdicts() == null) {
+      api.handler().handle(inner);
+    } else {
+      inner
+          .rights
+          .decide(
+              () -> {
+                inner.prepareRights();
+                return inner;
+              })
+          .thenAccept(api.handler()::handle)
+          .exceptionally(inner::failed);
+    }
     return true;
   }
 
@@ -127,8 +156,42 @@ public final class Call<Q extends Message> {
 
   /** What the sender may do. Whatever a handler does for it has to be asked for here first. */
   public Rights rights() {
-    AccessControl access = context.apis().access();
-    return (envelope == null ? access : access.ofClients()).of(info.requester(), info.apiKey());
+    return rights;
+  }
+
+  /** The request as plugins are told of it. */
+  @Internal
+  public Asker asker() {
+    return new Asker(
+        info.requester(),
+        connection().remoteAddress().getPort(),
+        info.apiKey(),
+        info.version(),
+        info.correlationId(),
+        info.clientId(),
+        Objects.requireNonNullElse(clientSoftware(), ""),
+        String.valueOf(context.softwareVersion().get()));
+  }
+
+  /** The node's. */
+  @Internal
+  public Plugins plugins() {
+    return apis().access().plugins();
+  }
+
+  /** Asks an authorizer plugin what the handler and the quotas need. On the plugin's thread. */
+  void prepareRights() {
+    rights.prepare(request, version());
+    if (info.clientId().equals(ListenerAccess.PROXY_CLIENT_ID)
+        || Usages.isOfBroker(info, request)) {
+      var _ = rights.areOfNamedBroker();
+    }
+  }
+
+  /** The calls before it may only now be waiting for a next request. */
+  void onAdmitted() {
+    waitedNs = shard().clock().monotonicNs() - receivedNs();
+    context.nextRequestActions().run();
   }
 
   public RequestInfo info() {
@@ -146,6 +209,11 @@ public final class Call<Q extends Message> {
   /** Notes the software name for the connection's later calls. */
   public void clientSoftware(String name) {
     context.software().set(name);
+  }
+
+  @Internal
+  public void clientSoftwareVersion(String version) {
+    context.softwareVersion().set(version);
   }
 
   /** What is served where the request came in. */
@@ -218,7 +286,7 @@ public final class Call<Q extends Message> {
       handledNs = OptionalLong.of(context.metrics().nowNs());
     }
     if (workNs < 0 && quotas().isOn()) {
-      workNs = shard().clock().monotonicNs() - exchange.receivedNs();
+      workNs = shard().clock().monotonicNs() - exchange.receivedNs() - waitedNs;
     }
   }
 
@@ -264,6 +332,16 @@ public final class Call<Q extends Message> {
   }
 
   private void send(Message response) {
+    Verdicts verdicts = rights.verdicts();
+    if (verdicts != null && verdicts.hasGap()) {
+      // A denial is final to clients, whereas they ask again on a new connection.
+      log.warn(
+          "Closing the connection of {}: {} lacks a verdict of the authorizer",
+          connection().remoteAddress(),
+          info.apiKey());
+      abandon();
+      return;
+    }
     if (envelope != null) {
       envelope.accept(response);
       return;
@@ -361,6 +439,12 @@ public final class Call<Q extends Message> {
    * and tries again, which is better than one that waits for ever.
    */
   public void fail(@Nullable Throwable failure) {
+    if (rights.verdicts() != null
+        && failure != null
+        && Failure.causeOf(failure) instanceof RefusedException ofPlugin) {
+      refuse(ofPlugin);
+      return;
+    }
     log.error(
         "{} v{} of {} from {} failed",
         info.apiKey(),
@@ -369,6 +453,22 @@ public final class Call<Q extends Message> {
         connection().remoteAddress(),
         failure);
     abandon();
+  }
+
+  /** {@link #fail} as a step of {@code exceptionally}. */
+  @Internal
+  public @Nullable Void failed(Throwable failure) {
+    fail(failure);
+    return null;
+  }
+
+  /** A plugin has thrown, or missed its deadline; that is logged already. */
+  private void refuse(RefusedException why) {
+    Optional<Message> response =
+        why.error() == ErrorCode.UNKNOWN_SERVER_ERROR
+            ? KafkaMessages.errorResponse(info.apiKey(), version(), request)
+            : Optional.empty();
+    response.ifPresentOrElse(this::send, this::abandon);
   }
 
   private void abandon() {

@@ -18,4 +18,5 @@ record CallContext(
     CallActions nextRequestActions,
     Pace pace,
     ShardMetrics metrics,
-    AtomicReference<@Nullable String> software) {}
+    AtomicReference<@Nullable String> software,
+    AtomicReference<String> softwareVersion) {}

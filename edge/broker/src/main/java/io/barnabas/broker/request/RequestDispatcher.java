@@ -38,6 +38,7 @@ public final class RequestDispatcher implements FrameHandler {
   private final CallContext context;
   private final Connection connection;
   private final Requester requester;
+  private final @Nullable AuthorizerGate gate;
 
   /**
    * The dispatcher of a connection.
@@ -50,6 +51,8 @@ public final class RequestDispatcher implements FrameHandler {
     this.apis = apis;
     this.maxElements = connection.shard().budget().heapBytes() / 4 / BYTES_PER_ELEMENT;
     this.connection = connection;
+    this.gate =
+        apis.access().external().map(it -> new AuthorizerGate(it, connection.shard())).orElse(null);
     this.requester = Requester.of(principal, connection.remoteAddress().getAddress());
     this.context =
         new CallContext(
@@ -58,7 +61,8 @@ public final class RequestDispatcher implements FrameHandler {
             new CallActions(),
             new Pace(connection, this::take, metrics),
             metrics,
-            new AtomicReference<>());
+            new AtomicReference<>(),
+            new AtomicReference<>(""));
   }
 
   @Override
@@ -116,7 +120,16 @@ public final class RequestDispatcher implements FrameHandler {
             frame.correlationId(),
             clientId == null ? "" : clientId,
             requester);
-    Call<Q> call = new Call<>(exchange, info, request, context);
+    Call<Q> call = new Call<>(exchange, info, request, context, apis.access());
+    if (gate == null) {
+      admit(api, call);
+    } else {
+      gate.add(call, () -> admit(api, call));
+    }
+  }
+
+  private <Q extends Message> void admit(ServedApi<Q> api, Call<Q> call) {
+    Q request = call.request();
     if (Listings.isOne(request)) {
       Listings.dropRepeats(request);
       apis.turnsOf(api.key(), connection.shard()).add(call, () -> handle(api, call));

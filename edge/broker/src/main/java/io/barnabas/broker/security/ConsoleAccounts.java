@@ -2,6 +2,7 @@ package io.barnabas.broker.security;
 
 import io.barnabas.console.login.Accounts;
 import io.barnabas.console.web.Permit;
+import io.barnabas.environment.Internal;
 import io.barnabas.metadata.acl.Authorizer;
 import io.barnabas.metadata.acl.Requester;
 import io.barnabas.metadata.config.BrokerConfig;
@@ -54,6 +55,20 @@ public final class ConsoleAccounts implements Accounts {
     authenticates = config.authenticatesClients();
   }
 
+  /** The accounts of a node, which go through its plugins if it has any. */
+  @Internal
+  public static Accounts of(BrokerConfig config, Supplier<ClusterImage> image, Network network) {
+    ConsoleAccounts builtIn = new ConsoleAccounts(config, image, network.bootstrapUsers());
+    if (network.plugins().peers().isEmpty()) {
+      return builtIn;
+    }
+    List<LoginTerms> terms =
+        builtIn.listeners.stream()
+            .map(it -> LoginTerms.of(config, it.listener(), it, network))
+            .toList();
+    return new PluginAccounts(builtIn, terms, network.plugins(), Optional.empty());
+  }
+
   private boolean havePasswords() {
     return listeners.stream().anyMatch(mechanisms -> mechanisms.get().havePasswords());
   }
@@ -97,7 +112,10 @@ public final class ConsoleAccounts implements Accounts {
 
   @Override
   public Permit permitOf(String user, String address) {
-    Requester who = Requester.of(Principal.ofUser(user), InetAddress.ofLiteral(address));
+    return permitOf(Requester.of(Principal.ofUser(user), InetAddress.ofLiteral(address)));
+  }
+
+  Permit permitOf(Requester who) {
     return authorizer
         .<Permit>map(
             it ->

@@ -39,6 +39,10 @@ final class CurrentMechanisms {
     mechanisms = new Mechanisms(started, listener, image, tokens, bootstrap);
   }
 
+  String listener() {
+    return listener;
+  }
+
   synchronized Mechanisms get() {
     Map<String, String> dynamic =
         new HashMap<>(image.get().configs(ConfigResource.ofBroker(started.nodeId())));

@@ -9,6 +9,8 @@ import io.barnabas.metadata.config.InvalidConfigException;
 import io.barnabas.metadata.config.Listener;
 import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.metadata.image.ConfigResource;
+import io.barnabas.plugin.ListenerPlugins;
+import io.barnabas.plugin.Origin;
 import io.barnabas.protocol.Principal;
 import io.barnabas.protocol.login.CertificateNames;
 import io.barnabas.protocol.login.SecurityPlugins;
@@ -54,8 +56,22 @@ public final class Entrance {
     if (listener.protocol().isEncrypted() && config.listeners().bound().contains(listener)) {
       network.catchUp(image.get());
     }
+    Optional<ListenerPlugins> builder =
+        network.plugins().at(listener.name()).filter(ListenerPlugins::authenticates);
+    if (builder.isPresent() && !listener.protocol().hasLogin()) {
+      return connection ->
+          new PendingHandler(
+              connection,
+              builder
+                  .get()
+                  .identify(Origin.of(connection), connection.shard())
+                  .thenApply(known -> service.serve(connection, known)));
+    }
     return switch (listener.protocol()) {
-      case PLAINTEXT -> connection -> service.serve(connection, Principal.ANONYMOUS);
+      case PLAINTEXT ->
+          connection ->
+              service.serve(
+                  connection, network.plugins().admit(listener.name(), Principal.ANONYMOUS));
       case SSL -> byCertificate(listener, service);
       case SASL_PLAINTEXT, SASL_SSL -> byLogin(listener, service);
     };
@@ -71,7 +87,7 @@ public final class Entrance {
               if (SecurityPlugins.refusal(name, value).isPresent()
                   && !config.layers().statics().containsKey(name)) {
                 throw new InvalidConfigException(
-                    "The dynamic configuration %s=%s is unsupported: Barnabas loads no plug-ins. To start without it, set %s to Kafka's default class in the properties file"
+                    "The dynamic configuration %s=%s is unsupported: plugins load only from the properties file. Set %s there, to that class or to Kafka's default"
                         .formatted(name, value, name));
               }
             });
@@ -81,7 +97,7 @@ public final class Entrance {
     CurrentMechanisms mechanisms =
         new CurrentMechanisms(
             config, listener.name(), image, network::tokens, network.bootstrapUsers());
-    LoginTerms terms = LoginTerms.of(config, listener.name(), mechanisms);
+    LoginTerms terms = LoginTerms.of(config, listener.name(), mechanisms, network);
     return connection -> new SaslLogin(connection, terms, service);
   }
 
@@ -94,7 +110,7 @@ public final class Entrance {
               ? Optional.of(Principal.ANONYMOUS)
               : certified.flatMap(names::nameOf).map(Principal::ofUser);
       return principal
-          .map(known -> service.serve(connection, known))
+          .map(known -> service.serve(connection, network.plugins().admit(listener.name(), known)))
           .orElseGet(
               () -> {
                 String name = certified.orElseThrow();

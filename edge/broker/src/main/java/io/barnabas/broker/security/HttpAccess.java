@@ -9,6 +9,7 @@ import io.barnabas.broker.request.ApiTable;
 import io.barnabas.client.Cluster;
 import io.barnabas.console.figures.AuditEvent;
 import io.barnabas.console.figures.ConsoleMemory;
+import io.barnabas.environment.Internal;
 import io.barnabas.metadata.acl.Authorizer;
 import io.barnabas.metadata.acl.Operation;
 import io.barnabas.metadata.acl.Requester;
@@ -21,14 +22,20 @@ import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.metadata.image.ConfigResource;
 import io.barnabas.metadata.quota.QuotaKey;
 import io.barnabas.observability.http.ListenerAccess;
+import io.barnabas.observability.http.PluginLogins;
+import io.barnabas.plugin.ExternalAuthorizer;
+import io.barnabas.plugin.ListenerPlugins;
+import io.barnabas.plugin.Origin;
 import io.barnabas.protocol.login.LoginRefusedException;
 import io.barnabas.protocol.login.ScramMechanism;
 import io.barnabas.protocol.login.TokenVerifier;
+import java.net.InetAddress;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import javax.net.ssl.SSLSession;
 import org.jspecify.annotations.Nullable;
 
 /** Gives an HTTP server the users of a listener, and the broker's ACLs and quotas. */
@@ -135,8 +142,29 @@ public final class HttpAccess implements ListenerAccess {
     };
   }
 
+  @Internal
+  @Override
+  public Optional<PluginLogins> pluginLogins(InetAddress address, Optional<SSLSession> tls) {
+    return network
+        .plugins()
+        .at(listener)
+        .filter(ListenerPlugins::authenticates)
+        .map(
+            it ->
+                new HttpLogins(
+                    it,
+                    mechanisms.map(sasl -> LoginTerms.of(started, listener, sasl, network)),
+                    new Origin(address, tls)));
+  }
+
   @Override
   public boolean allows(Requester who, Operation operation, ResourceType type, String name) {
+    Optional<ExternalAuthorizer> plugin = network.plugins().authorizer();
+    if (plugin.isPresent()) {
+      Requester known =
+          Requester.of(network.plugins().admit(listener, who.principal()), who.address());
+      return plugin.get().allowsOverHttp(known, PROXY_CLIENT_ID, operation, type, name);
+    }
     return authorizer.isEmpty()
         || authorizer.get().allows(member.image().get().acls(), who, operation, type, name);
   }

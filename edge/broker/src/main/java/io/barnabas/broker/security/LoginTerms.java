@@ -1,7 +1,12 @@
 package io.barnabas.broker.security;
 
 import io.barnabas.metadata.config.BrokerConfig;
+import io.barnabas.plugin.Origin;
+import io.barnabas.protocol.Principal;
+import io.barnabas.protocol.login.ServerExchange;
 import java.util.Locale;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Says how clients log in at one listener.
@@ -14,22 +19,42 @@ record LoginTerms(
     String listener,
     CurrentMechanisms current,
     long refusalDelayMs,
-    int maxTokenBytes) {
+    int maxTokenBytes,
+    Network network) {
   private static final int UNLIMITED = -1;
   private static final String MAX_SESSION = "connections.max.reauth.ms";
 
-  static LoginTerms of(BrokerConfig config, String listener, CurrentMechanisms mechanisms) {
+  static LoginTerms of(
+      BrokerConfig config, String listener, CurrentMechanisms mechanisms, Network network) {
     int maxTokenBytes = (int) number(config, listener, "sasl.server.max.receive.size");
     return new LoginTerms(
         config,
         listener,
         mechanisms,
         number(config, listener, "connection.failed.authentication.delay.ms"),
-        maxTokenBytes == UNLIMITED ? Integer.MAX_VALUE : maxTokenBytes);
+        maxTokenBytes == UNLIMITED ? Integer.MAX_VALUE : maxTokenBytes,
+        network);
   }
 
   Mechanisms mechanisms() {
     return current.get();
+  }
+
+  /** A new login by one of these mechanisms, through the plugins that have a part in it. */
+  ServerExchange begin(Mechanisms enabled, String mechanism, Supplier<Origin> origin) {
+    ServerExchange builtIn = enabled.begin(mechanism);
+    return network
+        .plugins()
+        .at(listener)
+        .<ServerExchange>flatMap(
+            it -> it.begin(mechanism, builtIn, network.tokens(listener), origin.get()))
+        .orElse(builtIn);
+  }
+
+  /** Who a login has shown its client to be; null until that is known. */
+  @Nullable Principal principalOf(ServerExchange login) {
+    Principal principal = login.principal();
+    return principal == null ? null : network.plugins().admit(listener, principal);
   }
 
   /** How long a login by a mechanism lasts, in milliseconds; 0 for as long as the connection. */

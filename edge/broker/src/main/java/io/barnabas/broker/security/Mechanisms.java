@@ -2,6 +2,7 @@ package io.barnabas.broker.security;
 
 import io.barnabas.metadata.config.BrokerConfig;
 import io.barnabas.metadata.config.InvalidConfigException;
+import io.barnabas.metadata.config.PluginSettings;
 import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.network.login.ClientCredentials;
 import io.barnabas.network.login.JaasFile;
@@ -38,6 +39,10 @@ final class Mechanisms {
   /** Before the name of a user of PLAIN, among the options of its login module. */
   private static final String USER = "user_";
 
+  /** Where a callback handler checks credentials, ours accept nobody. */
+  private static final Mechanism OF_PLUGIN =
+      new Mechanism(() -> new PlainServer((_, _) -> false), (_, _) -> false);
+
   private final Map<String, Mechanism> byName = new HashMap<>();
   private final List<String> names;
 
@@ -72,6 +77,10 @@ final class Mechanisms {
       BootstrapUsers bootstrap) {
     names = enabled(config, listener);
     for (String name : names) {
+      if (new PluginSettings(config).serverHandler(listener, name).isPresent()) {
+        byName.put(name, OF_PLUGIN);
+        continue;
+      }
       byName.put(
           name,
           name.equals(BEARER)
@@ -105,7 +114,11 @@ final class Mechanisms {
       Supplier<ClusterImage> image,
       BootstrapUsers bootstrap) {
     if (name.equals(KerberosService.MECHANISM)) {
-      String rules = config.textOf(listener, name, "sasl.kerberos.principal.to.local.rules");
+      // A principal builder gets the whole name, so no rule may refuse it before.
+      String rules =
+          new PluginSettings(config).principalBuilder(listener).isPresent()
+              ? "RULE:[1:$1],RULE:[2:$1]"
+              : config.textOf(listener, name, "sasl.kerberos.principal.to.local.rules");
       KerberosService service =
           new KerberosService(entry(config, listener, name).options(), String.valueOf(rules));
       return new Mechanism(service::begin, (_, _) -> false);
@@ -193,7 +206,12 @@ final class Mechanisms {
   static Optional<JaasText.Entry> find(BrokerConfig config, String listener, String mechanism) {
     String text = config.textOf(listener, settingOf(mechanism));
     if (text != null) {
-      return Optional.of(builtIn(ClientCredentials.parse(text), listener, settingOf(mechanism)));
+      PluginSettings plugins = new PluginSettings(config);
+      JaasText.Entry entry = ClientCredentials.parse(text);
+      boolean isOfPlugins =
+          plugins.serverHandler(listener, mechanism).isPresent()
+              && plugins.loginHandler(listener, mechanism).isPresent();
+      return Optional.of(isOfPlugins ? entry : builtIn(entry, listener, settingOf(mechanism)));
     }
     String module =
         switch (mechanism) {
@@ -221,7 +239,7 @@ final class Mechanisms {
   private static JaasText.Entry builtIn(JaasText.Entry entry, String listener, String setting) {
     if (!SecurityPlugins.isBuiltIn(entry)) {
       throw new InvalidConfigException(
-          "Unsupported login module %s in %s of the listener %s: Barnabas loads no plug-ins"
+          "Unsupported login module %s in %s of the listener %s: it loads only from sasl.jaas.config, beside a server and a login callback handler of your own"
               .formatted(entry.className(), setting, listener));
     }
     return entry;

@@ -1,11 +1,15 @@
 package io.barnabas.broker.security;
 
 import io.barnabas.broker.access.AuditLog;
+import io.barnabas.broker.partition.Failure;
 import io.barnabas.environment.Connection;
 import io.barnabas.environment.Exchange;
 import io.barnabas.environment.Outbound;
 import io.barnabas.environment.Timers.Timer;
 import io.barnabas.environment.Transport.FrameHandler;
+import io.barnabas.plugin.Origin;
+import io.barnabas.plugin.PluginExchange;
+import io.barnabas.plugin.PluginExchange.Step;
 import io.barnabas.protocol.ApiKey;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.MalformedMessageException;
@@ -20,7 +24,10 @@ import io.barnabas.protocol.message.SaslAuthenticateResponse;
 import io.barnabas.protocol.message.SaslHandshakeRequest;
 import io.barnabas.protocol.message.SaslHandshakeResponse;
 import java.nio.ByteBuffer;
+import java.util.ArrayDeque;
 import java.util.Objects;
+import java.util.Queue;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -45,6 +52,7 @@ final class SaslLogin implements FrameHandler {
   private final Entrance.Service service;
   private final FrameHandler anonymous;
   private final Timer deadline;
+  private final Queue<Exchange> held = new ArrayDeque<>();
   private @Nullable FrameHandler served;
   private @Nullable Session session;
   private State state = new Greeting(2);
@@ -65,6 +73,9 @@ final class SaslLogin implements FrameHandler {
    */
   private record Answering(String mechanism, ServerExchange exchange, boolean isFramed)
       implements State {}
+
+  /** A plugin looks at a token. Frames that come meanwhile wait. */
+  private record Checking() implements State {}
 
   private record Known() implements State {}
 
@@ -89,7 +100,9 @@ final class SaslLogin implements FrameHandler {
       switch (state) {
         case Greeting greeting -> greet(exchange, greeting);
         case Answering login when login.isFramed() -> onRequest(exchange, login);
-        case Answering login -> onToken(exchange, login);
+        case Answering login ->
+            evaluate(exchange, login, exchange.frame(), step -> onToken(exchange, login, step));
+        case Checking _ -> held.add(exchange);
         case Known _ -> serve(exchange);
         case Refused _ -> exchange.complete();
       }
@@ -122,7 +135,11 @@ final class SaslLogin implements FrameHandler {
       refuse(exchange, encode(frame, response), "there is no SASL mechanism " + mechanism);
       return;
     }
-    state = new Answering(mechanism, mechanisms.begin(mechanism), frame.version() > 0);
+    state =
+        new Answering(
+            mechanism,
+            terms.begin(mechanisms, mechanism, () -> Origin.of(connection)),
+            frame.version() > 0);
     exchange.respond(encode(frame, response));
   }
 
@@ -140,9 +157,13 @@ final class SaslLogin implements FrameHandler {
       return;
     }
     SaslAuthenticateRequest request = (SaslAuthenticateRequest) body(frame);
+    evaluate(exchange, login, request.authBytes(), step -> respond(exchange, frame, login, step));
+  }
+
+  private void respond(Exchange exchange, RequestFrame frame, Answering login, Step step) {
     SaslAuthenticateResponse response = new SaslAuthenticateResponse();
     try {
-      response.authBytes(ByteBuffer.wrap(answer(login, request.authBytes())));
+      response.authBytes(ByteBuffer.wrap(answer(login, step)));
       response.sessionLifetimeMs(
           state instanceof Known && session != null ? session.lifetimeMs() : 0);
       exchange.respond(encode(frame, response));
@@ -153,9 +174,9 @@ final class SaslLogin implements FrameHandler {
   }
 
   /** Version 0 of the handshake (KIP-43): a client that is refused sees its connection close. */
-  private void onToken(Exchange exchange, Answering login) {
+  private void onToken(Exchange exchange, Answering login, Step step) {
     try {
-      byte[] answer = answer(login, exchange.frame());
+      byte[] answer = answer(login, step);
       if (state instanceof Known && login.exchange().endsSilently()) {
         exchange.complete();
       } else {
@@ -166,16 +187,47 @@ final class SaslLogin implements FrameHandler {
     }
   }
 
-  private byte[] answer(Answering login, ByteBuffer lent) throws LoginRefusedException {
+  private void evaluate(Exchange exchange, Answering login, ByteBuffer lent, Consumer<Step> then) {
     byte[] token = new byte[lent.remaining()];
     lent.get(lent.position(), token);
+    if (!(login.exchange() instanceof PluginExchange plugin)) {
+      then.accept(() -> login.exchange().answer(token));
+      return;
+    }
+    state = new Checking();
+    plugin
+        .evaluate(token, connection.shard())
+        .thenAccept(
+            step -> {
+              if (state instanceof Checking) {
+                state = login;
+                then.accept(step);
+              } else {
+                exchange.complete();
+              }
+            })
+        .whenComplete(
+            (_, failure) -> {
+              if (failure != null) {
+                // Without an answer, which clients would take for a wrong password and give up.
+                String why = String.valueOf(Failure.of(failure).message());
+                service.onRefused(connection, why);
+                close(exchange, why);
+              }
+              while (!held.isEmpty() && !(state instanceof Checking)) {
+                onFrame(held.remove());
+              }
+            });
+  }
+
+  private byte[] answer(Answering login, Step step) throws LoginRefusedException {
     if (session != null && !session.mechanism().equals(login.mechanism())) {
       throw new LoginRefusedException(
           "SASL mechanism '%s' requested by client is not supported for re-authentication of mechanism '%s'"
               .formatted(login.mechanism(), session.mechanism()));
     }
-    byte[] answer = login.exchange().answer(token);
-    Principal principal = login.exchange().principal();
+    byte[] answer = step.answer();
+    Principal principal = terms.principalOf(login.exchange());
     if (principal != null) {
       welcome(login, principal);
     }
@@ -194,7 +246,9 @@ final class SaslLogin implements FrameHandler {
       connection.trust();
       deadline.cancel();
     }
-    session = Session.begin(login.mechanism(), principal, lifetimeMs, connection.shard().clock());
+    Principal first = session == null ? principal : session.principal();
+    terms.network().plugins().peers().ifPresent(it -> it.renew(first, principal));
+    session = Session.begin(login.mechanism(), first, lifetimeMs, connection.shard().clock());
     state = new Known();
   }
 
@@ -267,6 +321,7 @@ final class SaslLogin implements FrameHandler {
 
   @Override
   public void onClosed() {
+    state = new Refused();
     deadline.cancel();
     anonymous.onClosed();
     if (served != null) {

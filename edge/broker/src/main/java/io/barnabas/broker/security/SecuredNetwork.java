@@ -1,10 +1,12 @@
 package io.barnabas.broker.security;
 
 import io.barnabas.broker.security.token.JsonWebTokens;
+import io.barnabas.environment.Internal;
 import io.barnabas.environment.Transport;
 import io.barnabas.metadata.config.BrokerConfig;
 import io.barnabas.metadata.config.Listener;
 import io.barnabas.metadata.config.Listener.SecurityProtocol;
+import io.barnabas.metadata.config.PluginSettings;
 import io.barnabas.metadata.controller.EffectiveConfig;
 import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.network.NettyTransport;
@@ -12,6 +14,7 @@ import io.barnabas.network.TlsTransport;
 import io.barnabas.network.login.ClientCredentials;
 import io.barnabas.network.login.ClientSecurity;
 import io.barnabas.network.tls.TlsSettings;
+import io.barnabas.plugin.Plugins;
 import io.barnabas.protocol.login.ClientLogins;
 import io.barnabas.protocol.login.JaasText;
 import io.barnabas.protocol.login.LoginRefusedException;
@@ -38,6 +41,7 @@ public final class SecuredNetwork implements Network, AutoCloseable {
   private final BrokerConfig started;
   private final NettyTransport plain;
   private final BootstrapUsers bootstrapUsers;
+  private final Plugins plugins;
   private final Map<String, Transport> encrypted = new ConcurrentHashMap<>();
   private final Map<String, ClientLogins> accounts = new ConcurrentHashMap<>();
   private final Map<String, JsonWebTokens> tokens = new HashMap<>();
@@ -54,7 +58,10 @@ public final class SecuredNetwork implements Network, AutoCloseable {
     all.addAll(config.listeners().controllers());
     for (Listener listener : all) {
       if (listener.protocol().hasLogin()
-          && Mechanisms.enabled(config, listener.name()).contains(Mechanisms.BEARER)) {
+          && Mechanisms.enabled(config, listener.name()).contains(Mechanisms.BEARER)
+          && new PluginSettings(config)
+              .serverHandler(listener.name(), Mechanisms.BEARER)
+              .isEmpty()) {
         Map<String, String> options =
             Mechanisms.find(config, listener.name(), Mechanisms.BEARER)
                 .map(JaasText.Entry::options)
@@ -62,6 +69,15 @@ public final class SecuredNetwork implements Network, AutoCloseable {
         tokens.put(listener.name(), JsonWebTokens.of(config, listener.name(), options));
       }
     }
+    plugins =
+        Plugins.load(config, (listener, mechanism) -> Mechanisms.find(config, listener, mechanism));
+  }
+
+  /** Whoever stops the broker closes them: it needs them until then. */
+  @Internal
+  @Override
+  public Plugins plugins() {
+    return plugins;
   }
 
   @Override
@@ -154,10 +170,18 @@ public final class SecuredNetwork implements Network, AutoCloseable {
     return accounts.computeIfAbsent(
         listener,
         _ ->
-            ClientCredentials.of(
-                mechanism,
-                Mechanisms.entry(started, listener, mechanism),
-                name -> started.textOf(listener, mechanism, name)));
+            plugins
+                .at(listener)
+                .flatMap(it -> it.logins(mechanism))
+                .orElseGet(
+                    () ->
+                        ClientCredentials.of(
+                            mechanism,
+                            Mechanisms.entry(started, listener, mechanism),
+                            name ->
+                                name.startsWith("sasl.server.")
+                                    ? null
+                                    : started.textOf(listener, mechanism, name))));
   }
 
   @Override

@@ -3,6 +3,7 @@ package io.barnabas.broker.security;
 import io.barnabas.metadata.config.BrokerConfig;
 import io.barnabas.metadata.config.InvalidConfigException;
 import io.barnabas.metadata.config.Listener;
+import io.barnabas.metadata.config.PluginSettings;
 import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.network.tls.InvalidTlsException;
 import io.barnabas.network.tls.JdkTls;
@@ -103,6 +104,14 @@ record SecurityChange(BrokerConfig before, BrokerConfig after, Supplier<ClusterI
         && !loginOf(file, listener, Mechanisms.BEARER)
             .equals(loginOf(after, listener, Mechanisms.BEARER))) {
       throw needsRestart("OAUTHBEARER");
+    }
+    for (String mechanism : next.names()) {
+      if (new PluginSettings(file).serverHandler(listener, mechanism).isPresent()
+          && !(Mechanisms.enabled(file, listener).contains(mechanism)
+              && Mechanisms.find(file, listener, mechanism)
+                  .equals(Mechanisms.find(after, listener, mechanism)))) {
+        throw needsRestart(mechanism + " with a callback handler");
+      }
     }
     for (String name : OF_OWN_LOGIN) {
       if (!Objects.equals(file.textOf(listener, name), after.textOf(listener, name))) {

@@ -68,11 +68,11 @@ class PermissionsTest {
   private static final Set<ApiKey> OF_USERS =
       Set.of(ApiKey.CREATE_DELEGATION_TOKEN, ApiKey.DESCRIBE_DELEGATION_TOKEN);
 
-  private final TestBroker broker =
+  private TestBroker broker =
       new TestBroker(
           Map.of(
               "authorizer.class.name", "org.apache.kafka.metadata.authorizer.StandardAuthorizer"));
-  private final TestClient client = broker.connect();
+  private TestClient client = broker.connect();
 
   @Test
   void everyApiAsksForItsPermissions() {
@@ -100,6 +100,14 @@ class PermissionsTest {
     assertThat(wrong).isEmpty();
   }
 
+  /** A handler that needs a verdict which nobody asked for has its connection closed. */
+  @Test
+  void everyApiAsksAPluginForItsPermissions() {
+    broker = new TestBroker(Map.of("authorizer.class.name", "com.acme.Own"));
+    client = broker.connect();
+    everyApiAsksForItsPermissions();
+  }
+
   private static boolean isSilent(ApiKey api, Permission permission) {
     return permission.type() == LISTS.get(api)
         || (permission.type() == ResourceType.TOPIC && OF_COORDINATORS.contains(api));
@@ -118,7 +126,7 @@ class PermissionsTest {
   }
 
   @Test
-  void onlyTheWayInAndOnesOwnTokensNeedNoAcl() {
+  void onlyTheWayInTelemetryAndOnesOwnTokensNeedNoAcl() {
     assertThat(ServedApis.ofBrokers())
         .filteredOn(row -> row.permissions().isEmpty())
         .extracting(ApiRow::key)
@@ -126,6 +134,8 @@ class PermissionsTest {
             ApiKey.API_VERSIONS,
             ApiKey.SASL_HANDSHAKE,
             ApiKey.SASL_AUTHENTICATE,
+            ApiKey.GET_TELEMETRY_SUBSCRIPTIONS,
+            ApiKey.PUSH_TELEMETRY,
             ApiKey.RENEW_DELEGATION_TOKEN,
             ApiKey.EXPIRE_DELEGATION_TOKEN);
   }

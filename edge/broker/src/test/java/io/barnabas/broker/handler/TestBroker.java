@@ -40,10 +40,12 @@ import io.barnabas.metadata.acl.ResourcePattern;
 import io.barnabas.metadata.acl.ResourceType;
 import io.barnabas.metadata.config.BrokerConfig;
 import io.barnabas.metadata.config.HostDefaults;
+import io.barnabas.metadata.config.PluginSettings;
 import io.barnabas.metadata.controller.Command;
 import io.barnabas.metadata.controller.Controller;
 import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.metadata.store.LocalMetadataStore;
+import io.barnabas.plugin.Plugins;
 import io.barnabas.protocol.Principal;
 import io.barnabas.protocol.message.BrokerHeartbeatRequest;
 import io.barnabas.protocol.message.BrokerRegistrationRequest;
@@ -101,7 +103,12 @@ final class TestBroker {
             new BrokerParts(
                 config,
                 this::image,
-                AccessControl.ofBroker(config.authorizer(), this::image, audit),
+                AccessControl.ofBroker(config.authorizer(), this::image, audit)
+                    .with(
+                        Plugins.NONE,
+                        new PluginSettings(config)
+                            .classOf(PluginSettings.AUTHORIZER)
+                            .map(_ -> new AclsAsPlugin(this::image))),
                 TestBroker::listenerOf,
                 partitions,
                 client,

@@ -9,6 +9,7 @@ import io.barnabas.metadata.config.InvalidConfigException;
 import io.barnabas.metadata.config.PropertiesText;
 import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.network.login.ClientCredentials;
+import io.barnabas.plugin.Plugins;
 import io.barnabas.protocol.login.JaasText;
 import java.io.IOException;
 import java.nio.charset.Charset;
@@ -16,6 +17,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -50,12 +52,9 @@ class SecurityPluginsTest {
   @ParameterizedTest
   @ValueSource(
       strings = {
-        "principal.builder.class",
-        "listener.name.out.principal.builder.class",
-        "create.topic.policy.class.name",
-        "alter.config.policy.class.name",
         "client.quota.callback.class",
-        "listener.name.out.plain.sasl.server.callback.handler.class",
+        "listener.name.out.gssapi.sasl.server.callback.handler.class",
+        "sasl.server.callback.handler.class",
         "listener.name.in.scram-sha-256.sasl.client.callback.handler.class",
         "sasl.login.callback.handler.class",
         "sasl.login.class",
@@ -69,6 +68,46 @@ class SecurityPluginsTest {
     assertThatThrownBy(() -> config(setting + "=com.acme.Own"))
         .isInstanceOf(InvalidConfigException.class)
         .hasMessageContaining(setting);
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "authorizer.class.name",
+        "principal.builder.class",
+        "listener.name.out.principal.builder.class",
+        "create.topic.policy.class.name",
+        "alter.config.policy.class.name",
+        "listener.name.out.plain.sasl.server.callback.handler.class",
+        "listener.name.out.plain.sasl.login.callback.handler.class"
+      })
+  void aPluginThatIsNotThereStopsTheStart(String setting) {
+    BrokerConfig config =
+        config(
+            setting + "=com.acme.Own",
+            "sasl.enabled.mechanisms=PLAIN",
+            "listener.name.out.plain.sasl.jaas.config=PlainLoginModule required;");
+    assertThatThrownBy(() -> new SecuredNetwork(config, null))
+        .isInstanceOf(InvalidConfigException.class)
+        .hasMessageContaining("com.acme.Own was not found");
+  }
+
+  @Test
+  void aReporterThatIsNotThereIsLeftOut() {
+    try (Plugins plugins =
+        Plugins.load(config("metric.reporters=com.acme.Own"), (_, _) -> Optional.empty())) {
+      assertThat(plugins.telemetry()).isEmpty();
+    }
+  }
+
+  @Test
+  void theOptionsOfACallbackHandlerAreNoPasswords() {
+    BrokerConfig config =
+        config(
+            "sasl.enabled.mechanisms=PLAIN",
+            "listener.name.out.plain.sasl.server.callback.handler.class=com.acme.Own",
+            "listener.name.out.plain.sasl.jaas.config=PlainLoginModule required user_a=hash;");
+    assertThat(at("OUT", config).accept("a", "hash")).isFalse();
   }
 
   @Test

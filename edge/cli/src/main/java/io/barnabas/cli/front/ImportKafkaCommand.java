@@ -16,6 +16,7 @@ import io.barnabas.log.LogException;
 import io.barnabas.metadata.config.BrokerConfig;
 import io.barnabas.metadata.config.InvalidConfigException;
 import io.barnabas.metadata.store.MetadataStoreException;
+import io.barnabas.plugin.Plugins;
 import io.barnabas.registry.store.MigrationCheck;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -144,7 +145,7 @@ final class ImportKafkaCommand implements Callable<Integer> {
 
   private boolean checkFile(Path file) {
     try {
-      BrokerConfig config = ServerConfigFile.read(file);
+      BrokerConfig config = ServerConfigFile.read(file, Plugins::checkClasses);
       if (config.cluster().zooKeeper().isEmpty()) {
         BrokerConfig.checkStart(config);
         return checkRunning(bootstrapServer == null ? addressIn(config) : bootstrapServer, config);

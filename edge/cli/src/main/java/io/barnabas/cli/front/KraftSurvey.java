@@ -14,6 +14,7 @@ import io.barnabas.metadata.config.BrokerConfig;
 import io.barnabas.metadata.config.ConfigRules;
 import io.barnabas.metadata.config.HostDefaults;
 import io.barnabas.metadata.config.InvalidConfigException;
+import io.barnabas.metadata.config.PluginSettings;
 import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.metadata.image.ConfigResource;
 import io.barnabas.metadata.image.ImageDelta;
@@ -165,6 +166,12 @@ final class KraftSurvey {
 
   private void reviewFile(int id, Map<String, String> file) {
     ConfigRules.refusals(file).forEach(it -> note(refusedSettings, it, id));
+    PluginSettings.classesIn(file)
+        .values()
+        .forEach(
+            it ->
+                cautions.add(
+                    "The plugin " + it + " has to load on Barnabas: see docs/plugins.md."));
     try {
       BrokerConfig.parseUnresolved(file, HostDefaults.of(1, "data"))
           .warnings()

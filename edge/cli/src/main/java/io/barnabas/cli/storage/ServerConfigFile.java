@@ -1,12 +1,14 @@
 package io.barnabas.cli.storage;
 
 import io.barnabas.client.ClientException;
+import io.barnabas.environment.Internal;
 import io.barnabas.metadata.config.BrokerConfig;
 import io.barnabas.metadata.config.ConfigFile;
 import io.barnabas.metadata.config.HostDefaults;
 import io.barnabas.metadata.config.InvalidConfigException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.function.Consumer;
 
 /** Reads a server.properties as the broker does. */
 public final class ServerConfigFile {
@@ -18,13 +20,19 @@ public final class ServerConfigFile {
    * @throws ClientException if it can't be read, or a broker would not start with it
    */
   public static BrokerConfig read(Path file) {
+    return read(file, _ -> {});
+  }
+
+  /** Reads it with one more check. */
+  @Internal
+  public static BrokerConfig read(Path file, Consumer<BrokerConfig> check) {
     Path home = Path.of(System.getProperty("barnabas.home", "."));
     HostDefaults defaults =
         HostDefaults.of(
             Runtime.getRuntime().availableProcessors(),
             home.resolve("data").normalize().toString());
     try {
-      return new ConfigFile(file, List.of()).read(defaults);
+      return new ConfigFile(file, List.of()).read(defaults, check);
     } catch (InvalidConfigException e) {
       throw new ClientException("can't use the configuration " + file + ": " + e.getMessage(), e);
     }

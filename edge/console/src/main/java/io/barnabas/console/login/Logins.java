@@ -19,6 +19,8 @@ import java.io.IOException;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -172,15 +174,12 @@ public final class Logins implements Entrance {
   private User check(Visitor visitor, String name, String given, List<Accounts> accounts) {
     String password = Objects.requireNonNullElse(given, "");
     List<User> candidates = accounts.stream().map(known -> new User(name, known)).toList();
+    Supplier<Optional<User>> login =
+        () -> candidates.stream().flatMap(it -> it.logIn(password, visitor).stream()).findFirst();
     PasswordCheck.Verdict<User> verdict =
-        passwords.check(
-            visitor.address(),
-            password,
-            candidates,
-            () ->
-                candidates.stream()
-                    .filter(it -> it.accounts().accepts(name, password))
-                    .findFirst());
+        users.hasPlugins()
+            ? passwords.checkAnew(visitor.address(), login)
+            : passwords.check(visitor.address(), password, candidates, login);
     if (verdict.user().isPresent()) {
       return verdict.user().get();
     }

@@ -2,6 +2,7 @@ package io.barnabas.console.login;
 
 import io.barnabas.console.web.Permit;
 import io.barnabas.console.web.Visitor;
+import java.util.Optional;
 
 /**
  * Names somebody who has logged in. The console's own administrator and a user of the broker may
@@ -13,6 +14,12 @@ import io.barnabas.console.web.Visitor;
 record User(String name, Accounts accounts, Object stamp) {
   User(String name, Accounts accounts) {
     this(name, accounts, accounts.stampOf(name));
+  }
+
+  Optional<User> logIn(String password, Visitor visitor) {
+    return accounts
+        .logIn(name, password, visitor.address())
+        .map(known -> new User(name, known, stamp));
   }
 
   boolean hasSamePassword() {

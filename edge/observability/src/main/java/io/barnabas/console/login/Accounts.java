@@ -1,6 +1,8 @@
 package io.barnabas.console.login;
 
 import io.barnabas.console.web.Permit;
+import io.barnabas.environment.Internal;
+import java.util.Optional;
 import java.util.Set;
 
 /** Knows who may log in. Any thread may ask. */
@@ -15,6 +17,18 @@ public interface Accounts {
 
   /** Whether this is the user's password. It takes its time, so that guessing does too. */
   boolean accepts(String user, String password);
+
+  /** Checks a password, and gives the accounts that answer for this one login. */
+  @Internal
+  default Optional<Accounts> logIn(String user, String password, String address) {
+    return accepts(user, password) ? Optional.of(this) : Optional.empty();
+  }
+
+  /** Whether plugins have a say in logins, so that no stamp tells when a password changes. */
+  @Internal
+  default boolean hasPlugins() {
+    return false;
+  }
 
   /** What a user may do who comes from an address. */
   default Permit permitOf(String user, String address) {

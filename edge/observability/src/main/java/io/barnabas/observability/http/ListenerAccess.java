@@ -2,13 +2,16 @@ package io.barnabas.observability.http;
 
 import io.barnabas.client.Cluster;
 import io.barnabas.console.figures.AuditEvent;
+import io.barnabas.environment.Internal;
 import io.barnabas.metadata.acl.Operation;
 import io.barnabas.metadata.acl.Requester;
 import io.barnabas.metadata.acl.ResourceType;
 import io.barnabas.metadata.config.BrokerConfig;
 import io.barnabas.metadata.quota.QuotaKey;
 import io.barnabas.protocol.login.TokenVerifier;
+import java.net.InetAddress;
 import java.util.Optional;
+import javax.net.ssl.SSLSession;
 
 /**
  * The users of one listener, and the broker's ACLs, quotas and audit log. Any thread but a shard's
@@ -36,6 +39,12 @@ public interface ListenerAccess {
 
   /** Refuses every token while the listener has no OAUTHBEARER. */
   TokenVerifier tokens();
+
+  /** What authenticates a caller in place of the methods above, where plugins have a say. */
+  @Internal
+  default Optional<PluginLogins> pluginLogins(InetAddress address, Optional<SSLSession> tls) {
+    return Optional.empty();
+  }
 
   boolean allows(Requester who, Operation operation, ResourceType type, String name);
 

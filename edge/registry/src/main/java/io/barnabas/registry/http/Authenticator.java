@@ -7,6 +7,8 @@ import io.barnabas.http.PasswordCheck;
 import io.barnabas.metadata.acl.Requester;
 import io.barnabas.metadata.config.HttpEndpoint;
 import io.barnabas.observability.http.ListenerAccess;
+import io.barnabas.observability.http.PluginLogins;
+import io.barnabas.observability.http.PluginLogins.Login;
 import io.barnabas.protocol.Principal;
 import io.barnabas.protocol.login.CertificateNames;
 import io.barnabas.protocol.login.LoginRefusedException;
@@ -22,7 +24,7 @@ final class Authenticator {
   private final HttpEndpoint endpoint;
   private final ListenerAccess access;
   private final InstantSource clock;
-  private final PasswordCheck<String> passwords;
+  private final PasswordCheck<Login> passwords;
   private final CertificateNames names;
 
   Authenticator(String server, HttpEndpoint endpoint, ListenerAccess access, InstantSource clock) {
@@ -47,8 +49,12 @@ final class Authenticator {
     if (certified.isEmpty() && endpoint.needsCertificate(access.config())) {
       throw refused(address, "A client certificate is required");
     }
+    Optional<PluginLogins> plugins = access.pluginLogins(address, exchange.tlsSession());
     if (endpoint.listener().protocol().hasLogin()) {
-      return byHeader(address, exchange.head().header("Authorization"));
+      return byHeader(address, exchange.head().header("Authorization"), plugins);
+    }
+    if (plugins.isPresent()) {
+      return loggedIn(caller(plugins.get().byConnection(), address, () -> true));
     }
     if (certified.isEmpty()) {
       return new Caller(Requester.of(Principal.ANONYMOUS, address), access, server, () -> true);
@@ -61,10 +67,11 @@ final class Authenticator {
     return loggedIn(caller(user, address, () -> true));
   }
 
-  private Caller byHeader(InetAddress address, String header) {
+  private Caller byHeader(InetAddress address, String header, Optional<PluginLogins> plugins) {
     return switch (Credentials.parse(header)) {
-      case Credentials.Basic(String user, String password) -> byPassword(address, user, password);
-      case Credentials.Bearer(String token) -> byToken(address, token);
+      case Credentials.Basic(String user, String password) ->
+          byPassword(address, user, password, plugins);
+      case Credentials.Bearer(String token) -> byToken(address, token, plugins);
       case Credentials.Malformed() ->
           throw refused(address, "Basic credentials must be user:password in base64");
       // Many clients wait for the challenge before they send a password: no event to audit.
@@ -73,15 +80,21 @@ final class Authenticator {
   }
 
   /** Failures count by user and address, so a client with an old password locks out only itself. */
-  private Caller byPassword(InetAddress address, String user, String password) {
+  private Caller byPassword(
+      InetAddress address, String user, String password, Optional<PluginLogins> plugins) {
     Object stamp = access.stampOf(user);
-    Caller caller = caller(user, address, () -> stamp.equals(access.stampOf(user)));
-    PasswordCheck.Verdict<String> verdict =
-        passwords.check(
-            address.getHostAddress() + " " + user,
-            password,
-            stamp,
-            () -> Optional.of(user).filter(_ -> access.accepts(user, password)));
+    String client = address.getHostAddress() + " " + user;
+    Login claimed = new Login(Principal.ofUser(user), Long.MAX_VALUE);
+    PasswordCheck.Verdict<Login> verdict =
+        plugins.isPresent()
+            ? passwords.checkAnew(client, () -> plugins.get().byPassword(user, password))
+            : passwords.check(
+                client,
+                password,
+                stamp,
+                () -> Optional.of(claimed).filter(_ -> access.accepts(user, password)));
+    Caller caller =
+        caller(verdict.user().orElse(claimed), address, () -> stamp.equals(access.stampOf(user)));
     return switch (verdict.result()) {
       case REMEMBERED -> caller;
       case ACCEPTED -> loggedIn(caller);
@@ -94,8 +107,16 @@ final class Authenticator {
     };
   }
 
-  private Caller byToken(InetAddress address, String text) {
+  private Caller byToken(InetAddress address, String text, Optional<PluginLogins> plugins) {
     try {
+      if (plugins.isPresent()) {
+        Login login =
+            plugins
+                .get()
+                .byToken(text)
+                .orElseThrow(() -> new LoginRefusedException("invalid token"));
+        return loggedIn(caller(login, address, () -> true));
+      }
       var token = access.tokens().verify(text);
       return loggedIn(caller(token.subject(), address, () -> clock.millis() < token.expiresAtMs()));
     } catch (LoginRefusedException e) {
@@ -106,6 +127,14 @@ final class Authenticator {
 
   private Caller caller(String user, InetAddress address, BooleanSupplier isCurrent) {
     return new Caller(Requester.of(Principal.ofUser(user), address), access, server, isCurrent);
+  }
+
+  private Caller caller(Login login, InetAddress address, BooleanSupplier isCurrent) {
+    return new Caller(
+        Requester.of(login.principal(), address),
+        access,
+        server,
+        () -> clock.millis() < login.expiresAtMs() && isCurrent.getAsBoolean());
   }
 
   private static Caller loggedIn(Caller caller) {

@@ -6,6 +6,7 @@ import io.barnabas.protocol.login.LoginRefusedException;
 import io.barnabas.protocol.login.ServerExchange;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletionException;
 import javax.security.auth.Subject;
@@ -142,6 +143,11 @@ public final class KerberosService {
     @Override
     public @Nullable Principal principal() {
       return principal;
+    }
+
+    @Override
+    public String authorizationId() {
+      return Objects.requireNonNull(client);
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.barnabas.coordinator.group.consumer;
 
+import io.barnabas.coordinator.group.DeferredSight;
 import io.barnabas.coordinator.group.Groups;
 import io.barnabas.coordinator.group.Requester;
 import io.barnabas.coordinator.group.TopicCatalog;
@@ -12,6 +13,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
@@ -107,9 +109,13 @@ final class PatternSubscriptions {
   /** Whether the answer has come at once, and is other than before. */
   private boolean resolve(GroupChange change, Requester requester, SortedSet<String> patterns) {
     String groupId = change.group().groupId();
-    TopicCatalog topics = requester.seen(catalog.get());
+    DeferredSight deferred = requester.seesTopic() instanceof DeferredSight it ? it : null;
+    TopicCatalog topics = deferred == null ? requester.seen(catalog.get()) : catalog.get();
     CompletionStage<SortedMap<String, SortedSet<String>>> answer =
         resolver.resolve(patterns, topics);
+    if (deferred != null) {
+      answer = answer.thenCompose(found -> seen(found, deferred));
+    }
     if (answer.toCompletableFuture().isDone()) {
       return take(change, answer.toCompletableFuture().join(), topics);
     }
@@ -124,6 +130,21 @@ final class PatternSubscriptions {
           }
         });
     return false;
+  }
+
+  private static CompletionStage<SortedMap<String, SortedSet<String>>> seen(
+      SortedMap<String, SortedSet<String>> found, DeferredSight sight) {
+    Set<String> all = new TreeSet<>();
+    found.values().forEach(all::addAll);
+    return sight
+        .among(all)
+        .thenApply(
+            allowed -> {
+              SortedMap<String, SortedSet<String>> seen = new TreeMap<>(found);
+              seen.replaceAll(
+                  (_, names) -> new TreeSet<>(names.stream().filter(allowed::contains).toList()));
+              return seen;
+            });
   }
 
   private Decision<Void> resolved(

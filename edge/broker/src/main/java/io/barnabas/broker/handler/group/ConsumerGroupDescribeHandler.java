@@ -43,13 +43,15 @@ public final class ConsumerGroupDescribeHandler
     call.answer(
         TopicLeaders.all(
                 request.groupIds().stream().map(groupId -> describe(call, groupId)).toList())
-            .thenApply(
-                groups -> {
-                  if (request.includeAuthorizedOperations()) {
-                    groups.forEach(group -> addOperations(call.rights(), group));
-                  }
-                  return new ConsumerGroupDescribeResponse().groups(groups);
-                }));
+            .thenCompose(
+                call.rights()
+                    .deciding(
+                        groups -> {
+                          if (request.includeAuthorizedOperations()) {
+                            groups.forEach(group -> addOperations(call.rights(), group));
+                          }
+                          return new ConsumerGroupDescribeResponse().groups(groups);
+                        })));
   }
 
   private CompletionStage<DescribedGroup> describe(
@@ -69,7 +71,7 @@ public final class ConsumerGroupDescribeHandler
             GROUP,
             groupId,
             coordinator -> Decision.answer(coordinator.consumer().describe(groupId)))
-        .thenApply(group -> checked(call.rights(), group))
+        .thenCompose(call.rights().deciding(group -> checked(call.rights(), group)))
         .exceptionally(failure -> refusal(groupId, Failure.of(failure)));
   }
 

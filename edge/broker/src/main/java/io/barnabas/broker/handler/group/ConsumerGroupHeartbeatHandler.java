@@ -40,7 +40,7 @@ public final class ConsumerGroupHeartbeatHandler
       return;
     }
     ConsumerGroupHeartbeatRequest request = call.request();
-    Heartbeater sender = Requesters.ofHeartbeat(call);
+    Heartbeater sender = Requesters.ofConsumer(call, () -> coordinators.shardOf(request.groupId()));
     call.answer(
         call.rights()
             .ifAllowed(

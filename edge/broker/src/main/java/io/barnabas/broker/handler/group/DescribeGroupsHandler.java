@@ -54,7 +54,7 @@ public final class DescribeGroupsHandler implements ApiHandler<DescribeGroupsReq
             GROUP,
             groupId,
             coordinator -> describe(coordinator, groupId, call.version()))
-        .thenApply(group -> withOperations(call, group))
+        .thenCompose(call.rights().deciding(group -> withOperations(call, group)))
         .exceptionally(
             failure ->
                 new DescribedGroup()

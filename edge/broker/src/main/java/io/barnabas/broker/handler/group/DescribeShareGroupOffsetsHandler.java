@@ -90,23 +90,26 @@ public record DescribeShareGroupOffsetsHandler(
             call.shard(),
             groupId,
             it -> Decision.answer(ShareGroups.of(it).offsets().initialized(groupId)))
-        .thenApply(
-            initialized -> {
-              List<DescribeShareGroupOffsetsRequestTopic> topics = new ArrayList<>();
-              initialized
-                  .topics()
-                  .forEach(
-                      (id, partitions) -> {
-                        TopicImage topic = image.get().topics().find(id);
-                        if (topic != null && call.rights().cover(DESCRIBE, TOPIC, topic.name())) {
-                          topics.add(
-                              new DescribeShareGroupOffsetsRequestTopic()
-                                  .topicName(topic.name())
-                                  .partitions(List.copyOf(partitions)));
-                        }
-                      });
-              return topics;
-            });
+        .thenCompose(
+            call.rights()
+                .deciding(
+                    initialized -> {
+                      List<DescribeShareGroupOffsetsRequestTopic> topics = new ArrayList<>();
+                      initialized
+                          .topics()
+                          .forEach(
+                              (id, partitions) -> {
+                                TopicImage topic = image.get().topics().find(id);
+                                if (topic != null
+                                    && call.rights().cover(DESCRIBE, TOPIC, topic.name())) {
+                                  topics.add(
+                                      new DescribeShareGroupOffsetsRequestTopic()
+                                          .topicName(topic.name())
+                                          .partitions(List.copyOf(partitions)));
+                                }
+                              });
+                      return topics;
+                    }));
   }
 
   private CompletionStage<DescribeShareGroupOffsetsResponseTopic> topic(

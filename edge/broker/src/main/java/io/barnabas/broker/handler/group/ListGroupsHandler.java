@@ -29,7 +29,7 @@ public final class ListGroupsHandler implements ApiHandler<ListGroupsRequest> {
     call.answer(
         coordinators
             .askAll(call.shard(), coordinator -> coordinator.administration().list(request))
-            .thenApply(groups -> answer(groups, seen(call.rights())))
+            .thenCompose(call.rights().deciding(groups -> answer(groups, seen(call.rights()))))
             .exceptionally(
                 failure -> new ListGroupsResponse().errorCode(Failure.of(failure).error().code())));
   }

@@ -67,13 +67,17 @@ public final class OffsetFetchHandler implements ApiHandler<OffsetFetchRequest> 
     List<OffsetFetchRequestTopics> named = group.topics();
     if (named == null) {
       return ask(call, group)
-          .thenApply(
-              answer ->
-                  answer.topics(
-                      answer.topics().stream()
-                          .filter(
-                              topic -> rights.coverTopic(DESCRIBE, topic.name(), topic.topicId()))
-                          .toList()));
+          .thenCompose(
+              call.rights()
+                  .deciding(
+                      answer ->
+                          answer.topics(
+                              answer.topics().stream()
+                                  .filter(
+                                      topic ->
+                                          rights.coverTopic(
+                                              DESCRIBE, topic.name(), topic.topicId()))
+                                  .toList())));
     }
     Sifted<OffsetFetchRequestTopics> topics =
         Sifted.of(named, topic -> rights.allowTopic(DESCRIBE, topic.name(), topic.topicId()));

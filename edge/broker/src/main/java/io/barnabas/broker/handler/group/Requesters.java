@@ -4,11 +4,16 @@ import static io.barnabas.metadata.acl.Operation.DESCRIBE;
 import static io.barnabas.metadata.acl.ResourceType.TOPIC;
 
 import io.barnabas.broker.access.Rights;
+import io.barnabas.broker.access.Verdicts;
 import io.barnabas.broker.request.Call;
+import io.barnabas.coordinator.group.DeferredSight;
 import io.barnabas.coordinator.group.Heartbeater;
 import io.barnabas.coordinator.group.Requester;
-import java.net.InetAddress;
+import io.barnabas.environment.Shard;
 import java.util.Set;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /** Tells coordinators who calls. */
 final class Requesters {
@@ -22,18 +27,32 @@ final class Requesters {
   private Requesters() {}
 
   static Requester of(Call<?> call) {
-    InetAddress address = call.connection().remoteAddress().getAddress();
-    String host = "/" + address.getHostAddress();
     Rights rights = call.rights();
-    return new Requester(
-        call.info().clientId(),
-        host,
-        call.version(),
-        rights.areLimited() ? topic -> rights.cover(DESCRIBE, TOPIC, topic) : null);
+    return of(call, rights.areLimited() ? topic -> rights.cover(DESCRIBE, TOPIC, topic) : null);
+  }
+
+  private static Requester of(Call<?> call, @Nullable Predicate<String> seesTopic) {
+    String host = "/" + call.connection().remoteAddress().getAddress().getHostAddress();
+    return new Requester(call.info().clientId(), host, call.version(), seesTopic);
+  }
+
+  /** A member that may subscribe by a pattern, whose topics a plugin decides about later. */
+  static Heartbeater ofConsumer(Call<?> call, Supplier<Shard> coordinator) {
+    Verdicts verdicts = call.rights().verdicts();
+    if (verdicts == null) {
+      return ofHeartbeat(call);
+    }
+    Shard back = coordinator.get();
+    return heartbeater(
+        call, of(call, (DeferredSight) topics -> verdicts.describable(topics, back)));
   }
 
   static Heartbeater ofHeartbeat(Call<?> call) {
+    return heartbeater(call, of(call));
+  }
+
+  private static Heartbeater heartbeater(Call<?> call, Requester requester) {
     String software = call.clientSoftware();
-    return new Heartbeater(of(call), software != null && TAKE_SHORT_INTERVALS.contains(software));
+    return new Heartbeater(requester, software != null && TAKE_SHORT_INTERVALS.contains(software));
   }
 }

@@ -45,7 +45,7 @@ public record ShareGroupDescribeHandler(
                   groupId,
                   it -> Decision.answer(ShareGroups.of(it).describe(groupId)));
             })
-        .thenApply(group -> checked(call, group))
+        .thenCompose(call.rights().deciding(group -> checked(call, group)))
         .exceptionally(
             GroupChecks.refusal(
                 (code, message) ->

@@ -52,7 +52,7 @@ public record StreamsGroupDescribeHandler(
                   groupId,
                   it -> Decision.answer(StreamsGroups.of(it).describe(groupId)));
             })
-        .thenApply(group -> checked(call, group))
+        .thenCompose(call.rights().deciding(group -> checked(call, group)))
         .exceptionally(
             GroupChecks.refusal(
                 (code, message) ->

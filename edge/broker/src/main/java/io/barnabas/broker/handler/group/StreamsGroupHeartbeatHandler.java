@@ -63,15 +63,24 @@ public record StreamsGroupHeartbeatHandler(
   private CompletionStage<StreamsGroupHeartbeatResponse> heartbeat(
       Call<StreamsGroupHeartbeatRequest> call) {
     StreamsGroupHeartbeatRequest request = call.request();
-    if (request.topology() != null) {
-      List<String> topics =
-          request.topology().subtopologies().stream()
-              .flatMap(StreamsGroupHeartbeatHandler::topicsOf)
-              .distinct()
-              .toList();
-      topics.forEach(StreamsGroupHeartbeatHandler::requireUsable);
-      topics.forEach(topic -> call.rights().require(DESCRIBE, TOPIC, topic));
+    if (request.topology() == null) {
+      return askCoordinator(call);
     }
+    List<String> topics =
+        request.topology().subtopologies().stream()
+            .flatMap(StreamsGroupHeartbeatHandler::topicsOf)
+            .distinct()
+            .toList();
+    topics.forEach(StreamsGroupHeartbeatHandler::requireUsable);
+    return call.rights()
+        .prepareTopics(DESCRIBE, topics::stream)
+        .thenRun(() -> topics.forEach(topic -> call.rights().require(DESCRIBE, TOPIC, topic)))
+        .thenCompose(_ -> askCoordinator(call));
+  }
+
+  private CompletionStage<StreamsGroupHeartbeatResponse> askCoordinator(
+      Call<StreamsGroupHeartbeatRequest> call) {
+    StreamsGroupHeartbeatRequest request = call.request();
     Heartbeater sender = Requesters.ofHeartbeat(call);
     return coordinators
         .ask(call.shard(), request.groupId(), it -> StreamsGroups.of(it).heartbeat(request, sender))
@@ -103,10 +112,17 @@ public record StreamsGroupHeartbeatHandler(
     if (missing.isEmpty()) {
       return CompletableFuture.completedStage(null);
     }
+    return call.rights()
+        .decide(
+            () -> Sifted.of(missing, it -> call.rights().allowOnTopicOrCluster(CREATE, it.name())))
+        .thenCompose(topics -> createAllowed(call, topics));
+  }
+
+  private CompletionStage<Void> createAllowed(
+      Call<StreamsGroupHeartbeatRequest> call, Sifted<CreatableTopic> topics) {
     Shard shard = call.shard();
     String groupId = call.request().groupId();
-    Sifted<CreatableTopic> topics =
-        Sifted.of(missing, it -> call.rights().allowOnTopicOrCluster(CREATE, it.name()));
+
     SortedMap<String, String> failures = new TreeMap<>();
     topics.refused().forEach(it -> failures.put(it.name(), "not authorized to create it"));
     return call.quotas()

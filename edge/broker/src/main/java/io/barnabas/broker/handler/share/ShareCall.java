@@ -15,6 +15,7 @@ import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.RefusedException;
 import io.barnabas.protocol.primitive.Uuid;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -59,6 +60,13 @@ record ShareCall(Call<?> call, SharePartitions partitions, ShareSessions.Member 
 
   int lockDurationMs() {
     return partitions.lockDurationMs(call.shard(), member.groupId());
+  }
+
+  /** Completes when a session's partitions can be {@linkplain #resolve resolved}. */
+  CompletionStage<?> prepare(Collection<Partition> all) {
+    return call.rights()
+        .prepareTopics(
+            Operation.READ, () -> all.stream().map(it -> call.rights().topicName(it.topicId())));
   }
 
   /**

@@ -77,7 +77,10 @@ public record ShareFetchHandler(
                 .fetch(share.call(), share.member(), epoch, named, forgottenIn(request))
                 .thenCompose(
                     fetched ->
-                        acknowledge.get().thenCompose(_ -> fetch(share, request, fetched, answer)));
+                        acknowledge
+                            .get()
+                            .thenCompose(_ -> share.prepare(fetched.all()))
+                            .thenCompose(_ -> fetch(share, request, fetched, answer)));
     return served.thenApply(
         _ ->
             answer.response(

@@ -28,8 +28,13 @@ public record DescribeTokensHandler(TokenTerms terms, Supplier<ClusterImage> ima
 
   @Override
   public void handle(Call<DescribeDelegationTokenRequest> call) {
-    DescribeDelegationTokenResponse answer = new DescribeDelegationTokenResponse();
     long nowMs = call.shard().clock().wallMs();
+    call.answer(call.rights().decide(() -> describe(call, nowMs)));
+  }
+
+  private DescribeDelegationTokenResponse describe(
+      Call<DescribeDelegationTokenRequest> call, long nowMs) {
+    DescribeDelegationTokenResponse answer = new DescribeDelegationTokenResponse();
     if (!call.rights().coverTokens()) {
       answer.errorCode(ErrorCode.DELEGATION_TOKEN_REQUEST_NOT_ALLOWED.code());
     } else if (!terms.areOn()) {
@@ -42,7 +47,7 @@ public record DescribeTokensHandler(TokenTerms terms, Supplier<ClusterImage> ima
               .map(token -> described(token, call.version()))
               .toList());
     }
-    call.answer(answer);
+    return answer;
   }
 
   private static boolean isWanted(

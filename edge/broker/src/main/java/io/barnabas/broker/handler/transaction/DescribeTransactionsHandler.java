@@ -39,7 +39,8 @@ public final class DescribeTransactionsHandler implements ApiHandler<DescribeTra
     return coordinators
         .askFor(
             call, DESCRIBE, TRANSACTIONAL_ID, id, coordinator -> coordinator.reports().describe(id))
-        .thenApply(state -> state.topics(seen(call.rights(), state.topics())))
+        .thenCompose(
+            call.rights().deciding(state -> state.topics(seen(call.rights(), state.topics()))))
         .exceptionally(
             failure ->
                 new TransactionState()

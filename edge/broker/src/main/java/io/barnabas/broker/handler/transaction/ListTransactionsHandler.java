@@ -29,16 +29,18 @@ public final class ListTransactionsHandler implements ApiHandler<ListTransaction
     call.answer(
         coordinators
             .askAll(call.shard(), coordinator -> coordinator.reports().list(request))
-            .thenApply(
-                found ->
-                    new ListTransactionsResponse()
-                        .unknownStateFilters(
-                            TransactionReports.unknownStates(request.stateFilters()))
-                        .transactionStates(
-                            found.stream()
-                                .flatMap(List::stream)
-                                .filter(state -> isSeen(call.rights(), state))
-                                .toList()))
+            .thenCompose(
+                call.rights()
+                    .deciding(
+                        found ->
+                            new ListTransactionsResponse()
+                                .unknownStateFilters(
+                                    TransactionReports.unknownStates(request.stateFilters()))
+                                .transactionStates(
+                                    found.stream()
+                                        .flatMap(List::stream)
+                                        .filter(state -> isSeen(call.rights(), state))
+                                        .toList())))
             .exceptionally(
                 failure ->
                     new ListTransactionsResponse().errorCode(Failure.of(failure).error().code())));

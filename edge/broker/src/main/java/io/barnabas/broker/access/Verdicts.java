@@ -1,0 +1,147 @@
+package io.barnabas.broker.access;
+
+import io.barnabas.broker.partition.Failure;
+import io.barnabas.environment.Internal;
+import io.barnabas.environment.Shard;
+import io.barnabas.metadata.acl.Operation;
+import io.barnabas.metadata.acl.ResourceType;
+import io.barnabas.plugin.Asker;
+import io.barnabas.plugin.ExternalAuthorizer;
+import io.barnabas.plugin.ExternalAuthorizer.Audit;
+import io.barnabas.plugin.ExternalAuthorizer.Question;
+import io.barnabas.protocol.ErrorCode;
+import io.barnabas.protocol.RefusedException;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What an authorizer plugin has said about one request. Code on a plugin's thread asks it; code on
+ * a shard only reads what was asked before.
+ */
+@Internal
+public final class Verdicts {
+  private final ExternalAuthorizer authorizer;
+  private final Asker asker;
+  private final Shard shard;
+  private final boolean trustsBrokers;
+  private final Map<Right, Boolean> known = new ConcurrentHashMap<>(2);
+  private volatile boolean hasGap;
+  private @Nullable CompletionStage<?> last;
+
+  /**
+   * @param name null for any resource of the type
+   */
+  private record Right(Operation operation, ResourceType type, @Nullable String name) {}
+
+  Verdicts(ExternalAuthorizer authorizer, Asker asker, Shard shard, boolean trustsBrokers) {
+    this.authorizer = authorizer;
+    this.asker = asker;
+    this.shard = shard;
+    this.trustsBrokers = trustsBrokers;
+  }
+
+  /**
+   * Whether something was denied for lack of a verdict, as for a topic id that has just got its
+   * name.
+   */
+  public boolean hasGap() {
+    return hasGap;
+  }
+
+  /** Asks about resources in one call, and tells whether all are allowed. */
+  boolean ask(Operation operation, ResourceType type, Collection<String> names, Audit audit) {
+    Map<String, Integer> references = LinkedHashMap.newLinkedHashMap(names.size());
+    names.forEach(name -> references.merge(name, 1, Integer::sum));
+    List<Question> questions = new ArrayList<>(references.size());
+    references.forEach(
+        (name, count) -> questions.add(new Question(operation, type, name, count, audit)));
+    return ask(questions);
+  }
+
+  void askAllOperations(ResourceType type, String name) {
+    ask(type.operations().stream().map(it -> new Question(it, type, name, 1, Audit.NONE)).toList());
+  }
+
+  private boolean ask(List<Question> questions) {
+    if (questions.isEmpty() || !authorizer.isConsulted()) {
+      return questions.isEmpty();
+    }
+    boolean[] answers = authorizer.allows(asker, questions);
+    boolean areAllAllowed = true;
+    for (int i = 0; i < answers.length; i++) {
+      Question it = questions.get(i);
+      boolean isAllowed =
+          answers[i] || (trustsBrokers && it.operation() != Operation.CLUSTER_ACTION && isBroker());
+      // The first verdict stands: what else was asked depends on it.
+      areAllAllowed &=
+          known.computeIfAbsent(new Right(it.operation(), it.type(), it.name()), _ -> isAllowed);
+    }
+    return areAllAllowed;
+  }
+
+  boolean isBroker() {
+    return allows(
+        Operation.CLUSTER_ACTION, ResourceType.CLUSTER, ResourceType.CLUSTER_NAME, Audit.NONE);
+  }
+
+  /**
+   * @param name null for any resource of the type
+   */
+  boolean allows(Operation operation, ResourceType type, @Nullable String name, Audit audit) {
+    Right right = new Right(operation, type, name);
+    Boolean verdict = known.get(right);
+    if (verdict != null) {
+      return verdict;
+    }
+    if (!authorizer.isConsulted()) {
+      hasGap = true;
+      return false;
+    }
+    if (name != null) {
+      return ask(List.of(new Question(operation, type, name, 1, audit)));
+    }
+    boolean isAllowed = authorizer.allowsSome(asker, operation, type);
+    known.put(right, isAllowed);
+    return isAllowed;
+  }
+
+  /** A request has one thread at a time, and no more after a missed deadline. On its shard. */
+  <T> CompletionStage<T> decide(Supplier<T> work) {
+    CompletionStage<T> decided =
+        last == null
+            ? authorizer.consult(shard, work)
+            : last.thenCompose(_ -> authorizer.consult(shard, work));
+    last =
+        decided.handle(
+            (_, failure) -> {
+              if (failure != null
+                  && Failure.causeOf(failure) instanceof RefusedException e
+                  && e.error() == ErrorCode.REQUEST_TIMED_OUT) {
+                throw e;
+              }
+              return true;
+            });
+    return decided;
+  }
+
+  /** The topics that the client may describe, for a coordinator on any shard. */
+  public CompletionStage<Set<String>> describable(Set<String> topics, Shard back) {
+    return authorizer.consult(
+        back,
+        () -> {
+          ask(Operation.DESCRIBE, ResourceType.TOPIC, topics, Audit.ALLOWED);
+          return topics.stream()
+              .filter(it -> allows(Operation.DESCRIBE, ResourceType.TOPIC, it, Audit.ALLOWED))
+              .collect(Collectors.toSet());
+        });
+  }
+}

@@ -1,0 +1,35 @@
+package io.barnabas.broker.handler.acl;
+
+import io.barnabas.broker.access.AccessControl;
+import io.barnabas.broker.request.ApiHandler;
+import io.barnabas.broker.request.Call;
+import io.barnabas.environment.Internal;
+import io.barnabas.metadata.acl.Operation;
+import io.barnabas.protocol.Message;
+
+/**
+ * Passes the administration of ACLs to an authorizer plugin, which keeps them itself.
+ *
+ * @param operation what the client has to be allowed to do to the cluster
+ * @param builtIn answers without a plugin, and refuses those who may not
+ */
+@Internal
+public record PluginAclHandler<Q extends Message>(
+    AccessControl access, Operation operation, ApiHandler<Q> builtIn) implements ApiHandler<Q> {
+  @Override
+  public void handle(Call<Q> call) {
+    if (access.external().isPresent() && call.rights().coverCluster(operation)) {
+      call.answer(
+          call.rights()
+              .ifAllowed(
+                  operation,
+                  () ->
+                      access
+                          .external()
+                          .get()
+                          .administer(call.asker(), call.request(), call.shard())));
+    } else {
+      builtIn.handle(call);
+    }
+  }
+}

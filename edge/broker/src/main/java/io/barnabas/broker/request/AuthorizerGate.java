@@ -1,0 +1,92 @@
+package io.barnabas.broker.request;
+
+import io.barnabas.environment.Shard;
+import io.barnabas.plugin.ExternalAuthorizer;
+import io.barnabas.protocol.ErrorCode;
+import io.barnabas.protocol.RefusedException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Holds a connection's calls until an authorizer plugin has decided about them, and lets them
+ * through in their order: an idempotent producer's batches must not overtake each other. Calls that
+ * wait go to the plugin together, one batch at a time. To be used on the connection's shard.
+ */
+final class AuthorizerGate {
+  private final ExternalAuthorizer authorizer;
+  private final Shard shard;
+  private List<Held> waiting = new ArrayList<>();
+  private boolean isBusy;
+
+  /** Set when a batch has missed its deadline, which closes the connection. */
+  private @Nullable Throwable failure;
+
+  private record Held(Call<?> call, Runnable handling) {}
+
+  AuthorizerGate(ExternalAuthorizer authorizer, Shard shard) {
+    this.authorizer = authorizer;
+    this.shard = shard;
+  }
+
+  void add(Call<?> call, Runnable handling) {
+    call.metrics().onQueued(1);
+    waiting.add(new Held(call, handling));
+    if (!isBusy) {
+      isBusy = true;
+      shard.execute(this::consult);
+    }
+  }
+
+  private void consult() {
+    List<Held> batch = waiting;
+    waiting = new ArrayList<>();
+    CompletionStage<List<@Nullable RefusedException>> decided =
+        failure == null
+            ? authorizer.consult(shard, () -> prepare(batch))
+            : CompletableFuture.failedStage(failure);
+    decided.whenComplete(
+        (refusals, thrown) -> {
+          failure = thrown;
+          if (thrown != null) {
+            batch.getFirst().call().connection().close(String.valueOf(thrown.getMessage()));
+          }
+          for (int i = 0; i < batch.size(); i++) {
+            release(batch.get(i), thrown == null ? refusals.get(i) : thrown);
+          }
+          isBusy = !waiting.isEmpty();
+          if (isBusy) {
+            consult();
+          }
+        });
+  }
+
+  /** A plugin that throws fails only the call that it was asked about. */
+  private static List<@Nullable RefusedException> prepare(List<Held> batch) {
+    List<@Nullable RefusedException> refusals = new ArrayList<>(batch.size());
+    for (Held held : batch) {
+      try {
+        held.call().prepareRights();
+        refusals.add(null);
+      } catch (RefusedException e) {
+        if (e.error() == ErrorCode.REQUEST_TIMED_OUT) {
+          throw e;
+        }
+        refusals.add(e);
+      }
+    }
+    return refusals;
+  }
+
+  private static void release(Held held, @Nullable Throwable refusal) {
+    held.call().metrics().onQueued(-1);
+    held.call().onAdmitted();
+    if (refusal == null) {
+      held.handling().run();
+    } else {
+      held.call().fail(refusal);
+    }
+  }
+}

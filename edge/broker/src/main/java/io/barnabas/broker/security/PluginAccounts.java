@@ -1,0 +1,85 @@
+package io.barnabas.broker.security;
+
+import io.barnabas.console.login.Accounts;
+import io.barnabas.console.web.Permit;
+import io.barnabas.metadata.acl.Requester;
+import io.barnabas.observability.http.PluginLogins.Login;
+import io.barnabas.plugin.ListenerPlugins;
+import io.barnabas.plugin.Origin;
+import io.barnabas.plugin.Plugins;
+import io.barnabas.protocol.Principal;
+import java.net.InetAddress;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * The console's users on a node with plugins.
+ *
+ * @param login whom it answers for; empty before a login
+ */
+record PluginAccounts(
+    ConsoleAccounts builtIn, List<LoginTerms> listeners, Plugins plugins, Optional<Login> login)
+    implements Accounts {
+  @Override
+  public boolean isEmpty() {
+    return builtIn.isEmpty();
+  }
+
+  @Override
+  public boolean hasAuthentication() {
+    return builtIn.hasAuthentication();
+  }
+
+  @Override
+  public boolean hasPlugins() {
+    return listeners.stream().anyMatch(it -> at(it).authenticates());
+  }
+
+  private ListenerPlugins at(LoginTerms terms) {
+    return plugins.at(terms.listener()).orElseThrow();
+  }
+
+  @Override
+  public boolean accepts(String user, String password) {
+    return logIn(user, password, "0.0.0.0").isPresent();
+  }
+
+  @Override
+  public Optional<Accounts> logIn(String user, String password, String address) {
+    Origin origin = new Origin(InetAddress.ofLiteral(address), Optional.empty());
+    return listeners.stream()
+        .flatMap(
+            it ->
+                new HttpLogins(at(it), Optional.of(it), origin).byPassword(user, password).stream())
+        .findFirst()
+        .map(it -> new PluginAccounts(builtIn, listeners, plugins, Optional.of(it)));
+  }
+
+  @Override
+  public Permit permitOf(String user, String address) {
+    Requester who =
+        Requester.of(
+            login.map(Login::principal).orElse(Principal.ofUser(user)),
+            InetAddress.ofLiteral(address));
+    return plugins
+        .authorizer()
+        .<Permit>map(
+            it ->
+                (operation, type, name) -> it.allowsOverHttp(who, "console", operation, type, name))
+        .orElseGet(() -> builtIn.permitOf(who));
+  }
+
+  @Override
+  public Object stampOf(String user) {
+    boolean hasEnded =
+        hasPlugins()
+            && login.filter(it -> it.expiresAtMs() <= System.currentTimeMillis()).isPresent();
+    return List.of(builtIn.stampOf(user), hasEnded);
+  }
+
+  @Override
+  public Set<String> superUsers() {
+    return builtIn.superUsers();
+  }
+}

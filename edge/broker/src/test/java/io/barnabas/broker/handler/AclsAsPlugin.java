@@ -1,0 +1,76 @@
+package io.barnabas.broker.handler;
+
+import io.barnabas.metadata.acl.Authorizer;
+import io.barnabas.metadata.acl.Operation;
+import io.barnabas.metadata.acl.ResourceType;
+import io.barnabas.metadata.image.ClusterImage;
+import io.barnabas.plugin.Asker;
+import io.barnabas.plugin.ExternalAuthorizer;
+import io.barnabas.plugin.ExternalAuthorizer.Question;
+import io.barnabas.protocol.Message;
+import io.barnabas.protocol.message.CreateAclsResponse;
+import io.barnabas.protocol.message.DeleteAclsResponse;
+import io.barnabas.protocol.message.DescribeAclsResponse;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
+import java.util.function.Supplier;
+
+/** Decides by the stored ACLs, but as a plugin does: later, and only where it is consulted. */
+final class AclsAsPlugin implements ExternalAuthorizer {
+  private final Authorizer standard = new Authorizer(Set.of(), false);
+  private final Supplier<ClusterImage> image;
+  private boolean isConsulted;
+
+  AclsAsPlugin(Supplier<ClusterImage> image) {
+    this.image = image;
+  }
+
+  @Override
+  public <T> CompletionStage<T> consult(Executor back, Supplier<T> work) {
+    return CompletableFuture.supplyAsync(
+        () -> {
+          isConsulted = true;
+          try {
+            return work.get();
+          } finally {
+            isConsulted = false;
+          }
+        },
+        back);
+  }
+
+  @Override
+  public boolean isConsulted() {
+    return isConsulted;
+  }
+
+  @Override
+  public boolean[] allows(Asker asker, List<Question> questions) {
+    boolean[] allowed = new boolean[questions.size()];
+    for (int i = 0; i < allowed.length; i++) {
+      Question it = questions.get(i);
+      allowed[i] =
+          standard.allows(
+              image.get().acls(), asker.requester(), it.operation(), it.type(), it.name());
+    }
+    return allowed;
+  }
+
+  @Override
+  public boolean allowsSome(Asker asker, Operation operation, ResourceType type) {
+    return standard.allowsSome(image.get().acls(), asker.requester(), operation, type);
+  }
+
+  @Override
+  public CompletionStage<Message> administer(Asker asker, Message request, Executor back) {
+    return CompletableFuture.completedStage(
+        switch (asker.api()) {
+          case CREATE_ACLS -> new CreateAclsResponse();
+          case DELETE_ACLS -> new DeleteAclsResponse();
+          default -> new DescribeAclsResponse();
+        });
+  }
+}

@@ -1,0 +1,106 @@
+package io.barnabas.plugin;
+
+import io.barnabas.network.login.ClientCredentials;
+import io.barnabas.protocol.login.BearerClient;
+import io.barnabas.protocol.login.ClientExchange;
+import io.barnabas.protocol.login.ClientLogins;
+import io.barnabas.protocol.login.JaasText;
+import io.barnabas.protocol.login.LoginRefusedException;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import javax.security.auth.Subject;
+import javax.security.auth.callback.CallbackHandler;
+import javax.security.auth.login.AppConfigurationEntry;
+import javax.security.auth.login.Configuration;
+import javax.security.auth.login.LoginContext;
+import javax.security.auth.login.LoginException;
+import org.apache.kafka.common.security.auth.SaslExtensions;
+import org.apache.kafka.common.security.oauthbearer.OAuthBearerToken;
+import org.jspecify.annotations.Nullable;
+
+/** Logs this node in at others, with what its login module gets from a login callback handler. */
+final class JaasLogins extends Configuration implements ClientLogins {
+  /** Of a token's life, as Kafka's default. */
+  private static final double REFRESH_AFTER = 0.8;
+
+  private final Plugin plugin;
+  private final String mechanism;
+  private final AppConfigurationEntry jaas;
+  private final CallbackHandler handler;
+  private CompletableFuture<Account> latest =
+      CompletableFuture.failedFuture(new IllegalStateException("not logged in"));
+  private volatile @Nullable Account lastGood;
+
+  private record Account(ClientLogins logins, long refreshAtMs, long expiresAtMs) {}
+
+  JaasLogins(Plugin plugin, String mechanism, AppConfigurationEntry jaas, CallbackHandler handler) {
+    this.plugin = plugin;
+    this.mechanism = mechanism;
+    this.jaas = jaas;
+    this.handler = handler;
+  }
+
+  @Override
+  public AppConfigurationEntry[] getAppConfigurationEntry(String name) {
+    return new AppConfigurationEntry[] {jaas};
+  }
+
+  /** A token that is still valid is used while the next is fetched, and if that fails. */
+  @Override
+  public synchronized CompletionStage<ClientExchange> begin(String host) {
+    long nowMs = System.currentTimeMillis();
+    Account known = lastGood;
+    if (latest.isDone() && (known == null || nowMs >= known.refreshAtMs())) {
+      latest = plugin.call(Runnable::run, this::logIn).thenApply(it -> lastGood = it);
+    }
+    if (known != null && nowMs < known.expiresAtMs()) {
+      return known.logins().begin(host);
+    }
+    CompletableFuture<ClientExchange> begun = new CompletableFuture<>();
+    var _ =
+        latest
+            .thenCompose(it -> it.logins().begin(host))
+            .handle(
+                (exchange, failure) ->
+                    failure == null
+                        ? begun.complete(exchange)
+                        : begun.completeExceptionally(
+                            new LoginRefusedException(
+                                "The login callback handler failed", failure)));
+    return begun;
+  }
+
+  private Account logIn() throws LoginException {
+    Subject subject = new Subject();
+    new LoginContext("KafkaServer", subject, handler, this).login();
+    if (!mechanism.equals(SaslServers.BEARER)) {
+      Map<String, String> options =
+          Map.of(
+              "username",
+              first(subject.getPublicCredentials(String.class)),
+              "password",
+              first(subject.getPrivateCredentials(String.class)));
+      var entry = new JaasText.Entry(jaas.getLoginModuleName(), options, jaas.getLoginModuleName());
+      return new Account(
+          ClientCredentials.of(mechanism, entry, _ -> null), Long.MAX_VALUE, Long.MAX_VALUE);
+    }
+    OAuthBearerToken token = first(subject.getPrivateCredentials(OAuthBearerToken.class));
+    String text = token.value();
+    Map<String, String> extensions = new HashMap<>();
+    subject.getPublicCredentials(SaslExtensions.class).forEach(it -> extensions.putAll(it.map()));
+    long nowMs = System.currentTimeMillis();
+    return new Account(
+        _ -> CompletableFuture.completedStage(new BearerClient(text, extensions)),
+        nowMs + (long) ((token.lifetimeMs() - nowMs) * REFRESH_AFTER),
+        token.lifetimeMs());
+  }
+
+  private static <T> T first(Set<T> credentials) throws LoginException {
+    return credentials.stream()
+        .findFirst()
+        .orElseThrow(() -> new LoginException("The login gave no credentials"));
+  }
+}

@@ -1,0 +1,144 @@
+package io.barnabas.plugin;
+
+import io.barnabas.metadata.config.InvalidConfigException;
+import io.barnabas.metadata.config.PluginSettings;
+import java.io.File;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.lang.classfile.ClassFile;
+import java.lang.classfile.constantpool.ClassEntry;
+import java.net.MalformedURLException;
+import java.net.URL;
+import java.net.URLClassLoader;
+import java.nio.file.FileVisitOption;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Loads the classes of plugins. Their own jars come first, so that their libraries can be of other
+ * versions than ours. All plugins share one loader: as in Kafka, they may share static state.
+ */
+final class PluginLoader extends URLClassLoader {
+  private static final Map<List<Path>, PluginLoader> BY_JARS = new ConcurrentHashMap<>();
+
+  /** Kafka feeds these from its metadata log. Here they would never hear of an ACL. */
+  private static final String METADATA_AUTHORIZERS = "org.apache.kafka.metadata.authorizer.";
+
+  static {
+    registerAsParallelCapable();
+  }
+
+  private final ClassLoader ours = PluginLoader.class.getClassLoader();
+
+  private PluginLoader(List<Path> jars) {
+    super(
+        "plugins",
+        jars.stream().map(PluginLoader::url).toArray(URL[]::new),
+        getPlatformClassLoader());
+  }
+
+  /** Of {@code CLASSPATH}, then of {@code plugin.path} or else the installation's plugin folder. */
+  static PluginLoader of(Map<String, String> settings) {
+    List<Path> jars = new ArrayList<>();
+    for (String entry :
+        System.getenv().getOrDefault("CLASSPATH", "").split(File.pathSeparator, -1)) {
+      if (entry.endsWith("*")) {
+        jars.addAll(jarsIn(Path.of(entry.substring(0, entry.length() - 1)), 1));
+      } else if (!entry.isEmpty()) {
+        jars.add(Path.of(entry));
+      }
+    }
+    List<String> named = PluginSettings.listOf(settings, "plugin.path");
+    for (String entry : named) {
+      if (!Files.exists(Path.of(entry))) {
+        throw new InvalidConfigException("plugin.path names " + entry + ", which does not exist");
+      }
+      jars.addAll(jarsIn(Path.of(entry), Integer.MAX_VALUE));
+    }
+    String home = System.getProperty("barnabas.home");
+    if (named.isEmpty() && home != null) {
+      jars.addAll(jarsIn(Path.of(home, "plugins"), Integer.MAX_VALUE));
+    }
+    return BY_JARS.computeIfAbsent(jars, PluginLoader::new);
+  }
+
+  private static List<Path> jarsIn(Path folder, int depth) {
+    if (Files.notExists(folder)) {
+      return List.of();
+    }
+    try (Stream<Path> files = Files.walk(folder, depth, FileVisitOption.FOLLOW_LINKS)) {
+      return files
+          .filter(it -> it.toString().toLowerCase(Locale.ROOT).endsWith(".jar"))
+          .sorted()
+          .toList();
+    } catch (IOException | UncheckedIOException e) {
+      throw new InvalidConfigException("Can't read the plugins in " + folder + ": " + e, e);
+    }
+  }
+
+  private static URL url(Path path) {
+    try {
+      return path.toUri().toURL();
+    } catch (MalformedURLException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  @Override
+  protected Class<?> findClass(String name) throws ClassNotFoundException {
+    if (name.startsWith(METADATA_AUTHORIZERS)) {
+      throw new ClassNotFoundException(name);
+    }
+    boolean isShared = name.startsWith("org.apache.kafka.") || name.startsWith("org.slf4j.");
+    try {
+      return isShared ? ours.loadClass(name) : super.findClass(name);
+    } catch (ClassNotFoundException _) {
+      // Plugins count on the libraries that Kafka ships, such as Jackson.
+      return isShared ? super.findClass(name) : ours.loadClass(name);
+    }
+  }
+
+  @Override
+  public @Nullable URL getResource(String name) {
+    URL own = super.getResource(name);
+    return own != null ? own : ours.getResource(name);
+  }
+
+  boolean has(String className) {
+    return getResource(fileOf(className)) != null;
+  }
+
+  /**
+   * Loads a plugin's class, and those of Kafka that it names: else the first request would miss
+   * them.
+   */
+  Class<?> loadPlugin(String className) throws ClassNotFoundException, IOException {
+    Class<?> plugin = loadClass(className);
+    for (Class<?> type = plugin;
+        type != null && equals(type.getClassLoader());
+        type = type.getSuperclass()) {
+      try (InputStream in = Objects.requireNonNull(getResourceAsStream(fileOf(type.getName())))) {
+        for (var entry : ClassFile.of().parse(in.readAllBytes()).constantPool()) {
+          if (entry instanceof ClassEntry named
+              && named.asInternalName().matches("(org/apache/)?kafka/.*")) {
+            loadClass(named.asInternalName().replace('/', '.'));
+          }
+        }
+      }
+    }
+    return plugin;
+  }
+
+  private static String fileOf(String className) {
+    return className.replace('.', '/') + ".class";
+  }
+}

@@ -1,0 +1,176 @@
+package io.barnabas.plugin;
+
+import io.barnabas.metadata.config.BrokerConfig;
+import io.barnabas.metadata.config.InvalidConfigException;
+import io.barnabas.metadata.config.Listener;
+import io.barnabas.metadata.config.PluginSettings;
+import io.barnabas.metadata.policy.ChangePolicy;
+import io.barnabas.protocol.Principal;
+import io.barnabas.protocol.login.JaasText;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
+import java.util.function.BiConsumer;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** The plugins that a node's properties file names. Any thread. */
+public final class Plugins implements AutoCloseable {
+  /** Of a node without any. It loads no class of Kafka's. */
+  public static final Plugins NONE = new Plugins();
+
+  // Filled by load, and only read afterwards.
+  private final Map<String, Plugin> byClass = new LinkedHashMap<>();
+  private final Map<String, ListenerPlugins> byListener = new HashMap<>();
+  private Optional<KafkaAuthorizer> authorizer = Optional.empty();
+  private Optional<ChangePolicy> policy = Optional.empty();
+  private Optional<Telemetry> telemetry = Optional.empty();
+  private Optional<Peers> peers = Optional.empty();
+
+  private @Nullable CompletionStage<?> started;
+
+  private Plugins() {}
+
+  /**
+   * Makes and configures them. Blocks.
+   *
+   * @param logins the JAAS entry of a listener and a mechanism
+   * @throws InvalidConfigException if one can't be used
+   */
+  public static Plugins load(
+      BrokerConfig config, BiFunction<String, String, Optional<JaasText.Entry>> logins) {
+    PluginSettings settings = new PluginSettings(config);
+    if (!settings.namesAny()) {
+      return NONE;
+    }
+    Plugins plugins = new Plugins();
+    try {
+      plugins.fill(settings, logins);
+      return plugins;
+    } catch (RuntimeException e) {
+      plugins.close();
+      throw e;
+    }
+  }
+
+  /**
+   * Checks that the classes load, and runs none. Blocks.
+   *
+   * @throws InvalidConfigException with the name of the setting
+   */
+  public static void checkClasses(BrokerConfig config) {
+    Map<String, String> file = config.layers().statics();
+    PluginSettings.classesIn(file)
+        .forEach(
+            (setting, name) -> {
+              try (Plugin plugin = new Plugin(name, file)) {
+                plugin.start(() -> plugin.load(Object.class));
+              } catch (InvalidConfigException e) {
+                throw new InvalidConfigException(setting + ": " + e.getMessage(), e);
+              }
+            });
+  }
+
+  private void fill(
+      PluginSettings settings, BiFunction<String, String, Optional<JaasText.Entry>> logins) {
+    BrokerConfig config = settings.config();
+    Function<String, Plugin> named =
+        name -> byClass.computeIfAbsent(name, _ -> new Plugin(name, config.layers().statics()));
+    Peers known =
+        new Peers(() -> Objects.requireNonNull(byListener.get(settings.mainListener().name())));
+    peers = Optional.of(known);
+    for (Listener listener : settings.listeners()) {
+      byListener.put(
+          listener.name(), new ListenerPlugins(settings, listener, named, logins, known));
+    }
+    authorizer =
+        settings
+            .classOf(PluginSettings.AUTHORIZER)
+            .map(name -> new KafkaAuthorizer(named.apply(name), settings, known));
+    if (config.cluster().isAlone() || config.cluster().isController()) {
+      policy = KafkaPolicies.of(settings, named);
+    }
+    if (config.cluster().isBroker()) {
+      telemetry = Telemetry.of(settings, named, known);
+    }
+  }
+
+  public Optional<ExternalAuthorizer> authorizer() {
+    return authorizer.map(it -> it);
+  }
+
+  public Optional<ChangePolicy> policy() {
+    return policy;
+  }
+
+  public Optional<Telemetry> telemetry() {
+    return telemetry;
+  }
+
+  /** Empty only for a node without plugins. */
+  public Optional<Peers> peers() {
+    return peers;
+  }
+
+  /** Empty for a node without plugins. */
+  public Optional<ListenerPlugins> at(String listener) {
+    return Optional.ofNullable(byListener.get(listener.toUpperCase(Locale.ROOT)));
+  }
+
+  /** The instance to serve a client with at a listener; see {@link Peers}. */
+  public Principal admit(String listener, Principal principal) {
+    return at(listener).map(it -> it.admit(principal)).orElse(principal);
+  }
+
+  /** Starts those that need the cluster's id; again, it waits for the first start. */
+  public synchronized CompletionStage<?> start(String clusterId, Executor back) {
+    if (peers.isEmpty()) {
+      return CompletableFuture.completedStage(true);
+    }
+    if (started == null) {
+      started =
+          CompletableFuture.allOf(
+              Stream.concat(
+                      authorizer.stream().map(it -> it.start(clusterId)),
+                      telemetry.stream().map(it -> it.start(clusterId)))
+                  .map(CompletionStage::toCompletableFuture)
+                  .toArray(CompletableFuture[]::new));
+    }
+    return started.whenCompleteAsync((_, _) -> {}, back);
+  }
+
+  /** Completes when the authorizer decides for all listeners. */
+  public CompletionStage<?> ready(Executor back) {
+    return authorizer.isEmpty()
+        ? CompletableFuture.completedStage(true)
+        : authorizer.get().ready().whenCompleteAsync((_, _) -> {}, back);
+  }
+
+  /** Tells how often each class has thrown or missed its deadline. */
+  public void reportFailures(BiConsumer<String, Long> report) {
+    byClass.forEach((name, plugin) -> report.accept(name, plugin.failures()));
+  }
+
+  /** Waits for a plugin's answer, and throws what it failed with. Not for a shard. */
+  public static <T> T await(CompletionStage<T> answer) {
+    try {
+      return answer.toCompletableFuture().join();
+    } catch (CompletionException e) {
+      throw e.getCause() instanceof RuntimeException cause ? cause : e;
+    }
+  }
+
+  @Override
+  public void close() {
+    byClass.values().forEach(Plugin::close);
+  }
+}
