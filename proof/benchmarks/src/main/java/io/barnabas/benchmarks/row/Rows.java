@@ -185,6 +185,11 @@ public record Rows(int coldGigabytes, int restartGigabytes) {
             new QueueRow(),
             new RegistryRow(),
             new HttpRow(),
+            new AuthorizedRow(
+                produce(
+                    "produce-authorizer",
+                    Metric.AUTHORIZED_PRODUCE,
+                    Shape.batches(4, 5, BATCH_RECORDS))),
             new RestartRow("restart-kill", 1000, restartGigabytes * GIGABYTE, true),
             new RestartRow("restart-2000", 2000, 0, false),
             new ClusterRow(),

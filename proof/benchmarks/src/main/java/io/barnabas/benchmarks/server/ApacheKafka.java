@@ -1,10 +1,12 @@
 package io.barnabas.benchmarks.server;
 
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -132,7 +134,11 @@ public record ApacheKafka(
   }
 
   private String classPath() {
-    return libraries.resolve("*").toString();
+    return libraries.resolve("*")
+        + moreSettings.stream()
+            .filter(it -> it.startsWith("plugin.path="))
+            .map(it -> it.replace("plugin.path=", File.pathSeparator))
+            .collect(Collectors.joining());
   }
 
   private static String java() {

@@ -1,5 +1,6 @@
 package io.barnabas.conformance.broker;
 
+import io.barnabas.environment.text.UserProperties;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -38,7 +39,8 @@ record ApacheKafka(Path jars) implements Make {
     command.add(
         "-Dorg.slf4j.simpleLogger.defaultLogLevel="
             + System.getProperty("kafka.log.level", "warn"));
-    command.addAll(List.of("-cp", classPath(), "kafka.Kafka", properties.toString()));
+    command.addAll(
+        List.of("-cp", classPath(properties.toString()), "kafka.Kafka", properties.toString()));
     return command;
   }
 
@@ -68,7 +70,12 @@ record ApacheKafka(Path jars) implements Make {
 
   @Override
   public Command storageTool(List<String> arguments) throws IOException {
-    return Command.tool(classPath(), "kafka.tools.StorageTool", "", arguments);
+    int file = arguments.indexOf("-c");
+    return Command.tool(
+        file < 0 ? classPath() : classPath(arguments.get(file + 1)),
+        "kafka.tools.StorageTool",
+        "",
+        arguments);
   }
 
   private void format(Path properties) throws IOException {
@@ -76,6 +83,12 @@ record ApacheKafka(Path jars) implements Make {
     if (format.exitCode() != 0) {
       throw new IOException("Kafka's format failed: " + format.output() + format.errors());
     }
+  }
+
+  /** Kafka finds on its class path what Barnabas finds by {@code plugin.path}. */
+  private String classPath(String file) throws IOException {
+    String plugins = UserProperties.read(Path.of(file)).get("plugin.path");
+    return classPath() + (plugins == null ? "" : File.pathSeparator + plugins);
   }
 
   private String classPath() {
