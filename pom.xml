@@ -27,6 +27,7 @@
     <module>edge/client</module>
     <module>adapters/kafka-clients</module>
     <module>examples</module>
+    <module>edge/object-store</module>
     <module>edge/quorum</module>
     <module>edge/plugin</module>
     <module>edge/zookeeper</module>
@@ -75,6 +76,7 @@
     <tinylog.version>2.7.0</tinylog.version>
     <jackson.version>2.22.4</jackson.version>
     <zookeeper.version>3.9.6</zookeeper.version>
+    <aws-sdk.version>2.59.7</aws-sdk.version>
     <avro.version>1.12.2</avro.version>
     <protobuf.version>4.36.2</protobuf.version>
     <wire.version>7.2.2</wire.version>
@@ -136,6 +138,7 @@
       <dependency><groupId>io.barnabas</groupId><artifactId>barnabas-examples</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.barnabas</groupId><artifactId>barnabas-quorum</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.barnabas</groupId><artifactId>barnabas-plugin</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.barnabas</groupId><artifactId>barnabas-object-store</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.barnabas</groupId><artifactId>barnabas-zookeeper</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.barnabas</groupId><artifactId>barnabas-console</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.barnabas</groupId><artifactId>barnabas-cli</artifactId><version>${project.version}</version></dependency>

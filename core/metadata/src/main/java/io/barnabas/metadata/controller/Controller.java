@@ -191,6 +191,12 @@ public final class Controller implements ControllerLink {
     return opened && epoch != NOT_LEADING;
   }
 
+  /** Whether a command that is submitted now is decided on {@link #image} as it is. */
+  @Internal
+  public boolean isIdle() {
+    return !committing && waiting.isEmpty();
+  }
+
   /** The epoch under which this controller leads, -1 where it does not. */
   public int epoch() {
     return epoch;

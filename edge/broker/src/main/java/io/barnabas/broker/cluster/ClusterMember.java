@@ -19,7 +19,10 @@ import io.barnabas.metadata.config.Listener;
 import io.barnabas.metadata.config.StorageConfig;
 import io.barnabas.metadata.controller.Controller;
 import io.barnabas.metadata.controller.ControllerLink;
+import io.barnabas.metadata.controller.EffectiveConfig;
 import io.barnabas.metadata.image.ClusterImage;
+import io.barnabas.metadata.image.ConfigResource;
+import io.barnabas.metadata.image.MetadataVersion;
 import io.barnabas.metadata.store.LocalMetadataStore;
 import io.barnabas.protocol.primitive.Uuid;
 import io.barnabas.replication.InSyncChanges;
@@ -56,6 +59,7 @@ public final class ClusterMember {
   private final ControllerLink controller;
   private final Heartbeats heartbeats;
   private final LocalPartitions local;
+  private final Optional<RemoteStorage> remote;
   private final DirectoryReports directories;
   private final LongAdder failedIsrUpdates = new LongAdder();
 
@@ -83,6 +87,10 @@ public final class ClusterMember {
         new AlteredPartitions(
             config.nodeId(), heartbeats, new ControllerClient(home, controller), failedIsrUpdates);
     this.local = new LocalPartitions(config, shards, network.toBrokers(), logDirs, inSyncChanges);
+    this.remote =
+        network
+            .openObjectStore(config)
+            .map(store -> new RemoteStorage(config, store, local.partitions()));
     this.directories =
         new DirectoryReports(
             home, config, controller, logDirs, local.logDirWatch(), local.partitions().faults());
@@ -147,6 +155,7 @@ public final class ClusterMember {
 
   /** A start that fails before any log is open leaves the directories as they were. */
   private CompletionStage<ClusterMember> giveBack(Throwable failure) {
+    remote.ifPresent(RemoteStorage::close);
     return controller
         .close()
         .exceptionally(ClusterMember::warn)
@@ -158,7 +167,9 @@ public final class ClusterMember {
     return KafkaTakeover.of(home, logDirs, config)
         .thenCompose(_ -> openDoor(door))
         .thenCompose(_ -> controller.open())
-        .thenApply(loaded -> TieredTopics.requireNone(loaded, config.nodeId()))
+        .thenApply(
+            loaded ->
+                remote.isPresent() ? loaded : TieredTopics.requireNone(loaded, config.nodeId()))
         .thenCompose(loaded -> strays(loaded).clear())
         .thenCompose(
             _ -> logDirs.losses().assess(controller.image().brokers().get(config.nodeId())))
@@ -169,7 +180,32 @@ public final class ClusterMember {
                     : logDirs.backUpOwners())
         .thenCompose(_ -> beginEpochs())
         .thenCompose(_ -> clearWhatWentMeanwhile())
-        .thenAccept(_ -> controller.addListener(local.host(controller.image())));
+        .thenAccept(_ -> host());
+  }
+
+  /** Cordons come first, since the same image may bring new partitions. */
+  private void host() {
+    cordon(controller.image());
+    controller.addListener(
+        (before, after, _) -> {
+          ConfigResource self = ConfigResource.ofBroker(config.nodeId());
+          if (!before.configs(self).equals(after.configs(self))
+              || !before.features().equals(after.features())) {
+            cordon(after);
+          }
+        });
+    controller.addListener(local.host(controller.image(), remote));
+  }
+
+  private void cordon(ClusterImage image) {
+    StorageConfig storage = EffectiveConfig.of(config, image).storage();
+    storage.cordonFault().ifPresent(log::warn);
+    if (MetadataVersion.V4_3_IV0.isReachedBy(image)) {
+      logDirs.cordon(storage.cordonedLogDirs());
+      heartbeats.reportCordoned(logDirs.cordonedIds());
+    } else if (!storage.cordonedLogDirs().isEmpty()) {
+      log.warn("cordoned.log.dirs has no effect until metadata.version is 4.3-IV0 or later");
+    }
   }
 
   private StrayLogs strays(ClusterImage image) {
@@ -236,6 +272,7 @@ public final class ClusterMember {
               }
               return heartbeats.start(epoch, directories::failed);
             })
+        .thenRun(() -> remote.ifPresent(RemoteStorage::start))
         .thenCompose(_ -> showInZooKeeper());
   }
 
@@ -310,6 +347,7 @@ public final class ClusterMember {
     directories.close();
     return local
         .close()
+        .whenComplete((_, _) -> remote.ifPresent(RemoteStorage::close))
         .thenCompose(
             inOrder ->
                 controller

@@ -1,8 +1,12 @@
 package io.barnabas.broker.cluster;
 
 import io.barnabas.environment.Internal;
+import io.barnabas.environment.ObjectStore;
 import io.barnabas.environment.Transport;
+import io.barnabas.metadata.config.BrokerConfig;
+import io.barnabas.objectstore.ObjectStores;
 import io.barnabas.plugin.Plugins;
+import java.util.Optional;
 
 /** How this node reaches the others, with the security of their listeners. */
 public interface NodeTransports {
@@ -14,5 +18,11 @@ public interface NodeTransports {
   @Internal
   default Plugins plugins() {
     return Plugins.NONE;
+  }
+
+  /** Opens the store of {@code remote.storage.url}; the caller closes it. */
+  @Internal
+  default Optional<ObjectStore> openObjectStore(BrokerConfig config) {
+    return ObjectStores.open(config);
   }
 }

@@ -46,6 +46,7 @@ public final class InnerView implements ObservedBroker, ObservedNode {
   private final AuditLog audit;
   private final Supplier<Accounts> accounts;
   private final LastResult<PartitionFaults> lastFaults = new LastResult<>();
+  private volatile boolean hasCaughtUp;
 
   /**
    * How the console reaches brokers.
@@ -140,6 +141,16 @@ public final class InnerView implements ObservedBroker, ObservedNode {
   @Override
   public Optional<String> whyNotReady() {
     return metrics.health(config).whyNotReady();
+  }
+
+  /** Holds only once: a slow leader must not take all its followers out of service later. */
+  @Override
+  public Optional<String> whyNotCaughtUp() {
+    Optional<String> why = hasCaughtUp ? Optional.empty() : metrics.health(config).whyOutOfSync();
+    if (why.isEmpty()) {
+      hasCaughtUp = true;
+    }
+    return why;
   }
 
   @Override

@@ -38,6 +38,7 @@ class ArchitectureTest {
           // Of network only NettyTransport, which a deprecated method of ClientSecurity takes.
           entry("edge/client", List.of("network", "security")),
           entry("edge/plugin", List.of("config", "metadata", "security")),
+          entry("edge/object-store", List.of("config")),
           entry("edge/quorum", List.of("config", "metadata")),
           entry("edge/zookeeper", List.of("config", "metadata")),
           entry("edge/observability", List.of("client", "config")),
@@ -67,6 +68,7 @@ class ArchitectureTest {
                   "log",
                   "metadata",
                   "network",
+                  "object-store",
                   "observability",
                   "plugin",
                   "quorum",
