@@ -10,6 +10,9 @@ public final class Attempts {
   private static final int MAX_OF_ONE = 10;
   private static final int MAX_OF_ALL = 100;
 
+  /** Only a caller that goes by {@link #areTooManyOf} alone gets this far. */
+  private static final int MAX_ADDRESSES = 10_000;
+
   private final InstantSource clock;
   private final Map<String, Integer> byAddress = new HashMap<>();
   private int all;
@@ -37,6 +40,8 @@ public final class Attempts {
 
   public synchronized void failed(String address) {
     all++;
-    byAddress.merge(address, 1, Integer::sum);
+    if (byAddress.size() < MAX_ADDRESSES || byAddress.containsKey(address)) {
+      byAddress.merge(address, 1, Integer::sum);
+    }
   }
 }

@@ -111,8 +111,7 @@ class PluginSetupsTest {
     }
   }
 
-  @Test
-  void aBuilderNamesThoseWhomTheBrokerHasAuthenticated() throws Exception {
+  private Map<String, Object> carolsStores() throws Exception {
     Instant from = Instant.now().minusSeconds(60);
     Authority ca = Authority.create("CN=CA", from, Duration.ofDays(1));
     Identity carol = ca.issue("CN=carol", List.of("127.0.0.1"), from, Duration.ofDays(1));
@@ -121,17 +120,21 @@ class PluginSetupsTest {
             .toString();
     String trust =
         Files.writeString(folder.resolve("ca.pem"), ca.identity().certificatePem()).toString();
-    Map<String, Object> tls =
-        new HashMap<>(
-            Map.of(
-                "ssl.keystore.type",
-                "PEM",
-                "ssl.keystore.location",
-                key,
-                "ssl.truststore.type",
-                "PEM",
-                "ssl.truststore.location",
-                trust));
+    return new HashMap<>(
+        Map.of(
+            "ssl.keystore.type",
+            "PEM",
+            "ssl.keystore.location",
+            key,
+            "ssl.truststore.type",
+            "PEM",
+            "ssl.truststore.location",
+            trust));
+  }
+
+  @Test
+  void aBuilderNamesThoseWhomTheBrokerHasAuthenticated() throws Exception {
+    Map<String, Object> tls = carolsStores();
     String address = "127.0.0.1:" + Ports.free();
     int registry = Ports.free();
     AcmeNode base = AcmeNode.in(folder);
@@ -182,9 +185,9 @@ class PluginSetupsTest {
                           "--noproxy",
                           "*",
                           "--cacert",
-                          trust,
+                          folder + "/ca.pem",
                           "--cert",
-                          key,
+                          folder + "/key.pem",
                           "https://127.0.0.1:" + registry + "/subjects/secret-value/versions"))
                   .output())
           .contains("Staff:CN=carol is not authorized");
