@@ -5,6 +5,7 @@ import io.barnabas.environment.ObjectStore;
 import io.barnabas.environment.Transport;
 import io.barnabas.metadata.config.BrokerConfig;
 import io.barnabas.objectstore.ObjectStores;
+import io.barnabas.plugin.Plugins;
 import java.util.Optional;
 
 /** How this node reaches the others, with the security of their listeners. */
@@ -12,6 +13,12 @@ public interface NodeTransports {
   Transport toBrokers();
 
   Transport toControllers();
+
+  /** The plugins of this node. A simulated one has none. */
+  @Internal
+  default Plugins plugins() {
+    return Plugins.NONE;
+  }
 
   /** Opens the store of {@code remote.storage.url}; the caller closes it. */
   @Internal
