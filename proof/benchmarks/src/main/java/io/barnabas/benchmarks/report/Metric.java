@@ -37,6 +37,8 @@ public enum Metric {
   BATCHES_CPU("broker CPU per GB produced in batches", "s/GB", 2, Kind.AT_MOST_TIMES, 0.25),
   AUTHORIZED_PRODUCE(
       "produce in batches with an authorizer plugin", "records/s", 0, Kind.AT_LEAST_TIMES, 1),
+  AUTHORIZED_SINGLES(
+      "produce single records with an authorizer plugin", "requests/s", 0, Kind.AT_LEAST_TIMES, 1),
   TLS_PRODUCE("produce in batches over TLS", "records/s", 0, Kind.NONE, 0),
   TLS_PRODUCE_CPU("broker CPU per GB produced over TLS", "s/GB", 2, Kind.AT_MOST_TIMES, 0.67),
   TLS_FETCH("fetch over TLS", "MB/s", 0, Kind.NONE, 0),

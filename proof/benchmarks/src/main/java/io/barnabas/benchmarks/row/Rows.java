@@ -190,6 +190,8 @@ public record Rows(int coldGigabytes, int restartGigabytes) {
                     "produce-authorizer",
                     Metric.AUTHORIZED_PRODUCE,
                     Shape.batches(4, 5, BATCH_RECORDS))),
+            new AuthorizedRow(
+                produce("singles-authorizer", Metric.AUTHORIZED_SINGLES, Shape.batches(32, 1, 1))),
             new RestartRow("restart-kill", 1000, restartGigabytes * GIGABYTE, true),
             new RestartRow("restart-2000", 2000, 0, false),
             new ClusterRow(),

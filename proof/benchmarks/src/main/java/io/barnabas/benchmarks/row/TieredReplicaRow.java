@@ -26,7 +26,11 @@ record TieredReplicaRow(long bytes) implements Row {
   @Override
   public void measure(Session session) throws IOException {
     try (LoopbackS3 store = new LoopbackS3(session.data(), false);
-        ThreeNodes cluster = ThreeNodes.start(Tiering.contestant(session, store), session.data());
+        ThreeNodes cluster =
+            ThreeNodes.start(
+                Tiering.contestant(session, store)
+                    .with("replica.move.max.bytes.per.second=" + Long.MAX_VALUE),
+                session.data());
         Tiering tiering = new Tiering(cluster.node(0))) {
       Tiering.await(
           () ->
