@@ -216,6 +216,19 @@ class ClusterRestoreTest {
   }
 
   @Test
+  void recordsWithoutTheirCatalogDoNotPassForAnEmptyPartition() {
+    backUpRecords();
+    node.fill("t", 1);
+    node.awaitBackup();
+    node.bucket.remove(node.keys("topics/").getFirst());
+    List<String> keys = node.keys("");
+
+    assertThatThrownBy(() -> node.plan(false))
+        .hasMessageContaining("/0/ has records, but its catalog is missing");
+    assertThat(node.keys("")).isEqualTo(keys);
+  }
+
+  @Test
   void theOldClusterServesOnButWritesNoMore() throws IOException {
     Map<Long, String> records = backUpRecords();
     node.plan(false);
