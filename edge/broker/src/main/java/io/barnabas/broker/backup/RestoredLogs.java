@@ -115,7 +115,13 @@ final class RestoredLogs {
                 topic -> IntStream.range(0, topic.partitions()).mapToObj(it -> new Part(topic, it)))
             .toList();
     Function<Part, CompletionStage<?>> step =
-        part -> work.apply(part).thenAccept(catalog -> note(part, catalog, parts.size()));
+        part ->
+            work.apply(part)
+                .thenCompose(
+                    catalog -> {
+                      note(part, catalog, parts.size());
+                      return catalog.endOffset() == 0 ? nameUnlisted(objects(part)) : Stages.done();
+                    });
     return Stages.each(
             store.shard(), parts.stream().filter(it -> !it.hasProgress()).toList(), PARALLEL, step)
         .thenCompose(
@@ -125,6 +131,20 @@ final class RestoredLogs {
                     parts.stream().filter(Part::hasProgress).toList(),
                     PARALLEL / 4,
                     step));
+  }
+
+  /** An interrupted first upload looks the same as one whose catalog was lost. */
+  private CompletionStage<Void> nameUnlisted(RemotePartition objects) {
+    return store
+        .list(objects.dataPrefix() + "0", "", 1)
+        .thenAccept(
+            found -> {
+              if (!found.isEmpty()) {
+                out.accept(
+                    "Not restored: %s is in no catalog. Its upload did not finish, or the catalog is lost"
+                        .formatted(objects.dataPrefix()));
+              }
+            });
   }
 
   private RemotePartition objects(Part part) {

@@ -229,6 +229,22 @@ class ClusterRestoreTest {
   }
 
   @Test
+  void aFirstUploadWithoutItsCatalogIsNamed() {
+    node.topics.create("t", 2);
+    node.fill("t", 1);
+    node.awaitBackup();
+    node.bucket.remove(node.keys("topics/").getFirst());
+
+    node.plan(false);
+
+    assertThat(node.report)
+        .filteredOn(it -> it.startsWith("Not restored"))
+        .singleElement()
+        .asString()
+        .contains("/0/data/ is in no catalog");
+  }
+
+  @Test
   void theOldClusterServesOnButWritesNoMore() throws IOException {
     Map<Long, String> records = backUpRecords();
     node.plan(false);
