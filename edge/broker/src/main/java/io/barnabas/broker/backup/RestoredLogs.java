@@ -10,6 +10,7 @@ import io.barnabas.protocol.primitive.Uuid;
 import io.barnabas.record.EndTransactionMarker;
 import io.barnabas.record.RecordBatch;
 import io.barnabas.record.RecordBatchBuilder;
+import io.barnabas.replication.remote.Attempt;
 import io.barnabas.replication.remote.Catalog;
 import io.barnabas.replication.remote.CatalogSeal;
 import io.barnabas.replication.remote.RemotePartition;
@@ -21,6 +22,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -50,7 +52,38 @@ final class RestoredLogs {
 
   /** Only reads. */
   CompletionStage<Void> inspect(List<SavedTopic> topics) {
-    return visit(topics, part -> objects(part).latest());
+    return visit(
+        topics,
+        part ->
+            objects(part)
+                .latest()
+                .thenCompose(
+                    it ->
+                        it.number() > 0
+                            ? CompletableFuture.completedStage(it)
+                            : withoutCatalog(objects(part))));
+  }
+
+  /**
+   * Only a first upload precedes all catalogs. A partition with later ones must not begin empty:
+   * its leader would delete them.
+   */
+  private CompletionStage<Catalog> withoutCatalog(RemotePartition objects) {
+    String data = objects.dataPrefix();
+    return store
+        .list(data + "0", data + Attempt.digits(2), 1)
+        .thenCompose(
+            later ->
+                objects
+                    .latest()
+                    .thenApply(
+                        catalog -> {
+                          if (catalog.number() == 0 && !later.isEmpty()) {
+                            throw ClusterRestore.refusal(
+                                objects.prefix() + " has records, but its catalog is missing");
+                          }
+                          return catalog;
+                        }));
   }
 
   CompletionStage<Void> seal(List<SavedTopic> topics, long generation) {
@@ -82,7 +115,13 @@ final class RestoredLogs {
                 topic -> IntStream.range(0, topic.partitions()).mapToObj(it -> new Part(topic, it)))
             .toList();
     Function<Part, CompletionStage<?>> step =
-        part -> work.apply(part).thenAccept(catalog -> note(part, catalog, parts.size()));
+        part ->
+            work.apply(part)
+                .thenCompose(
+                    catalog -> {
+                      note(part, catalog, parts.size());
+                      return catalog.endOffset() == 0 ? nameUnlisted(objects(part)) : Stages.done();
+                    });
     return Stages.each(
             store.shard(), parts.stream().filter(it -> !it.hasProgress()).toList(), PARALLEL, step)
         .thenCompose(
@@ -92,6 +131,20 @@ final class RestoredLogs {
                     parts.stream().filter(Part::hasProgress).toList(),
                     PARALLEL / 4,
                     step));
+  }
+
+  /** An interrupted first upload looks the same as one whose catalog was lost. */
+  private CompletionStage<Void> nameUnlisted(RemotePartition objects) {
+    return store
+        .list(objects.dataPrefix() + "0", "", 1)
+        .thenAccept(
+            found -> {
+              if (!found.isEmpty()) {
+                out.accept(
+                    "Not restored: %s is in no catalog. Its upload did not finish, or the catalog is lost"
+                        .formatted(objects.dataPrefix()));
+              }
+            });
   }
 
   private RemotePartition objects(Part part) {

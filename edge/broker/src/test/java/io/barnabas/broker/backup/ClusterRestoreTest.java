@@ -216,6 +216,35 @@ class ClusterRestoreTest {
   }
 
   @Test
+  void recordsWithoutTheirCatalogDoNotPassForAnEmptyPartition() {
+    backUpRecords();
+    node.fill("t", 1);
+    node.awaitBackup();
+    node.bucket.remove(node.keys("topics/").getFirst());
+    List<String> keys = node.keys("");
+
+    assertThatThrownBy(() -> node.plan(false))
+        .hasMessageContaining("/0/ has records, but its catalog is missing");
+    assertThat(node.keys("")).isEqualTo(keys);
+  }
+
+  @Test
+  void aFirstUploadWithoutItsCatalogIsNamed() {
+    node.topics.create("t", 2);
+    node.fill("t", 1);
+    node.awaitBackup();
+    node.bucket.remove(node.keys("topics/").getFirst());
+
+    node.plan(false);
+
+    assertThat(node.report)
+        .filteredOn(it -> it.startsWith("Not restored"))
+        .singleElement()
+        .asString()
+        .contains("/0/data/ is in no catalog");
+  }
+
+  @Test
   void theOldClusterServesOnButWritesNoMore() throws IOException {
     Map<Long, String> records = backUpRecords();
     node.plan(false);
