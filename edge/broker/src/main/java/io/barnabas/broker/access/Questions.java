@@ -20,6 +20,7 @@ import static io.barnabas.metadata.acl.ResourceType.USER;
 
 import io.barnabas.broker.handler.CoordinatorType;
 import io.barnabas.metadata.acl.Operation;
+import io.barnabas.metadata.controller.RestoredTopic;
 import io.barnabas.metadata.image.ConfigResource;
 import io.barnabas.metadata.token.TokenOffice;
 import io.barnabas.plugin.ExternalAuthorizer.Audit;
@@ -180,8 +181,7 @@ record Questions(
 
   private boolean ofAdministration(Message request) {
     return switch (request) {
-      case CreateTopicsRequest it ->
-          create(it.topics().stream().map(topic -> topic.name()).toList());
+      case CreateTopicsRequest it -> create(it);
       case DeleteTopicsRequest it ->
           wholeCluster(DELETE)
               || each(
@@ -278,9 +278,11 @@ record Questions(
     };
   }
 
-  private boolean create(List<String> names) {
+  private boolean create(CreateTopicsRequest request) {
+    List<String> names = request.topics().stream().map(topic -> topic.name()).toList();
+    boolean mayRestore = request.topics().stream().noneMatch(RestoredTopic::isIn) || cluster(ALTER);
     boolean isAllowed = wholeCluster(CREATE) || verdicts.ask(CREATE, TOPIC, names, Audit.ALL);
-    return verdicts.ask(DESCRIBE_CONFIGS, TOPIC, names, Audit.ALLOWED) && isAllowed;
+    return verdicts.ask(DESCRIBE_CONFIGS, TOPIC, names, Audit.ALLOWED) && isAllowed && mayRestore;
   }
 
   private boolean configs(Operation operation, byte type, String name) {

@@ -8,11 +8,14 @@ import io.barnabas.broker.ServedApis;
 import io.barnabas.broker.simulated.SimulatedBroker;
 import io.barnabas.metadata.acl.Operation;
 import io.barnabas.metadata.acl.ResourceType;
+import io.barnabas.metadata.controller.RestoredTopic;
 import io.barnabas.protocol.ApiKey;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.Message;
 import io.barnabas.protocol.message.AddPartitionsToTxnRequest;
 import io.barnabas.protocol.message.AddPartitionsToTxnRequest.AddPartitionsToTxnTopic;
+import io.barnabas.protocol.message.CreateTopicsRequest;
+import io.barnabas.protocol.message.CreateTopicsResponse;
 import io.barnabas.protocol.message.MetadataRequest;
 import io.barnabas.protocol.message.MetadataResponse;
 import io.barnabas.protocol.message.MetadataResponse.MetadataResponseTopic;
@@ -106,6 +109,28 @@ class PermissionsTest {
     broker = new TestBroker(Map.of("authorizer.class.name", "com.acme.Own"));
     client = broker.connect();
     everyApiAsksForItsPermissions();
+  }
+
+  @Test
+  void aPluginIsAskedWhetherATopicMayBeRestored() {
+    broker = new TestBroker(Map.of("authorizer.class.name", "com.acme.Own"));
+    client = broker.connect();
+    var topic =
+        new CreateTopicsRequest.CreatableTopic()
+            .name("back")
+            .numPartitions(1)
+            .replicationFactor((short) 1);
+    var request =
+        new CreateTopicsRequest()
+            .validateOnly(true)
+            .topics(List.of(new RestoredTopic(new Uuid(1, 2), 3).addTo(topic)));
+    broker.allow(List.of(new Permission(Operation.CREATE, ResourceType.TOPIC)));
+    CreateTopicsResponse refused = client.ask(7, request);
+    assertThat(refused.topics().getFirst().errorCode())
+        .isEqualTo(ErrorCode.TOPIC_AUTHORIZATION_FAILED.code());
+    broker.allow(List.of(new Permission(Operation.ALTER, ResourceType.CLUSTER)));
+    CreateTopicsResponse allowed = client.ask(7, request);
+    assertThat(allowed.topics().getFirst().errorCode()).isZero();
   }
 
   private static boolean isSilent(ApiKey api, Permission permission) {
