@@ -22,6 +22,7 @@ import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.LoggerFactory;
 
 /** The plugins that a node's properties file names. Any thread. */
 public final class Plugins implements AutoCloseable {
@@ -102,6 +103,14 @@ public final class Plugins implements AutoCloseable {
     if (config.cluster().isBroker()) {
       telemetry = Telemetry.of(settings, named, known);
     }
+    PluginSettings.classesIn(config.layers().statics())
+        .forEach(
+            (setting, name) -> {
+              if (setting.startsWith("listener.name.") && !byClass.containsKey(name)) {
+                LoggerFactory.getLogger(Plugins.class)
+                    .warn("Ignoring {}: this node has no such listener or mechanism", setting);
+              }
+            });
   }
 
   public Optional<ExternalAuthorizer> authorizer() {

@@ -21,12 +21,14 @@ public record PluginSettings(BrokerConfig config) {
   private static final String BUILDER = "principal.builder.class";
   static final String JMX_REPORTER = "org.apache.kafka.common.metrics.JmxReporter";
 
-  /** Kafka reads a callback handler only with a listener and a mechanism before it. */
+  /**
+   * Kafka reads a callback handler only with a listener and a mechanism before it, in lower case.
+   */
   private static final String LOADED =
       """
       (?x) (create[.]topic|alter[.]config)[.]policy[.]class[.]name
-      | (listener[.]name[.][^.]+[.])?principal[.]builder[.]class
-      | listener[.]name[.][^.]+[.](plain|scram-sha-(256|512)|oauthbearer)[.]sasl[.](server|login)[.]callback[.]handler[.]class
+      | (listener[.]name[.][^.A-Z]+[.])?principal[.]builder[.]class
+      | listener[.]name[.][^.A-Z]+[.](plain|scram-sha-(256|512)|oauthbearer)[.]sasl[.](server|login)[.]callback[.]handler[.]class
       """;
 
   /**

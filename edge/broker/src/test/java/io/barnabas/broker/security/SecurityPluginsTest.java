@@ -53,6 +53,8 @@ class SecurityPluginsTest {
   @ValueSource(
       strings = {
         "client.quota.callback.class",
+        "listener.name.OUT.principal.builder.class",
+        "listener.name.OUT.plain.sasl.server.callback.handler.class",
         "listener.name.out.gssapi.sasl.server.callback.handler.class",
         "sasl.server.callback.handler.class",
         "listener.name.in.scram-sha-256.sasl.client.callback.handler.class",
