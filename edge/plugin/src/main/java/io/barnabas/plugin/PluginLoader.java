@@ -113,10 +113,6 @@ final class PluginLoader extends URLClassLoader {
     return own != null ? own : ours.getResource(name);
   }
 
-  boolean has(String className) {
-    return getResource(fileOf(className)) != null;
-  }
-
   /**
    * Loads a plugin's class, and those of Kafka that it names: else the first request would miss
    * them.

@@ -87,7 +87,7 @@ public final class Telemetry {
     for (String name : settings.reporters()) {
       // Files that come from Kafka name reporters of broker metrics, and have to start without
       // them.
-      if (PluginLoader.of(settings.originals()).has(name) && receives(named.apply(name))) {
+      if (receives(PluginLoader.of(settings.originals()), name)) {
         Plugin plugin = named.apply(name);
         MetricsReporter reporter =
             plugin.configured(
@@ -105,8 +105,14 @@ public final class Telemetry {
   }
 
   @SuppressWarnings("removal") // most receivers have the first interface
-  private static boolean receives(Plugin plugin) {
-    Class<?> type = plugin.start(() -> plugin.load(MetricsReporter.class));
+  private static boolean receives(PluginLoader loader, String name) {
+    Class<?> type;
+    try {
+      type = loader.loadClass(name);
+    } catch (ClassNotFoundException | LinkageError e) {
+      log.warn("Can't load {}: {}", name, e.toString());
+      return false;
+    }
     return ClientTelemetryExporterProvider.class.isAssignableFrom(type)
         || ClientTelemetry.class.isAssignableFrom(type);
   }

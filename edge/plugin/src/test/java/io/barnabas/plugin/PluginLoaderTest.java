@@ -3,12 +3,15 @@ package io.barnabas.plugin;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.barnabas.metadata.config.BrokerConfig;
+import io.barnabas.metadata.config.HostDefaults;
 import java.io.IOException;
 import java.lang.classfile.ClassFile;
 import java.lang.constant.ClassDesc;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.Optional;
 import java.util.jar.JarEntry;
 import java.util.jar.JarOutputStream;
 import org.apache.kafka.common.Configurable;
@@ -49,6 +52,18 @@ class PluginLoaderTest {
     assertThatThrownBy(() -> loader.loadPlugin("com.acme.Own"))
         .isInstanceOf(ClassNotFoundException.class)
         .hasMessage("kafka.server.KafkaConfig");
+  }
+
+  @Test
+  void aReporterOfBrokerMetricsIsLeftOutThoughItNeedsInternalClasses() throws Exception {
+    loaderOf("kafka.server.KafkaConfig", "com.acme.Own");
+    BrokerConfig config =
+        BrokerConfig.parse(
+            Map.of("plugin.path", folder.toString(), "metric.reporters", "com.acme.Own"),
+            new HostDefaults(1, "data"));
+    try (Plugins plugins = Plugins.load(config, (_, _) -> Optional.empty())) {
+      assertThat(plugins.telemetry()).isEmpty();
+    }
   }
 
   @Test
