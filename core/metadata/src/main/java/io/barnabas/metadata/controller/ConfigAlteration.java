@@ -85,7 +85,10 @@ final class ConfigAlteration {
         ConfigResource known = resource(image, asked.type(), asked.name());
         Map<String, String> wanted = asked.wanted().apply(known);
         List<Message> changes = change(image, known, wanted);
-        review.check(proposal(known, asked.named(), image.configs(known), wanted));
+        if (!known.equals(ConfigResource.ALL_BROKERS)
+            || !TieringRules.isFirstClaim(image, asked.named(), wanted)) {
+          review.check(proposal(known, asked.named(), image.configs(known), wanted));
+        }
         count(known, image.configs(known), wanted, limit);
         records.addAll(changes);
       } catch (RefusedException e) {

@@ -211,15 +211,19 @@ public final class Controller implements ControllerLink {
   @SuppressWarnings("unchecked") // the response is that of the command
   public <R> CompletionStage<R> submit(Command<R> command) {
     if (policy.isPresent() && changesTopicsOrConfigs(command)) {
-      CompletionStage<R> response = lastChange.handle((_, _) -> command).thenCompose(this::enqueue);
+      long sinceNs = shard.clock().monotonicNs();
+      CompletionStage<R> response =
+          lastChange
+              .handle((_, _) -> new PolicyReview(policy, shard.clock().monotonicNs() - sinceNs))
+              .thenCompose(review -> enqueue(command, review));
       lastChange = response;
       return response;
     }
     return command instanceof Command.UpdateFeatures update
         ? (CompletionStage<R>)
-            new QuorumFeatures(store, it -> enqueue(new Command.UpdateFeatures(it)))
+            new QuorumFeatures(store, it -> submitUnreviewed(new Command.UpdateFeatures(it)))
                 .update(update.request())
-        : enqueue(command);
+        : submitUnreviewed(command);
   }
 
   private static boolean changesTopicsOrConfigs(Command<?> command) {
@@ -234,9 +238,14 @@ public final class Controller implements ControllerLink {
     };
   }
 
-  private <R> CompletionStage<R> enqueue(Command<R> command) {
-    Waiting<R> asked =
-        new Waiting<>(command, shard.clock().monotonicNs(), new PolicyReview(policy));
+  /** Submits past the policy, which is there to judge clients and not the controller's upkeep. */
+  @Internal
+  public <R> CompletionStage<R> submitUnreviewed(Command<R> command) {
+    return enqueue(command, new PolicyReview(Optional.empty(), 0));
+  }
+
+  private <R> CompletionStage<R> enqueue(Command<R> command, PolicyReview review) {
+    Waiting<R> asked = new Waiting<>(command, shard.clock().monotonicNs(), review);
     queue(asked);
     return asked.response;
   }

@@ -34,6 +34,17 @@ final class TieringRules {
     }
   }
 
+  /** Whether a change of all brokers' configs only claims a bucket. No policy knows these names. */
+  static boolean isFirstClaim(ClusterImage image, List<String> named, Map<String, String> wanted) {
+    boolean isStep =
+        named.equals(List.of(BucketClaim.OWNER_ID))
+            || (named.equals(List.of(BucketClaim.GENERATION))
+                && "1".equals(wanted.get(BucketClaim.GENERATION)));
+    return isStep
+        && BucketClaim.of(image).generation() <= 1
+        && wanted.keySet().containsAll(image.configs(ConfigResource.ALL_BROKERS).keySet());
+  }
+
   /** AlterConfigs replaces what users have set, not what the cluster has. */
   static Map<String, String> keepingClaim(Map<String, String> before, Map<String, String> wanted) {
     Map<String, String> kept = new TreeMap<>(before);

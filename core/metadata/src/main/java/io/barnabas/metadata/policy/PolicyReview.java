@@ -8,6 +8,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -16,6 +17,9 @@ import org.jspecify.annotations.Nullable;
  * committed is thus exactly what was reviewed, whatever happened meanwhile. One shard.
  */
 public final class PolicyReview {
+  /** Bounds the queue behind a slow policy, which clients fill with retries after this time. */
+  private static final long MAX_WAIT_NS = TimeUnit.SECONDS.toNanos(30);
+
   private final Optional<ChangePolicy> policy;
   private final Map<Proposal, Optional<RefusedException>> verdicts = new HashMap<>();
   private final Queue<Proposal> open = new ArrayDeque<>();
@@ -23,8 +27,16 @@ public final class PolicyReview {
   /** After one missed deadline, the rest of the command does not wait for more. */
   private @Nullable RefusedException timeout;
 
-  public PolicyReview(Optional<ChangePolicy> policy) {
+  /**
+   * @param waitedNs how long the command has waited behind others
+   */
+  public PolicyReview(Optional<ChangePolicy> policy, long waitedNs) {
     this.policy = policy;
+    if (waitedNs > MAX_WAIT_NS) {
+      timeout =
+          new RefusedException(
+              ErrorCode.REQUEST_TIMED_OUT, "The policy is busy with earlier changes");
+    }
   }
 
   /** Throws the policy's refusal; false while the proposal is open. */

@@ -231,7 +231,7 @@ public final class Balancer {
             .configs(List.of(list));
     var request = new IncrementalAlterConfigsRequest().resources(List.of(cluster));
     return controller
-        .submit(new Command.IncrementalAlterConfigs(request))
+        .submitUnreviewed(new Command.IncrementalAlterConfigs(request))
         .thenApply(response -> isAccepted(response.responses().getFirst().errorMessage()));
   }
 

@@ -133,7 +133,7 @@ public final class TopicGrowth implements ImageListener {
                     new IncrementalAlterConfigsRequest.AlterableConfig()
                         .name(MIN_ISR)
                         .value(Integer.toString(minIsr))));
-    controller.submit(
+    controller.submitUnreviewed(
         new Command.IncrementalAlterConfigs(
             new IncrementalAlterConfigsRequest().resources(List.of(resource))));
   }

@@ -3,6 +3,7 @@ package io.barnabas.metadata.controller;
 import io.barnabas.metadata.Simulation;
 import io.barnabas.metadata.config.BrokerConfig;
 import io.barnabas.metadata.config.HostDefaults;
+import io.barnabas.metadata.policy.ChangePolicy;
 import io.barnabas.metadata.store.LocalMetadataStore;
 import io.barnabas.metadata.store.MetadataStore;
 import io.barnabas.protocol.message.BrokerHeartbeatRequest;
@@ -14,6 +15,7 @@ import io.barnabas.protocol.message.CreateTopicsResponse;
 import io.barnabas.protocol.primitive.Uuid;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /** A controller on a simulated machine. */
@@ -24,6 +26,7 @@ final class ControllerFixture {
   private final Map<String, String> properties;
   Controller controller;
   MetadataStore store;
+  Optional<ChangePolicy> policy = Optional.empty();
 
   ControllerFixture(long seed, Map<String, String> properties) {
     this.simulation = new Simulation(seed);
@@ -38,7 +41,7 @@ final class ControllerFixture {
   void open() {
     BrokerConfig config = BrokerConfig.parse(properties, new HostDefaults(1, "data"));
     store = new LocalMetadataStore(simulation.shard(), simulation.root, config.nodeId());
-    controller = new Controller(simulation.shard(), store, config, CLUSTER);
+    controller = new Controller(simulation.shard(), store, config, CLUSTER, policy);
     simulation.await(() -> controller.open());
   }
 
