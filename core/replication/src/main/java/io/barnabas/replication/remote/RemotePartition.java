@@ -1,6 +1,7 @@
 package io.barnabas.replication.remote;
 
 import io.barnabas.environment.ObjectStore;
+import io.barnabas.environment.ObjectStoreException;
 import io.barnabas.log.LogIdentity;
 import io.barnabas.log.segment.SegmentPaths;
 import io.barnabas.protocol.primitive.Uuid;
@@ -86,6 +87,33 @@ public record RemotePartition(ObjectStore store, String prefix) {
   /** {@link Catalog#EMPTY} if there is none. */
   public CompletionStage<Catalog> latest() {
     return latestNumber().thenCompose(this::latest);
+  }
+
+  /**
+   * As {@link #latest}, but fails where objects show that there was one: only a first upload
+   * precedes all catalogs. A leader that began empty would delete them.
+   */
+  public CompletionStage<Catalog> latestUnlessLost() {
+    return latest()
+        .thenCompose(
+            found ->
+                found.number() > 0
+                    ? CompletableFuture.completedStage(found)
+                    : store
+                        .list(dataPrefix() + "0", dataPrefix() + Attempt.digits(2), 1)
+                        .thenCompose(
+                            later ->
+                                later.isEmpty()
+                                    ? CompletableFuture.completedStage(found)
+                                    : latest().thenApply(this::required)));
+  }
+
+  private Catalog required(Catalog catalog) {
+    if (catalog.number() == 0) {
+      throw new ObjectStoreException(
+          ObjectStoreException.Reason.MISSING, prefix + " has records, but its catalog is missing");
+    }
+    return catalog;
   }
 
   private CompletionStage<Long> latestNumber() {

@@ -201,8 +201,7 @@ final class RemoteTask {
   }
 
   CompletionStage<Catalog> latest() {
-    return log.objects()
-        .latest()
+    return (log.knowsStart() ? log.objects().latest() : log.objects().latestUnlessLost())
         .thenApply(
             catalog -> {
               requireCurrent();

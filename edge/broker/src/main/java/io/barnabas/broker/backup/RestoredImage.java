@@ -1,5 +1,6 @@
 package io.barnabas.broker.backup;
 
+import io.barnabas.metadata.config.BalancerConfig;
 import io.barnabas.metadata.config.BrokerConfig;
 import io.barnabas.metadata.controller.RestoredTopic;
 import io.barnabas.metadata.image.BucketClaim;
@@ -79,7 +80,8 @@ final class RestoredImage {
         out.accept("Not restored: %s of broker %s".formatted(config.name(), config.resourceName()));
         return false;
       }
-      return config.resourceType() != ConfigResource.Type.TOPIC.id();
+      return config.resourceType() != ConfigResource.Type.TOPIC.id()
+          && !List.of(BalancerConfig.DRAIN, BalancerConfig.KNOWN).contains(config.name());
     }
     return !(record instanceof RegisterBrokerRecord
         || record instanceof RegisterControllerRecord

@@ -10,7 +10,6 @@ import io.barnabas.protocol.primitive.Uuid;
 import io.barnabas.record.EndTransactionMarker;
 import io.barnabas.record.RecordBatch;
 import io.barnabas.record.RecordBatchBuilder;
-import io.barnabas.replication.remote.Attempt;
 import io.barnabas.replication.remote.Catalog;
 import io.barnabas.replication.remote.CatalogSeal;
 import io.barnabas.replication.remote.RemotePartition;
@@ -22,7 +21,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -52,38 +50,7 @@ final class RestoredLogs {
 
   /** Only reads. */
   CompletionStage<Void> inspect(List<SavedTopic> topics) {
-    return visit(
-        topics,
-        part ->
-            objects(part)
-                .latest()
-                .thenCompose(
-                    it ->
-                        it.number() > 0
-                            ? CompletableFuture.completedStage(it)
-                            : withoutCatalog(objects(part))));
-  }
-
-  /**
-   * Only a first upload precedes all catalogs. A partition with later ones must not begin empty:
-   * its leader would delete them.
-   */
-  private CompletionStage<Catalog> withoutCatalog(RemotePartition objects) {
-    String data = objects.dataPrefix();
-    return store
-        .list(data + "0", data + Attempt.digits(2), 1)
-        .thenCompose(
-            later ->
-                objects
-                    .latest()
-                    .thenApply(
-                        catalog -> {
-                          if (catalog.number() == 0 && !later.isEmpty()) {
-                            throw ClusterRestore.refusal(
-                                objects.prefix() + " has records, but its catalog is missing");
-                          }
-                          return catalog;
-                        }));
+    return visit(topics, part -> objects(part).latestUnlessLost());
   }
 
   CompletionStage<Void> seal(List<SavedTopic> topics, long generation) {

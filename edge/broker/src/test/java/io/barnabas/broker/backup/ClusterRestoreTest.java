@@ -174,7 +174,18 @@ class ClusterRestoreTest {
                     new AlterConfigsRequest.AlterableConfig()
                         .name("log.cleaner.backoff.ms")
                         .value("700")));
-    node.client.ask(1, new AlterConfigsRequest().resources(List.of(own)));
+    var ofAll =
+        new AlterConfigsRequest.AlterConfigsResource()
+            .resourceType((byte) 4)
+            .resourceName("")
+            .configs(
+                List.of(
+                    new AlterConfigsRequest.AlterableConfig()
+                        .name("balancer.known.brokers")
+                        .value("1")));
+    node.client.ask(1, new AlterConfigsRequest().resources(List.of(own, ofAll)));
+    assertThat(node.image.configs(ConfigResource.ALL_BROKERS))
+        .containsKey("balancer.known.brokers");
     node.topics.create("t", 1);
     node.awaitBackup();
     ScramUsers users = node.image.users();
@@ -187,6 +198,8 @@ class ClusterRestoreTest {
     assertThat(node.bucket.content().values())
         .noneMatch(it -> StandardCharsets.ISO_8859_1.decode(it).toString().contains(salt));
     assertThat(node.image.configs(ConfigResource.ofBroker(1))).isEmpty();
+    assertThat(node.image.configs(ConfigResource.ALL_BROKERS))
+        .doesNotContainKey("balancer.known.brokers");
     assertThat(node.report).contains("Not restored: log.cleaner.backoff.ms of broker 1");
     assertThat(node.image.configs(ConfigResource.ofTopic("t")))
         .isEqualTo(Map.of("retention.ms", "-1"));

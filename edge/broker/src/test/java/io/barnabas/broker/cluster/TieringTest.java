@@ -281,4 +281,20 @@ class TieringTest {
     topic.pass(1);
     assertThat(topic.fetch(1, 0).records().sizeBytes()).isPositive();
   }
+
+  @Test
+  void objectsThatHaveLostAllTheirCatalogsAreKept() throws IOException {
+    start(31);
+    topic.stop(3, 2, 1);
+    tiered.keys("/catalog/").forEach(tiered.bucket::remove);
+    for (int node = 1; node <= 3; node++) {
+      topic.damage(node, ReplicatedTopic.FOLDER.resolve(LocalTier.CHECKPOINT_FILE), "delete");
+    }
+    List<String> objects = tiered.keys("/data/");
+    topic.start(1, 2, 3);
+    topic.pass(5);
+    tiered.fill(6);
+    assertThat(tiered.keys("/data/")).isEqualTo(objects);
+    assertThat(topic.fetch(1, 0).errorCode()).isEqualTo(ErrorCode.KAFKA_STORAGE_ERROR.code());
+  }
 }

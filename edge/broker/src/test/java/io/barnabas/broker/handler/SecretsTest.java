@@ -34,7 +34,9 @@ class SecretsTest {
 
   @Test
   void noPasswordIsDescribed() {
-    TestBroker broker = new TestBroker(passwords());
+    Map<String, String> settings = passwords();
+    settings.put("remote.storage.url", "s3://bucket"); // its keys are refused without it
+    TestBroker broker = new TestBroker(settings);
     DescribeConfigsResponse answer =
         broker
             .connect()
