@@ -6,9 +6,9 @@ import io.barnabas.client.admin.ConfigChange;
 import io.barnabas.client.admin.ScramAdmin;
 import io.barnabas.protocol.login.ScramMechanism;
 import java.io.PrintStream;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -16,6 +16,12 @@ import org.jspecify.annotations.Nullable;
  * SCRAM-SHA-256=[iterations=8192,password=secret]}.
  */
 final class UserCredentials {
+  /** A password may have commas. Unlike Kafka's tool, this one takes iterations after it too. */
+  private static final Pattern CREDENTIAL =
+      Pattern.compile(
+          "(?s)(?:\\s*iterations\\s*=(?<before>[^,]*),)?\\s*password\\s*=(?<password>.*?)"
+              + "(?:,\\s*iterations\\s*=(?<after>[^,]*))?");
+
   private final ScramAdmin admin;
 
   UserCredentials(Cluster cluster) {
@@ -35,28 +41,30 @@ final class UserCredentials {
       if (value == null) {
         admin.delete(user, mechanism);
       } else {
-        put(user, mechanism, value);
+        Credential credential = Credential.parse(mechanism, value);
+        admin.put(user, mechanism, credential.password(), credential.iterations());
       }
     }
   }
 
-  private void put(String user, ScramMechanism mechanism, String text) {
-    Map<String, String> parts = new HashMap<>();
-    for (String part : text.split(",", -1)) {
-      int equals = part.indexOf('=');
-      parts.put(part.substring(0, Math.max(0, equals)).strip(), part.substring(equals + 1));
-    }
-    String password = parts.get("password");
-    if (password == null || password.isEmpty()) {
-      throw new UsageException(
-          "a password is missing, as " + mechanism.saslName() + "=[password=...]");
-    }
-    String iterations =
-        parts.getOrDefault("iterations", Integer.toString(ScramMechanism.MIN_ITERATIONS));
-    try {
-      admin.put(user, mechanism, password, Integer.parseInt(iterations.strip()));
-    } catch (NumberFormatException e) {
-      throw new UsageException("iterations=" + iterations + " is not a number");
+  record Credential(String password, int iterations) {
+    static Credential parse(ScramMechanism mechanism, String text) {
+      Matcher parts = CREDENTIAL.matcher(text);
+      if (!parts.matches() || parts.group("password").isEmpty()) {
+        throw new UsageException(
+            "write %s=[password=...] or [iterations=...,password=...]"
+                .formatted(mechanism.saslName()));
+      }
+      String iterations = parts.group(parts.group("before") == null ? "after" : "before");
+      try {
+        return new Credential(
+            parts.group("password"),
+            iterations == null
+                ? ScramMechanism.MIN_ITERATIONS
+                : Integer.parseInt(iterations.strip()));
+      } catch (NumberFormatException e) {
+        throw new UsageException("iterations=" + iterations + " is not a number");
+      }
     }
   }
 
