@@ -36,7 +36,7 @@
 {{- $_ := merge $fixed (dict
   "sasl.mechanism.controller.protocol" "SCRAM-SHA-512"
   "sasl.mechanism.inter.broker.protocol" "SCRAM-SHA-512"
-  "super.users" (printf "User:%s" (prepend $values.auth.superUsers "admin" | join ";User:"))) }}
+  "super.users" (printf "User:%s" (prepend (default list $values.auth.superUsers) "admin" | join ";User:"))) }}
 {{- range list "client" "internal" "forwarded" "external" "controller" }}
 {{- $_ := set $fixed (printf "listener.name.%s.scram-sha-512.sasl.jaas.config" .) "${dir:/run/barnabas:login}" }}
 {{- end }}

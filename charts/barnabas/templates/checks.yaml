@@ -30,6 +30,8 @@
     (and .monitoring.serviceMonitor $auth (not .monitoring.loginSecret))
   "monitoring.alertRules needs monitoring.serviceMonitor"
     (and .monitoring.alertRules (not .monitoring.serviceMonitor))
+  "config.providers must include dir, which reads the login of auth.adminSecret"
+    (and $auth (not (default dict .config | dig "config.providers" "dir" | toString | nospace | splitList "," | has "dir")))
   "users.admin is set by auth.adminSecret"
     (hasKey (default dict .users) "admin") }}
 {{- range $user, $it := .users }}

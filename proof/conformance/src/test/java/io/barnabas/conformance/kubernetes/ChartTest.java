@@ -59,6 +59,12 @@ class ChartTest {
   }
 
   @Test
+  void superUsersMayBeLeftBlank() throws IOException {
+    assertThat(output("template", NODES, "--set=auth.adminSecret=s,auth.superUsers=null"))
+        .contains("super.users=User:admin\n");
+  }
+
+  @Test
   void settingsKeepTheirText() throws IOException {
     assertThat(
             output(
@@ -119,6 +125,9 @@ class ChartTest {
       external.type=NodePort | external.allowAnonymous
       external.type=LoadBalancer,auth.adminSecret=s | external.host
       console.ingress.host=h | console.passwordSecret
+      portForward.firstPort=null | firstPort
+      external.firstNodePort=null | firstNodePort
+      auth.adminSecret=s,config.config\\.providers=env | config.providers must include dir
       tieredStorage.region=r | tieredStorage.url
       """)
   void aMistakeIsRefusedByName(String values, String name) throws IOException {
