@@ -27,6 +27,9 @@ final class BalancerPlan {
   /** Of one commit, with those that only change the preferred leader. */
   private static final int MAX_CHANGES = 1_000;
 
+  /** What a partition weighs at least, or a few records would outweigh all the empty ones. */
+  private static final long MIN_BYTES = 1 << 20;
+
   private final ClusterImage image;
   private final Set<Integer> draining;
   private final Set<Integer> receivers;
@@ -137,7 +140,7 @@ final class BalancerPlan {
                     name.topic(),
                     name.partition(),
                     it.replicas(),
-                    disks.sizeBytes().getOrDefault(name, 0L),
+                    Math.max(MIN_BYTES, disks.sizeBytes().getOrDefault(name, 0L)),
                     0));
           }
         });

@@ -229,4 +229,12 @@ class BalancerTest {
         .filter(it -> ReplicaPlan.of(it).isUnderWay())
         .count();
   }
+
+  @Test
+  void emptyPartitionsAreSharedOutBesideOneWithAFewRecords() {
+    write(0, 1);
+    join();
+    awaitShare();
+    assertThat(replicasOn(4)).isBetween(5L, 6L);
+  }
 }
