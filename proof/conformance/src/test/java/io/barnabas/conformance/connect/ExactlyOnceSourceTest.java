@@ -75,7 +75,8 @@ class ExactlyOnceSourceTest {
     int emptyPolls = 0;
     while (copied.size() < count) {
       if (emptyPolls == EMPTY_POLLS) {
-        throw new AssertionError("%d lines\n%s".formatted(copied.size(), worker.output()));
+        throw new AssertionError(
+            "%d lines\n%s\n%s".formatted(copied.size(), worker.status(), worker.output()));
       }
       List<Incoming> records = reader.poll(POLL_MS);
       records.forEach(record -> copied.add(record.value()));

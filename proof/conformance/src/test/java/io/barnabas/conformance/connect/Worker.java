@@ -101,6 +101,19 @@ final class Worker implements AutoCloseable {
     }
   }
 
+  /** The state of its connectors and tasks, with the cause of a failure. It logs none of that. */
+  String status() {
+    if (!process.isAlive()) {
+      return "The worker has exited with " + process.exitValue();
+    }
+    return http.sendAsync(
+            HttpRequest.newBuilder(URI.create(url() + "/connectors?expand=status")).build(),
+            BodyHandlers.ofString())
+        .orTimeout(30, TimeUnit.SECONDS)
+        .handle((answer, failure) -> failure == null ? answer.body() : failure.toString())
+        .join();
+  }
+
   /** What it has said. */
   String output() {
     try {
