@@ -43,6 +43,11 @@ public final class RecordBatch {
    */
   public static final long REGISTRY_PRODUCER_ID = Long.MAX_VALUE - 1;
 
+  /**
+   * No controller hands it out. At its marker, a promoted mirror forgets the source's producers.
+   */
+  public static final long RESET_PRODUCER_ID = Long.MAX_VALUE - 2;
+
   static final int LENGTH_OFFSET = 8;
   static final int LEADER_EPOCH_OFFSET = 12;
   static final int MAGIC_OFFSET = 16;

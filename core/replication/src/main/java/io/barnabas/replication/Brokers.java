@@ -1,5 +1,7 @@
 package io.barnabas.replication;
 
+import io.barnabas.environment.Internal;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import org.jspecify.annotations.Nullable;
 
@@ -22,4 +24,25 @@ public interface Brokers {
 
   /** The rack or zone a broker is in, null where none is known. */
   @Nullable String rackOf(int brokerId);
+
+  /** A name is looked up when a connection is made. */
+  @Internal
+  static InetSocketAddress address(String host, int port) {
+    InetAddress literal = literal(host);
+    return literal == null
+        ? InetSocketAddress.createUnresolved(host, port)
+        : new InetSocketAddress(literal, port);
+  }
+
+  /** Asked before each fetch of a follower, so an ordinary name must not cost an exception. */
+  private static @Nullable InetAddress literal(String host) {
+    if (!host.contains(":") && host.chars().anyMatch(Character::isLetter)) {
+      return null;
+    }
+    try {
+      return InetAddress.ofLiteral(host);
+    } catch (IllegalArgumentException _) {
+      return null;
+    }
+  }
 }

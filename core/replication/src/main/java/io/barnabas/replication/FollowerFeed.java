@@ -18,6 +18,7 @@ import java.util.function.IntConsumer;
 final class FollowerFeed {
   private final Replica replica;
   private final DataWaiters waiters;
+  private final LimitedCopies limitedCopies;
   private final IntConsumer watcher = this::onUnsynced;
 
   /** The bytes announced so far. News that is no record counts as one. */
@@ -29,6 +30,7 @@ final class FollowerFeed {
   FollowerFeed(Replica replica, DataWaiters waiters) {
     this.replica = replica;
     this.waiters = waiters;
+    this.limitedCopies = new LimitedCopies(replica.world().copyLimits().sending());
   }
 
   long mark() {
@@ -92,5 +94,21 @@ final class FollowerFeed {
       announcedOffset = Math.min(announcedOffset, wanted.fetchOffset());
     }
     return LogReads.read(replica.whole(), wanted, reading, log.writtenOffset(), seenMark);
+  }
+
+  /** A follower that has had its share gets nothing for now; it comes again. */
+  CompletionStage<ReplicaRead> readLimited(
+      FetchPartition wanted, Reading reading, Reader reader, long seenMark) {
+    long offset = wanted.fetchOffset();
+    if (!limitedCopies.admits(
+        reader.brokerId(), offset, replica.world().shard().clock().monotonicNs())) {
+      return CompletableFuture.completedStage(LogReads.nothing(replica.whole(), seenMark));
+    }
+    return readWritten(wanted, reading, seenMark)
+        .thenApply(
+            read -> {
+              limitedCopies.onGiven(reader.brokerId(), offset, read.data().sizeBytes());
+              return read;
+            });
   }
 }

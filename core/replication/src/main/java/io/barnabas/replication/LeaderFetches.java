@@ -26,4 +26,9 @@ public interface LeaderFetches {
       Function<PartitionData, CompletionStage<T>> use) {
     return CompletableFuture.failedStage(new IOException("no other broker can be reached"));
   }
+
+  @Internal
+  default Mirrors mirrors() {
+    return Mirrors.NONE;
+  }
 }

@@ -2,7 +2,6 @@ package io.barnabas.replication;
 
 import io.barnabas.environment.Internal;
 import io.barnabas.log.AppendOrigin;
-import io.barnabas.log.AppendResult;
 import io.barnabas.log.LeaderEpochs.EpochEnd;
 import io.barnabas.log.PartitionLog;
 import io.barnabas.protocol.ErrorCode;
@@ -154,7 +153,7 @@ public final class PartitionFollower implements Role {
     if (!isExpected()) {
       return Replica.done();
     }
-    ByteBuffer batches = wholeBatches(answer);
+    ByteBuffer batches = FetchedBatches.whole(answer);
     isAskingAgain = !isAskingAgain && hasLaterEpoch(batches);
     if (isAskingAgain) {
       return Replica.done();
@@ -189,16 +188,6 @@ public final class PartitionFollower implements Role {
       }
     }
     return false;
-  }
-
-  /** The last batch may be cut off. */
-  private static ByteBuffer wholeBatches(PartitionData answer) {
-    if (answer.records() == null) {
-      return ByteBuffer.allocate(0);
-    }
-    ByteBuffer records = answer.records().bytes();
-
-    return records.slice(records.position(), RecordBatches.withPartialTail(records).wholeBytes());
   }
 
   /** Followers leave the disk's reserve free too. They go on asking, to hear of deleted records. */
@@ -252,33 +241,17 @@ public final class PartitionFollower implements Role {
         .thenCompose(_ -> isExpected() ? append(batches) : Replica.done());
   }
 
-  /** In pieces that a segment can hold. None follows one that was refused: it would leave a gap. */
   private CompletionStage<Void> append(ByteBuffer batches) {
-    if (!batches.hasRemaining()) {
-      return Replica.done();
-    }
-    int sizeBytes = sizeOfNext(batches, log().config().segments().bytes());
-    ByteBuffer piece = batches.slice(batches.position(), sizeBytes);
-    ByteBuffer rest =
-        batches.slice(batches.position() + sizeBytes, batches.remaining() - sizeBytes);
-    CompletionStage<AppendResult> appended = log().append(piece, -1, AppendOrigin.REPLICATION);
-    boolean isLast =
-        !rest.hasRemaining() || appended.toCompletableFuture().isCompletedExceptionally();
-    CompletionStage<Void> counted =
-        appended.thenAccept(
-            it -> bytes.onWritten(it.lastOffset(), sizeBytes, log().highWatermark()));
-    return isLast ? counted : counted.thenCombine(append(rest), (_, _) -> null);
-  }
-
-  private static int sizeOfNext(ByteBuffer batches, int limitBytes) {
-    int sizeBytes = 0;
-    for (var batch : RecordBatches.whole(batches)) {
-      if (sizeBytes > 0 && sizeBytes + batch.sizeBytes() > limitBytes) {
-        return sizeBytes;
-      }
-      sizeBytes += batch.sizeBytes();
-    }
-    return sizeBytes;
+    return FetchedBatches.append(
+        batches,
+        log().config(),
+        piece ->
+            log()
+                .append(piece, -1, AppendOrigin.REPLICATION)
+                .thenAccept(
+                    it ->
+                        bytes.onWritten(
+                            it.lastOffset(), piece.remaining(), log().highWatermark())));
   }
 
   /** Takes over what is committed, and what the leader has let go. */

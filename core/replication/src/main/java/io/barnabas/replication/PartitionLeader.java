@@ -19,6 +19,7 @@ import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Leads one partition: checks the epochs of those who write and read, keeps account of the
@@ -31,7 +32,7 @@ public final class PartitionLeader implements Role {
    * What a marker counts for: it may make any number of earlier records readable, so whoever waits
    * has to look whether there are enough.
    */
-  private static final int MARKER_BYTES = 1 << 30;
+  static final int MARKER_BYTES = 1 << 30;
 
   private final Replica replica;
   private final Clock clock;
@@ -45,10 +46,10 @@ public final class PartitionLeader implements Role {
   private final DataWaiters consumers = new DataWaiters();
   private final DataWaiters followers = new DataWaiters();
   private final FollowerFeed feed;
-  private final LimitedCopies limitedCopies;
   private final LeaderIsolation isolation;
   private int minInsyncReplicas;
 
+  private @Nullable MirrorLog mirror;
   private boolean ended;
 
   PartitionLeader(Replica replica, ReplicaWorld world, ReplicaTerms terms) {
@@ -60,7 +61,6 @@ public final class PartitionLeader implements Role {
     this.epochStartOffset = log().logEndOffset();
     this.bytes = ByteMarks.of(log());
     this.feed = new FollowerFeed(replica, followers);
-    this.limitedCopies = new LimitedCopies(world.copyLimits().sending());
     this.commits = new OffsetWaiters(world, "written, but not by all replicas in sync in time");
     this.deletions = new OffsetWaiters(world, "deleted, but not by all replicas in time");
     this.inSync =
@@ -71,6 +71,7 @@ public final class PartitionLeader implements Role {
             terms.assignment(),
             this::advance);
     this.isolation = new LeaderIsolation(world, inSync, followers, commits);
+    this.mirror = MirrorLog.update(null, replica, this);
     advance();
   }
 
@@ -92,6 +93,7 @@ public final class PartitionLeader implements Role {
   void update(ReplicaTerms terms) {
     minInsyncReplicas = terms.minInsyncReplicas();
     inSync.update(terms.assignment());
+    mirror = ended ? mirror : MirrorLog.update(mirror, replica, this);
     advance();
   }
 
@@ -133,6 +135,9 @@ public final class PartitionLeader implements Role {
    * service when none of them has those records any more.
    */
   public CompletionStage<Long> deleteRecordsBefore(long offset, int timeoutMs) {
+    if (mirror != null) {
+      return mirror.refuse();
+    }
     return whole()
         .deleteRecordsBefore(offset)
         .thenCompose(
@@ -189,6 +194,9 @@ public final class PartitionLeader implements Role {
    * Appends the end of a transaction; completes when it is committed. Fails if it comes too late.
    */
   public CompletionStage<AppendResult> appendMarker(TransactionMarker marker) {
+    if (mirror != null) {
+      return mirror.skipMarker();
+    }
     try {
       log().check(marker);
     } catch (LogException e) {
@@ -205,33 +213,53 @@ public final class PartitionLeader implements Role {
    */
   private CompletionStage<AppendResult> append(
       int countedBytes, Acknowledgement acks, Supplier<CompletionStage<AppendResult>> append) {
-    if (isolation.isIsolated()) {
-      return CompletableFuture.failedStage(LeaderIsolation.refusal());
+    if (mirror != null) {
+      return mirror.refuse();
     }
-    if (replica.lacksSent(leaderEpoch())) {
-      return refused(ErrorCode.KAFKA_STORAGE_ERROR, "a write has failed in this leader epoch");
+    RuntimeException refusal = refusal(acks.required());
+    if (refusal != null) {
+      return CompletableFuture.failedStage(refusal);
     }
-    if (acks.required() == RequiredAcks.ALL && inSync.isBelow(minInsyncReplicas)) {
-      return refused(
-          ErrorCode.NOT_ENOUGH_REPLICAS,
-          "min.insync.replicas is %d, and %d are in sync"
-              .formatted(minInsyncReplicas, inSync.size()));
-    }
-    CompletionStage<AppendResult> written =
-        append
-            .get()
-            .thenApply(
-                result -> {
-                  onAppended(result, countedBytes);
-                  return whole().withStart(result);
-                });
-    if (inSync.size() > 1) {
-      feed.announceEarly();
-    }
+    CompletionStage<AppendResult> written = announce(append.get(), countedBytes);
     // Who is asked only then: a partition that was alone may have been given to others meanwhile.
     return acks.required() != RequiredAcks.ALL
         ? written
         : written.thenCompose(result -> whenCommitted(result, acks));
+  }
+
+  /** Why nothing may be appended now; null if it may. */
+  @Nullable RuntimeException refusal(RequiredAcks required) {
+    if (isolation.isIsolated()) {
+      return LeaderIsolation.refusal();
+    }
+    if (replica.lacksSent(leaderEpoch())) {
+      return new RefusedException(
+          ErrorCode.KAFKA_STORAGE_ERROR, "a write has failed in this leader epoch");
+    }
+    return required == RequiredAcks.ALL && inSync.isBelow(minInsyncReplicas)
+        ? new RefusedException(
+            ErrorCode.NOT_ENOUGH_REPLICAS,
+            "min.insync.replicas is %d, and %d are in sync"
+                .formatted(minInsyncReplicas, inSync.size()))
+        : null;
+  }
+
+  /** Tells followers and consumers of an append. */
+  CompletionStage<AppendResult> announce(CompletionStage<AppendResult> append, int countedBytes) {
+    CompletionStage<AppendResult> written =
+        append.thenApply(
+            result -> {
+              onAppended(result, countedBytes);
+              return whole().withStart(result);
+            });
+    if (inSync.size() > 1) {
+      feed.announceEarly();
+    }
+    return written;
+  }
+
+  long uncommittedBytes() {
+    return bytes.written() - bytes.committed();
   }
 
   private void onAppended(AppendResult result, int sizeBytes) {
@@ -311,6 +339,9 @@ public final class PartitionLeader implements Role {
         return epochsUnknown();
       }
       EpochEnd end = endOfEpoch(wanted.lastFetchedEpoch());
+      if (end.epoch() < 0 && !reader.isFollower()) {
+        return refused(ErrorCode.OFFSET_OUT_OF_RANGE, "the last fetched epoch is not known here");
+      }
       if (end.epoch() < wanted.lastFetchedEpoch() || end.endOffset() < wanted.fetchOffset()) {
         return CompletableFuture.completedStage(LogReads.diverging(replica.whole(), end));
       }
@@ -324,23 +355,8 @@ public final class PartitionLeader implements Role {
       return feed.readAhead(wanted, reading, mark);
     }
     return replica.terms().limitsSending()
-        ? readLimited(wanted, reading, reader, mark)
+        ? feed.readLimited(wanted, reading, reader, mark)
         : feed.readWritten(wanted, reading, mark);
-  }
-
-  /** A follower that has had its share gets nothing for now; it comes again. */
-  private CompletionStage<ReplicaRead> readLimited(
-      FetchPartition wanted, Reading reading, Reader reader, long mark) {
-    long offset = wanted.fetchOffset();
-    if (!limitedCopies.admits(reader.brokerId(), offset, clock.monotonicNs())) {
-      return CompletableFuture.completedStage(LogReads.nothing(replica.whole(), mark));
-    }
-    return feed.readWritten(wanted, reading, mark)
-        .thenApply(
-            read -> {
-              limitedCopies.onGiven(reader.brokerId(), offset, read.data().sizeBytes());
-              return read;
-            });
   }
 
   private OptionalInt nearerReplica(FetchPartition wanted, Reader reader) {
@@ -410,6 +426,9 @@ public final class PartitionLeader implements Role {
   public void end(RuntimeException why) {
     ended = true;
     inSync.end();
+    if (mirror != null) {
+      mirror.end();
+    }
     release(why);
   }
 

@@ -40,6 +40,7 @@ final class ScriptedCluster implements Brokers, InSyncChanges, LeaderFetches, Re
   final List<CompletableFuture<Decision>> decisions = new ArrayList<>();
   final List<PartitionFollower> followers = new ArrayList<>();
   int cuts;
+  Mirrors mirrors = Mirrors.NONE;
 
   /** The replica, of which the log is open. */
   Replica open(ReplicaTerms terms) {
@@ -150,5 +151,10 @@ final class ScriptedCluster implements Brokers, InSyncChanges, LeaderFetches, Re
   @Override
   public @Nullable ShardJournal journal() {
     return null;
+  }
+
+  @Override
+  public Mirrors mirrors() {
+    return mirrors;
   }
 }

@@ -112,7 +112,10 @@ final class BatchRetention {
    */
   private @Nullable ByteBuffer retainMarker(RecordBatch batch) {
     boolean isSpent = transactions.isSpent(batch);
-    if (!isSpent || !batch.hasProducerId() || last.contains(batch)) {
+    if (!isSpent
+        || !batch.hasProducerId()
+        || batch.producerId() == RecordBatch.RESET_PRODUCER_ID
+        || last.contains(batch)) {
       return batch.bytes();
     }
     if (batch.recordCount() == 0 || isDue(batch)) {

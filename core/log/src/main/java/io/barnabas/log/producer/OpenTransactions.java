@@ -47,4 +47,8 @@ final class OpenTransactions {
   long firstUnstableOffset() {
     return unstable.isEmpty() ? Long.MAX_VALUE : unstable.first();
   }
+
+  int openCount() {
+    return open.size();
+  }
 }

@@ -1,5 +1,6 @@
 package io.barnabas.log.producer;
 
+import io.barnabas.environment.Internal;
 import io.barnabas.log.AbortedTransaction;
 import io.barnabas.log.LogException;
 import io.barnabas.record.EndTransactionMarker;
@@ -168,6 +169,10 @@ public final class ProducerStates {
     if (!batch.hasProducerId()) {
       return null;
     }
+    if (batch.isControl() && batch.producerId() == RecordBatch.RESET_PRODUCER_ID) {
+      byId.removeIf(ProducerStates::mayForget);
+      return null;
+    }
     if (batch.isControl()) {
       EndTransactionMarker marker = EndTransactionMarker.in(batch);
       return marker == null ? null : end(batch, marker);
@@ -231,11 +236,16 @@ public final class ProducerStates {
    * schema registry.
    */
   public void expire(long beforeMs) {
-    byId.removeIf(
-        s ->
-            s.lastTimestampMs() < beforeMs
-                && !s.isInTransaction()
-                && s.producerId() != RecordBatch.REGISTRY_PRODUCER_ID);
+    byId.removeIf(s -> s.lastTimestampMs() < beforeMs && mayForget(s));
     verifications.values().removeIf(pending -> pending.askedMs() < beforeMs);
+  }
+
+  private static boolean mayForget(ProducerState state) {
+    return !state.isInTransaction() && state.producerId() != RecordBatch.REGISTRY_PRODUCER_ID;
+  }
+
+  @Internal
+  public int openTransactionCount() {
+    return transactions.openCount();
   }
 }

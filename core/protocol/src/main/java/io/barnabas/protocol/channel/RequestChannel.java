@@ -1,6 +1,7 @@
 package io.barnabas.protocol.channel;
 
 import io.barnabas.environment.DeadlineTimer;
+import io.barnabas.environment.Internal;
 import io.barnabas.environment.Shard;
 import io.barnabas.environment.Timers.Timer;
 import io.barnabas.environment.Transport;
@@ -95,6 +96,14 @@ public final class RequestChannel {
   public <R extends Message> CompletionStage<LentAnswer<R>> borrow(
       Message request, Class<R> answerType, long timeoutMs) {
     return send(PendingRequest.lent(request, answerType, deadlines.after(timeoutMs)));
+  }
+
+  @Internal
+  public <R extends Message> CompletionStage<LentAnswer<R>> borrow(
+      Message request, short highestVersion, Class<R> answerType, long timeoutMs) {
+    return send(
+        PendingRequest.lent(request, answerType, deadlines.after(timeoutMs))
+            .atMost(highestVersion));
   }
 
   private <R extends Message> CompletionStage<LentAnswer<R>> send(PendingRequest<R> request) {

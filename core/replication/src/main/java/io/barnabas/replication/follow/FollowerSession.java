@@ -1,9 +1,9 @@
 package io.barnabas.replication.follow;
 
+import io.barnabas.environment.Internal;
 import io.barnabas.protocol.message.FetchRequest;
 import io.barnabas.protocol.message.FetchRequest.FetchTopic;
 import io.barnabas.protocol.message.FetchRequest.ForgottenTopic;
-import io.barnabas.protocol.primitive.Uuid;
 import io.barnabas.replication.fetch.FetchKey;
 import io.barnabas.replication.fetch.FetchPartition;
 import java.util.ArrayList;
@@ -16,7 +16,8 @@ import java.util.Set;
 import java.util.function.ToLongFunction;
 
 /** Tells a leader only what has changed since the fetch before (KIP-227). One shard. */
-final class FollowerSession {
+@Internal
+public final class FollowerSession {
   private final Map<FetchKey, FetchPartition> told = new LinkedHashMap<>();
   private int id;
   private int epoch;
@@ -26,11 +27,11 @@ final class FollowerSession {
    *
    * @param highWatermarks -1 for none; a session keeps none, so each request repeats them
    */
-  void ask(
+  public void ask(
       FetchRequest request,
       Collection<FetchPartition> wanted,
       ToLongFunction<FetchKey> highWatermarks) {
-    Map<Uuid, FetchTopic> changed = new LinkedHashMap<>();
+    Map<FetchKey, FetchTopic> changed = new LinkedHashMap<>();
     Set<FetchKey> forgotten = new HashSet<>(told.keySet());
     for (FetchPartition partition : wanted) {
       forgotten.remove(partition.key());
@@ -38,8 +39,12 @@ final class FollowerSession {
       if (!partition.equals(told.put(partition.key(), partition)) || highWatermark >= 0) {
         changed
             .computeIfAbsent(
-                partition.key().topicId(),
-                topic -> new FetchTopic().topicId(topic).partitions(new ArrayList<>()))
+                topicOf(partition.key()),
+                topic ->
+                    new FetchTopic()
+                        .topicId(topic.topicId())
+                        .topic(topic.topic())
+                        .partitions(new ArrayList<>()))
             .partitions()
             .add(wire(partition).highWatermark(highWatermark < 0 ? Long.MAX_VALUE : highWatermark));
       }
@@ -63,14 +68,18 @@ final class FollowerSession {
 
   /** In the order in which they were told, so that equal runs send equal bytes. */
   private List<ForgottenTopic> forget(Set<FetchKey> forgotten) {
-    Map<Uuid, ForgottenTopic> topics = new LinkedHashMap<>();
+    Map<FetchKey, ForgottenTopic> topics = new LinkedHashMap<>();
     for (FetchKey key : List.copyOf(told.keySet())) {
       if (forgotten.contains(key)) {
         told.remove(key);
         topics
             .computeIfAbsent(
-                key.topicId(),
-                topic -> new ForgottenTopic().topicId(topic).partitions(new ArrayList<>()))
+                topicOf(key),
+                topic ->
+                    new ForgottenTopic()
+                        .topicId(topic.topicId())
+                        .topic(topic.topic())
+                        .partitions(new ArrayList<>()))
             .partitions()
             .add(key.partition());
       }
@@ -79,7 +88,7 @@ final class FollowerSession {
   }
 
   /** Goes on in the session that an answer named, 0 where there is none. */
-  void answered(int sessionId) {
+  public void answered(int sessionId) {
     if (sessionId == 0) {
       reset();
     } else {
@@ -91,7 +100,16 @@ final class FollowerSession {
   /** Begins anew: the next request names everything. */
   void reset() {
     id = 0;
+    replace();
+  }
+
+  /** Begins anew, and has the leader close the session that it may still have. */
+  public void replace() {
     epoch = 0;
     told.clear();
+  }
+
+  private static FetchKey topicOf(FetchKey key) {
+    return new FetchKey(key.topicId(), key.topic(), -1);
   }
 }

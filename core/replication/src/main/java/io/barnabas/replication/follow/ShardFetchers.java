@@ -6,6 +6,7 @@ import io.barnabas.environment.Transport;
 import io.barnabas.protocol.message.FetchResponse.PartitionData;
 import io.barnabas.replication.Brokers;
 import io.barnabas.replication.LeaderFetches;
+import io.barnabas.replication.Mirrors;
 import io.barnabas.replication.PartitionFollower;
 import io.barnabas.replication.Reader;
 import io.barnabas.replication.fetch.FetchPartition;
@@ -23,7 +24,21 @@ public final class ShardFetchers implements LeaderFetches {
   private final Map<Integer, LeaderFetcher> byLeader = new HashMap<>();
   private final Map<Integer, PeerReader> readers = new HashMap<>();
 
+  private final Mirrors mirrors;
+
+  /**
+   * @deprecated a broker's fetchers have mirrors
+   */
+  @Deprecated
+  @SuppressWarnings("InlineMeSuggester")
   public ShardFetchers(Shard shard, Transport transport, Brokers brokers, FetchSettings settings) {
+    this(shard, transport, brokers, settings, Mirrors.NONE);
+  }
+
+  @Internal
+  public ShardFetchers(
+      Shard shard, Transport transport, Brokers brokers, FetchSettings settings, Mirrors mirrors) {
+    this.mirrors = mirrors;
     this.shard = shard;
     this.transport = transport;
     this.brokers = brokers;
@@ -57,5 +72,11 @@ public final class ShardFetchers implements LeaderFetches {
     if (fetcher != null) {
       fetcher.remove(follower);
     }
+  }
+
+  @Internal
+  @Override
+  public Mirrors mirrors() {
+    return mirrors;
   }
 }

@@ -4,7 +4,6 @@ import io.barnabas.metadata.image.BrokerRegistration;
 import io.barnabas.metadata.image.BrokerRegistration.Endpoint;
 import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.replication.Brokers;
-import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -19,27 +18,7 @@ record ImageBrokers(int self, String listener, Supplier<ClusterImage> image) imp
   public @Nullable InetSocketAddress addressOf(int brokerId) {
     BrokerRegistration broker = image.get().brokers().get(brokerId);
     Endpoint endpoint = broker == null ? null : broker.endpoint(listener);
-    return endpoint == null ? null : address(endpoint.host(), endpoint.port());
-  }
-
-  /** A name is looked up when a connection is made. */
-  static InetSocketAddress address(String host, int port) {
-    InetAddress literal = literal(host);
-    return literal == null
-        ? InetSocketAddress.createUnresolved(host, port)
-        : new InetSocketAddress(literal, port);
-  }
-
-  /** Asked before each fetch of a follower, so an ordinary name must not cost an exception. */
-  private static @Nullable InetAddress literal(String host) {
-    if (!host.contains(":") && host.chars().anyMatch(Character::isLetter)) {
-      return null;
-    }
-    try {
-      return InetAddress.ofLiteral(host);
-    } catch (IllegalArgumentException _) {
-      return null;
-    }
+    return endpoint == null ? null : Brokers.address(endpoint.host(), endpoint.port());
   }
 
   @Override

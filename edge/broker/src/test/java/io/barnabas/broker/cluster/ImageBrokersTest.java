@@ -2,6 +2,7 @@ package io.barnabas.broker.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.barnabas.replication.Brokers;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -17,6 +18,6 @@ class ImageBrokersTest {
     "1.2.3.4.5, true"
   })
   void onlyANameIsLeftToBeLookedUp(String host, boolean isUnresolved) {
-    assertThat(ImageBrokers.address(host, 9092).isUnresolved()).isEqualTo(isUnresolved);
+    assertThat(Brokers.address(host, 9092).isUnresolved()).isEqualTo(isUnresolved);
   }
 }

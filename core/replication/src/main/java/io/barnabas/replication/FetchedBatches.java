@@ -1,0 +1,59 @@
+package io.barnabas.replication;
+
+import io.barnabas.environment.Internal;
+import io.barnabas.log.LogConfig;
+import io.barnabas.protocol.message.FetchResponse.PartitionData;
+import io.barnabas.record.RecordBatch;
+import io.barnabas.record.RecordBatches;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
+
+/** Appends what was fetched, for followers and mirrors. */
+@Internal
+public final class FetchedBatches {
+  /** Half of what a segment's index reaches, which leaves the other half for a gap. */
+  public static final int MAX_SPAN = 1 << 30;
+
+  private FetchedBatches() {}
+
+  /** The last batch may be cut off. */
+  public static ByteBuffer whole(PartitionData answer) {
+    if (answer.records() == null) {
+      return ByteBuffer.allocate(0);
+    }
+    ByteBuffer records = answer.records().bytes();
+    return records.slice(records.position(), RecordBatches.withPartialTail(records).wholeBytes());
+  }
+
+  /** In pieces that a segment can hold. None follows one that was refused: it would leave a gap. */
+  static CompletionStage<Void> append(
+      ByteBuffer batches, LogConfig config, Function<ByteBuffer, CompletionStage<?>> append) {
+    List<CompletableFuture<?>> pieces = new ArrayList<>(1);
+    ByteBuffer rest = batches.slice();
+    while (rest.hasRemaining()
+        && (pieces.isEmpty() || !pieces.getLast().isCompletedExceptionally())) {
+      int sizeBytes = sizeOfNext(rest, config.segments().bytes());
+      pieces.add(append.apply(rest.slice(rest.position(), sizeBytes)).toCompletableFuture());
+      rest.position(rest.position() + sizeBytes);
+    }
+    return CompletableFuture.allOf(pieces.toArray(CompletableFuture[]::new));
+  }
+
+  private static int sizeOfNext(ByteBuffer batches, int limitBytes) {
+    long firstOffset = RecordBatch.at(batches, batches.position()).baseOffset();
+    int sizeBytes = 0;
+    for (RecordBatch batch : RecordBatches.whole(batches)) {
+      if (sizeBytes > 0
+          && (sizeBytes + batch.sizeBytes() > limitBytes
+              || batch.nextOffset() - firstOffset > MAX_SPAN)) {
+        break;
+      }
+      sizeBytes += batch.sizeBytes();
+    }
+    return sizeBytes;
+  }
+}

@@ -1,0 +1,30 @@
+package io.barnabas.replication;
+
+import io.barnabas.environment.Internal;
+import io.barnabas.protocol.mirror.MirrorState;
+import io.barnabas.protocol.primitive.Uuid;
+
+/**
+ * What the metadata say of a mirror partition.
+ *
+ * @param sourceTopicId zero where the source has none
+ * @param sinceMs wall-clock time at which copying began
+ * @param hasBegun whether its first offset is settled, so that a later start of the source is a gap
+ * @param resetsProducers whether the promotion has replicas forget the source's producers
+ * @param cutOffset from here on, records of leader epochs below {@code cutEpoch} are void
+ * @param cutEpoch -1 if there is no cut
+ */
+@Internal
+public record MirrorTerms(
+    String link,
+    MirrorState state,
+    Uuid sourceTopicId,
+    long sinceMs,
+    boolean hasBegun,
+    boolean resetsProducers,
+    long cutOffset,
+    int cutEpoch) {
+  public boolean isFetching() {
+    return state == MirrorState.MIRRORING || state == MirrorState.DRAINING;
+  }
+}

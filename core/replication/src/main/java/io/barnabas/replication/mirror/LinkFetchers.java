@@ -1,0 +1,252 @@
+package io.barnabas.replication.mirror;
+
+import io.barnabas.environment.Shard;
+import io.barnabas.environment.Timers.Timer;
+import io.barnabas.log.TopicPartition;
+import io.barnabas.protocol.ErrorCode;
+import io.barnabas.protocol.message.MetadataResponse;
+import io.barnabas.protocol.message.MetadataResponse.MetadataResponsePartition;
+import io.barnabas.protocol.message.MetadataResponse.MetadataResponseTopic;
+import io.barnabas.protocol.primitive.Uuid;
+import java.net.InetSocketAddress;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.IntSupplier;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Finds the source's leaders of a link's partitions on one shard, and has one fetcher for each. */
+final class LinkFetchers {
+  private static final Logger LOG = LoggerFactory.getLogger(LinkFetchers.class);
+  private static final long TICK_MS = 500;
+  private static final long SOON_MS = 40;
+  private static final long MAX_METADATA_AGE_NS = 30_000_000_000L;
+
+  private final Shard shard;
+  private final IntSupplier maxBytes;
+  private final Map<PartitionMirror, Place> places = new LinkedHashMap<>();
+  private final Map<InetSocketAddress, SourceFetcher> fetchers = new LinkedHashMap<>();
+  private SourceLink link;
+  private SourceCluster source;
+  private boolean isRefreshing;
+  private long refreshedNs;
+  private boolean isSoon;
+  private boolean hasProblem;
+  private Timer timer;
+
+  private static final class Place {
+    @Nullable SourceFetcher fetcher;
+    int leaderEpoch = -1;
+
+    /** Before 2.4, metadata may keep an old epoch during a reassignment (KAFKA-9212). */
+    int fencedEpoch = -1;
+  }
+
+  LinkFetchers(Shard shard, SourceLink link, IntSupplier maxBytes) {
+    this.shard = shard;
+    this.link = link;
+    this.maxBytes = maxBytes;
+    this.source = new SourceCluster(shard, link);
+    this.timer = shard.timers().schedule(TICK_MS, this::tick);
+  }
+
+  void configure(SourceLink next) {
+    if (!next.equals(link)) {
+      disconnect();
+      link = next;
+      source = new SourceCluster(shard, next);
+      soon();
+    }
+  }
+
+  /** Takes a partition in, or its changed terms over. */
+  void put(PartitionMirror partition) {
+    Place place = places.computeIfAbsent(partition, _ -> new Place());
+    if (!partition.terms().isFetching()) {
+      detach(partition, place);
+    }
+    soon();
+  }
+
+  void remove(PartitionMirror partition) {
+    detach(partition, Objects.requireNonNull(places.remove(partition)));
+  }
+
+  Set<PartitionMirror> partitions() {
+    return places.keySet();
+  }
+
+  int fetcherCount() {
+    return fetchers.size();
+  }
+
+  void close() {
+    timer.cancel();
+    disconnect();
+  }
+
+  private void disconnect() {
+    places.forEach(LinkFetchers::detach);
+    fetchers.values().forEach(SourceFetcher::close);
+    fetchers.clear();
+    source.close();
+  }
+
+  private static void detach(PartitionMirror partition, Place place) {
+    if (place.fetcher != null) {
+      place.fetcher.remove(partition);
+      place.fetcher = null;
+      partition.doubt();
+    }
+  }
+
+  private void onLost(PartitionMirror partition, ErrorCode error) {
+    Place place = places.get(partition);
+    if (place != null) {
+      place.fencedEpoch =
+          error == ErrorCode.FENCED_LEADER_EPOCH ? place.leaderEpoch : place.fencedEpoch;
+      detach(partition, place);
+      soon();
+    }
+  }
+
+  private void soon() {
+    if (!isSoon) {
+      isSoon = true;
+      timer.cancel();
+      timer = shard.timers().schedule(SOON_MS, this::tick);
+    }
+  }
+
+  private void tick() {
+    isSoon = false;
+    timer = shard.timers().schedule(TICK_MS, this::tick);
+    boolean isStale = shard.clock().monotonicNs() - refreshedNs > MAX_METADATA_AGE_NS;
+    for (SourceFetcher fetcher : fetchers.values()) {
+      isStale |= fetcher.checkSilence();
+    }
+    List.copyOf(places.keySet()).forEach(PartitionMirror::maintain);
+    logProblem();
+    if (!isRefreshing) {
+      refresh(isStale);
+    }
+  }
+
+  /** Once for each outage, not for each partition. */
+  private void logProblem() {
+    Optional<PartitionMirror> first =
+        places.keySet().stream()
+            .filter(it -> !it.hasFailed() && !it.problem().isEmpty())
+            .findFirst();
+    if (first.isPresent() && !hasProblem) {
+      LOG.warn(
+          "Link {} can't copy {}, and tries again: {}",
+          link.name(),
+          first.get().name(),
+          first.get().problem());
+    }
+    hasProblem = first.isPresent();
+  }
+
+  private void refresh(boolean isStale) {
+    List<PartitionMirror> due = new ArrayList<>();
+    places.forEach(
+        (partition, place) -> {
+          if ((isStale || place.fetcher == null) && partition.isDue()) {
+            due.add(partition);
+          }
+        });
+    if (due.isEmpty()) {
+      fetchers.values().stream().filter(SourceFetcher::isEmpty).forEach(SourceFetcher::close);
+      fetchers.values().removeIf(SourceFetcher::isEmpty);
+      return;
+    }
+    isRefreshing = true;
+    refreshedNs = isStale ? shard.clock().monotonicNs() : refreshedNs;
+    source
+        .metadata(due.stream().map(it -> it.name().topic()).distinct().toList())
+        .whenComplete(
+            (response, failure) -> {
+              isRefreshing = false;
+              due.removeIf(it -> !places.containsKey(it) || !it.terms().isFetching());
+              if (failure == null) {
+                route(due, response);
+              } else {
+                due.forEach(it -> unrouted(it, SourceLink.messageOf(failure)));
+              }
+            });
+  }
+
+  private void route(List<PartitionMirror> due, MetadataResponse response) {
+    Map<String, MetadataResponseTopic> topics = new HashMap<>();
+    Map<TopicPartition, MetadataResponsePartition> found = new HashMap<>();
+    for (MetadataResponseTopic topic : response.topics()) {
+      String name = String.valueOf(topic.name());
+      topics.put(name, topic);
+      topic
+          .partitions()
+          .forEach(it -> found.put(new TopicPartition(name, it.partitionIndex()), it));
+    }
+    due.forEach(it -> route(it, topics.get(it.name().topic()), found.get(it.name())));
+  }
+
+  private void route(
+      PartitionMirror partition,
+      @Nullable MetadataResponseTopic topic,
+      @Nullable MetadataResponsePartition found) {
+    Place place = Objects.requireNonNull(places.get(partition));
+    Uuid knownId = partition.terms().sourceTopicId();
+    InetSocketAddress leader = found == null ? null : source.addressOf(found.leaderId());
+    if (topic == null || topic.errorCode() == ErrorCode.UNKNOWN_TOPIC_OR_PARTITION.code()) {
+      unrouted(partition, "the topic does not exist on the source");
+    } else if (topic.errorCode() != ErrorCode.NONE.code()) {
+      unrouted(
+          partition, "the source refuses the topic: " + SourceFetcher.nameOf(topic.errorCode()));
+    } else if (!knownId.equals(Uuid.ZERO)
+        && !topic.topicId().equals(Uuid.ZERO)
+        && !knownId.equals(topic.topicId())) {
+      partition.fail(
+          "the topic was recreated on the source: its id is %s, not %s"
+              .formatted(topic.topicId(), knownId));
+      detach(partition, place);
+    } else if (found == null || leader == null) {
+      unrouted(
+          partition,
+          found == null
+              ? "the partition does not exist on the source"
+              : "the partition has no leader on the source");
+    } else if (place.fetcher == null
+        || found.leaderEpoch() > place.leaderEpoch
+        || (found.leaderEpoch() == place.leaderEpoch && place.fetcher != fetchers.get(leader))) {
+      detach(partition, place);
+      place.leaderEpoch = found.leaderEpoch();
+      place.fetcher =
+          fetchers.computeIfAbsent(
+              leader,
+              it ->
+                  new SourceFetcher(
+                      shard,
+                      link,
+                      it,
+                      () -> Math.clamp(link.bytesPerSecond() / 2, 1, maxBytes.getAsInt()),
+                      this::onLost));
+      boolean isOutdated =
+          topic.topicId().equals(Uuid.ZERO) && place.leaderEpoch == place.fencedEpoch;
+      place.fetcher.add(partition, topic.topicId(), isOutdated ? -1 : place.leaderEpoch);
+    }
+  }
+
+  /** A fetcher that works knows better than metadata, which may be old. */
+  private void unrouted(PartitionMirror partition, String why) {
+    if (Objects.requireNonNull(places.get(partition)).fetcher == null) {
+      partition.retry(why);
+    }
+  }
+}

@@ -1,0 +1,421 @@
+package io.barnabas.replication.mirror;
+
+import io.barnabas.environment.Clock;
+import io.barnabas.log.PartitionLog;
+import io.barnabas.log.TopicPartition;
+import io.barnabas.protocol.message.FetchResponse.PartitionData;
+import io.barnabas.protocol.mirror.MirrorProgress;
+import io.barnabas.protocol.mirror.MirrorProgress.Phase;
+import io.barnabas.protocol.mirror.MirrorState;
+import io.barnabas.protocol.primitive.Uuid;
+import io.barnabas.record.BatchChecker;
+import io.barnabas.record.RecordBatch;
+import io.barnabas.record.RecordBatches;
+import io.barnabas.replication.FetchedBatches;
+import io.barnabas.replication.MirrorLog;
+import io.barnabas.replication.MirrorTerms;
+import io.barnabas.replication.fetch.FetchKey;
+import io.barnabas.replication.fetch.FetchPartition;
+import io.barnabas.replication.remote.Stages;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.LongConsumer;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Copies one partition for its leader: says what is to be fetched, and appends what continues the
+ * log.
+ *
+ * <p>The source's log can change only by an election or a restart, and each shows as an error.
+ * After any error the last batch is fetched again and compared. To be used on the partition's
+ * shard.
+ */
+final class PartitionMirror {
+  private static final Logger LOG = LoggerFactory.getLogger(PartitionMirror.class);
+  private static final long FIRST_BACKOFF_MS = 25;
+  private static final long MAX_BACKOFF_MS = 1_000;
+
+  /** A deposed leader of the source may have caused the failure. */
+  private static final long RECHECK_MS = 5_000;
+
+  /** An election on either side is no problem to tell of. */
+  private static final long GRACE_MS = 3_000;
+
+  private final MirrorLog target;
+  private final SourceContact contact;
+  private MirrorTerms terms;
+
+  /**
+   * Null where the log has none on this disk. It holds while the log ends at {@link
+   * #knownEndOffset}.
+   */
+  private @Nullable LastBatch last;
+
+  private long knownEndOffset = -1;
+  private boolean isLoading;
+
+  /** The source's epoch of the last batch; -1 if unknown. */
+  private int sourceEpoch = -1;
+
+  /** Beyond the log's end only while the copy may still choose its first offset. */
+  private long sourceStartOffset;
+
+  /** The log's end at the first response. A failed write can take that choice back. */
+  private long begunAtOffset = Long.MAX_VALUE;
+
+  private boolean isVerified;
+
+  private boolean hasCopiedSinceCheck;
+  private boolean needsResponse = true;
+
+  /** Why the source's log does not continue this one. Only a matching batch clears it. */
+  private String failure = "";
+
+  private String problem = "";
+  private long problemSinceMs;
+  private long notBeforeMs = Long.MIN_VALUE;
+  private long backoffMs = FIRST_BACKOFF_MS;
+  private long copiedBytes;
+  private @Nullable CompletableFuture<Void> sealing;
+
+  PartitionMirror(MirrorLog target, MirrorTerms terms, Clock clock) {
+    this.target = target;
+    this.terms = terms;
+    this.contact = new SourceContact(clock);
+  }
+
+  TopicPartition name() {
+    return log().topicPartition();
+  }
+
+  MirrorTerms terms() {
+    return terms;
+  }
+
+  private PartitionLog log() {
+    return target.log();
+  }
+
+  void update(MirrorTerms next) {
+    if (next.isFetching() != terms.isFetching()) {
+      problem = "";
+    }
+    terms = next;
+  }
+
+  /** Whether it is to have a fetcher now. */
+  boolean isDue() {
+    return terms.isFetching() && contact.nowMs() >= notBeforeMs;
+  }
+
+  /** Whether a session must not leave it out of a response as unchanged. */
+  boolean needsResponse() {
+    return needsResponse;
+  }
+
+  /** What is to be fetched; null while there is a reason to wait. */
+  @Nullable FetchPartition next(FetchKey key, int sourceLeaderEpoch, int maxBytes) {
+    if (!isDue() || !canAppend()) {
+      return null;
+    }
+    if (knownEndOffset != log().logEndOffset()) {
+      loadLast();
+    }
+    if (knownEndOffset != log().logEndOffset()) {
+      return null;
+    }
+    boolean hasId = !key.topicId().equals(Uuid.ZERO);
+    if ((!hasId || sourceLeaderEpoch < 0) && hasCopiedSinceCheck && contact.ageMs() > GRACE_MS) {
+      doubt(); // no error would tell what has happened meanwhile
+    }
+    // Compaction may have removed the last batch; then only its epoch tells.
+    int lastEpoch = !isVerified && hasId && log().config().retention().compact() ? sourceEpoch : -1;
+    return new FetchPartition(key, sourceLeaderEpoch, position(), lastEpoch, -1, maxBytes);
+  }
+
+  private long position() {
+    return Math.max(
+        sourceStartOffset, isVerified || last == null ? knownEndOffset : knownEndOffset - 1);
+  }
+
+  private boolean canAppend() {
+    String obstacle = target.obstacle();
+    if (!obstacle.isEmpty()) {
+      retry(obstacle);
+    }
+    return obstacle.isEmpty() && !target.isBusy();
+  }
+
+  private void loadLast() {
+    long endOffset = log().logEndOffset();
+    if (isLoading || log().writtenOffset() < endOffset) {
+      return;
+    }
+    isLoading = true;
+    CompletionStage<ByteBuffer> read =
+        endOffset == log().logStartOffset()
+            ? CompletableFuture.completedStage(ByteBuffer.allocate(0))
+            : log().readBytes(endOffset - 1, 1, endOffset, true);
+    read.thenAccept(
+            bytes -> {
+              doubt();
+              remember(
+                  bytes.hasRemaining()
+                      ? SourceBatches.asV2(RecordBatch.at(bytes, bytes.position()))
+                      : null,
+                  endOffset);
+              sourceEpoch = -1;
+              if (last != null) {
+                // What a failback keeps is older than its link.
+                contact.inherit(
+                    Math.max(last.maxTimestampMs(), terms.cutOffset() > 0 ? 0 : terms.sinceMs()));
+              }
+            })
+        .whenComplete(
+            (_, cause) -> {
+              isLoading = false;
+              retryIf(cause);
+            });
+  }
+
+  private void remember(@Nullable RecordBatch batch, long endOffset) {
+    last = batch == null || SourceBatches.isBridge(batch) ? null : LastBatch.of(batch);
+    knownEndOffset = endOffset;
+  }
+
+  /** The source's log may be another one than before. */
+  void doubt() {
+    isVerified = false;
+    hasCopiedSinceCheck = false;
+    needsResponse = true;
+    sourceStartOffset = 0;
+  }
+
+  /** A session has left it out of a response. */
+  void onUnchanged() {
+    if (isVerified) {
+      contact.onResponse(contact.endOffset(), log());
+      onSuccess();
+    }
+  }
+
+  /** Works a response in; completes when its memory is free. Never fails. */
+  CompletionStage<?> take(FetchPartition asked, PartitionData answer, LongConsumer onCopied) {
+    if (!canAppend()
+        || knownEndOffset != log().logEndOffset()
+        || asked.fetchOffset() != position()) {
+      needsResponse = true;
+      return Stages.done();
+    }
+    needsResponse = false;
+    try {
+      List<RecordBatch> batches = new ArrayList<>();
+      RecordBatches.whole(FetchedBatches.whole(answer)).forEach(batches::add);
+      contact.onResponse(answer.highWatermark(), log());
+      return continues(batches, answer)
+          ? copy(batches, answer.logStartOffset(), onCopied)
+          : Stages.done();
+    } catch (RuntimeException e) {
+      retryIf(e);
+      return Stages.done();
+    }
+  }
+
+  /** Whether the batches continue the log. Leaves those that are new, in the format v2. */
+  private boolean continues(List<RecordBatch> batches, PartitionData answer) {
+    if (answer.divergingEpoch().epoch() >= 0) {
+      return diverged();
+    }
+    if (!isVerified
+        && batches.isEmpty()
+        && (position() < knownEndOffset || answer.highWatermark() != position())) {
+      // A new leader's high watermark may be behind for a moment, or the response was full.
+      if (answer.highWatermark() < knownEndOffset) {
+        retry(
+            "the source's high watermark %d is below the copy's end %d"
+                .formatted(answer.highWatermark(), knownEndOffset));
+      }
+      return false;
+    }
+    boolean isMatch = false;
+    if (last != null && !batches.isEmpty() && batches.getFirst().nextOffset() <= knownEndOffset) {
+      RecordBatch repeated = batches.removeFirst();
+      BatchChecker.checkCrc(repeated);
+      isMatch = last.matches(repeated);
+      if (!isMatch) {
+        return diverged();
+      }
+      sourceEpoch = repeated.partitionLeaderEpoch();
+    }
+    batches.replaceAll(SourceBatches::asV2);
+    if (!batches.isEmpty() && batches.getFirst().baseOffset() < knownEndOffset) {
+      return diverged();
+    }
+    if (contact.mayLackTombstones(batches, knownEndOffset)) {
+      return fail(
+          "the source has compacted records behind offset %d while the copy was behind for longer than delete.retention.ms, so tombstones may be missing"
+              .formatted(knownEndOffset));
+    }
+    return failure.isEmpty() || isMatch || knownEndOffset == 0 || fail(failure);
+  }
+
+  private CompletionStage<?> copy(
+      List<RecordBatch> batches, long logStartOffset, LongConsumer onCopied) {
+    ByteBuffer bytes = SourceBatches.bridged(batches, knownEndOffset, sourceStartOffset);
+    CompletableFuture<?> written = CompletableFuture.completedFuture(null);
+    if (bytes.hasRemaining()) {
+      int epoch = batches.isEmpty() ? -1 : batches.getLast().partitionLeaderEpoch();
+      written = target.append(bytes).toCompletableFuture();
+      if (written.isCompletedExceptionally()) {
+        retryIf(written.exceptionNow());
+        return Stages.done();
+      }
+      RecordBatch newest = batches.isEmpty() ? null : batches.getLast();
+      remember(newest, newest == null ? sourceStartOffset : newest.nextOffset());
+      sourceEpoch = epoch;
+      hasCopiedSinceCheck = true;
+      copiedBytes += bytes.remaining();
+      onCopied.accept(bytes.remaining());
+    }
+    sourceStartOffset = Math.min(logStartOffset, knownEndOffset);
+    isVerified = true;
+    begunAtOffset = Math.min(begunAtOffset, knownEndOffset);
+    if (!failure.isEmpty()) {
+      LOG.info("Mirror partition {} goes on: its last batch matches the source again", name());
+      failure = "";
+    }
+    onSuccess();
+    return written.handle(
+        (_, cause) -> {
+          retryIf(cause);
+          return null;
+        });
+  }
+
+  private void onSuccess() {
+    contact.onCopied(knownEndOffset);
+    problem = "";
+    backoffMs = FIRST_BACKOFF_MS;
+  }
+
+  /**
+   * The source lacks the offset that was asked for; returns whether there is another to ask for.
+   */
+  boolean onOutOfRange(long askedOffset, long logStartOffset) {
+    boolean mayBegin =
+        last == null
+            && knownEndOffset < begunAtOffset
+            && !terms.hasBegun()
+            && terms.cutOffset() <= 0;
+    if (logStartOffset <= askedOffset) {
+      return diverged();
+    }
+    if (logStartOffset > knownEndOffset && !mayBegin) {
+      return fail(
+          "the source has deleted the offsets %d to %d before they were copied"
+              .formatted(knownEndOffset, logStartOffset - 1));
+    }
+    sourceStartOffset = logStartOffset;
+    needsResponse = true;
+    return true;
+  }
+
+  private boolean diverged() {
+    return fail(
+        "the source has diverged below offset %d: it has lost records, or the topic was recreated"
+            .formatted(knownEndOffset));
+  }
+
+  /** Stops copying; returns false. */
+  boolean fail(String why) {
+    if (failure.isEmpty()) {
+      LOG.error("Mirror partition {} of link {} stops: {}", name(), terms.link(), why);
+    }
+    failure = why;
+    notBeforeMs = contact.nowMs() + RECHECK_MS;
+    doubt();
+    return false;
+  }
+
+  boolean hasFailed() {
+    return !failure.isEmpty();
+  }
+
+  private void retryIf(@Nullable Throwable cause) {
+    if (cause != null) {
+      retry(SourceLink.messageOf(cause));
+    }
+  }
+
+  void retry(String why) {
+    note(why);
+    notBeforeMs = contact.nowMs() + backoffMs;
+    backoffMs = Math.min(2 * backoffMs, MAX_BACKOFF_MS);
+  }
+
+  void note(String why) {
+    problemSinceMs = problem.isEmpty() ? contact.nowMs() : problemSinceMs;
+    problem = why;
+  }
+
+  /** Does what needs no response. */
+  void maintain() {
+    if (isVerified) {
+      target.deleteRecordsBefore(sourceStartOffset);
+    }
+    if (terms.state() == MirrorState.SEALING
+        && (sealing == null || sealing.isCompletedExceptionally())
+        && target.obstacle().isEmpty()
+        && !target.isBusy()) {
+      sealing = target.seal(terms.resetsProducers()).toCompletableFuture();
+    }
+  }
+
+  /** Empty unless it has lasted for a while. */
+  String problem() {
+    return problem.isEmpty() || contact.nowMs() - problemSinceMs < GRACE_MS ? "" : problem;
+  }
+
+  MirrorProgress progress() {
+    Phase phase = phase();
+    String why =
+        phase == Phase.FAILED ? failure : phase == Phase.FINISHING ? target.obstacle() : problem();
+    return new MirrorProgress(
+        name().topic(),
+        name().partition(),
+        target.leaderEpoch(),
+        phase,
+        Math.max(target.startOffset(), Math.min(sourceStartOffset, log().highWatermark())),
+        log().highWatermark(),
+        contact.endOffset(),
+        contact.ageMs(),
+        contact.lagMs(),
+        copiedBytes,
+        log().producers().openTransactionCount(),
+        why);
+  }
+
+  private Phase phase() {
+    boolean isCommitted =
+        log().highWatermark() == log().logEndOffset() && log().unavailable().isEmpty();
+    return switch (terms.state()) {
+      case MIRRORING, DRAINING ->
+          hasFailed()
+              ? Phase.FAILED
+              : isVerified && log().highWatermark() >= sourceStartOffset
+                  ? Phase.COPYING
+                  : Phase.CHECKING;
+      case PAUSED -> hasFailed() ? Phase.FAILED : Phase.PAUSED;
+      case STOPPING -> isCommitted ? Phase.STOPPED : Phase.FINISHING;
+      case SEALING, PROMOTED ->
+          isCommitted && sealing != null && sealing.isDone() && !sealing.isCompletedExceptionally()
+              ? Phase.SEALED
+              : Phase.FINISHING;
+    };
+  }
+}

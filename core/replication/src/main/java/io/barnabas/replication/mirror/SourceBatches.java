@@ -1,0 +1,105 @@
+package io.barnabas.replication.mirror;
+
+import io.barnabas.protocol.ErrorCode;
+import io.barnabas.protocol.RefusedException;
+import io.barnabas.record.BatchChecker;
+import io.barnabas.record.CompactedBatch;
+import io.barnabas.record.RecordBatch;
+import io.barnabas.record.RecordBatchBuilder;
+import io.barnabas.record.RecordScanner;
+import io.barnabas.record.legacy.LegacyMessages;
+import io.barnabas.replication.FetchedBatches;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.List;
+import java.util.OptionalLong;
+
+/** Makes a source's batches fit for this log. Batches that need no change are not copied. */
+final class SourceBatches {
+  /** Each 2^31 offsets of a gap take a segment, until they are deleted. */
+  static final long MAX_GAP = 1L << 43;
+
+  private SourceBatches() {}
+
+  /** Messages of the formats v0 and v1 have no field for the leader epoch. */
+  static RecordBatch asV2(RecordBatch batch) {
+    if (!batch.isLegacy()) {
+      return batch;
+    }
+    BatchChecker.checkCrc(batch);
+    BitSet all = new BitSet();
+    try (RecordScanner records = LegacyMessages.scanAnyFormat(batch, Integer.MAX_VALUE)) {
+      while (records.next()) {
+        all.set(all.length());
+      }
+    }
+    try (RecordScanner records = LegacyMessages.scanAnyFormat(batch, Integer.MAX_VALUE)) {
+      ByteBuffer bytes = CompactedBatch.keeping(batch, records, all, OptionalLong.empty());
+      return RecordBatch.at(bytes, bytes.position());
+    }
+  }
+
+  /**
+   * Leaders never begin a log anew, so empty batches bridge the offsets below the source's start.
+   * They also bridge a gap that is wider than an index reaches.
+   *
+   * @param batches in the format v2, from the log's end on
+   */
+  static ByteBuffer bridged(List<RecordBatch> batches, long endOffset, long sourceStartOffset) {
+    List<RecordBatch> all = new ArrayList<>(batches.size());
+    long firstOffset =
+        batches.isEmpty()
+            ? sourceStartOffset
+            : Math.min(sourceStartOffset, batches.getFirst().baseOffset());
+    bridge(endOffset, firstOffset, all);
+    long nextOffset = Math.max(endOffset, firstOffset);
+    for (RecordBatch batch : batches) {
+      if (batch.baseOffset() - nextOffset >= FetchedBatches.MAX_SPAN) {
+        bridge(nextOffset, batch.baseOffset(), all);
+      }
+      all.add(batch);
+      nextOffset = batch.nextOffset();
+    }
+    return join(all);
+  }
+
+  private static void bridge(long fromOffset, long toOffset, List<RecordBatch> out) {
+    if (toOffset - fromOffset > MAX_GAP) {
+      throw new RefusedException(
+          ErrorCode.OFFSET_OUT_OF_RANGE,
+          "the source's offsets jump from %d to %d, by more than 2^43"
+              .formatted(fromOffset, toOffset));
+    }
+    for (long base = fromOffset; base < toOffset; base += FetchedBatches.MAX_SPAN) {
+      long lastOffset = Math.min(toOffset, base + FetchedBatches.MAX_SPAN) - 1;
+      out.add(
+          RecordBatch.at(
+              new RecordBatchBuilder()
+                  .baseOffset(base)
+                  .endingAt(lastOffset, RecordBatch.NO_TIMESTAMP)
+                  .build(),
+              0));
+    }
+  }
+
+  static boolean isBridge(RecordBatch batch) {
+    return batch.recordCount() == 0 && !batch.hasProducerId() && batch.maxTimestamp() < 0;
+  }
+
+  static boolean lacksRecords(RecordBatch batch) {
+    return batch.recordCount() <= batch.lastOffsetDelta();
+  }
+
+  @SuppressWarnings("ReferenceEquality") // batches of one buffer lie end to end
+  private static ByteBuffer join(List<RecordBatch> batches) {
+    int sizeBytes = batches.stream().mapToInt(RecordBatch::sizeBytes).sum();
+    if (sizeBytes > 0
+        && batches.stream().allMatch(it -> it.buffer() == batches.getFirst().buffer())) {
+      return batches.getFirst().buffer().slice(batches.getFirst().position(), sizeBytes);
+    }
+    ByteBuffer joined = ByteBuffer.allocate(sizeBytes);
+    batches.forEach(it -> joined.put(it.bytes()));
+    return joined.flip();
+  }
+}

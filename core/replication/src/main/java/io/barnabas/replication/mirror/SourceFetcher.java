@@ -1,0 +1,323 @@
+package io.barnabas.replication.mirror;
+
+import io.barnabas.environment.Shard;
+import io.barnabas.log.TopicPartition;
+import io.barnabas.protocol.ApiKey;
+import io.barnabas.protocol.ErrorCode;
+import io.barnabas.protocol.channel.LentAnswer;
+import io.barnabas.protocol.channel.RequestChannel;
+import io.barnabas.protocol.message.FetchRequest;
+import io.barnabas.protocol.message.FetchResponse;
+import io.barnabas.protocol.message.FetchResponse.PartitionData;
+import io.barnabas.protocol.message.ListOffsetsRequest;
+import io.barnabas.protocol.message.ListOffsetsRequest.ListOffsetsPartition;
+import io.barnabas.protocol.message.ListOffsetsRequest.ListOffsetsTopic;
+import io.barnabas.protocol.message.ListOffsetsResponse;
+import io.barnabas.protocol.primitive.Uuid;
+import io.barnabas.replication.fetch.FetchKey;
+import io.barnabas.replication.fetch.FetchPartition;
+import io.barnabas.replication.follow.FollowerSession;
+import io.barnabas.replication.remote.Stages;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.BiConsumer;
+import java.util.function.IntSupplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Fetches from one broker of a source, as a consumer of uncommitted records. The next fetch is
+ * under way while the last one is written. One shard.
+ */
+final class SourceFetcher {
+  /** Responses in memory, or on their way. */
+  static final int MAX_RESPONSES = 3;
+
+  private static final short LAST_VERSION_WITH_NAMES = 12;
+  private static final int MAX_WAIT_MS = 500;
+  private static final int RETRY_MS = 20;
+  private static final long SILENCE_NS = 2_000_000_000L;
+  private static final long EARLIEST_TIMESTAMP = -2;
+
+  private final Shard shard;
+  private final SourceLink link;
+  private final RequestChannel channel;
+  private final IntSupplier maxBytes;
+  private final BiConsumer<PartitionMirror, ErrorCode> onLost;
+  private final FollowerSession session = new FollowerSession();
+
+  /** Who got records goes to the end: without a session, the first would take every response. */
+  private final LinkedHashMap<TopicPartition, Route> routes = new LinkedHashMap<>();
+
+  private final Map<Uuid, String> names = new HashMap<>();
+  private boolean isUnderWay;
+  private boolean isScheduled;
+  private int writing;
+  private long askedNs;
+  private long notBeforeNs = Long.MIN_VALUE;
+
+  private static final class Route {
+    final PartitionMirror partition;
+    final FetchKey key;
+    final int leaderEpoch;
+
+    /** Null unless its response is awaited. */
+    @Nullable FetchPartition asked;
+
+    Route(PartitionMirror partition, FetchKey key, int leaderEpoch) {
+      this.partition = partition;
+      this.key = key;
+      this.leaderEpoch = leaderEpoch;
+    }
+  }
+
+  /**
+   * @param onLost takes a partition away, to find its leader again
+   */
+  SourceFetcher(
+      Shard shard,
+      SourceLink link,
+      InetSocketAddress address,
+      IntSupplier maxBytes,
+      BiConsumer<PartitionMirror, ErrorCode> onLost) {
+    this.shard = shard;
+    this.link = link;
+    this.channel = link.open(shard, address);
+    this.maxBytes = maxBytes;
+    this.onLost = onLost;
+  }
+
+  void add(PartitionMirror partition, Uuid topicId, int leaderEpoch) {
+    TopicPartition name = partition.name();
+    routes.put(
+        name,
+        new Route(partition, new FetchKey(topicId, name.topic(), name.partition()), leaderEpoch));
+    names.put(topicId, name.topic());
+    fetchIn(0);
+  }
+
+  void remove(PartitionMirror partition) {
+    routes.computeIfPresent(
+        partition.name(), (_, route) -> route.partition == partition ? null : route);
+    if (names.size() > 2 * routes.size()) {
+      names.clear();
+      routes.values().forEach(it -> names.put(it.key.topicId(), it.key.topic()));
+    }
+  }
+
+  boolean isEmpty() {
+    return routes.isEmpty();
+  }
+
+  /** Whether the broker may be gone without a word; its partitions then say so. */
+  boolean checkSilence() {
+    boolean isSilent = isUnderWay && shard.clock().monotonicNs() - askedNs > SILENCE_NS;
+    if (isSilent) {
+      String why = SourceLink.describe(channel.address(), new IOException("no response"));
+      routes.values().forEach(it -> it.partition.note(why));
+    }
+    return isSilent;
+  }
+
+  void close() {
+    routes.clear();
+    channel.close();
+  }
+
+  private void fetchIn(long delayMs) {
+    if (!isScheduled) {
+      isScheduled = true;
+      shard
+          .timers()
+          .schedule(
+              delayMs,
+              () -> {
+                isScheduled = false;
+                fetch();
+              });
+    }
+  }
+
+  private void fetch() {
+    if (isUnderWay || writing >= MAX_RESPONSES || routes.isEmpty()) {
+      return;
+    }
+    long nowNs = shard.clock().monotonicNs();
+    int bytes = maxBytes.getAsInt();
+    List<FetchPartition> wanted =
+        nowNs < notBeforeNs || !link.limit().admits(nowNs) ? List.of() : wanted(bytes);
+    // Each look at the partitions costs time, so many of them are looked at less often.
+    int retryMs = Math.clamp(routes.size() / 20, RETRY_MS, MAX_WAIT_MS);
+    if (wanted.isEmpty()) {
+      fetchIn(retryMs);
+      return;
+    }
+    FetchRequest request =
+        new FetchRequest()
+            .minBytes(1)
+            .maxBytes(bytes)
+            .maxWaitMs(wanted.size() < routes.size() ? retryMs : MAX_WAIT_MS);
+    session.ask(request, wanted, _ -> -1);
+    isUnderWay = true;
+    askedNs = nowNs;
+    short version =
+        names.containsKey(Uuid.ZERO) ? LAST_VERSION_WITH_NAMES : ApiKey.FETCH.highestVersion();
+    channel
+        .borrow(request, version, FetchResponse.class, (long) link.timeoutMs() + MAX_WAIT_MS)
+        .thenCompose(this::onResponse)
+        .whenComplete(
+            (_, failure) -> {
+              if (failure != null) {
+                session.replace();
+                String why = SourceLink.describe(channel.address(), failure);
+                List.copyOf(routes.values())
+                    .forEach(it -> lose(it, ErrorCode.NETWORK_EXCEPTION, why));
+              }
+              isUnderWay = false;
+              fetch();
+            });
+  }
+
+  private List<FetchPartition> wanted(int bytes) {
+    List<FetchPartition> wanted = new ArrayList<>(routes.size());
+    for (Route route : routes.values()) {
+      route.asked = route.partition.next(route.key, route.leaderEpoch, bytes);
+      if (route.asked != null) {
+        wanted.add(route.asked);
+      }
+    }
+    return wanted;
+  }
+
+  private CompletionStage<?> onResponse(LentAnswer<FetchResponse> answer) {
+    FetchResponse response = answer.message();
+    notBeforeNs = shard.clock().monotonicNs() + response.throttleTimeMs() * 1_000_000L;
+    if (response.errorCode() != ErrorCode.NONE.code()) {
+      answer.release().run();
+      return CompletableFuture.failedStage(new IOException(nameOf(response.errorCode())));
+    }
+    session.answered(response.sessionId());
+    List<CompletableFuture<?>> writes = new ArrayList<>();
+    Map<TopicPartition, Route> outOfRange = new LinkedHashMap<>();
+    for (FetchResponse.FetchableTopicResponse topic : response.responses()) {
+      String name =
+          topic.topic().isEmpty() ? names.getOrDefault(topic.topicId(), "") : topic.topic();
+      for (PartitionData data : topic.partitions()) {
+        Route route = routes.get(new TopicPartition(name, data.partitionIndex()));
+        if (route == null || route.asked == null) {
+          continue;
+        }
+        if (data.errorCode() == ErrorCode.OFFSET_OUT_OF_RANGE.code()) {
+          outOfRange.put(route.partition.name(), route);
+        } else if (data.errorCode() != ErrorCode.NONE.code()) {
+          refused(route, data.errorCode());
+        } else {
+          writes.add(take(route, route.asked, data).toCompletableFuture());
+        }
+      }
+    }
+    if (response.throttleTimeMs() == 0 || !response.responses().isEmpty()) {
+      noteUnchanged(outOfRange.keySet());
+    }
+    writing++;
+    CompletionStage<Void> written =
+        CompletableFuture.allOf(writes.toArray(CompletableFuture[]::new));
+    written.thenRun(
+        () -> {
+          answer.release().run();
+          writing--;
+          fetch();
+        });
+    return outOfRange.isEmpty() ? Stages.done() : findStarts(outOfRange);
+  }
+
+  private CompletionStage<?> take(Route route, FetchPartition asked, PartitionData data) {
+    route.asked = null;
+    CompletionStage<?> written =
+        route.partition.take(
+            asked, data, bytes -> link.limit().count(bytes, shard.clock().monotonicNs()));
+    if (route.partition.hasFailed() && !route.partition.isDue()) {
+      onLost.accept(route.partition, ErrorCode.NONE);
+    } else if (data.records() != null
+        && data.records().bytes().hasRemaining()
+        && routes.get(route.partition.name()) == route) {
+      routes.putLast(route.partition.name(), route);
+    }
+    return written;
+  }
+
+  private void noteUnchanged(Set<TopicPartition> others) {
+    for (Route route : routes.values()) {
+      if (route.asked != null && (others.isEmpty() || !others.contains(route.partition.name()))) {
+        if (route.partition.needsResponse()) {
+          session.replace();
+        } else {
+          route.partition.onUnchanged();
+        }
+      }
+    }
+  }
+
+  private CompletionStage<?> findStarts(Map<TopicPartition, Route> outOfRange) {
+    Map<String, ListOffsetsTopic> topics = new LinkedHashMap<>();
+    outOfRange.forEach(
+        (name, route) ->
+            topics
+                .computeIfAbsent(
+                    name.topic(),
+                    it -> new ListOffsetsTopic().name(it).partitions(new ArrayList<>()))
+                .partitions()
+                .add(
+                    new ListOffsetsPartition()
+                        .partitionIndex(name.partition())
+                        .currentLeaderEpoch(route.leaderEpoch)
+                        .timestamp(EARLIEST_TIMESTAMP)));
+    return channel
+        .ask(
+            new ListOffsetsRequest().replicaId(-1).topics(List.copyOf(topics.values())),
+            ListOffsetsResponse.class,
+            link.timeoutMs())
+        .thenAccept(
+            response -> {
+              for (var topic : response.topics()) {
+                for (var found : topic.partitions()) {
+                  TopicPartition name = new TopicPartition(topic.name(), found.partitionIndex());
+                  Route route = outOfRange.get(name);
+                  if (route == null || route != routes.get(name) || route.asked == null) {
+                    continue;
+                  }
+                  if (found.errorCode() != ErrorCode.NONE.code()) {
+                    refused(route, found.errorCode());
+                  } else if (!route.partition.onOutOfRange(
+                      route.asked.fetchOffset(), found.offset())) {
+                    onLost.accept(route.partition, ErrorCode.NONE);
+                  }
+                }
+              }
+            });
+  }
+
+  private void refused(Route route, short code) {
+    lose(
+        route,
+        Objects.requireNonNullElse(ErrorCode.forCode(code), ErrorCode.UNKNOWN_SERVER_ERROR),
+        "the source refuses to be read: " + nameOf(code));
+  }
+
+  private void lose(Route route, ErrorCode error, String why) {
+    route.partition.retry(why);
+    onLost.accept(route.partition, error);
+  }
+
+  static String nameOf(short code) {
+    return Objects.toString(ErrorCode.forCode(code), "error " + code);
+  }
+}

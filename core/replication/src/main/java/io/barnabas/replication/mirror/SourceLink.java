@@ -1,0 +1,42 @@
+package io.barnabas.replication.mirror;
+
+import io.barnabas.environment.Shard;
+import io.barnabas.environment.Transport;
+import io.barnabas.protocol.channel.ChannelSettings;
+import io.barnabas.protocol.channel.RequestChannel;
+import io.barnabas.replication.CopyLimit;
+import io.barnabas.replication.remote.Stages;
+import java.net.InetSocketAddress;
+import java.util.List;
+import java.util.Objects;
+
+/**
+ * How a source cluster is reached.
+ *
+ * @param clusterId that it must have; empty before the first contact
+ * @param limit of this broker, at {@code bytesPerSecond}
+ */
+public record SourceLink(
+    String name,
+    List<InetSocketAddress> bootstrap,
+    Transport transport,
+    String clusterId,
+    int timeoutMs,
+    CopyLimit limit,
+    long bytesPerSecond) {
+  RequestChannel open(Shard shard, InetSocketAddress address) {
+    return new RequestChannel(
+        shard, transport, address, ChannelSettings.of("barnabas-mirror-" + name));
+  }
+
+  /** For the operator. */
+  static String describe(InetSocketAddress address, Throwable failure) {
+    return "source broker %s:%d: %s"
+        .formatted(address.getHostString(), address.getPort(), messageOf(failure));
+  }
+
+  static String messageOf(Throwable failure) {
+    Throwable cause = Stages.causeOf(failure);
+    return Objects.requireNonNullElse(cause.getMessage(), cause.getClass().getSimpleName());
+  }
+}

@@ -1,0 +1,331 @@
+package io.barnabas.replication;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.barnabas.log.AppendResult;
+import io.barnabas.log.LogConfig;
+import io.barnabas.protocol.ErrorCode;
+import io.barnabas.protocol.RefusedException;
+import io.barnabas.protocol.mirror.MirrorProgress;
+import io.barnabas.protocol.mirror.MirrorProgress.Phase;
+import io.barnabas.protocol.mirror.MirrorState;
+import io.barnabas.protocol.primitive.Uuid;
+import io.barnabas.record.CompactedBatch;
+import io.barnabas.record.RecordBatch;
+import io.barnabas.record.RecordBatchBuilder;
+import io.barnabas.record.TransactionMarker;
+import io.barnabas.replication.mirror.ShardMirrors;
+import io.barnabas.replication.mirror.SourceLink;
+import java.nio.ByteBuffer;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class MirrorLogTest {
+  private final ScriptedCluster cluster = new ScriptedCluster();
+  private final ScriptedSource source = new ScriptedSource();
+  private final ShardMirrors mirrors = new ShardMirrors(cluster.process.shards().getFirst());
+  private final SourceLink link =
+      new SourceLink(
+          "old",
+          List.of(Brokers.address("127.0.0.1", 1)),
+          source,
+          "source",
+          1_000,
+          CopyLimit.NONE,
+          Long.MAX_VALUE);
+  private Uuid sourceTopicId = Uuid.ZERO;
+  private LogConfig config = LogConfig.DEFAULT;
+  private List<Integer> isr = List.of(1);
+  private boolean hasBegun;
+  private int epoch;
+  private Replica replica;
+
+  private void enter(MirrorState state) {
+    cluster.mirrors = mirrors;
+    mirrors.configure(
+        Map.of("old", link),
+        _ -> new MirrorTerms("old", state, sourceTopicId, 0, hasBegun, true, -1, -1));
+    var terms =
+        new ReplicaTerms(
+            new Assignment(1, epoch, epoch, List.of(1, 2), isr), 1, config, false, false, false);
+    if (replica == null) {
+      replica = cluster.open(terms);
+    } else {
+      replica.apply(terms);
+    }
+    cluster.passMs(2_000);
+  }
+
+  private void elect() {
+    epoch++;
+    enter(MirrorState.MIRRORING);
+  }
+
+  private void compact() {
+    config =
+        new LogConfig(
+            config.segments(),
+            config.messages(),
+            new LogConfig.Retention(-1, -1, true),
+            new LogConfig.Compaction(20_000, 0, Long.MAX_VALUE, 0.5),
+            config.flush(),
+            0,
+            Long.MAX_VALUE);
+  }
+
+  private MirrorProgress progress() {
+    return mirrors.progress("old").getFirst();
+  }
+
+  private RecordBatch stored(long offset) {
+    ByteBuffer bytes = cluster.await(replica.log().readBytes(offset, 1, Long.MAX_VALUE, true));
+    return RecordBatch.at(bytes, bytes.position());
+  }
+
+  private AppendResult produce(long producerId) {
+    return cluster.await(
+        replica
+            .leader()
+            .append(
+                new RecordBatchBuilder()
+                    .producer(producerId, (short) 0, 0)
+                    .add(1_000, null, null)
+                    .build(),
+                Acknowledgement.of(RequiredAcks.ALL)));
+  }
+
+  private void assertCopied(long endOffset) {
+    cluster.passMs(7_000);
+    assertThat(progress())
+        .extracting(
+            MirrorProgress::phase,
+            MirrorProgress::highWatermark,
+            MirrorProgress::lag,
+            MirrorProgress::problem)
+        .containsExactly(Phase.COPYING, endOffset, 0L, "");
+  }
+
+  /** The next leader finds the same. */
+  private void assertFailed(String why, long endOffset) {
+    for (int leader = 0; leader < 2; leader++) {
+      cluster.passMs(12_000);
+      assertThat(progress().phase()).isEqualTo(Phase.FAILED);
+      assertThat(progress().problem()).contains(why);
+      assertThat(replica.log().logStartOffset()).isZero();
+      assertThat(replica.log().logEndOffset()).isEqualTo(endOffset);
+      elect();
+    }
+  }
+
+  @Test
+  void batchesKeepOffsetAndChecksumThroughElectionsOnBothSides() {
+    source.append("a", "b");
+    elect();
+    source.leaderEpoch++;
+    elect();
+    source.append("c");
+    assertCopied(3);
+    assertThat(stored(0).partitionLeaderEpoch()).isEqualTo(1);
+    assertThat(stored(2).partitionLeaderEpoch()).isEqualTo(2);
+    assertThat(stored(2).crc()).isEqualTo(RecordBatch.at(source.log.getLast(), 0).crc());
+  }
+
+  @ParameterizedTest
+  @ValueSource(longs = {0, 7, Integer.MAX_VALUE, 20_000_000_000L})
+  void theCopyBeginsWhereTheSourceDoesEvenWithinABatch(long baseOffset) {
+    source.endOffset = baseOffset;
+    source.append("a", "b");
+    source.startOffset = baseOffset + 1;
+    elect();
+    assertCopied(baseOffset + 2);
+    assertThat(replica.log().logStartOffset()).isEqualTo(baseOffset + 1);
+    assertThat(replica.log().segmentCount()).isOne();
+    assertThat(stored(baseOffset + 1).recordCount()).isEqualTo(2);
+  }
+
+  @Test
+  void anEmptiedSourceGivesItsEndAndAnIdleOneItsStart() {
+    source.startOffset = source.endOffset = 50;
+    elect();
+    assertCopied(50);
+    hasBegun = true;
+    elect();
+    source.append("a");
+    assertCopied(51);
+    source.startOffset = 51;
+    source.leaderEpoch++;
+    assertCopied(51);
+    assertThat(replica.log().logStartOffset()).isEqualTo(51);
+  }
+
+  @Test
+  void aGapWiderThanAnIndexIsKept() {
+    source.append("a");
+    source.endOffset = 9_000_000_000L;
+    source.append("b");
+    elect();
+    elect();
+    assertCopied(9_000_000_001L);
+    assertThat(stored(9_000_000_000L).recordCount()).isOne();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"", "x,y,z", "x,y,z,w", "x"})
+  void aDivergedSourceStopsTheCopy(String replacement) {
+    source.append("a");
+    source.append("b", "c", "d");
+    elect();
+    source.loseLastBatch();
+    if (!replacement.isEmpty()) {
+      source.append(replacement.split(",", -1));
+    }
+    assertFailed("diverged", 4);
+  }
+
+  @Test
+  void aDeposedLeadersShortLogStopsItOnlyForAWhile() {
+    source.append("a", "b");
+    elect();
+    source.loseLastBatch();
+    assertFailed("diverged", 2);
+    source.append("a", "b");
+    source.append("c");
+    assertCopied(3);
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {0, 1})
+  void recordsThatWereDeletedUncopiedStopIt(int copied) {
+    if (copied > 0) {
+      source.append("a");
+    }
+    elect();
+    hasBegun = true;
+    enter(MirrorState.PAUSED);
+    source.append("b", "c");
+    source.startOffset = source.endOffset;
+    enter(MirrorState.MIRRORING);
+    assertFailed("deleted the offsets %d to %d".formatted(copied, copied + 1), copied);
+  }
+
+  @Test
+  void anotherTopicIdStopsIt() {
+    source.topicId = sourceTopicId = new Uuid(5, 5);
+    source.append("a");
+    elect();
+    source.topicId = new Uuid(6, 6);
+    source.leaderEpoch = 0;
+    source.append("b");
+    assertFailed("recreated", 1);
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void compactionDuringAnOutageStopsItOnlyIfTombstonesMayBeGone(boolean isLong) {
+    compact();
+    source.append("a", "b");
+    elect();
+    source.isDown = true;
+    cluster.passMs(isLong ? 30_000 : 10_000);
+    source.log.replaceAll(it -> CompactedBatch.emptied(RecordBatch.at(it, 0)));
+    source.endOffset += 5;
+    source.append("b");
+    source.isDown = false;
+    if (isLong) {
+      assertFailed("tombstones", 2);
+    } else {
+      assertCopied(8);
+    }
+  }
+
+  @Test
+  void whatCanBeRetriedIsNamed() {
+    source.append("a");
+    source.isDown = true;
+    elect();
+    cluster.passMs(5_000);
+    assertThat(progress().problem()).contains("127.0.0.1:1", "Connection refused");
+    source.isDown = false;
+    source.clusterId = "other";
+    cluster.passMs(5_000);
+    assertThat(progress().problem()).contains("cluster id other");
+    source.clusterId = "source";
+    source.log.getFirst().put(65, (byte) 9);
+    cluster.passMs(5_000);
+    assertThat(progress().problem()).containsIgnoringCase("checksum");
+    assertThat(progress().lagMs()).isGreaterThan(15_000);
+    source.loseLastBatch();
+    source.append("a");
+    assertCopied(1);
+  }
+
+  @Test
+  void theSourcesQuotaIsObeyed() {
+    source.throttleMs = 10_000;
+    elect();
+    cluster.passMs(10_000);
+    assertThat(source.fetches).isEqualTo(2);
+  }
+
+  @Test
+  void nothingLocalTakesAnOffset() {
+    source.append("a");
+    elect();
+    assertThatThrownBy(() -> produce(1)).hasMessageContaining("is a mirror");
+    assertThatThrownBy(() -> cluster.await(replica.leader().deleteRecordsBefore(1, 100)))
+        .hasMessageContaining("is a mirror");
+    cluster.await(
+        replica.leader().appendMarker(new TransactionMarker(1, (short) 0, false, 0, false)));
+    assertCopied(1);
+  }
+
+  @Test
+  void itIsNotStoppedBeforeItsFollowersHaveAll() {
+    isr = List.of(1, 2);
+    source.append("a");
+    elect();
+    enter(MirrorState.STOPPING);
+    assertThat(progress().phase()).isEqualTo(Phase.FINISHING);
+  }
+
+  @Test
+  void sealingAbortsWhatIsOpenAndForgetsTheSourcesProducers() {
+    source.append(new RecordBatchBuilder().producer(0, (short) 0, 0), "a");
+    source.append(new RecordBatchBuilder().producer(1, (short) 9, 0).transactional(), "b");
+    source.append(
+        new RecordBatchBuilder().producer(RecordBatch.REGISTRY_PRODUCER_ID, (short) 0, 0), "c");
+    elect();
+    enter(MirrorState.STOPPING);
+    source.append("late");
+    assertThat(progress().phase()).isEqualTo(Phase.STOPPED);
+    assertThat(progress().openTransactions()).isOne();
+    enter(MirrorState.SEALING);
+    assertThat(progress().phase()).isEqualTo(Phase.SEALED);
+    assertThat(replica.log().lastStableOffset()).isEqualTo(5);
+    enter(MirrorState.PROMOTED);
+    assertThat(mirrors.progress("old")).isEmpty();
+    assertThat(produce(0).baseOffset()).isEqualTo(5);
+    assertThat(produce(1).baseOffset()).isEqualTo(6);
+    assertThat(produce(RecordBatch.REGISTRY_PRODUCER_ID).duplicate()).isTrue();
+  }
+
+  @Test
+  void aConsumerWithAnUnknownEpochIsOutOfRangeAsInKafka() {
+    enter(MirrorState.PROMOTED);
+    produce(0);
+    assertThatThrownBy(
+            () ->
+                cluster.await(
+                    replica
+                        .leader()
+                        .read(ScriptedCluster.from(1, -1, 9), Reading.AS_STORED, Reader.CONSUMER)))
+        .cause()
+        .isInstanceOfSatisfying(
+            RefusedException.class,
+            it -> assertThat(it.error()).isEqualTo(ErrorCode.OFFSET_OUT_OF_RANGE));
+  }
+}

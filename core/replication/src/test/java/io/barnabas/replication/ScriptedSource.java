@@ -1,0 +1,181 @@
+package io.barnabas.replication;
+
+import io.barnabas.environment.Outbound;
+import io.barnabas.environment.OutboundConnection;
+import io.barnabas.environment.OutboundConnection.LentFrame;
+import io.barnabas.environment.Shard;
+import io.barnabas.environment.Transport;
+import io.barnabas.environment.Transport.ConnectionAcceptor;
+import io.barnabas.environment.Transport.Listening;
+import io.barnabas.protocol.ApiKey;
+import io.barnabas.protocol.ErrorCode;
+import io.barnabas.protocol.Message;
+import io.barnabas.protocol.RequestFrame;
+import io.barnabas.protocol.ResponseFrame;
+import io.barnabas.protocol.message.ApiVersionsResponse;
+import io.barnabas.protocol.message.FetchRequest;
+import io.barnabas.protocol.message.FetchResponse;
+import io.barnabas.protocol.message.FetchResponse.PartitionData;
+import io.barnabas.protocol.message.ListOffsetsRequest;
+import io.barnabas.protocol.message.ListOffsetsResponse;
+import io.barnabas.protocol.message.MetadataRequest;
+import io.barnabas.protocol.message.MetadataResponse;
+import io.barnabas.protocol.primitive.Uuid;
+import io.barnabas.record.RecordBatch;
+import io.barnabas.record.RecordBatchBuilder;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletionStage;
+import java.util.stream.Stream;
+
+/** A source of one broker with the partition t-0, without fetch sessions. */
+final class ScriptedSource implements Transport {
+  final List<ByteBuffer> log = new ArrayList<>();
+  Uuid topicId = Uuid.ZERO;
+  String clusterId = "source";
+  long startOffset;
+  long endOffset;
+  int leaderEpoch = 70;
+  int throttleMs;
+  int fetches;
+  boolean isDown;
+
+  void append(RecordBatchBuilder builder, String... values) {
+    for (String value : values) {
+      builder.add(
+          1_000, StandardCharsets.UTF_8.encode(value), StandardCharsets.UTF_8.encode(value));
+    }
+    ByteBuffer bytes = builder.partitionLeaderEpoch(leaderEpoch).build();
+    RecordBatch.at(bytes, 0).assignOffset(endOffset);
+    endOffset = RecordBatch.at(bytes, 0).nextOffset();
+    log.add(bytes);
+  }
+
+  void append(String... values) {
+    append(new RecordBatchBuilder(), values);
+  }
+
+  void loseLastBatch() {
+    endOffset = RecordBatch.at(log.removeLast(), 0).baseOffset();
+    leaderEpoch++;
+  }
+
+  @Override
+  public CompletionStage<Listening> listen(InetSocketAddress address, ConnectionAcceptor acceptor) {
+    throw new AssertionError("a mirror does not listen");
+  }
+
+  @Override
+  public OutboundConnection connect(
+      Shard shard, InetSocketAddress address, OutboundConnection.AnswerHandler handler) {
+    return new OutboundConnection() {
+      private boolean isClosed;
+
+      @Override
+      public void send(Outbound frame) {
+        RequestFrame request = RequestFrame.read(flat(frame));
+        shard.timers().schedule(20, () -> respond(request));
+      }
+
+      private void respond(RequestFrame request) {
+        if (isDown) {
+          handler.onClosed(new IOException("Connection refused"));
+        } else if (!isClosed) {
+          handler.onAnswer(
+              new LentFrame(
+                  flat(
+                      ResponseFrame.encode(
+                          request.correlationId(),
+                          request.apiKey(),
+                          request.version(),
+                          answer(request.readBody()),
+                          1 << 20)),
+                  () -> {}));
+        }
+      }
+
+      @Override
+      public void close() {
+        isClosed = true;
+      }
+    };
+  }
+
+  private static ByteBuffer flat(Outbound frame) {
+    ByteBuffer all = ByteBuffer.allocate((int) frame.sizeBytes());
+    frame.pieces().forEach(it -> all.put(((Outbound.Bytes) it).buffer().duplicate()));
+    return all.flip();
+  }
+
+  private Message answer(Message request) {
+    return switch (request) {
+      case FetchRequest fetch ->
+          new FetchResponse()
+              .throttleTimeMs(throttleMs)
+              .responses(
+                  List.of(
+                      new FetchResponse.FetchableTopicResponse()
+                          .topic("t")
+                          .topicId(topicId)
+                          .partitions(
+                              List.of(read(fetch.topics().getFirst().partitions().getFirst())))));
+      case MetadataRequest _ ->
+          new MetadataResponse()
+              .clusterId(clusterId)
+              .brokers(
+                  List.of(new MetadataResponse.MetadataResponseBroker().host("127.0.0.1").port(1)))
+              .topics(
+                  List.of(
+                      new MetadataResponse.MetadataResponseTopic()
+                          .name("t")
+                          .topicId(topicId)
+                          .partitions(
+                              List.of(
+                                  new MetadataResponse.MetadataResponsePartition()
+                                      .leaderEpoch(leaderEpoch)))));
+      case ListOffsetsRequest _ ->
+          new ListOffsetsResponse()
+              .topics(
+                  List.of(
+                      new ListOffsetsResponse.ListOffsetsTopicResponse()
+                          .name("t")
+                          .partitions(
+                              List.of(
+                                  new ListOffsetsResponse.ListOffsetsPartitionResponse()
+                                      .offset(startOffset)))));
+      default ->
+          new ApiVersionsResponse()
+              .apiKeys(
+                  Stream.of(ApiKey.values())
+                      .map(
+                          it ->
+                              new ApiVersionsResponse.ApiVersion()
+                                  .apiKey(it.id())
+                                  .maxVersion(it.highestVersion()))
+                      .toList());
+    };
+  }
+
+  private PartitionData read(FetchRequest.FetchPartition wanted) {
+    fetches++;
+    if (wanted.currentLeaderEpoch() >= 0 && wanted.currentLeaderEpoch() != leaderEpoch) {
+      return new PartitionData().errorCode(ErrorCode.FENCED_LEADER_EPOCH.code());
+    }
+    if (wanted.fetchOffset() < startOffset || wanted.fetchOffset() > endOffset) {
+      return new PartitionData().errorCode(ErrorCode.OFFSET_OUT_OF_RANGE.code());
+    }
+    return new PartitionData()
+        .highWatermark(endOffset)
+        .logStartOffset(startOffset)
+        .records(
+            new Outbound(
+                log.stream()
+                    .filter(it -> RecordBatch.at(it, 0).nextOffset() > wanted.fetchOffset())
+                    .<Outbound.Piece>map(Outbound.Bytes::new)
+                    .toList()));
+  }
+}
