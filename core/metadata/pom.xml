@@ -17,6 +17,7 @@
     <dependency><groupId>io.barnabas</groupId><artifactId>barnabas-record</artifactId></dependency>
     <dependency><groupId>io.barnabas</groupId><artifactId>barnabas-config</artifactId></dependency>
     <dependency><groupId>org.pcollections</groupId><artifactId>pcollections</artifactId></dependency>
+    <dependency><groupId>com.google.re2j</groupId><artifactId>re2j</artifactId></dependency>
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId></dependency>
     <dependency><groupId>org.apache.kafka</groupId><artifactId>kafka-clients</artifactId><scope>test</scope></dependency>
     <!-- The peer: its reader of metadata records. -->

@@ -1,5 +1,6 @@
 package io.barnabas.metadata.image;
 
+import io.barnabas.environment.Internal;
 import io.barnabas.metadata.acl.Acls;
 import io.barnabas.metadata.quota.Quotas;
 import io.barnabas.metadata.token.DelegationToken;
@@ -10,6 +11,7 @@ import io.barnabas.protocol.metadata.ProducerIdsRecord;
 import io.barnabas.protocol.metadata.RegisterControllerRecord;
 import io.barnabas.protocol.metadata.TopicRecord;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.Consumer;
@@ -23,6 +25,7 @@ import org.pcollections.TreePVector;
 
 /** The whole cluster at one offset of the metadata log. Immutable; any shard may read it. */
 public final class ClusterImage {
+
   private final String clusterId;
   private final long offset;
   private final PSortedMap<String, Short> features;
@@ -30,6 +33,7 @@ public final class ClusterImage {
   private final PSortedMap<Integer, RegisterControllerRecord> controllers;
   private final TopicsImage topics;
   private final PMap<ConfigResource, PSortedMap<String, String>> configs;
+  private final PMap<ConfigResource, PSortedMap<String, String>> mirroring;
   private final Acls acls;
   private final ScramUsers users;
   private final PSortedMap<String, DelegationToken> tokens;
@@ -46,6 +50,7 @@ public final class ClusterImage {
     this.controllers = TreePMap.empty();
     this.topics = TopicsImage.EMPTY;
     this.configs = HashTreePMap.empty();
+    this.mirroring = HashTreePMap.empty();
     this.acls = Acls.NONE;
     this.users = ScramUsers.NONE;
     this.tokens = TreePMap.empty();
@@ -63,6 +68,7 @@ public final class ClusterImage {
     this.controllers = delta.controllers();
     this.topics = delta.topics().apply();
     this.configs = delta.configs().apply();
+    this.mirroring = delta.configs().mirroring();
     this.acls = delta.acls();
     this.users = delta.users();
     this.tokens = delta.tokens();
@@ -113,6 +119,23 @@ public final class ClusterImage {
   /** All that is set at run time. */
   public PMap<ConfigResource, PSortedMap<String, String>> configs() {
     return configs;
+  }
+
+  /** The state of mirroring. It stays the same object while that does not change. */
+  @Internal
+  public PMap<ConfigResource, PSortedMap<String, String>> mirroring() {
+    return mirroring;
+  }
+
+  @Internal
+  public Map<String, String> mirroring(ConfigResource resource) {
+    return mirroring.getOrDefault(resource, TreePMap.empty());
+  }
+
+  /** All that a resource's config records hold: its settings, and the state of mirroring. */
+  @Internal
+  public Map<String, String> storedConfigs(ConfigResource resource) {
+    return configs.getOrDefault(resource, TreePMap.empty()).plusAll(mirroring(resource));
   }
 
   /** Who may do what. */
@@ -167,8 +190,10 @@ public final class ClusterImage {
         sink.accept(topic.partitions().get(partition).toRecord(topic.id(), partition));
       }
     }
-    configs.forEach(
-        (resource, values) -> values.forEach((n, v) -> sink.accept(of(resource, n, v))));
+    for (var stored : List.of(configs, mirroring)) {
+      stored.forEach(
+          (resource, values) -> values.forEach((n, v) -> sink.accept(of(resource, n, v))));
+    }
     acls.byId().forEach((id, acl) -> sink.accept(acl.toRecord(id)));
     users.forEachRecord(sink);
     tokens.values().forEach(token -> sink.accept(token.toRecord()));
@@ -197,6 +222,7 @@ public final class ClusterImage {
         && controllers.equals(that.controllers)
         && topics.equals(that.topics)
         && configs.equals(that.configs)
+        && mirroring.equals(that.mirroring)
         && acls.equals(that.acls)
         && users.equals(that.users)
         && tokens.equals(that.tokens)

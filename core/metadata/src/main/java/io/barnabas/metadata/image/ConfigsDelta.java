@@ -1,6 +1,7 @@
 package io.barnabas.metadata.image;
 
 import io.barnabas.protocol.metadata.ConfigRecord;
+import io.barnabas.protocol.mirror.LinkSettings;
 import java.util.Collections;
 import java.util.Set;
 import java.util.TreeSet;
@@ -11,12 +12,14 @@ import org.pcollections.TreePMap;
 /** The configs that are being changed. */
 public final class ConfigsDelta {
   private PMap<ConfigResource, PSortedMap<String, String>> after;
+  private PMap<ConfigResource, PSortedMap<String, String>> mirroring;
   private final Set<ConfigResource> changed = new TreeSet<>();
   private final TextSizes sizes;
 
-  ConfigsDelta(PMap<ConfigResource, PSortedMap<String, String>> before, TextSizes sizes) {
+  ConfigsDelta(ClusterImage before, TextSizes sizes) {
     this.sizes = sizes;
-    this.after = before;
+    this.after = before.configs();
+    this.mirroring = before.mirroring();
   }
 
   /** The resources of which a config was set or taken away. */
@@ -31,30 +34,48 @@ public final class ConfigsDelta {
           "A config record names the unknown resource type " + record.resourceType());
     }
     ConfigResource resource = new ConfigResource(type, record.resourceName());
-    PSortedMap<String, String> current = after.getOrDefault(resource, TreePMap.empty());
+    if (record.name().startsWith(LinkSettings.STORED)) {
+      mirroring = set(mirroring, resource, record);
+    } else {
+      after = set(after, resource, record);
+    }
+  }
+
+  private PMap<ConfigResource, PSortedMap<String, String>> set(
+      PMap<ConfigResource, PSortedMap<String, String>> all,
+      ConfigResource resource,
+      ConfigRecord record) {
+    PSortedMap<String, String> current = all.getOrDefault(resource, TreePMap.empty());
     String value = record.value();
     sizes.add(
         TextSizes.Kind.of(resource),
         TextSizes.ofConfig(resource, record.name(), value)
             - TextSizes.ofConfig(resource, record.name(), current.get(record.name())));
-    put(
-        resource,
-        value == null ? current.minus(record.name()) : current.plus(record.name(), value));
+    current = value == null ? current.minus(record.name()) : current.plus(record.name(), value);
+    changed.add(resource);
+    return current.isEmpty() ? all.minus(resource) : all.plus(resource, current);
   }
 
   /** Forgets all configs of a topic that was deleted. */
   void removeTopic(String topic) {
     ConfigResource resource = ConfigResource.ofTopic(topic);
-    PSortedMap<String, String> current = after.get(resource);
-    if (current != null) {
-      sizes.add(TextSizes.Kind.TOPIC_CONFIGS, -TextSizes.ofConfigs(resource, current));
-      put(resource, TreePMap.empty());
-    }
+    after = remove(after, resource);
+    mirroring = remove(mirroring, resource);
   }
 
-  private void put(ConfigResource resource, PSortedMap<String, String> configs) {
-    after = configs.isEmpty() ? after.minus(resource) : after.plus(resource, configs);
-    changed.add(resource);
+  private PMap<ConfigResource, PSortedMap<String, String>> remove(
+      PMap<ConfigResource, PSortedMap<String, String>> all, ConfigResource topic) {
+    PSortedMap<String, String> current = all.get(topic);
+    if (current == null) {
+      return all;
+    }
+    sizes.add(TextSizes.Kind.TOPIC_CONFIGS, -TextSizes.ofConfigs(topic, current));
+    changed.add(topic);
+    return all.minus(topic);
+  }
+
+  PMap<ConfigResource, PSortedMap<String, String>> mirroring() {
+    return mirroring;
   }
 
   PMap<ConfigResource, PSortedMap<String, String>> apply() {

@@ -59,7 +59,7 @@ public final class ImageDelta {
     this.topics = new TopicsDelta(before.topics());
     this.brokers = new BrokersDelta(before.brokers());
     this.sizes = before.textSizes().copy();
-    this.configs = new ConfigsDelta(before.configs(), sizes);
+    this.configs = new ConfigsDelta(before, sizes);
     this.features = before.features();
     this.controllers = before.controllers();
     this.acls = before.acls();

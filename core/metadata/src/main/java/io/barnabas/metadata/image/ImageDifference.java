@@ -116,9 +116,12 @@ public final class ImageDifference {
   }
 
   private void configs() {
-    for (ConfigResource resource : union(before.configs().keySet(), after.configs().keySet())) {
-      Map<String, String> old = isForgotten(resource) ? Map.of() : before.configs(resource);
-      Map<String, String> current = after.configs(resource);
+    for (ConfigResource resource :
+        union(
+            union(before.configs().keySet(), after.configs().keySet()),
+            union(before.mirroring().keySet(), after.mirroring().keySet()))) {
+      Map<String, String> old = isForgotten(resource) ? Map.of() : before.storedConfigs(resource);
+      Map<String, String> current = after.storedConfigs(resource);
       for (String name : new TreeSet<>(union(old.keySet(), current.keySet()))) {
         String value = current.get(name);
         if (value == null || !value.equals(old.get(name))) {

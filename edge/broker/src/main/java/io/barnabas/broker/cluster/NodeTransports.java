@@ -4,6 +4,7 @@ import io.barnabas.environment.Internal;
 import io.barnabas.environment.ObjectStore;
 import io.barnabas.environment.Transport;
 import io.barnabas.metadata.config.BrokerConfig;
+import io.barnabas.metadata.mirror.MirrorLink;
 import io.barnabas.objectstore.ObjectStores;
 import io.barnabas.plugin.Plugins;
 import java.util.Optional;
@@ -13,6 +14,15 @@ public interface NodeTransports {
   Transport toBrokers();
 
   Transport toControllers();
+
+  /**
+   * To the source of a link, with its TLS and SASL. It neither throws nor blocks: bad settings fail
+   * the connections.
+   */
+  @Internal
+  default Transport toSource(MirrorLink link) {
+    return toBrokers();
+  }
 
   /** The plugins of this node. A simulated one has none. */
   @Internal

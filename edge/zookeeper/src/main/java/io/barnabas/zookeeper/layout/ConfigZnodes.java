@@ -94,9 +94,9 @@ public final class ConfigZnodes {
       String path = folder(resource.type()) + "/" + EntityName.encode(resource.name());
       if (resource.type() != ConfigResource.Type.TOPIC) {
         requireNoPassword(after.configs(resource));
-        change(path, before.configs(resource), after.configs(resource), edits);
+        change(path, before.storedConfigs(resource), after.storedConfigs(resource), edits);
       } else if (after.topics().find(resource.name()) != null) {
-        String text = text(after.configs(resource));
+        String text = text(after.storedConfigs(resource));
         // The znode of a topic that is replaced has just been deleted.
         if (before.topics().find(resource.name()) != null || !text.equals(mirror.text(path))) {
           edits.put(path, text);

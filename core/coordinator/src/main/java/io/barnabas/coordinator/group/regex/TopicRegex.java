@@ -3,6 +3,7 @@ package io.barnabas.coordinator.group.regex;
 import com.google.re2j.Pattern;
 import com.google.re2j.PatternSyntaxException;
 import io.barnabas.protocol.ErrorCode;
+import io.barnabas.protocol.ExpressionSize;
 import io.barnabas.protocol.RefusedException;
 
 /** A regular expression that whole topic names are matched with. Immutable. */

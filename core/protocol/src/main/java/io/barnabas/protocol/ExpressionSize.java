@@ -1,5 +1,6 @@
-package io.barnabas.coordinator.group.regex;
+package io.barnabas.protocol;
 
+import io.barnabas.environment.Internal;
 import java.util.ArrayDeque;
 import java.util.Arrays;
 import java.util.Deque;
@@ -9,11 +10,12 @@ import java.util.Deque;
  * counted repetitions out, so that thirty characters can ask for gigabytes. An estimate from above;
  * of an expression that does not compile it means nothing.
  */
-final class ExpressionSize {
+@Internal
+public final class ExpressionSize {
   /** Deeper nesting is not looked into. */
-  static final int MAX_DEPTH = 200;
+  public static final int MAX_DEPTH = 200;
 
-  static final long TOO_LARGE = Integer.MAX_VALUE;
+  public static final long TOO_LARGE = Integer.MAX_VALUE;
 
   /** RE2 allows no count over 1000. */
   private static final int MAX_DIGITS = 4;
@@ -35,7 +37,7 @@ final class ExpressionSize {
   }
 
   /** Instructions, at most; {@link #TOO_LARGE} for very many, and for groups nested too deeply. */
-  static long estimate(String text) {
+  public static long estimate(String text) {
     ExpressionSize size = new ExpressionSize(text);
     while (size.position < text.length()) {
       size.takeElement();

@@ -1,0 +1,201 @@
+package io.barnabas.metadata.mirror;
+
+import io.barnabas.metadata.config.ConfigKey;
+import io.barnabas.metadata.config.ConfigTable;
+import io.barnabas.metadata.image.ClusterImage;
+import io.barnabas.metadata.image.ConfigResource;
+import io.barnabas.metadata.image.FeatureRange;
+import io.barnabas.protocol.mirror.LinkDescription;
+import io.barnabas.protocol.mirror.LinkSettings;
+import java.net.InetSocketAddress;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * A link to a source cluster. Each of its values is a config of all brokers, named {@code
+ * barnabas.mirror.<link>/<key>}.
+ *
+ * @param stored by key: settings, and what the controller notes, which begins with {@code @}
+ */
+public record MirrorLink(String name, Map<String, String> stored) {
+  /** Nodes that can mirror register with it. */
+  public static final FeatureRange FEATURE =
+      new FeatureRange("barnabas.mirroring", (short) 0, (short) 1);
+
+  static final String REVISION = "@revision";
+  static final String SOURCE = "@source.cluster.id";
+  static final String SHARES_IDS = "@shares.producer.ids";
+  static final String DELETED = "@deleted/";
+  static final String ACLS = "@acls/";
+  static final String IGNORED = "@ignored/";
+
+  /** In the order of their names. */
+  public static List<MirrorLink> all(ClusterImage image) {
+    String suffix = "/" + REVISION;
+    return image.mirroring(ConfigResource.ALL_BROKERS).keySet().stream()
+        .filter(it -> it.endsWith(suffix))
+        .map(it -> it.substring(LinkSettings.STORED.length(), it.indexOf('/')))
+        .distinct()
+        .sorted()
+        .flatMap(it -> of(image, it).stream())
+        .toList();
+  }
+
+  public static Optional<MirrorLink> of(ClusterImage image, String name) {
+    Map<String, String> stored = below(prefix(name), image.mirroring(ConfigResource.ALL_BROKERS));
+    return stored.containsKey(REVISION)
+        ? Optional.of(new MirrorLink(name, stored))
+        : Optional.empty();
+  }
+
+  static String prefix(String name) {
+    return LinkSettings.STORED + name + "/";
+  }
+
+  private static Map<String, String> below(String prefix, Map<String, String> all) {
+    Map<String, String> found = new TreeMap<>();
+    all.forEach(
+        (key, value) -> {
+          if (key.startsWith(prefix)) {
+            found.put(key.substring(prefix.length()), value);
+          }
+        });
+    return Collections.unmodifiableMap(found);
+  }
+
+  /** Rises with each change of the settings. */
+  public long revision() {
+    return Long.parseLong(stored.getOrDefault(REVISION, "0"));
+  }
+
+  /** Empty before the first contact. */
+  public String sourceClusterId() {
+    return text(SOURCE);
+  }
+
+  /** Whether this cluster had given out producer ids before the link was created. */
+  public boolean sharesProducerIds() {
+    return Boolean.parseBoolean(text(SHARES_IDS));
+  }
+
+  /** Unresolved. */
+  public List<InetSocketAddress> bootstrapServers() {
+    return list(LinkSettings.BOOTSTRAP_SERVERS).stream().map(MirrorLink::address).toList();
+  }
+
+  private static InetSocketAddress address(String server) {
+    String bare = server.replaceFirst("^\\w+://", "");
+    int colon = bare.lastIndexOf(':');
+    return InetSocketAddress.createUnresolved(
+        bare.substring(0, colon).replaceAll("[\\[\\]]", ""),
+        Integer.parseInt(bare.substring(colon + 1)));
+  }
+
+  /** A client's settings for TLS and SASL, with their secrets. */
+  public Map<String, String> security() {
+    Map<String, String> security = new TreeMap<>(stored);
+    security.keySet().removeIf(it -> !isSecurity(it));
+    return security;
+  }
+
+  static boolean isSecurity(String key) {
+    return key.startsWith("ssl.") || key.startsWith("sasl.") || key.startsWith("security.");
+  }
+
+  /** Whether connections that were made for the other serve this one too. */
+  public boolean connectsAs(MirrorLink other) {
+    return bootstrapServers().equals(other.bootstrapServers())
+        && security().equals(other.security())
+        && requestTimeoutMs() == other.requestTimeoutMs()
+        && sourceClusterId().equals(other.sourceClusterId());
+  }
+
+  /**
+   * Which topics get a mirror. It leaves out those deleted here. Each call compiles the patterns.
+   */
+  public NameFilter topics() {
+    return new NameFilter(
+        list(LinkSettings.TOPICS_INCLUDE),
+        Stream.concat(list(LinkSettings.TOPICS_EXCLUDE).stream(), deletedTopics().stream())
+            .toList());
+  }
+
+  public List<String> deletedTopics() {
+    return List.copyOf(below(DELETED, stored).keySet());
+  }
+
+  public NameFilter groups() {
+    return new NameFilter(list(LinkSettings.GROUPS_INCLUDE), list(LinkSettings.GROUPS_EXCLUDE));
+  }
+
+  public boolean copiesAcls() {
+    return Boolean.parseBoolean(text(LinkSettings.ACLS_ENABLE));
+  }
+
+  /** The hashes of the ACLs that it has copied. */
+  public Set<Long> copiedAcls() {
+    return below(ACLS, stored).values().stream()
+        .flatMap(it -> Stream.of(it.split(" ")))
+        .map(it -> Long.parseLong(it, Character.MAX_RADIX))
+        .collect(Collectors.toCollection(TreeSet::new));
+  }
+
+  public boolean copiesSchemas() {
+    return Boolean.parseBoolean(text(LinkSettings.SCHEMAS_ENABLE));
+  }
+
+  public int syncIntervalMs() {
+    return Integer.parseInt(text(LinkSettings.SYNC_INTERVAL_MS));
+  }
+
+  public int requestTimeoutMs() {
+    return Integer.parseInt(text(LinkSettings.REQUEST_TIMEOUT_MS));
+  }
+
+  /** For each broker; -1 for no limit. */
+  public long throttleBytesPerSecond() {
+    return Long.parseLong(text(LinkSettings.THROTTLE));
+  }
+
+  String text(String key) {
+    return stored.getOrDefault(key, LinkSettings.DEFAULTS.getOrDefault(key, ""));
+  }
+
+  List<String> list(String key) {
+    return LinkSettings.split(text(key));
+  }
+
+  public LinkDescription describe() {
+    Map<String, String> shown = new TreeMap<>();
+    LinkSettings.DEFAULTS.keySet().forEach(key -> shown.put(key, text(key)));
+    security().forEach((key, value) -> shown.put(key, isSecret(key) ? LinkSettings.HIDDEN : value));
+    return new LinkDescription(
+        name,
+        revision(),
+        shown,
+        List.copyOf(below(IGNORED, stored).keySet()),
+        sourceClusterId(),
+        deletedTopics());
+  }
+
+  /** A security setting that is not known counts as a secret. */
+  static boolean isSecret(String key) {
+    ConfigKey known = ConfigTable.BROKER.find(key);
+    return isSecurity(key)
+        && !key.equals("security.protocol")
+        && !key.equals("sasl.mechanism")
+        && (known == null || known.isSensitive());
+  }
+
+  @Override
+  public String toString() {
+    return "MirrorLink[" + name + "]";
+  }
+}

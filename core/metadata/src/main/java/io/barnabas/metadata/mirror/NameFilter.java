@@ -1,0 +1,84 @@
+package io.barnabas.metadata.mirror;
+
+import com.google.re2j.Pattern;
+import com.google.re2j.PatternSyntaxException;
+import io.barnabas.protocol.ErrorCode;
+import io.barnabas.protocol.ExpressionSize;
+import io.barnabas.protocol.RefusedException;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+
+/**
+ * Chooses topics or groups by lists of names and RE2 patterns. An entry that could be a topic's
+ * name is no pattern: {@code a.b} does not match {@code a-b}.
+ */
+public final class NameFilter implements Predicate<String> {
+  /** Instructions of all patterns in one list. */
+  private static final int MAX_SIZE = 5_000;
+
+  private final Entries included;
+  private final Entries excluded;
+
+  /** Throws {@link RefusedException} for a bad pattern. */
+  public NameFilter(Collection<String> include, Collection<String> exclude) {
+    included = Entries.of(include);
+    excluded = Entries.of(exclude);
+  }
+
+  @Override
+  public boolean test(String name) {
+    return included.match(name) && !excluded.match(name);
+  }
+
+  /** What is included by its name, and not excluded. */
+  public List<String> names() {
+    return included.names.stream().filter(this).toList();
+  }
+
+  /** Whether more than {@link #names} may match. */
+  public boolean hasPatterns() {
+    return !included.patterns.isEmpty();
+  }
+
+  static boolean isName(String entry) {
+    return entry
+        .chars()
+        .allMatch(it -> (it < 128 && Character.isLetterOrDigit(it)) || "._-".indexOf(it) >= 0);
+  }
+
+  private record Entries(Set<String> names, List<Pattern> patterns) {
+    static Entries of(Collection<String> texts) {
+      var entries = new Entries(new TreeSet<>(), new ArrayList<>());
+      long size = 0;
+      for (String text : texts) {
+        if (isName(text)) {
+          entries.names.add(text);
+          continue;
+        }
+        size += ExpressionSize.estimate(text);
+        if (size > MAX_SIZE) {
+          throw invalid(text, "the list's patterns are too large");
+        }
+        try {
+          entries.patterns.add(Pattern.compile(text));
+        } catch (PatternSyntaxException e) {
+          throw invalid(text, e.getDescription());
+        }
+      }
+      return entries;
+    }
+
+    boolean match(String name) {
+      return names.contains(name) || patterns.stream().anyMatch(it -> it.matches(name));
+    }
+  }
+
+  private static RefusedException invalid(String text, String why) {
+    return new RefusedException(
+        ErrorCode.INVALID_CONFIG, "Invalid regular expression (" + why + "): " + text);
+  }
+}

@@ -1,0 +1,58 @@
+package io.barnabas.protocol.mirror;
+
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/** The names of a link's own settings. Its security settings are a client's. */
+public final class LinkSettings {
+  public static final String BOOTSTRAP_SERVERS = "bootstrap.servers";
+  public static final String REQUEST_TIMEOUT_MS = "request.timeout.ms";
+  public static final String TOPICS_INCLUDE = "mirror.topics.include";
+  public static final String TOPICS_EXCLUDE = "mirror.topics.exclude";
+  public static final String GROUPS_INCLUDE = "mirror.groups.include";
+  public static final String GROUPS_EXCLUDE = "mirror.groups.exclude";
+  public static final String ACLS_ENABLE = "mirror.acls.enable";
+  public static final String SCHEMAS_ENABLE = "mirror.schemas.enable";
+  public static final String SYNC_INTERVAL_MS = "mirror.sync.interval.ms";
+  public static final String THROTTLE = "mirror.throttle.bytes.per.second";
+
+  public static final Map<String, String> DEFAULTS =
+      Map.of(
+          BOOTSTRAP_SERVERS,
+          "",
+          REQUEST_TIMEOUT_MS,
+          "30000",
+          TOPICS_INCLUDE,
+          "",
+          TOPICS_EXCLUDE,
+          "",
+          GROUPS_INCLUDE,
+          ".*",
+          GROUPS_EXCLUDE,
+          "",
+          ACLS_ENABLE,
+          "false",
+          SCHEMAS_ENABLE,
+          "false",
+          SYNC_INTERVAL_MS,
+          "5000",
+          THROTTLE,
+          "-1");
+
+  /** Config records whose names begin so hold the state of mirroring, and are no settings. */
+  public static final String STORED = "barnabas.mirror.";
+
+  /** Stands for a secret in a description. */
+  public static final String HIDDEN = "[hidden]";
+
+  private LinkSettings() {}
+
+  /** Splits a list of names and patterns at its commas, but for those in {@code {n,m}}. */
+  public static List<String> split(String list) {
+    return Stream.of(list.split(",(?!\\d*})"))
+        .map(String::strip)
+        .filter(it -> !it.isEmpty())
+        .toList();
+  }
+}
