@@ -120,9 +120,8 @@ final class ScriptedSource implements Transport {
                   List.of(
                       new FetchResponse.FetchableTopicResponse()
                           .topic("t")
-                          .topicId(topicId)
-                          .partitions(
-                              List.of(read(fetch.topics().getFirst().partitions().getFirst())))));
+                          .topicId(fetch.topics().getFirst().topicId())
+                          .partitions(List.of(read(fetch.topics().getFirst())))));
       case MetadataRequest _ ->
           new MetadataResponse()
               .clusterId(clusterId)
@@ -160,8 +159,12 @@ final class ScriptedSource implements Transport {
     };
   }
 
-  private PartitionData read(FetchRequest.FetchPartition wanted) {
+  private PartitionData read(FetchRequest.FetchTopic topic) {
     fetches++;
+    FetchRequest.FetchPartition wanted = topic.partitions().getFirst();
+    if (!topic.topicId().equals(topicId)) {
+      return new PartitionData().errorCode(ErrorCode.UNKNOWN_TOPIC_ID.code());
+    }
     if (wanted.currentLeaderEpoch() >= 0 && wanted.currentLeaderEpoch() != leaderEpoch) {
       return new PartitionData().errorCode(ErrorCode.FENCED_LEADER_EPOCH.code());
     }

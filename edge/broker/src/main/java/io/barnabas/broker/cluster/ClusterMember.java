@@ -87,7 +87,9 @@ public final class ClusterMember {
     InSyncChanges inSyncChanges =
         new AlteredPartitions(
             config.nodeId(), heartbeats, new ControllerClient(home, controller), failedIsrUpdates);
-    this.local = new LocalPartitions(config, shards, network.toBrokers(), logDirs, inSyncChanges);
+    this.local =
+        new LocalPartitions(
+            config, shards, network.toBrokers(), logDirs, inSyncChanges, network::toSource);
     this.remote =
         network
             .openObjectStore(config)
@@ -312,6 +314,11 @@ public final class ClusterMember {
   @Internal
   public Optional<RemoteMetrics> remoteMetrics() {
     return remote.map(RemoteStorage::metrics);
+  }
+
+  @Internal
+  public HostedMirrors mirrors() {
+    return local.mirrors();
   }
 
   public Shard home() {

@@ -23,6 +23,7 @@ import io.barnabas.metadata.controller.EffectiveConfig;
 import io.barnabas.metadata.controller.ImageListener;
 import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.metadata.image.TopicImage;
+import io.barnabas.metadata.mirror.MirrorLink;
 import io.barnabas.replication.Brokers;
 import io.barnabas.replication.CopyLimits;
 import io.barnabas.replication.InSyncChanges;
@@ -35,6 +36,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
@@ -52,6 +54,7 @@ public final class LocalPartitions {
   private final LogDirs logDirs;
   private final PublishedImage image;
   private final Partitions partitions;
+  private final HostedMirrors mirrors;
   private final CheckpointKeeper checkpoints;
   private final LogDirWatch logDirWatch;
   private final LogDirMoves logDirMoves;
@@ -65,13 +68,26 @@ public final class LocalPartitions {
    *
    * @param transport to fetch from other brokers
    * @param inSyncChanges the way to the controller for partitions that are led here
+   * @deprecated a {@link ClusterMember} hosts its partitions
    */
+  @Deprecated
   public LocalPartitions(
       BrokerConfig config,
       List<? extends Shard> shards,
       Transport transport,
       LogDirs logDirs,
       InSyncChanges inSyncChanges) {
+    this(config, shards, transport, logDirs, inSyncChanges, _ -> transport);
+  }
+
+  LocalPartitions(
+      BrokerConfig config,
+      List<? extends Shard> shards,
+      Transport transport,
+      LogDirs logDirs,
+      InSyncChanges inSyncChanges,
+      Function<MirrorLink, Transport> toSource) {
+    this.mirrors = new HostedMirrors(shards, toSource);
     this.config = config;
     this.home = shards.getFirst();
     this.logDirs = logDirs;
@@ -106,7 +122,7 @@ public final class LocalPartitions {
         shard,
         brokers,
         inSyncChanges,
-        new ShardFetchers(shard, transport, brokers, settings),
+        new ShardFetchers(shard, transport, brokers, settings, mirrors.on(shard)),
         replication.lagTimeMaxMs(),
         replication.sendsConsumersToNearest(),
         new CopyLimits(sending, getting, arriving, betweenDirectories));
@@ -140,6 +156,7 @@ public final class LocalPartitions {
             partitions,
             image);
     logDirWatch.start();
+    mirrors.onImage(loaded, partitions);
     updates.hostAll(loaded);
     logDirs.losses().clearWhenSettled(partitions);
     new OpeningReport(home, partitions).start();
@@ -160,6 +177,7 @@ public final class LocalPartitions {
       // Before a new topic of the same name is announced.
       remote.ifPresent(
           it -> delta.topics().deleted().forEach(gone -> it.metrics().track(gone.name(), false)));
+      mirrors.onImage(after, partitions);
       updates.onImage(before, after, delta);
       remote.ifPresent(it -> delta.topics().deleted().forEach(it::onDeleted));
     };
@@ -216,6 +234,10 @@ public final class LocalPartitions {
       }
     }
     return keys;
+  }
+
+  HostedMirrors mirrors() {
+    return mirrors;
   }
 
   public LogDirMoves logDirMoves() {

@@ -1,0 +1,142 @@
+package io.barnabas.broker.cluster;
+
+import io.barnabas.broker.partition.Partitions;
+import io.barnabas.broker.partition.ShardQuestion;
+import io.barnabas.environment.Internal;
+import io.barnabas.environment.Shard;
+import io.barnabas.environment.Transport;
+import io.barnabas.log.LogIdentity;
+import io.barnabas.metadata.image.ClusterImage;
+import io.barnabas.metadata.mirror.MirrorLink;
+import io.barnabas.metadata.mirror.MirrorTopic;
+import io.barnabas.protocol.mirror.MirrorPartition;
+import io.barnabas.protocol.mirror.MirrorProgress;
+import io.barnabas.replication.Brokers;
+import io.barnabas.replication.MirrorTerms;
+import io.barnabas.replication.mirror.ShardMirrors;
+import io.barnabas.replication.mirror.SourceCluster;
+import io.barnabas.replication.mirror.SourceLink;
+import java.net.InetSocketAddress;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/** Tells the shards of links and mirror topics, and asks them how far their partitions are. */
+@Internal
+public final class HostedMirrors {
+  private final List<? extends Shard> shards;
+  private final List<ShardMirrors> byShard;
+  private final Function<MirrorLink, Transport> transports;
+
+  /** Replaced on the home shard. */
+  private volatile Map<String, Reach> links = Map.of();
+
+  private @Nullable Object followed;
+
+  private record Reach(MirrorLink link, SourceLink source, SharedCopyLimit limit) {}
+
+  HostedMirrors(List<? extends Shard> shards, Function<MirrorLink, Transport> transports) {
+    this.shards = shards;
+    this.byShard = shards.stream().map(ShardMirrors::new).toList();
+    this.transports = transports;
+  }
+
+  ShardMirrors on(Shard shard) {
+    return byShard.get(shard.index());
+  }
+
+  /** On the home shard, before the replicas hear of the image. */
+  void onImage(ClusterImage image, Partitions partitions) {
+    if (image.mirroring() == followed || (followed == null && image.mirroring().isEmpty())) {
+      return;
+    }
+    followed = image.mirroring();
+    Map<String, Reach> current = new HashMap<>();
+    Map<String, SourceLink> sources = new HashMap<>();
+    for (MirrorLink link : MirrorLink.all(image)) {
+      Reach reach = reach(link);
+      reach.limit().set(reach.source().bytesPerSecond());
+      current.put(link.name(), reach);
+      sources.put(link.name(), reach.source());
+    }
+    links = current;
+    partitions.orderAll(
+        hosted -> on(hosted.shard()).configure(sources, it -> termsOf(image, current, it)));
+  }
+
+  /** All connections of a link share its TLS context and login. */
+  private Reach reach(MirrorLink link) {
+    Reach known = links.get(link.name());
+    Transport transport =
+        known != null && known.link().connectsAs(link)
+            ? known.source().transport()
+            : transports.apply(link);
+    SharedCopyLimit limit = known != null ? known.limit() : new SharedCopyLimit();
+    List<InetSocketAddress> bootstrap =
+        link.bootstrapServers().stream()
+            .map(it -> Brokers.address(it.getHostString(), it.getPort()))
+            .toList();
+    long rate = link.throttleBytesPerSecond() < 0 ? Long.MAX_VALUE : link.throttleBytesPerSecond();
+    return new Reach(
+        link,
+        new SourceLink(
+            link.name(),
+            bootstrap,
+            transport,
+            link.sourceClusterId(),
+            link.requestTimeoutMs(),
+            limit,
+            rate),
+        limit);
+  }
+
+  private static @Nullable MirrorTerms termsOf(
+      ClusterImage image, Map<String, Reach> links, LogIdentity log) {
+    MirrorTopic topic = MirrorTopic.of(image, log.topicPartition().topic()).orElse(null);
+    if (topic == null || !topic.topic().id().equals(log.topicId())) {
+      return null;
+    }
+    Reach reach = links.get(topic.link());
+    MirrorPartition partition = topic.partition(log.topicPartition().partition());
+    // After a failover the marker also ends what a follower kept of an earlier leader.
+    boolean resets = topic.isFailover() || reach == null || reach.link().sharesProducerIds();
+    return new MirrorTerms(
+        topic.link(),
+        topic.state(),
+        topic.sourceTopicId(),
+        topic.sinceMs(),
+        partition.hasBegun(),
+        resets,
+        partition.cut().offset(),
+        partition.cut().leaderEpoch());
+  }
+
+  /**
+   * Of a link's partitions that this broker leads, but for promoted ones; completes on the asking
+   * shard.
+   */
+  public CompletionStage<List<MirrorProgress>> progress(Shard asker, String link) {
+    CompletionStage<List<MirrorProgress>> all = CompletableFuture.completedStage(new ArrayList<>());
+    for (Shard shard : shards) {
+      all =
+          all.thenCombine(
+              ShardQuestion.ask(
+                  asker, shard, () -> CompletableFuture.completedStage(on(shard).progress(link))),
+              (sum, some) -> {
+                sum.addAll(some);
+                return sum;
+              });
+    }
+    return all;
+  }
+
+  /** The caller closes it. */
+  public SourceCluster connect(Shard shard, MirrorLink link) {
+    return new SourceCluster(shard, reach(link).source());
+  }
+}
