@@ -18,10 +18,12 @@ import io.barnabas.log.integrity.EpochCheckpoint;
 import io.barnabas.log.integrity.MissingSegments;
 import io.barnabas.log.integrity.Quarantine;
 import io.barnabas.log.integrity.SegmentPatch;
+import io.barnabas.log.integrity.TailCut;
 import io.barnabas.log.write.ShardJournal;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.RefusedException;
 import io.barnabas.replication.Assignment;
+import io.barnabas.replication.MirrorTerms;
 import io.barnabas.replication.Reader;
 import io.barnabas.replication.Replica;
 import io.barnabas.replication.ReplicaRead;
@@ -75,6 +77,7 @@ public final class ReplicaLifecycle {
   private static final Logger LOG = LoggerFactory.getLogger(ReplicaLifecycle.class);
   private static final long FIRST_RETRY_MS = 1_000;
   private static final long MAX_RETRY_MS = 30_000;
+  private static final long CUT_RETRY_MS = 100;
   private static final long NS_PER_MS = 1_000_000;
 
   /** Longer than a follower's fetch waits by default. */
@@ -112,6 +115,13 @@ public final class ReplicaLifecycle {
 
   /** Until a restored log is open, which takes too long for requests to wait. */
   private @Nullable LogDownload download;
+
+  private final VoidTail voidTail;
+
+  /** From a cut until the log is open again. */
+  private boolean isCutting;
+
+  private @Nullable Timer cutRetry;
 
   private boolean isMoving;
   private @Nullable RefusedException moveFailure;
@@ -243,6 +253,11 @@ public final class ReplicaLifecycle {
       return epochs == null && (isAtStart() || corruption() instanceof Corruption.InSegment);
     }
 
+    boolean liesFrom(long offset) {
+      return (fault instanceof Fault.Diverged && ownFromOffset() >= offset)
+          || (corruption() instanceof Corruption.InSegment found && found.baseOffset() >= offset);
+    }
+
     boolean isAtStart() {
       return finding != Finding.REPAIRED && corruption() instanceof Corruption.MissingStart;
     }
@@ -259,6 +274,7 @@ public final class ReplicaLifecycle {
     this.stored = stored;
     this.host = host;
     this.terms = terms;
+    this.voidTail = new VoidTail(terms.assignment().leaderEpoch());
     this.nextSearchNs = shard.clock().monotonicNs();
     noteUnclean();
     suspect(loss);
@@ -357,8 +373,10 @@ public final class ReplicaLifecycle {
     return unreadableChecks > 0 ? Fault.OfDisk.READ_FAILED : null;
   }
 
+  /** A log that has a cut takes no role before it is open, and known to have no void records. */
   private ReplicaTerms allowedTerms() {
-    return verdict().allowsRole() ? terms : terms.withoutLeader();
+    boolean awaitsCut = replica == null ? cut() != null : hasVoidTail(replica);
+    return verdict().allowsRole() && !awaitsCut ? terms : terms.withoutLeader();
   }
 
   private void review() {
@@ -372,6 +390,7 @@ public final class ReplicaLifecycle {
       replica.apply(allowedTerms());
     }
     publish(false);
+    cutIfDue();
     if (!isBusy && isSettled()) {
       switch (verdict()) {
         case SERVE, WAIT -> {}
@@ -587,7 +606,10 @@ public final class ReplicaLifecycle {
     if (epoch >= 0 && (epoch != assignment().leaderEpoch() || !isElected())) {
       return CompletableFuture.failedStage(goodbye("this broker does not lead in epoch " + epoch));
     }
-    if (replica == null || isMoving || (epoch >= 0 && replica.leader() == null)) {
+    if (replica == null
+        || isMoving
+        || hasVoidTail(replica)
+        || (epoch >= 0 && replica.leader() == null)) {
       return CompletableFuture.failedStage(storageError(partition() + " is offline here"));
     }
     if (hasLostStart() && wanted.fetchOffset() < replica.log().logStartOffset()) {
@@ -888,7 +910,7 @@ public final class ReplicaLifecycle {
         host.roomBytes() < 0
             ? CompletableFuture.failedStage(
                 new IOException(identity().directory() + " can't be used"))
-            : preparation.get();
+            : finishCut().thenCompose(_ -> preparation.get());
     prepared
         .thenCompose(_ -> confirmedStart())
         .thenCompose(
@@ -954,7 +976,11 @@ public final class ReplicaLifecycle {
       String text = "%s has epoch %d, which never began".formatted(LeaderEpochs.FILE_NAME, epoch);
       noteDamage(new Fault.Corrupt(new Corruption.EpochMismatch(log.logEndOffset(), text)), null);
     }
-    opened.apply(allowedTerms());
+    voidTail.onOpened(log);
+    // After a cut the role comes with the review, so that the host hears of the election.
+    boolean takesRole = verdict().allowsRole() && !isCutting && !hasVoidTail(opened);
+    opened.apply(takesRole ? terms : terms.withoutLeader());
+    isCutting = false;
     replica = opened;
     download = null;
     attempt.complete(opened);
@@ -1033,6 +1059,129 @@ public final class ReplicaLifecycle {
   private void stopRetrying() {
     retry = cancel(retry);
     retryMs = FIRST_RETRY_MS;
+  }
+
+  // A mirror's failback or recovery
+
+  /** Null unless the partition has a cut whose leader epoch has begun. */
+  private @Nullable MirrorTerms cut() {
+    MirrorTerms mirror = world.fetches().mirrors().termsOf(identity());
+    return mirror != null
+            && mirror.cutEpoch() >= 0
+            && mirror.cutEpoch() <= assignment().leaderEpoch()
+        ? mirror
+        : null;
+  }
+
+  private boolean hasVoidTail(Replica open) {
+    MirrorTerms cut = cut();
+    return cut != null
+        && voidTail.isIn(
+            open.whole(),
+            cut,
+            assignment(),
+            self,
+            damage == null || !(damage.corruption() instanceof Corruption.EpochMismatch));
+  }
+
+  /** The journal is to forget the log, so the segments must have all of it first. */
+  private void cutIfDue() {
+    Replica open = replica;
+    if (open == null || !hasVoidTail(open)) {
+      return;
+    }
+    reviewSoon();
+    PartitionLog log = open.log();
+    if (isBusy || !isAtRest(log)) {
+      return;
+    }
+    isBusy = true;
+    long endOffset = log.logEndOffset();
+    log.flush()
+        .whenComplete(
+            (_, failure) -> {
+              isBusy = false;
+              if (failure == null
+                  && isAtRest(log)
+                  && log.logEndOffset() == endOffset
+                  && hasVoidTail(open)) {
+                beginCut(open, Objects.requireNonNull(cut()));
+              } else if (!isClosed()) {
+                reviewSoon();
+              }
+            });
+  }
+
+  private void reviewSoon() {
+    cutRetry = cancel(cutRetry);
+    cutRetry = shard.timers().schedule(CUT_RETRY_MS, this::review);
+  }
+
+  private boolean isAtRest(PartitionLog log) {
+    return !isClosed()
+        && !isMoving
+        && log.unavailable().isEmpty()
+        && log.writtenOffset() == log.logEndOffset();
+  }
+
+  private void beginCut(Replica open, MirrorTerms cut) {
+    isCutting = true;
+    endForRepair(PartitionLog::discard, () -> forgetJournal(true))
+        .whenComplete(
+            (_, _) -> {
+              TailCut tail =
+                  new TailCut(
+                      identity(),
+                      shard.clock().wallMs(),
+                      cut.cutOffset(),
+                      VoidTail.restOf(open.whole(), cut.cutOffset()));
+              loadRepaired(
+                  () -> onLane(FileChange.work(tail::begin)).thenCompose(_ -> finishCut()));
+            });
+  }
+
+  /** Comes before each opening: a crash or a failure may have interrupted a cut. */
+  private CompletionStage<?> finishCut() {
+    LogIdentity log = identity();
+    MirrorTerms mirror = world.fetches().mirrors().termsOf(log);
+    CompletionStage<Void> done = CompletableFuture.completedStage(null);
+    return mirror == null || mirror.cutEpoch() < 0
+        ? done
+        : onLane(volume -> TailCut.pending(volume, log))
+            .thenCompose(found -> found.map(this::finish).orElse(done));
+  }
+
+  private CompletionStage<Void> finish(TailCut tail) {
+    StartPoint before = stored.start();
+    return forgetJournal(true)
+        .thenCompose(
+            _ ->
+                shard
+                    .disk()
+                    .coldLane(partition().hashCode())
+                    .submit(volume -> tail.run(volume, before)))
+        .thenAccept(result -> onTailCut(tail, result))
+        .thenCompose(_ -> host.checkpoint())
+        .thenCompose(_ -> onLane(FileChange.work(tail::finish)))
+        .thenAccept(_ -> {});
+  }
+
+  private void onTailCut(TailCut tail, TailCut.Result result) {
+    LOG.warn(
+        "Truncated mirror partition {} to offset {} for a failback or recovery; {}",
+        partition(),
+        result.endOffset(),
+        result.hasTail()
+            ? "the later records stay in " + tail.folder() + " until you delete them"
+            : "it had no later records");
+    stored =
+        new Stored(
+            identity(), result.start(), Math.min(stored.highWatermark(), result.endOffset()));
+    if (damage != null
+        && damage.finding() != Finding.REPAIRED
+        && (tail.rest() != TailCut.Rest.PREFIX || damage.liesFrom(tail.offset()))) {
+      damage = null;
+    }
   }
 
   // Comparison

@@ -225,6 +225,7 @@ final class HostedPartition implements ReplicaLifecycle.Host, PartitionMover.Hos
     if (ending == null) {
       return CompletableFuture.completedStage(null);
     }
+    wanted = ending.order(); // for a log that opens again
     return isShutdown ? ending.endForShutdown() : ending.endForDeletion();
   }
 

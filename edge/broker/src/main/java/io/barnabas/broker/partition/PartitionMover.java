@@ -88,6 +88,11 @@ final class PartitionMover implements FutureReplica.Mover {
     before.thenRun(() -> addIfWanted(next));
   }
 
+  /** Null without a move. */
+  @Nullable MoveOrder order() {
+    return move == null ? null : move.order();
+  }
+
   /** Copies from the beginning: what was copied may not be in the log any more. */
   void beginAgain() {
     Move outdated = move;

@@ -1,0 +1,186 @@
+package io.barnabas.log.integrity;
+
+import io.barnabas.environment.Internal;
+import io.barnabas.environment.Volume;
+import io.barnabas.environment.VolumeFile;
+import io.barnabas.log.LogIdentity;
+import io.barnabas.log.StartPoint;
+import io.barnabas.log.directory.PartitionMetadata;
+import io.barnabas.log.segment.BatchScanner;
+import io.barnabas.log.segment.FileCopy;
+import io.barnabas.log.segment.LogFolder;
+import io.barnabas.log.segment.SegmentPaths;
+import io.barnabas.record.RecordBatch;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * Moves the end of a flushed and closed log into a {@link Quarantine}. An empty file in the log's
+ * folder names the cut until it is finished; each step may be repeated after a crash. Blocking.
+ */
+@Internal
+public record TailCut(LogIdentity log, long timeMs, long offset, Rest rest) {
+  private static final Pattern MARKER =
+      Pattern.compile("pending-cut-(\\d{1,18})-(\\d{1,18})-(PREFIX|EMPTY|LOST)");
+
+  /** What is left of the log. */
+  public enum Rest {
+    PREFIX,
+    /** It begins anew at the offset. */
+    EMPTY,
+    /** It begins anew at 0, and lacks committed records. */
+    LOST
+  }
+
+  /**
+   * What the checkpoints may claim afterwards.
+   *
+   * @param endOffset a log that opens shorter has lost records
+   * @param hasTail whether {@link #folder} holds records
+   */
+  public record Result(StartPoint start, long endOffset, boolean hasTail) {}
+
+  public static Optional<TailCut> pending(Volume volume, LogIdentity log) throws IOException {
+    if (!volume.exists(log.folder())) {
+      return Optional.empty();
+    }
+    // A marker whose deletion is not durable would come back, and cut later records.
+    volume.syncDirectory(log.folder());
+    return volume.list(log.folder()).stream()
+        .map(it -> MARKER.matcher(it.name()))
+        .filter(Matcher::matches)
+        .findFirst()
+        .map(
+            it ->
+                new TailCut(
+                    log,
+                    Long.parseLong(it.group(1)),
+                    Long.parseLong(it.group(2)),
+                    Rest.valueOf(it.group(3))));
+  }
+
+  /** Where the records go. */
+  public Path folder() {
+    return new Quarantine(log, Quarantine.Reason.DIVERGED, timeMs).folder();
+  }
+
+  private Path marker() {
+    return log.folder().resolve("pending-cut-" + timeMs + "-" + offset + "-" + rest);
+  }
+
+  /** Durable once {@link #pending} has found it. */
+  public void begin(Volume volume) throws IOException {
+    volume.open(marker(), Volume.OpenMode.WRITE).close();
+  }
+
+  /** Whole segments are renamed, so it needs room for a part of one at most. */
+  public Result run(Volume volume, StartPoint before) throws IOException {
+    LogFolder files = LogFolder.inspect(volume, log.folder());
+    for (var segment : files.segmentBytes().tailMap(rest == Rest.PREFIX ? offset : 0).entrySet()) {
+      Path file = files.paths(segment.getKey()).log();
+      if (segment.getValue() == 0) {
+        volume.delete(file);
+      } else {
+        volume.move(file, target(volume, segment.getKey()));
+      }
+    }
+    if (volume.exists(folder())) {
+      volume.syncDirectory(folder());
+    }
+    Result result = rest == Rest.PREFIX ? keepPrefix(volume, before) : beginAnew(volume);
+    volume.syncDirectory(log.folder());
+    return result;
+  }
+
+  private Path target(Volume volume, long baseOffset) throws IOException {
+    volume.createDirectories(folder());
+    volume.syncDirectory(log.directory());
+    return new SegmentPaths(folder(), baseOffset).log();
+  }
+
+  private Result beginAnew(Volume volume) throws IOException {
+    for (Volume.Entry entry : volume.list(log.folder())) {
+      Path file = log.folder().resolve(entry.name());
+      if (!entry.isFolder()
+          && !file.equals(marker())
+          && !entry.name().equals(PartitionMetadata.FILE_NAME)) {
+        volume.delete(file);
+      }
+    }
+    long start = rest == Rest.LOST ? 0 : offset;
+    volume.open(new SegmentPaths(log.folder(), start).log(), Volume.OpenMode.WRITE).close();
+    return new Result(new StartPoint(start, offset, false), offset, volume.exists(folder()));
+  }
+
+  /** The next opening recovers the last segment, and with it indexes, epochs and producers. */
+  private Result keepPrefix(Volume volume, StartPoint before) throws IOException {
+    LogFolder files = LogFolder.inspect(volume, log.folder());
+    SegmentPaths last =
+        files.paths(files.segmentBytes().isEmpty() ? offset : files.segmentBytes().lastKey());
+    long end = split(volume, last);
+    volume.delete(last.offsetIndex());
+    volume.delete(last.timeIndex());
+    files.deleteSnapshotsAbove(volume, end);
+    if (MissingSegments.isNotedFrom(volume, log.folder(), offset)) {
+      MissingSegments.forget(volume, log.folder());
+    }
+    return new Result(
+        new StartPoint(
+            Math.min(before.logStartOffset(), offset),
+            last.baseOffset(),
+            Math.min(before.cleanedOffset(), end),
+            false),
+        end,
+        volume.exists(folder()));
+  }
+
+  /** Returns where the segment should end: below the offset, if a batch spans that. */
+  private long split(Volume volume, SegmentPaths segment) throws IOException {
+    try (VolumeFile file = volume.open(segment.log(), Volume.OpenMode.WRITE)) {
+      BatchScanner scanner = new BatchScanner(file, 0, file.size());
+      long end = segment.baseOffset();
+      long position = 0;
+      RecordBatch batch = scanner.next();
+      for (; batch != null && batch.nextOffset() <= offset; batch = scanner.next()) {
+        end = batch.nextOffset();
+        position = scanner.end();
+      }
+      boolean isCorrupt = batch == null ? position < file.size() : batch.baseOffset() != end;
+      if (position < file.size()) {
+        copy(volume, file, position, target(volume, end));
+      }
+      file.truncate(position);
+      file.sync();
+      return isCorrupt ? offset : end;
+    }
+  }
+
+  /** It may borrow half of the disk's reserve, as the truncation gives the room back. */
+  private void copy(Volume volume, VolumeFile from, long position, Path target) throws IOException {
+    Path partial = folder().resolve("partial.tmp");
+    volume.delete(partial);
+    if (!volume.exists(target)) {
+      long neededBytes = 2 * (from.size() - position);
+      if (neededBytes > volume.usableBytes(log.directory())) {
+        throw new IOException(
+            "setting its diverged records aside needs %d free bytes in %s"
+                .formatted(neededBytes, log.directory()));
+      }
+      try (VolumeFile to = volume.open(partial, Volume.OpenMode.TRUNCATE)) {
+        FileCopy.copy(from, position, from.size(), to, 0);
+        to.sync();
+      }
+      volume.move(partial, target);
+    }
+    volume.syncDirectory(folder());
+  }
+
+  /** When the checkpoints have the result, and before the log opens. */
+  public void finish(Volume volume) throws IOException {
+    volume.delete(marker());
+    volume.syncDirectory(log.folder());
+  }
+}
