@@ -8,6 +8,7 @@ import io.barnabas.broker.cluster.NodeTransports;
 import io.barnabas.broker.console.InnerClients;
 import io.barnabas.broker.console.InnerView;
 import io.barnabas.broker.handler.ListenerNames;
+import io.barnabas.broker.handler.mirror.MirrorRequests;
 import io.barnabas.broker.metrics.BrokerMetrics;
 import io.barnabas.broker.metrics.CountedListener;
 import io.barnabas.broker.metrics.ShardMetrics;
@@ -128,7 +129,9 @@ public final class Broker {
     AccessControl access =
         AccessControl.ofBroker(config.authorizer(), member.image(), audit)
             .with(network.plugins(), network.plugins().authorizer());
-    ApiTable apis = ServedApis.of(parts(config, member, access, listeners, coordination));
+    var mirrors =
+        new MirrorRequests(member.mirrors()::progress, List::of, MirrorRequests.NONE.cuts());
+    ApiTable apis = ServedApis.of(parts(config, member, access, listeners, coordination), mirrors);
     BrokerMetrics metrics =
         new BrokerMetrics(
             config, shards, member, coordination.groups(), coordination.groupCounters());

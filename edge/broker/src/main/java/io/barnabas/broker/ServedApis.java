@@ -64,6 +64,7 @@ import io.barnabas.broker.handler.group.OffsetCommitHandler;
 import io.barnabas.broker.handler.group.OffsetDeleteHandler;
 import io.barnabas.broker.handler.group.OffsetFetchHandler;
 import io.barnabas.broker.handler.group.SyncGroupHandler;
+import io.barnabas.broker.handler.mirror.MirrorRequests;
 import io.barnabas.broker.handler.quota.AlterClientQuotasHandler;
 import io.barnabas.broker.handler.quota.DescribeClientQuotasHandler;
 import io.barnabas.broker.handler.token.CreateTokenHandler;
@@ -157,10 +158,6 @@ public final class ServedApis {
                           it.config().maxRequestPartitionSizeLimit(),
                           it.partitions().offline()))
               .needs(DESCRIBE, TOPIC),
-          both(ApiKey.DESCRIBE_CONFIGS, it -> new DescribeConfigsHandler(it.config(), it.image()))
-              .needs(DESCRIBE_CONFIGS, TOPIC)
-              .needs(DESCRIBE_CONFIGS, GROUP)
-              .needs(DESCRIBE_CONFIGS, CLUSTER),
           broker(ApiKey.LIST_CONFIG_RESOURCES, it -> new ListConfigResourcesHandler(it.image()))
               .needs(DESCRIBE_CONFIGS, CLUSTER),
           broker(ApiKey.DESCRIBE_LOG_DIRS, it -> new DescribeLogDirsHandler(it.logDirs()))
@@ -182,14 +179,6 @@ public final class ServedApis {
           both(
                   ApiKey.ALTER_CONFIGS,
                   it -> new AlterConfigsHandler(it.controller(), it.securityValidator()))
-              .needs(ALTER_CONFIGS, TOPIC)
-              .needs(ALTER_CONFIGS, GROUP)
-              .needs(ALTER_CONFIGS, CLUSTER),
-          both(
-                  ApiKey.INCREMENTAL_ALTER_CONFIGS,
-                  it ->
-                      new IncrementalAlterConfigsHandler(
-                          it.controller(), it.securityValidator(), it.config().nodeId()))
               .needs(ALTER_CONFIGS, TOPIC)
               .needs(ALTER_CONFIGS, GROUP)
               .needs(ALTER_CONFIGS, CLUSTER),
@@ -414,7 +403,7 @@ public final class ServedApis {
 
   /** All APIs that clients are served, each with the permissions that it needs. */
   public static List<ApiRow<?>> ofBrokers() {
-    return Stream.of(ROWS, GroupApis.ROWS, ShareApis.ROWS)
+    return Stream.of(ROWS, configRows(MirrorRequests.NONE), GroupApis.ROWS, ShareApis.ROWS)
         .flatMap(List::stream)
         .filter(row -> row.server().isAssignableFrom(BrokerParts.class))
         .toList();
@@ -427,13 +416,36 @@ public final class ServedApis {
 
   /** Makes the handlers of all that a broker's or a controller's listeners serve. */
   public static ApiTable of(NodeParts node) {
+    return of(node, MirrorRequests.NONE);
+  }
+
+  static ApiTable of(NodeParts node, MirrorRequests mirrors) {
     return new ApiTable(
-        Stream.of(ROWS, GroupApis.ROWS, ShareApis.ROWS, ControllerApis.ROWS)
+        Stream.of(ROWS, configRows(mirrors), GroupApis.ROWS, ShareApis.ROWS, ControllerApis.ROWS)
             .flatMap(List::stream)
             .filter(row -> row.isServedBy(node))
             .map(row -> row.serve(node))
             .toList(),
         node.access(),
         node.quotas());
+  }
+
+  /** These carry the requests about mirroring too. */
+  private static List<ApiRow<?>> configRows(MirrorRequests mirrors) {
+    return List.of(
+        both(
+                ApiKey.DESCRIBE_CONFIGS,
+                it -> new DescribeConfigsHandler(it.config(), it.image(), mirrors))
+            .needs(DESCRIBE_CONFIGS, TOPIC)
+            .needs(DESCRIBE_CONFIGS, GROUP)
+            .needs(DESCRIBE_CONFIGS, CLUSTER),
+        both(
+                ApiKey.INCREMENTAL_ALTER_CONFIGS,
+                it ->
+                    new IncrementalAlterConfigsHandler(
+                        it.controller(), it.securityValidator(), it.config().nodeId(), mirrors))
+            .needs(ALTER_CONFIGS, TOPIC)
+            .needs(ALTER_CONFIGS, GROUP)
+            .needs(ALTER_CONFIGS, CLUSTER));
   }
 }

@@ -7,6 +7,7 @@ import io.barnabas.metadata.image.BrokerRegistration;
 import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.metadata.image.FeatureRange;
 import io.barnabas.metadata.image.MetadataVersion;
+import io.barnabas.metadata.mirror.LinkChange;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.Message;
 import io.barnabas.protocol.message.BrokerHeartbeatRequest;
@@ -50,7 +51,9 @@ final class BrokerRegistry {
           List.of(),
           new BrokerRegistrationResponse().errorCode(ErrorCode.INCONSISTENT_CLUSTER_ID.code()));
     }
-    if (!hasAllFeatures(request) || !TieringRules.admits(image, request)) {
+    if (!hasAllFeatures(request)
+        || !TieringRules.admits(image, request)
+        || !LinkChange.admits(image, request)) {
       return new ControllerResult<>(
           List.of(),
           new BrokerRegistrationResponse().errorCode(ErrorCode.UNSUPPORTED_VERSION.code()));

@@ -36,6 +36,10 @@ import io.barnabas.metadata.election.Elections;
 import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.metadata.image.ImageDelta;
 import io.barnabas.metadata.image.TextSizes.Kind;
+import io.barnabas.metadata.image.TopicImage;
+import io.barnabas.metadata.mirror.LinkChange;
+import io.barnabas.metadata.mirror.MirrorLink;
+import io.barnabas.metadata.mirror.TopicTransitions;
 import io.barnabas.metadata.policy.PolicyReview;
 import io.barnabas.metadata.token.TokenOffice;
 import io.barnabas.protocol.ErrorCode;
@@ -43,10 +47,14 @@ import io.barnabas.protocol.Message;
 import io.barnabas.protocol.Principal;
 import io.barnabas.protocol.RefusedException;
 import io.barnabas.protocol.message.CreateDelegationTokenResponse;
+import io.barnabas.protocol.message.CreatePartitionsRequest.CreatePartitionsTopic;
 import io.barnabas.protocol.metadata.DelegationTokenRecord;
+import io.barnabas.protocol.mirror.MirrorCommand;
+import io.barnabas.protocol.mirror.MirrorWire;
 import io.barnabas.protocol.primitive.MessageWriter;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Supplier;
 
 /** Decides every command; has no state of its own and changes none. */
 final class CommandHandler {
@@ -73,7 +81,7 @@ final class CommandHandler {
     this.randomness = randomness;
     this.clock = clock;
     this.broker = broker;
-    this.topicCreation = new TopicCreation(broker, randomness);
+    this.topicCreation = new TopicCreation(broker, randomness, clock);
     this.topicDeletion = new TopicDeletion(broker.deleteTopicEnable());
     this.partitionGrowth = new PartitionGrowth(randomness);
     this.aclCreation = new AclCreation(randomness);
@@ -97,7 +105,13 @@ final class CommandHandler {
       case AlterConfigs c ->
           configReplacement.decide(image, c.request(), configLimit(image), review);
       case IncrementalAlterConfigs c ->
-          configIncrement.decide(image, c.request(), configLimit(image), review);
+          configIncrement.decide(
+              image,
+              c.request(),
+              configLimit(image),
+              review,
+              (seen, resource) ->
+                  mirror(seen, resource.resourceName(), MirrorWire.command(resource), review));
       case CreateAcls c ->
           aclCreation.decide(image, c.request(), metadataLimit(image, "ACLs", image.acls().byId()));
       case DeleteAcls c -> AclDeletion.decide(image, c.request());
@@ -126,6 +140,47 @@ final class CommandHandler {
       case RenewToken c -> tokens(image).renew(c.request(), c.asker().principal());
       case ExpireToken c -> tokens(image).expire(c.request(), c.asker().principal());
       case AllocateProducerIds c -> ProducerIdAllocation.decide(image, c.request());
+    };
+  }
+
+  private List<Message> mirror(
+      ClusterImage image, String name, MirrorCommand command, PolicyReview review) {
+    Supplier<LinkChange> link = () -> new LinkChange(image, broker.cluster(), name, clock.wallMs());
+    var topics = new TopicTransitions(image, name, clock.wallMs());
+    return switch (command) {
+      case MirrorCommand.Create c ->
+          link.get()
+              .create(
+                  c.settings(),
+                  ControllerRegistry.lacking(MirrorLink.FEATURE, image, broker),
+                  randomness);
+      case MirrorCommand.Alter c -> link.get().alter(c);
+      case MirrorCommand.Start c -> link.get().start(c.patterns());
+      case MirrorCommand.Delete _ -> link.get().delete();
+      case MirrorCommand.Pin c -> link.get().pin(c);
+      case MirrorCommand.NoteAcls c -> link.get().noteAcls(c);
+      case MirrorCommand.Change c -> topics.change(c);
+      case MirrorCommand.Begin c -> topics.begin(c.topics());
+      case MirrorCommand.Stop c -> topics.stop(c.topics());
+      case MirrorCommand.Seal c -> topics.seal(c.topics());
+      case MirrorCommand.Promote c -> topics.promote(c.topics());
+      case MirrorCommand.Cut c -> topics.cut(c.topics());
+      case MirrorCommand.Grow c -> {
+        TopicImage topic = topics.following(c.topic());
+        yield c.partitions() <= topic.partitions().size()
+            ? List.of()
+            : partitionGrowth.grow(
+                image,
+                new CreatePartitionsTopic().name(topic.name()).count(c.partitions()),
+                limit(image));
+      }
+      case MirrorCommand.Configure c ->
+          configIncrement.configure(
+              image, topics.following(c.topic()).name(), c, configLimit(image), review);
+      case MirrorCommand.Failback _, MirrorCommand.Recover _ ->
+          throw new RefusedException(
+              ErrorCode.INVALID_REQUEST,
+              "Send a failback or recovery to a broker, alone in its request and without validateOnly.");
     };
   }
 

@@ -24,7 +24,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -249,7 +248,7 @@ final class ConfigAlteration {
               : ErrorCode.INVALID_CONFIG,
           String.valueOf(e.getMessage()));
     }
-    return differences(resource, new TreeMap<>(before), wanted);
+    return resource.changes(before, wanted);
   }
 
   private static void checkCordon(
@@ -261,24 +260,5 @@ final class ConfigAlteration {
       throw new RefusedException(
           ErrorCode.INVALID_CONFIG, name + " needs metadata.version 4.3-IV0 or later.");
     }
-  }
-
-  private static List<Message> differences(
-      ConfigResource resource, Map<String, String> current, Map<String, String> wanted) {
-    TreeSet<String> names = new TreeSet<>(current.keySet());
-    names.addAll(wanted.keySet());
-    List<Message> records = new ArrayList<>();
-    for (String name : names) {
-      @Nullable String value = wanted.get(name);
-      if (!Objects.equals(current.get(name), value)) {
-        records.add(
-            new ConfigRecord()
-                .resourceType(resource.type().id())
-                .resourceName(resource.name())
-                .name(name)
-                .value(value));
-      }
-    }
-    return records;
   }
 }

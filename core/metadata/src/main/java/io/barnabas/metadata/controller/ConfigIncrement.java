@@ -6,19 +6,26 @@ import io.barnabas.metadata.config.ConfigTable;
 import io.barnabas.metadata.config.ConfigType;
 import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.metadata.image.ConfigResource;
+import io.barnabas.metadata.image.ImageDelta;
 import io.barnabas.metadata.policy.PolicyReview;
 import io.barnabas.protocol.ErrorCode;
+import io.barnabas.protocol.Message;
 import io.barnabas.protocol.RefusedException;
 import io.barnabas.protocol.message.IncrementalAlterConfigsRequest;
+import io.barnabas.protocol.message.IncrementalAlterConfigsRequest.AlterConfigsResource;
 import io.barnabas.protocol.message.IncrementalAlterConfigsRequest.AlterableConfig;
 import io.barnabas.protocol.message.IncrementalAlterConfigsResponse;
 import io.barnabas.protocol.message.IncrementalAlterConfigsResponse.AlterConfigsResourceResponse;
+import io.barnabas.protocol.mirror.MirrorCommand;
+import io.barnabas.protocol.mirror.MirrorWire;
 import io.barnabas.protocol.primitive.MessageReader;
 import io.barnabas.protocol.primitive.MessageWriter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.BiFunction;
+import java.util.stream.Stream;
 
 /** Decides IncrementalAlterConfigs (KIP-339). */
 final class ConfigIncrement {
@@ -37,11 +44,13 @@ final class ConfigIncrement {
       ClusterImage image,
       IncrementalAlterConfigsRequest request,
       MetadataLimit limit,
-      PolicyReview review) {
+      PolicyReview review,
+      BiFunction<ClusterImage, AlterConfigsResource, List<Message>> mirrorCommands) {
     ControllerResult<List<ConfigOutcome>> decided =
         alteration.decide(
             image,
             request.resources().stream()
+                .filter(it -> it.resourceType() != MirrorWire.RESOURCE_TYPE)
                 .map(
                     resource ->
                         new ConfigAlteration.Asked(
@@ -53,10 +62,55 @@ final class ConfigIncrement {
             request.validateOnly(),
             limit,
             review);
+    List<Message> records = new ArrayList<>(decided.records());
+    List<ConfigOutcome> outcomes = new ArrayList<>(decided.response());
+    ClusterImage seen = image;
+    int replayed = 0;
+    for (AlterConfigsResource it : request.resources()) {
+      if (it.resourceType() == MirrorWire.RESOURCE_TYPE) {
+        ImageDelta delta = new ImageDelta(seen);
+        records.subList(replayed, records.size()).forEach(delta::replay);
+        replayed = records.size();
+        seen = delta.apply();
+        try {
+          records.addAll(mirrorCommands.apply(seen, it));
+          outcomes.add(
+              new ConfigOutcome(it.resourceType(), it.resourceName(), ErrorCode.NONE, null));
+        } catch (RefusedException e) {
+          outcomes.add(
+              new ConfigOutcome(it.resourceType(), it.resourceName(), e.error(), e.getMessage()));
+        }
+      }
+    }
     return new ControllerResult<>(
-        decided.records(),
+        request.validateOnly() ? List.of() : records,
         new IncrementalAlterConfigsResponse()
-            .responses(decided.response().stream().map(ConfigIncrement::response).toList()));
+            .responses(outcomes.stream().map(ConfigIncrement::response).toList()));
+  }
+
+  /** Changes a mirror topic's settings under the rules and the policy that hold for a client. */
+  List<Message> configure(
+      ClusterImage image,
+      String topic,
+      MirrorCommand.Configure command,
+      MetadataLimit limit,
+      PolicyReview review) {
+    if (!command.set().values().stream().allMatch(MessageWriter::canWrite)) {
+      throw new RefusedException(ErrorCode.INVALID_CONFIG, "A value is too long.");
+    }
+    Map<String, String> wanted = new TreeMap<>(image.configs(ConfigResource.ofTopic(topic)));
+    command.remove().forEach(wanted::remove);
+    wanted.putAll(command.set());
+    List<String> named =
+        Stream.concat(command.set().keySet().stream(), command.remove().stream()).toList();
+    var asked =
+        new ConfigAlteration.Asked(ConfigResource.Type.TOPIC.id(), topic, named, _ -> wanted);
+    var decided = alteration.decide(image, List.of(asked), false, limit, review);
+    ConfigOutcome outcome = decided.response().getFirst();
+    if (outcome.code() != ErrorCode.NONE) {
+      throw new RefusedException(outcome.code(), String.valueOf(outcome.message()));
+    }
+    return decided.records();
   }
 
   private static AlterConfigsResourceResponse response(ConfigOutcome outcome) {

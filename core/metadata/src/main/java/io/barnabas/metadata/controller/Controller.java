@@ -9,6 +9,7 @@ import io.barnabas.metadata.image.ImageDelta;
 import io.barnabas.metadata.image.ImageDifference;
 import io.barnabas.metadata.image.KnownFeature;
 import io.barnabas.metadata.image.MetadataVersion;
+import io.barnabas.metadata.mirror.TopicTransitions;
 import io.barnabas.metadata.policy.ChangePolicy;
 import io.barnabas.metadata.policy.PolicyReview;
 import io.barnabas.metadata.store.MetadataStore;
@@ -148,6 +149,7 @@ public final class Controller implements ControllerLink {
       records.addAll(
           bootstrap.isEmpty() ? KnownFeature.recordsAt(MetadataVersion.NEWEST) : bootstrap);
     }
+    records.addAll(TopicTransitions.completeCuts(image));
     return epoch == NOT_LEADING || records.isEmpty()
         ? CompletableFuture.completedFuture(image.offset())
         : store.append(epoch, records);

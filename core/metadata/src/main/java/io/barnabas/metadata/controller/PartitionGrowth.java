@@ -3,6 +3,7 @@ package io.barnabas.metadata.controller;
 import io.barnabas.environment.Randomness;
 import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.metadata.image.TopicImage;
+import io.barnabas.metadata.mirror.MirrorTopic;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.Message;
 import io.barnabas.protocol.RefusedException;
@@ -40,6 +41,11 @@ final class PartitionGrowth {
         if (repeated.contains(topic.name())) {
           throw new RefusedException(ErrorCode.INVALID_REQUEST, "Duplicate topic name.");
         }
+        if (MirrorTopic.isReadOnly(image, topic.name())) {
+          throw new RefusedException(
+              ErrorCode.POLICY_VIOLATION,
+              topic.name() + " is a mirror topic: add partitions at its source.");
+        }
         records.addAll(grow(image, topic, limit));
       } catch (RefusedException e) {
         result.errorCode(e.error().code()).errorMessage(e.getMessage());
@@ -52,8 +58,7 @@ final class PartitionGrowth {
     return new ControllerResult<>(records, new CreatePartitionsResponse().results(results));
   }
 
-  private List<Message> grow(
-      ClusterImage image, CreatePartitionsTopic request, PartitionLimit limit) {
+  List<Message> grow(ClusterImage image, CreatePartitionsTopic request, PartitionLimit limit) {
     TopicImage topic = image.topics().find(request.name());
     if (topic == null) {
       throw new RefusedException(

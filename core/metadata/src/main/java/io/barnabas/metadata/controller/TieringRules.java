@@ -2,6 +2,7 @@ package io.barnabas.metadata.controller;
 
 import io.barnabas.metadata.config.BrokerConfig;
 import io.barnabas.metadata.config.InvalidConfigException;
+import io.barnabas.metadata.controller.node.ControllerRegistry;
 import io.barnabas.metadata.image.BucketClaim;
 import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.metadata.image.ConfigResource;
@@ -70,21 +71,8 @@ final class TieringRules {
               + brokers
               + ". Each needs a Barnabas with tiered storage, and remote.storage.url without remote.log.storage.system.enable=false. Unregister those that are gone for good");
     }
-    List<Integer> controllers =
-        image.controllers().values().stream()
-            .filter(
-                it ->
-                    it.controllerId() != controller.nodeId()
-                        && !image.brokers().containsKey(it.controllerId()))
-            .filter(it -> it.features().stream().noneMatch(feature -> isTiering(feature.name())))
-            .map(it -> it.controllerId())
-            .filter(
-                id ->
-                    !controller.cluster().hasFixedVoters()
-                        || controller.cluster().quorum().voters().containsKey(id))
-            .sorted()
-            .toList();
-    if (controller.cluster().isQuorum() && !controllers.isEmpty()) {
+    List<Integer> controllers = ControllerRegistry.lacking(Tiering.FEATURE, image, controller);
+    if (!controllers.isEmpty()) {
       throw new InvalidConfigException(
           "The controllers "
               + controllers

@@ -1,5 +1,6 @@
 package io.barnabas.metadata.controller;
 
+import io.barnabas.environment.Clock;
 import io.barnabas.environment.Randomness;
 import io.barnabas.metadata.config.BrokerConfig;
 import io.barnabas.metadata.config.ConfigDescription;
@@ -10,6 +11,7 @@ import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.metadata.image.ConfigResource;
 import io.barnabas.metadata.image.ImageDelta;
 import io.barnabas.metadata.image.TextSizes;
+import io.barnabas.metadata.mirror.TopicTransitions;
 import io.barnabas.metadata.policy.PolicyReview;
 import io.barnabas.metadata.policy.Proposal;
 import io.barnabas.protocol.ErrorCode;
@@ -21,9 +23,9 @@ import io.barnabas.protocol.message.CreateTopicsRequest.CreatableTopicConfig;
 import io.barnabas.protocol.message.CreateTopicsResponse;
 import io.barnabas.protocol.message.CreateTopicsResponse.CreatableTopicConfigs;
 import io.barnabas.protocol.message.CreateTopicsResponse.CreatableTopicResult;
-import io.barnabas.protocol.metadata.ConfigRecord;
 import io.barnabas.protocol.metadata.PartitionRecord;
 import io.barnabas.protocol.metadata.TopicRecord;
+import io.barnabas.protocol.mirror.MirrorOrigin;
 import io.barnabas.protocol.primitive.Uuid;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -42,9 +44,11 @@ final class TopicCreation {
 
   private final BrokerConfig broker;
   private final Randomness randomness;
+  private final Clock clock;
   private final TopicAssignment assignment;
 
-  TopicCreation(BrokerConfig broker, Randomness randomness) {
+  TopicCreation(BrokerConfig broker, Randomness randomness, Clock clock) {
+    this.clock = clock;
     this.broker = broker;
     this.randomness = randomness;
     this.assignment = new TopicAssignment(broker, randomness);
@@ -133,7 +137,14 @@ final class TopicCreation {
 
     List<Message> records = new ArrayList<>();
     records.add(new TopicRecord().name(topic.name()).topicId(id));
-    configs.forEach((name, value) -> records.add(configRecord(topic.name(), name, value)));
+    Map<String, String> stored = new TreeMap<>(configs);
+    MirrorOrigin.in(topic)
+        .map(
+            it ->
+                new TopicTransitions(image, it.link(), clock.wallMs())
+                    .create(topic.name(), id, it.sourceTopicId()))
+        .ifPresent(stored::putAll);
+    records.addAll(ConfigResource.ofTopic(topic.name()).changes(Map.of(), stored));
     for (Message partition : NewPartitions.records(image, id, 0, replicas)) {
       records.add(
           restored.isEmpty() ? partition : restored.get().begin((PartitionRecord) partition));
@@ -141,7 +152,7 @@ final class TopicCreation {
     if (!PartitionLimit.isExempt(topic.name())) {
       configLimit.grow(
           TextSizes.Kind.TOPIC_CONFIGS,
-          TextSizes.ofConfigs(ConfigResource.ofTopic(topic.name()), configs));
+          TextSizes.ofConfigs(ConfigResource.ofTopic(topic.name()), stored));
     }
     limit.add(topic.name(), replicas);
     ImageDelta delta = new ImageDelta(image);
@@ -176,14 +187,6 @@ final class TopicCreation {
       throw new RefusedException(ErrorCode.INVALID_CONFIG, String.valueOf(e.getMessage()));
     }
     return configs;
-  }
-
-  private static ConfigRecord configRecord(String topic, String name, String value) {
-    return new ConfigRecord()
-        .resourceType(ConfigResource.Type.TOPIC.id())
-        .resourceName(topic)
-        .name(name)
-        .value(value);
   }
 
   private static List<CreatableTopicConfigs> describe(

@@ -2,6 +2,7 @@ package io.barnabas.metadata.controller;
 
 import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.metadata.image.TopicImage;
+import io.barnabas.metadata.mirror.DeletedMirrors;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.Message;
 import io.barnabas.protocol.RefusedException;
@@ -33,6 +34,7 @@ final class TopicDeletion {
     List<Message> records = new ArrayList<>();
     List<DeletableTopicResult> results = new ArrayList<>();
     List<Object> repeated = Repetition.in(asked.stream().map(it -> identity(image, it)).toList());
+    DeletedMirrors mirrors = new DeletedMirrors(image);
     Set<Object> answered = new HashSet<>();
     for (DeleteTopicState state : asked) {
       Object identity = identity(image, state);
@@ -46,6 +48,7 @@ final class TopicDeletion {
           throw new RefusedException(ErrorCode.INVALID_REQUEST, "Duplicate topic name or id.");
         }
         TopicImage topic = find(image, state);
+        records.addAll(mirrors.note(topic.name()));
         records.add(new RemoveTopicRecord().topicId(topic.id()));
         result.name(topic.name()).topicId(topic.id());
       } catch (RefusedException e) {

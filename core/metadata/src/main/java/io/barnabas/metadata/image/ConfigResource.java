@@ -1,5 +1,14 @@
 package io.barnabas.metadata.image;
 
+import io.barnabas.environment.Internal;
+import io.barnabas.protocol.Message;
+import io.barnabas.protocol.metadata.ConfigRecord;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,6 +30,25 @@ public record ConfigResource(Type type, String name) implements Comparable<Confi
 
   public static ConfigResource ofGroup(String groupId) {
     return new ConfigResource(Type.GROUP, groupId);
+  }
+
+  /** The records that lead from some configs of this resource to others, in a new list. */
+  @Internal
+  public List<Message> changes(Map<String, String> current, Map<String, String> wanted) {
+    Set<String> names = new TreeSet<>(current.keySet());
+    names.addAll(wanted.keySet());
+    List<Message> records = new ArrayList<>();
+    for (String key : names) {
+      if (!Objects.equals(current.get(key), wanted.get(key))) {
+        records.add(
+            new ConfigRecord()
+                .resourceType(type.id())
+                .resourceName(name)
+                .name(key)
+                .value(wanted.get(key)));
+      }
+    }
+    return records;
   }
 
   @Override

@@ -1,5 +1,6 @@
 package io.barnabas.metadata.image;
 
+import io.barnabas.environment.Internal;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Stream;
@@ -20,6 +21,12 @@ public record FeatureRange(String name, short lowest, short highest) {
                 .map(it -> new FeatureRange(it.featureName(), it.lowestLevel(), it.highestLevel())),
             Stream.of(KRAFT_VERSION))
         .toList();
+  }
+
+  /** Nodes that can mirror register with it. A single node finalizes it while it has a link. */
+  @Internal
+  public static FeatureRange mirroring() {
+    return new FeatureRange("barnabas.mirroring", (short) 0, (short) 1);
   }
 
   /** A node's range of one feature. A node that does not name it can only be without it. */

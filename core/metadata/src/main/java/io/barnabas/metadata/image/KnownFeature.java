@@ -42,6 +42,9 @@ public enum KnownFeature {
 
   /** Why the metadata of a cluster with this level can't be read here; empty where they can. */
   public static Optional<String> obstacle(String name, short level) {
+    if (name.equals(FeatureRange.mirroring().name()) && FeatureRange.mirroring().contains(level)) {
+      return Optional.empty();
+    }
     KnownFeature known = forName(name);
     if (known == null) {
       return Optional.of("the feature %s=%d is not known here".formatted(name, level));

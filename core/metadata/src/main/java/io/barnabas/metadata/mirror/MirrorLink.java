@@ -5,6 +5,8 @@ import io.barnabas.metadata.config.ConfigTable;
 import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.metadata.image.ConfigResource;
 import io.barnabas.metadata.image.FeatureRange;
+import io.barnabas.protocol.ErrorCode;
+import io.barnabas.protocol.RefusedException;
 import io.barnabas.protocol.mirror.LinkDescription;
 import io.barnabas.protocol.mirror.LinkSettings;
 import java.net.InetSocketAddress;
@@ -15,6 +17,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -25,9 +28,7 @@ import java.util.stream.Stream;
  * @param stored by key: settings, and what the controller notes, which begins with {@code @}
  */
 public record MirrorLink(String name, Map<String, String> stored) {
-  /** Nodes that can mirror register with it. */
-  public static final FeatureRange FEATURE =
-      new FeatureRange("barnabas.mirroring", (short) 0, (short) 1);
+  public static final FeatureRange FEATURE = FeatureRange.mirroring();
 
   static final String REVISION = "@revision";
   static final String SOURCE = "@source.cluster.id";
@@ -35,6 +36,10 @@ public record MirrorLink(String name, Map<String, String> stored) {
   static final String DELETED = "@deleted/";
   static final String ACLS = "@acls/";
   static final String IGNORED = "@ignored/";
+
+  /** The security settings that a broker does not have. */
+  static final List<String> CLIENTS_ONLY =
+      List.of("security.protocol", "sasl.mechanism", LinkSettings.SECURITY_FILE);
 
   /** In the order of their names. */
   public static List<MirrorLink> all(ClusterImage image) {
@@ -53,6 +58,10 @@ public record MirrorLink(String name, Map<String, String> stored) {
     return stored.containsKey(REVISION)
         ? Optional.of(new MirrorLink(name, stored))
         : Optional.empty();
+  }
+
+  static RefusedException unknown(String name) {
+    return new RefusedException(ErrorCode.RESOURCE_NOT_FOUND, "No mirror is named " + name + ".");
   }
 
   static String prefix(String name) {
@@ -105,8 +114,23 @@ public record MirrorLink(String name, Map<String, String> stored) {
     return security;
   }
 
+  /** Throws {@link RefusedException} for security settings that a client must not choose. */
+  public void checkSecurity() {
+    LinkChecks.checkSecurity(security());
+  }
+
+  /** The names of its settings that others must not read. Trusted certificates are public. */
+  public List<String> credentials() {
+    return security().keySet().stream()
+        .filter(it -> isSecret(it) && !it.equals("ssl.truststore.certificates"))
+        .toList();
+  }
+
   static boolean isSecurity(String key) {
-    return key.startsWith("ssl.") || key.startsWith("sasl.") || key.startsWith("security.");
+    return key.startsWith("ssl.")
+        || key.startsWith("sasl.")
+        || key.startsWith("security.")
+        || key.equals(LinkSettings.SECURITY_FILE);
   }
 
   /** Whether connections that were made for the other serve this one too. */
@@ -125,6 +149,12 @@ public record MirrorLink(String name, Map<String, String> stored) {
         list(LinkSettings.TOPICS_INCLUDE),
         Stream.concat(list(LinkSettings.TOPICS_EXCLUDE).stream(), deletedTopics().stream())
             .toList());
+  }
+
+  /** The topics that its settings ask for, deleted ones too. */
+  Predicate<String> chosenTopics() {
+    return new NameFilter(list(LinkSettings.TOPICS_INCLUDE), list(LinkSettings.TOPICS_EXCLUDE))
+        .or(it -> copiesSchemas() && it.equals("_schemas"));
   }
 
   public List<String> deletedTopics() {
@@ -188,10 +218,7 @@ public record MirrorLink(String name, Map<String, String> stored) {
   /** A security setting that is not known counts as a secret. */
   static boolean isSecret(String key) {
     ConfigKey known = ConfigTable.BROKER.find(key);
-    return isSecurity(key)
-        && !key.equals("security.protocol")
-        && !key.equals("sasl.mechanism")
-        && (known == null || known.isSensitive());
+    return isSecurity(key) && !CLIENTS_ONLY.contains(key) && (known == null || known.isSensitive());
   }
 
   @Override

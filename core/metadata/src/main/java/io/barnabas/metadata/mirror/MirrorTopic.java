@@ -37,6 +37,7 @@ public record MirrorTopic(
     Map<String, String> stored) {
   private static final String STATE = LinkSettings.STORED + "state";
   private static final String PARTITIONS = LinkSettings.STORED + "partitions.";
+  static final String PROMOTED_MS = LinkSettings.STORED + "promoted.ms";
   private static final int PER_VALUE = 64;
 
   /** Empty for a topic that is unknown, or never was a mirror. */
@@ -85,6 +86,11 @@ public record MirrorTopic(
 
   public boolean isPromoted() {
     return state == MirrorState.PROMOTED;
+  }
+
+  /** When it was promoted; -1 if it is not. */
+  public long promotedMs() {
+    return Long.parseLong(stored.getOrDefault(PROMOTED_MS, "-1"));
   }
 
   public MirrorCommand.Seen seen() {
@@ -141,7 +147,7 @@ public record MirrorTopic(
   }
 
   /** The configs that hold a topic's state. */
-  public static Map<String, String> store(MirrorTopicDescription topic) {
+  static Map<String, String> store(MirrorTopicDescription topic) {
     Map<String, String> stored = new TreeMap<>();
     stored.put(
         STATE,

@@ -17,6 +17,9 @@ public final class LinkSettings {
   public static final String SYNC_INTERVAL_MS = "mirror.sync.interval.ms";
   public static final String THROTTLE = "mirror.throttle.bytes.per.second";
 
+  /** Names a file in each broker's {@code mirror.config.dir} that has the security settings. */
+  public static final String SECURITY_FILE = "mirror.security.file";
+
   public static final Map<String, String> DEFAULTS =
       Map.of(
           BOOTSTRAP_SERVERS,

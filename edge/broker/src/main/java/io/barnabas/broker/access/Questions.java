@@ -70,6 +70,8 @@ import io.barnabas.protocol.message.StreamsGroupHeartbeatRequest;
 import io.barnabas.protocol.message.StreamsGroupTopologyDescriptionUpdateRequest;
 import io.barnabas.protocol.message.SyncGroupRequest;
 import io.barnabas.protocol.message.TxnOffsetCommitRequest;
+import io.barnabas.protocol.mirror.MirrorOrigin;
+import io.barnabas.protocol.mirror.MirrorWire;
 import io.barnabas.protocol.primitive.Uuid;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -280,9 +282,11 @@ record Questions(
 
   private boolean create(CreateTopicsRequest request) {
     List<String> names = request.topics().stream().map(topic -> topic.name()).toList();
-    boolean mayRestore = request.topics().stream().noneMatch(RestoredTopic::isIn) || cluster(ALTER);
+    boolean mayUseTags =
+        request.topics().stream().noneMatch(it -> RestoredTopic.isIn(it) || MirrorOrigin.isIn(it))
+            || cluster(ALTER);
     boolean isAllowed = wholeCluster(CREATE) || verdicts.ask(CREATE, TOPIC, names, Audit.ALL);
-    return verdicts.ask(DESCRIBE_CONFIGS, TOPIC, names, Audit.ALLOWED) && isAllowed && mayRestore;
+    return verdicts.ask(DESCRIBE_CONFIGS, TOPIC, names, Audit.ALLOWED) && isAllowed && mayUseTags;
   }
 
   private boolean configs(Operation operation, byte type, String name) {
@@ -290,7 +294,11 @@ record Questions(
       case TOPIC -> verdicts.allows(operation, TOPIC, name, Audit.ALL);
       case GROUP -> group(operation, name);
       case BROKER, BROKER_LOGGER, CLIENT_METRICS -> cluster(operation);
-      case null -> true;
+      case null ->
+          type != MirrorWire.RESOURCE_TYPE
+              || (operation == ALTER_CONFIGS
+                  ? cluster(ALTER) && cluster(operation)
+                  : wholeCluster(CLUSTER_ACTION) || cluster(operation));
     };
   }
 

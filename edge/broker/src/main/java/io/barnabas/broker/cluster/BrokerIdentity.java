@@ -13,6 +13,7 @@ import io.barnabas.metadata.image.FeatureRange;
 import io.barnabas.metadata.image.PartitionImage;
 import io.barnabas.metadata.image.Tiering;
 import io.barnabas.metadata.image.TopicImage;
+import io.barnabas.metadata.mirror.MirrorLink;
 import io.barnabas.metadata.session.FailureDetection;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.RefusedException;
@@ -137,6 +138,7 @@ final class BrokerIdentity {
     return Stream.of(
             FeatureRange.ofThisRelease(),
             config.canTier() ? List.of(JOURNAL, Tiering.FEATURE) : List.of(JOURNAL),
+            List.of(MirrorLink.FEATURE),
             diskFeatures,
             new FailureDetection(config).features())
         .flatMap(List::stream)

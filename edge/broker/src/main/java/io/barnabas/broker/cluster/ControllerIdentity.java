@@ -5,6 +5,7 @@ import io.barnabas.metadata.config.Listener;
 import io.barnabas.metadata.controller.Command;
 import io.barnabas.metadata.image.FeatureRange;
 import io.barnabas.metadata.image.Tiering;
+import io.barnabas.metadata.mirror.MirrorLink;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.message.ControllerRegistrationRequest;
 import io.barnabas.protocol.message.ControllerRegistrationRequest.Feature;
@@ -49,7 +50,9 @@ public final class ControllerIdentity {
                         .map(it -> endpoint(it, host))
                         .toList())
                 .features(
-                    Stream.concat(FeatureRange.ofThisRelease().stream(), Stream.of(Tiering.FEATURE))
+                    Stream.concat(
+                            FeatureRange.ofThisRelease().stream(),
+                            Stream.of(Tiering.FEATURE, MirrorLink.FEATURE))
                         .map(ControllerIdentity::feature)
                         .toList()));
     quorum.addListener((_, _, _) -> identity.begin());

@@ -85,6 +85,7 @@ public final class ApiVersionsHandler implements ApiHandler<ApiVersionsRequest> 
 
   private List<FinalizedFeatureKey> finalized(ClusterImage image) {
     Map<String, Short> levels = new TreeMap<>(image.features());
+    levels.remove(FeatureRange.mirroring().name());
     kraftVersion
         .map(Supplier::get)
         .filter(it -> it > 0)

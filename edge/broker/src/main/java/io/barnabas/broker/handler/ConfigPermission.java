@@ -5,6 +5,8 @@ import io.barnabas.metadata.acl.Operation;
 import io.barnabas.metadata.acl.ResourceType;
 import io.barnabas.metadata.image.ConfigResource;
 import io.barnabas.protocol.RefusedException;
+import io.barnabas.protocol.mirror.MirrorWire;
+import java.util.function.Predicate;
 
 /** Says whose permission the configs of a resource need. */
 final class ConfigPermission {
@@ -20,8 +22,20 @@ final class ConfigPermission {
       case GROUP -> rights.allow(operation, ResourceType.GROUP, name);
       case BROKER, BROKER_LOGGER, CLIENT_METRICS ->
           rights.allow(operation, ResourceType.CLUSTER, ResourceType.CLUSTER_NAME);
-      case null -> true;
+      case null -> type != MirrorWire.RESOURCE_TYPE || allowsMirroring(rights, operation);
     };
+  }
+
+  /**
+   * A link creates topics and ACLs, which is more than a setting does. Brokers describe links to
+   * each other.
+   */
+  private static boolean allowsMirroring(Rights rights, Operation operation) {
+    Predicate<Operation> may =
+        it -> rights.allow(it, ResourceType.CLUSTER, ResourceType.CLUSTER_NAME);
+    return operation == Operation.ALTER_CONFIGS
+        ? may.test(Operation.ALTER) && may.test(operation)
+        : rights.coverCluster(Operation.CLUSTER_ACTION) || may.test(operation);
   }
 
   /** The failure to tell where they are not allowed. */

@@ -19,6 +19,7 @@ import io.barnabas.protocol.message.CreateTopicsRequest;
 import io.barnabas.protocol.message.CreateTopicsRequest.CreatableTopic;
 import io.barnabas.protocol.message.CreateTopicsResponse;
 import io.barnabas.protocol.message.CreateTopicsResponse.CreatableTopicResult;
+import io.barnabas.protocol.mirror.MirrorOrigin;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
 
@@ -43,7 +44,8 @@ public final class CreateTopicsHandler implements ApiHandler<CreateTopicsRequest
             call.request().topics(),
             topic ->
                 rights.allowOnTopicOrCluster(CREATE, topic.name())
-                    && (!RestoredTopic.isIn(topic) || rights.coverCluster(Operation.ALTER)));
+                    && (!(RestoredTopic.isIn(topic) || MirrorOrigin.isIn(topic))
+                        || rights.coverCluster(Operation.ALTER)));
     Failure refused = new Failure(ErrorCode.TOPIC_AUTHORIZATION_FAILED, "Authorization failed.");
     call.answer(
         call.quotas()

@@ -2,8 +2,10 @@ package io.barnabas.broker.handler;
 
 import static io.barnabas.metadata.acl.Operation.DESCRIBE_CONFIGS;
 
+import io.barnabas.broker.handler.mirror.MirrorRequests;
 import io.barnabas.broker.request.ApiHandler;
 import io.barnabas.broker.request.Call;
+import io.barnabas.environment.Internal;
 import io.barnabas.metadata.config.BrokerConfig;
 import io.barnabas.metadata.config.ClientMetricsRules;
 import io.barnabas.metadata.config.ConfigDescription;
@@ -17,7 +19,10 @@ import io.barnabas.protocol.message.DescribeConfigsRequest;
 import io.barnabas.protocol.message.DescribeConfigsRequest.DescribeConfigsResource;
 import io.barnabas.protocol.message.DescribeConfigsResponse;
 import io.barnabas.protocol.message.DescribeConfigsResponse.DescribeConfigsResult;
+import io.barnabas.protocol.mirror.MirrorWire;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 
 /**
@@ -25,12 +30,20 @@ import java.util.function.Supplier;
  */
 public final class DescribeConfigsHandler implements ApiHandler<DescribeConfigsRequest> {
   private final BrokerConfig config;
+  private final MirrorRequests mirrors;
   private final Supplier<ClusterImage> image;
 
   /**
    * @param config what the broker was started with
    */
   public DescribeConfigsHandler(BrokerConfig config, Supplier<ClusterImage> image) {
+    this(config, image, MirrorRequests.NONE);
+  }
+
+  @Internal
+  public DescribeConfigsHandler(
+      BrokerConfig config, Supplier<ClusterImage> image, MirrorRequests mirrors) {
+    this.mirrors = mirrors;
     this.config = config;
     this.image = image;
   }
@@ -38,6 +51,11 @@ public final class DescribeConfigsHandler implements ApiHandler<DescribeConfigsR
   @Override
   public void handle(Call<DescribeConfigsRequest> call) {
     ClusterImage current = image.get();
+    List<DescribeConfigsResource> asked = call.request().resources();
+    if (asked.size() == 1 && asked.getFirst().resourceType() == MirrorWire.RESOURCE_TYPE) {
+      describeMirrors(call, current, asked.getFirst());
+      return;
+    }
     ConfigDescription description =
         new ConfigDescription(
             new CurrentConfig(config, current).broker(),
@@ -57,6 +75,17 @@ public final class DescribeConfigsHandler implements ApiHandler<DescribeConfigsR
                         : refusal(resource))
             .toList();
     call.answer(new DescribeConfigsResponse().results(results));
+  }
+
+  /** One to a request, which bounds the response. */
+  private void describeMirrors(
+      Call<DescribeConfigsRequest> call, ClusterImage current, DescribeConfigsResource resource) {
+    CompletionStage<DescribeConfigsResult> result =
+        ConfigPermission.allows(
+                call.rights(), DESCRIBE_CONFIGS, resource.resourceType(), resource.resourceName())
+            ? mirrors.describe(call.shard(), current, resource)
+            : CompletableFuture.completedStage(refusal(resource));
+    call.answer(result.thenApply(it -> new DescribeConfigsResponse().results(List.of(it))));
   }
 
   private DescribeConfigsResult result(

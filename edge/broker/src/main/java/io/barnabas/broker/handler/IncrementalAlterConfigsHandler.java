@@ -4,11 +4,12 @@ import static io.barnabas.metadata.acl.Operation.ALTER_CONFIGS;
 
 import io.barnabas.broker.access.Sifted;
 import io.barnabas.broker.cluster.ControllerClient;
+import io.barnabas.broker.handler.mirror.MirrorRequests;
 import io.barnabas.broker.partition.Failure;
 import io.barnabas.broker.request.ApiHandler;
 import io.barnabas.broker.request.Call;
 import io.barnabas.broker.security.SecurityValidator;
-import io.barnabas.environment.Shard;
+import io.barnabas.environment.Internal;
 import io.barnabas.metadata.controller.Command;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.RefusedException;
@@ -29,6 +30,7 @@ public final class IncrementalAlterConfigsHandler
   private final ControllerClient controller;
   private final SecurityValidator security;
   private final BrokerLoggers loggers;
+  private final MirrorRequests mirrors;
 
   /**
    * @deprecated use {@link #IncrementalAlterConfigsHandler(ControllerClient, SecurityValidator,
@@ -55,6 +57,13 @@ public final class IncrementalAlterConfigsHandler
    */
   public IncrementalAlterConfigsHandler(
       ControllerClient controller, SecurityValidator security, int nodeId) {
+    this(controller, security, nodeId, MirrorRequests.NONE);
+  }
+
+  @Internal
+  public IncrementalAlterConfigsHandler(
+      ControllerClient controller, SecurityValidator security, int nodeId, MirrorRequests mirrors) {
+    this.mirrors = mirrors;
     this.loggers = BrokerLoggers.of(nodeId);
     this.controller = controller;
     this.security = security;
@@ -89,8 +98,7 @@ public final class IncrementalAlterConfigsHandler
                     own.forEach(it -> refused.add(refusal(it, invalid.get())));
                     resources.allowed().removeAll(own);
                   }
-                  return submit(
-                      call.shard(), call.request().resources(resources.allowed()), refused);
+                  return submit(call, call.request().resources(resources.allowed()), refused);
                 }));
   }
 
@@ -121,17 +129,14 @@ public final class IncrementalAlterConfigsHandler
             ErrorCode.INVALID_REQUEST, "Each resource must appear at most once.");
       }
       loggers.alter(resource, call.request().validateOnly(), call.principal());
-      return new AlterConfigsResourceResponse()
-          .resourceType(resource.resourceType())
-          .resourceName(resource.resourceName())
-          .errorMessage(null);
+      return success(resource);
     } catch (RefusedException e) {
       return refusal(resource, Failure.of(e));
     }
   }
 
   private CompletionStage<IncrementalAlterConfigsResponse> submit(
-      Shard shard,
+      Call<?> call,
       IncrementalAlterConfigsRequest request,
       List<AlterConfigsResourceResponse> refused) {
     // Log levels are needed most while there is no controller.
@@ -139,8 +144,16 @@ public final class IncrementalAlterConfigsHandler
       return CompletableFuture.completedStage(
           new IncrementalAlterConfigsResponse().responses(refused));
     }
-    return controller
-        .submit(shard, new Command.IncrementalAlterConfigs(request))
+    return mirrors
+        .serve(call, request)
+        .map(
+            done ->
+                done.thenApply(
+                    _ ->
+                        new IncrementalAlterConfigsResponse()
+                            .responses(List.of(success(request.resources().getFirst())))))
+        .orElseGet(
+            () -> controller.submit(call.shard(), new Command.IncrementalAlterConfigs(request)))
         .exceptionally(failure -> refusal(request, Failure.of(failure)))
         .thenApply(answer -> answer.responses(Sifted.together(answer.responses(), refused)));
   }
@@ -158,6 +171,13 @@ public final class IncrementalAlterConfigsHandler
         .resourceName(resource.resourceName())
         .errorCode(failure.error().code())
         .errorMessage(failure.message());
+  }
+
+  private static AlterConfigsResourceResponse success(AlterConfigsResource resource) {
+    return new AlterConfigsResourceResponse()
+        .resourceType(resource.resourceType())
+        .resourceName(resource.resourceName())
+        .errorMessage(null);
   }
 
   private static Failure notAllowed(AlterConfigsResource resource) {

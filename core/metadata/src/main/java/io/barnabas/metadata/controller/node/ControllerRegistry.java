@@ -1,7 +1,11 @@
 package io.barnabas.metadata.controller.node;
 
+import io.barnabas.environment.Internal;
+import io.barnabas.metadata.config.BrokerConfig;
+import io.barnabas.metadata.config.ClusterConfig;
 import io.barnabas.metadata.controller.ControllerResult;
 import io.barnabas.metadata.image.ClusterImage;
+import io.barnabas.metadata.image.FeatureRange;
 import io.barnabas.metadata.image.MetadataVersion;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.message.ControllerRegistrationRequest;
@@ -68,5 +72,18 @@ public final class ControllerRegistry {
       ErrorCode error, String why) {
     return new ControllerResult<>(
         List.of(), new UnregisterControllerResponse().errorCode(error.code()).errorMessage(why));
+  }
+
+  /** The other dedicated controllers of a quorum that registered without a feature. */
+  @Internal
+  public static List<Integer> lacking(FeatureRange feature, ClusterImage image, BrokerConfig own) {
+    ClusterConfig cluster = own.cluster();
+    return image.controllers().values().stream()
+        .filter(it -> it.features().stream().noneMatch(has -> has.name().equals(feature.name())))
+        .map(it -> it.controllerId())
+        .filter(id -> cluster.isQuorum() && id != own.nodeId() && !image.brokers().containsKey(id))
+        .filter(id -> !cluster.hasFixedVoters() || cluster.quorum().voters().containsKey(id))
+        .sorted()
+        .toList();
   }
 }

@@ -1,0 +1,325 @@
+package io.barnabas.metadata.mirror;
+
+import static io.barnabas.protocol.mirror.MirrorState.DRAINING;
+import static io.barnabas.protocol.mirror.MirrorState.MIRRORING;
+import static io.barnabas.protocol.mirror.MirrorState.PAUSED;
+import static io.barnabas.protocol.mirror.MirrorState.PROMOTED;
+import static io.barnabas.protocol.mirror.MirrorState.SEALING;
+import static io.barnabas.protocol.mirror.MirrorState.STOPPING;
+
+import io.barnabas.metadata.image.ClusterImage;
+import io.barnabas.metadata.image.ConfigResource;
+import io.barnabas.metadata.image.PartitionImage;
+import io.barnabas.metadata.image.TopicImage;
+import io.barnabas.protocol.ErrorCode;
+import io.barnabas.protocol.Message;
+import io.barnabas.protocol.RefusedException;
+import io.barnabas.protocol.metadata.PartitionChangeRecord;
+import io.barnabas.protocol.mirror.MirrorCommand;
+import io.barnabas.protocol.mirror.MirrorCommand.Seen;
+import io.barnabas.protocol.mirror.MirrorPartition;
+import io.barnabas.protocol.mirror.MirrorState;
+import io.barnabas.protocol.mirror.MirrorTopicDescription;
+import io.barnabas.protocol.primitive.Uuid;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Decides commands on the topics of one link. Each method gives its records, or throws {@link
+ * RefusedException}.
+ */
+public record TopicTransitions(ClusterImage image, String link, long nowMs) {
+  private static final Set<MirrorState> FOLLOWING = Set.of(MIRRORING, PAUSED, DRAINING);
+  private static final Set<String> INTERNAL =
+      Set.of("__consumer_offsets", "__transaction_state", "__share_group_state");
+
+  /** The configs that make a new topic a mirror. */
+  public Map<String, String> create(String name, Uuid id, Uuid sourceTopicId) {
+    LinkChange.allow(
+        ofLink(MirrorLink.DELETED + name) == null,
+        name + " was deleted here. Start it again to mirror it.");
+    return mirroring(name, id, sourceTopicId, 1, List.of());
+  }
+
+  private Map<String, String> mirroring(
+      String name, Uuid id, Uuid sourceTopicId, long revision, List<MirrorPartition> partitions) {
+    requireLink();
+    LinkChange.allow(
+        !INTERNAL.contains(name), "The internal topic " + name + " can't be mirrored.");
+    String source = ofLink(MirrorLink.SOURCE);
+    if (source == null) {
+      throw new RefusedException(
+          ErrorCode.INVALID_UPDATE_VERSION,
+          "The mirror " + link + " has not reached its source yet.");
+    }
+    return MirrorTopic.store(
+        new MirrorTopicDescription(
+            name, id, link, MIRRORING, revision, source, sourceTopicId, nowMs, false, partitions));
+  }
+
+  private @Nullable String ofLink(String key) {
+    return image.mirroring(ConfigResource.ALL_BROKERS).get(MirrorLink.prefix(link) + key);
+  }
+
+  private void requireLink() {
+    if (ofLink(MirrorLink.REVISION) == null) {
+      throw MirrorLink.unknown(link);
+    }
+  }
+
+  /** In the states {@code done} there is nothing left to do, and all others refuse. */
+  private record Rule(Set<MirrorState> from, MirrorState to, Set<MirrorState> done, String verb) {}
+
+  public List<Message> change(MirrorCommand.Change command) {
+    requireLink();
+    Rule rule =
+        switch (command.action()) {
+          case PAUSE -> new Rule(Set.of(MIRRORING), PAUSED, Set.of(PAUSED), "pause");
+          case RESUME -> new Rule(Set.of(PAUSED), MIRRORING, Set.of(MIRRORING, DRAINING), "resume");
+          case CUTOVER ->
+              new Rule(
+                  Set.of(MIRRORING),
+                  DRAINING,
+                  Set.of(DRAINING, STOPPING, SEALING, PROMOTED),
+                  "cut over");
+          case CANCEL_CUTOVER ->
+              new Rule(
+                  Set.of(DRAINING), MIRRORING, Set.of(MIRRORING, PAUSED), "cancel the cutover of");
+          case FAILOVER ->
+              new Rule(FOLLOWING, STOPPING, Set.of(STOPPING, SEALING, PROMOTED), "fail over");
+        };
+    List<MirrorTopic> topics =
+        command.topics().isEmpty()
+            ? MirrorTopic.all(image, link).stream().filter(it -> !it.isPromoted()).toList()
+            : command.topics().stream().distinct().map(this::named).toList();
+    List<Message> records = new ArrayList<>();
+    for (MirrorTopic topic : topics) {
+      if (!rule.done.contains(topic.state())) {
+        LinkChange.allow(
+            rule.from.contains(topic.state()),
+            "Can't %s %s: it is %s.".formatted(rule.verb, topic.name(), topic.state()));
+        records.addAll(write(topic, rule.to, rule.to == STOPPING, topic.partitions()));
+      }
+    }
+    return records;
+  }
+
+  private MirrorTopic named(String name) {
+    return MirrorTopic.of(image, name)
+        .filter(it -> it.link().equals(link))
+        .orElseThrow(
+            () ->
+                new RefusedException(
+                    ErrorCode.UNKNOWN_TOPIC_OR_PARTITION,
+                    "The mirror " + link + " has no topic " + name + "."));
+  }
+
+  /** The topic, if it is as it was seen and still follows its source. */
+  public TopicImage following(Seen seen) {
+    return find(seen, 0)
+        .filter(it -> FOLLOWING.contains(it.state()))
+        .orElseThrow(() -> changed(seen))
+        .topic();
+  }
+
+  public List<Message> begin(List<MirrorCommand.Begun> topics) {
+    return each(
+        topics,
+        MirrorCommand.Begun::topic,
+        begun ->
+            find(begun.topic(), 0)
+                .filter(it -> !it.isPromoted())
+                .map(it -> begin(it, begun.partitions()))
+                .orElse(List.of()));
+  }
+
+  private List<Message> begin(MirrorTopic topic, List<Integer> numbers) {
+    List<MirrorPartition> all = new ArrayList<>(topic.partitions());
+    for (int number : numbers) {
+      check(number >= 0 && number < all.size(), topic.name() + " has no partition " + number + ".");
+      all.set(number, new MirrorPartition(true, all.get(number).end(), all.get(number).cut()));
+    }
+    return write(topic, topic.state(), topic.isFailover(), all);
+  }
+
+  public List<Message> stop(List<Seen> topics) {
+    return each(topics, it -> it, it -> advance(it, DRAINING, STOPPING, MirrorTopic::partitions));
+  }
+
+  public List<Message> seal(List<MirrorCommand.Ends> topics) {
+    return each(
+        topics,
+        MirrorCommand.Ends::topic,
+        ends -> advance(ends.topic(), STOPPING, SEALING, it -> ended(it, ends)));
+  }
+
+  private List<MirrorPartition> ended(MirrorTopic topic, MirrorCommand.Ends ends) {
+    if (!topic.topic().partitions().stream()
+        .map(PartitionImage::leaderEpoch)
+        .toList()
+        .equals(ends.leaderEpochs())) {
+      throw changed(ends.topic());
+    }
+    List<MirrorPartition> all = topic.partitions();
+    check(
+        ends.ends().size() == all.size() && ends.ends().stream().allMatch(it -> it.offset() >= 0),
+        "Each partition of " + topic.name() + " needs an end.");
+    return IntStream.range(0, all.size())
+        .mapToObj(
+            it ->
+                new MirrorPartition(all.get(it).hasBegun(), ends.ends().get(it), all.get(it).cut()))
+        .toList();
+  }
+
+  public List<Message> promote(List<Seen> topics) {
+    return each(topics, it -> it, it -> advance(it, SEALING, PROMOTED, MirrorTopic::partitions));
+  }
+
+  private List<Message> advance(
+      Seen seen,
+      MirrorState from,
+      MirrorState to,
+      Function<MirrorTopic, List<MirrorPartition>> partitions) {
+    if (find(seen, 1).filter(it -> it.state() == to).isPresent()) {
+      return List.of();
+    }
+    MirrorTopic topic =
+        find(seen, 0).filter(it -> it.state() == from).orElseThrow(() -> changed(seen));
+    return write(topic, to, topic.isFailover(), partitions.apply(topic));
+  }
+
+  public List<Message> cut(List<MirrorCommand.TopicCut> topics) {
+    return each(topics, MirrorCommand.TopicCut::topic, this::cut);
+  }
+
+  private List<Message> cut(MirrorCommand.TopicCut cut) {
+    Seen seen = cut.topic();
+    TopicImage topic = image.topics().find(seen.id());
+    if (topic == null) {
+      throw changed(seen);
+    }
+    int count = topic.partitions().size();
+    check(
+        cut.sourceRevision() < Long.MAX_VALUE / 2
+            && cut.offsets().entrySet().stream()
+                .allMatch(it -> it.getKey() >= 0 && it.getKey() < count && it.getValue() >= 0),
+        "The cut of " + topic.name() + " is out of range.");
+    long revision = Math.max(seen.revision(), cut.sourceRevision()) + 1;
+    if (find(seen, revision - seen.revision()).filter(it -> isCut(it, cut)).isPresent()) {
+      return List.of();
+    }
+    Optional<MirrorTopic> old = MirrorTopic.of(image, topic.name());
+    boolean isMirror = MirrorTopic.isReadOnly(image, topic.name());
+    if (isMirror) {
+      following(seen);
+    } else if (old.map(MirrorTopic::revision).orElse(0L) != seen.revision()
+        || cut.offsets().size() != count) {
+      throw changed(seen);
+    }
+    List<MirrorPartition> all =
+        new ArrayList<>(
+            old.map(MirrorTopic::partitions)
+                .orElse(Collections.nCopies(count, MirrorPartition.NEW)));
+    cut.offsets()
+        .forEach(
+            (number, offset) ->
+                all.set(
+                    number,
+                    new MirrorPartition(
+                        false,
+                        MirrorPartition.End.NONE,
+                        new MirrorPartition.Cut(
+                            offset, topic.partitions().get(number).leaderEpoch() + 1))));
+    ConfigResource resource = ConfigResource.ofTopic(topic.name());
+    List<Message> records =
+        resource.changes(
+            image.mirroring(resource),
+            mirroring(topic.name(), topic.id(), cut.sourceTopicId(), revision, all));
+    records.addAll(epochsUpTo(topic, all));
+    return records;
+  }
+
+  private static boolean isCut(MirrorTopic topic, MirrorCommand.TopicCut cut) {
+    return topic.state() == MIRRORING
+        && topic.sourceTopicId().equals(cut.sourceTopicId())
+        && cut.offsets().entrySet().stream()
+            .allMatch(it -> topic.cut(it.getKey()).offset() == it.getValue());
+  }
+
+  /** Completes the cuts that broke off before their elections, as a write to ZooKeeper may. */
+  public static List<Message> completeCuts(ClusterImage image) {
+    return MirrorTopic.all(image).stream()
+        .flatMap(it -> epochsUpTo(it.topic(), it.partitions()).stream())
+        .toList();
+  }
+
+  private static List<Message> epochsUpTo(TopicImage topic, List<MirrorPartition> cuts) {
+    return IntStream.range(0, cuts.size())
+        .filter(it -> topic.partitions().get(it).leaderEpoch() < cuts.get(it).cut().leaderEpoch())
+        .<Message>mapToObj(
+            it ->
+                new PartitionChangeRecord()
+                    .topicId(topic.id())
+                    .partitionId(it)
+                    .leader(topic.partitions().get(it).leader()))
+        .toList();
+  }
+
+  private static <T> List<Message> each(
+      List<T> parts, Function<T, Seen> topic, Function<T, List<Message>> change) {
+    check(
+        parts.stream().map(topic).map(Seen::id).distinct().count() == parts.size(),
+        "Each topic must appear at most once.");
+    return parts.stream().flatMap(it -> change.apply(it).stream()).toList();
+  }
+
+  private Optional<MirrorTopic> find(Seen seen, long revisionsLater) {
+    return Optional.ofNullable(image.topics().find(seen.id()))
+        .flatMap(it -> MirrorTopic.of(image, it.name()))
+        .filter(it -> it.link().equals(link) && it.revision() == seen.revision() + revisionsLater);
+  }
+
+  private List<Message> write(
+      MirrorTopic old, MirrorState state, boolean isFailover, List<MirrorPartition> partitions) {
+    long revision = old.revision() + (state == old.state() ? 0 : 1);
+    var next =
+        new MirrorTopicDescription(
+            old.name(),
+            old.topic().id(),
+            link,
+            state,
+            revision,
+            old.sourceClusterId(),
+            old.sourceTopicId(),
+            old.sinceMs(),
+            isFailover,
+            partitions);
+    Map<String, String> stored = MirrorTopic.store(next);
+    if (state == PROMOTED) {
+      stored.put(MirrorTopic.PROMOTED_MS, Long.toString(nowMs));
+    }
+    return ConfigResource.ofTopic(old.name()).changes(old.stored(), stored);
+  }
+
+  private RefusedException changed(Seen seen) {
+    TopicImage topic = image.topics().find(seen.id());
+    return new RefusedException(
+        ErrorCode.INVALID_UPDATE_VERSION,
+        "The topic "
+            + (topic == null ? seen.id() : topic.name())
+            + " has changed meanwhile. Try again.");
+  }
+
+  private static void check(boolean holds, String otherwise) {
+    if (!holds) {
+      throw new RefusedException(ErrorCode.INVALID_REQUEST, otherwise);
+    }
+  }
+}
