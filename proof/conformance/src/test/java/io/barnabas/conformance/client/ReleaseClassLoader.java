@@ -18,9 +18,6 @@ import java.util.stream.Stream;
 final class ReleaseClassLoader extends URLClassLoader {
   private static final String SHARED = OfficialClient.class.getPackageName() + ".";
 
-  /** Clients need it for OAuth, and leave it to the application to bring. */
-  private static final String JSON = "com.fasterxml.jackson.";
-
   private ReleaseClassLoader(URL[] urls) {
     super(urls, ClassLoader.getPlatformClassLoader());
   }
@@ -40,7 +37,7 @@ final class ReleaseClassLoader extends URLClassLoader {
 
   @Override
   protected Class<?> loadClass(String name, boolean resolve) throws ClassNotFoundException {
-    if (name.startsWith(SHARED) || name.startsWith(JSON)) {
+    if (name.startsWith(SHARED)) {
       return OfficialClient.class.getClassLoader().loadClass(name);
     }
     return super.loadClass(name, resolve);

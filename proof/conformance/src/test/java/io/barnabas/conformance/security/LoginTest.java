@@ -33,10 +33,17 @@ import java.net.Socket;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.apache.kafka.clients.consumer.KafkaConsumer;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.serialization.StringDeserializer;
+import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -88,7 +95,6 @@ class LoginTest {
     "V4_4, SASL_SSL, SCRAM-SHA-256",
     "V4_4, SASL_SSL, SCRAM-SHA-512",
     "V4_4, SASL_SSL, GSSAPI",
-    "V4_4, SASL_SSL, OAUTHBEARER",
     "V3_9, SASL_PLAINTEXT, GSSAPI",
     "V3_9, SASL_SSL, PLAIN",
     "V3_9, SASL_PLAINTEXT, SCRAM-SHA-512"
@@ -156,6 +162,29 @@ class LoginTest {
   void olderClientsShowTicketsAndTokens(Release release, Protocol protocol, String mechanism)
       throws IOException {
     olderClientsToo(release, protocol, mechanism);
+  }
+
+  /**
+   * By the class path's client: the first class loader to use OAUTHBEARER takes it from all others.
+   */
+  @Test
+  void theNewestClientShowsAToken() throws Exception {
+    var partition = new org.apache.kafka.common.TopicPartition(topic(), 0);
+    Map<String, Object> settings =
+        new HashMap<>(broker.clientSettings(Protocol.SASL_SSL, "OAUTHBEARER"));
+    settings.put("bootstrap.servers", broker.at(Protocol.SASL_SSL).bootstrapServers());
+    String value = "x".repeat(500_000);
+    try (var producer =
+            new KafkaProducer<>(settings, new StringSerializer(), new StringSerializer());
+        var consumer =
+            new KafkaConsumer<>(settings, new StringDeserializer(), new StringDeserializer())) {
+      producer.send(new ProducerRecord<>(partition.topic(), 0, "k", value)).get();
+      consumer.assign(List.of(partition));
+      consumer.seek(partition, 0);
+      assertThat(consumer.poll(Duration.ofMinutes(2)))
+          .extracting(it -> it.value())
+          .containsExactly(value);
+    }
   }
 
   private static Command run(String input, String mechanism, List<String> command)
