@@ -3,6 +3,7 @@ package io.barnabas.cli;
 import java.io.PrintStream;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.IntStream;
 
 /** Rows under titles, in columns as wide as their longest word, with a tab after each. */
 public final class TabTable {
@@ -17,11 +18,12 @@ public final class TabTable {
   }
 
   public void print(PrintStream out) {
+    int[] widths = IntStream.range(0, rows.getFirst().size()).map(this::width).toArray();
     for (List<String> row : rows) {
       StringBuilder line = new StringBuilder();
       for (int column = 0; column < row.size(); column++) {
         String word = row.get(column);
-        line.append(word).append(" ".repeat(width(column) - word.length())).append('\t');
+        line.append(word).append(" ".repeat(widths[column] - word.length())).append('\t');
       }
       out.println(line);
     }

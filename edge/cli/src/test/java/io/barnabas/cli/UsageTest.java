@@ -9,6 +9,7 @@ import io.barnabas.cli.election.LeaderElectionCommand;
 import io.barnabas.cli.front.BarnabasCommand;
 import io.barnabas.cli.groups.ConsumerGroupsCommand;
 import io.barnabas.cli.logdirs.LogDirsCommand;
+import io.barnabas.cli.mirrors.ClusterMirrorsCommand;
 import io.barnabas.cli.offsets.GetOffsetsCommand;
 import io.barnabas.cli.performance.ConsumerPerformanceCommand;
 import io.barnabas.cli.performance.ProducerPerformanceCommand;
@@ -48,6 +49,7 @@ class UsageTest {
         Arguments.of("kafka-features.sh", (Tool.ToolFactory) FeaturesCommand::create),
         Arguments.of("kafka-metadata-quorum.sh", (Tool.ToolFactory) MetadataQuorumCommand::create),
         Arguments.of("kafka-transactions.sh", (Tool.ToolFactory) TransactionsCommand::create),
+        Arguments.of("kafka-cluster-mirrors.sh", (Tool.ToolFactory) ClusterMirrorsCommand::new),
         Arguments.of("kafka-dump-log.sh", (Tool.ToolFactory) DumpLogCommand::new),
         Arguments.of("kafka-storage.sh", (Tool.ToolFactory) StorageCommand::create),
         Arguments.of("barnabas", (Tool.ToolFactory) BarnabasCommand::create),

@@ -1,0 +1,94 @@
+package io.barnabas.cli.mirrors;
+
+import io.barnabas.cli.ClientSettings;
+import io.barnabas.cli.UsageException;
+import io.barnabas.client.ClientException;
+import io.barnabas.network.tls.InvalidTlsException;
+import io.barnabas.network.tls.PemStores;
+import io.barnabas.protocol.mirror.LinkSettings;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+
+/** Parses a link's settings and the choice of topics. */
+final class LinkOptions {
+  @Option(
+      names = "--topics",
+      paramLabel = "LIST",
+      description =
+          "Names or regular expressions, separated by commas. With --create and --alter, the link's whole list. Elsewhere the default is all its topics.")
+  private @Nullable String topics;
+
+  @Option(
+      names = "--exclude",
+      paramLabel = "LIST",
+      description = "Topics to leave out, in the same form.")
+  private @Nullable String exclude;
+
+  @Option(
+      names = "--mirror-config",
+      paramLabel = "FILE",
+      description = "A client's properties for the source, with bootstrap.servers.")
+  private @Nullable Path file;
+
+  @Option(
+      names = "--config",
+      paramLabel = "NAME=VALUE",
+      description = "A setting of the link; overrides the file. May be repeated.")
+  private List<String> configs = new ArrayList<>();
+
+  @Option(
+      names = "--delete-config",
+      paramLabel = "NAME",
+      split = ",",
+      description = "With --alter: a setting to remove.")
+  private List<String> deleted = new ArrayList<>();
+
+  @Option(
+      names = "--throttle",
+      paramLabel = "BYTES",
+      description = "What each broker may copy in a second; -1 for no limit.")
+  private @Nullable Long throttle;
+
+  /** Placeholders and key stores are read here, from the operator's files and environment. */
+  Map<String, String> settings() {
+    if (configs.stream().anyMatch(it -> it.indexOf('=') < 1)) {
+      throw new UsageException("--config takes NAME=VALUE");
+    }
+    Map<String, String> settings =
+        new TreeMap<>(ClientSettings.merged(file, configs).resolvedValues());
+    settings.keySet().removeIf(it -> it.startsWith("config.providers"));
+    if (topics != null) {
+      settings.put(LinkSettings.TOPICS_INCLUDE, topics);
+    }
+    if (exclude != null) {
+      settings.put(LinkSettings.TOPICS_EXCLUDE, exclude);
+    }
+    if (throttle != null) {
+      settings.put(LinkSettings.THROTTLE, throttle.toString());
+    }
+    try {
+      return PemStores.inline(settings);
+    } catch (InvalidTlsException e) {
+      throw new ClientException(String.valueOf(e.getMessage()), e);
+    }
+  }
+
+  List<String> deleted() {
+    return deleted;
+  }
+
+  TopicChoice choice() {
+    List<String> included = LinkSettings.split(Objects.requireNonNullElse(topics, ""));
+    if (topics != null && included.isEmpty()) {
+      // An unset variable in a script must not promote everything.
+      throw new UsageException("--topics is empty");
+    }
+    return new TopicChoice(included, LinkSettings.split(Objects.requireNonNullElse(exclude, "")));
+  }
+}

@@ -1,0 +1,139 @@
+package io.barnabas.cli.mirrors;
+
+import io.barnabas.client.ClientException;
+import io.barnabas.client.mirror.LinkStatus;
+import io.barnabas.client.mirror.MirrorAdmin;
+import io.barnabas.client.mirror.MirrorPace;
+import io.barnabas.client.mirror.TopicStatus;
+import io.barnabas.metadata.mirror.NameFilter;
+import io.barnabas.protocol.mirror.MirrorCommand;
+import io.barnabas.protocol.mirror.MirrorCommand.Action;
+import io.barnabas.protocol.mirror.MirrorState;
+import java.io.PrintStream;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+
+/** The commands that make mirror topics writable. The brokers do the work, and this watches. */
+record Promotion(MirrorAdmin admin, String link, PrintStream out, Waiting waiting) {
+  private static final String PENDING =
+      "The cutover stays pending without this tool. --cutover waits for it again, and --cutover --cancel calls it off.";
+
+  void cutOver(TopicChoice choice) {
+    LinkStatus before = choice.of(admin.status(link));
+    requireNoFailure(before, "This command changed nothing.");
+    LinkStatus after = promote(Action.CUTOVER, before, choice.filter());
+    List<String> failedOver = after.names(it -> it.stored().isFailover());
+    if (!failedOver.isEmpty()) {
+      throw new ClientException(
+          "records may be missing, for a failover promoted "
+              + MirrorText.topics(failedOver)
+              + ". --failover prints its report.");
+    }
+    out.println("Cutover complete. Point the clients of these topics at this cluster.");
+  }
+
+  void failOver(TopicChoice choice) {
+    LinkStatus before = choice.of(admin.status(link));
+    FailoverReport.print(out, before, promote(Action.FAILOVER, before, choice.filter()));
+  }
+
+  void cancel(TopicChoice choice) {
+    List<String> draining =
+        choice.of(admin.status(link)).names(it -> it.state() == MirrorState.DRAINING);
+    if (!draining.isEmpty()) {
+      admin.run(link, new MirrorCommand.Change(Action.CANCEL_CUTOVER, draining));
+    }
+    LinkStatus after = choice.of(admin.status(link));
+    out.println(
+        "Still mirrors, with no cutover pending: "
+            + MirrorText.topics(after.names(Promotion::isStaying)));
+    List<String> late = after.names(it -> !isStaying(it));
+    if (!late.isEmpty()) {
+      throw new ClientException("too late, copying has ended for " + MirrorText.topics(late));
+    }
+  }
+
+  private LinkStatus promote(Action action, LinkStatus before, NameFilter topics) {
+    Set<String> asked = new TreeSet<>();
+    MirrorPace pace = new MirrorPace();
+    if (askForNew(action, before, asked) && action == Action.CUTOVER) {
+      out.println(PENDING);
+    }
+    waiting.until(
+        () -> {
+          LinkStatus now = admin.status(link).only(topics);
+          if (askForNew(action, now, asked)) {
+            return List.of("the source has new topics");
+          }
+          requireAllUnderWay(now, asked);
+          if (now.topics().stream().allMatch(TopicStatus::isPromoted)) {
+            return admin.whyNotWritable(link, asked);
+          }
+          if (action == Action.CUTOVER) {
+            requireNoFailure(now, PENDING);
+          }
+          return reasons(now, pace);
+        },
+        action == Action.CUTOVER
+            ? PENDING
+            : "The failover goes on. --failover waits for it again.");
+    LinkStatus after = admin.status(link).only(asked::contains);
+    MirrorText.section(out, "Not copied", after.notCopied());
+    out.println("Writable: " + MirrorText.topics(List.copyOf(asked)));
+    return after;
+  }
+
+  /** Whether there was a topic to ask for. The link may create some while a cutover waits. */
+  private boolean askForNew(Action action, LinkStatus status, Set<String> asked) {
+    List<String> topics = status.names(it -> !it.isPromoted() && !asked.contains(it.name()));
+    if (!topics.isEmpty()) {
+      admin.run(link, new MirrorCommand.Change(action, topics));
+      out.println(
+          (action == Action.CUTOVER ? "Cutting over: " : "Failing over: ")
+              + MirrorText.topics(topics));
+    }
+    asked.addAll(status.names(_ -> true));
+    return !topics.isEmpty();
+  }
+
+  private static void requireAllUnderWay(LinkStatus status, Set<String> asked) {
+    Set<String> underWay = Set.copyOf(status.names(it -> !isStaying(it)));
+    List<String> others = asked.stream().filter(it -> !underWay.contains(it)).toList();
+    if (!others.isEmpty()) {
+      throw new ClientException("called off or deleted meanwhile: " + MirrorText.topics(others));
+    }
+  }
+
+  private static void requireNoFailure(LinkStatus status, String standing) {
+    List<String> failed = status.names(TopicStatus::hasFailed);
+    if (!failed.isEmpty()) {
+      throw new ClientException(
+          "partitions have failed in %s. --describe says why; --recover copies them anew, and --failover takes them as they are.%n%s"
+              .formatted(MirrorText.topics(failed), standing));
+    }
+  }
+
+  private static boolean isStaying(TopicStatus topic) {
+    return topic.state() == MirrorState.MIRRORING || topic.state() == MirrorState.PAUSED;
+  }
+
+  private static List<String> reasons(LinkStatus status, MirrorPace pace) {
+    List<String> reasons = new ArrayList<>();
+    boolean needsSource =
+        status.topics().stream().anyMatch(it -> it.state() == MirrorState.DRAINING);
+    if (needsSource && status.lag() > 0) {
+      reasons.add(MirrorText.progress(status.lag(), pace.add(status, Waiting.nowMs())));
+    }
+    reasons.addAll(needsSource ? status.linkProblems() : status.failures());
+    reasons.addAll(status.waitsFor());
+    status.topics().forEach(it -> reasons.addAll(it.problems()));
+    return reasons.isEmpty()
+        ? status.topics().stream()
+            .filter(it -> !it.isPromoted())
+            .map(it -> it.name() + " is " + it.state())
+            .toList()
+        : reasons;
+  }
+}

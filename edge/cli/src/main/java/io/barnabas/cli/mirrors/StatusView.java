@@ -1,0 +1,226 @@
+package io.barnabas.cli.mirrors;
+
+import static io.barnabas.cli.mirrors.MirrorText.duration;
+import static io.barnabas.cli.mirrors.MirrorText.number;
+import static io.barnabas.cli.mirrors.MirrorText.section;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.barnabas.cli.TabTable;
+import io.barnabas.cli.UsageException;
+import io.barnabas.client.ClientException;
+import io.barnabas.client.mirror.LinkStatus;
+import io.barnabas.client.mirror.MirrorAdmin;
+import io.barnabas.client.mirror.MirrorPace;
+import io.barnabas.client.mirror.TopicStatus;
+import io.barnabas.protocol.mirror.LinkSettings;
+import io.barnabas.protocol.mirror.MirrorPartition;
+import io.barnabas.protocol.mirror.MirrorProgress;
+import io.barnabas.protocol.mirror.MirrorState;
+import java.io.PrintStream;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+
+/** Lists and describes links. */
+record StatusView(MirrorAdmin admin, PrintStream out) {
+  private static final long SAMPLE_MS = 2_000;
+
+  enum Form {
+    TOPICS,
+    PARTITIONS,
+    JSON
+  }
+
+  void list() {
+    TabTable table = new TabTable("MIRROR", "TOPICS", "PROMOTED", "CLUSTER-ID", "BOOTSTRAP-SERVER");
+    for (LinkStatus it : admin.statusOfAll()) {
+      table.add(
+          it.link().name(),
+          it.topics().size(),
+          it.names(TopicStatus::isPromoted).size(),
+          clusterId(it),
+          it.source());
+    }
+    table.print(out);
+  }
+
+  /**
+   * @param link empty for all
+   */
+  void describe(String link, TopicChoice choice, Form form) {
+    if (link.isEmpty() && !choice.isAll()) {
+      throw new UsageException("--topics and --exclude need --mirror NAME");
+    }
+    Map<String, MirrorPace> paces = new HashMap<>();
+    Function<LinkStatus, MirrorPace.Estimate> sample =
+        it ->
+            paces.computeIfAbsent(it.link().name(), _ -> new MirrorPace()).add(it, Waiting.nowMs());
+    List<LinkStatus> links = read(link, choice);
+    if (links.stream().anyMatch(it -> it.lag() > 0)) {
+      links.forEach(
+          it -> {
+            var _ = sample.apply(it);
+          });
+      Waiting.pause(SAMPLE_MS);
+      links = read(link, choice);
+    }
+    if (form == Form.JSON) {
+      out.println(
+          new ObjectMapper()
+              .valueToTree(links.stream().map(it -> json(it, sample.apply(it))).toList())
+              .toPrettyString());
+    } else if (links.isEmpty()) {
+      out.println("This cluster has no links.");
+    } else {
+      links.forEach(it -> print(it, sample.apply(it), form));
+    }
+    List<String> troubled =
+        links.stream().filter(it -> !it.problems().isEmpty()).map(it -> it.link().name()).toList();
+    if (!troubled.isEmpty()) {
+      throw new ClientException("links with problems: " + String.join(", ", troubled));
+    }
+  }
+
+  private List<LinkStatus> read(String link, TopicChoice choice) {
+    if (link.isEmpty()) {
+      return admin.statusOfAll();
+    }
+    LinkStatus status = admin.status(link);
+    return List.of(choice.isAll() ? status : choice.of(status));
+  }
+
+  private static String clusterId(LinkStatus status) {
+    return status.link().sourceClusterId().isEmpty()
+        ? "-"
+        : MirrorText.plain(status.link().sourceClusterId());
+  }
+
+  private void print(LinkStatus status, MirrorPace.Estimate pace, Form form) {
+    out.printf(
+        "Link %s from cluster %s: %s%n",
+        status.link().name(),
+        clusterId(status),
+        status.topics().stream().allMatch(TopicStatus::isPromoted)
+            ? "no mirror topics"
+            : MirrorText.progress(status.lag(), pace));
+    (form == Form.TOPICS ? topics(status) : partitions(status)).print(out);
+    section(
+        out,
+        "Settings",
+        status.link().settings().entrySet().stream()
+            .filter(it -> !it.getValue().equals(LinkSettings.DEFAULTS.get(it.getKey())))
+            .map(Object::toString)
+            .toList());
+    section(out, "Settings that a link does not use", status.link().ignoredSettings());
+    section(out, "Not copied", status.notCopied());
+    section(out, "Promotion waits", status.waitsFor());
+    section(out, "Problems", status.problems());
+    out.println();
+  }
+
+  private static TabTable topics(LinkStatus status) {
+    TabTable table = new TabTable("TOPIC", "STATE", "PARTITIONS", "COPIED", "LAG", "LAG-TIME");
+    for (TopicStatus it : status.topics()) {
+      long lag = it.isPromoted() ? -1 : it.lag();
+      table.add(
+          it.name(),
+          it.hasFailed() ? "FAILED" : it.state(),
+          it.stored().partitions().size(),
+          lag < 0 ? "-" : it.copiedPercent() + "%",
+          number(lag),
+          duration(it.lagMs()));
+    }
+    return table;
+  }
+
+  private static TabTable partitions(LinkStatus status) {
+    TabTable table =
+        new TabTable("TOPIC", "PARTITION", "SOURCE-OFFSET", "DESTINATION-OFFSET", "LAG", "STATE");
+    for (TopicStatus topic : status.topics()) {
+      rows(topic)
+          .forEach(
+              it ->
+                  table.add(
+                      topic.name(),
+                      it.partition(),
+                      number(it.sourceOffset()),
+                      number(it.destinationOffset()),
+                      number(it.lag()),
+                      it.state()));
+    }
+    return table;
+  }
+
+  /** A promoted partition has the offsets at which copying ended. */
+  record PartitionRow(
+      int partition,
+      String state,
+      long sourceOffset,
+      long destinationOffset,
+      long lag,
+      int abortedTransactions) {}
+
+  record TopicRow(
+      String topic,
+      MirrorState state,
+      boolean failover,
+      long lag,
+      long lagMs,
+      List<PartitionRow> partitions) {}
+
+  private static List<PartitionRow> rows(TopicStatus topic) {
+    List<PartitionRow> rows = new ArrayList<>();
+    for (MirrorPartition it : topic.stored().partitions()) {
+      rows.add(
+          new PartitionRow(
+              rows.size(),
+              topic.isPromoted() ? "PROMOTED" : "UNKNOWN",
+              it.end().sourceOffset(),
+              it.end().offset(),
+              -1,
+              it.end().abortedTransactions()));
+    }
+    for (MirrorProgress it : topic.progress()) {
+      rows.set(
+          it.partition(),
+          new PartitionRow(
+              it.partition(),
+              it.phase().name(),
+              it.sourceEndOffset(),
+              it.highWatermark(),
+              TopicStatus.knowsLag(it) ? it.lag() : -1,
+              0));
+    }
+    return rows;
+  }
+
+  private static Map<String, Object> json(LinkStatus status, MirrorPace.Estimate pace) {
+    Map<String, Object> json = new LinkedHashMap<>();
+    json.put("mirror", status.link().name());
+    json.put("sourceClusterId", status.link().sourceClusterId());
+    json.put("settings", status.link().settings());
+    json.put("lag", status.lag());
+    json.put("bytesPerSecond", pace.bytesPerSecond());
+    json.put("leftMs", pace.leftMs());
+    json.put("problems", status.problems());
+    json.put("notCopied", status.notCopied());
+    json.put("waitsFor", status.waitsFor());
+    json.put(
+        "topics",
+        status.topics().stream()
+            .map(
+                it ->
+                    new TopicRow(
+                        it.name(),
+                        it.state(),
+                        it.stored().isFailover(),
+                        it.lag(),
+                        it.lagMs(),
+                        rows(it)))
+            .toList());
+    return json;
+  }
+}

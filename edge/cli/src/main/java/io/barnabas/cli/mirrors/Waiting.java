@@ -1,0 +1,74 @@
+package io.barnabas.cli.mirrors;
+
+import io.barnabas.client.ClientException;
+import java.io.PrintStream;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+
+/** Polls the cluster until the command's deadline, and says what it waits for. */
+final class Waiting {
+  private static final long FIRST_PAUSE_MS = 50;
+  private static final long MAX_PAUSE_MS = 500;
+  private static final long QUIET_MS = 2_000;
+  private static final int SHOWN_REASONS = 5;
+
+  private final PrintStream out;
+  private final long deadlineMs;
+
+  Waiting(PrintStream out, int timeoutSeconds) {
+    this.out = out;
+    this.deadlineMs = nowMs() + timeoutSeconds * 1000L;
+  }
+
+  /**
+   * Returns when there is no reason left to wait. It rides through restarts of brokers.
+   *
+   * @param afterTimeout tells the operator how things stand then
+   */
+  void until(Supplier<List<String>> reasons, String afterTimeout) {
+    String said = "";
+    long saidAtMs = nowMs();
+    for (long pauseMs = FIRST_PAUSE_MS; ; pauseMs = Math.min(MAX_PAUSE_MS, 2 * pauseMs)) {
+      out.flush();
+      List<String> now = poll(reasons);
+      if (now.isEmpty()) {
+        return;
+      }
+      String text = MirrorText.some(now, "; ", SHOWN_REASONS);
+      if (nowMs() >= deadlineMs) {
+        throw new ClientException("timed out: %s%n%s".formatted(text, afterTimeout));
+      }
+      if (!text.equals(said) && nowMs() - saidAtMs >= QUIET_MS) {
+        out.println("Waiting: " + text);
+        said = text;
+        saidAtMs = nowMs();
+      }
+      pause(pauseMs);
+    }
+  }
+
+  private static List<String> poll(Supplier<List<String>> reasons) {
+    try {
+      return reasons.get();
+    } catch (ClientException e) {
+      if (!e.isRetriable()) {
+        throw e;
+      }
+      return List.of(String.valueOf(e.getMessage()));
+    }
+  }
+
+  static long nowMs() {
+    return TimeUnit.NANOSECONDS.toMillis(System.nanoTime());
+  }
+
+  static void pause(long ms) {
+    try {
+      Thread.sleep(ms);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new ClientException("interrupted", e);
+    }
+  }
+}

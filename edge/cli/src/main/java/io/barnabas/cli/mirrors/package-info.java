@@ -1,0 +1,5 @@
+/** kafka-cluster-mirrors.sh. */
+@Internal
+package io.barnabas.cli.mirrors;
+
+import io.barnabas.environment.Internal;
