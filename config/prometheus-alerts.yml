@@ -115,6 +115,22 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: 'The backup of {{ $labels.instance }} is behind; barnabas doctor says why'
+      - alert: BarnabasMirrorFailed
+        expr: sum by (job, mirror) (barnabas_mirror_failedpartitioncount) > 0
+        labels: {severity: critical}
+        annotations:
+          summary: '{{ $value }} partitions of link {{ $labels.mirror }} have stopped; kafka-cluster-mirrors.sh --describe says why'
+      - alert: BarnabasMirrorLink
+        expr: max by (job, mirror) (barnabas_mirror_linkproblem) > 0
+        for: 1m
+        labels: {severity: warning}
+        annotations:
+          summary: 'Link {{ $labels.mirror }} keeps retrying; kafka-cluster-mirrors.sh --describe says why'
+      - alert: BarnabasMirrorLag
+        expr: max by (job, mirror) (barnabas_mirror_maxlagms) > 300000
+        labels: {severity: warning}
+        annotations:
+          summary: 'Link {{ $labels.mirror }} is more than five minutes behind its source'
       - alert: BarnabasNearLimit
         expr: barnabas_limit_usedpercent >= 80
         for: 5m

@@ -4,8 +4,10 @@ import io.barnabas.client.ClientException;
 import io.barnabas.client.Cluster;
 import io.barnabas.client.ServerErrorException;
 import io.barnabas.client.admin.AclAdmin;
+import io.barnabas.client.mirror.MirrorAdmin;
 import io.barnabas.console.cluster.Clients;
 import io.barnabas.console.cluster.Recent;
+import io.barnabas.console.figures.ObservedBroker;
 import io.barnabas.console.figures.ObservedCluster;
 import io.barnabas.console.figures.ObservedNode;
 import io.barnabas.console.web.Answer;
@@ -29,12 +31,15 @@ final class FeaturesRoute implements Routes.Handler {
   private final Map<String, Boolean> configured;
   private final Recent<Map<String, Boolean>> served;
 
+  /** Kafka logs an error for each request about links, so it is asked only once. */
+  private volatile boolean mayMirror = true;
+
   FeaturesRoute(
       Clients clients, ObservedCluster observed, boolean hasRegistry, boolean hasConnect) {
     boolean isAlone = observed instanceof ObservedNode node && node.isStandalone();
     this.configured =
         Map.of("registry", hasRegistry, "connect", hasConnect, "reassignments", !isAlone);
-    this.served = new Recent<>(KEPT_MS, () -> served(clients));
+    this.served = new Recent<>(KEPT_MS, () -> served(clients, observed));
   }
 
   @Override
@@ -45,21 +50,31 @@ final class FeaturesRoute implements Routes.Handler {
         .permit()
         .allows(Operation.DESCRIBE_CONFIGS, ResourceType.CLUSTER, ResourceType.CLUSTER_NAME)) {
       all.put("quotas", false);
+      all.put("mirrors", false);
     }
     return Answer.json(all);
   }
 
-  private static Map<String, Boolean> served(Clients clients) {
+  private Map<String, Boolean> served(Clients clients, ObservedCluster observed) {
     try {
       return clients.ask(
           client -> {
             var broker = client.anyConnection();
             return Map.of(
-                "quorum", broker.serves(ApiKey.DESCRIBE_QUORUM),
-                "shareGroups", broker.serves(ApiKey.DESCRIBE_SHARE_GROUP_OFFSETS),
-                "transactions", broker.serves(ApiKey.LIST_TRANSACTIONS),
-                "quotas", broker.serves(ApiKey.DESCRIBE_CLIENT_QUOTAS),
-                "authorizer", hasAuthorizer(client));
+                "quorum",
+                broker.serves(ApiKey.DESCRIBE_QUORUM),
+                "shareGroups",
+                broker.serves(ApiKey.DESCRIBE_SHARE_GROUP_OFFSETS),
+                "transactions",
+                broker.serves(ApiKey.LIST_TRANSACTIONS),
+                "quotas",
+                broker.serves(ApiKey.DESCRIBE_CLIENT_QUOTAS),
+                "mirrors",
+                observed instanceof ObservedBroker own
+                    ? !own.mirrors().isEmpty()
+                    : hasLinks(client),
+                "authorizer",
+                hasAuthorizer(client));
           });
     } catch (ClientException _) {
       return Map.of();
@@ -81,6 +96,15 @@ final class FeaturesRoute implements Routes.Handler {
       return true;
     } catch (ServerErrorException e) {
       return e.code() != ErrorCode.SECURITY_DISABLED;
+    }
+  }
+
+  private boolean hasLinks(Cluster client) {
+    try {
+      return mayMirror && !new MirrorAdmin(client).links().isEmpty();
+    } catch (ClientException e) {
+      mayMirror = e.isRetriable();
+      return mayMirror;
     }
   }
 }

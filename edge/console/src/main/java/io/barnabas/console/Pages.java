@@ -25,6 +25,7 @@ import io.barnabas.console.group.GroupLag;
 import io.barnabas.console.group.LagCsv;
 import io.barnabas.console.group.OffsetReset;
 import io.barnabas.console.message.MessageRoutes;
+import io.barnabas.console.operations.MirrorsRoute;
 import io.barnabas.console.operations.OperationRoutes;
 import io.barnabas.console.overview.TrafficHistory;
 import io.barnabas.console.queue.QueueRoutes;
@@ -96,6 +97,7 @@ final class Pages {
     routes.get("/api/sql", this::sql);
     new OperationRoutes(clients, cluster).addTo(routes, changes);
     new QueueRoutes(clients).addTo(routes, changes);
+    routes.get("/api/mirrors", new MirrorsRoute(clients));
     new ConnectRoutes(connect).addTo(routes, changes);
     var subjects = new SubjectRoutes(registry, topic -> cluster.get().topics().containsKey(topic));
     subjects.addTo(routes);

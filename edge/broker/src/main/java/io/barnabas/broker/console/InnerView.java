@@ -12,6 +12,7 @@ import io.barnabas.console.figures.BrokerTraffic;
 import io.barnabas.console.figures.ClusterFigures;
 import io.barnabas.console.figures.ClusterHealth;
 import io.barnabas.console.figures.ConsoleMemory;
+import io.barnabas.console.figures.MirrorFigures;
 import io.barnabas.console.figures.ObservedBroker;
 import io.barnabas.console.figures.ObservedNode;
 import io.barnabas.console.figures.PartitionFaults;
@@ -141,6 +142,12 @@ public final class InnerView implements ObservedBroker, ObservedNode {
   @Override
   public Map<String, Long> limitUsage() {
     return metrics.limitUsage();
+  }
+
+  @Internal
+  @Override
+  public List<MirrorFigures> mirrors() {
+    return metrics.mirrors();
   }
 
   @Override

@@ -11,6 +11,7 @@ import io.barnabas.console.figures.BrokerFigures;
 import io.barnabas.console.figures.BrokerTraffic;
 import io.barnabas.console.figures.ClusterFigures;
 import io.barnabas.console.figures.GroupCount;
+import io.barnabas.console.figures.MirrorFigures;
 import io.barnabas.console.figures.NodeMetrics;
 import io.barnabas.console.figures.ReplicaFigures;
 import io.barnabas.console.figures.ShareFigures;
@@ -25,9 +26,11 @@ import io.barnabas.metadata.config.BrokerConfig;
 import io.barnabas.metadata.controller.Controller;
 import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.metadata.image.TopicImage;
+import io.barnabas.metadata.mirror.MirrorLink;
 import io.barnabas.observability.metrics.MetricSource;
 import io.barnabas.observability.metrics.MetricWriter;
 import io.barnabas.plugin.Plugins;
+import io.barnabas.protocol.mirror.LinkReport;
 import io.barnabas.quorum.QuorumStore;
 import io.barnabas.quorum.RaftStatus;
 import io.barnabas.replication.repair.ReplicaFault;
@@ -67,6 +70,7 @@ public final class BrokerMetrics {
   private volatile MetricSource process = _ -> {};
   private volatile MetricSource plugins = _ -> {};
   private volatile Supplier<ShareFigures> shares = () -> ShareFigures.NONE;
+  private volatile Supplier<List<LinkReport>> linkReports = List::of;
 
   public BrokerMetrics(
       BrokerConfig config,
@@ -123,6 +127,31 @@ public final class BrokerMetrics {
     return shares.get();
   }
 
+  /** Adds the reports of the links that this broker coordinates. Any thread asks for them. */
+  @Internal
+  public void countLinks(Supplier<List<LinkReport>> reports) {
+    linkReports = reports;
+  }
+
+  /** As {@link #figures}, for mirroring. */
+  @Internal
+  public List<MirrorFigures> mirrors() {
+    List<MirrorLink> links =
+        config.cluster().isBroker() ? MirrorLink.all(member.image().get()) : List.of();
+    return links.stream()
+        .map(
+            it ->
+                MirrorMetrics.figures(
+                    it.name(),
+                    member
+                        .mirrors()
+                        .progress(member.home(), it.name())
+                        .toCompletableFuture()
+                        .join(),
+                    linkReports.get()))
+        .toList();
+  }
+
   /** The counters of a shard, to be used on it. */
   public ShardMetrics of(Shard shard) {
     return shards.get(shard.index());
@@ -174,6 +203,7 @@ public final class BrokerMetrics {
           .remoteMetrics()
           .ifPresent(it -> sources.add(it.read(member.home()).toCompletableFuture().join()));
       sources.add(new LogDirMetrics(member.logDirWatch(), totals.uncleanable));
+      sources.add(new MirrorMetrics(mirrors()));
       sources.add(out -> writeBrokerEvents(out, controller.events()));
     }
     return new BrokerFigures(

@@ -96,7 +96,8 @@ public record Permissions(AuditSink audit) {
           "GET /api/subjects",
           "GET /api/alerts" ->
           Stream.of();
-      case "GET /api/brokers/{broker}/settings", "GET /api/quotas" -> onCluster(DESCRIBE_CONFIGS);
+      case "GET /api/brokers/{broker}/settings", "GET /api/quotas", "GET /api/mirrors" ->
+          onCluster(DESCRIBE_CONFIGS);
       case "POST /api/brokers/{broker}/settings", "POST /api/quotas" -> onCluster(ALTER_CONFIGS);
       case "GET /api/sql" ->
           QueryRun.topicOf(request).stream().flatMap(topic -> on(READ, TOPIC, topic));

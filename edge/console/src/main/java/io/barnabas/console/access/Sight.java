@@ -99,6 +99,10 @@ public record Sight(Permit permit) {
   }
 
   private boolean seesAlert(String kind, String about) {
+    if (kind.startsWith("MIRROR_")) {
+      // A cause may name any topic, group or user.
+      return permit.isOfAdministrator();
+    }
     if (kind.equals("REMOTE_STORAGE")) {
       return about.isEmpty() || seesTopic(about);
     }

@@ -35,6 +35,9 @@ final class AlertText {
       case DISK_FILLS -> "Low disk space: log directory %1$s has %2$d%% free.";
       case NEAR_LIMIT -> "The limit on %1$s is %2$d%% used. At 100%% this node refuses new ones.";
       case REMOTE_STORAGE -> "Remote storage fails on this broker: %4$s";
+      case MIRROR_FAILED -> "Failed partitions of mirror link %1$s on this broker: %2$,d. %4$s";
+      case MIRROR_LINK -> "Mirror link %1$s has a problem, and retries: %4$s";
+      case MIRROR_LAG -> "Mirror link %1$s is %3$,d s behind its source.";
       case UNDER_REPLICATED -> "Under-replicated partitions: %2$,d.";
       case DEAD_LETTERS_BLOCKED ->
           "Share group %1$s can't write its dead letters, and holds %2$,d records. This broker's log says why.";
@@ -68,6 +71,9 @@ final class AlertText {
               finding.about().isEmpty()
                   ? "this broker can use the bucket."
                   : "topic %1$s has no remote storage failure of its own.";
+          case MIRROR_FAILED -> "this broker leads no failed partition of mirror link %1$s.";
+          case MIRROR_LINK -> "mirror link %1$s has no problem on this broker.";
+          case MIRROR_LAG -> "mirror link %1$s no longer lags on this broker.";
           case UNDER_REPLICATED -> "no partition with a leader is under-replicated.";
           case DEAD_LETTERS_BLOCKED -> "this broker holds back no dead letter of share group %1$s.";
           case DEAD_LETTERS -> "share group %1$s has had no new dead letter for five minutes.";

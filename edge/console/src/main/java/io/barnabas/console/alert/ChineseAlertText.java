@@ -25,6 +25,9 @@ final class ChineseAlertText {
       case DISK_FILLS -> "磁盘空间不足：日志目录 %1$s 仅剩 %2$d%%。";
       case REMOTE_STORAGE -> "此 Broker 的远程存储出错：%4$s";
       case NEAR_LIMIT -> "%1$s 已用到上限的 %2$d%%，达到 100%% 时此节点将拒绝新增。";
+      case MIRROR_FAILED -> "镜像链路 %1$s 在此 Broker 上有 %2$,d 个分区失败。%4$s";
+      case MIRROR_LINK -> "镜像链路 %1$s 出错，正在重试：%4$s";
+      case MIRROR_LAG -> "镜像链路 %1$s 落后源集群 %3$,d 秒。";
       case UNDER_REPLICATED -> "副本不足的分区：%2$,d 个。";
       case DEAD_LETTERS_BLOCKED -> "共享组 %1$s 无法写入死信，%2$,d 条记录被保留，原因见此 Broker 的日志。";
       case DEAD_LETTERS -> "共享组 %1$s 有新的死信：%2$,d 条。";
@@ -53,6 +56,9 @@ final class ChineseAlertText {
           case REMOTE_STORAGE ->
               finding.about().isEmpty() ? "此 Broker 可以使用存储桶。" : "%1$s 自身已没有远程存储错误。";
           case NEAR_LIMIT -> "%1$s 的用量已低于上限的 80%%。";
+          case MIRROR_FAILED -> "镜像链路 %1$s 在此 Broker 上没有失败的分区。";
+          case MIRROR_LINK -> "镜像链路 %1$s 在此 Broker 上不再出错。";
+          case MIRROR_LAG -> "镜像链路 %1$s 在此 Broker 上不再滞后。";
           case UNDER_REPLICATED -> "有 Leader 的分区均无副本不足。";
           case DEAD_LETTERS_BLOCKED -> "此 Broker 上没有共享组 %1$s 受阻的死信。";
           case DEAD_LETTERS -> "共享组 %1$s 已有五分钟没有新的死信。";

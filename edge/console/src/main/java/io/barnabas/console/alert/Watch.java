@@ -189,6 +189,7 @@ public final class Watch implements AutoCloseable {
     if (cluster instanceof ObservedBroker broker) {
       alerting.report(queueCheck.add(broker.shares().partitions()), queueCheck::checks);
       alerting.report(LimitCheck.findings(broker.limitUsage()), LimitCheck::checks);
+      alerting.report(MirrorCheck.findings(broker.mirrors()), MirrorCheck::checks);
       alerting.report(
           broker.remoteTroubles().entrySet().stream()
               .map(it -> new Finding(Kind.REMOTE_STORAGE, it.getKey(), 0, 0, it.getValue()))

@@ -18,6 +18,7 @@ import { Brokers } from './page/brokers.js';
 import { BrokerSettings } from './page/broker.js';
 import { Quorum } from './page/quorum.js';
 import { Reassignments } from './page/reassignments.js';
+import { Mirrors } from './page/mirrors.js';
 import { Transactions } from './page/transactions.js';
 import { Connectors } from './page/connectors.js';
 import { Acls } from './page/acls.js';
@@ -63,6 +64,7 @@ const allSections = [
     { path: '/brokers', icon: 'brokers', name: t('Brokers'), page: Brokers, one: BrokerSettings },
     { path: '/quorum', icon: 'quorum', name: t('Quorum'), page: Quorum, needs: 'quorum' },
     { path: '/reassignments', icon: 'reassignments', name: t('Reassignments'), page: Reassignments, needs: 'reassignments' },
+    { path: '/mirrors', icon: 'mirrors', name: t('Mirrors'), page: Mirrors, needs: 'mirrors' },
     clustersPage,
   ]],
   [t('Security'), [

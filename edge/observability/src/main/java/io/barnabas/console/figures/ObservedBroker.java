@@ -1,6 +1,7 @@
 package io.barnabas.console.figures;
 
 import io.barnabas.environment.Internal;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -43,5 +44,11 @@ public interface ObservedBroker extends ObservedCluster, ConsoleHost {
   @Internal
   default Optional<String> whyNotCaughtUp() {
     return Optional.of("this broker does not report its replicas");
+  }
+
+  /** One for each link of the cluster. Waits for all shards if there are any. */
+  @Internal
+  default List<MirrorFigures> mirrors() {
+    return List.of();
   }
 }

@@ -8,6 +8,8 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
@@ -150,6 +152,14 @@ final class Browser implements AutoCloseable {
         "POST",
         session + "/goog/cdp/execute",
         Map.of("cmd", "Emulation.setDeviceMetricsOverride", "params", size));
+  }
+
+  /** Saves a screenshot if {@code -Dpictures} names a folder. */
+  void keep(String name) throws IOException {
+    String folder = System.getProperty("pictures");
+    if (folder != null) {
+      Files.write(Path.of(folder, name), screenshot());
+    }
   }
 
   byte[] screenshot() throws IOException {

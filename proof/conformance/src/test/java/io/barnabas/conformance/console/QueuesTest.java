@@ -14,7 +14,6 @@ import io.barnabas.conformance.broker.BrokerSettings;
 import io.barnabas.conformance.group.Eventually;
 import io.barnabas.conformance.share.ShareClients;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
@@ -212,7 +211,7 @@ class QueuesTest {
       browser.see("The dead-letter topic dlq.invoices does not exist");
       createDeadLetterTopic("invoices");
       browser.see("Dead letters: 1");
-      keep(browser, "queues.png");
+      browser.keep("queues.png");
 
       browser.clickOn("//section[.//h2 = 'invoices']//button");
       browser.click("Resend dead letters");
@@ -229,20 +228,13 @@ class QueuesTest {
       browser.click("中文");
       browser.see("死信：0");
       browser.resize(390, 900);
-      keep(browser, "queues-narrow.png");
+      browser.keep("queues-narrow.png");
       assertThat(browser.run("return document.documentElement.scrollWidth <= innerWidth"))
           .isEqualTo("true");
       browser.click("菜单");
       browser.click("告警");
       browser.see("共享组 invoices 有新的死信：1 条。");
       assertThat(browser.complaints()).isEmpty();
-    }
-  }
-
-  private static void keep(Browser browser, String name) throws IOException {
-    String folder = System.getProperty("pictures");
-    if (folder != null) {
-      Files.write(Path.of(folder, name), browser.screenshot());
     }
   }
 }

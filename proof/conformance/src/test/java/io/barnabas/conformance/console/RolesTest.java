@@ -191,6 +191,7 @@ class RolesTest extends SecuredConsole {
     GET /api/acls
     POST /api/acls
     POST /api/acls/delete
+    GET /api/mirrors
     GET /api/quotas
     POST /api/quotas
     POST /api/subjects/wages-value/versions {'type':'AVRO','schema':'x'}

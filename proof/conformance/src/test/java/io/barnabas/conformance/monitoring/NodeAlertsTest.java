@@ -225,6 +225,25 @@ class NodeAlertsTest {
         """);
   }
 
+  /** {@code MirrorsPageTest} shows that a broker reports these series. */
+  @Test
+  void eachMirrorRuleFiresOnceForALink() throws Exception {
+    play(
+        """
+        rule_files: ['%s']
+        tests:
+          - interval: 1m
+            input_series:
+              - {series: 'barnabas_mirror_failedpartitioncount{mirror="a",instance="1"}', values: '0x3 1x4'}
+              - {series: 'barnabas_mirror_failedpartitioncount{mirror="a",instance="2"}', values: '0x3 2x4'}
+              - {series: 'barnabas_mirror_linkproblem{mirror="a"}', values: '0x3 1x4'}
+              - {series: 'barnabas_mirror_maxlagms{mirror="a"}', values: '300000x3 300001x4'}
+            promql_expr_test:
+              - {expr: 'count(ALERTS)', eval_time: 3m, exp_samples: []}
+              - {expr: 'count(ALERTS{alertstate="firing",mirror="a"})', eval_time: 7m, exp_samples: [{value: 3}]}
+        """);
+  }
+
   private void play(String samples) throws Exception {
     Prometheus.assumeInstalled();
     Path script =

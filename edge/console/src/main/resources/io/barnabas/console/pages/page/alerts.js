@@ -17,6 +17,9 @@ const places = {
   MORE_GROUPS_BEHIND: '/groups',
   HISTORY_FAILED: '/alerts',
   REMOTE_STORAGE: '/alerts',
+  MIRROR_FAILED: '/mirrors',
+  MIRROR_LINK: '/mirrors',
+  MIRROR_LAG: '/mirrors',
   CLUSTER_UNREACHABLE: '/clusters',
 };
 

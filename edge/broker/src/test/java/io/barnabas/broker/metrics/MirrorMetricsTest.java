@@ -1,0 +1,43 @@
+package io.barnabas.broker.metrics;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.barnabas.console.figures.MirrorFigures;
+import io.barnabas.protocol.mirror.LinkReport;
+import io.barnabas.protocol.mirror.MirrorProgress;
+import io.barnabas.protocol.mirror.MirrorProgress.Phase;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class MirrorMetricsTest {
+  private static MirrorProgress behind(int lag, Phase phase, String problem) {
+    return new MirrorProgress("t", 0, 0, phase, 0, 0, lag, 0, lag * 10L, 0, 0, problem);
+  }
+
+  @Test
+  void pausedPartitionsHaveNoLagAndFailedOnesAreNotRetried() {
+    List<MirrorProgress> led =
+        List.of(
+            behind(900, Phase.PAUSED, "stale"),
+            behind(5, Phase.FAILED, "gap"),
+            behind(7, Phase.COPYING, ""),
+            behind(-1, Phase.CHECKING, "denied"));
+    List<LinkReport> reports =
+        List.of(new LinkReport("other", 1, -1, "refused", List.of("a"), List.of()));
+
+    assertThat(MirrorMetrics.figures("old", led, reports))
+        .isEqualTo(
+            new MirrorFigures(
+                "old",
+                new MirrorFigures.Partitions(4, 1, 1),
+                12,
+                70,
+                0,
+                "t-0: gap",
+                "t-0: denied"));
+    assertThat(MirrorMetrics.figures("other", List.of(), reports))
+        .isEqualTo(
+            new MirrorFigures(
+                "other", new MirrorFigures.Partitions(0, 0, 0), 0, 0, 1, "", "refused"));
+  }
+}
