@@ -12,6 +12,7 @@ import io.barnabas.broker.handler.mirror.MirrorRequests;
 import io.barnabas.broker.metrics.BrokerMetrics;
 import io.barnabas.broker.metrics.CountedListener;
 import io.barnabas.broker.metrics.ShardMetrics;
+import io.barnabas.broker.mirror.LinkCoordinators;
 import io.barnabas.broker.quota.AddressQuota;
 import io.barnabas.broker.request.ApiTable;
 import io.barnabas.broker.request.RequestDispatcher;
@@ -47,25 +48,28 @@ import java.util.stream.Stream;
 public final class Broker {
   private final ClusterMember member;
   private final Coordination coordination;
-  private final ObservedBroker observed;
+  private final LinkCoordinators links;
   private final OpenListeners listeners;
   private final ControllerEndpoint controller;
   private final BrokerMetrics metrics;
-  private final Function<Listener, ListenerAccess> httpAccess;
+  private final Views views;
+
+  /** What the console and the HTTP servers see of it. */
+  private record Views(ObservedBroker observed, Function<Listener, ListenerAccess> httpAccess) {}
 
   private Broker(
       ClusterMember member,
       Coordination coordination,
-      ObservedBroker observed,
+      LinkCoordinators links,
       OpenListeners listeners,
       ControllerEndpoint controller,
       BrokerMetrics metrics,
-      Function<Listener, ListenerAccess> httpAccess) {
-    this.httpAccess = httpAccess;
+      Views views) {
+    this.views = views;
     this.metrics = metrics;
     this.member = member;
     this.coordination = coordination;
-    this.observed = observed;
+    this.links = links;
     this.listeners = listeners;
     this.controller = controller;
   }
@@ -129,8 +133,9 @@ public final class Broker {
     AccessControl access =
         AccessControl.ofBroker(config.authorizer(), member.image(), audit)
             .with(network.plugins(), network.plugins().authorizer());
+    var links = new LinkCoordinators(config, member, network, coordination.groups());
     var mirrors =
-        new MirrorRequests(member.mirrors()::progress, List::of, MirrorRequests.NONE.cuts());
+        new MirrorRequests(member.mirrors()::progress, links::reports, MirrorRequests.NONE.cuts());
     ApiTable apis = ServedApis.of(parts(config, member, access, listeners, coordination), mirrors);
     BrokerMetrics metrics =
         new BrokerMetrics(
@@ -139,14 +144,7 @@ public final class Broker {
     coordination.shares().ifPresent(it -> metrics.countShares(it::figures));
     Entrance entrance = new Entrance(config, member.image(), network);
     Entrance.Service service = new ClientService(apis, metrics::of, audit);
-    // What the console reads for itself is no traffic that anybody wants to know of.
-    ConnectionAcceptor inner =
-        connection ->
-            new RequestDispatcher(
-                apis.forEverybody(),
-                connection,
-                Principal.ANONYMOUS,
-                new ShardMetrics(connection.shard()));
+
     Function<Listener, ConnectionAcceptor> acceptors =
         listener ->
             new CountedListener(
@@ -157,36 +155,50 @@ public final class Broker {
                     entrance.of(listener, controller.beside(service, listener, access))));
     return listeners
         .prepare(config, network, acceptors)
+        .thenApply(_ -> views(config, member, network, apis, metrics, listeners, controller))
         .thenApply(
-            _ ->
-                new Broker(
-                    member,
-                    coordination,
-                    new InnerView(
-                        config,
-                        metrics,
-                        member.image(),
-                        member.home(),
-                        new InnerView.Reach(
-                            inner,
-                            addresses(listeners, controller)
-                                .get(Network.ownClientsListener(config)),
-                            network::asClient),
-                        audit,
-                        () -> ConsoleAccounts.of(config, member.image(), network)),
-                    listeners,
-                    controller,
-                    metrics,
-                    listener ->
-                        new HttpAccess(
-                            config,
-                            listener,
-                            member,
-                            network,
-                            apis,
-                            audit,
-                            clientsOfHttp(config, member, network, apis, metrics, listeners))))
+            views -> new Broker(member, coordination, links, listeners, controller, metrics, views))
         .exceptionallyCompose(failure -> closeAfter(failure, listeners));
+  }
+
+  private static Views views(
+      BrokerConfig config,
+      ClusterMember member,
+      Network network,
+      ApiTable apis,
+      BrokerMetrics metrics,
+      OpenListeners listeners,
+      ControllerEndpoint controller) {
+    AuditLog audit = controller.audit();
+    // What the console reads for itself is no traffic that anybody wants to know of.
+    ConnectionAcceptor inner =
+        connection ->
+            new RequestDispatcher(
+                apis.forEverybody(),
+                connection,
+                Principal.ANONYMOUS,
+                new ShardMetrics(connection.shard()));
+    return new Views(
+        new InnerView(
+            config,
+            metrics,
+            member.image(),
+            member.home(),
+            new InnerView.Reach(
+                inner,
+                addresses(listeners, controller).get(Network.ownClientsListener(config)),
+                network::asClient),
+            audit,
+            () -> ConsoleAccounts.of(config, member.image(), network)),
+        listener ->
+            new HttpAccess(
+                config,
+                listener,
+                member,
+                network,
+                apis,
+                audit,
+                clientsOfHttp(config, member, network, apis, metrics, listeners)));
   }
 
   /** The HTTP servers check ACLs and quotas themselves; their traffic counts as any client's. */
@@ -255,9 +267,14 @@ public final class Broker {
     return member
         .announce(advertised, listeners::openDeferred)
         .thenRun(listeners::serve)
+        .thenRun(links::start)
         .thenCompose(_ -> plugins.ready(member.home()))
         .thenApply(_ -> this)
-        .exceptionallyCompose(failure -> closeAfter(failure, listeners));
+        .exceptionallyCompose(
+            failure -> {
+              links.close();
+              return closeAfter(failure, listeners);
+            });
   }
 
   /** Where it listens, in the order of the configuration. */
@@ -287,12 +304,12 @@ public final class Broker {
 
   /** The broker as the console sees it. */
   public ObservedBroker observed() {
-    return observed;
+    return views.observed();
   }
 
   /** The broker as an HTTP server sees it that has the users of a listener. */
   public ListenerAccess accessAt(Listener listener) {
-    return httpAccess.apply(listener);
+    return views.httpAccess().apply(listener);
   }
 
   /** Lets answers that are ready out, closes logs and directories in order. To be called once. */
@@ -305,6 +322,7 @@ public final class Broker {
             () ->
                 member
                     .leave()
+                    .whenComplete((_, _) -> links.close())
                     // Members that wait for their group are answered before connections close.
                     .thenCompose(_ -> coordination.stop(member.home()))
                     .thenCompose(_ -> listeners.close())

@@ -1,5 +1,6 @@
 package io.barnabas.coordinator.group;
 
+import io.barnabas.environment.Internal;
 import io.barnabas.protocol.primitive.Uuid;
 import java.util.Collection;
 import java.util.List;
@@ -29,6 +30,12 @@ public interface TopicCatalog {
     /** The racks of a partition's replicas; those of brokers without a rack are left out. */
     Set<String> racks(int partition);
 
+    /** Null if it never was a mirror. */
+    @Internal
+    default @Nullable Mirror mirror() {
+      return null;
+    }
+
     /** For a topic whose replicas know no racks. */
     record WithoutRacks(Uuid id, String name, int partitionCount) implements Topic {
       @Override
@@ -37,6 +44,15 @@ public interface TopicCatalog {
       }
     }
   }
+
+  /**
+   * A topic that is or was a mirror.
+   *
+   * @param isFollowing whether it takes its source's offsets now
+   * @param promotedMs -1 before the promotion
+   */
+  @Internal
+  record Mirror(String link, boolean isFollowing, long sinceMs, long promotedMs) {}
 
   /** A catalog of these topics. */
   static TopicCatalog of(long version, List<? extends Topic> topics) {

@@ -5,7 +5,10 @@ import io.barnabas.metadata.image.BrokerRegistration;
 import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.metadata.image.PartitionImage;
 import io.barnabas.metadata.image.TopicImage;
+import io.barnabas.metadata.mirror.MirrorTopic;
+import io.barnabas.protocol.mirror.MirrorState;
 import io.barnabas.protocol.primitive.Uuid;
+import io.barnabas.zookeeper.layout.Mirror;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.Set;
@@ -51,6 +54,19 @@ record ImageTopics(ClusterImage image) implements TopicCatalog {
     @Override
     public int partitionCount() {
       return topic.partitions().size();
+    }
+
+    @Override
+    public @Nullable Mirror mirror() {
+      return MirrorTopic.of(image, topic.name())
+          .map(
+              it ->
+                  new Mirror(
+                      it.link(),
+                      it.state() == MirrorState.MIRRORING || it.state() == MirrorState.DRAINING,
+                      it.sinceMs(),
+                      it.promotedMs()))
+          .orElse(null);
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.barnabas.coordinator.group.offset;
 
+import io.barnabas.coordinator.group.TopicCatalog;
 import io.barnabas.protocol.coordinator.LegacyOffsetCommitValue;
 import io.barnabas.protocol.coordinator.OffsetCommitValue;
 import io.barnabas.protocol.primitive.Uuid;
@@ -54,5 +55,10 @@ record CommittedOffset(
   CommittedOffset withTopicId(Uuid id) {
     return new CommittedOffset(
         offset, leaderEpoch, metadata, commitTimestampMs, expireTimestampMs, id);
+  }
+
+  /** See {@link OffsetCopies}. */
+  boolean isCopyIn(TopicCatalog.Mirror mirror) {
+    return commitTimestampMs <= mirror.sinceMs();
   }
 }

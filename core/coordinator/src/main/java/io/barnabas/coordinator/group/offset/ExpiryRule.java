@@ -2,7 +2,9 @@ package io.barnabas.coordinator.group.offset;
 
 import io.barnabas.coordinator.group.Group;
 import io.barnabas.coordinator.group.OffsetsUnused;
+import io.barnabas.coordinator.group.TopicCatalog;
 import io.barnabas.environment.Clock;
+import java.util.function.Supplier;
 
 /**
  * Removes offsets that nobody has used for the time of retention (KIP-211), and empty groups that
@@ -12,6 +14,7 @@ final class ExpiryRule implements Sweep.Rule {
   private final CommittedOffsets offsets;
   private final PendingOffsets pending;
   private final KnownGroups groups;
+  private final Supplier<TopicCatalog> topics;
   private final Clock clock;
   private final long retentionMs;
 
@@ -19,8 +22,10 @@ final class ExpiryRule implements Sweep.Rule {
       CommittedOffsets offsets,
       PendingOffsets pending,
       KnownGroups groups,
+      Supplier<TopicCatalog> topics,
       Clock clock,
       long retentionMs) {
+    this.topics = topics;
     this.offsets = offsets;
     this.pending = pending;
     this.groups = groups;
@@ -63,7 +68,8 @@ final class ExpiryRule implements Sweep.Rule {
       int partition = partitions.partitionAt(place);
       boolean expired =
           isExpired(partitions.offsetAt(place), unused)
-              && !isPending(group, topic.topic(), partition);
+              && !isPending(group, topic.topic(), partition)
+              && !isKeptCopy(topic.topic(), partitions.offsetAt(place));
       if (expired && piece.isFull()) {
         return false;
       }
@@ -73,6 +79,15 @@ final class ExpiryRule implements Sweep.Rule {
       all &= expired;
     }
     return all;
+  }
+
+  /** The retention of what a mirror link has copied begins with the topic's promotion. */
+  private boolean isKeptCopy(String name, CommittedOffset offset) {
+    TopicCatalog.Topic topic = topics.get().find(name);
+    TopicCatalog.Mirror mirror = topic == null ? null : topic.mirror();
+    return mirror != null
+        && offset.isCopyIn(mirror)
+        && (mirror.promotedMs() < 0 || clock.wallMs() - mirror.promotedMs() < retentionMs);
   }
 
   private boolean isPending(Group group, String topic, int partition) {

@@ -62,7 +62,7 @@ final class OffsetCommits {
   }
 
   /** A commit that only replaces offsets needs none. */
-  private void requireHeap(String groupId, List<CoordinatorRecord> records, boolean transactional) {
+  void requireHeap(String groupId, List<CoordinatorRecord> records, boolean transactional) {
     long addedBytes = 0;
     for (CoordinatorRecord record : records) {
       if (record.key() instanceof OffsetCommitKey key

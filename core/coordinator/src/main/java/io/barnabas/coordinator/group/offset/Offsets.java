@@ -7,6 +7,7 @@ import io.barnabas.coordinator.runtime.CoordinatorContext;
 import io.barnabas.coordinator.runtime.Decision;
 import io.barnabas.coordinator.runtime.RecordOrigin;
 import io.barnabas.environment.Clock;
+import io.barnabas.environment.Internal;
 import io.barnabas.protocol.RefusedException;
 import io.barnabas.protocol.coordinator.LegacyOffsetCommitKey;
 import io.barnabas.protocol.coordinator.LegacyOffsetCommitValue;
@@ -21,6 +22,8 @@ import io.barnabas.protocol.message.OffsetFetchResponse.OffsetFetchResponseGroup
 import io.barnabas.protocol.message.TxnOffsetCommitRequest;
 import io.barnabas.protocol.message.TxnOffsetCommitResponse;
 import io.barnabas.protocol.primitive.Uuid;
+import java.util.List;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -32,6 +35,7 @@ public final class Offsets {
   private final CommittedOffsets offsets;
   private final OffsetReplay replay;
   private final OffsetCommits commits;
+  private final Function<String, OffsetCopies> copies;
   private final OffsetFetches fetches;
   private final OffsetDeletions deletions;
   private final Sweeps sweeps;
@@ -50,6 +54,7 @@ public final class Offsets {
     this.replay = new OffsetReplay(offsets, pending);
     KnownGroups groups = new KnownGroups(protocolGroups, offsets);
     this.commits = new OffsetCommits(context, offsets, groups, topics, config);
+    this.copies = link -> new OffsetCopies(context, offsets, groups, commits, topics.get(), link);
     this.clock = context.clock();
     this.metrics = metrics;
     this.fetches = new OffsetFetches(offsets, pending, groups, topics);
@@ -59,7 +64,7 @@ public final class Offsets {
             context,
             offsets,
             groups,
-            new ExpiryRule(offsets, pending, groups, context.clock(), config.retentionMs()),
+            new ExpiryRule(offsets, pending, groups, topics, context.clock(), config.retentionMs()),
             config.checkIntervalMs());
     this.administration = new GroupAdministration(offsets, pending, groups);
   }
@@ -71,6 +76,23 @@ public final class Offsets {
   /** Whether the group has an offset; one without a protocol's state is a group by that alone. */
   public boolean hasOffsets(String groupId) {
     return offsets.contains(groupId);
+  }
+
+  /** The groups that have an offset. */
+  @Internal
+  public List<String> groupIds() {
+    return List.copyOf(offsets.groupIds());
+  }
+
+  /**
+   * Commits what a mirror link has read at its source, by topic id. No topics say that the source
+   * no longer has the group. A partition that is further here gets INVALID_UPDATE_VERSION.
+   *
+   * @throws RefusedException NON_EMPTY_GROUP, or GROUP_ID_NOT_FOUND for a share group
+   */
+  @Internal
+  public Decision<OffsetCommitResponse> copy(String link, OffsetCommitRequest request) {
+    return copies.apply(link).decide(request);
   }
 
   /** Commits; refusals are told in the answer, for each partition. */

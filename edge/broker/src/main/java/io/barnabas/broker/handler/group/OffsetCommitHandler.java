@@ -9,6 +9,9 @@ import io.barnabas.broker.partition.Failure;
 import io.barnabas.broker.request.ApiHandler;
 import io.barnabas.broker.request.Call;
 import io.barnabas.coordinator.group.GroupCoordinator;
+import io.barnabas.coordinator.group.offset.OffsetCopies;
+import io.barnabas.metadata.acl.Operation;
+import io.barnabas.metadata.acl.ResourceType;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.message.OffsetCommitRequest;
 import io.barnabas.protocol.message.OffsetCommitRequest.OffsetCommitRequestTopic;
@@ -16,6 +19,7 @@ import io.barnabas.protocol.message.OffsetCommitResponse;
 import io.barnabas.protocol.message.OffsetCommitResponse.OffsetCommitResponsePartition;
 import io.barnabas.protocol.message.OffsetCommitResponse.OffsetCommitResponseTopic;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 
 /** Has a group's coordinator commit its offsets. */
@@ -29,15 +33,33 @@ public final class OffsetCommitHandler implements ApiHandler<OffsetCommitRequest
   @Override
   public void handle(Call<OffsetCommitRequest> call) {
     OffsetCommitRequest request = call.request();
+    Optional<String> link =
+        request.unknownTaggedFields().isEmpty() ? Optional.empty() : OffsetCopies.linkOf(request);
     call.answer(
-        call.rights()
-            .ifAllowed(READ, GROUP, request.groupId(), () -> commit(call))
+        (link.isPresent()
+                ? copy(call, link.get())
+                : call.rights().ifAllowed(READ, GROUP, request.groupId(), () -> commit(call)))
             .exceptionally(failure -> refusal(request.topics(), Failure.of(failure).error())));
   }
 
   /** Refuses all offsets of a request alike. */
   public static OffsetCommitResponse refusal(OffsetCommitRequest request, ErrorCode error) {
     return refusal(request.topics(), error);
+  }
+
+  /** From the broker that coordinates a mirror link. */
+  private CompletionStage<OffsetCommitResponse> copy(Call<OffsetCommitRequest> call, String link) {
+    OffsetCommitRequest request = call.request();
+    return call.rights()
+        .decide(
+            () -> {
+              call.rights()
+                  .require(
+                      Operation.CLUSTER_ACTION, ResourceType.CLUSTER, ResourceType.CLUSTER_NAME);
+              return request.groupId();
+            })
+        .thenCompose(
+            group -> coordinators.ask(call.shard(), group, it -> it.offsets().copy(link, request)));
   }
 
   private CompletionStage<OffsetCommitResponse> commit(Call<OffsetCommitRequest> call) {

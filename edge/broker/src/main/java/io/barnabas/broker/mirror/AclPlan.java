@@ -1,0 +1,252 @@
+package io.barnabas.broker.mirror;
+
+import io.barnabas.metadata.acl.Acl;
+import io.barnabas.metadata.acl.HostPattern;
+import io.barnabas.metadata.acl.Operation;
+import io.barnabas.metadata.acl.ResourcePattern;
+import io.barnabas.metadata.acl.ResourceType;
+import io.barnabas.protocol.Principal;
+import io.barnabas.protocol.message.DescribeAclsResponse.DescribeAclsResource;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.NavigableSet;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
+
+/**
+ * Decides which of the source's ACLs a link adds, and which of its copies it revokes. No copy
+ * grants anything on the cluster or on a topic that this cluster has of its own, and each comes
+ * with the denials that limit it.
+ */
+final class AclPlan {
+  /** Bounds what narrowing makes of wildcards. */
+  private static final int MAX_ACLS = 20_000;
+
+  private final Scope scope;
+  private final Set<Acl> source = new LinkedHashSet<>();
+
+  /** The source denies something there in a way that has no effect here. */
+  private final List<ResourcePattern> blocked = new ArrayList<>();
+
+  private final Set<Acl> wanted = new LinkedHashSet<>();
+  private final List<Acl> revoked = new ArrayList<>();
+  private final List<Note> notes = new ArrayList<>();
+
+  /**
+   * @param mirrors the link's topics that are not promoted
+   * @param own this cluster's other topics, but for internal ones
+   * @param groups whose offsets are copied
+   */
+  record Scope(
+      NavigableSet<String> mirrors,
+      Set<String> promoted,
+      NavigableSet<String> own,
+      Predicate<String> groupFilter,
+      NavigableSet<String> groups) {}
+
+  /**
+   * @param copies the ACLs here that the link has made
+   */
+  AclPlan(List<DescribeAclsResource> described, Set<Acl> copies, Scope scope) {
+    this.scope = scope;
+    described.forEach(this::read);
+    for (Acl copy : copies) {
+      if (isBacked(copy)) {
+        wanted.add(copy);
+      } else if (isOn(copy, scope.promoted)) {
+        notes.add(note(copy, "the source has revoked it; it stays here, as the topic is promoted"));
+      } else {
+        revoked.add(copy);
+      }
+    }
+    source.stream().filter(Acl::allows).forEach(this::grant);
+    List<ResourcePattern> wide =
+        wanted.stream()
+            .filter(Acl::allows)
+            .map(Acl::resource)
+            .filter(AclPlan::isWide)
+            .distinct()
+            .toList();
+    source.stream().filter(it -> !it.allows()).forEach(it -> deny(it, wide));
+  }
+
+  Set<Acl> wanted() {
+    return wanted;
+  }
+
+  List<Acl> revoked() {
+    return revoked;
+  }
+
+  List<Note> notes() {
+    return notes;
+  }
+
+  /** Whether it grants something on a mirror that the source does not. */
+  boolean exceedsSource(Acl acl) {
+    return acl.allows() && isOn(acl, scope.mirrors) && !isBacked(acl);
+  }
+
+  private void read(DescribeAclsResource resource) {
+    ResourceType type = ResourceType.forId(resource.resourceType());
+    boolean isPrefix = resource.patternType() == ResourcePattern.PREFIXED_ID;
+    boolean isKnownPattern = isPrefix || resource.patternType() == ResourcePattern.LITERAL_ID;
+    for (var entry : resource.acls()) {
+      Operation operation = Operation.forId(entry.operation());
+      boolean allows = entry.permissionType() == Acl.ALLOW_ID;
+      if (type != null
+          && operation != null
+          && isKnownPattern
+          && entry.principal().startsWith("User:")) {
+        source.add(
+            new Acl(
+                new ResourcePattern(type, resource.resourceName(), isPrefix),
+                Principal.parse(entry.principal()),
+                HostPattern.of(entry.host()),
+                operation,
+                allows));
+        continue;
+      }
+      notes.add(
+          new Note(
+              "acl",
+              entry.principal() + " on " + resource.resourceName(),
+              "its kind of principal, resource or operation is unknown here"));
+      if (type != null && !allows) {
+        blocked.add(
+            new ResourcePattern(
+                type,
+                isKnownPattern ? resource.resourceName() : ResourcePattern.ANY_NAME,
+                isPrefix));
+      }
+    }
+  }
+
+  /** Whether the source has it, or a pattern that it was narrowed from. */
+  private boolean isBacked(Acl acl) {
+    String name = acl.resource().name();
+    if (!acl.allows()) {
+      return source.contains(acl);
+    }
+    return !isBlocked(acl)
+        && (source.contains(acl)
+            || (!isWide(acl.resource())
+                && (source.contains(on(acl, ResourcePattern.ANY_NAME, false))
+                    || IntStream.rangeClosed(1, name.length())
+                        .anyMatch(end -> source.contains(on(acl, name.substring(0, end), true))))));
+  }
+
+  private boolean isBlocked(Acl acl) {
+    return blocked.stream().anyMatch(it -> overlap(it, acl.resource()));
+  }
+
+  private void grant(Acl acl) {
+    ResourcePattern resource = acl.resource();
+    if (wanted.contains(acl) || !isInScope(acl)) {
+      return;
+    }
+    boolean isTopic = resource.type() == ResourceType.TOPIC;
+    // A cluster with topics of its own has its own groups and transactional ids too.
+    boolean reachesOwn =
+        isTopic
+            ? !covered(resource, scope.own).isEmpty()
+            : isWide(resource) && !scope.own.stream().allMatch(TopicSync.SCHEMAS::equals);
+    Set<String> names =
+        resource.type() == ResourceType.TRANSACTIONAL_ID
+            ? Set.of()
+            : covered(resource, isTopic ? scope.mirrors : scope.groups);
+    if (isBlocked(acl)) {
+      notes.add(note(acl, "a denial that limits it can't be copied"));
+    } else if (wanted.size() + (reachesOwn ? names.size() : 1) > MAX_ACLS) {
+      notes.add(note(acl, "a link copies at most " + MAX_ACLS + " ACLs"));
+    } else if (reachesOwn) {
+      names.stream()
+          .filter(it -> !it.equals(ResourcePattern.ANY_NAME))
+          .forEach(it -> wanted.add(on(acl, it, false)));
+      notes.add(
+          note(
+              acl,
+              "it would reach what this cluster has of its own, so it is copied only for %d mirrored names"
+                  .formatted(names.size())));
+    } else {
+      wanted.add(acl);
+    }
+  }
+
+  private void deny(Acl acl, List<ResourcePattern> granted) {
+    if (isOn(acl, scope.promoted)) {
+      if (!wanted.contains(acl)) {
+        notes.add(note(acl, "the topic is promoted"));
+      }
+    } else if (isInScope(acl) || granted.stream().anyMatch(it -> overlap(it, acl.resource()))) {
+      wanted.add(acl);
+    }
+  }
+
+  private boolean isInScope(Acl acl) {
+    ResourcePattern resource = acl.resource();
+    return switch (resource.type()) {
+      case TOPIC -> !covered(resource, scope.mirrors).isEmpty();
+      case GROUP -> isWide(resource) || scope.groupFilter.test(resource.name());
+      case TRANSACTIONAL_ID -> true;
+      case CLUSTER, DELEGATION_TOKEN, USER -> {
+        notes.add(note(acl, "only ACLs on topics, groups and transactional ids are copied"));
+        yield false;
+      }
+    };
+  }
+
+  private static Set<String> covered(ResourcePattern pattern, NavigableSet<String> names) {
+    String name = pattern.name();
+    return isAny(pattern)
+        ? names
+        : names.subSet(name, true, pattern.isPrefix() ? name + Character.MAX_VALUE : name, true);
+  }
+
+  private static boolean overlap(ResourcePattern one, ResourcePattern other) {
+    return one.type() == other.type() && (one.covers(other.name()) || other.covers(one.name()));
+  }
+
+  private static boolean isAny(ResourcePattern pattern) {
+    return !pattern.isPrefix() && pattern.name().equals(ResourcePattern.ANY_NAME);
+  }
+
+  private static boolean isWide(ResourcePattern pattern) {
+    return pattern.isPrefix() || isAny(pattern);
+  }
+
+  private static boolean isOn(Acl acl, Set<String> topics) {
+    return acl.resource().type() == ResourceType.TOPIC
+        && !acl.resource().isPrefix()
+        && topics.contains(acl.resource().name());
+  }
+
+  private static Acl on(Acl acl, String name, boolean isPrefix) {
+    return new Acl(
+        new ResourcePattern(acl.resource().type(), name, isPrefix),
+        acl.principal(),
+        acl.host(),
+        acl.operation(),
+        acl.allows());
+  }
+
+  static Note note(Acl acl, String reason) {
+    return new Note("acl", text(acl), reason);
+  }
+
+  static String text(Acl acl) {
+    ResourcePattern resource = acl.resource();
+    return (acl.allows() ? "ALLOW " : "DENY ")
+        + acl.principal()
+        + " from "
+        + acl.host().text()
+        + " "
+        + acl.operation()
+        + " on "
+        + resource.type()
+        + (resource.isPrefix() ? " prefix " : " ")
+        + resource.name();
+  }
+}

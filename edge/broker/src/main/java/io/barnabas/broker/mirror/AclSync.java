@@ -1,0 +1,286 @@
+package io.barnabas.broker.mirror;
+
+import io.barnabas.broker.cluster.InternalTopics;
+import io.barnabas.metadata.acl.Acl;
+import io.barnabas.metadata.acl.Acls;
+import io.barnabas.metadata.acl.Authorizer;
+import io.barnabas.metadata.acl.HostPattern;
+import io.barnabas.metadata.acl.Operation;
+import io.barnabas.metadata.controller.Command;
+import io.barnabas.metadata.image.TopicImage;
+import io.barnabas.metadata.mirror.MirrorLink;
+import io.barnabas.protocol.ApiKey;
+import io.barnabas.protocol.ErrorCode;
+import io.barnabas.protocol.Principal;
+import io.barnabas.protocol.message.CreateAclsRequest;
+import io.barnabas.protocol.message.CreateAclsRequest.AclCreation;
+import io.barnabas.protocol.message.DeleteAclsRequest;
+import io.barnabas.protocol.message.DeleteAclsRequest.DeleteAclsFilter;
+import io.barnabas.protocol.message.DescribeAclsRequest;
+import io.barnabas.protocol.message.DescribeAclsResponse;
+import io.barnabas.protocol.mirror.MirrorCommand;
+import io.barnabas.protocol.mirror.MirrorState;
+import io.barnabas.replication.remote.Stages;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.NavigableSet;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Carries an {@link AclPlan} out, in an order that grants too much at no moment. The link notes
+ * each copy before it is made, so only its own are revoked, also after a crash. Home shard.
+ */
+final class AclSync {
+  private static final byte ANY = 1;
+  private static final int BATCH = 200;
+  private static final int PAUSE_MS_PER_ACL = 2;
+
+  /** Its denial keeps a resource closed that would be open to all without any ACL. */
+  private static final Principal NOBODY = new Principal("Mirror", "nobody");
+
+  private final MirrorLink link;
+  private final Destination local;
+  private List<Note> notes = new ArrayList<>();
+  private long notBeforeMs = Long.MIN_VALUE;
+
+  AclSync(MirrorLink link, Destination local) {
+    this.link = link;
+    this.local = local;
+  }
+
+  Stream<Note> notCopied() {
+    return notes.stream();
+  }
+
+  boolean isDue() {
+    return local.nowMs() >= notBeforeMs;
+  }
+
+  /**
+   * @param fresh topics that get their mirror when this has succeeded
+   */
+  CompletionStage<Void> copy(Source source, List<String> fresh, Set<String> groups) {
+    if (!link.copiesAcls()) {
+      notBeforeMs = Long.MAX_VALUE;
+      return noted().isEmpty()
+          ? Stages.done()
+          : skip("those copied earlier stay, and revocations are no longer followed");
+    }
+    if (!local.enforcesAcls()) {
+      return skip("this cluster has no authorizer, or a plugin with its own rules");
+    }
+    if (fresh.isEmpty()
+        && local
+            .mirrors(link.name(), MirrorState.MIRRORING, MirrorState.DRAINING, MirrorState.PAUSED)
+            .isEmpty()) {
+      return Stages.done();
+    }
+    var all =
+        new DescribeAclsRequest()
+            .resourceTypeFilter(ANY)
+            .resourceNameFilter(null)
+            .patternTypeFilter(ANY)
+            .principalFilter(null)
+            .hostFilter(null)
+            .operation(ANY)
+            .permissionType(ANY);
+    notBeforeMs = Long.MIN_VALUE;
+    return source
+        .ask(ApiKey.DESCRIBE_ACLS, all, DescribeAclsResponse.class)
+        .exceptionallyCompose(
+            failure ->
+                Responses.isDenial(failure)
+                    ? CompletableFuture.completedStage(
+                        new DescribeAclsResponse().errorCode(ErrorCode.UNSUPPORTED_VERSION.code()))
+                    : CompletableFuture.failedStage(failure))
+        .thenCompose(
+            response -> {
+              ErrorCode error = Responses.error(response.errorCode());
+              if (Responses.isDenial(error) && noted().isEmpty()) {
+                return skip(
+                    "the source does not tell them (%s); that takes Describe on its cluster"
+                        .formatted(error));
+              }
+              Responses.check(
+                  response.errorCode(),
+                  "Revoked ACLs may still hold here: reading those of the source");
+              long count =
+                  local.image().acls().byId().size()
+                      + response.resources().stream().mapToLong(it -> it.acls().size()).sum();
+              return apply(source, response, scope(fresh, groups))
+                  .thenRun(() -> notBeforeMs = local.nowMs() + count * PAUSE_MS_PER_ACL);
+            });
+  }
+
+  private CompletionStage<Void> skip(String reason) {
+    notes = List.of(new Note("acls", "*", reason));
+    return Stages.done();
+  }
+
+  private Set<Long> noted() {
+    return MirrorLink.of(local.image(), link.name()).map(MirrorLink::copiedAcls).orElse(Set.of());
+  }
+
+  private AclPlan.Scope scope(List<String> fresh, Set<String> groups) {
+    NavigableSet<String> mirrors = new TreeSet<>(fresh);
+    mirrors.removeIf(it -> local.image().topics().find(it) != null);
+    Set<String> promoted = new HashSet<>();
+    local
+        .mirrors(link.name(), MirrorState.values())
+        .forEach(it -> (it.isPromoted() ? promoted : mirrors).add(it.name()));
+    NavigableSet<String> own =
+        local.image().topics().all().stream()
+            .map(TopicImage::name)
+            .filter(
+                it ->
+                    !mirrors.contains(it) && !promoted.contains(it) && !InternalTopics.contains(it))
+            .collect(Collectors.toCollection(TreeSet::new));
+    return new AclPlan.Scope(mirrors, promoted, own, link.groups(), new TreeSet<>(groups));
+  }
+
+  private CompletionStage<Void> apply(
+      Source source, DescribeAclsResponse described, AclPlan.Scope scope) {
+    Acls present = local.image().acls();
+    Set<Long> stale = new TreeSet<>(noted());
+    Set<Acl> copies = new LinkedHashSet<>();
+    for (Acl acl : present.byId().values()) {
+      if (stale.remove(hash(acl))) {
+        copies.add(acl);
+      }
+    }
+    AclPlan plan = new AclPlan(described.resources(), copies, scope);
+    notes = plan.notes();
+    present.byId().values().stream()
+        .filter(it -> !copies.contains(it) && plan.exceedsSource(it))
+        .forEach(
+            it -> notes.add(AclPlan.note(it, "the source lacks it; it was made here, and stays")));
+    List<Acl> added = plan.wanted().stream().filter(it -> !present.contains(it)).toList();
+    added.forEach(it -> stale.remove(hash(it)));
+    plan.revoked().forEach(it -> stale.add(hash(it)));
+    return source
+        .inBatches(placeholders(plan), BATCH, this::create)
+        .thenCompose(_ -> source.inBatches(of(plan.revoked(), true), BATCH, this::delete))
+        .thenCompose(_ -> source.inBatches(of(added, false), BATCH, this::noteAndCreate))
+        .thenCompose(_ -> source.inBatches(of(added, true), BATCH, this::noteAndCreate))
+        .thenCompose(_ -> source.inBatches(of(plan.revoked(), false), BATCH, this::delete))
+        .thenCompose(
+            _ ->
+                stale.isEmpty()
+                    ? Stages.done()
+                    : local.submit(
+                        link.name(), new MirrorCommand.NoteAcls(List.of(), List.copyOf(stale))));
+  }
+
+  private List<Acl> placeholders(AclPlan plan) {
+    if (local.config().authorizer().filter(Authorizer::allowsWithoutAcls).isEmpty()) {
+      return List.of();
+    }
+    notes.add(
+        new Note(
+            "acls",
+            "*",
+            "allow.everyone.if.no.acl.found is true here, so a mirror without ACLs is open to all"));
+    return plan.revoked().stream()
+        .map(it -> new Acl(it.resource(), NOBODY, HostPattern.of("*"), Operation.ALL, false))
+        .distinct()
+        .toList();
+  }
+
+  private static List<Acl> of(List<Acl> acls, boolean allows) {
+    return acls.stream().filter(it -> it.allows() == allows).toList();
+  }
+
+  private CompletionStage<Void> noteAndCreate(List<Acl> acls) {
+    return local
+        .submit(
+            link.name(),
+            new MirrorCommand.NoteAcls(acls.stream().map(AclSync::hash).toList(), List.of()))
+        .thenCompose(_ -> create(acls));
+  }
+
+  private CompletionStage<Void> create(List<Acl> acls) {
+    var request =
+        new CreateAclsRequest()
+            .creations(
+                acls.stream()
+                    .map(
+                        it ->
+                            new AclCreation()
+                                .resourceType(it.resource().type().id())
+                                .resourceName(it.resource().name())
+                                .resourcePatternType(it.resource().kindId())
+                                .principal(it.principal().toString())
+                                .host(it.host().text())
+                                .operation(it.operation().id())
+                                .permissionType(it.permissionId()))
+                    .toList());
+    return local
+        .submit(new Command.CreateAcls(request))
+        .thenAccept(
+            response -> {
+              for (int i = 0; i < acls.size(); i++) {
+                var result = response.results().get(i);
+                if (!acls.get(i).allows()) {
+                  Responses.check(
+                      result.errorCode(), "Copying the ACL " + AclPlan.text(acls.get(i)));
+                } else if (result.errorCode() != ErrorCode.NONE.code()) {
+                  notes.add(
+                      AclPlan.note(
+                          acls.get(i),
+                          Responses.describe(result.errorCode(), result.errorMessage())));
+                }
+              }
+            });
+  }
+
+  private CompletionStage<Void> delete(List<Acl> acls) {
+    var request =
+        new DeleteAclsRequest()
+            .filters(
+                acls.stream()
+                    .map(
+                        it ->
+                            new DeleteAclsFilter()
+                                .resourceTypeFilter(it.resource().type().id())
+                                .resourceNameFilter(it.resource().name())
+                                .patternTypeFilter(it.resource().kindId())
+                                .principalFilter(it.principal().toString())
+                                .hostFilter(it.host().text())
+                                .operation(it.operation().id())
+                                .permissionType(it.permissionId()))
+                    .toList());
+    return local
+        .submit(new Command.DeleteAcls(request))
+        .thenAccept(
+            response ->
+                response
+                    .filterResults()
+                    .forEach(it -> Responses.check(it.errorCode(), "Revoking an ACL")));
+  }
+
+  /** It is stored in the metadata, so it must never change. */
+  private static long hash(Acl acl) {
+    String fields =
+        Stream.<Object>of(
+                acl.resource().type().id(),
+                acl.resource().kindId(),
+                acl.operation().id(),
+                acl.permissionId(),
+                acl.host().text(),
+                acl.principal(),
+                acl.resource().name())
+            .map(String::valueOf)
+            .collect(Collectors.joining("\0"));
+    UUID digest = UUID.nameUUIDFromBytes(fields.getBytes(StandardCharsets.UTF_8));
+    return digest.getMostSignificantBits() ^ digest.getLeastSignificantBits();
+  }
+}

@@ -1,0 +1,192 @@
+package io.barnabas.broker.mirror;
+
+import io.barnabas.log.TopicPartition;
+import io.barnabas.metadata.image.PartitionImage;
+import io.barnabas.metadata.mirror.MirrorTopic;
+import io.barnabas.protocol.ErrorCode;
+import io.barnabas.protocol.message.ListOffsetsRequest;
+import io.barnabas.protocol.message.ListOffsetsRequest.ListOffsetsPartition;
+import io.barnabas.protocol.message.ListOffsetsRequest.ListOffsetsTopic;
+import io.barnabas.protocol.message.ListOffsetsResponse;
+import io.barnabas.protocol.mirror.MirrorCommand;
+import io.barnabas.protocol.mirror.MirrorProgress;
+import io.barnabas.replication.remote.Stages;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One attempt to stop all draining topics of a link together. It compares both clusters, copies the
+ * offsets, waits, and does both again; nothing may have moved.
+ */
+final class Cutover {
+  static final String NO_LEADER = "it has no leader here that responds";
+  static final long QUIET_MS = 2_000;
+
+  private static final int LIST_OFFSETS_VERSION = 5;
+  private static final long LATEST = -1;
+  private static final int CONSUMER = -1;
+
+  private final String link;
+  private final Destination local;
+  private final List<MirrorTopic> topics;
+  private final OffsetSync offsets;
+  private final List<Note> waiting = new ArrayList<>();
+  private final Map<TopicPartition, Long> firstEnds = new HashMap<>();
+  private final Map<String, Long> firstPositions = new HashMap<>();
+
+  Cutover(String link, Destination local, List<MirrorTopic> topics, OffsetSync offsets) {
+    this.link = link;
+    this.local = local;
+    this.topics = topics;
+    this.offsets = offsets;
+  }
+
+  /**
+   * Completes with what it waits for.
+   *
+   * @param fresh reads the source's metadata again
+   * @param lastCopy copies settings and ACLs
+   */
+  CompletionStage<List<Note>> attempt(
+      Source source,
+      Supplier<CompletionStage<Source>> fresh,
+      Supplier<CompletionStage<?>> lastCopy) {
+    List<Supplier<CompletionStage<?>>> steps =
+        List.of(
+            () -> compare(source),
+            () ->
+                offsets.copyForCutover(source, topics, waiting).thenAccept(firstPositions::putAll),
+            () -> Stages.after(local.home(), QUIET_MS),
+            lastCopy,
+            () ->
+                fresh
+                    .get()
+                    .thenCompose(it -> offsets.copyForCutover(it, topics, waiting))
+                    .thenAccept(this::requireAtRest),
+            () -> fresh.get().thenCompose(this::compare),
+            () ->
+                local.submit(
+                    link, new MirrorCommand.Stop(topics.stream().map(MirrorTopic::seen).toList())));
+    return Stages.each(
+            local.home(), steps, 1, step -> waiting.isEmpty() ? step.get() : Stages.done())
+        .thenApply(_ -> waiting);
+  }
+
+  private void requireAtRest(Map<String, Long> positions) {
+    positions.forEach(
+        (group, position) -> {
+          if (!position.equals(firstPositions.get(group))) {
+            waiting.add(new Note("group", group, "it is still consuming at the source"));
+          }
+        });
+  }
+
+  /** The source is asked last, so that its ends are the newer ones. */
+  private CompletionStage<Void> compare(Source source) {
+    Map<Integer, Map<String, List<ListOffsetsPartition>>> byLeader = new TreeMap<>();
+    List<TopicPartition> asked = new ArrayList<>();
+    for (MirrorTopic topic : topics) {
+      var origin = source.originOf(topic).orElse(null);
+      if (origin == null) {
+        waiting.add(new Note("topic", topic.name(), TopicSync.GONE));
+      } else if (origin.partitions().size() != topic.topic().partitions().size()) {
+        waiting.add(
+            new Note(
+                "topic",
+                topic.name(),
+                "it has %d partitions at the source and %d here"
+                    .formatted(origin.partitions().size(), topic.topic().partitions().size())));
+      } else {
+        for (var partition : origin.partitions()) {
+          asked.add(new TopicPartition(topic.name(), partition.partitionIndex()));
+          byLeader
+              .computeIfAbsent(partition.leaderId(), _ -> new TreeMap<>())
+              .computeIfAbsent(topic.name(), _ -> new ArrayList<>())
+              .add(
+                  new ListOffsetsPartition()
+                      .partitionIndex(partition.partitionIndex())
+                      .currentLeaderEpoch(partition.leaderEpoch())
+                      .timestamp(LATEST));
+        }
+      }
+    }
+    byLeader.remove(PartitionImage.NO_LEADER);
+    Map<TopicPartition, Long> ends = new HashMap<>();
+    return local
+        .progress(link, topics)
+        .thenCompose(
+            progress ->
+                Source.forAll(
+                        byLeader.entrySet(),
+                        it -> readEnds(source, it.getKey(), it.getValue(), ends))
+                    .thenRun(
+                        () ->
+                            asked.forEach(
+                                name -> {
+                                  String obstacle =
+                                      obstacle(
+                                          name, progress.get(name), ends.getOrDefault(name, -1L));
+                                  if (!obstacle.isEmpty()) {
+                                    waiting.add(new Note("partition", name.toString(), obstacle));
+                                  }
+                                })));
+  }
+
+  private static CompletionStage<Void> readEnds(
+      Source source,
+      int leader,
+      Map<String, List<ListOffsetsPartition>> led,
+      Map<TopicPartition, Long> ends) {
+    var request =
+        new ListOffsetsRequest()
+            .replicaId(CONSUMER)
+            .topics(
+                led.entrySet().stream()
+                    .map(it -> new ListOffsetsTopic().name(it.getKey()).partitions(it.getValue()))
+                    .toList());
+    return source
+        .ask(leader, request, LIST_OFFSETS_VERSION, ListOffsetsResponse.class)
+        .thenAccept(
+            response -> {
+              for (var topic : response.topics()) {
+                topic.partitions().stream()
+                    .filter(it -> it.errorCode() == ErrorCode.NONE.code())
+                    .forEach(
+                        it ->
+                            ends.put(
+                                new TopicPartition(topic.name(), it.partitionIndex()),
+                                it.offset()));
+              }
+            });
+  }
+
+  private String obstacle(TopicPartition name, @Nullable MirrorProgress copy, long sourceEnd) {
+    if (copy == null) {
+      return NO_LEADER;
+    }
+    if (copy.phase() != MirrorProgress.Phase.COPYING) {
+      return copy.problem().isEmpty()
+          ? "its leader is comparing it with the source"
+          : copy.problem();
+    }
+    if (sourceEnd < 0) {
+      return "no leader at the source tells its end offset";
+    }
+    if (sourceEnd != copy.highWatermark()) {
+      return "it ends at offset %d at the source and at %d here"
+          .formatted(sourceEnd, copy.highWatermark());
+    }
+    if (copy.openTransactions() > 0) {
+      return "a transaction is open at the source";
+    }
+    return firstEnds.computeIfAbsent(name, _ -> sourceEnd) == sourceEnd
+        ? ""
+        : "producers are still writing at the source";
+  }
+}

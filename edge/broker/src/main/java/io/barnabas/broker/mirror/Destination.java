@@ -1,0 +1,249 @@
+package io.barnabas.broker.mirror;
+
+import io.barnabas.broker.cluster.ClusterMember;
+import io.barnabas.broker.cluster.ControllerClient;
+import io.barnabas.broker.cluster.InternalTopics;
+import io.barnabas.broker.cluster.NodeTransports;
+import io.barnabas.broker.cluster.OtherBrokers;
+import io.barnabas.broker.coordinator.HostedCoordinators;
+import io.barnabas.broker.group.EndOffsets;
+import io.barnabas.coordinator.group.GroupCoordinator;
+import io.barnabas.coordinator.group.offset.OffsetCopies;
+import io.barnabas.coordinator.runtime.Decision;
+import io.barnabas.environment.Shard;
+import io.barnabas.log.TopicPartition;
+import io.barnabas.metadata.config.BrokerConfig;
+import io.barnabas.metadata.controller.Command;
+import io.barnabas.metadata.controller.EffectiveConfig;
+import io.barnabas.metadata.image.BrokerRegistration;
+import io.barnabas.metadata.image.ClusterImage;
+import io.barnabas.metadata.image.PartitionImage;
+import io.barnabas.metadata.image.TopicImage;
+import io.barnabas.metadata.mirror.MirrorTopic;
+import io.barnabas.protocol.ErrorCode;
+import io.barnabas.protocol.Message;
+import io.barnabas.protocol.RefusedException;
+import io.barnabas.protocol.message.CreateTopicsRequest;
+import io.barnabas.protocol.message.DescribeConfigsResponse;
+import io.barnabas.protocol.message.ListGroupsRequest;
+import io.barnabas.protocol.message.ListGroupsResponse;
+import io.barnabas.protocol.message.ListGroupsResponse.ListedGroup;
+import io.barnabas.protocol.message.OffsetCommitRequest;
+import io.barnabas.protocol.message.OffsetCommitResponse;
+import io.barnabas.protocol.mirror.MirrorCommand;
+import io.barnabas.protocol.mirror.MirrorDescription;
+import io.barnabas.protocol.mirror.MirrorProgress;
+import io.barnabas.protocol.mirror.MirrorState;
+import io.barnabas.protocol.mirror.MirrorWire;
+import io.barnabas.replication.remote.Stages;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalInt;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+
+/** This cluster, as the coordinators of links read and change it. Home shard. */
+final class Destination {
+  private final BrokerConfig config;
+  private final ClusterMember member;
+  private final ControllerClient controller;
+  private final HostedCoordinators<GroupCoordinator> groups;
+  private final OtherBrokers leaders;
+
+  /** A commit waits for its replicas, and a failover must not wait behind it. */
+  private final OtherBrokers coordinators;
+
+  private final boolean enforcesAcls;
+  private final Map<String, List<MirrorTopic>> mirrors = new HashMap<>();
+  private boolean isClosed;
+
+  Destination(
+      BrokerConfig config,
+      ClusterMember member,
+      NodeTransports network,
+      HostedCoordinators<GroupCoordinator> groups) {
+    this.config = config;
+    this.member = member;
+    this.groups = groups;
+    controller = new ControllerClient(member.home(), member.controller());
+    leaders = new OtherBrokers(config, List.of(member.home()), network.toBrokers(), member.image());
+    coordinators =
+        new OtherBrokers(config, List.of(member.home()), network.toBrokers(), member.image());
+    enforcesAcls = config.authorizer().isPresent() && network.plugins().authorizer().isEmpty();
+  }
+
+  Shard home() {
+    return member.home();
+  }
+
+  long nowMs() {
+    return home().clock().monotonicNs() / 1_000_000;
+  }
+
+  ClusterImage image() {
+    return member.controller().image();
+  }
+
+  BrokerConfig config() {
+    return EffectiveConfig.of(config, image());
+  }
+
+  /** Whether the ACLs in the metadata decide on access. */
+  boolean enforcesAcls() {
+    return enforcesAcls;
+  }
+
+  @SuppressWarnings("ReferenceEquality") // images share what has not changed
+  void onImage(ClusterImage before, ClusterImage after) {
+    if (before.mirroring() != after.mirroring() || before.topics() != after.topics()) {
+      mirrors.clear();
+    }
+    leaders.onImage(before, after);
+    coordinators.onImage(before, after);
+  }
+
+  List<MirrorTopic> mirrors(String link, MirrorState... states) {
+    List<MirrorState> wanted = List.of(states);
+    return mirrors.computeIfAbsent(link, _ -> MirrorTopic.all(image(), link)).stream()
+        .filter(it -> wanted.contains(it.state()))
+        .toList();
+  }
+
+  /** The mirrors that follow their source now. */
+  List<MirrorTopic> following(String link) {
+    return mirrors(link, MirrorState.MIRRORING, MirrorState.DRAINING);
+  }
+
+  <R> CompletionStage<R> submit(Command<R> command) {
+    return isClosed ? resigned() : controller.submit(home(), command);
+  }
+
+  /** A topic that has changed meanwhile is no error: the change starts another round. */
+  CompletionStage<Void> submit(String link, MirrorCommand command) {
+    return submit(new Command.IncrementalAlterConfigs(MirrorWire.request(link, command)))
+        .thenAccept(
+            response -> {
+              if (response.responses().stream()
+                  .noneMatch(it -> it.errorCode() == ErrorCode.INVALID_UPDATE_VERSION.code())) {
+                MirrorWire.check(response);
+              }
+            });
+  }
+
+  /** Without the partitions whose current leader did not respond. */
+  CompletionStage<Map<TopicPartition, MirrorProgress>> progress(
+      String link, Collection<MirrorTopic> topics) {
+    Set<Integer> brokers = new TreeSet<>();
+    topics.forEach(topic -> topic.topic().partitions().forEach(it -> brokers.add(it.leader())));
+    brokers.remove(PartitionImage.NO_LEADER);
+    Map<TopicPartition, MirrorProgress> all = new HashMap<>();
+    return Source.forAll(
+            brokers,
+            broker ->
+                progressAt(broker, link)
+                    .exceptionallyCompose(
+                        failure ->
+                            Responses.isDenial(failure)
+                                ? CompletableFuture.failedStage(failure)
+                                : CompletableFuture.completedStage(List.of()))
+                    .thenAccept(
+                        led ->
+                            led.stream()
+                                .filter(this::isCurrent)
+                                .forEach(
+                                    it ->
+                                        all.put(
+                                            new TopicPartition(it.topic(), it.partition()), it))))
+        .thenApply(_ -> all);
+  }
+
+  private CompletionStage<List<MirrorProgress>> progressAt(int broker, String link) {
+    return broker == config.nodeId()
+        ? member.mirrors().progress(home(), link)
+        : ask(
+                leaders,
+                broker,
+                MirrorWire.describe(link, MirrorDescription.Part.PROGRESS),
+                DescribeConfigsResponse.class)
+            .thenApply(it -> MirrorWire.description(it).progress());
+  }
+
+  private boolean isCurrent(MirrorProgress progress) {
+    TopicImage topic = image().topics().find(progress.topic());
+    PartitionImage partition = topic == null ? null : topic.partition(progress.partition());
+    return partition != null && partition.leaderEpoch() == progress.leaderEpoch();
+  }
+
+  CompletionStage<Long> endOffset(TopicPartition partition) {
+    return isClosed
+        ? resigned()
+        : new EndOffsets(member.partitions(), leaders).of(home(), partition);
+  }
+
+  CompletionStage<Void> createOffsetsTopic() {
+    if (image().topics().find(InternalTopics.OFFSETS) != null) {
+      return Stages.done();
+    }
+    return submit(
+            new Command.CreateTopics(
+                new CreateTopicsRequest().topics(List.of(groups.topic().creatable(image())))))
+        .thenAccept(
+            response ->
+                response.topics().stream()
+                    .filter(it -> it.errorCode() != ErrorCode.TOPIC_ALREADY_EXISTS.code())
+                    .forEach(it -> Responses.check(it.errorCode(), "Creating " + it.name())));
+  }
+
+  CompletionStage<OffsetCommitResponse> copyOffsets(String link, OffsetCommitRequest request) {
+    OptionalInt other =
+        coordinators.leaderOf(
+            new TopicPartition(InternalTopics.OFFSETS, groups.partitionOf(request.groupId())));
+    return other.isPresent()
+        ? ask(
+            coordinators,
+            other.getAsInt(),
+            OffsetCopies.tagged(request, link),
+            OffsetCommitResponse.class)
+        : isClosed
+            ? resigned()
+            : groups.ask(home(), request.groupId(), it -> it.offsets().copy(link, request));
+  }
+
+  /** Of the coordinators that respond. */
+  CompletionStage<Set<String>> groups() {
+    Set<String> all = new TreeSet<>();
+    return Source.forAll(
+            image().brokers().values().stream().filter(BrokerRegistration::isInService).toList(),
+            broker -> groupsAt(broker.id()).exceptionally(_ -> List.of()).thenAccept(all::addAll))
+        .thenApply(_ -> all);
+  }
+
+  private CompletionStage<List<String>> groupsAt(int broker) {
+    return broker == config.nodeId()
+        ? groups
+            .askAll(home(), it -> Decision.answer(it.offsets().groupIds()))
+            .thenApply(all -> all.stream().flatMap(List::stream).toList())
+        : ask(coordinators, broker, new ListGroupsRequest(), ListGroupsResponse.class)
+            .thenApply(it -> it.groups().stream().map(ListedGroup::groupId).toList());
+  }
+
+  private <R extends Message> CompletionStage<R> ask(
+      OtherBrokers over, int broker, Message request, Class<R> type) {
+    return isClosed ? resigned() : over.ask(home(), broker, request, type);
+  }
+
+  private static <R> CompletionStage<R> resigned() {
+    return CompletableFuture.failedStage(
+        new RefusedException(ErrorCode.NOT_COORDINATOR, "this broker no longer coordinates links"));
+  }
+
+  void close() {
+    isClosed = true;
+    leaders.close();
+    coordinators.close();
+  }
+}

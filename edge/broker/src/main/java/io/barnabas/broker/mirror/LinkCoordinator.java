@@ -1,0 +1,226 @@
+package io.barnabas.broker.mirror;
+
+import io.barnabas.metadata.mirror.MirrorLink;
+import io.barnabas.metadata.mirror.MirrorTopic;
+import io.barnabas.protocol.mirror.LinkReport;
+import io.barnabas.protocol.mirror.MirrorCommand;
+import io.barnabas.protocol.mirror.MirrorState;
+import io.barnabas.replication.mirror.SourceCluster;
+import io.barnabas.replication.remote.Stages;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Works one revision of a link. What it remembers only saves work: a successor starts from the
+ * image. Promotions have rounds of their own, so that a failover never waits for the source. Home
+ * shard.
+ */
+final class LinkCoordinator {
+  private static final Logger LOG = LoggerFactory.getLogger(LinkCoordinator.class);
+  private static final long FIRST_POLL_MS = 25;
+  private static final long RETRY_MS = 500;
+  private static final long ACCOUNTS_INTERVAL_MS = 60_000;
+  private static final long IDLE_MS = 3_600_000;
+
+  private final MirrorLink link;
+  private final SourceCluster cluster;
+  private final Destination local;
+  private final TopicSync topics;
+  private final OffsetSync offsets;
+  private final AclSync acls;
+  private final Rounds syncs;
+  private final Rounds promotions;
+
+  private List<String> accounts = List.of();
+  private List<String> notCopied = List.of();
+  private List<String> draining = List.of();
+  private List<String> finishing = List.of();
+  private String problem = "";
+  private long syncedAtMs = -1;
+  private long accountsDueMs = Long.MIN_VALUE;
+  private long pollMs = FIRST_POLL_MS;
+  private long retryMs = RETRY_MS;
+  private boolean isClosed;
+  private volatile @Nullable LinkReport report;
+
+  LinkCoordinator(MirrorLink link, SourceCluster cluster, Destination local) {
+    this.link = link;
+    this.cluster = cluster;
+    this.local = local;
+    topics = new TopicSync(link, local);
+    offsets = new OffsetSync(link, local);
+    acls = new AclSync(link, local);
+    syncs = new Rounds(local.home(), this::sync);
+    promotions = new Rounds(local.home(), this::promote);
+  }
+
+  boolean serves(MirrorLink current) {
+    return link.describe().equals(current.describe()) && link.connectsAs(current);
+  }
+
+  /** Empty until there is something to tell. Any thread. */
+  Optional<LinkReport> report() {
+    return Optional.ofNullable(report);
+  }
+
+  void wake() {
+    pollMs = FIRST_POLL_MS;
+    syncs.wake();
+    promotions.wake();
+  }
+
+  void close() {
+    isClosed = true;
+    syncs.close();
+    promotions.close();
+    cluster.close();
+  }
+
+  private CompletionStage<Long> promote() {
+    Promotion promotion = new Promotion(link.name(), local);
+    List<MirrorTopic> pending = promotion.pending();
+    return promotion
+        .advance(pending)
+        .exceptionally(this::waitingAfter)
+        .thenApply(
+            waiting -> {
+              finishing = Note.lines(waiting.stream());
+              publish();
+              pollMs = Math.min(2 * pollMs, waiting.isEmpty() ? link.syncIntervalMs() : RETRY_MS);
+              return pending.isEmpty() ? IDLE_MS : pollMs;
+            });
+  }
+
+  private CompletionStage<Source> look() {
+    return cluster
+        .metadata(topics.ofInterest())
+        .thenApply(it -> new Source(local.home(), cluster, it));
+  }
+
+  private CompletionStage<Long> sync() {
+    return look()
+        .thenCompose(
+            source ->
+                link.sourceClusterId().isEmpty()
+                    ? local.submit(
+                        link.name(), new MirrorCommand.Pin(link.revision(), source.clusterId()))
+                    : copy(source).thenCompose(_ -> cutOver(source)))
+        .handle(
+            (_, failure) -> {
+              if (failure != null) {
+                draining = List.of(Responses.messageOf(failure));
+                conclude(draining.getFirst());
+              }
+              boolean isWell = problem.isEmpty() && !offsets.isBehind();
+              retryMs = isWell ? RETRY_MS : Math.min(2 * retryMs, link.syncIntervalMs());
+              return isDraining() ? RETRY_MS : isWell ? link.syncIntervalMs() : retryMs;
+            });
+  }
+
+  /** A step that fails does not hold the others back. */
+  private CompletionStage<Void> copy(Source source) {
+    List<String> fresh = topics.discover(source);
+    List<Supplier<CompletionStage<Void>>> steps =
+        List.of(
+
+            // No record is readable here before the denials for it are.
+            () ->
+                fresh.isEmpty() && !acls.isDue()
+                    ? Stages.done()
+                    : acls.copy(source, fresh, offsets.groups())
+                        .thenCompose(_ -> topics.create(source, fresh)),
+            () -> topics.follow(source),
+            () -> offsets.copy(source),
+            () -> local.nowMs() < accountsDueMs ? Stages.done() : listAccounts(source));
+    List<String> problems = new ArrayList<>();
+    return Stages.each(
+            local.home(),
+            steps,
+            1,
+            step ->
+                step.get()
+                    .handle(
+                        (_, failure) ->
+                            failure != null && problems.add(Responses.messageOf(failure))))
+        .thenRun(() -> conclude(problems.isEmpty() ? offsets.problem() : problems.getFirst()));
+  }
+
+  private CompletionStage<Void> listAccounts(Source source) {
+    accountsDueMs = local.nowMs() + ACCOUNTS_INTERVAL_MS;
+    return Accounts.missing(source, local.image())
+        .thenAccept(missing -> accounts = Note.lines(missing.stream()));
+  }
+
+  private CompletionStage<Void> cutOver(Source source) {
+    List<MirrorTopic> drained = local.mirrors(link.name(), MirrorState.DRAINING);
+    if (drained.isEmpty()) {
+      return Stages.done();
+    }
+    return new Cutover(link.name(), local, drained, offsets)
+        .attempt(
+            source,
+            this::look,
+            () ->
+                topics
+                    .copySettings(source, drained)
+                    .thenCompose(_ -> acls.copy(source, List.of(), offsets.groups()))
+                    .thenCompose(_ -> listAccounts(source)))
+        .exceptionally(this::waitingAfter)
+        .thenAccept(
+            waiting -> {
+              draining = Note.lines(waiting.stream());
+              conclude(problem);
+            });
+  }
+
+  private boolean isDraining() {
+    return !local.mirrors(link.name(), MirrorState.DRAINING).isEmpty();
+  }
+
+  private List<Note> waitingAfter(Throwable failure) {
+    return List.of(new Note("link", link.name(), Responses.messageOf(failure)));
+  }
+
+  private void conclude(String found) {
+    if (isClosed) {
+      return;
+    }
+    if (problem.isEmpty() && !found.isEmpty()) {
+      LOG.warn("Mirror link {} can't sync, and keeps trying: {}", link.name(), found);
+    } else if (found.isEmpty() && !problem.isEmpty()) {
+      LOG.info("Mirror link {} syncs again", link.name());
+    }
+    problem = found;
+    syncedAtMs = found.isEmpty() ? local.home().clock().wallMs() : syncedAtMs;
+    notCopied =
+        Stream.concat(
+                Note.lines(
+                    Stream.of(topics.notCopied(), offsets.notCopied(), acls.notCopied())
+                        .flatMap(it -> it))
+                    .stream(),
+                accounts.stream())
+            .toList();
+    publish();
+  }
+
+  private void publish() {
+    draining = isDraining() ? draining : List.of();
+    report =
+        syncedAtMs < 0 && problem.isEmpty() && finishing.isEmpty()
+            ? null
+            : new LinkReport(
+                link.name(),
+                link.revision(),
+                syncedAtMs,
+                problem,
+                notCopied,
+                Stream.concat(draining.stream(), finishing.stream()).toList());
+  }
+}

@@ -1,0 +1,103 @@
+package io.barnabas.broker.mirror;
+
+import io.barnabas.broker.cluster.ClusterMember;
+import io.barnabas.broker.cluster.NodeTransports;
+import io.barnabas.broker.coordinator.HostedCoordinators;
+import io.barnabas.coordinator.group.GroupCoordinator;
+import io.barnabas.metadata.config.BrokerConfig;
+import io.barnabas.metadata.image.BrokerRegistration;
+import io.barnabas.metadata.image.ClusterImage;
+import io.barnabas.metadata.mirror.MirrorLink;
+import io.barnabas.protocol.mirror.LinkReport;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Coordinates all links while this broker has the lowest id in service. Two at once do no harm: the
+ * controller checks each transition. Home shard.
+ */
+public final class LinkCoordinators {
+  private final ClusterMember member;
+  private final int nodeId;
+  private final Supplier<Destination> destinations;
+  private final Map<String, LinkCoordinator> links = new TreeMap<>();
+  private volatile List<LinkCoordinator> published = List.of();
+  private @Nullable Destination destination;
+  private boolean isClosed;
+
+  public LinkCoordinators(
+      BrokerConfig config,
+      ClusterMember member,
+      NodeTransports network,
+      HostedCoordinators<GroupCoordinator> groups) {
+    this.member = member;
+    this.nodeId = config.nodeId();
+    this.destinations = () -> new Destination(config, member, network, groups);
+  }
+
+  /** To be called when the broker is in service. */
+  public void start() {
+    member.controller().addListener((before, after, _) -> onImage(before, after));
+    follow(member.controller().image());
+  }
+
+  /** Any thread. */
+  public List<LinkReport> reports() {
+    return published.stream().flatMap(it -> it.report().stream()).toList();
+  }
+
+  public void close() {
+    isClosed = true;
+    follow(member.controller().image());
+  }
+
+  @SuppressWarnings("ReferenceEquality") // images share what has not changed
+  private void onImage(ClusterImage before, ClusterImage after) {
+    if (destination != null) {
+      destination.onImage(before, after);
+    }
+    if (before.mirroring() != after.mirroring()
+        || before.brokers() != after.brokers()
+        || before.topics().partitionCount() != after.topics().partitionCount()) {
+      follow(after);
+    }
+  }
+
+  private void follow(ClusterImage image) {
+    if (links.isEmpty() && image.mirroring().isEmpty()) {
+      return;
+    }
+    List<MirrorLink> wanted = !isClosed && isInCharge(image) ? MirrorLink.all(image) : List.of();
+    for (LinkCoordinator running : published) {
+      if (wanted.stream().noneMatch(running::serves)) {
+        links.values().remove(running);
+        running.close();
+      }
+    }
+    for (MirrorLink link : wanted) {
+      Destination local = Objects.requireNonNullElseGet(destination, destinations);
+      destination = local;
+      links
+          .computeIfAbsent(
+              link.name(),
+              _ -> new LinkCoordinator(link, member.mirrors().connect(member.home(), link), local))
+          .wake();
+    }
+    published = List.copyOf(links.values());
+    if (links.isEmpty() && destination != null) {
+      destination.close();
+      destination = null;
+    }
+  }
+
+  private boolean isInCharge(ClusterImage image) {
+    return image.brokers().values().stream()
+        .filter(BrokerRegistration::isInService)
+        .limit(1)
+        .anyMatch(it -> it.id() == nodeId);
+  }
+}

@@ -1,0 +1,60 @@
+package io.barnabas.broker.mirror;
+
+import io.barnabas.broker.partition.Failure;
+import io.barnabas.protocol.ErrorCode;
+import io.barnabas.protocol.RefusedException;
+import io.barnabas.replication.remote.Stages;
+import java.io.IOException;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/** Reads the errors of responses and stages, for the operator. */
+final class Responses {
+  private Responses() {}
+
+  static ErrorCode error(short code) {
+    return Objects.requireNonNullElse(ErrorCode.forCode(code), ErrorCode.UNKNOWN_SERVER_ERROR);
+  }
+
+  static String describe(short code, @Nullable String message) {
+    return message == null || message.isEmpty()
+        ? error(code).name()
+        : RefusedException.shortened(message);
+  }
+
+  /**
+   * @throws RefusedException for any error
+   */
+  static void check(short code, String what) {
+    if (error(code) != ErrorCode.NONE) {
+      throw new RefusedException(error(code), what + " failed: " + error(code));
+    }
+  }
+
+  /** Whether the source does not tell this user, so that asking again is of no use. */
+  static boolean isDenial(ErrorCode error) {
+    return switch (error) {
+      case TOPIC_AUTHORIZATION_FAILED,
+          GROUP_AUTHORIZATION_FAILED,
+          CLUSTER_AUTHORIZATION_FAILED,
+          SECURITY_DISABLED,
+          UNSUPPORTED_VERSION,
+          POLICY_VIOLATION,
+          INVALID_REQUEST ->
+          true;
+      default -> false;
+    };
+  }
+
+  static boolean isDenial(Throwable failure) {
+    return Stages.causeOf(failure) instanceof RefusedException refused && isDenial(refused.error());
+  }
+
+  /** Logs what is a defect. */
+  static String messageOf(Throwable failure) {
+    return String.valueOf(
+        Stages.causeOf(failure) instanceof IOException lost
+            ? lost.getMessage()
+            : Failure.of(failure).message());
+  }
+}

@@ -1,0 +1,372 @@
+package io.barnabas.broker.mirror;
+
+import io.barnabas.broker.cluster.InternalTopics;
+import io.barnabas.broker.partition.Failure;
+import io.barnabas.log.TopicPartition;
+import io.barnabas.metadata.controller.Command;
+import io.barnabas.metadata.controller.node.Drains;
+import io.barnabas.metadata.image.ConfigResource;
+import io.barnabas.metadata.image.TopicImage;
+import io.barnabas.metadata.mirror.MirrorLink;
+import io.barnabas.metadata.mirror.MirrorTopic;
+import io.barnabas.metadata.mirror.NameFilter;
+import io.barnabas.protocol.ApiKey;
+import io.barnabas.protocol.ErrorCode;
+import io.barnabas.protocol.RefusedException;
+import io.barnabas.protocol.message.CreateTopicsRequest;
+import io.barnabas.protocol.message.CreateTopicsRequest.CreatableTopic;
+import io.barnabas.protocol.message.CreateTopicsRequest.CreatableTopicConfig;
+import io.barnabas.protocol.message.DescribeConfigsRequest;
+import io.barnabas.protocol.message.DescribeConfigsRequest.DescribeConfigsResource;
+import io.barnabas.protocol.message.DescribeConfigsResponse;
+import io.barnabas.protocol.message.DescribeConfigsResponse.DescribeConfigsResult;
+import io.barnabas.protocol.message.MetadataResponse.MetadataResponseTopic;
+import io.barnabas.protocol.mirror.LinkSettings;
+import io.barnabas.protocol.mirror.MirrorCommand;
+import io.barnabas.protocol.mirror.MirrorOrigin;
+import io.barnabas.protocol.mirror.MirrorState;
+import io.barnabas.replication.remote.Stages;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Creates a link's mirror topics, and follows their partition counts and settings. Home shard. */
+final class TopicSync {
+  static final String SCHEMAS = "_schemas";
+  static final String GONE =
+      "the source has deleted or recreated it, or hides it from the link's user";
+
+  /** Topics in one request. So many have their settings compared in each round. */
+  private static final int BATCH = 100;
+
+  /** The controller's limit for one request. */
+  private static final int MAX_NEW_PARTITIONS = 10_000;
+
+  private final MirrorLink link;
+  private final Destination local;
+  private final NameFilter filter;
+  private final Set<String> named;
+  private final Map<String, List<Note>> settingNotes = new TreeMap<>();
+  private final List<Note> topicNotes = new ArrayList<>();
+  private String lastCompared = "";
+
+  TopicSync(MirrorLink link, Destination local) {
+    this.link = link;
+    this.local = local;
+    filter = link.topics();
+    named = new TreeSet<>(filter.names());
+    if (link.copiesSchemas() && !link.deletedTopics().contains(SCHEMAS)) {
+      named.add(SCHEMAS);
+    }
+  }
+
+  Stream<Note> notCopied() {
+    return Stream.concat(topicNotes.stream(), settingNotes.values().stream().flatMap(List::stream));
+  }
+
+  /** The topics whose metadata is needed; null for all. */
+  @Nullable Set<String> ofInterest() {
+    if (filter.hasPatterns()) {
+      return null;
+    }
+    Set<String> names = new TreeSet<>(named);
+    names.add(InternalTopics.OFFSETS);
+    local.following(link.name()).forEach(it -> names.add(it.name()));
+    return names;
+  }
+
+  /** Begins a round; returns the topics that are to get a mirror. */
+  List<String> discover(Source source) {
+    Set<String> mirrored =
+        local.mirrors(link.name(), MirrorState.values()).stream()
+            .map(MirrorTopic::name)
+            .collect(Collectors.toSet());
+    topicNotes.clear();
+    settingNotes.keySet().retainAll(mirrored);
+    List<String> fresh = new ArrayList<>();
+    Stream.concat(named.stream(), source.topics().keySet().stream())
+        .filter(
+            it ->
+                !mirrored.contains(it)
+                    && (named.contains(it) || (!InternalTopics.contains(it) && filter.test(it))))
+        .distinct()
+        .sorted()
+        .forEach(
+            name -> {
+              String obstacle = obstacle(name, source.topics().get(name));
+              if (obstacle.isEmpty()) {
+                fresh.add(name);
+              } else {
+                note(name, obstacle);
+              }
+            });
+    return fresh;
+  }
+
+  private String obstacle(String name, @Nullable MetadataResponseTopic origin) {
+    if (InternalTopics.contains(name)) {
+      return "it is internal to each cluster";
+    }
+    if (!named.contains(name) && name.equals(SCHEMAS)) {
+      return "set " + LinkSettings.SCHEMAS_ENABLE + "=true to copy the schemas";
+    }
+    if (!named.contains(name) && name.startsWith("__")) {
+      return "a topic that begins with __ is copied only if the link names it";
+    }
+    if (origin == null || origin.errorCode() == ErrorCode.UNKNOWN_TOPIC_OR_PARTITION.code()) {
+      return "the source has no such topic, or hides it from the link's user";
+    }
+    if (origin.errorCode() != ErrorCode.NONE.code()) {
+      return "the source responds with " + Responses.error(origin.errorCode());
+    }
+    return local.image().topics().find(name) == null
+            || (name.equals(SCHEMAS) && MirrorTopic.of(local.image(), name).isEmpty())
+        ? ""
+        : "a topic of this name exists here, and is no mirror of this link";
+  }
+
+  CompletionStage<Void> create(Source source, List<String> names) {
+    TopicImage schemas = names.contains(SCHEMAS) ? local.image().topics().find(SCHEMAS) : null;
+    List<String> absent =
+        names.stream().filter(it -> local.image().topics().find(it) == null).toList();
+    int widest =
+        absent.stream().mapToInt(it -> origin(source, it).partitions().size()).reduce(1, Math::max);
+    return source
+        .inBatches(
+            absent,
+            Math.clamp(MAX_NEW_PARTITIONS / widest, 1, BATCH),
+            batch -> describe(source, batch).thenCompose(it -> createDescribed(source, it)))
+        .thenCompose(
+            _ -> schemas == null ? Stages.done() : adopt(schemas, origin(source, SCHEMAS)));
+  }
+
+  private CompletionStage<Void> createDescribed(
+      Source source, List<DescribeConfigsResult> described) {
+    CopiedSettings settings = new CopiedSettings(local.config());
+    List<CreatableTopic> topics = new ArrayList<>();
+    for (DescribeConfigsResult result : described) {
+      String name = result.resourceName();
+      if (!isFinal(result)) {
+        note(name, "reading its settings failed: " + Responses.error(result.errorCode()));
+        continue;
+      }
+      MetadataResponseTopic origin = origin(source, name);
+      int replicas = replicasFor(origin);
+      var outcome = settings.of(result, Map.of(), replicas);
+      noteSettings(name, outcome.notCopied());
+      topics.add(
+          new MirrorOrigin(link.name(), origin.topicId())
+              .addTo(
+                  new CreatableTopic()
+                      .name(name)
+                      .numPartitions(origin.partitions().size())
+                      .replicationFactor((short) replicas)
+                      .configs(
+                          outcome.overrides().entrySet().stream()
+                              .map(
+                                  it ->
+                                      new CreatableTopicConfig()
+                                          .name(it.getKey())
+                                          .value(it.getValue()))
+                              .toList())));
+    }
+    return local
+        .submit(new Command.CreateTopics(new CreateTopicsRequest().topics(topics)))
+        .thenAccept(
+            response ->
+                response.topics().stream()
+                    .filter(
+                        it ->
+                            it.errorCode() != ErrorCode.NONE.code()
+                                && it.errorCode() != ErrorCode.TOPIC_ALREADY_EXISTS.code())
+                    .forEach(
+                        it ->
+                            note(
+                                it.name(),
+                                "creating it failed: "
+                                    + Responses.describe(it.errorCode(), it.errorMessage()))));
+  }
+
+  /** The source's, as far as there are brokers, and at least this cluster's default. */
+  private int replicasFor(MetadataResponseTopic origin) {
+    Set<Integer> draining = Drains.of(local.image()).brokers();
+    long brokers =
+        local.image().brokers().values().stream()
+            .filter(it -> !it.isCordoned() && !draining.contains(it.id()))
+            .count();
+    int theirs =
+        origin.partitions().stream().mapToInt(it -> it.replicaNodes().size()).min().orElse(1);
+    return (int) Math.max(local.config().defaultReplicationFactor(), Math.min(theirs, brokers));
+  }
+
+  /** The registry creates its topic at its start. The cut sets a write aside that races with it. */
+  private CompletionStage<Void> adopt(TopicImage schemas, MetadataResponseTopic origin) {
+    return local
+        .endOffset(new TopicPartition(SCHEMAS, 0))
+        .thenCompose(
+            end -> {
+              if (end > 0 || schemas.partitions().size() > 1) {
+                note(
+                    SCHEMAS,
+                    "this cluster has schemas of its own; delete the topic here to copy the source's");
+                return Stages.done();
+              }
+              return local.submit(
+                  link.name(),
+                  new MirrorCommand.Cut(
+                      List.of(
+                          new MirrorCommand.TopicCut(
+                              new MirrorCommand.Seen(schemas.id(), 0),
+                              origin.topicId(),
+                              0,
+                              Map.of(0, 0L)))));
+            });
+  }
+
+  /** Adds partitions, and compares the settings of the topics whose turn it is. */
+  CompletionStage<Void> follow(Source source) {
+    Map<String, MirrorCommand> growth = new TreeMap<>();
+    List<MirrorTopic> due = new ArrayList<>();
+    int left = 0;
+    for (MirrorTopic mirror : local.following(link.name())) {
+      int partitions = source.originOf(mirror).map(it -> it.partitions().size()).orElse(0);
+      if (partitions == 0) {
+        note(mirror.name(), GONE);
+      } else if (mirror.name().compareTo(lastCompared) > 0 && left++ < BATCH) {
+        due.add(mirror);
+      }
+      if (partitions > mirror.topic().partitions().size()) {
+        growth.put(mirror.name(), new MirrorCommand.Grow(mirror.seen(), partitions));
+      }
+    }
+    lastCompared = left > BATCH ? due.getLast().name() : "";
+    return Stages.each(
+            local.home(),
+            growth.entrySet(),
+            1,
+            it ->
+                local
+                    .submit(link.name(), it.getValue())
+                    .exceptionally(
+                        failure -> {
+                          note(
+                              it.getKey(),
+                              "adding partitions failed: " + Responses.messageOf(failure));
+                          return null;
+                        }))
+        .thenCompose(_ -> copySettings(source, due));
+  }
+
+  CompletionStage<Void> copySettings(Source source, List<MirrorTopic> mirrors) {
+    return source.inBatches(
+        mirrors.stream().map(MirrorTopic::name).toList(),
+        BATCH,
+        batch ->
+            describe(source, batch)
+                .thenCompose(
+                    described ->
+                        alter(described)
+                            .thenRun(
+                                () ->
+                                    described.stream()
+                                        .filter(it -> !isFinal(it))
+                                        .forEach(
+                                            it ->
+                                                Responses.check(
+                                                    it.errorCode(),
+                                                    "Reading the settings of "
+                                                        + it.resourceName())))));
+  }
+
+  private CompletionStage<Void> alter(List<DescribeConfigsResult> described) {
+    CopiedSettings settings = new CopiedSettings(local.config());
+    return Source.forAll(
+        described.stream().filter(TopicSync::isFinal).toList(), it -> alter(it, settings));
+  }
+
+  private CompletionStage<Void> alter(DescribeConfigsResult described, CopiedSettings settings) {
+    String name = described.resourceName();
+    MirrorTopic mirror = MirrorTopic.of(local.image(), name).orElse(null);
+    if (mirror == null || mirror.isPromoted()) {
+      return Stages.done();
+    }
+    Map<String, String> current = local.image().configs(ConfigResource.ofTopic(name));
+    var outcome = settings.of(described, current, 0);
+    noteSettings(name, outcome.notCopied());
+    Map<String, String> set = new TreeMap<>(outcome.overrides());
+    List<String> remove = current.keySet().stream().filter(it -> !set.containsKey(it)).toList();
+    current.forEach(set::remove);
+    return set.isEmpty() && remove.isEmpty()
+        ? Stages.done()
+        : local
+            .submit(link.name(), new MirrorCommand.Configure(mirror.seen(), set, remove))
+            .exceptionallyCompose(
+                failure -> {
+                  Failure refusal = Failure.of(failure);
+                  return CompletableFuture.failedStage(
+                      new RefusedException(
+                          refusal.error(),
+                          "Copying the settings of " + name + " failed: " + refusal.message()));
+                });
+  }
+
+  private static CompletionStage<List<DescribeConfigsResult>> describe(
+      Source source, List<String> topics) {
+    var request =
+        new DescribeConfigsRequest()
+            .resources(
+                topics.stream()
+                    .map(
+                        it ->
+                            new DescribeConfigsResource()
+                                .resourceType(ConfigResource.Type.TOPIC.id())
+                                .resourceName(it)
+                                .configurationKeys(null))
+                    .toList());
+    return source
+        .ask(ApiKey.DESCRIBE_CONFIGS, request, DescribeConfigsResponse.class)
+        .thenApply(
+            response ->
+                response.results().stream()
+                    .filter(it -> topics.contains(it.resourceName()))
+                    .toList())
+        .exceptionallyCompose(
+            failure ->
+                Responses.isDenial(failure)
+                    ? CompletableFuture.completedStage(
+                        topics.stream()
+                            .map(
+                                it ->
+                                    new DescribeConfigsResult()
+                                        .resourceName(it)
+                                        .errorCode(ErrorCode.UNSUPPORTED_VERSION.code()))
+                            .toList())
+                    : CompletableFuture.failedStage(failure));
+  }
+
+  private static boolean isFinal(DescribeConfigsResult result) {
+    return result.errorCode() == ErrorCode.NONE.code()
+        || Responses.isDenial(Responses.error(result.errorCode()));
+  }
+
+  private static MetadataResponseTopic origin(Source source, String name) {
+    return Objects.requireNonNull(source.topics().get(name));
+  }
+
+  private void note(String topic, String reason) {
+    topicNotes.add(new Note("topic", topic, reason));
+  }
+
+  private void noteSettings(String topic, List<Note> notes) {
+    settingNotes.compute(topic, (_, _) -> notes.isEmpty() ? null : notes);
+  }
+}

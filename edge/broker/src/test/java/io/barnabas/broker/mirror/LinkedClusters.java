@@ -1,0 +1,242 @@
+package io.barnabas.broker.mirror;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.barnabas.broker.Broker;
+import io.barnabas.broker.security.Network;
+import io.barnabas.broker.simulated.SimulatedBroker;
+import io.barnabas.broker.simulated.SimulatedCluster;
+import io.barnabas.broker.simulated.Topics;
+import io.barnabas.broker.simulated.WireClient;
+import io.barnabas.environment.simulated.SimulatedProcess;
+import io.barnabas.metadata.config.BrokerConfig;
+import io.barnabas.metadata.config.HostDefaults;
+import io.barnabas.metadata.image.ClusterImage;
+import io.barnabas.metadata.image.ConfigResource;
+import io.barnabas.metadata.mirror.MirrorTopic;
+import io.barnabas.protocol.ErrorCode;
+import io.barnabas.protocol.message.FindCoordinatorRequest;
+import io.barnabas.protocol.message.FindCoordinatorResponse;
+import io.barnabas.protocol.message.IncrementalAlterConfigsRequest;
+import io.barnabas.protocol.message.IncrementalAlterConfigsRequest.AlterConfigsResource;
+import io.barnabas.protocol.message.IncrementalAlterConfigsRequest.AlterableConfig;
+import io.barnabas.protocol.message.IncrementalAlterConfigsResponse;
+import io.barnabas.protocol.message.OffsetCommitRequest;
+import io.barnabas.protocol.message.OffsetCommitRequest.OffsetCommitRequestPartition;
+import io.barnabas.protocol.message.OffsetCommitRequest.OffsetCommitRequestTopic;
+import io.barnabas.protocol.message.OffsetCommitResponse;
+import io.barnabas.protocol.message.OffsetFetchRequest;
+import io.barnabas.protocol.message.OffsetFetchRequest.OffsetFetchRequestTopic;
+import io.barnabas.protocol.message.OffsetFetchResponse;
+import io.barnabas.protocol.message.OffsetFetchResponse.OffsetFetchResponsePartition;
+import io.barnabas.protocol.mirror.LinkReport;
+import io.barnabas.protocol.mirror.LinkSettings;
+import io.barnabas.protocol.mirror.MirrorCommand;
+import io.barnabas.protocol.mirror.MirrorDescription;
+import io.barnabas.protocol.mirror.MirrorWire;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/** A source of one node and a destination of two brokers, in one simulated world. */
+final class LinkedClusters {
+  static final String LINK = "old";
+  private static final int SOURCE_PORT = 9_000;
+
+  final SimulatedCluster cluster = new SimulatedCluster(5);
+  final WireClient source;
+
+  /** To broker 2; broker 1 coordinates the link. */
+  final WireClient destination;
+
+  private final SimulatedProcess sourceProcess;
+  private final Map<String, String> settings =
+      new HashMap<>(
+          Map.of("offsets.topic.num.partitions", "2", "group.initial.rebalance.delay.ms", "0"));
+  private WireClient first;
+  private ClusterImage image;
+
+  LinkedClusters() {
+    this(Map.of(), Map.of());
+  }
+
+  LinkedClusters(Map<String, String> ofSource, Map<String, String> ofDestination) {
+    Map<String, String> properties = new HashMap<>(settings);
+    properties.putAll(ofSource);
+    properties.put("listeners", "PLAINTEXT://127.0.0.1:" + SOURCE_PORT);
+    sourceProcess = cluster.world().start(cluster.world().newVolume(SimulatedBroker.ROOT), 1);
+    BrokerConfig config =
+        BrokerConfig.parse(properties, new HostDefaults(1, SimulatedBroker.LOG_DIR.toString()));
+    cluster.await(
+        Broker.start(
+                config,
+                sourceProcess.shards(),
+                Network.plain(sourceProcess.transport()),
+                "127.0.0.1")
+            .toCompletableFuture());
+    source = new WireClient(cluster.world(), SOURCE_PORT);
+    settings.putAll(ofDestination);
+    cluster.await(cluster.begin(1, settings));
+    cluster.await(cluster.begin(2, settings)).follow(it -> image = it);
+    first = cluster.connect(1);
+    destination = cluster.connect(2);
+  }
+
+  /** Waits for the first round. */
+  void link(String topics, String... more) {
+    Map<String, String> all =
+        new HashMap<>(
+            Map.of(
+                LinkSettings.BOOTSTRAP_SERVERS,
+                "127.0.0.1:" + SOURCE_PORT,
+                LinkSettings.TOPICS_INCLUDE,
+                topics));
+    Stream.of(more).map(it -> it.split("=", 2)).forEach(it -> all.put(it[0], it[1]));
+    command(new MirrorCommand.Create(all));
+    cluster.await(() -> !reports().isEmpty());
+    assertThat(report().problem()).isEmpty();
+    settle();
+  }
+
+  void command(MirrorCommand command) {
+    MirrorWire.check(destination.ask(1, MirrorWire.request(LINK, command)));
+  }
+
+  void change(MirrorCommand.Action action, String... topics) {
+    command(new MirrorCommand.Change(action, List.of(topics)));
+  }
+
+  /** Lets two rounds pass. */
+  void settle() {
+    passMs(11_000);
+  }
+
+  void passMs(long ms) {
+    cluster.world().runFor(ms * 1_000_000);
+  }
+
+  void killSource() {
+    sourceProcess.crash();
+  }
+
+  void restartCoordinator() {
+    cluster.kill(1);
+    cluster.await(cluster.begin(1, settings));
+    first = cluster.connect(1);
+  }
+
+  ClusterImage image() {
+    return image;
+  }
+
+  MirrorTopic mirror(String topic) {
+    return MirrorTopic.of(image, topic).orElseThrow();
+  }
+
+  void awaitPromoted(String topic) {
+    cluster.await(() -> mirror(topic).isPromoted());
+  }
+
+  Map<String, String> configs(String topic) {
+    return image.configs(ConfigResource.ofTopic(topic));
+  }
+
+  private List<LinkReport> reports() {
+    return MirrorWire.description(
+            first.ask(4, MirrorWire.describe(LINK, MirrorDescription.Part.REPORTS)))
+        .reports();
+  }
+
+  LinkReport report() {
+    return reports().getFirst();
+  }
+
+  void create(String topic, int records) {
+    new Topics(source).create(topic, 1);
+    passMs(100);
+    produce(topic, records);
+  }
+
+  void produce(String topic, int records) {
+    for (int i = 0; i < records; i++) {
+      assertThat(new Topics(source).produce(topic, 0, Topics.batch(10)).errorCode()).isZero();
+    }
+  }
+
+  /** At the source; null removes it. */
+  void configure(String topic, String name, String value) {
+    var change =
+        new AlterableConfig()
+            .name(name)
+            .value(value)
+            .configOperation((byte) (value == null ? 1 : 0));
+    IncrementalAlterConfigsResponse response =
+        source.ask(
+            1,
+            new IncrementalAlterConfigsRequest()
+                .resources(
+                    List.of(
+                        new AlterConfigsResource()
+                            .resourceType(ConfigResource.Type.TOPIC.id())
+                            .resourceName(topic)
+                            .configs(List.of(change)))));
+    assertThat(response.responses().getFirst().errorCode()).isZero();
+  }
+
+  /** The group's coordinator in the cluster of a client. */
+  WireClient coordinator(WireClient side, String group) {
+    var find = new FindCoordinatorRequest().key(group);
+    cluster.await(() -> side.<FindCoordinatorResponse>ask(3, find).errorCode() == 0);
+    return side.equals(source) || side.<FindCoordinatorResponse>ask(3, find).nodeId() == 2
+        ? side
+        : first;
+  }
+
+  OffsetCommitRequest commitOf(String group, String topic, long offset) {
+    return new OffsetCommitRequest()
+        .groupId(group)
+        .topics(
+            List.of(
+                new OffsetCommitRequestTopic()
+                    .name(topic)
+                    .partitions(
+                        List.of(
+                            new OffsetCommitRequestPartition()
+                                .committedOffset(offset)
+                                .committedLeaderEpoch(7)
+                                .committedMetadata("m")))));
+  }
+
+  static ErrorCode error(OffsetCommitResponse response) {
+    return ErrorCode.forCode(response.topics().getFirst().partitions().getFirst().errorCode());
+  }
+
+  void commit(WireClient side, String group, String topic, long offset) {
+    cluster.await(
+        () ->
+            error(coordinator(side, group).ask(8, commitOf(group, topic, offset)))
+                == ErrorCode.NONE);
+  }
+
+  /** At the destination. */
+  OffsetFetchResponsePartition committed(String group, String topic) {
+    OffsetFetchResponse response =
+        coordinator(destination, group)
+            .ask(
+                7,
+                new OffsetFetchRequest()
+                    .groupId(group)
+                    .topics(
+                        List.of(
+                            new OffsetFetchRequestTopic()
+                                .name(topic)
+                                .partitionIndexes(List.of(0)))));
+    assertThat(response.errorCode()).isZero();
+    return response.topics().getFirst().partitions().getFirst();
+  }
+
+  long offset(String group, String topic) {
+    return committed(group, topic).committedOffset();
+  }
+}
