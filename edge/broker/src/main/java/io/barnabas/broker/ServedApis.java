@@ -443,7 +443,11 @@ public final class ServedApis {
                 ApiKey.INCREMENTAL_ALTER_CONFIGS,
                 it ->
                     new IncrementalAlterConfigsHandler(
-                        it.controller(), it.securityValidator(), it.config().nodeId(), mirrors))
+                        it.controller(),
+                        it.securityValidator(),
+                        it.config().nodeId(),
+                        mirrors,
+                        () -> it.image().get().offset()))
             .needs(ALTER_CONFIGS, TOPIC)
             .needs(ALTER_CONFIGS, GROUP)
             .needs(ALTER_CONFIGS, CLUSTER));

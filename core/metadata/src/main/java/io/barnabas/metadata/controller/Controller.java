@@ -17,7 +17,9 @@ import io.barnabas.metadata.store.MetadataStoreException;
 import io.barnabas.metadata.store.NotLeaderException;
 import io.barnabas.protocol.Message;
 import io.barnabas.protocol.RefusedException;
+import io.barnabas.protocol.message.IncrementalAlterConfigsResponse;
 import io.barnabas.protocol.metadata.AbortTransactionRecord;
+import io.barnabas.protocol.mirror.MirrorWire;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -274,7 +276,7 @@ public final class Controller implements ControllerLink {
     group.removeIf(it -> it.review.isOpen());
     unreviewed.forEach(it -> it.review.settle(shard, () -> queue(it)));
     if (records.isEmpty()) {
-      group.forEach(Waiting::complete);
+      group.forEach(it -> it.complete(image.offset()));
       return;
     }
     committing = true;
@@ -312,7 +314,7 @@ public final class Controller implements ControllerLink {
     noteIfError(failure);
     committing = false;
     if (failure == null) {
-      group.forEach(Waiting::complete);
+      group.forEach(it -> it.complete(image.offset()));
     } else {
       group.forEach(asked -> asked.fail(failure));
     }
@@ -419,7 +421,10 @@ public final class Controller implements ControllerLink {
       }
     }
 
-    void complete() {
+    void complete(long offset) {
+      if (decided instanceof IncrementalAlterConfigsResponse configs) {
+        MirrorWire.noteOffset(configs, offset);
+      }
       if (fault != null) {
         response.completeExceptionally(fault);
       } else {

@@ -10,6 +10,7 @@ import io.barnabas.protocol.message.IncrementalAlterConfigsRequest;
 import io.barnabas.protocol.message.IncrementalAlterConfigsRequest.AlterConfigsResource;
 import io.barnabas.protocol.message.IncrementalAlterConfigsRequest.AlterableConfig;
 import io.barnabas.protocol.message.IncrementalAlterConfigsResponse;
+import io.barnabas.protocol.primitive.RawTaggedField;
 import java.nio.ByteBuffer;
 import java.util.Base64;
 import java.util.List;
@@ -29,6 +30,7 @@ public final class MirrorWire {
 
   public static final String ALL_LINKS = "";
 
+  private static final int OFFSET_TAG = 10_001;
   private static final int PIECE_CHARS = 32_000;
   private static final int MAX_COMMAND_ELEMENTS = 1_000_000;
 
@@ -115,6 +117,23 @@ public final class MirrorWire {
         join(result.configs().stream().map(DescribeConfigsResourceResult::value)),
         MirrorDescription.class,
         Long.MAX_VALUE);
+  }
+
+  /** Has the response to a command tell the metadata offset that includes its effect. */
+  public static void noteOffset(IncrementalAlterConfigsResponse response, long offset) {
+    if (response.responses().stream().anyMatch(it -> it.resourceType() == RESOURCE_TYPE)) {
+      response.unknownTaggedFields(
+          List.of(new RawTaggedField(OFFSET_TAG, ByteBuffer.wrap(RecordCodec.encode(offset)))));
+    }
+  }
+
+  /** What {@link #noteOffset} noted, or -1. */
+  public static long offsetIn(IncrementalAlterConfigsResponse response) {
+    return response.unknownTaggedFields().stream()
+        .filter(it -> it.tag() == OFFSET_TAG)
+        .map(it -> RecordCodec.decode(it.bytes(), Long.class, 1))
+        .findAny()
+        .orElse(-1L);
   }
 
   private static <T> T only(List<T> results) {

@@ -17,7 +17,7 @@ public interface NodeTransports {
 
   /**
    * To the source of a link, with its TLS and SASL. It neither throws nor blocks: bad settings fail
-   * the connections.
+   * the connections. A network whose {@link #toBrokers} has credentials must override it.
    */
   @Internal
   default Transport toSource(MirrorLink link) {

@@ -17,17 +17,24 @@ import io.barnabas.protocol.message.IncrementalAlterConfigsRequest;
 import io.barnabas.protocol.message.IncrementalAlterConfigsRequest.AlterConfigsResource;
 import io.barnabas.protocol.message.IncrementalAlterConfigsResponse;
 import io.barnabas.protocol.message.IncrementalAlterConfigsResponse.AlterConfigsResourceResponse;
+import io.barnabas.protocol.mirror.MirrorWire;
+import io.barnabas.replication.remote.Stages;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
 
 /** Has the controller change single configs (KIP-339); log levels are changed here. */
 public final class IncrementalAlterConfigsHandler
     implements ApiHandler<IncrementalAlterConfigsRequest> {
+  private static final int POLL_MS = 5;
+  private static final int MAX_POLLS = 2_000;
+
   private final ControllerClient controller;
+  private final LongSupplier imageOffset;
   private final SecurityValidator security;
   private final BrokerLoggers loggers;
   private final MirrorRequests mirrors;
@@ -57,12 +64,17 @@ public final class IncrementalAlterConfigsHandler
    */
   public IncrementalAlterConfigsHandler(
       ControllerClient controller, SecurityValidator security, int nodeId) {
-    this(controller, security, nodeId, MirrorRequests.NONE);
+    this(controller, security, nodeId, MirrorRequests.NONE, () -> Long.MAX_VALUE);
   }
 
   @Internal
   public IncrementalAlterConfigsHandler(
-      ControllerClient controller, SecurityValidator security, int nodeId, MirrorRequests mirrors) {
+      ControllerClient controller,
+      SecurityValidator security,
+      int nodeId,
+      MirrorRequests mirrors,
+      LongSupplier imageOffset) {
+    this.imageOffset = imageOffset;
     this.mirrors = mirrors;
     this.loggers = BrokerLoggers.of(nodeId);
     this.controller = controller;
@@ -154,8 +166,25 @@ public final class IncrementalAlterConfigsHandler
                             .responses(List.of(success(request.resources().getFirst())))))
         .orElseGet(
             () -> controller.submit(call.shard(), new Command.IncrementalAlterConfigs(request)))
+        .thenCompose(answer -> onceVisible(call, answer, MAX_POLLS))
         .exceptionally(failure -> refusal(request, Failure.of(failure)))
         .thenApply(answer -> answer.responses(Sifted.together(answer.responses(), refused)));
+  }
+
+  /** Whoever changes a mirror describes it next, so the response waits for this node's image. */
+  private CompletionStage<IncrementalAlterConfigsResponse> onceVisible(
+      Call<?> call, IncrementalAlterConfigsResponse answer, int polls) {
+    if (imageOffset.getAsLong() >= MirrorWire.offsetIn(answer)) {
+      return CompletableFuture.completedStage(
+          call.version() == 0 ? answer.unknownTaggedFields(List.of()) : answer);
+    }
+    if (polls == 0) {
+      throw new RefusedException(
+          ErrorCode.REQUEST_TIMED_OUT,
+          "The controller has decided, but this broker's metadata is behind. Try again.");
+    }
+    return Stages.after(call.shard(), POLL_MS)
+        .thenCompose(_ -> onceVisible(call, answer, polls - 1));
   }
 
   private static IncrementalAlterConfigsResponse refusal(

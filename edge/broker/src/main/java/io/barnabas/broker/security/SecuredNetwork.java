@@ -9,6 +9,7 @@ import io.barnabas.metadata.config.Listener.SecurityProtocol;
 import io.barnabas.metadata.config.PluginSettings;
 import io.barnabas.metadata.controller.EffectiveConfig;
 import io.barnabas.metadata.image.ClusterImage;
+import io.barnabas.metadata.mirror.MirrorLink;
 import io.barnabas.network.NettyTransport;
 import io.barnabas.network.TlsTransport;
 import io.barnabas.network.login.ClientCredentials;
@@ -153,6 +154,14 @@ public final class SecuredNetwork implements Network, AutoCloseable {
         .controllerListener()
         .map(listener -> loggedIn(listener, "sasl.mechanism.controller.protocol"))
         .orElse(plain);
+  }
+
+  @Internal
+  @Override
+  public Transport toSource(MirrorLink link) {
+    return link.security().isEmpty()
+        ? plain
+        : new SourceTransport(plain, link, started.layers().statics().get("mirror.config.dir"));
   }
 
   private Transport loggedIn(String listener, String mechanismName) {

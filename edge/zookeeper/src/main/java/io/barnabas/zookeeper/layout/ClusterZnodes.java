@@ -127,18 +127,13 @@ public final class ClusterZnodes {
 
   /**
    * The edits for a change. A topic's configs are there before the topic is. A broker is fenced
-   * after others lead its partitions, so that it is fenced again where that broke off.
+   * after others lead its partitions, so that it is fenced again where that broke off. Producer ids
+   * move on before a link is there, and a link notes a deleted mirror topic before that is gone.
    *
    * @throws MetadataStoreException if ZooKeeper can't hold it
    */
   public Edits edits(ClusterImage before, ClusterImage after, ImageDelta delta) {
     Edits edits = new Edits();
-    delta.topics().deleted().forEach(topic -> TopicZnodes.delete(topic.name(), edits));
-    configs.write(before, after, delta, edits);
-    topics.write(before, after, delta.topics(), edits);
-    acls.write(before.acls(), after.acls(), edits);
-    TokenZnodes.write(mirror, before, after, edits);
-    delta.brokers().changed().forEach(id -> write(id, after.brokers().get(id), edits));
     long next = after.nextProducerId();
     if (next != before.nextProducerId() && next > nextProducerId()) {
       edits.put(
@@ -149,6 +144,13 @@ public final class ClusterZnodes {
               .put("block_end", Long.toString(next - 1))
               .toString());
     }
+    configs.writeOthers(before, after, delta, edits);
+    delta.topics().deleted().forEach(topic -> TopicZnodes.delete(topic.name(), edits));
+    configs.writeTopics(before, after, delta, edits);
+    topics.write(before, after, delta.topics(), edits);
+    acls.write(before.acls(), after.acls(), edits);
+    TokenZnodes.write(mirror, before, after, edits);
+    delta.brokers().changed().forEach(id -> write(id, after.brokers().get(id), edits));
     return edits;
   }
 

@@ -6,9 +6,11 @@ import io.barnabas.metadata.image.ConfigResource;
 import io.barnabas.metadata.image.ImageDelta;
 import io.barnabas.metadata.image.TopicDelta;
 import io.barnabas.metadata.image.TopicsImage;
+import io.barnabas.metadata.mirror.MirrorLink;
 import io.barnabas.metadata.store.MetadataStoreException;
 import io.barnabas.protocol.Message;
 import io.barnabas.protocol.metadata.ConfigRecord;
+import io.barnabas.protocol.mirror.LinkSettings;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -85,26 +87,49 @@ public final class ConfigZnodes {
         .toList();
   }
 
-  void write(ClusterImage before, ClusterImage after, ImageDelta delta, Edits edits) {
+  void writeTopics(ClusterImage before, ClusterImage after, ImageDelta delta, Edits edits) {
     Set<ConfigResource> resources = new TreeSet<>(delta.configs().changed());
     delta.topics().changed().stream()
         .filter(TopicDelta::isNew)
         .forEach(it -> resources.add(ConfigResource.ofTopic(it.name())));
     for (ConfigResource resource : resources) {
-      String path = folder(resource.type()) + "/" + EntityName.encode(resource.name());
-      if (resource.type() != ConfigResource.Type.TOPIC) {
-        requireNoPassword(after.configs(resource));
-        change(path, before.storedConfigs(resource), after.storedConfigs(resource), edits);
-      } else if (after.topics().find(resource.name()) != null) {
+      if (resource.type() == ConfigResource.Type.TOPIC
+          && after.topics().find(resource.name()) != null) {
         String text = text(after.storedConfigs(resource));
         // The znode of a topic that is replaced has just been deleted.
-        if (before.topics().find(resource.name()) != null || !text.equals(mirror.text(path))) {
-          edits.put(path, text);
+        if (before.topics().find(resource.name()) != null
+            || !text.equals(mirror.text(pathOf(resource)))) {
+          edits.put(pathOf(resource), text);
         }
+      }
+    }
+  }
+
+  private static String pathOf(ConfigResource resource) {
+    return folder(resource.type()) + "/" + EntityName.encode(resource.name());
+  }
+
+  void writeOthers(ClusterImage before, ClusterImage after, ImageDelta delta, Edits edits) {
+    if (delta.configs().changed().contains(ConfigResource.ALL_BROKERS)) {
+      MirrorLink.all(after).forEach(ConfigZnodes::requireNoCredentials);
+    }
+    for (ConfigResource resource : delta.configs().changed()) {
+      if (resource.type() != ConfigResource.Type.TOPIC) {
+        requireNoPassword(after.configs(resource));
+        change(
+            pathOf(resource), before.storedConfigs(resource), after.storedConfigs(resource), edits);
       }
     }
     if (!before.quotas().equals(after.quotas()) || !before.users().equals(after.users())) {
       writeClients(ClientConfigs.byPath(before), ClientConfigs.byPath(after), edits);
+    }
+  }
+
+  private static void requireNoCredentials(MirrorLink link) {
+    if (!link.credentials().isEmpty()) {
+      throw new MetadataStoreException(
+          "ZooKeeper would show the secrets %s of the mirror %s: use %s"
+              .formatted(link.credentials(), link.name(), LinkSettings.SECURITY_FILE));
     }
   }
 

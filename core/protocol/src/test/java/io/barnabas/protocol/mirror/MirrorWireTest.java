@@ -1,0 +1,73 @@
+package io.barnabas.protocol.mirror;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.barnabas.protocol.ErrorCode;
+import io.barnabas.protocol.RefusedException;
+import io.barnabas.protocol.mirror.MirrorCommand.Action;
+import io.barnabas.protocol.mirror.MirrorCommand.Alter;
+import io.barnabas.protocol.mirror.MirrorCommand.Change;
+import io.barnabas.protocol.mirror.MirrorCommand.Cut;
+import io.barnabas.protocol.mirror.MirrorCommand.Delete;
+import io.barnabas.protocol.mirror.MirrorCommand.Pin;
+import io.barnabas.protocol.mirror.MirrorCommand.Seen;
+import io.barnabas.protocol.mirror.MirrorCommand.TopicCut;
+import io.barnabas.protocol.primitive.MessageWriter;
+import io.barnabas.protocol.primitive.Uuid;
+import java.nio.ByteBuffer;
+import java.util.Collections;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+class MirrorWireTest {
+  private static final Cut CUT =
+      new Cut(List.of(new TopicCut(new Seen(new Uuid(1, 2), 3), Uuid.ZERO, 4, Map.of(5, 6L))));
+
+  @Test
+  void commandsOfAnySizeArriveWhole() {
+    for (MirrorCommand command :
+        List.of(
+            CUT,
+            new Delete(),
+            new Alter(Map.of("a", "é\n,"), List.of("b")),
+            new Change(Action.FAILOVER, Collections.nCopies(10_000, "orders")))) {
+      var resource = MirrorWire.request("old", command).resources().getFirst();
+      assertThat(resource.configs()).allMatch(it -> MessageWriter.canWrite(it.value()));
+      assertThat(MirrorWire.command(resource)).isEqualTo(command);
+    }
+  }
+
+  @Test
+  void theFormatIsFixedAndLaterComponentsAreSkipped() {
+    String fields = "0000000000000007" + "0000000161";
+    assertThat(HexFormat.of().formatHex(RecordCodec.encode(new Pin(7, "a"))))
+        .isEqualTo("0000000d" + fields);
+    assertThat(
+            RecordCodec.decode(
+                ByteBuffer.wrap(HexFormat.of().parseHex("0000000e" + fields + "01")), Pin.class, 9))
+        .isEqualTo(new Pin(7, "a"));
+  }
+
+  @Test
+  void damagedInputIsRefusedOrDiffers() {
+    byte[] whole = RecordCodec.encode(CUT);
+    assertThatThrownBy(() -> RecordCodec.decode(ByteBuffer.wrap(whole), Cut.class, 5))
+        .hasMessageContaining("too large");
+    for (int at = 0; at < whole.length; at++) {
+      ByteBuffer part = ByteBuffer.wrap(whole, 0, at);
+      assertThatThrownBy(() -> RecordCodec.decode(part, Cut.class, 99))
+          .isInstanceOf(RefusedException.class);
+      try {
+        assertThat(
+                RecordCodec.decode(
+                    ByteBuffer.wrap(whole.clone()).put(at, (byte) -1), Cut.class, 99))
+            .isNotEqualTo(CUT);
+      } catch (RefusedException e) {
+        assertThat(e.error()).isEqualTo(ErrorCode.INVALID_REQUEST);
+      }
+    }
+  }
+}

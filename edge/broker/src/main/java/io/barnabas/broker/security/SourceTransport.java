@@ -1,0 +1,188 @@
+package io.barnabas.broker.security;
+
+import io.barnabas.environment.Outbound;
+import io.barnabas.environment.OutboundConnection;
+import io.barnabas.environment.OutboundConnection.AnswerHandler;
+import io.barnabas.environment.Shard;
+import io.barnabas.environment.Transport;
+import io.barnabas.environment.Transport.ConnectionAcceptor;
+import io.barnabas.environment.Transport.Listening;
+import io.barnabas.environment.text.ConfigProviders;
+import io.barnabas.environment.text.UserProperties;
+import io.barnabas.metadata.mirror.MirrorLink;
+import io.barnabas.network.NettyTransport;
+import io.barnabas.network.TlsTransport;
+import io.barnabas.network.login.ClientSecurity;
+import io.barnabas.network.tls.TlsContext;
+import io.barnabas.protocol.login.LoginTransport;
+import io.barnabas.protocol.mirror.LinkSettings;
+import java.io.IOException;
+import java.net.BindException;
+import java.net.InetSocketAddress;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Connects to a link's source with the link's TLS and SASL, and never with the broker's own. They
+ * are loaded off the shards, and anew now and then, since files may change.
+ */
+final class SourceTransport implements Transport {
+  private static final long RELOAD_NS = TimeUnit.SECONDS.toNanos(10);
+  private static final int MAX_TRUST_STORE_BYTES = 4 << 20;
+
+  private final NettyTransport plain;
+  private final MirrorLink link;
+  private final @Nullable String directory;
+  private @Nullable CompletableFuture<Transport> loaded;
+  private long loadedNs;
+
+  /**
+   * @param directory {@code mirror.config.dir}
+   */
+  SourceTransport(NettyTransport plain, MirrorLink link, @Nullable String directory) {
+    this.plain = plain;
+    this.link = link;
+    this.directory = directory;
+  }
+
+  @Override
+  public CompletionStage<Listening> listen(InetSocketAddress address, ConnectionAcceptor acceptor) {
+    return CompletableFuture.failedStage(new BindException("A link only connects"));
+  }
+
+  @Override
+  public OutboundConnection connect(Shard shard, InetSocketAddress address, AnswerHandler handler) {
+    var connection = new Deferred(handler);
+    current(shard.clock().monotonicNs())
+        .whenCompleteAsync(
+            (transport, failure) -> {
+              if (failure == null) {
+                connection.open(() -> transport.connect(shard, address, handler));
+              } else {
+                connection.fail(Objects.requireNonNullElse(failure.getCause(), failure));
+              }
+            },
+            shard);
+    return connection;
+  }
+
+  private synchronized CompletionStage<Transport> current(long nowNs) {
+    if (loaded == null
+        || loaded.isCompletedExceptionally()
+        || (loaded.isDone() && nowNs - loadedNs > RELOAD_NS)) {
+      loadedNs = nowNs;
+      loaded =
+          CompletableFuture.supplyAsync(
+              this::load, Thread.ofVirtual().name("mirror-security")::start);
+    }
+    return loaded;
+  }
+
+  private Transport load() {
+    ClientSecurity security;
+    try {
+      security = ClientSecurity.from(settings()::get);
+    } catch (IOException e) {
+      throw new CompletionException(e);
+    }
+    // NettyTransport.withTls would watch the files for ever, long after the link is gone.
+    Transport below =
+        security
+            .tls()
+            .<Transport>map(it -> new TlsTransport(plain, new TlsContext(() -> it)))
+            .orElse(plain);
+    return security
+        .credentials()
+        .<Transport>map(it -> new LoginTransport(below, "mirror-" + link.name(), it))
+        .orElse(below);
+  }
+
+  private Map<String, String> settings() throws IOException {
+    // Tools write to ZooKeeper past the controller's checks.
+    link.checkSecurity();
+    Map<String, String> settings = link.security();
+    String trusted = settings.get("ssl.truststore.location");
+    if (trusted != null
+        && (!Files.isRegularFile(Path.of(trusted))
+            || Files.size(Path.of(trusted)) > MAX_TRUST_STORE_BYTES)) {
+      throw new IOException("This broker has no trust store at " + trusted);
+    }
+    String file = settings.get(LinkSettings.SECURITY_FILE);
+    return file == null ? settings : read(file);
+  }
+
+  /** The file names its servers, so that no link can send its credentials to others. */
+  private Map<String, String> read(String file) throws IOException {
+    if (directory == null || directory.isBlank()) {
+      throw new IOException(
+          LinkSettings.SECURITY_FILE + " needs mirror.config.dir in each broker's properties file");
+    }
+    Map<String, String> settings =
+        new HashMap<>(UserProperties.read(Path.of(directory.strip(), file)));
+    settings.replaceAll((_, value) -> value.strip());
+    if (!servers(settings).containsAll(servers(link.stored()))) {
+      throw new IOException("bootstrap.servers in " + file + " must list all those of the mirror");
+    }
+    return ConfigProviders.resolve(settings);
+  }
+
+  private static List<String> servers(Map<String, String> settings) {
+    return LinkSettings.split(settings.getOrDefault(LinkSettings.BOOTSTRAP_SERVERS, ""));
+  }
+
+  /** Holds back what is sent until there is a transport. */
+  private static final class Deferred implements OutboundConnection {
+    private final AnswerHandler handler;
+    private final List<Outbound> unsent = new ArrayList<>();
+    private @Nullable OutboundConnection open;
+    private boolean isClosed;
+
+    Deferred(AnswerHandler handler) {
+      this.handler = handler;
+    }
+
+    void open(Supplier<OutboundConnection> opening) {
+      if (!isClosed) {
+        open = opening.get();
+        unsent.forEach(open::send);
+        unsent.clear();
+      }
+    }
+
+    void fail(Throwable cause) {
+      if (!isClosed) {
+        close();
+        handler.onClosed(
+            new IOException("The mirror's security settings can't be used: " + cause.getMessage()));
+      }
+    }
+
+    @Override
+    public void send(Outbound frame) {
+      if (open != null) {
+        open.send(frame);
+      } else if (!isClosed) {
+        unsent.add(frame);
+      }
+    }
+
+    @Override
+    public void close() {
+      isClosed = true;
+      if (open != null) {
+        open.close();
+      }
+    }
+  }
+}

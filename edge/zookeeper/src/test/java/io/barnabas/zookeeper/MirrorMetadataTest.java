@@ -1,0 +1,138 @@
+package io.barnabas.zookeeper;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.barnabas.metadata.controller.Command;
+import io.barnabas.metadata.image.ClusterImage;
+import io.barnabas.metadata.image.ConfigResource;
+import io.barnabas.metadata.image.FeatureRange;
+import io.barnabas.metadata.image.ImageDelta;
+import io.barnabas.metadata.mirror.MirrorLink;
+import io.barnabas.metadata.mirror.MirrorTopic;
+import io.barnabas.protocol.message.BrokerRegistrationRequest;
+import io.barnabas.protocol.mirror.MirrorCommand;
+import io.barnabas.protocol.mirror.MirrorCommand.Alter;
+import io.barnabas.protocol.mirror.MirrorCommand.Create;
+import io.barnabas.protocol.mirror.MirrorCommand.Cut;
+import io.barnabas.protocol.mirror.MirrorCommand.Delete;
+import io.barnabas.protocol.mirror.MirrorCommand.Pin;
+import io.barnabas.protocol.mirror.MirrorCommand.Seen;
+import io.barnabas.protocol.mirror.MirrorCommand.TopicCut;
+import io.barnabas.protocol.mirror.MirrorWire;
+import io.barnabas.protocol.primitive.Uuid;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** Links and mirror topics in ZooKeeper. */
+class MirrorMetadataTest {
+  private final MemoryEnsemble ensemble = new MemoryEnsemble();
+  private final SteppedBroker first = new SteppedBroker(ensemble, 0, 1);
+
+  @BeforeEach
+  void link() {
+    first.review();
+    var features =
+        Stream.concat(FeatureRange.ofThisRelease().stream(), Stream.of(MirrorLink.FEATURE))
+            .map(
+                it ->
+                    new BrokerRegistrationRequest.Feature()
+                        .name(it.name())
+                        .minSupportedVersion(it.lowest())
+                        .maxSupportedVersion(it.highest()))
+            .toList();
+    first.submit(
+        new Command.RegisterBroker(
+            new BrokerRegistrationRequest().clusterId(SteppedBroker.CLUSTER).features(features)));
+    first.submit(Wishes.heartbeat(image(), 0, false));
+    first.submit(
+        command(
+            new Create(Map.of("bootstrap.servers", "localhost:1", "mirror.topics.include", ".*"))));
+    first.submit(command(new Pin(MirrorLink.all(image()).getFirst().revision(), "source")));
+  }
+
+  private ClusterImage image() {
+    return first.controller().image();
+  }
+
+  private static Command.IncrementalAlterConfigs command(MirrorCommand command) {
+    return new Command.IncrementalAlterConfigs(MirrorWire.request("old", command));
+  }
+
+  private Command<?> failbackOfNewTopic(int partitions) {
+    first.submit(Wishes.create("orders", partitions, 1));
+    return command(
+        new Cut(
+            List.of(
+                new TopicCut(
+                    new Seen(image().topics().find("orders").id(), 0),
+                    Uuid.ZERO,
+                    0,
+                    IntStream.range(0, partitions)
+                        .boxed()
+                        .collect(Collectors.toMap(it -> it, _ -> 5L))))));
+  }
+
+  private ClusterImage moveOut() {
+    first.session().close();
+    return new MetadataMove(ensemble.connect(), SteppedBroker.CLUSTER).out(SteppedBroker.config(0));
+  }
+
+  @Test
+  void theStateIsReadBackBesideOrdinaryConfigs() {
+    first.submit(failbackOfNewTopic(2));
+    first.submit(
+        Wishes.configure(ConfigResource.ofTopic("orders"), "retention.ms", "6"),
+        Wishes.configure(ConfigResource.ALL_BROKERS, "log.retention.ms", "7"));
+    ClusterImage moved = moveOut();
+    assertThat(moved.mirroring()).hasSize(2).isEqualTo(image().mirroring());
+    assertThat(moved.nextProducerId()).isGreaterThanOrEqualTo(1L << 40);
+  }
+
+  @Test
+  void aDeletedLinkLeavesNothing() {
+    first.submit(command(new Delete()));
+    assertThat(moveOut().mirroring()).isEmpty();
+  }
+
+  @Test
+  void aCutAndADeletionThatBreakOffAreSafe() {
+    Command<?> cut = failbackOfNewTopic(2_000);
+    first.session().loseAfter(1);
+    assertThat(first.submit(cut)).isFalse();
+    first.review();
+    MirrorTopic topic = MirrorTopic.of(image(), "orders").orElseThrow();
+    assertThat(topic.topic().partitions())
+        .allMatch(it -> it.leaderEpoch() == topic.cut(0).leaderEpoch());
+    first.session().loseAfter(1);
+    assertThat(first.submit(Wishes.delete("orders"))).isFalse();
+    first.review();
+    assertThat(MirrorLink.all(image()).getFirst().deletedTopics()).containsExactly("orders");
+  }
+
+  @Test
+  void secretsGetInNeitherByACommandNorByAMove() {
+    var response =
+        first
+            .controller()
+            .submit(command(new Alter(Map.of("ssl.keystore.key", "s3cr3t"), List.of())))
+            .toCompletableFuture();
+    first.submit(Wishes.create("next", 1, 1));
+    assertThatThrownBy(() -> MirrorWire.check(response.resultNow()))
+        .hasMessageContainingAll("ZooKeeper would show", "mirror.security.file");
+    ImageDelta delta = new ImageDelta(image());
+    ConfigResource.ALL_BROKERS
+        .changes(Map.of(), Map.of("barnabas.mirror.old/ssl.keystore.key", "s3cr3t"))
+        .forEach(delta::replay);
+    var move = new MetadataMove(new MemoryEnsemble().connect(), SteppedBroker.CLUSTER);
+    assertThatThrownBy(() -> move.in(new MetadataMove.Copy(0, delta.apply(), 1, Set.of(0))))
+        .hasMessageContaining("ZooKeeper would show")
+        .hasMessageNotContaining("s3cr3t");
+  }
+}
