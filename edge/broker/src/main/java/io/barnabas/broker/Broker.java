@@ -12,6 +12,7 @@ import io.barnabas.broker.handler.mirror.MirrorRequests;
 import io.barnabas.broker.metrics.BrokerMetrics;
 import io.barnabas.broker.metrics.CountedListener;
 import io.barnabas.broker.metrics.ShardMetrics;
+import io.barnabas.broker.mirror.Failbacks;
 import io.barnabas.broker.mirror.LinkCoordinators;
 import io.barnabas.broker.quota.AddressQuota;
 import io.barnabas.broker.request.ApiTable;
@@ -135,7 +136,15 @@ public final class Broker {
             .with(network.plugins(), network.plugins().authorizer());
     var links = new LinkCoordinators(config, member, network, coordination.groups());
     var mirrors =
-        new MirrorRequests(member.mirrors()::progress, links::reports, MirrorRequests.NONE.cuts());
+        new MirrorRequests(
+            member.mirrors()::progress,
+            links::reports,
+            new Failbacks(
+                config,
+                member,
+                network,
+                coordination.groups(),
+                coordination.shares().orElseThrow().coordinators()));
     ApiTable apis = ServedApis.of(parts(config, member, access, listeners, coordination), mirrors);
     BrokerMetrics metrics =
         new BrokerMetrics(

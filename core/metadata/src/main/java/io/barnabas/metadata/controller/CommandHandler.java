@@ -177,7 +177,7 @@ final class CommandHandler {
       case MirrorCommand.Configure c ->
           configIncrement.configure(
               image, topics.following(c.topic()).name(), c, configLimit(image), review);
-      case MirrorCommand.Failback _, MirrorCommand.Recover _ ->
+      case MirrorCommand.Failback _, MirrorCommand.Recover _, MirrorCommand.Rewind _ ->
           throw new RefusedException(
               ErrorCode.INVALID_REQUEST,
               "Send a failback or recovery to a broker, alone in its request and without validateOnly.");

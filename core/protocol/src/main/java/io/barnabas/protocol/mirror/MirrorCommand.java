@@ -45,6 +45,10 @@ public sealed interface MirrorCommand {
   /** The asked broker turns it into a {@link Cut} of failed partitions. Without topics: all. */
   record Recover(List<String> topics) implements MirrorCommand {}
 
+  /** Before a cut, has a broker that hosts so many coordinators move their groups back to it. */
+  record Rewind(List<TopicCut> topics, int coordinators, boolean onlyChecks)
+      implements MirrorCommand {}
+
   /** Pins the source's cluster id at the first contact. */
   record Pin(long linkRevision, String sourceClusterId) implements MirrorCommand {}
 

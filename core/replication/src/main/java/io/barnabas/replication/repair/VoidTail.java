@@ -53,7 +53,8 @@ final class VoidTail {
 
   static TailCut.Rest restOf(WholeLog whole, long offset) {
     if (offset > 0 && offset >= whole.local().logStartOffset()) {
-      return TailCut.Rest.PREFIX;
+      // The cleaner may have dropped values for the sake of void ones.
+      return whole.local().cleanedOffset() > offset ? TailCut.Rest.LOST : TailCut.Rest.PREFIX;
     }
     // The producer state of an offloaded offset is not on this disk.
     return offset > whole.startOffset() ? TailCut.Rest.LOST : TailCut.Rest.EMPTY;

@@ -14,12 +14,16 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.ToLongBiFunction;
 import org.jspecify.annotations.Nullable;
 
 /** Moves committed offsets back to the restored ends, or groups would skip the next records. */
 @Internal
 public final class OffsetRewind implements Rewind {
+  private static final int BATCH_BYTES = 128 << 10;
+  private static final int RECORD_BYTES = 80;
+
   private final ToLongBiFunction<String, Integer> ends;
   private final Map<OffsetPlace, CommittedOffset> offsets = new LinkedHashMap<>();
   private final Map<Long, Map<OffsetPlace, CommittedOffset>> pending = new HashMap<>();
@@ -77,18 +81,39 @@ public final class OffsetRewind implements Rewind {
         (place, old) -> {
           long end = ends.applyAsLong(place.topic(), place.partition());
           if (old.offset() > end) {
-            var rewound =
-                new CommittedOffset(
-                    end,
-                    -1,
-                    old.metadata(),
-                    old.commitTimestampMs(),
-                    old.expireTimestampMs(),
-                    old.topicId());
             records.add(
-                OffsetRecords.commit(place.groupId(), place.topic(), place.partition(), rewound));
+                OffsetRecords.commit(
+                    place.groupId(), place.topic(), place.partition(), at(end, old)));
           }
         });
+    return records;
+  }
+
+  private static CommittedOffset at(long end, CommittedOffset old) {
+    return new CommittedOffset(
+        end, -1, old.metadata(), old.commitTimestampMs(), old.expireTimestampMs(), old.topicId());
+  }
+
+  /** The first corrections of a running coordinator. */
+  static List<CoordinatorRecord> batchOf(
+      CommittedOffsets offsets, ToLongBiFunction<String, Integer> ends) {
+    List<CoordinatorRecord> records = new ArrayList<>();
+    long bytes = 0;
+    for (String groupId : offsets.groupIds()) {
+      for (GroupOffsets.OfTopic topic : Objects.requireNonNull(offsets.find(groupId)).topics()) {
+        PartitionOffsets partitions = topic.partitions();
+        for (int place = 0; place < partitions.size() && bytes < BATCH_BYTES; place++) {
+          int partition = partitions.partitionAt(place);
+          long end = ends.applyAsLong(topic.topic(), partition);
+          CommittedOffset old = partitions.offsetAt(place);
+          if (old.offset() > end) {
+            records.add(OffsetRecords.commit(groupId, topic.topic(), partition, at(end, old)));
+            bytes +=
+                RECORD_BYTES + groupId.length() + topic.topic().length() + old.metadata().length();
+          }
+        }
+      }
+    }
     return records;
   }
 }

@@ -4,6 +4,7 @@ import io.barnabas.coordinator.group.GroupMetrics;
 import io.barnabas.coordinator.group.Groups;
 import io.barnabas.coordinator.group.TopicCatalog;
 import io.barnabas.coordinator.runtime.CoordinatorContext;
+import io.barnabas.coordinator.runtime.CoordinatorRecord;
 import io.barnabas.coordinator.runtime.Decision;
 import io.barnabas.coordinator.runtime.RecordOrigin;
 import io.barnabas.environment.Clock;
@@ -25,6 +26,7 @@ import io.barnabas.protocol.primitive.Uuid;
 import java.util.List;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.function.ToLongBiFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -160,5 +162,12 @@ public final class Offsets {
 
   public void replayTransactionEnd(long producerId, boolean committed) {
     replay.replayTransactionEnd(producerId, committed);
+  }
+
+  /** Moves some offsets back to their partitions' ends; answers whether it is to be repeated. */
+  @Internal
+  public Decision<Boolean> rewind(ToLongBiFunction<String, Integer> ends) {
+    List<CoordinatorRecord> records = OffsetRewind.batchOf(offsets, ends);
+    return Decision.of(records, !records.isEmpty());
   }
 }

@@ -10,6 +10,7 @@ import io.barnabas.coordinator.runtime.StateBudget;
 import io.barnabas.coordinator.runtime.StateMachine;
 import io.barnabas.coordinator.runtime.TrackedMap;
 import io.barnabas.coordinator.runtime.TrackedValue;
+import io.barnabas.environment.Internal;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.RefusedException;
 import io.barnabas.protocol.coordinator.ShareRecords;
@@ -19,7 +20,9 @@ import io.barnabas.protocol.coordinator.ShareUpdateKey;
 import io.barnabas.protocol.coordinator.ShareUpdateValue;
 import io.barnabas.protocol.primitive.Uuid;
 import java.util.List;
+import java.util.Objects;
 import java.util.TreeSet;
+import java.util.function.ToLongBiFunction;
 
 /** Keeps the state of the share partitions of one partition of {@code __share_group_state}. */
 public final class ShareCoordinator implements StateMachine {
@@ -126,6 +129,20 @@ public final class ShareCoordinator implements StateMachine {
     requirePartition(key);
     return Decision.unasked(
         states.containsKey(key) ? List.of(StoredState.tombstone(key)) : List.of());
+  }
+
+  /**
+   * Forgets one state's deliveries beyond its partition's end; answers whether it is to be
+   * repeated.
+   */
+  @Internal
+  public Decision<Boolean> rewind(ToLongBiFunction<Uuid, Integer> ends) {
+    List<CoordinatorRecord> records =
+        states.keys().stream()
+            .flatMap(it -> ShareRewind.correction(it, Objects.requireNonNull(states.get(it)), ends))
+            .limit(1)
+            .toList();
+    return Decision.of(records, !records.isEmpty());
   }
 
   private CoordinatorRecord recordFor(

@@ -9,11 +9,11 @@ import io.barnabas.protocol.coordinator.ShareSnapshotValue;
 import io.barnabas.protocol.coordinator.ShareUpdateKey;
 import io.barnabas.protocol.coordinator.ShareUpdateValue;
 import io.barnabas.protocol.primitive.Uuid;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.ToLongBiFunction;
+import java.util.stream.Stream;
 
 /** Forgets deliveries beyond the restored ends, or share groups would skip the next records. */
 @Internal
@@ -50,19 +50,21 @@ public final class ShareRewind implements Rewind {
 
   @Override
   public List<CoordinatorRecord> corrections() {
-    List<CoordinatorRecord> records = new ArrayList<>();
-    states.forEach(
-        (key, stored) -> {
-          ShareState old = stored.state();
-          long end = ends.applyAsLong(key.topicId(), key.partition());
-          if (old.progress().startOffset() > end
-              || old.progress().batches().stream().anyMatch(it -> it.lastOffset() >= end)) {
-            var next =
-                new ShareState(old.stateEpoch(), old.leaderEpoch(), below(end, old.progress()));
-            records.add(stored.nextSnapshot(key, next, stored.snapshotMs()));
-          }
-        });
-    return records;
+    return states.entrySet().stream()
+        .flatMap(it -> correction(it.getKey(), it.getValue(), ends))
+        .toList();
+  }
+
+  static Stream<CoordinatorRecord> correction(
+      SharePartitionKey key, StoredState stored, ToLongBiFunction<Uuid, Integer> ends) {
+    ShareState old = stored.state();
+    long end = ends.applyAsLong(key.topicId(), key.partition());
+    if (old.progress().startOffset() <= end
+        && old.progress().batches().stream().allMatch(it -> it.lastOffset() < end)) {
+      return Stream.empty();
+    }
+    var next = new ShareState(old.stateEpoch(), old.leaderEpoch(), below(end, old.progress()));
+    return Stream.of(stored.nextSnapshot(key, next, stored.snapshotMs()));
   }
 
   private static ShareProgress below(long end, ShareProgress progress) {

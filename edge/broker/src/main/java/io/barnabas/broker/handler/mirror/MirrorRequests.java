@@ -102,7 +102,8 @@ public record MirrorRequests(
         call.rights().noteChange("mirror " + resource.resourceName() + ": " + command);
         if (request.resources().size() == 1
             && (command instanceof MirrorCommand.Failback
-                || command instanceof MirrorCommand.Recover)) {
+                || command instanceof MirrorCommand.Recover
+                || command instanceof MirrorCommand.Rewind)) {
           return Optional.of(
               CompletableFuture.completedStage(command)
                   .thenCompose(it -> cuts.run(call.shard(), resource.resourceName(), it)));

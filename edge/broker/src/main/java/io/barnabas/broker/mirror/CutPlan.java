@@ -1,0 +1,146 @@
+package io.barnabas.broker.mirror;
+
+import io.barnabas.log.TopicPartition;
+import io.barnabas.metadata.config.TopicConfig;
+import io.barnabas.metadata.image.ClusterImage;
+import io.barnabas.metadata.image.TopicImage;
+import io.barnabas.metadata.mirror.MirrorTopic;
+import io.barnabas.protocol.ErrorCode;
+import io.barnabas.protocol.RefusedException;
+import io.barnabas.protocol.message.MetadataResponse.MetadataResponseTopic;
+import io.barnabas.protocol.mirror.MirrorCommand;
+import io.barnabas.protocol.mirror.MirrorPartition;
+import io.barnabas.protocol.mirror.MirrorTopicDescription;
+import io.barnabas.protocol.primitive.Uuid;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.IntStream;
+
+/**
+ * Decides where a topic's partitions are cut.
+ *
+ * @param common by partition, up to where the source is known to have the same records
+ * @param splitTransactions partitions in which a transaction was open at that offset
+ * @param rewindsGroups whether groups' offsets beyond it mean nothing at the source
+ */
+record CutPlan(
+    TopicImage topic,
+    MirrorCommand.TopicCut common,
+    Set<Integer> splitTransactions,
+    boolean rewindsGroups) {
+  static CutPlan ofFailback(
+      ClusterImage image, MirrorTopicDescription promoted, MetadataResponseTopic origin) {
+    TopicImage topic = Objects.requireNonNull(image.topics().find(promoted.name()));
+    require(origin.topicId().equals(promoted.id()), topic.name(), "the source has recreated it");
+    requirePartitions(topic, promoted.partitions().size());
+    Map<Integer, Long> ends = new TreeMap<>();
+    Set<Integer> split = new TreeSet<>();
+    for (int number = 0; number < topic.partitions().size(); number++) {
+      MirrorPartition.End end = promoted.partitions().get(number).end();
+      ends.put(number, Math.max(0, end.offset())); // none was noted of one that was added later
+      if (end.abortedTransactions() > 0) {
+        split.add(number);
+      }
+    }
+    var seen =
+        MirrorTopic.of(image, topic.name())
+            .map(MirrorTopic::seen)
+            .orElse(new MirrorCommand.Seen(topic.id(), 0));
+    return new CutPlan(
+        topic,
+        new MirrorCommand.TopicCut(seen, promoted.id(), promoted.revision(), ends),
+        split,
+        true);
+  }
+
+  /** Of a topic that the source has recreated, no partition is kept. */
+  static CutPlan ofRecovery(
+      MirrorTopic mirror, List<Integer> failed, MetadataResponseTopic origin) {
+    requirePartitions(mirror.topic(), origin.partitions().size());
+    boolean isRecreated =
+        !origin.topicId().equals(mirror.sourceTopicId())
+            && !origin.topicId().equals(Uuid.ZERO)
+            && !mirror.sourceTopicId().equals(Uuid.ZERO);
+    Map<Integer, Long> starts = new TreeMap<>();
+    (isRecreated ? IntStream.range(0, mirror.topic().partitions().size()).boxed().toList() : failed)
+        .forEach(it -> starts.put(it, 0L));
+    return new CutPlan(
+        mirror.topic(),
+        new MirrorCommand.TopicCut(mirror.seen(), origin.topicId(), 0, starts),
+        Set.of(),
+        isRecreated);
+  }
+
+  private static void requirePartitions(TopicImage topic, int atSource) {
+    require(
+        atSource >= topic.partitions().size(),
+        topic.name(),
+        "it has %d partitions here and %d at the source; add the missing ones there"
+            .formatted(topic.partitions().size(), atSource));
+  }
+
+  /**
+   * @throws RefusedException where the records could not be set aside
+   */
+  MirrorCommand.TopicCut cut(TopicConfig settings, Map<TopicPartition, LogRange> ranges) {
+    Map<Integer, Long> offsets = new TreeMap<>(common.offsets());
+    offsets.replaceAll((number, end) -> offset(number, end, settings, range(ranges, number)));
+    return with(offsets);
+  }
+
+  private long offset(int number, long commonEnd, TopicConfig settings, LogRange log) {
+    if (log.end() <= commonEnd) {
+      return commonEnd;
+    }
+    // The tail may have changed what lies before it: by compaction, or by the outcome of a
+    // transaction, which is uploaded with its records.
+    boolean isAltered =
+        settings.isCompacted()
+            || (settings.tiering().isEnabled() && splitTransactions.contains(number));
+    long offset = isAltered || log.start() > commonEnd ? 0 : commonEnd;
+    long first = Math.max(offset, log.start());
+    require(
+        first >= log.localStart(),
+        topic.name(),
+        "the offsets %d to %d of partition %d would have to be set aside, and are only in remote storage. Save what you need, delete the topic here, and start mirroring it anew"
+            .formatted(first, log.localStart() - 1, number));
+    return offset;
+  }
+
+  /** The partitions in which groups may have read too far. */
+  MirrorCommand.TopicCut tail(Map<TopicPartition, LogRange> ranges) {
+    Map<Integer, Long> offsets = new TreeMap<>(common.offsets());
+    offsets
+        .entrySet()
+        .removeIf(it -> !rewindsGroups || range(ranges, it.getKey()).end() <= it.getValue());
+    return with(offsets);
+  }
+
+  private LogRange range(Map<TopicPartition, LogRange> ranges, int number) {
+    return Objects.requireNonNull(ranges.get(new TopicPartition(topic.name(), number)));
+  }
+
+  private MirrorCommand.TopicCut with(Map<Integer, Long> offsets) {
+    return new MirrorCommand.TopicCut(
+        common.topic(), common.sourceTopicId(), common.sourceRevision(), offsets);
+  }
+
+  static void require(boolean holds, String topic, String otherwise) {
+    if (!holds) {
+      throw refusal(topic, otherwise);
+    }
+  }
+
+  static RefusedException refusal(String topic, String why) {
+    return new RefusedException(
+        ErrorCode.POLICY_VIOLATION, "Can't truncate " + topic + ": " + why + ".");
+  }
+
+  static RefusedException tryAgain(String why) {
+    return new RefusedException(ErrorCode.LEADER_NOT_AVAILABLE, why + ". Try again.");
+  }
+}

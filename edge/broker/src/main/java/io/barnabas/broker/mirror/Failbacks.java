@@ -1,0 +1,262 @@
+package io.barnabas.broker.mirror;
+
+import io.barnabas.broker.cluster.ClusterMember;
+import io.barnabas.broker.cluster.NodeTransports;
+import io.barnabas.broker.cluster.OtherBrokers;
+import io.barnabas.broker.coordinator.HostedCoordinators;
+import io.barnabas.broker.handler.mirror.MirrorRequests;
+import io.barnabas.broker.partition.ShardQuestion;
+import io.barnabas.coordinator.group.GroupCoordinator;
+import io.barnabas.coordinator.share.state.ShareCoordinator;
+import io.barnabas.environment.Shard;
+import io.barnabas.log.TopicPartition;
+import io.barnabas.metadata.config.BrokerConfig;
+import io.barnabas.metadata.config.TopicConfig;
+import io.barnabas.metadata.controller.Command;
+import io.barnabas.metadata.image.ClusterImage;
+import io.barnabas.metadata.image.ConfigResource;
+import io.barnabas.metadata.image.TopicImage;
+import io.barnabas.metadata.mirror.MirrorLink;
+import io.barnabas.metadata.mirror.MirrorTopic;
+import io.barnabas.protocol.ApiKey;
+import io.barnabas.protocol.ErrorCode;
+import io.barnabas.protocol.RefusedException;
+import io.barnabas.protocol.message.DescribeConfigsResponse;
+import io.barnabas.protocol.message.MetadataResponse.MetadataResponseTopic;
+import io.barnabas.protocol.mirror.MirrorCommand;
+import io.barnabas.protocol.mirror.MirrorDescription;
+import io.barnabas.protocol.mirror.MirrorProgress;
+import io.barnabas.protocol.mirror.MirrorState;
+import io.barnabas.protocol.mirror.MirrorTopicDescription;
+import io.barnabas.protocol.mirror.MirrorWire;
+import io.barnabas.replication.mirror.SourceCluster;
+import io.barnabas.replication.remote.Stages;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+
+/**
+ * Serves failbacks and recoveries: plans the cuts, rewinds this cluster's groups, and submits the
+ * cuts. It keeps no state, and a run that breaks off has at most rewound groups. Home shard.
+ */
+public final class Failbacks implements MirrorRequests.Cuts {
+  private final BrokerConfig config;
+  private final ClusterMember member;
+  private final NodeTransports network;
+  private final GroupRewinds rewinds;
+  private boolean isRunning;
+
+  public Failbacks(
+      BrokerConfig config,
+      ClusterMember member,
+      NodeTransports network,
+      HostedCoordinators<GroupCoordinator> groups,
+      HostedCoordinators<ShareCoordinator> shares) {
+    this.config = config;
+    this.member = member;
+    this.network = network;
+    this.rewinds = new GroupRewinds(config.nodeId(), member, groups, shares);
+  }
+
+  @Override
+  public CompletionStage<?> run(Shard asker, String link, MirrorCommand command) {
+    return ShardQuestion.ask(
+        asker, member.home(), () -> Stages.done().thenCompose(_ -> serve(link, command)));
+  }
+
+  private CompletionStage<Void> serve(String name, MirrorCommand command) {
+    MirrorLink link =
+        MirrorLink.of(member.image().get(), name)
+            .orElseThrow(
+                () ->
+                    new RefusedException(
+                        ErrorCode.RESOURCE_NOT_FOUND, "There is no mirror " + name + "."));
+    if (command instanceof MirrorCommand.Rewind rewind) {
+      return rewinds.serve(rewind);
+    }
+    if (isRunning) {
+      throw CutPlan.tryAgain("Another failback or recovery is under way");
+    }
+    Run run = new Run(link);
+    isRunning = true;
+    return Stages.done()
+        .thenCompose(_ -> run.start(command))
+        .whenComplete(
+            (_, _) -> {
+              isRunning = false;
+              run.close();
+            })
+        .exceptionallyCompose(
+            failure ->
+                CompletableFuture.failedStage(
+                    Stages.causeOf(failure) instanceof IOException lost
+                        ? CutPlan.tryAgain(String.valueOf(lost.getMessage()))
+                        : failure));
+  }
+
+  /** One command, with its connections. */
+  private final class Run {
+    private final MirrorLink link;
+    private final SourceCluster source;
+    private final Destination local = new Destination(config, member, network, rewinds.groups());
+    private final OtherBrokers others =
+        new OtherBrokers(config, List.of(member.home()), network.toBrokers(), member.image());
+
+    Run(MirrorLink link) {
+      this.link = link;
+      source = member.mirrors().connect(member.home(), link);
+    }
+
+    CompletionStage<Void> start(MirrorCommand command) {
+      return (command instanceof MirrorCommand.Failback(List<String> topics)
+              ? failback(topics)
+              : recovery(((MirrorCommand.Recover) command).topics()))
+          .thenCompose(plans -> plans.isEmpty() ? Stages.done() : carryOut(plans));
+    }
+
+    private CompletionStage<List<CutPlan>> failback(List<String> names) {
+      return source
+          .metadata(List.of())
+          .thenCompose(_ -> promotions())
+          .thenCompose(
+              theirs -> {
+                if (link.sourceClusterId().isEmpty()) {
+                  throw CutPlan.tryAgain(
+                      "The mirror " + link.name() + " has not reached its source yet");
+                }
+                ClusterImage image = local.image();
+                List<MirrorTopicDescription> chosen =
+                    new FailbackChoice(image, link.name(), theirs).of(names);
+                return source
+                    .metadata(chosen.stream().map(MirrorTopicDescription::name).toList())
+                    .thenApply(
+                        metadata -> {
+                          Source seen = new Source(member.home(), source, metadata);
+                          return chosen.stream()
+                              .map(it -> CutPlan.ofFailback(image, it, origin(seen, it.name())))
+                              .toList();
+                        });
+              });
+    }
+
+    private CompletionStage<List<MirrorTopicDescription>> promotions() {
+      return source
+          .ask(
+              SourceCluster.ANY,
+              MirrorWire.describe(MirrorWire.ALL_LINKS, MirrorDescription.Part.TOPICS),
+              ApiKey.DESCRIBE_CONFIGS.highestVersion(),
+              DescribeConfigsResponse.class)
+          .thenApply(
+              response -> {
+                try {
+                  return MirrorWire.description(response).topics();
+                } catch (RefusedException e) {
+                  throw new RefusedException(
+                      ErrorCode.POLICY_VIOLATION,
+                      "A failback needs a Barnabas source, and DescribeConfigs on that cluster. The source responds: "
+                          + e.getMessage());
+                }
+              });
+    }
+
+    private CompletionStage<List<CutPlan>> recovery(List<String> names) {
+      Map<String, MirrorTopic> mirrors = new TreeMap<>();
+      local
+          .mirrors(link.name(), MirrorState.MIRRORING, MirrorState.PAUSED, MirrorState.DRAINING)
+          .forEach(it -> mirrors.put(it.name(), it));
+      for (String name : names) {
+        CutPlan.require(
+            mirrors.containsKey(name),
+            name,
+            "it is no mirror topic of " + link.name() + ", or its promotion has begun");
+      }
+      if (!names.isEmpty()) {
+        mirrors.keySet().retainAll(Set.copyOf(names));
+      }
+      return local
+          .progress(link.name(), mirrors.values())
+          .thenCompose(
+              progress ->
+                  source
+                      .metadata(mirrors.keySet())
+                      .thenApply(
+                          metadata -> {
+                            Source seen = new Source(member.home(), source, metadata);
+                            List<CutPlan> plans = new ArrayList<>();
+                            for (MirrorTopic mirror : mirrors.values()) {
+                              List<Integer> failed = failed(mirror, progress);
+                              if (!failed.isEmpty()) {
+                                plans.add(
+                                    CutPlan.ofRecovery(
+                                        mirror, failed, origin(seen, mirror.name())));
+                              }
+                            }
+                            return plans;
+                          }));
+    }
+
+    private CompletionStage<Void> carryOut(List<CutPlan> plans) {
+      return LogRange.of(
+              config.nodeId(), member, others, plans.stream().map(CutPlan::topic).toList())
+          .thenCompose(
+              ranges -> {
+                var cut =
+                    new MirrorCommand.Cut(
+                        plans.stream().map(it -> it.cut(settings(it.topic()), ranges)).toList());
+                var tails =
+                    plans.stream()
+                        .map(it -> it.tail(ranges))
+                        .filter(it -> !it.offsets().isEmpty())
+                        .toList();
+                return rewinds
+                    .everywhere(others, link.name(), tails)
+                    .thenCompose(
+                        _ ->
+                            local.submit(
+                                new Command.IncrementalAlterConfigs(
+                                    MirrorWire.request(link.name(), cut))))
+                    .thenAccept(MirrorWire::check);
+              });
+    }
+
+    private TopicConfig settings(TopicImage topic) {
+      return TopicConfig.resolve(
+          local.config().layers(), local.image().configs(ConfigResource.ofTopic(topic.name())));
+    }
+
+    void close() {
+      source.close();
+      local.close();
+      others.close();
+    }
+  }
+
+  private static List<Integer> failed(
+      MirrorTopic mirror, Map<TopicPartition, MirrorProgress> progress) {
+    List<Integer> failed = new ArrayList<>();
+    for (int number = 0; number < mirror.topic().partitions().size(); number++) {
+      TopicPartition name = new TopicPartition(mirror.name(), number);
+      MirrorProgress known = progress.get(name);
+      if (known == null) {
+        throw CutPlan.tryAgain("No leader of " + name + " responds");
+      }
+      if (known.phase() == MirrorProgress.Phase.FAILED) {
+        failed.add(number);
+      }
+    }
+    return failed;
+  }
+
+  private static MetadataResponseTopic origin(Source source, String name) {
+    MetadataResponseTopic found = source.topics().get(name);
+    if (found == null || found.errorCode() != ErrorCode.NONE.code()) {
+      throw CutPlan.refusal(name, "the source has no such topic, or hides it from the link's user");
+    }
+    return found;
+  }
+}

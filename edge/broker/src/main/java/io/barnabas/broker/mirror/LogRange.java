@@ -1,0 +1,132 @@
+package io.barnabas.broker.mirror;
+
+import io.barnabas.broker.cluster.ClusterMember;
+import io.barnabas.broker.cluster.OtherBrokers;
+import io.barnabas.log.TopicPartition;
+import io.barnabas.metadata.image.PartitionImage;
+import io.barnabas.metadata.image.TopicImage;
+import io.barnabas.protocol.RefusedException;
+import io.barnabas.protocol.message.ListOffsetsRequest;
+import io.barnabas.protocol.message.ListOffsetsRequest.ListOffsetsPartition;
+import io.barnabas.protocol.message.ListOffsetsRequest.ListOffsetsTopic;
+import io.barnabas.protocol.message.ListOffsetsResponse;
+import io.barnabas.replication.PartitionLeader;
+import io.barnabas.replication.remote.Stages;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+
+/** A leader's log start offset, the first offset on its disk, and its high watermark. */
+record LogRange(long start, long localStart, long end) {
+  private static final long LATEST = -1;
+  private static final long EARLIEST = -2;
+  private static final long EARLIEST_LOCAL = -4;
+
+  /** Of all partitions of the topics; fails unless each leader tells. Home shard. */
+  static CompletionStage<Map<TopicPartition, LogRange>> of(
+      int self, ClusterMember member, OtherBrokers others, List<TopicImage> topics) {
+    Map<Integer, List<TopicPartition>> byLeader = new TreeMap<>();
+    for (TopicImage topic : topics) {
+      for (int number = 0; number < topic.partitions().size(); number++) {
+        TopicPartition name = new TopicPartition(topic.name(), number);
+        int leader = topic.partitions().get(number).leader();
+        if (leader == PartitionImage.NO_LEADER) {
+          throw unknown(name);
+        }
+        byLeader.computeIfAbsent(leader, _ -> new ArrayList<>()).add(name);
+      }
+    }
+    Map<TopicPartition, LogRange> all = new HashMap<>();
+    return Source.forAll(
+            byLeader.entrySet(),
+            led ->
+                led.getKey() == self
+                    ? Source.forAll(
+                        led.getValue(),
+                        name ->
+                            member
+                                .partitions()
+                                .ask(member.home(), name, LogRange::ofLeader)
+                                .thenAccept(it -> all.put(name, it)))
+                    : list(
+                            led.getValue(),
+                            request ->
+                                others.ask(
+                                    member.home(),
+                                    led.getKey(),
+                                    request,
+                                    ListOffsetsResponse.class))
+                        .thenAccept(all::putAll))
+        .thenApply(_ -> all);
+  }
+
+  private static CompletionStage<LogRange> ofLeader(PartitionLeader leader) {
+    return leader.knowsHighWatermark() && leader.whole().knowsStart()
+        ? CompletableFuture.completedStage(
+            new LogRange(
+                leader.whole().startOffset(),
+                leader.log().logStartOffset(),
+                leader.log().highWatermark()))
+        : CompletableFuture.failedStage(unknown(leader.log().topicPartition()));
+  }
+
+  private static CompletionStage<Map<TopicPartition, LogRange>> list(
+      List<TopicPartition> names,
+      Function<ListOffsetsRequest, CompletionStage<ListOffsetsResponse>> leader) {
+    Map<TopicPartition, List<Long>> found = new HashMap<>();
+    CompletionStage<Void> asked = Stages.done();
+    // In this order, retention between two requests does not look like offloading.
+    for (long place : List.of(EARLIEST_LOCAL, EARLIEST, LATEST)) {
+      asked =
+          asked
+              .thenCompose(_ -> leader.apply(request(names, place)))
+              .thenAccept(it -> note(it, found));
+    }
+    return asked.thenApply(
+        _ ->
+            found.entrySet().stream()
+                .collect(
+                    Collectors.toMap(
+                        Map.Entry::getKey,
+                        it ->
+                            new LogRange(
+                                it.getValue().get(1),
+                                it.getValue().get(0),
+                                it.getValue().get(2)))));
+  }
+
+  private static ListOffsetsRequest request(List<TopicPartition> names, long place) {
+    Map<String, List<ListOffsetsPartition>> byTopic = new TreeMap<>();
+    names.forEach(
+        it ->
+            byTopic
+                .computeIfAbsent(it.topic(), _ -> new ArrayList<>())
+                .add(new ListOffsetsPartition().partitionIndex(it.partition()).timestamp(place)));
+    return new ListOffsetsRequest()
+        .replicaId(-1)
+        .topics(
+            byTopic.entrySet().stream()
+                .map(it -> new ListOffsetsTopic().name(it.getKey()).partitions(it.getValue()))
+                .toList());
+  }
+
+  private static void note(ListOffsetsResponse response, Map<TopicPartition, List<Long>> found) {
+    for (var topic : response.topics()) {
+      for (var partition : topic.partitions()) {
+        TopicPartition name = new TopicPartition(topic.name(), partition.partitionIndex());
+        Responses.check(partition.errorCode(), "Listing the offsets of " + name);
+        found.computeIfAbsent(name, _ -> new ArrayList<>()).add(partition.offset());
+      }
+    }
+  }
+
+  private static RefusedException unknown(TopicPartition name) {
+    return CutPlan.tryAgain(name + " has no leader that knows its offsets");
+  }
+}
