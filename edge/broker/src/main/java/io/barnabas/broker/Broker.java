@@ -150,6 +150,7 @@ public final class Broker {
         new BrokerMetrics(
             config, shards, member, coordination.groups(), coordination.groupCounters());
     metrics.countControllerRequests(controller::metricsOf);
+    metrics.countLinks(links::reports);
     coordination.shares().ifPresent(it -> metrics.countShares(it::figures));
     Entrance entrance = new Entrance(config, member.image(), network);
     Entrance.Service service = new ClientService(apis, metrics::of, audit);
