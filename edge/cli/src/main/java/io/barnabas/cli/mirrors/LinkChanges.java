@@ -23,11 +23,11 @@ import io.barnabas.protocol.mirror.MirrorProgress.Phase;
 import io.barnabas.protocol.mirror.MirrorState;
 import java.io.PrintStream;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -110,9 +110,9 @@ record LinkChanges(MirrorAdmin admin, String link, PrintStream out, Waiting wait
     } else {
       admin.run(link, new MirrorCommand.Recover(failed));
       printCuts(
+          before,
           before
               .progress()
-              .filter(it -> it.phase() == Phase.FAILED)
               .collect(
                   Collectors.toMap(
                       it -> new TopicPartition(it.topic(), it.partition()),
@@ -122,52 +122,71 @@ record LinkChanges(MirrorAdmin admin, String link, PrintStream out, Waiting wait
   }
 
   void failBack(Cluster cluster, TopicChoice choice) {
-    Set<String> mirrors = Set.copyOf(admin.status(link).names(it -> !it.isPromoted()));
+    LinkStatus before = admin.status(link);
     ClusterView view = cluster.describeAllTopics();
     List<String> topics =
-        choice.among(
-            view.allTopics().stream()
-                .filter(it -> !it.internal())
-                .map(TopicView::name)
-                .sorted()
-                .toList(),
-            "this cluster");
-    List<TopicPartition> partitions =
-        topics.stream()
-            .filter(it -> !mirrors.contains(it))
-            .flatMap(
-                name ->
-                    view.existing(name).partitions().stream()
-                        .map(it -> new TopicPartition(name, it.index())))
-            .toList();
-    Map<TopicPartition, Long> ends =
-        new HashMap<>(new OffsetLookup(cluster).findAvailable(view, partitions, OffsetSpec.LATEST));
-    partitions.forEach(it -> ends.putIfAbsent(it, -1L));
-    admin.run(link, new MirrorCommand.Failback(choice.isAll() ? List.of() : topics));
-    printCuts(ends);
+        withoutMirrors(
+            before,
+            choice.among(
+                view.allTopics().stream()
+                    .filter(it -> !it.internal())
+                    .map(TopicView::name)
+                    .sorted()
+                    .toList(),
+                "this cluster"));
+    if (!topics.isEmpty()) {
+      List<TopicPartition> partitions =
+          topics.stream()
+              .flatMap(
+                  name ->
+                      view.existing(name).partitions().stream()
+                          .map(it -> new TopicPartition(name, it.index())))
+              .toList();
+      Map<TopicPartition, Long> ends =
+          new OffsetLookup(cluster).findAvailable(view, partitions, OffsetSpec.LATEST);
+      admin.run(link, new MirrorCommand.Failback(choice.isAll() ? List.of() : topics));
+      printCuts(before, ends);
+      MirrorText.section(
+          out,
+          "Not failed back, and unchanged; --topics NAME says why",
+          withoutMirrors(admin.status(link), topics));
+    }
     awaitCopying(choice.filter());
   }
 
-  /**
-   * @param ends of the partitions that the command may have cut, before it; -1 if unknown
-   */
-  private void printCuts(Map<TopicPartition, Long> ends) {
+  private static List<String> withoutMirrors(LinkStatus status, List<String> topics) {
+    Set<String> mirrors = Set.copyOf(status.names(it -> !it.isPromoted()));
+    return topics.stream().filter(it -> !mirrors.contains(it)).toList();
+  }
+
+  /** Prints what lies between new cuts and the earlier ends, as far as those are known. */
+  private void printCuts(LinkStatus before, Map<TopicPartition, Long> ends) {
+    Map<TopicPartition, MirrorPartition.Cut> old = cuts(before);
     List<String> lines = new ArrayList<>();
-    for (TopicStatus topic : admin.status(link).topics()) {
-      List<MirrorPartition> partitions =
-          topic.isPromoted() ? List.of() : topic.stored().partitions();
-      for (int i = 0; i < partitions.size(); i++) {
-        long from = partitions.get(i).cut().offset();
-        long end = ends.getOrDefault(new TopicPartition(topic.name(), i), from);
-        if (from >= 0 && (end < 0 || end > from)) {
-          lines.add(
-              "%s-%s: offsets %s to %s"
-                  .formatted(topic.name(), i, from, end < 0 ? "the end" : end - 1));
-        }
-      }
-    }
+    cuts(admin.status(link))
+        .forEach(
+            (partition, cut) -> {
+              Long end = ends.get(partition);
+              if (!cut.equals(old.getOrDefault(partition, MirrorPartition.Cut.NONE))
+                  && (end == null || end > cut.offset())) {
+                lines.add(
+                    "%s: offsets %s to %s"
+                        .formatted(partition, cut.offset(), end == null ? "the end" : end - 1));
+              }
+            });
     MirrorText.section(
         out, "Set aside on each replica, in TOPIC-N.diverged*-stray of its log directory", lines);
+  }
+
+  private static Map<TopicPartition, MirrorPartition.Cut> cuts(LinkStatus status) {
+    Map<TopicPartition, MirrorPartition.Cut> cuts = new TreeMap<>();
+    for (TopicStatus topic : status.topics()) {
+      List<MirrorPartition> partitions = topic.stored().partitions();
+      for (int i = 0; i < partitions.size(); i++) {
+        cuts.put(new TopicPartition(topic.name(), i), partitions.get(i).cut());
+      }
+    }
+    return cuts;
   }
 
   private Optional<LinkDescription> find() {

@@ -6,6 +6,7 @@ import io.barnabas.client.ServerErrorException;
 import io.barnabas.client.metadata.ClusterView;
 import io.barnabas.client.metadata.TopicView;
 import io.barnabas.client.network.ClientLoop;
+import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.RefusedException;
 import io.barnabas.protocol.message.DescribeConfigsRequest;
 import io.barnabas.protocol.message.DescribeConfigsResponse;
@@ -50,6 +51,10 @@ public final class MirrorAdmin {
     try {
       MirrorWire.check(response);
     } catch (RefusedException e) {
+      if (e.error() == ErrorCode.INVALID_UPDATE_VERSION) {
+        // The next attempt plans with the changed topic.
+        throw new ClientException(ClientException.Kind.TIMEOUT, String.valueOf(e.getMessage()), e);
+      }
       throw ServerErrorException.of(e.error().code(), e.getMessage());
     }
   }

@@ -61,6 +61,7 @@ class MirrorsPageTest {
       browser.await("//header//span[starts-with(., 'About')]");
       browser.await("//div[strong = 'Not copied'][contains(., 'audit')]");
       browser.keep("mirrors.png");
+      assertThat(api.get("/metrics")).contains("barnabas_mirror_notcopiedcount{mirror=\"east\"} 1");
 
       new TopicAdmin(there.cluster()).delete(List.of("orders"));
       new TopicAdmin(there.cluster()).create(NewTopic.of("orders", 1, 1));
@@ -68,7 +69,6 @@ class MirrorsPageTest {
       assertThat(api.get("/metrics"))
           .contains(
               "barnabas_mirror_failedpartitioncount{mirror=\"east\"} 1",
-              "barnabas_mirror_notcopiedcount{mirror=\"east\"} 1",
               "barnabas_mirror_linkproblem{mirror=\"east\"} 0",
               "barnabas_mirror_maxlagms{");
       browser.click("Alerts");

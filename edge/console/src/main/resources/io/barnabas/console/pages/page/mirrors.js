@@ -36,7 +36,7 @@ const Row = ({ topic }) => html`
   <tr><td><a class="name" href="/topics/${encodeURIComponent(topic.name)}">${topic.name}</a></td>
     <td><span class="tag ${states[topic.state][1]}">${states[topic.state][0]}</span></td>
     <td class="num">${number(topic.partitions)}</td>
-    <td class="num">${topic.percent < 0 ? '–' : html`${topic.percent}%<${Bar} part=${topic.percent / 100} />`}</td>
+    <td>${topic.percent < 0 ? '–' : html`<${Bar} part=${topic.percent / 100} />${topic.percent}%`}</td>
     <td class="num">${topic.lag < 0 ? '–' : number(topic.lag)}</td>
     <td class="num">${topic.lagMs < 0 ? '–' : duration(topic.lagMs)}</td></tr>`;
 
@@ -54,7 +54,7 @@ const Card = ({ link: { name, source, pace, topics, problems, waitsFor, notCopie
       <${Notice} title=${t('Promotion waits')} lines=${waitsFor} kind="warn" /></div>`}
     ${topics.count === 0 ? html`<div class="empty">${t('No mirror topics found.')}</div>` : html`<div class="scroll"><table>
       <thead><tr><th>${t('Topic')}</th><th><${Tip} text=${t('Only a promoted topic takes writes.')}>${t('State')}<//></th>
-        <th class="num">${t('Partitions')}</th><th class="num">${t('Progress')}</th>
+        <th class="num">${t('Partitions')}</th><th>${t('Progress')}</th>
         <th class="num"><${Tip} text=${t('Offsets of the source that are not yet copied.')}>${t('Lag')}<//></th>
         <th class="num"><${Tip} text=${t('The copy has all that the source had this long ago.')}>${t('Lag time')}<//></th></tr></thead>
       <tbody>${topics.shown.map((topic) => html`<${Row} key=${topic.name} topic=${topic} />`)}</tbody>
