@@ -243,6 +243,18 @@ class MirrorLogTest {
   }
 
   @Test
+  void missedTombstonesStopItThoughTheSourceHidesItsSettings() {
+    source.append("a");
+    elect();
+    enter(MirrorState.PAUSED);
+    cluster.passMs(config.compaction().deleteRetentionMs());
+    source.endOffset++;
+    source.append("b");
+    enter(MirrorState.MIRRORING);
+    assertFailed("tombstones", 1);
+  }
+
+  @Test
   void whatCanBeRetriedIsNamed() {
     source.append("a");
     source.isDown = true;

@@ -62,7 +62,9 @@ final class SourceContact {
             || nowMs - caughtUpMs > Math.max(keptMs, MIN_LAG_MS);
     if (log.logEndOffset() == log.logStartOffset() && isLate) {
       caughtUpMs = nowMs; // no value is here whose tombstone could be missed
-    } else if (isLate && log.config().retention().compact()) {
+    } else if (isLate) {
+      // Whatever the cleanup policy here: a consumer may not read the source's.
+
       unsafeEndOffset = Math.max(unsafeEndOffset, highWatermark);
     }
     endOffset = highWatermark;
