@@ -161,9 +161,7 @@ final class LogModel {
     long largest =
         entries.stream().skip(log.logStartOffset()).mapToLong(Entry::timestampMs).max().orElse(-1);
     Optional<TimestampedOffset> max = fixture.await(log.offsetOfMaxTimestamp());
-    if (largest >= 0 && max.isPresent() && max.get().timestampMs() == largest) {
-      assertThat(max.map(TimestampedOffset::offset)).isEqualTo(firstNotBefore(largest));
-    }
+    assertThat(max.map(TimestampedOffset::offset)).isEqualTo(firstNotBefore(largest));
   }
 
   private Optional<Long> firstNotBefore(long timestampMs) {

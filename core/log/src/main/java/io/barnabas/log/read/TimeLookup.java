@@ -88,7 +88,58 @@ public record TimeLookup(List<Candidate> candidates, long firstOffset) {
     for (Candidate candidate : candidates) {
       largest = Math.max(largest, largestTimestampMs(volume, candidate));
     }
+    Optional<TimestampedOffset> found =
+        largest < 0 ? Optional.empty() : firstNotBefore(volume, largest);
+    return largest < 0 || found.isPresent() ? found : largestLeft(volume);
+  }
+
+  /** The index names a deleted record, so the segment in which the log starts is read. */
+  private Optional<TimestampedOffset> largestLeft(Volume volume) throws IOException {
+    long largest = RecordBatch.NO_TIMESTAMP;
+    for (Candidate candidate : candidates) {
+      largest =
+          Math.max(
+              largest,
+              candidate.paths().baseOffset() < firstOffset
+                  ? scanLargestMs(volume, candidate)
+                  : largestTimestampMs(volume, candidate));
+    }
     return largest < 0 ? Optional.empty() : firstNotBefore(volume, largest);
+  }
+
+  private long scanLargestMs(Volume volume, Candidate candidate) throws IOException {
+    long largest = RecordBatch.NO_TIMESTAMP;
+    try (VolumeFile log = volume.open(candidate.paths().log(), OpenMode.READ)) {
+      long start =
+          new BatchLocator(volume, candidate.paths(), log, candidate.fileBytes())
+              .startFor(firstOffset, candidate.maxOffsetEntries());
+      BatchScanner scanner = new BatchScanner(log, start, candidate.fileBytes());
+      for (RecordBatch batch = scanner.next(); batch != null; batch = scanner.next()) {
+        if (batch.lastOffset() >= firstOffset) {
+          largest =
+              Math.max(
+                  largest,
+                  batch.baseOffset() < firstOffset
+                      ? largestLeftMs(scanner.whole())
+                      : batch.maxTimestamp());
+        }
+      }
+    }
+    return largest;
+  }
+
+  private long largestLeftMs(RecordBatch batch) {
+    long largest = RecordBatch.NO_TIMESTAMP;
+    try (RecordScanner record = LegacyMessages.scanAnyFormat(batch, Long.MAX_VALUE)) {
+      while (record.next()) {
+        if (record.offset() >= firstOffset) {
+          largest = Math.max(largest, record.timestampMs());
+        }
+      }
+      return largest;
+    } catch (InvalidBatchException e) {
+      return batch.maxTimestamp();
+    }
   }
 
   private static long largestTimestampMs(Volume volume, Candidate candidate) throws IOException {
