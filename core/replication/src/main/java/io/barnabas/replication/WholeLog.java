@@ -41,6 +41,10 @@ public class WholeLog {
     return offset < local.logStartOffset() && offset >= startOffset();
   }
 
+  public boolean isTiered() {
+    return false;
+  }
+
   /** The offset behind the last tiered record, as far as known here; 0 if there is none. */
   public long tieredEndOffset() {
     return 0;

@@ -85,7 +85,7 @@ final class ConfigAlteration {
         Map<String, String> wanted = asked.wanted().apply(known);
         List<Message> changes = change(image, known, wanted);
         if (!known.equals(ConfigResource.ALL_BROKERS)
-            || !TieringRules.isFirstClaim(image, asked.named(), wanted)) {
+            || !TieringRules.isUpkeep(image, asked.named(), wanted)) {
           review.check(proposal(known, asked.named(), image.configs(known), wanted));
         }
         count(known, image.configs(known), wanted, limit);

@@ -28,21 +28,29 @@ final class TieringRules {
       throw new InvalidConfigException(
           BucketClaim.OWNER_ID + " can't be changed: the bucket knows the cluster by it");
     }
+    long step = BucketClaim.of(wanted).sequence() - BucketClaim.of(before).sequence();
+    if (step != 0 && step != 1) {
+      throw new InvalidConfigException(BucketClaim.SEQUENCE + " is set by the cluster");
+    }
     if (!resource.equals(ConfigResource.ALL_BROKERS)
         && (wanted.containsKey(BucketClaim.OWNER_ID)
-            || wanted.containsKey(BucketClaim.GENERATION))) {
+            || wanted.containsKey(BucketClaim.GENERATION)
+            || wanted.containsKey(BucketClaim.SEQUENCE))) {
       throw new InvalidConfigException("remote.storage.owner.* can't be set for one broker");
     }
   }
 
-  /** Whether a change of all brokers' configs only claims a bucket. No policy knows these names. */
-  static boolean isFirstClaim(ClusterImage image, List<String> named, Map<String, String> wanted) {
+  /**
+   * Whether a change of all brokers' configs only claims a bucket, or renews the claim. No policy
+   * knows these names.
+   */
+  static boolean isUpkeep(ClusterImage image, List<String> named, Map<String, String> wanted) {
     boolean isStep =
         named.equals(List.of(BucketClaim.OWNER_ID))
             || (named.equals(List.of(BucketClaim.GENERATION))
                 && "1".equals(wanted.get(BucketClaim.GENERATION)));
-    return isStep
-        && BucketClaim.of(image).generation() <= 1
+    return (named.equals(List.of(BucketClaim.SEQUENCE))
+            || (isStep && BucketClaim.of(image).generation() <= 1))
         && wanted.keySet().containsAll(image.configs(ConfigResource.ALL_BROKERS).keySet());
   }
 
@@ -51,6 +59,8 @@ final class TieringRules {
     Map<String, String> kept = new TreeMap<>(before);
     kept.keySet().retainAll(Set.of(BucketClaim.OWNER_ID, BucketClaim.GENERATION));
     kept.putAll(wanted);
+    // A tool sends back what it has read a while ago.
+    kept.compute(BucketClaim.SEQUENCE, (name, _) -> before.get(name));
     return kept;
   }
 

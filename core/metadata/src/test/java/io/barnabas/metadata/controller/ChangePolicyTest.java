@@ -59,6 +59,8 @@ class ChangePolicyTest {
     fixture.simulation.await(() -> fixture.controller.submitUnreviewed(set(KNOWN, "1")));
     fixture.run(set(BucketClaim.OWNER_ID, "own"));
     fixture.run(set(BucketClaim.GENERATION, "1"));
+    fixture.run(set(BucketClaim.SEQUENCE, "1"));
+    fixture.run(set(BucketClaim.SEQUENCE, "0"));
     assertThat(reviews).isZero();
 
     fixture.run(set(KNOWN, "2"));
@@ -86,6 +88,8 @@ class ChangePolicyTest {
                 "8",
                 BucketClaim.OWNER_ID,
                 "own",
+                BucketClaim.SEQUENCE,
+                "1",
                 BucketClaim.GENERATION,
                 "1"));
   }

@@ -178,8 +178,11 @@ final class CatalogWriter {
         .generation()
         .thenCompose(
             confirmed -> {
+              boolean isSameOwner = generation == confirmed;
               generation = confirmed;
-              return isTrusted ? Stages.done() : task.latest().thenCompose(this::reconcile);
+              return isTrusted && isSameOwner
+                  ? Stages.done()
+                  : task.latest().thenCompose(this::reconcile);
             })
         .whenComplete((_, failure) -> isCurrent = failure == null);
   }
@@ -194,7 +197,7 @@ final class CatalogWriter {
               ? "a restored cluster has taken the bucket over"
               : "the bucket was written in the later leader epoch " + author.leaderEpoch());
     }
-    long common = commonEnd(catalog);
+    long common = Math.min(commonEnd(catalog), log.credibleEnd(catalog, generation));
     long start = task.startWith(catalog, common);
     boolean hasGap = start < common && common < local.logStartOffset();
     return (mayHaveRivals && catalog.number() > 0 ? deleteRivals(catalog) : Stages.done())

@@ -28,6 +28,7 @@ public final class RemoteShard {
   private final int objectBytes;
   private final Set<TieredLog> logs = new LinkedHashSet<>();
   private boolean isStarted;
+  private long highWatermarkSum;
 
   /** The broker around it. Any shard may ask. */
   public interface Host {
@@ -47,6 +48,9 @@ public final class RemoteShard {
     default boolean isRestored(LogIdentity log) {
       return false;
     }
+
+    /** Leaders of a shard have committed records within the last task interval. */
+    default void onAppends() {}
 
     /** Called on the partition's shard. */
     void count(TopicPartition partition, Event event, long amount);
@@ -98,6 +102,12 @@ public final class RemoteShard {
     blocks.dropIdle();
     indexes.dropIdle();
     List.copyOf(logs).forEach(TieredLog::wake);
+    long sum =
+        logs.stream().filter(TieredLog::isLeader).mapToLong(it -> it.local().highWatermark()).sum();
+    if (sum != highWatermarkSum) {
+      highWatermarkSum = sum;
+      host.onAppends();
+    }
     shard.timers().schedule(host.settings().taskIntervalMs(), this::start);
   }
 

@@ -186,18 +186,17 @@ final class RemoteTask {
   private CompletionStage<Void> follow(long due) {
     return remote
         .generation()
-        .thenCompose(_ -> latest())
-        .thenCompose(
-            catalog -> {
-              long common = log.commonEnd(catalog, log.local().writtenOffset());
-              boolean fits =
-                  common == catalog.endOffset() || common >= log.local().logStartOffset();
-              boolean shrinks =
-                  common < Math.min(log.summary().head().endOffset(), log.local().logStartOffset());
-              return fits && !shrinks
-                  ? adopt(catalog, common).thenCompose(_ -> offload(due))
-                  : offload(0);
-            });
+        .thenCompose(generation -> latest().thenCompose(it -> follow(it, generation, due)));
+  }
+
+  private CompletionStage<Void> follow(Catalog catalog, long generation, long due) {
+    long common = log.commonEnd(catalog, log.local().writtenOffset());
+    boolean fits = common == catalog.endOffset() || common >= log.local().logStartOffset();
+    boolean shrinks =
+        common < Math.min(log.summary().head().endOffset(), log.local().logStartOffset());
+    return fits && !shrinks && catalog.endOffset() <= log.credibleEnd(catalog, generation)
+        ? adopt(catalog, common).thenCompose(_ -> offload(due))
+        : offload(0);
   }
 
   CompletionStage<Catalog> latest() {

@@ -38,6 +38,10 @@ public final class TieredLog extends WholeLog {
   private boolean hasCheckpoint;
   private long startOffset;
   private long sweptNumber;
+
+  /** As in Kafka, it outlives its segment. */
+  private long tieredEndOffset;
+
   private Catalog.Summary summary = NOTHING;
 
   /** One for each role; null while the topic does not use the bucket. */
@@ -101,6 +105,7 @@ public final class TieredLog extends WholeLog {
       isTiered = true;
       startOffset = remote.isStarted() && leaderEpoch != FOLLOWING ? local().logStartOffset() : 0;
       summary = NOTHING;
+      tieredEndOffset = 0;
     }
     boolean usesBucket = isTiered || terms.isBackedUp() || terms.purges();
     if (task != null && (isEnabled || !usesBucket || task.leaderEpoch() != leaderEpoch)) {
@@ -145,6 +150,7 @@ public final class TieredLog extends WholeLog {
     return task != null && task.leaderEpoch() != FOLLOWING;
   }
 
+  @Override
   public boolean isTiered() {
     return isTiered;
   }
@@ -179,7 +185,7 @@ public final class TieredLog extends WholeLog {
 
   @Override
   public long tieredEndOffset() {
-    return isTiered && summary.segments() > 0 ? summary.head().endOffset() : 0;
+    return isTiered ? tieredEndOffset : 0;
   }
 
   @Override
@@ -233,13 +239,12 @@ public final class TieredLog extends WholeLog {
         () ->
             super.offsetOfMaxTimestamp()
                 .thenCompose(
-                    local -> {
-                      long largestMs =
-                          Math.max(
-                              summary.maxTimestampMs(),
-                              local.map(TimestampedOffset::timestampMs).orElse(0L));
-                      return remoteOffsetFor(largestMs).thenApply(found -> found.or(() -> local));
-                    }));
+                    local ->
+                        new LargestTimestamp(this::remoteOffsetFor)
+                            .between(
+                                local.map(TimestampedOffset::timestampMs).orElse(0L),
+                                summary.maxTimestampMs())
+                            .thenApply(found -> found.or(() -> local))));
   }
 
   private CompletionStage<Optional<TimestampedOffset>> remoteOffsetFor(long timestampMs) {
@@ -339,6 +344,8 @@ public final class TieredLog extends WholeLog {
     isTiered = true;
     hasCheckpoint = true;
     summary = saved.catalog().summary();
+    long end = summary.head().endOffset();
+    tieredEndOffset = summary.segments() > 0 ? end : Math.min(end, tieredEndOffset);
     startOffset = saved.startOffset();
     sweptNumber = saved.sweptNumber();
   }
@@ -413,6 +420,16 @@ public final class TieredLog extends WholeLog {
     return Math.max(
         catalog.commonEnd(known, endOffset),
         mayHaveGaps ? catalog.endOfSharedEpoch(known, endOffset) : 0);
+  }
+
+  /**
+   * How far a catalog can be believed. After a takeover it may be of another copy of this cluster,
+   * which had other records in the same leader epochs.
+   */
+  long credibleEnd(Catalog catalog, long generation) {
+    return catalog.author().generation() < generation
+        ? Math.max(summary.head().endOffset(), local().logStartOffset())
+        : Long.MAX_VALUE;
   }
 
   /**

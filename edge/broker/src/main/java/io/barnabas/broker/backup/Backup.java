@@ -185,14 +185,18 @@ public final class Backup {
         .toCompletableFuture();
   }
 
-  /** The offset alone tells nothing: an idle quorum may append records without effect. */
+  /** Without what changes in an idle cluster too: the offset, and the claim's sequence number. */
+  private static ClusterImage essence(ClusterImage image) {
+    ImageDelta delta = new ImageDelta(image);
+    BucketClaim claim = BucketClaim.of(image);
+    new BucketClaim(claim.ownerId(), claim.generation(), 0).records().forEach(delta::replay);
+    return delta.applyUpTo(0);
+  }
+
   private CompletionStage<?> copyIfChanged() {
     long beganMs = nowMs(home);
     boolean isDue =
-        config.isEnabled()
-            && !new ImageDelta(current.controller().image())
-                .applyUpTo(copied.offset())
-                .equals(copied);
+        config.isEnabled() && !essence(current.controller().image()).equals(essence(copied));
     return (isDue
             ? current
                 .generation()

@@ -23,18 +23,22 @@ public record CurrentImage(Shard home, ControllerLink controller, Bucket bucket,
   private static final long POLL_MS = 20;
   private static final long TIMEOUT_NS = 30_000_000_000L;
 
+  CompletionStage<ClusterImage> get() {
+    return generation().thenCompose(_ -> catchUp());
+  }
+
   /**
    * Completes with an image that has all that was committed before the call. Only a write proves
    * that, and a block of producer ids is the one that changes nothing else.
    */
-  CompletionStage<ClusterImage> get() {
+  public CompletionStage<ClusterImage> catchUp() {
     BrokerRegistration self = controller.image().brokers().get(nodeId);
     var request =
         new AllocateProducerIdsRequest()
             .brokerId(nodeId)
             .brokerEpoch(self == null ? -1 : self.epoch());
-    return generation()
-        .thenCompose(_ -> controller.submit(new Command.AllocateProducerIds(request)))
+    return controller
+        .submit(new Command.AllocateProducerIds(request))
         .thenCompose(
             block -> {
               if (block.errorCode() != ErrorCode.NONE.code()) {

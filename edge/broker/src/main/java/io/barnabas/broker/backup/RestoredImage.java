@@ -53,7 +53,7 @@ final class RestoredImage {
             delta.replay(record);
           }
         });
-    new BucketClaim(owner.id(), owner.generation()).records().forEach(delta::replay);
+    new BucketClaim(owner.id(), owner.generation(), 0).records().forEach(delta::replay);
     long restores = owner.generation() - BucketClaim.of(old).generation();
     delta.replay(
         new ProducerIdsRecord()

@@ -93,9 +93,7 @@ public final class ClusterMember {
     this.remote =
         network
             .openObjectStore(config)
-            .map(
-                store ->
-                    new OwnedBucket(home, store, controller, config.remoteLog().taskIntervalMs()))
+            .map(store -> new OwnedBucket(home, store, controller, config))
             .map(bucket -> new RemoteStorage(config, bucket, local.partitions()));
     this.directories =
         new DirectoryReports(

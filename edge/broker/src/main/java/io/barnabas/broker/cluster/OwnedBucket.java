@@ -1,10 +1,12 @@
 package io.barnabas.broker.cluster;
 
 import io.barnabas.broker.backup.CurrentImage;
+import io.barnabas.broker.backup.OwnerSequence;
 import io.barnabas.broker.partition.ShardQuestion;
 import io.barnabas.environment.ObjectStore;
 import io.barnabas.environment.ObjectStoreException;
 import io.barnabas.environment.Shard;
+import io.barnabas.metadata.config.BrokerConfig;
 import io.barnabas.metadata.controller.Command;
 import io.barnabas.metadata.controller.ControllerLink;
 import io.barnabas.metadata.image.BucketClaim;
@@ -27,8 +29,8 @@ import org.slf4j.LoggerFactory;
 /**
  * Holds the bucket's owner against the cluster's metadata. The first use claims an empty bucket in
  * three steps, each of which any broker can repeat: the cluster stores an owner id, the bucket gets
- * it, and the cluster stores the generation. After that no other bucket is claimed. Its state
- * belongs to the home shard.
+ * it, and the cluster stores the generation. After that no other bucket is claimed. {@link
+ * OwnerSequence} keeps old copies of the cluster out. Its state belongs to the home shard.
  */
 final class OwnedBucket implements Bucket {
   private static final Logger LOG = LoggerFactory.getLogger(OwnedBucket.class);
@@ -39,18 +41,25 @@ final class OwnedBucket implements Bucket {
   private final ShardStore store;
   private final ControllerLink controller;
   private final long recheckMs;
+  private final CurrentImage current;
+  private final OwnerSequence sequence;
+  private CompletableFuture<?> inspection = CompletableFuture.completedFuture(null);
   private CompletableFuture<Long> check = CompletableFuture.completedFuture(0L);
   private long validUntilNs = Long.MIN_VALUE;
   private boolean isProbed;
-  private boolean isRecheckDue;
+
   private volatile boolean isClosed;
   private volatile @Nullable String trouble;
 
-  OwnedBucket(Shard home, ObjectStore store, ControllerLink controller, long recheckMs) {
+  OwnedBucket(Shard home, ObjectStore store, ControllerLink controller, BrokerConfig config) {
     this.home = home;
     this.store = new ShardStore(store, home);
     this.controller = controller;
-    this.recheckMs = recheckMs;
+    recheckMs = config.remoteLog().taskIntervalMs();
+    current = new CurrentImage(home, controller, this, config.nodeId());
+    sequence =
+        new OwnerSequence(
+            current, recheckMs, it -> remember(BucketClaim.SEQUENCE, Long.toString(it)));
   }
 
   @Override
@@ -63,9 +72,41 @@ final class OwnedBucket implements Bucket {
     return Optional.ofNullable(trouble);
   }
 
-  /** Checks the bucket without claiming it, and again for as long as that fails. */
-  void inspect() {
-    ownGeneration().whenComplete((_, failure) -> note(failure));
+  void start() {
+    sequence.start();
+    inspect();
+    tick();
+  }
+
+  private void tick() {
+    if (!isClosed) {
+      home.timers().schedule(recheckMs, this::tick);
+      if (trouble != null || isRenewalDue(true)) {
+        inspect();
+      }
+    }
+  }
+
+  /** New records make copies of the disks old, also before they are uploaded. Any thread. */
+  void onAppends() {
+    home.execute(
+        () -> {
+          if (isRenewalDue(false)) {
+            inspect();
+          }
+        });
+  }
+
+  private boolean isRenewalDue(boolean isIdle) {
+    return sequence.isDue(isIdle) && remembered().generation() > 0;
+  }
+
+  /** Checks the bucket without claiming an empty one. */
+  private void inspect() {
+    if (inspection.isDone()) {
+      inspection =
+          ownGeneration().whenComplete((_, failure) -> note(failure)).toCompletableFuture();
+    }
   }
 
   void close() {
@@ -86,7 +127,7 @@ final class OwnedBucket implements Bucket {
               .thenCompose(found -> found > 0 ? CompletableFuture.completedStage(found) : claim())
               .thenCompose(
                   found ->
-                      found == remembered().generation()
+                      remembered().generation() > 0
                           ? CompletableFuture.completedStage(found)
                           : remember(BucketClaim.GENERATION, found.toString())
                               .thenApply(_ -> found))
@@ -101,8 +142,8 @@ final class OwnedBucket implements Bucket {
     return check;
   }
 
-  CurrentImage currentImage(int nodeId) {
-    return new CurrentImage(home, controller, this, nodeId);
+  CurrentImage currentImage() {
+    return current;
   }
 
   private BucketClaim remembered() {
@@ -113,11 +154,7 @@ final class OwnedBucket implements Bucket {
   private CompletionStage<Long> ownGeneration() {
     long claimed = remembered().generation();
     return BucketOwner.latest(store)
-        .thenCompose(
-            owner ->
-                owner.isPresent()
-                    ? CompletableFuture.completedStage(requireOwn(owner.get()))
-                    : requireFree(claimed))
+        .thenCompose(owner -> owner.isPresent() ? requireOwn(owner.get()) : requireFree(claimed))
         .thenCompose(
             found ->
                 isProbed
@@ -127,10 +164,27 @@ final class OwnedBucket implements Bucket {
                         .thenApply(_ -> found));
   }
 
-  private long requireOwn(BucketOwner owner) {
+  private CompletionStage<Long> requireLatest(long generation) {
+    return sequence.check(generation).thenApply(_ -> generation);
+  }
+
+  /** The operator has raised the generation. That fences all other copies of this cluster. */
+  private CompletionStage<Long> takeOver(BucketOwner last, long generation) {
+    if (generation > last.generation() + 1) {
+      throw refusal(
+          "%s is %d, but the bucket has generation %d: correct it, or remote.storage.url"
+              .formatted(BucketClaim.GENERATION, generation, last.generation()));
+    }
+    LOG.warn("Taking the bucket over in generation {}", generation);
+    return claim(new BucketOwner(generation, last.id(), last.clusterId()));
+  }
+
+  private CompletionStage<Long> requireOwn(BucketOwner owner) {
     BucketClaim own = remembered();
     if (owner.id().equals(own.ownerId())) {
-      return owner.generation();
+      return own.generation() > owner.generation()
+          ? takeOver(owner, own.generation())
+          : requireLatest(owner.generation());
     }
     throw refusal(
         own.generation() > 0 && owner.generation() > own.generation()
@@ -154,7 +208,7 @@ final class OwnedBucket implements Bucket {
                 listed.isEmpty()
                     ? CompletableFuture.completedStage(0L)
                     : BucketOwner.latest(store)
-                        .thenApply(
+                        .thenCompose(
                             owner ->
                                 requireOwn(
                                     owner.orElseThrow(
@@ -165,13 +219,18 @@ final class OwnedBucket implements Bucket {
 
   private CompletionStage<Long> claim() {
     return ownerId()
-        .thenCompose(id -> new BucketOwner(1, id, controller.image().clusterId()).claim(store))
-        .thenApply(
+        .thenCompose(id -> claim(new BucketOwner(1, id, controller.image().clusterId())));
+  }
+
+  private CompletionStage<Long> claim(BucketOwner owner) {
+    return owner
+        .claim(store)
+        .thenCompose(
             isOwn -> {
               if (!isOwn) {
                 throw refusal("another cluster has just claimed the bucket");
               }
-              return 1L;
+              return requireLatest(owner.generation());
             });
   }
 
@@ -228,16 +287,6 @@ final class OwnedBucket implements Bucket {
       LOG.warn("Remote storage can't be used: {}", cause);
     }
     trouble = cause;
-    if (!isRecheckDue) {
-      isRecheckDue = true;
-      home.timers()
-          .schedule(
-              recheckMs,
-              () -> {
-                isRecheckDue = false;
-                inspect();
-              });
-    }
   }
 
   private static ObjectStoreException refusal(String cause) {

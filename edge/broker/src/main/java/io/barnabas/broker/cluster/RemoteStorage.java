@@ -38,7 +38,7 @@ final class RemoteStorage implements RemoteShard.Host {
     this.bucket = bucket;
     this.partitions = partitions;
     backupConfig = config.backup();
-    backup = new Backup(config, bucket.currentImage(config.nodeId()), partitions);
+    backup = new Backup(config, bucket.currentImage(), partitions);
     metrics = new RemoteMetrics(bucket, partitions, backup);
     configure(config);
     partitions.orderAll(
@@ -83,7 +83,7 @@ final class RemoteStorage implements RemoteShard.Host {
 
   /** The broker is in service, so its metadata is current. */
   void start() {
-    bucket.inspect();
+    bucket.start();
     backup.start();
     partitions.orderAll(hosted -> hosted.remote().ifPresent(RemoteShard::start));
   }
@@ -96,6 +96,11 @@ final class RemoteStorage implements RemoteShard.Host {
   @Override
   public Bucket bucket() {
     return bucket;
+  }
+
+  @Override
+  public void onAppends() {
+    bucket.onAppends();
   }
 
   @Override

@@ -24,6 +24,7 @@ import io.barnabas.protocol.primitive.Uuid;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -330,7 +331,7 @@ class ClusterRestoreTest {
   @Test
   void aBackupThatWasSwitchedOffStaysAndLaterGoesOnAtTheLogStart() throws IOException {
     backUpRecords();
-    List<String> keys = node.keys("");
+    var keys = List.of(node.keys("topics/"), node.keys("metadata/"));
     node.broker.set("remote.backup.enable", "false").crash();
     node.start().fill("t", 5);
     var before =
@@ -339,7 +340,7 @@ class ClusterRestoreTest {
             .partitions(List.of(new DeleteRecordsRequest.DeleteRecordsPartition().offset(7)));
     node.client.ask(2, new DeleteRecordsRequest().timeoutMs(1_000).topics(List.of(before)));
     node.broker.runForMs(2 * BackedUpNode.GRACE_MS);
-    assertThat(node.keys("")).isEqualTo(keys);
+    assertThat(List.of(node.keys("topics/"), node.keys("metadata/"))).isEqualTo(keys);
 
     node.broker.set("remote.backup.enable", "true").crash();
     node.start().awaitBackup();
@@ -355,7 +356,8 @@ class ClusterRestoreTest {
     node.broker.crash();
     node.start().broker.runForMs(300_000);
     long requests = node.bucket.requests();
-    long puts = node.bucket.requests(SimulatedObjectStore.Request.PUT);
+    List<String> log = new ArrayList<>();
+    node.bucket.observe((kind, key) -> log.add(kind + " " + key));
     node.broker.runForMs(240_000);
     assertThat(node.bucket.requests()).isEqualTo(requests);
 
@@ -365,7 +367,8 @@ class ClusterRestoreTest {
       assertThat(node.troubles()).isEmpty();
     }
 
-    assertThat(node.bucket.requests(SimulatedObjectStore.Request.PUT) - puts).isEqualTo(10 * 3);
-    assertThat(node.bucket.requests() - requests).isLessThanOrEqualTo(10 * 11);
+    assertThat(log).filteredOn(it -> it.matches("PUT (?!sequence/).*")).hasSize(10 * 3);
+    assertThat(log).filteredOn(it -> it.startsWith("PUT sequence/")).hasSize(20);
+    assertThat(log).hasSizeLessThanOrEqualTo(10 * 12 + 20 * 5);
   }
 }

@@ -3,6 +3,7 @@ package io.barnabas.broker.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.barnabas.broker.simulated.SimulatedCluster;
 import io.barnabas.console.figures.RemoteStatus;
 import io.barnabas.protocol.message.AlterConfigsRequest;
 import io.barnabas.protocol.message.AlterConfigsResponse;
@@ -10,10 +11,14 @@ import io.barnabas.protocol.message.DescribeLogDirsRequest;
 import io.barnabas.protocol.message.DescribeLogDirsResponse;
 import io.barnabas.protocol.primitive.RawTaggedField;
 import io.barnabas.replication.remote.BucketOwner;
+import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Which cluster may use a bucket, and which brokers may be in that cluster. */
@@ -148,5 +153,54 @@ class BucketOwnershipTest {
                 "remote.storage.url", "s3://bucket", "remote.log.storage.system.enable", "false")));
     assertThat(alter(2, "t", "remote.storage.enable", "true"))
         .contains("off on the brokers [6, 7]");
+  }
+
+  @Test
+  void aBrokerThatHearsLateOfARenewalIsNoOldCopy() {
+    tiered.fill(15);
+    String next =
+        Long.toString(
+            1 + Long.parseLong(tiered.bucket.content().floorKey("sequence/~").split("-", 2)[1]));
+    tiered.cluster.link(SimulatedCluster.CONTROLLER, 1).cut();
+    tiered.topic.start(5);
+    tiered.cluster.await(() -> tiered.bucket.content().floorKey("sequence/~").endsWith(next));
+    tiered.topic.produce(1);
+    tiered.topic.pass(1);
+    assertThat(troubles(1).toString()).doesNotContain("old copy");
+    tiered.cluster.link(SimulatedCluster.CONTROLLER, 1).heal();
+    tiered.topic.assertHealed();
+  }
+
+  @Test
+  void uploadsGoOnWithoutAController() {
+    tiered.fill(15).cluster.kill(SimulatedCluster.CONTROLLER);
+    tiered.topic.pass(6);
+    assertThat(tiered.fill(16).localStart(1)).isEqualTo(21);
+  }
+
+  @Test
+  void aClusterOnOldDisksWritesNothingUntilItIsGivenTheBucket() throws IOException {
+    ReplicatedTopic topic = tiered.fill(16).topic;
+    Map<Integer, Map<Path, byte[]>> disks = new TreeMap<>();
+    for (int node : List.of(SimulatedCluster.CONTROLLER, 1, 2, 3, 4)) {
+      disks.put(node, topic.backUp(node));
+    }
+    tiered.fill(15);
+    for (var disk : disks.entrySet()) {
+      tiered.cluster.kill(disk.getKey());
+      topic.restore(disk.getKey(), disk.getValue());
+    }
+    topic.acknowledged.subList(16, 31).clear();
+    var before = tiered.bucket.content();
+    tiered.cluster.start(SimulatedCluster.CONTROLLER);
+    topic.start(1, 2, 3, 4);
+    topic.pass(30);
+    tiered.fill(21).assertStartsAt(0);
+    assertThat(tiered.bucket.content()).isEqualTo(before);
+    assertThat(troubles(2).get("")).contains("old copy");
+
+    assertThat(alter(4, "", "remote.storage.owner.generation", "2")).isNull();
+    topic.assertHealed();
+    assertThat(Stream.of(1, 2, 3).map(tiered::localStart)).allMatch(it -> it > 20);
   }
 }
