@@ -118,6 +118,7 @@ public final class ListOffsetsHandler implements ApiHandler<ListOffsetsRequest> 
         .thenApply(
             found ->
                 wanted instanceof WantedOffset.Latest
+                        || found.offset() == leader.log().logEndOffset()
                     ? new TimestampedOffset(
                         found.timestampMs(), found.offset(), leader.leaderEpoch())
                     : found);

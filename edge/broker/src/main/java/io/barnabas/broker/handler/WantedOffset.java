@@ -108,7 +108,9 @@ sealed interface WantedOffset {
             case EARLIEST_LOCAL -> log.at(log.local().logStartOffset());
             case LAST_TIERED -> end == 0 ? NOTHING : log.at(end - 1);
             case EARLIEST_PENDING_UPLOAD ->
-                end == 0 ? NOTHING : log.at(Math.max(end, log.startOffset()));
+                log.isTiered()
+                    ? readable(Optional.of(log.at(Math.max(end, log.startOffset()))), log, false)
+                    : NOTHING;
           });
     }
   }

@@ -14,6 +14,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -296,5 +297,35 @@ class TieringTest {
     tiered.fill(6);
     assertThat(tiered.keys("/data/")).isEqualTo(objects);
     assertThat(topic.fetch(1, 0).errorCode()).isEqualTo(ErrorCode.KAFKA_STORAGE_ERROR.code());
+  }
+
+  @ParameterizedTest
+  @CsvSource({"1, 2", "3, 7", "8, 13", "14, 40", "41, 41"})
+  void theLargestTimestampIsNotOfADeletedRecord(int start, long expected) {
+    start(0, "log.local.retention.bytes=300");
+    Map<Integer, Integer> late = Map.of(0, 900, 2, 800, 7, 700, 13, 700, 40, 600, 41, 500);
+    Topics client = new Topics(tiered.leader());
+    for (int offset = 0; offset < 43; offset++) {
+      client.produce(
+          "t",
+          0,
+          new RecordBatchBuilder().add(late.getOrDefault(offset, offset), null, null).build());
+    }
+    topic.pass(6);
+    assertThat(tiered.localStart(1)).isBetween(15L, 40L);
+    tiered.deleteRecords(start);
+    assertThat(tiered.offset(-3)).isEqualTo(expected);
+  }
+
+  @Test
+  void theLastTieredOffsetOutlivesItsSegment() {
+    start(0);
+    assertThat(tiered.listOffset(-2).leaderEpoch()).isZero();
+    assertThat(tiered.offset(-6)).isEqualTo(-1);
+    assertThat(tiered.fill(1).offset(-6)).isZero();
+    tiered.fill(31).deleteRecords(31);
+    topic.pass(3);
+    assertThat(tiered.keys("/data/")).isEmpty();
+    assertThat(Stream.of(-5, -6).map(it -> tiered.offset(it))).containsExactly(29L, 31L);
   }
 }

@@ -5,23 +5,21 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.barnabas.conformance.broker.BrokerSettings;
 import io.barnabas.conformance.broker.KafkaServer;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.admin.RecordsToDelete;
+import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/**
- * Apache Kafka tiers with the plugin of its own tests. Two known differences are not compared: an
- * empty log's start has no leader epoch here, and Kafka still gives tiered offsets when all remote
- * segments are deleted.
- */
+/** Apache Kafka tiers with the plugin of its own tests. */
 @Tag("long")
 @Timeout(300)
 class TieredOffsetsTest {
@@ -51,14 +49,23 @@ class TieredOffsetsTest {
 
   private static List<String> answers(BrokerSettings settings) throws Exception {
     try (TieredBroker broker = new TieredBroker(settings)) {
+      String empty = broker.create(1, 1);
       String topic = broker.createWithTransactions();
-      String whole = ask(broker, topic);
-      broker
-          .admin
-          .deleteRecords(Map.of(new TopicPartition(topic, 0), RecordsToDelete.beforeOffset(8)))
-          .all()
-          .get();
-      return List.of(whole, ask(broker, topic));
+      List<String> answers = new ArrayList<>(List.of(ask(broker, empty), ask(broker, topic)));
+      try (var producer = broker.producer(Map.of())) {
+        producer.send(new ProducerRecord<>(empty, 0, TieredBroker.FIRST_MS, "k", "v")).get();
+      }
+      answers.add(ask(broker, empty));
+      for (int start : List.of(8, 18)) {
+        broker
+            .admin
+            .deleteRecords(
+                Map.of(new TopicPartition(topic, 0), RecordsToDelete.beforeOffset(start)))
+            .all()
+            .get();
+        answers.add(ask(broker, topic));
+      }
+      return answers;
     }
   }
 
