@@ -5,9 +5,11 @@ import io.barnabas.environment.FileSlice;
 import io.barnabas.environment.Internal;
 import io.barnabas.environment.Lane;
 import io.barnabas.environment.Outbound;
+import io.barnabas.log.directory.PartitionMetadata;
 import io.barnabas.log.integrity.ReadCheck;
 import io.barnabas.log.read.ReadResult;
 import io.barnabas.log.retention.LogRetention;
+import io.barnabas.log.segment.SegmentPaths;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.concurrent.CompletableFuture;
@@ -39,6 +41,28 @@ public record LocalTier(PartitionLog log) {
   /** Works on a file of the folder, before the log is moved or deleted. */
   public <T> CompletionStage<T> inFolder(DiskWork<T> work) {
     return ifAvailable(() -> lanes().flush().submit(work));
+  }
+
+  /**
+   * Makes the folder of a deleted log anew, so that it begins at an offset with a producer
+   * snapshot.
+   */
+  public CompletionStage<Void> prepareFolder(long offset, ByteBuffer producers) {
+    LogIdentity identity = log.identity();
+    SegmentPaths first = new SegmentPaths(identity.folder(), offset);
+    return lanes()
+        .flush()
+        .submit(
+            FileChange.work(
+                volume -> {
+                  volume.createDirectoriesDurably(identity.folder());
+                  volume.replace(
+                      identity.folder().resolve(PartitionMetadata.FILE_NAME),
+                      new PartitionMetadata(identity.topicId()).encode());
+                  volume.replace(first.producerSnapshot(), producers.duplicate());
+                  volume.replace(first.log(), ByteBuffer.allocate(0));
+                }))
+        .thenAccept(_ -> {});
   }
 
   /** The producer snapshot as of a written offset at which a batch begins. */

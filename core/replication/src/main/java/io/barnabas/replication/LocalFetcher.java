@@ -1,11 +1,13 @@
 package io.barnabas.replication;
 
 import io.barnabas.environment.Outbound;
+import io.barnabas.log.LocalTier;
 import io.barnabas.log.LogException;
 import io.barnabas.log.PartitionLog;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.RefusedException;
 import io.barnabas.protocol.message.FetchResponse.PartitionData;
+import io.barnabas.record.RecordBatch;
 import io.barnabas.replication.fetch.FetchPartition;
 import java.nio.ByteBuffer;
 import java.util.Optional;
@@ -21,6 +23,9 @@ final class LocalFetcher implements LeaderFetches {
   private final Replica source;
   private final LongPredicate room;
   private @Nullable PartitionFollower follower;
+
+  /** The log start offset of the source when the copy got its producers. */
+  private long seededStart;
 
   /** Tells what has come of one fetch. */
   enum Progress {
@@ -64,18 +69,46 @@ final class LocalFetcher implements LeaderFetches {
     if (asker == null || wanted == null || source.isBeingCut() || log.unavailable().isPresent()) {
       return CompletableFuture.completedStage(Progress.WAITING);
     }
-    long offset = wanted.fetchOffset();
-    if (offset < log.logStartOffset()) {
-      return asker.beginAt(log.logStartOffset()).thenApply(_ -> Progress.BEHIND);
+    long offset = Math.max(wanted.fetchOffset(), log.logStartOffset());
+    boolean begins =
+        offset != seededStart && (wanted.fetchOffset() < offset || copy.log().sizeBytes() == 0);
+    boolean seeds = begins && source.whole().isTiered();
+    if (begins && !seeds && wanted.fetchOffset() < offset) {
+      return asker.beginAt(offset).thenApply(_ -> Progress.BEHIND);
     }
     long bound = log.writtenOffset();
     return log.readBytes(offset, wanted.maxBytes(), bound, true)
-        .thenCompose(batches -> give(asker, batches, copy, bound))
+        .thenCompose(
+            batches -> seeds ? seed(copy, offset, batches) : give(asker, batches, copy, bound))
         .exceptionallyCompose(
             error ->
                 log.unavailable().isPresent() || offset < log.logStartOffset()
                     ? CompletableFuture.completedStage(Progress.WAITING)
                     : CompletableFuture.failedStage(error));
+  }
+
+  /**
+   * Begins the copy with the producers of the remote part. Uploads take them from its snapshots.
+   * The log may start within its first batch, which is copied whole.
+   */
+  private CompletionStage<Progress> seed(Replica copy, long start, ByteBuffer batches) {
+    long base =
+        batches.hasRemaining()
+            ? Math.min(start, RecordBatch.at(batches, batches.position()).baseOffset())
+            : start;
+    LocalTier target = new LocalTier(copy.log());
+    return new LocalTier(source.log())
+        .producersAt(base)
+        .thenCompose(
+            producers ->
+                follower == null
+                    ? Replica.done()
+                    : copy.beginAt(base, () -> target.prepareFolder(base, producers)))
+        .thenApply(
+            _ -> {
+              seededStart = start;
+              return Progress.BEHIND;
+            });
   }
 
   private CompletionStage<Progress> give(

@@ -400,7 +400,7 @@ public final class Replica {
         () -> lane.submit(FileChange.work(it -> seed.write(it, identity))).thenAccept(_ -> {}));
   }
 
-  private CompletionStage<Void> beginAt(long offset, Supplier<CompletionStage<Void>> preparation) {
+  CompletionStage<Void> beginAt(long offset, Supplier<CompletionStage<Void>> preparation) {
     closeRemote();
     LOG.info("Truncating {} fully and starting at offset {}", log.topicPartition(), offset);
     StartPoint start = new StartPoint(offset, offset, false);
