@@ -5,6 +5,7 @@ import io.barnabas.protocol.primitive.Uuid;
 import io.barnabas.replication.remote.Frame;
 import io.barnabas.replication.remote.ShardStore;
 import io.barnabas.replication.remote.Stages;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CompletionStage;
@@ -32,17 +33,15 @@ record Deletion(long number, State state, long timeMs, SavedTopic topic) {
 
   static CompletionStage<Map<Uuid, Deletion>> list(ShardStore store) {
     Map<Uuid, Deletion> found = new TreeMap<>();
-    return new Listing(store)
-        .names(FOLDER)
-        .thenApply(names -> names.stream().filter(it -> it.matches("[\\w-]{22}/\\d+")).toList())
+    return keys(store)
         .thenCompose(
-            names ->
+            keys ->
                 Stages.each(
                     store.shard(),
-                    names,
+                    keys,
                     8,
-                    name ->
-                        read(store, FOLDER + name)
+                    key ->
+                        read(store, key)
                             .thenAccept(
                                 it ->
                                     found.merge(
@@ -50,7 +49,18 @@ record Deletion(long number, State state, long timeMs, SavedTopic topic) {
         .thenApply(_ -> found);
   }
 
-  private static CompletionStage<Deletion> read(ObjectStore store, String key) {
+  static CompletionStage<List<String>> keys(ShardStore store) {
+    return new Listing(store)
+        .names(FOLDER)
+        .thenApply(
+            names ->
+                names.stream()
+                    .filter(it -> it.matches("[\\w-]{22}/\\d+"))
+                    .map(it -> FOLDER + it)
+                    .toList());
+  }
+
+  static CompletionStage<Deletion> read(ObjectStore store, String key) {
     return store
         .get(key, MAX_BYTES)
         .thenApply(

@@ -91,6 +91,10 @@ record MetadataCopies(ShardStore store, BackupConfig config) {
         .thenCompose(bytes -> lane().submit(_ -> Fields.read(decrypt(name, bytes), Copy::read)));
   }
 
+  CompletionStage<Void> verifyChecksum(Name name) {
+    return store.get(name.key(), MAX_BYTES).thenAccept(bytes -> Frame.read(name.key(), bytes));
+  }
+
   /** False if the name is taken. */
   CompletionStage<Boolean> write(Name name, Copy copy) {
     return lane()

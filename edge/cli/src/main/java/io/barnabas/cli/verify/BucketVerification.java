@@ -1,17 +1,27 @@
 package io.barnabas.cli.verify;
 
+import io.barnabas.broker.backup.BackupVerification;
 import io.barnabas.environment.ObjectStore;
 import io.barnabas.environment.ObjectStoreException;
+import io.barnabas.environment.real.DiskThreads;
+import io.barnabas.environment.real.NioVolume;
+import io.barnabas.environment.real.ThreadShard;
+import io.barnabas.metadata.config.BackupConfig;
 import io.barnabas.protocol.primitive.Uuid;
 import io.barnabas.replication.remote.BucketOwner;
 import io.barnabas.replication.remote.RemotePartition;
+import io.barnabas.replication.remote.ShardStore;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
-/** Verifies the partitions in a bucket, one after the other. It only reads. */
-record BucketVerification(ObjectStore store, Report report) {
+/**
+ * Verifies the backup of the metadata in a bucket, then one partition after the other. It only
+ * reads.
+ */
+record BucketVerification(ObjectStore store, BackupConfig backup, Report report) {
   /**
    * @param topic null for all
    */
@@ -21,11 +31,24 @@ record BucketVerification(ObjectStore store, Report report) {
           .ifPresentOrElse(
               it -> report.say("The bucket belongs to cluster " + it.clusterId() + "."),
               () -> report.problem("The bucket has no owner: it is the wrong one, or unused"));
+      if (topic == null) {
+        verifyBackup();
+      }
       if (walk(topic) == 0 && topic != null) {
         report.problem("The bucket has nothing of the topic " + topic);
       }
     } catch (ObjectStoreException e) {
       report.problem("Not verified to the end: " + e.getMessage());
+    }
+  }
+
+  private void verifyBackup() {
+    try (DiskThreads disks = new DiskThreads(new NioVolume(), 1);
+        ThreadShard shard = new ThreadShard(0, disks)) {
+      var verification =
+          new BackupVerification(
+              new ShardStore(store, shard), backup, report::say, report::problem);
+      await(CompletableFuture.supplyAsync(verification::run, shard).thenCompose(it -> it));
     }
   }
 

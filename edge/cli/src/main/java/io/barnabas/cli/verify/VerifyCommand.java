@@ -12,6 +12,7 @@ import io.barnabas.log.LogException;
 import io.barnabas.log.directory.DirectorySummary;
 import io.barnabas.log.directory.MetaProperties;
 import io.barnabas.log.directory.MetaPropertiesBackup;
+import io.barnabas.metadata.config.BrokerConfig;
 import io.barnabas.metadata.config.ConfigFile;
 import io.barnabas.metadata.config.HostDefaults;
 import io.barnabas.metadata.config.InvalidConfigException;
@@ -106,10 +107,13 @@ public final class VerifyCommand implements Callable<Integer> {
     if (folder != null || salvages) {
       throw new UsageException("--bucket goes with neither a data folder nor --salvage");
     }
-    try (ObjectStore store =
-        ObjectStores.open(new ConfigFile(file, List.of()).read(new HostDefaults(1, "data")))
-            .orElseThrow(() -> new UsageException(file + " has no remote.storage.url"))) {
-      new BucketVerification(store, report).run(topic);
+    try {
+      BrokerConfig config = new ConfigFile(file, List.of()).read(new HostDefaults(1, "data"));
+      try (ObjectStore store =
+          ObjectStores.open(config)
+              .orElseThrow(() -> new UsageException(file + " has no remote.storage.url"))) {
+        new BucketVerification(store, config.backup(), report).run(topic);
+      }
     } catch (InvalidConfigException e) {
       throw new UsageException(String.valueOf(e.getMessage()));
     }

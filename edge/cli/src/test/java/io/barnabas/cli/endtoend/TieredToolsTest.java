@@ -13,6 +13,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -143,6 +144,46 @@ class TieredToolsTest {
       } while (run.exitCode() == 0);
       assertThat(run.out())
           .contains("Remote storage fails on broker 1: the bucket belongs to another cluster");
+    }
+  }
+
+  private String verifyBackup(String keyLetter) throws IOException {
+    Path file =
+        Files.writeString(
+            bucket.resolve("server.properties"),
+            "remote.storage.url=%s%nremote.backup.enable=%b%nremote.backup.key=%s"
+                .formatted(bucket.toUri(), !keyLetter.isEmpty(), keyLetter.repeat(43)));
+    return barnabas("verify", "--bucket", file.toString()).out();
+  }
+
+  @Test
+  void verifyReadsTheMetadataAndTheDeletedTopics() throws IOException {
+    assertThat(verifyBackup("A")).contains("no backup of the metadata");
+    try (TestBroker broker =
+        TestBroker.start(
+            data,
+            Map.of(
+                "remote.storage.url",
+                bucket.toUri().toString(),
+                "remote.log.manager.task.interval.ms",
+                "20",
+                "remote.backup.enable",
+                "true",
+                "remote.backup.key",
+                "A".repeat(43)))) {
+      broker.runWithInput("a\n", ConsoleProducerCommand::new, "--topic t --sync");
+      while (!verifyBackup("A").matches("(?s).*is readable.* [1-9]\\d* bytes in 1 logs.*")) {
+        Thread.onSpinWait();
+      }
+    }
+    assertThat(verifyBackup("A")).contains("Problems left: 0");
+    assertThat(verifyBackup("Q")).contains("remote.backup.key is not the key", "Problems left: 1");
+    flipLastByte(find(bucket, "/metadata/0"));
+    Files.write(
+        Files.createDirectories(bucket.resolve("deleted/" + "A".repeat(22))).resolve("1"),
+        new byte[3]);
+    for (String key : List.of("A", "")) {
+      assertThat(verifyBackup(key)).contains("metadata/0", "deleted/A", "Problems left: 2");
     }
   }
 }
