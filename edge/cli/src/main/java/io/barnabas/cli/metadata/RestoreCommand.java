@@ -169,6 +169,10 @@ public final class RestoreCommand implements Runnable {
       print("The cluster would have %d topics.".formatted(restore.get().topics().size()));
       return;
     }
+    if (server.cluster().zooKeeper().isPresent()) {
+      throw new ClientException(
+          "a cluster is restored without zookeeper.connect; afterwards, barnabas metadata move --to-zookeeper takes it there");
+    }
     MetadataFolder folder = new MetadataFolder(server);
     boolean isOnlyVoter = folder.isOnlyVoter(standalone);
     LogDirectories directories = new LogDirectories(server);
