@@ -28,6 +28,7 @@ import java.util.UUID;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
+import java.util.function.ToLongFunction;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -44,9 +45,13 @@ public final class Registry implements SchemaCatalog, AutoCloseable {
   private final ParsedSchemas schemas;
   private final CountDownLatch closing = new CountDownLatch(1);
 
-  private Registry(Cluster cluster, StoreConfig config, StateMemory.Account memory) {
+  private Registry(
+      Cluster cluster,
+      StoreConfig config,
+      StateMemory.Account memory,
+      ToLongFunction<String> mirroredEnds) {
     this.cluster = cluster;
-    this.log = new SchemaLog(cluster, config, memory);
+    this.log = new SchemaLog(cluster, config, memory, mirroredEnds);
     this.schemas = new ParsedSchemas(config);
   }
 
@@ -56,13 +61,17 @@ public final class Registry implements SchemaCatalog, AutoCloseable {
    * @param cluster a client whose bootstrap server is this node; it is closed with the registry
    */
   public static Registry start(Cluster cluster, StoreConfig config) {
-    return start(cluster, config, config.ownMemory());
+    return start(cluster, config, config.ownMemory(), _ -> 0);
   }
 
   /** The same inside a broker, with whose state the schemas share the heap. */
   @Internal
-  public static Registry start(Cluster cluster, StoreConfig config, StateMemory.Account memory) {
-    Registry registry = new Registry(cluster, config, memory);
+  public static Registry start(
+      Cluster cluster,
+      StoreConfig config,
+      StateMemory.Account memory,
+      ToLongFunction<String> mirroredEnds) {
+    Registry registry = new Registry(cluster, config, memory, mirroredEnds);
     Thread.ofPlatform().daemon().name("schema-registry").start(registry::maintain);
     return registry;
   }

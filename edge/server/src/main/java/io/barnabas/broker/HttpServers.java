@@ -64,7 +64,8 @@ final class HttpServers {
                 config.schemaRegistryWritesExisting(),
                 config.coordinator().offsetsTopicReplicationFactor(),
                 Runtime.getRuntime().maxMemory()),
-            memory.of(StateMemory.Kind.SCHEMAS));
+            memory.of(StateMemory.Kind.SCHEMAS),
+            access::mirroredEndOffset);
     closers.add(started::close);
     registry = Optional.of(started);
     front.start(RegistryApi.routes(started), RegistryApi.MEDIA_TYPE, access);

@@ -66,7 +66,8 @@ public final class RegistryNode implements AutoCloseable {
 
   /** Starts a registry that has read nothing yet, as on another node. */
   public RegistryCalls serve(StoreConfig store) {
-    Registry registry = Registry.start(connect(), store);
+    Registry registry =
+        Registry.start(connect(), store, store.ownMemory(), access()::mirroredEndOffset);
     HttpFront front = new HttpFront("schema registry", endpoint, config);
     closers.add(front::close);
     closers.add(registry::close);

@@ -106,6 +106,7 @@ final class AclSync {
             response -> {
               ErrorCode error = Responses.error(response.errorCode());
               if (Responses.isDenial(error) && noted().isEmpty()) {
+                notBeforeMs = local.nowMs() + Responses.DENIAL_PAUSE_MS;
                 return skip(
                     "the source does not tell them (%s); that takes Describe on its cluster"
                         .formatted(error));
@@ -207,59 +208,67 @@ final class AclSync {
         .thenCompose(_ -> create(acls));
   }
 
+  static CreateAclsRequest creation(List<Acl> acls) {
+    return new CreateAclsRequest()
+        .creations(
+            acls.stream()
+                .map(
+                    it ->
+                        new AclCreation()
+                            .resourceType(it.resource().type().id())
+                            .resourceName(it.resource().name())
+                            .resourcePatternType(it.resource().kindId())
+                            .principal(it.principal().toString())
+                            .host(it.host().text())
+                            .operation(it.operation().id())
+                            .permissionType(it.permissionId()))
+                .toList());
+  }
+
   private CompletionStage<Void> create(List<Acl> acls) {
-    var request =
-        new CreateAclsRequest()
-            .creations(
-                acls.stream()
-                    .map(
-                        it ->
-                            new AclCreation()
-                                .resourceType(it.resource().type().id())
-                                .resourceName(it.resource().name())
-                                .resourcePatternType(it.resource().kindId())
-                                .principal(it.principal().toString())
-                                .host(it.host().text())
-                                .operation(it.operation().id())
-                                .permissionType(it.permissionId()))
-                    .toList());
     return local
-        .submit(new Command.CreateAcls(request))
-        .thenAccept(
+        .submit(new Command.CreateAcls(creation(acls)))
+        .thenCompose(
             response -> {
+              List<Acl> created = new ArrayList<>();
               for (int i = 0; i < acls.size(); i++) {
                 var result = response.results().get(i);
-                if (!acls.get(i).allows()) {
-                  Responses.check(
-                      result.errorCode(), "Copying the ACL " + AclPlan.text(acls.get(i)));
-                } else if (result.errorCode() != ErrorCode.NONE.code()) {
+                Acl acl = acls.get(i);
+                if (result.errorCode() == ErrorCode.NONE.code()) {
+                  created.add(acl);
+                } else if (acl.allows()) {
                   notes.add(
                       AclPlan.note(
-                          acls.get(i),
-                          Responses.describe(result.errorCode(), result.errorMessage())));
+                          acl, Responses.describe(result.errorCode(), result.errorMessage())));
+                } else {
+                  Responses.check(result.errorCode(), "Copying the ACL " + AclPlan.text(acl));
                 }
               }
+              // The next round would forget a copy that it does not see.
+              return local.awaitImage(image -> created.stream().allMatch(image.acls()::contains));
             });
   }
 
+  static DeleteAclsRequest deletion(List<Acl> acls) {
+    return new DeleteAclsRequest()
+        .filters(
+            acls.stream()
+                .map(
+                    it ->
+                        new DeleteAclsFilter()
+                            .resourceTypeFilter(it.resource().type().id())
+                            .resourceNameFilter(it.resource().name())
+                            .patternTypeFilter(it.resource().kindId())
+                            .principalFilter(it.principal().toString())
+                            .hostFilter(it.host().text())
+                            .operation(it.operation().id())
+                            .permissionType(it.permissionId()))
+                .toList());
+  }
+
   private CompletionStage<Void> delete(List<Acl> acls) {
-    var request =
-        new DeleteAclsRequest()
-            .filters(
-                acls.stream()
-                    .map(
-                        it ->
-                            new DeleteAclsFilter()
-                                .resourceTypeFilter(it.resource().type().id())
-                                .resourceNameFilter(it.resource().name())
-                                .patternTypeFilter(it.resource().kindId())
-                                .principalFilter(it.principal().toString())
-                                .hostFilter(it.host().text())
-                                .operation(it.operation().id())
-                                .permissionType(it.permissionId()))
-                    .toList());
     return local
-        .submit(new Command.DeleteAcls(request))
+        .submit(new Command.DeleteAcls(deletion(acls)))
         .thenAccept(
             response ->
                 response

@@ -45,9 +45,13 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Predicate;
 
 /** This cluster, as the coordinators of links read and change it. Home shard. */
 final class Destination {
+  private static final long IMAGE_TIMEOUT_MS = 10_000;
+  private static final long IMAGE_POLL_MS = 10;
+
   private final BrokerConfig config;
   private final ClusterMember member;
   private final ControllerClient controller;
@@ -125,13 +129,33 @@ final class Destination {
   /** A topic that has changed meanwhile is no error: the change starts another round. */
   CompletionStage<Void> submit(String link, MirrorCommand command) {
     return submit(new Command.IncrementalAlterConfigs(MirrorWire.request(link, command)))
-        .thenAccept(
+        .thenCompose(
             response -> {
               if (response.responses().stream()
-                  .noneMatch(it -> it.errorCode() == ErrorCode.INVALID_UPDATE_VERSION.code())) {
-                MirrorWire.check(response);
+                  .anyMatch(it -> it.errorCode() == ErrorCode.INVALID_UPDATE_VERSION.code())) {
+                return Stages.done();
               }
+              MirrorWire.check(response);
+              return awaitImage(image -> image.offset() >= MirrorWire.offsetIn(response));
             });
+  }
+
+  /** The controller may respond before this broker has the change. */
+  CompletionStage<Void> awaitImage(Predicate<ClusterImage> hasChange) {
+    long deadlineMs = nowMs() + IMAGE_TIMEOUT_MS;
+    return Stages.repeat(
+        home(),
+        () -> {
+          if (hasChange.test(image())) {
+            return CompletableFuture.completedStage(false);
+          }
+          if (nowMs() > deadlineMs) {
+            throw new RefusedException(
+                ErrorCode.REQUEST_TIMED_OUT,
+                "the metadata of broker " + config.nodeId() + " is behind");
+          }
+          return Stages.after(home(), IMAGE_POLL_MS).thenApply(_ -> true);
+        });
   }
 
   /** Without the partitions whose current leader did not respond. */

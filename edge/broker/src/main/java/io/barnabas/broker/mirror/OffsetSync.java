@@ -64,6 +64,9 @@ final class OffsetSync {
   private long refreshAtMs = Long.MIN_VALUE;
   private long notBeforeMs = Long.MIN_VALUE;
 
+  /** Short at first: group coordinators are often loading when a link's coordinator changes. */
+  private long refreshPauseMs = 5_000;
+
   OffsetSync(MirrorLink link, Destination local) {
     this.link = link.name();
     this.local = local;
@@ -138,8 +141,11 @@ final class OffsetSync {
     if (local.nowMs() < refreshAtMs) {
       return Stages.done();
     }
-    refreshAtMs = local.nowMs() + REFRESH_MS;
-    copied.replaceAll((_, _) -> NOT_COPIED);
+    if (refreshPauseMs == REFRESH_MS) {
+      copied.replaceAll((_, _) -> NOT_COPIED);
+    }
+    refreshAtMs = local.nowMs() + refreshPauseMs;
+    refreshPauseMs = Math.min(4 * refreshPauseMs, REFRESH_MS);
     return local.groups().thenAccept(inherited::addAll);
   }
 

@@ -10,6 +10,9 @@ import org.jspecify.annotations.Nullable;
 
 /** Reads the errors of responses and stages, for the operator. */
 final class Responses {
+  /** Each denial is a line in the source's log. */
+  static final long DENIAL_PAUSE_MS = 60_000;
+
   private Responses() {}
 
   static ErrorCode error(short code) {

@@ -16,6 +16,7 @@ import io.barnabas.protocol.RefusedException;
 import io.barnabas.protocol.message.CreateTopicsRequest;
 import io.barnabas.protocol.message.CreateTopicsRequest.CreatableTopic;
 import io.barnabas.protocol.message.CreateTopicsRequest.CreatableTopicConfig;
+import io.barnabas.protocol.message.CreateTopicsResponse;
 import io.barnabas.protocol.message.DescribeConfigsRequest;
 import io.barnabas.protocol.message.DescribeConfigsRequest.DescribeConfigsResource;
 import io.barnabas.protocol.message.DescribeConfigsResponse;
@@ -27,6 +28,7 @@ import io.barnabas.protocol.mirror.MirrorOrigin;
 import io.barnabas.protocol.mirror.MirrorState;
 import io.barnabas.replication.remote.Stages;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -57,6 +59,7 @@ final class TopicSync {
   private final Set<String> named;
   private final Map<String, List<Note>> settingNotes = new TreeMap<>();
   private final List<Note> topicNotes = new ArrayList<>();
+  private final Map<String, Long> deniedUntilMs = new HashMap<>();
   private String lastCompared = "";
 
   TopicSync(MirrorLink link, Destination local) {
@@ -79,7 +82,9 @@ final class TopicSync {
       return null;
     }
     Set<String> names = new TreeSet<>(named);
-    names.add(InternalTopics.OFFSETS);
+    if (!local.mirrors(link.name(), MirrorState.DRAINING).isEmpty()) {
+      names.add(InternalTopics.OFFSETS);
+    }
     local.following(link.name()).forEach(it -> names.add(it.name()));
     return names;
   }
@@ -92,6 +97,7 @@ final class TopicSync {
             .collect(Collectors.toSet());
     topicNotes.clear();
     settingNotes.keySet().retainAll(mirrored);
+    deniedUntilMs.values().removeIf(it -> it <= local.nowMs());
     List<String> fresh = new ArrayList<>();
     Stream.concat(named.stream(), source.topics().keySet().stream())
         .filter(
@@ -181,19 +187,24 @@ final class TopicSync {
     }
     return local
         .submit(new Command.CreateTopics(new CreateTopicsRequest().topics(topics)))
-        .thenAccept(
-            response ->
-                response.topics().stream()
-                    .filter(
-                        it ->
-                            it.errorCode() != ErrorCode.NONE.code()
-                                && it.errorCode() != ErrorCode.TOPIC_ALREADY_EXISTS.code())
-                    .forEach(
-                        it ->
-                            note(
-                                it.name(),
-                                "creating it failed: "
-                                    + Responses.describe(it.errorCode(), it.errorMessage()))));
+        .thenCompose(this::onCreated);
+  }
+
+  /** The report must not be ahead of the image. */
+  private CompletionStage<Void> onCreated(CreateTopicsResponse response) {
+    List<String> created = new ArrayList<>();
+    for (var it : response.topics()) {
+      if (it.errorCode() == ErrorCode.NONE.code()
+          || it.errorCode() == ErrorCode.TOPIC_ALREADY_EXISTS.code()) {
+        created.add(it.name());
+      } else {
+        note(
+            it.name(),
+            "creating it failed: " + Responses.describe(it.errorCode(), it.errorMessage()));
+      }
+    }
+    return local.awaitImage(
+        image -> created.stream().allMatch(it -> image.topics().find(it) != null));
   }
 
   /** The source's, as far as there are brokers, and at least this cluster's default. */
@@ -217,7 +228,7 @@ final class TopicSync {
               if (end > 0 || schemas.partitions().size() > 1) {
                 note(
                     SCHEMAS,
-                    "this cluster has schemas of its own; delete the topic here to copy the source's");
+                    "this cluster has schemas of its own, which only a failback or deleting the topic replaces");
                 return Stages.done();
               }
               return local.submit(
@@ -241,7 +252,9 @@ final class TopicSync {
       int partitions = source.originOf(mirror).map(it -> it.partitions().size()).orElse(0);
       if (partitions == 0) {
         note(mirror.name(), GONE);
-      } else if (mirror.name().compareTo(lastCompared) > 0 && left++ < BATCH) {
+      } else if (mirror.name().compareTo(lastCompared) > 0
+          && !deniedUntilMs.containsKey(mirror.name())
+          && left++ < BATCH) {
         due.add(mirror);
       }
       if (partitions > mirror.topic().partitions().size()) {
@@ -298,6 +311,9 @@ final class TopicSync {
     MirrorTopic mirror = MirrorTopic.of(local.image(), name).orElse(null);
     if (mirror == null || mirror.isPromoted()) {
       return Stages.done();
+    }
+    if (described.errorCode() != ErrorCode.NONE.code()) {
+      deniedUntilMs.put(name, local.nowMs() + Responses.DENIAL_PAUSE_MS);
     }
     Map<String, String> current = local.image().configs(ConfigResource.ofTopic(name));
     var outcome = settings.of(described, current, 0);

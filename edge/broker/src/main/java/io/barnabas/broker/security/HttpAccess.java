@@ -20,6 +20,7 @@ import io.barnabas.metadata.config.TopicConfig;
 import io.barnabas.metadata.controller.EffectiveConfig;
 import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.metadata.image.ConfigResource;
+import io.barnabas.metadata.mirror.MirrorTopic;
 import io.barnabas.metadata.quota.QuotaKey;
 import io.barnabas.observability.http.ListenerAccess;
 import io.barnabas.observability.http.PluginLogins;
@@ -106,6 +107,14 @@ public final class HttpAccess implements ListenerAccess {
       compaction = last;
     }
     return last.isOn();
+  }
+
+  @Override
+  @Internal
+  public long mirroredEndOffset(String topic) {
+    return MirrorTopic.of(member.image().get(), topic)
+        .map(it -> it.isPromoted() ? it.partition(0).end().offset() : Long.MAX_VALUE)
+        .orElse(0L);
   }
 
   @Override

@@ -9,12 +9,20 @@ import io.barnabas.broker.simulated.SimulatedCluster;
 import io.barnabas.broker.simulated.Topics;
 import io.barnabas.broker.simulated.WireClient;
 import io.barnabas.environment.simulated.SimulatedProcess;
+import io.barnabas.metadata.acl.Acl;
+import io.barnabas.metadata.acl.HostPattern;
+import io.barnabas.metadata.acl.Operation;
+import io.barnabas.metadata.acl.ResourcePattern;
+import io.barnabas.metadata.acl.ResourceType;
 import io.barnabas.metadata.config.BrokerConfig;
 import io.barnabas.metadata.config.HostDefaults;
 import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.metadata.image.ConfigResource;
 import io.barnabas.metadata.mirror.MirrorTopic;
 import io.barnabas.protocol.ErrorCode;
+import io.barnabas.protocol.Principal;
+import io.barnabas.protocol.message.CreateAclsResponse;
+import io.barnabas.protocol.message.DeleteAclsResponse;
 import io.barnabas.protocol.message.FindCoordinatorRequest;
 import io.barnabas.protocol.message.FindCoordinatorResponse;
 import io.barnabas.protocol.message.IncrementalAlterConfigsRequest;
@@ -42,6 +50,15 @@ import java.util.stream.Stream;
 /** A source of one node and a destination of two brokers, in one simulated world. */
 final class LinkedClusters {
   static final String LINK = "old";
+
+  /** All clients are one user, who may do anything to what has no ACL. */
+  static final Map<String, String> AUTHORIZER =
+      Map.of(
+          "authorizer.class.name",
+          "org.apache.kafka.metadata.authorizer.StandardAuthorizer",
+          "allow.everyone.if.no.acl.found",
+          "true");
+
   private static final int SOURCE_PORT = 9_000;
 
   final SimulatedCluster cluster = new SimulatedCluster(5);
@@ -77,6 +94,8 @@ final class LinkedClusters {
             .toCompletableFuture());
     source = new WireClient(cluster.world(), SOURCE_PORT);
     settings.putAll(ofDestination);
+    cluster.stop(SimulatedCluster.CONTROLLER);
+    cluster.await(cluster.begin(SimulatedCluster.CONTROLLER, settings));
     cluster.await(cluster.begin(1, settings));
     cluster.await(cluster.begin(2, settings)).follow(it -> image = it);
     first = cluster.connect(1);
@@ -238,5 +257,35 @@ final class LinkedClusters {
 
   long offset(String group, String topic) {
     return committed(group, topic).committedOffset();
+  }
+
+  /** From words such as {@code ALLOW User:a READ TOPIC pay+}, where + ends a prefix. */
+  static Acl acl(String text) {
+    String[] words = text.split(" ", -1);
+    return new Acl(
+        new ResourcePattern(
+            ResourceType.valueOf(words[3]), words[4].replace("+", ""), words[4].endsWith("+")),
+        Principal.parse(words[1]),
+        HostPattern.of("*"),
+        Operation.valueOf(words[2]),
+        words[0].equals("ALLOW"));
+  }
+
+  void addAcls(WireClient side, String... acls) {
+    CreateAclsResponse response =
+        side.ask(2, AclSync.creation(Stream.of(acls).map(LinkedClusters::acl).toList()));
+    assertThat(response.results()).allMatch(it -> it.errorCode() == 0);
+  }
+
+  void revoke(String... acls) {
+    DeleteAclsResponse response =
+        source.ask(2, AclSync.deletion(Stream.of(acls).map(LinkedClusters::acl).toList()));
+    assertThat(response.filterResults()).allMatch(it -> it.matchingAcls().size() == 1);
+  }
+
+  void assertListed(String... starts) {
+    for (String start : starts) {
+      assertThat(report().notCopied()).as(start).anyMatch(it -> it.startsWith(start));
+    }
   }
 }

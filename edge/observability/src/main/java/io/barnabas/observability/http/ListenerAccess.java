@@ -31,6 +31,15 @@ public interface ListenerAccess {
     return Optional.empty();
   }
 
+  /**
+   * Up to where partition 0 is a copy from another cluster: {@code Long.MAX_VALUE} until the
+   * topic's promotion, and 0 if it never was a mirror.
+   */
+  @Internal
+  default long mirroredEndOffset(String topic) {
+    return 0;
+  }
+
   /** Whether this is the user's password. It may take milliseconds. */
   boolean accepts(String user, String password);
 

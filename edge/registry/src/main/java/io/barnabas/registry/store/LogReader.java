@@ -44,7 +44,7 @@ final class LogReader {
   private int lastEpoch = -1;
   private long skipped;
   private volatile int nextSequence;
-  private volatile boolean hasForeignRecords;
+  private volatile long foreignEndOffset;
   private volatile boolean isLoaded;
 
   /** Hears of each record whose key is JSON. */
@@ -98,8 +98,9 @@ final class LogReader {
     return nextSequence;
   }
 
-  boolean hasForeignRecords() {
-    return hasForeignRecords;
+  /** Behind another registry's last record; 0 if there is none. */
+  long foreignEndOffset() {
+    return foreignEndOffset;
   }
 
   /** Whether it has been at the end of the log. */
@@ -202,7 +203,7 @@ final class LogReader {
       return skip(record, String.valueOf(e.getMessage()));
     }
     if (!isOurs && RecordFormat.isOfRegistry(key)) {
-      hasForeignRecords = true;
+      foreignEndOffset = record.offset() + 1;
     }
 
     try {

@@ -17,6 +17,7 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Function;
+import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -34,6 +35,7 @@ public final class SchemaLog {
 
   private final StoreConfig config;
   private final StateMemory.Account memory;
+  private final ToLongFunction<String> mirroredEnds;
   private final SchemasPartition partition;
   private final SchemasTopic topic;
   private final LogFollower follower;
@@ -50,16 +52,22 @@ public final class SchemaLog {
   @Deprecated
   @SuppressWarnings("InlineMeSuggester")
   public SchemaLog(Cluster cluster, StoreConfig config) {
-    this(cluster, config, config.ownMemory());
+    this(cluster, config, config.ownMemory(), _ -> 0);
   }
 
   /**
    * A log that is not read yet.
    *
    * @param memory counts the stored schemas; above its limit, none is added
+   * @param mirroredEnds see {@code ListenerAccess.mirroredEndOffset}
    */
   @Internal
-  public SchemaLog(Cluster cluster, StoreConfig config, StateMemory.Account memory) {
+  public SchemaLog(
+      Cluster cluster,
+      StoreConfig config,
+      StateMemory.Account memory,
+      ToLongFunction<String> mirroredEnds) {
+    this.mirroredEnds = mirroredEnds;
     this.config = config;
     this.memory = memory;
     this.partition = new SchemasPartition(cluster);
@@ -100,13 +108,20 @@ public final class SchemaLog {
     return follower.known();
   }
 
-  /** Whether another registry's records keep this node from writing. */
+  /** Whether a mirror link or another registry's records keep this node from writing. */
   public boolean isReadOnly() {
     return !mayWrite(follower.catchUp(Deadline.inMs(READ_MS)).reader());
   }
 
+  /** The registry whose records were mirrored does not write to this cluster. */
   private boolean mayWrite(LogReader reader) {
-    return config.writesExisting() || !reader.hasForeignRecords();
+    return !isMirror()
+        && (config.writesExisting()
+            || reader.foreignEndOffset() <= mirroredEnds.applyAsLong(TOPIC));
+  }
+
+  private boolean isMirror() {
+    return mirroredEnds.applyAsLong(TOPIC) == Long.MAX_VALUE;
   }
 
   /** Decides, again as often as another write comes first, and returns when it is committed. */
@@ -139,6 +154,10 @@ public final class SchemaLog {
 
   private void admit(Proposal proposal) {
     LogReader reader = proposal.reader();
+    if (isMirror()) {
+      throw RegistryError.NOT_PERMITTED.because(
+          TOPIC + " is a mirror, so the registry is read-only until its cutover or failover");
+    }
     if (!mayWrite(reader)) {
       throw RegistryError.NOT_PERMITTED.because(
           TOPIC

@@ -68,7 +68,7 @@ class SchemaLogTest {
 
   private SchemaLog open() {
     clients.add(node.connect());
-    return new SchemaLog(clients.getLast(), DEFAULTS, DEFAULTS.ownMemory());
+    return new SchemaLog(clients.getLast(), DEFAULTS, DEFAULTS.ownMemory(), _ -> 0);
   }
 
   private static Change<Integer> nextId(RegistryState state, String subject) {
@@ -155,7 +155,7 @@ class SchemaLogTest {
     Transport lossy = new LossyTransport(inner.loop().transport(), isRequestLost, losses);
     clients.add(
         new Cluster(inner.config(), new ClientLoop(inner.loop().shard(), lossy, inner::close)));
-    SchemaLog log = new SchemaLog(clients.getLast(), DEFAULTS, DEFAULTS.ownMemory());
+    SchemaLog log = new SchemaLog(clients.getLast(), DEFAULTS, DEFAULTS.ownMemory(), _ -> 0);
 
     assertThat(List.of(add(log, "a"), add(log, "b"))).containsExactly(1, 2);
     assertThat(losses.get()).isNotPositive();

@@ -1,0 +1,115 @@
+package io.barnabas.broker.mirror;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.barnabas.broker.simulated.WireClient;
+import io.barnabas.coordinator.group.offset.OffsetCopies;
+import io.barnabas.protocol.ErrorCode;
+import io.barnabas.protocol.message.ConsumerGroupHeartbeatRequest;
+import io.barnabas.protocol.message.ConsumerGroupHeartbeatResponse;
+import io.barnabas.protocol.message.DeleteGroupsRequest;
+import io.barnabas.protocol.message.OffsetCommitRequest;
+import io.barnabas.protocol.mirror.MirrorCommand;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+class OffsetSyncTest {
+  /** Their coordinators are on different brokers. */
+  private static final List<String> GROUPS = List.of("a", "b");
+
+  private LinkedClusters both;
+
+  private void start(Map<String, String> destination) {
+    both = new LinkedClusters(Map.of(), destination);
+    both.create("t", 10);
+    commitAtSource(5);
+    both.commit(both.source, "excluded", "t", 5);
+    both.link("t", "mirror.groups.exclude=ex.*");
+  }
+
+  private void commitAtSource(long offset) {
+    GROUPS.forEach(it -> both.commit(both.source, it, "t", offset));
+    both.settle();
+  }
+
+  private List<Long> offsets() {
+    return GROUPS.stream().map(it -> both.offset(it, "t")).toList();
+  }
+
+  @Test
+  void offsetsFollowInBothDirectionsWithinTheLogAndWithoutEpoch() {
+    start(Map.of());
+    assertThat(both.coordinator(both.destination, "a"))
+        .isNotSameAs(both.coordinator(both.destination, "b"));
+    assertThat(both.committed("a", "t").committedLeaderEpoch()).isEqualTo(-1);
+    assertThat(both.committed("a", "t").metadata()).isEqualTo("m");
+    assertThat(both.offset("excluded", "t")).isEqualTo(-1);
+    commitAtSource(12);
+    assertThat(offsets()).containsOnly(10L);
+    both.produce("t", 5);
+    both.settle();
+    assertThat(offsets()).containsOnly(12L);
+    commitAtSource(1);
+    assertThat(offsets()).containsOnly(1L);
+  }
+
+  @Test
+  void groupsThatHaveMovedHereAreLeftAloneThroughACutover() {
+    start(Map.of());
+    both.commit(both.destination, "a", "t", 9);
+    var join =
+        new ConsumerGroupHeartbeatRequest()
+            .groupId("b")
+            .memberId("m")
+            .rebalanceTimeoutMs(300_000)
+            .subscribedTopicNames(List.of("t"))
+            .topicPartitions(List.of());
+    assertThat(
+            both.coordinator(both.destination, "b")
+                .<ConsumerGroupHeartbeatResponse>ask(1, join)
+                .errorCode())
+        .isZero();
+    commitAtSource(6);
+    both.change(MirrorCommand.Action.CUTOVER);
+    both.awaitPromoted("t");
+
+    assertThat(offsets()).containsExactly(9L, 5L);
+    both.assertListed("group a: it has committed higher", "group b: it has members");
+  }
+
+  @Test
+  void copiesExpireOnlyAfterTheSourceHasDroppedThemOrAfterThePromotion() {
+    start(Map.of("offsets.retention.minutes", "1", "offsets.retention.check.interval.ms", "5000"));
+    both.source.ask(2, new DeleteGroupsRequest().groupsNames(List.of("b")));
+    both.restartCoordinator();
+    both.settle();
+    assertThat(offsets()).containsOnly(5L);
+    both.killSource();
+    both.passMs(90_000);
+    assertThat(offsets()).containsExactly(5L, -1L);
+
+    both.change(MirrorCommand.Action.FAILOVER);
+    both.passMs(50_000);
+    assertThat(offsets()).containsExactly(5L, -1L);
+    both.passMs(30_000);
+    assertThat(offsets()).containsOnly(-1L);
+  }
+
+  @Test
+  void aCopyIsRefusedWhenItIsLateOrNotFromABroker() {
+    start(LinkedClusters.AUTHORIZER);
+    OffsetCommitRequest copy = OffsetCopies.tagged(both.commitOf("a", "t", 8), LinkedClusters.LINK);
+    copy.topics().getFirst().topicId(both.mirror("t").topic().id());
+    WireClient coordinator = both.coordinator(both.destination, "a");
+    both.change(MirrorCommand.Action.FAILOVER);
+    both.settle();
+    assertThat(LinkedClusters.error(coordinator.ask(10, copy)))
+        .isEqualTo(ErrorCode.UNKNOWN_TOPIC_ID);
+    both.addAcls(both.destination, "DENY User:* CLUSTER_ACTION CLUSTER kafka-cluster");
+    both.settle();
+    assertThat(LinkedClusters.error(coordinator.ask(10, copy)))
+        .isEqualTo(ErrorCode.CLUSTER_AUTHORIZATION_FAILED);
+    assertThat(offsets()).containsOnly(5L);
+  }
+}

@@ -1,0 +1,91 @@
+package io.barnabas.registry;
+
+import static io.barnabas.registry.RegistryCalls.avro;
+import static io.barnabas.registry.RegistryNode.DEFAULTS;
+import static io.barnabas.registry.RegistryNode.await;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.barnabas.client.mirror.MirrorAdmin;
+import io.barnabas.protocol.mirror.LinkSettings;
+import io.barnabas.protocol.mirror.MirrorCommand;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class MirroredSchemasTest {
+  private static final String[] FOREIGN = {
+    "{'keytype':'CONFIG','subject':'x','magic':0}", "{'compatibilityLevel':'NONE'}"
+  };
+
+  @TempDir Path folder;
+
+  @Test
+  void theRegistryServesAMirrorAndWritesOnAfterItsPromotion() {
+    try (RegistryNode old = node("old");
+        RegistryNode fresh = node("new")) {
+      assertThat(old.serve(DEFAULTS).register("a", avro("A")).id()).isEqualTo(1);
+      old.produce(0, FOREIGN);
+      RegistryCalls registry = fresh.serve(DEFAULTS);
+      assertThat(registry.get("/subjects").text()).isEqualTo("[]");
+
+      MirrorAdmin admin = link(fresh, old);
+      await(() -> registry.get("/config/x").status() == 200);
+      assertThat(registry.get("/mode").text()).contains("READONLY");
+      assertThat(registry.register("a", avro("A")).id()).isEqualTo(1);
+      assertThat(registry.register("b", avro("B")).body()).contains("42205", "is a mirror");
+
+      promote(admin, registry);
+      assertThat(registry.register("b", avro("B")).id()).isEqualTo(2);
+      fresh.produce(0, FOREIGN);
+      assertThat(registry.register("c", avro("C")).body()).contains("another registry");
+    }
+  }
+
+  @Test
+  void ownSchemasStayUntilAFailbackReplacesThem() {
+    try (RegistryNode old = node("old");
+        RegistryNode fresh = node("new")) {
+      RegistryCalls first = old.serve(DEFAULTS);
+      first.register("a", avro("A")).id();
+      MirrorAdmin admin = link(fresh, old);
+      RegistryCalls second = fresh.serve(DEFAULTS);
+      await(() -> second.get("/subjects").text().equals("['a']"));
+      promote(admin, second);
+      first.register("lost", avro("Lost")).id();
+      second.register("b", avro("B")).id();
+
+      MirrorAdmin back = link(old, fresh);
+      await(() -> back.status("link").notCopied().toString().contains("schemas of its own"));
+      assertThat(first.get("/subjects").text()).isEqualTo("['a','lost']");
+      back.run("link", new MirrorCommand.Failback(List.of()));
+      await(() -> first.get("/subjects").text().equals("['a','b']"));
+      assertThat(first.get("/schemas/ids/2").text()).isEqualTo(second.get("/schemas/ids/2").text());
+      promote(back, first);
+      assertThat(first.register("c", avro("C")).id()).isEqualTo(3);
+    }
+  }
+
+  private RegistryNode node(String name) {
+    return new RegistryNode(folder.resolve(name), Map.of());
+  }
+
+  private static MirrorAdmin link(RegistryNode destination, RegistryNode source) {
+    MirrorAdmin admin = new MirrorAdmin(destination.cluster());
+    admin.run(
+        "link",
+        new MirrorCommand.Create(
+            Map.of(
+                LinkSettings.BOOTSTRAP_SERVERS,
+                source.cluster().config().bootstrapServers().getFirst().toString(),
+                LinkSettings.SCHEMAS_ENABLE,
+                "true")));
+    return admin;
+  }
+
+  private static void promote(MirrorAdmin admin, RegistryCalls registry) {
+    admin.run("link", new MirrorCommand.Change(MirrorCommand.Action.FAILOVER, List.of()));
+    await(() -> registry.get("/mode").text().contains("READWRITE"));
+  }
+}
