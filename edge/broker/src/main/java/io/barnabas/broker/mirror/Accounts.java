@@ -24,10 +24,12 @@ final class Accounts {
 
   /** Never fails. */
   static CompletionStage<List<Note>> missing(Source source, ClusterImage image) {
+    // An empty list means all, as null does. Kafka sends no response when it denies a null.
+
     return source
         .ask(
             ApiKey.DESCRIBE_USER_SCRAM_CREDENTIALS,
-            new DescribeUserScramCredentialsRequest().users(null),
+            new DescribeUserScramCredentialsRequest().users(List.of()),
             DescribeUserScramCredentialsResponse.class)
         .thenApply(it -> users(it, image))
         .exceptionally(it -> unknown("users", it))
