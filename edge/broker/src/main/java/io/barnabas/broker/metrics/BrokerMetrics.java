@@ -31,6 +31,7 @@ import io.barnabas.observability.metrics.MetricSource;
 import io.barnabas.observability.metrics.MetricWriter;
 import io.barnabas.plugin.Plugins;
 import io.barnabas.protocol.mirror.LinkReport;
+import io.barnabas.protocol.mirror.MirrorProgress;
 import io.barnabas.quorum.QuorumStore;
 import io.barnabas.quorum.RaftStatus;
 import io.barnabas.replication.repair.ReplicaFault;
@@ -139,17 +140,16 @@ public final class BrokerMetrics {
     List<MirrorLink> links =
         config.cluster().isBroker() ? MirrorLink.all(member.image().get()) : List.of();
     return links.stream()
-        .map(
-            it ->
-                MirrorMetrics.figures(
-                    it.name(),
-                    member
-                        .mirrors()
-                        .progress(member.home(), it.name())
-                        .toCompletableFuture()
-                        .join(),
-                    linkReports.get()))
+        .map(it -> MirrorMetrics.figures(it.name(), progressOf(it.name()), linkReports.get()))
         .toList();
+  }
+
+  /** Asked from the home shard, which answers for itself in the caller's thread. */
+  private List<MirrorProgress> progressOf(String link) {
+    return CompletableFuture.supplyAsync(
+            () -> member.mirrors().progress(member.home(), link), member.home())
+        .thenCompose(it -> it)
+        .join();
   }
 
   /** The counters of a shard, to be used on it. */
