@@ -67,7 +67,7 @@ public final class ScramAdmin {
   public SortedMap<String, List<String>> users() {
     DescribeUserScramCredentialsResponse response =
         cluster.askAny(
-            new DescribeUserScramCredentialsRequest().users(null),
+            new DescribeUserScramCredentialsRequest().users(List.of()),
             DescribeUserScramCredentialsResponse.class);
     ServerErrorException.check(response.errorCode(), response.errorMessage());
     SortedMap<String, List<String>> users = new TreeMap<>();
