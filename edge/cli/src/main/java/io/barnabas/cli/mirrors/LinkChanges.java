@@ -201,7 +201,8 @@ record LinkChanges(MirrorAdmin admin, String link, PrintStream out, Waiting wait
           if (!problem.isEmpty()) {
             throw failure(List.of(problem));
           }
-          if (status.report().filter(it -> it.syncedAtMs() >= 0).isEmpty()) {
+          if (status.link().sourceClusterId().isEmpty()
+              || status.report().filter(it -> it.syncedAtMs() >= 0).isEmpty()) {
             return List.of("no sync with " + status.source() + " yet");
           }
           out.printf(
@@ -213,6 +214,8 @@ record LinkChanges(MirrorAdmin admin, String link, PrintStream out, Waiting wait
           return List.of();
         },
         KEPT);
+    // This changes nothing, but returns only when our broker has the topics that the sync created.
+    admin.run(link, new MirrorCommand.Alter(Map.of(), List.of()));
   }
 
   /** Only a fetch shows that the source's leaders are reachable, and let the link read. */

@@ -72,10 +72,28 @@ final class LinkOptions {
     if (throttle != null) {
       settings.put(LinkSettings.THROTTLE, throttle.toString());
     }
+    settings.forEach(LinkOptions::checkList);
     try {
       return PemStores.inline(settings);
     } catch (InvalidTlsException e) {
       throw new ClientException(String.valueOf(e.getMessage()), e);
+    }
+  }
+
+  /** Quotes or a wrong separator make a valid pattern, which silently matches nothing. */
+  private static void checkList(String name, String value) {
+    boolean isWrong =
+        switch (name) {
+          case LinkSettings.TOPICS_INCLUDE, LinkSettings.TOPICS_EXCLUDE ->
+              LinkSettings.split(value).stream()
+                  .anyMatch(it -> it.matches("(?s).*([\"';#]|[^!-~]).*"));
+          case LinkSettings.GROUPS_INCLUDE, LinkSettings.GROUPS_EXCLUDE ->
+              value.matches("\".*\"|'.*'|.*\\s#.*");
+          default -> false;
+        };
+    if (isWrong) {
+      throw new UsageException(
+          name + "=" + value + ": separate names by commas, without quotes or a comment");
     }
   }
 

@@ -263,6 +263,14 @@ class ClusterMirrorsTest {
         .forEach(
             (command, message) ->
                 assertThat(fails("x " + command)).contains(message).doesNotContain("Exception"));
+    for (String list :
+        List.of(
+            "topics.exclude=a;b",
+            "topics.include=a，b",
+            "topics.include='a'",
+            "groups.exclude=\"a,b\"")) {
+      assertThat(fails("x --alter --config mirror." + list)).contains("separate names by commas");
+    }
     assertThat(does("x --describe")).contains("x.a MIRRORING");
   }
 }
