@@ -17,7 +17,13 @@ public final class MemoryFile implements VolumeFile {
   private final List<ByteBuffer> bytes;
   private final Runnable onClosed;
   private final Owners owners;
-  private final boolean outlivesClose;
+  private final Source source;
+
+  private enum Source {
+    LOCAL,
+    CACHED,
+    CACHED_AND_REUSED
+  }
 
   /**
    * @param start position in the file of the first byte that is here
@@ -25,18 +31,24 @@ public final class MemoryFile implements VolumeFile {
    * @param onClosed gives the memory back; runs on the thread of the last owner
    */
   public MemoryFile(Path path, long start, List<ByteBuffer> bytes, Runnable onClosed) {
-    this(path, start, bytes, onClosed, false);
+    this(path, start, bytes, onClosed, Source.LOCAL);
   }
 
-  /** For bytes that nobody overwrites: closing only ends their being counted. */
+  /**
+   * For bytes of the remote cache: closing ends their being counted.
+   *
+   * @param isReused whether they may then be overwritten
+   */
   @Internal
-  public static MemoryFile ofImmutable(Path path, ByteBuffer bytes, Runnable onClosed) {
-    return new MemoryFile(path, 0, List.of(bytes), onClosed, true);
+  public static MemoryFile ofCached(
+      Path path, ByteBuffer bytes, boolean isReused, Runnable onClosed) {
+    return new MemoryFile(
+        path, 0, List.of(bytes), onClosed, isReused ? Source.CACHED_AND_REUSED : Source.CACHED);
   }
 
   private MemoryFile(
-      Path path, long start, List<ByteBuffer> bytes, Runnable onClosed, boolean outlivesClose) {
-    this.outlivesClose = outlivesClose;
+      Path path, long start, List<ByteBuffer> bytes, Runnable onClosed, Source source) {
+    this.source = source;
     this.path = path;
     owners = new Owners(path);
     this.start = start;
@@ -54,10 +66,24 @@ public final class MemoryFile implements VolumeFile {
     return start + heldBytes();
   }
 
-  /** Whether it is one buffer that may still be read after the close. */
+  /** Whether it is one buffer of the remote cache. */
   @Internal
-  public boolean outlivesClose() {
-    return outlivesClose;
+  public boolean isCached() {
+    return source != Source.LOCAL;
+  }
+
+  /** A range of cached bytes that may be read after the close, and keeps at most twice its size. */
+  @Internal
+  public ByteBuffer detach(long position, int sizeBytes) {
+    ByteBuffer part = range(position, sizeBytes)[0];
+    if (source == Source.CACHED && sizeBytes >= size() / 2) {
+      return part;
+    }
+    // Unlike a new buffer, a copied array is not zeroed first.
+    return part.hasArray()
+        ? ByteBuffer.wrap(
+            Arrays.copyOfRange(part.array(), part.arrayOffset(), part.arrayOffset() + sizeBytes))
+        : ByteBuffer.allocate(sizeBytes).put(part).flip();
   }
 
   /** How much of the file is here. */

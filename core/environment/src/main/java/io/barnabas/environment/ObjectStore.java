@@ -3,6 +3,7 @@ package io.barnabas.environment;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A bucket, below the configured prefix. Keys are ASCII names separated by slashes. An object is
@@ -31,6 +32,16 @@ public interface ObjectStore extends AutoCloseable {
 
   /** Reads a range into the heap; an object that ends before it does is {@code CORRUPT}. */
   CompletionStage<ByteBuffer> getRange(String key, long position, int sizeBytes);
+
+  /**
+   * Reads a range into the start of an array, or into a new one. After a failure the array may
+   * still be written to.
+   */
+  default CompletionStage<ByteBuffer> getRange(
+      String key, long position, int sizeBytes, byte @Nullable [] into) {
+    return getRange(key, position, sizeBytes)
+        .thenApply(bytes -> into == null ? bytes : ByteBuffer.wrap(into).put(bytes).flip());
+  }
 
   /**
    * Lists keys in ascending order. Fewer than {@code limit} means that there are no more.

@@ -17,7 +17,7 @@ public interface Bucket {
 
   ByteBuffer get(String key, int maxBytes) throws IOException;
 
-  ByteBuffer getRange(String key, long position, int sizeBytes) throws IOException;
+  ByteBuffer getRange(String key, long position, int sizeBytes, byte[] into) throws IOException;
 
   List<ObjectStore.Entry> list(String prefix, String after, int limit) throws IOException;
 

@@ -133,14 +133,15 @@ final class FolderBucket implements Bucket {
       if (size > maxBytes) {
         throw Bucket.tooLarge(maxBytes);
       }
-      return read(channel, 0, (int) size);
+      return read(channel, 0, ByteBuffer.allocate((int) size));
     }
   }
 
   @Override
-  public ByteBuffer getRange(String key, long position, int sizeBytes) throws IOException {
+  public ByteBuffer getRange(String key, long position, int sizeBytes, byte[] into)
+      throws IOException {
     try (FileChannel channel = open(key)) {
-      return read(channel, position, sizeBytes);
+      return read(channel, position, ByteBuffer.wrap(into, 0, sizeBytes));
     }
   }
 
@@ -157,9 +158,9 @@ final class FolderBucket implements Bucket {
     throw Bucket.missing();
   }
 
-  private static ByteBuffer read(FileChannel channel, long position, int size) throws IOException {
-    ByteBuffer content = ByteBuffer.allocate(size);
-    for (int at = 0; at < size; ) {
+  private static ByteBuffer read(FileChannel channel, long position, ByteBuffer content)
+      throws IOException {
+    for (int at = 0; at < content.limit(); ) {
       int count = channel.read(transferAt(content, at), position + at);
       if (count < 0) {
         throw Bucket.tooShort();

@@ -97,11 +97,25 @@ final class ThreadedStore implements ObjectStore {
 
   @Override
   public CompletionStage<ByteBuffer> getRange(String key, long position, int sizeBytes) {
+    return getRange(key, position, sizeBytes, null);
+  }
+
+  @Override
+  public CompletionStage<ByteBuffer> getRange(
+      String key, long position, int sizeBytes, byte @Nullable [] into) {
     // HTTP has no empty range.
     return sizeBytes == 0
         ? CompletableFuture.completedFuture(ByteBuffer.allocate(0))
         : submit(
-            readers, "read", key, it -> it.getRange(ObjectKeys.checked(key), position, sizeBytes));
+            readers,
+            "read",
+            key,
+            it ->
+                it.getRange(
+                    ObjectKeys.checked(key),
+                    position,
+                    sizeBytes,
+                    into == null ? new byte[sizeBytes] : into));
   }
 
   @Override

@@ -11,7 +11,7 @@ import java.util.List;
  */
 public record Manifest(List<Block> blocks, List<AbortedTransaction> aborted) {
   /**
-   * Whole batches that are read with one request.
+   * Whole batches that are read and verified together.
    *
    * @param objectOffset names the object
    * @param crc CRC-32C; it also covers offsets and epochs, which a batch's own does not

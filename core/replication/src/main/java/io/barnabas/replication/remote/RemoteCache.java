@@ -9,6 +9,7 @@ import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.SequencedSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -61,6 +62,9 @@ final class RemoteCache {
   /** Until then nothing is read ahead: it would be evicted unread. */
   private long crowdedUntilNs = Long.MIN_VALUE;
 
+  /** Of a slot that was evicted for the load that begins now. */
+  private byte @Nullable [] freed;
+
   private static final class Slot {
     final String key;
     final long bytes;
@@ -69,6 +73,7 @@ final class RemoteCache {
     boolean isUnread;
     long usedNs;
     Timers.@Nullable Timer lease;
+    byte @Nullable [] buffer;
 
     Slot(String key, long bytes) {
       this.key = key;
@@ -106,6 +111,7 @@ final class RemoteCache {
         return CompletableFuture.failedStage(new Busy());
       }
       load(slot, item);
+      freed = null;
     } else if (!slot.value.isDone()) {
       if (isAhead || (nowNs() - slot.usedNs) / 1_000_000 >= maxWaitMs.getAsLong()) {
         return CompletableFuture.failedStage(new Busy());
@@ -148,6 +154,22 @@ final class RemoteCache {
     return slots.containsKey(key);
   }
 
+  /** A small cache gets small ranges, so that several are under way. */
+  long maxRangeBytes() {
+    return Math.min(BlockRange.MAX_BYTES, maxBytes / 16);
+  }
+
+  /**
+   * For the load of a range. Once it is evicted another load overwrites it, so its readers {@link
+   * #hold} it.
+   */
+  byte[] bufferFor(String key) {
+    byte[] buffer = freed == null ? new byte[(int) maxRangeBytes()] : freed;
+    freed = null;
+    Objects.requireNonNull(slots.get(key)).buffer = buffer;
+    return buffer;
+  }
+
   int loads() {
     return loads;
   }
@@ -182,13 +204,21 @@ final class RemoteCache {
       return false;
     }
     while (allBytes + bytes > maxBytes && !spent.isEmpty()) {
-      remove(spent.getFirst());
+      evict(spent.getFirst());
     }
     while (allBytes + bytes > maxBytes && !unread.isEmpty()) {
-      remove(unread.getFirst());
+      evict(unread.getFirst());
       onCrowded();
     }
     return true;
+  }
+
+  /** A request that has timed out may still write to its buffer. */
+  private void evict(Slot slot) {
+    remove(slot);
+    if (slot.buffer != null && !slot.value.isCompletedExceptionally()) {
+      freed = slot.buffer;
+    }
   }
 
   private long nowNs() {

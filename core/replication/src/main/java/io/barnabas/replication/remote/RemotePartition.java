@@ -12,6 +12,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The objects of one partition. All that is read is verified. It keeps no state.
@@ -187,12 +188,20 @@ public record RemotePartition(ObjectStore store, String prefix) {
   }
 
   public CompletionStage<ByteBuffer> block(Extent segment, Manifest.Block block) {
+    return blocks(segment, new BlockRange(block), null);
+  }
+
+  CompletionStage<ByteBuffer> blocks(Extent segment, BlockRange range, byte @Nullable [] into) {
+    Manifest.Block first = range.blocks().getFirst();
     return store
-        .getRange(key(segment, block), block.position(), block.sizeBytes())
+        .getRange(key(segment, first), first.position(), range.sizeBytes(), into)
         .thenApply(
             bytes -> {
-              if (Frame.crc(bytes) != block.crc()) {
-                throw Frame.corrupt(key(segment, block));
+              for (Manifest.Block it : range.blocks()) {
+                if (Frame.crc(bytes.slice(bytes.position() + range.positionOf(it), it.sizeBytes()))
+                    != it.crc()) {
+                  throw Frame.corrupt(key(segment, it));
+                }
               }
               return bytes.slice();
             });

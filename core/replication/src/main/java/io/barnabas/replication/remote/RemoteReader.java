@@ -14,7 +14,6 @@ import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.RefusedException;
 import io.barnabas.record.RecordBatch;
 import io.barnabas.record.RecordBatches;
-import io.barnabas.replication.CopyLimit;
 import io.barnabas.replication.Reading;
 import java.nio.ByteBuffer;
 import java.util.LinkedHashMap;
@@ -34,7 +33,8 @@ import org.slf4j.LoggerFactory;
 final class RemoteReader {
   private static final Logger LOG = LoggerFactory.getLogger(RemoteReader.class);
   private static final ReadResult NOTHING = ReadResult.of(ByteBuffer.allocate(0));
-  private static final int MAX_BLOCKS_AHEAD = 32;
+  private static final int MAX_BLOCKS_AHEAD = 64;
+  private static final int MAX_SEGMENTS_AHEAD = 32;
   private static final int MAX_STREAMS = 16;
   private static final long BUSY_RETRY_MS = 20;
   private static final long TROUBLE_NS = 60_000_000_000L;
@@ -42,6 +42,7 @@ final class RemoteReader {
   private final TieredLog log;
   private final RemoteShard remote;
   private final RemotePartition objects;
+  private final BlockReader blocks;
 
   /** Where recent reads have ended, and how many blocks the next one is to read ahead. */
   private final SequencedMap<Long, Integer> streams = new LinkedHashMap<>();
@@ -53,6 +54,7 @@ final class RemoteReader {
     this.log = log;
     this.remote = log.remote();
     this.objects = log.objects();
+    this.blocks = new BlockReader(log);
   }
 
   private record Wanted(
@@ -122,7 +124,7 @@ final class RemoteReader {
   }
 
   private static List<Extent> from(long offset, Stream<Extent> extents) {
-    return extents.filter(it -> it.endOffset() > offset).limit(MAX_BLOCKS_AHEAD).toList();
+    return extents.filter(it -> it.endOffset() > offset).limit(MAX_SEGMENTS_AHEAD).toList();
   }
 
   private CompletionStage<ReadResult> read(Wanted wanted, List<Extent> segments) {
@@ -137,31 +139,33 @@ final class RemoteReader {
     return manifest(segment, false)
         .thenCompose(
             manifest -> {
-              List<Manifest.Block> blocks =
-                  manifest.blocks().stream()
-                      .filter(it -> it.endOffset() > wanted.offset())
-                      .limit(MAX_BLOCKS_AHEAD + 1)
-                      .toList();
-              if (blocks.isEmpty()) {
+              int ahead = streams.getOrDefault(wanted.offset(), 0);
+              List<BlockRange> ranges = blocks.ranges(manifest, wanted.offset(), ahead + 1);
+              if (ranges.isEmpty()) {
                 return readBehind(segment, wanted);
               }
-              RemoteCache.Item<ByteBuffer> block = block(segment, blocks.getFirst());
-              CompletableFuture<ByteBuffer> loaded =
-                  remote.blocks().get(block, false).toCompletableFuture();
-              int ahead =
-                  loaded.isCompletedExceptionally() ? 0 : streams.getOrDefault(wanted.offset(), 0);
-              readAhead(segment, blocks.subList(1, blocks.size()), ahead);
-              readAhead(segments.subList(1, segments.size()), ahead - blocks.size() + 1);
+              CompletableFuture<BlockReader.Loaded> loaded =
+                  blocks.load(segment, ranges.getFirst(), wanted.offset()).toCompletableFuture();
               // It grows only while a reader goes on and has to wait.
-              int nextAhead = loaded.isDone() ? ahead : Math.clamp(4L * ahead, 4, MAX_BLOCKS_AHEAD);
-              return loaded.thenCompose(
-                  bytes -> {
-                    if (wanted.isGivenUp().getAsBoolean()) {
-                      streams.replace(wanted.offset(), nextAhead);
-                      return CompletableFuture.completedStage(NOTHING);
-                    }
-                    return slice(wanted, segment, manifest, block.key(), bytes, nextAhead);
-                  });
+              int nextAhead =
+                  loaded.isDone()
+                      ? ahead
+                      : Math.clamp(4L * ahead, BlockReader.FIRST_BLOCKS_AHEAD, MAX_BLOCKS_AHEAD);
+              CompletionStage<ReadResult> result =
+                  loaded.thenCompose(
+                      block -> {
+                        if (wanted.isGivenUp().getAsBoolean()) {
+                          streams.replace(wanted.offset(), nextAhead);
+                          return CompletableFuture.completedStage(NOTHING);
+                        }
+                        return slice(wanted, segment, manifest, block, nextAhead);
+                      });
+              // Only now is a cached block held, so that no load takes its buffer.
+              if (ahead > 0 && !loaded.isCompletedExceptionally()) {
+                long distance = blocks.readAhead(segment, ranges, wanted.offset(), -1, ahead);
+                readAhead(segments.subList(1, segments.size()), distance, ahead);
+              }
+              return result;
             });
   }
 
@@ -176,16 +180,13 @@ final class RemoteReader {
   }
 
   private CompletionStage<ReadResult> slice(
-      Wanted wanted,
-      Extent segment,
-      Manifest manifest,
-      String key,
-      ByteBuffer bytes,
-      int nextAhead) {
-    int position = 0;
+      Wanted wanted, Extent segment, Manifest manifest, BlockReader.Loaded block, int nextAhead) {
+    String key = block.key();
+    ByteBuffer bytes = block.bytes();
+    int position = block.position();
     int sizeBytes = 0;
     long nextOffset = wanted.offset();
-    for (RecordBatch batch : RecordBatches.whole(bytes)) {
+    for (RecordBatch batch : RecordBatches.whole(bytes.slice(position, bytes.limit() - position))) {
       if (batch.nextOffset() <= wanted.offset()) {
         position += batch.sizeBytes();
       } else if (batch.baseOffset() < endOf(segment)
@@ -207,7 +208,8 @@ final class RemoteReader {
     log.count(RemoteShard.Event.FETCH_REQUESTS, 1);
     log.count(RemoteShard.Event.FETCH_BYTES, sizeBytes);
     MemoryFile held =
-        MemoryFile.ofImmutable(log.local().identity().folder(), bytes, remote.blocks().hold(key));
+        MemoryFile.ofCached(
+            log.local().identity().folder(), bytes, block.isReused(), remote.blocks().hold(key));
     return CompletableFuture.completedStage(
         new ReadResult(
             new Outbound.FileBytes(new FileSlice(held, position, sizeBytes)),
@@ -230,18 +232,8 @@ final class RemoteReader {
     return isSequential;
   }
 
-  private void readAhead(Extent segment, List<Manifest.Block> blocks, long count) {
-    RemoteCache cache = remote.blocks();
-    blocks.stream()
-        .limit(count)
-        .takeWhile(it -> cache.mayReadAhead(it.sizeBytes()))
-        .map(it -> block(segment, it))
-        .filter(it -> !cache.contains(it.key()))
-        .forEach(it -> cache.get(it, true));
-  }
-
-  private void readAhead(List<Extent> extents, long blocks) {
-    if (blocks <= 0
+  private void readAhead(List<Extent> extents, long distance, int ahead) {
+    if (distance >= ahead
         || extents.isEmpty()
         || !remote.blocks().mayReadAhead(0)
         || !log.isRemote(extents.getFirst().baseOffset())) {
@@ -249,12 +241,15 @@ final class RemoteReader {
     }
     Extent next = extents.getFirst();
     if (next.isPage()) {
-      segments(next, true).thenAccept(segments -> readAhead(segments, blocks));
+      segments(next, true).thenAccept(segments -> readAhead(segments, distance, ahead));
     } else {
-      manifest(next, true).thenAccept(manifest -> readAhead(next, manifest.blocks(), blocks));
+      manifest(next, true)
+          .thenAccept(
+              it -> blocks.readAhead(next, blocks.ranges(it, 0, ahead), 0, distance, ahead));
       readAhead(
           extents.subList(1, extents.size()),
-          blocks - 1 - next.sizeBytes() / SegmentUpload.BLOCK_BYTES);
+          distance + 1 + next.sizeBytes() / SegmentUpload.BLOCK_BYTES,
+          ahead);
     }
   }
 
@@ -308,7 +303,7 @@ final class RemoteReader {
                         it.maxTimestampMs() >= timestampMs && it.endOffset() > lookup.firstOffset())
                 .iterator(),
             it -> {
-              RemoteCache.Item<ByteBuffer> block = block(segment, it);
+              RemoteCache.Item<ByteBuffer> block = blocks.block(segment, it);
               return remote
                   .blocks()
                   .get(block, false)
@@ -381,21 +376,6 @@ final class RemoteReader {
     return isAhead || indexes.contains(item.key()) || remote.blocks().hasRoomAfter(indexes.loads())
         ? indexes.get(item, isAhead)
         : CompletableFuture.failedStage(new RemoteCache.Busy());
-  }
-
-  private RemoteCache.Item<ByteBuffer> block(Extent segment, Manifest.Block block) {
-    return new RemoteCache.Item<>(
-        objects.prefix() + segment.attempt().id() + "@" + block.endOffset(),
-        block.sizeBytes(),
-        true,
-        () -> {
-          CopyLimit limit = remote.host().settings().fetches();
-          if (!limit.admits(remote.nowNs())) {
-            return CompletableFuture.failedStage(new RemoteCache.Busy());
-          }
-          limit.count(block.sizeBytes(), remote.nowNs());
-          return log.unlessExpired(segment, objects.block(segment, block));
-        });
   }
 
   private static boolean isBusy(Throwable failure) {

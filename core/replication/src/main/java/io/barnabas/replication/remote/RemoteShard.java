@@ -15,7 +15,7 @@ public final class RemoteShard {
   private static final int MAX_TASKS = 16;
   private static final int DOWNLOAD_BYTES = 32 << 20;
   private static final int MAX_OBJECTS_IN_FLIGHT = 8;
-  private static final int MAX_OBJECT_BYTES = 8 << 20;
+  private static final int MAX_OBJECT_BYTES = 2 * BlockRange.MAX_BYTES;
 
   private final Shard shard;
   private final Host host;

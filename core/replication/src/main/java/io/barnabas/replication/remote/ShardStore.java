@@ -6,6 +6,7 @@ import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import org.jspecify.annotations.Nullable;
 
 /** An object store whose stages complete on one shard. */
 public record ShardStore(ObjectStore store, Shard shard) implements ObjectStore {
@@ -40,7 +41,13 @@ public record ShardStore(ObjectStore store, Shard shard) implements ObjectStore 
 
   @Override
   public CompletionStage<ByteBuffer> getRange(String key, long position, int sizeBytes) {
-    return here(store.getRange(key, position, sizeBytes));
+    return getRange(key, position, sizeBytes, null);
+  }
+
+  @Override
+  public CompletionStage<ByteBuffer> getRange(
+      String key, long position, int sizeBytes, byte @Nullable [] into) {
+    return here(store.getRange(key, position, sizeBytes, into));
   }
 
   @Override

@@ -14,7 +14,6 @@ import io.barnabas.record.RecordBatches;
 import io.barnabas.replication.ReplicaRead;
 import io.barnabas.replication.fetch.FetchPartition;
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
@@ -129,7 +128,7 @@ final class FetchTarget {
   private @Nullable MemoryFile remoteBlock() {
     return data instanceof Outbound.FileBytes(FileSlice lent)
             && lent.file() instanceof MemoryFile memory
-            && memory.outlivesClose()
+            && memory.isCached()
         ? memory
         : null;
   }
@@ -170,12 +169,7 @@ final class FetchTarget {
     if (block != null && data instanceof Outbound.FileBytes(FileSlice lent)) {
       // From here on it counts as a response: a stalled consumer must not hold the remote cache,
       // nor a whole block for a few bytes.
-      ByteBuffer part = block.range(lent.position(), lent.sizeBytes())[0];
-      data =
-          new Outbound.Bytes(
-              part.remaining() < block.size() / 2
-                  ? ByteBuffer.allocate(part.remaining()).put(part).flip()
-                  : part);
+      data = new Outbound.Bytes(block.detach(lent.position(), lent.sizeBytes()));
       block.close();
     }
     ReadCheck check = read == null ? null : read.data().check();

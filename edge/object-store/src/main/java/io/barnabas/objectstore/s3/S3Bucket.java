@@ -14,7 +14,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.Semaphore;
 import org.jspecify.annotations.Nullable;
 import software.amazon.awssdk.core.exception.RetryableException;
 import software.amazon.awssdk.core.exception.SdkException;
@@ -26,7 +25,6 @@ import software.amazon.awssdk.services.s3.model.ListObjectsV2Request;
 import software.amazon.awssdk.services.s3.model.NoSuchKeyException;
 import software.amazon.awssdk.services.s3.model.S3Exception;
 import software.amazon.awssdk.services.s3.model.S3Object;
-import software.amazon.awssdk.utils.Md5Utils;
 
 /** A bucket of S3 or a compatible store. */
 public final class S3Bucket implements Bucket {
@@ -38,12 +36,7 @@ public final class S3Bucket implements Bucket {
   private final S3Client client;
   private final String bucket;
   private final String base;
-
-  /**
-   * Hashing is most of an upload's work. Unbounded, a backlog would take the cores from producers.
-   */
-  private final Semaphore hashing =
-      new Semaphore(Math.ceilDiv(Runtime.getRuntime().availableProcessors(), 4), true);
+  private final UploadChecksums checksums = new UploadChecksums();
 
   public S3Bucket(ObjectStoreConfig config, ScheduledExecutorService timer) {
     ObjectStoreConfig.S3 s3 = (ObjectStoreConfig.S3) config.location();
@@ -54,16 +47,18 @@ public final class S3Bucket implements Bucket {
 
   @Override
   public boolean put(String key, ByteBuffer content, boolean overwrites) throws IOException {
-    String md5 = md5(content);
+    RequestBody body =
+        RequestBody.fromContentProvider(
+            () -> new BufferStream(content), content.remaining(), "application/octet-stream");
     try {
-      client.putObject(
-          it ->
-              it.bucket(bucket)
-                  .key(base + key)
-                  .contentMD5(md5)
-                  .ifNoneMatch(overwrites ? null : "*"),
-          RequestBody.fromContentProvider(
-              () -> new BufferStream(content), content.remaining(), "application/octet-stream"));
+      checksums.send(
+          content,
+          overwrites,
+          checksum ->
+              client.putObject(
+                  checksum.andThen(
+                      it -> it.bucket(bucket).key(base + key).ifNoneMatch(overwrites ? null : "*")),
+                  body));
       return true;
     } catch (SdkException e) {
       if (!overwrites
@@ -72,15 +67,6 @@ public final class S3Bucket implements Bucket {
         return false;
       }
       throw S3Failures.translate(e);
-    }
-  }
-
-  private String md5(ByteBuffer content) throws IOException {
-    hashing.acquireUninterruptibly();
-    try {
-      return Md5Utils.md5AsBase64(new BufferStream(content));
-    } finally {
-      hashing.release();
     }
   }
 
@@ -95,7 +81,9 @@ public final class S3Bucket implements Bucket {
             throw Bucket.tooLarge(maxBytes);
           }
           byte[] content =
-              size == null ? body.readNBytes(maxBytes) : readFully(body, size.intValue());
+              size == null
+                  ? body.readNBytes(maxBytes)
+                  : readFully(body, size.intValue(), new byte[size.intValue()]);
           if (body.read() >= 0) {
             throw Bucket.tooLarge(maxBytes);
           }
@@ -104,21 +92,22 @@ public final class S3Bucket implements Bucket {
   }
 
   @Override
-  public ByteBuffer getRange(String key, long position, int sizeBytes) {
+  public ByteBuffer getRange(String key, long position, int sizeBytes, byte[] into) {
     String range = position + "-" + (position + sizeBytes - 1);
     return read(
-        key,
-        "bytes=" + range,
-        (answer, body) -> {
-          String sent = Objects.toString(answer.contentRange(), "");
-          if (sent.startsWith("bytes " + range + "/")) {
-            return readFully(body, sizeBytes);
-          }
-          throw sent.startsWith("bytes " + position + "-")
-                  || Objects.equals(answer.contentLength(), 0L)
-              ? Bucket.tooShort()
-              : new ObjectStoreException(Reason.MISCONFIGURED, "the store ignores ranges");
-        });
+            key,
+            "bytes=" + range,
+            (answer, body) -> {
+              String sent = Objects.toString(answer.contentRange(), "");
+              if (sent.startsWith("bytes " + range + "/")) {
+                return readFully(body, sizeBytes, into);
+              }
+              throw sent.startsWith("bytes " + position + "-")
+                      || Objects.equals(answer.contentLength(), 0L)
+                  ? Bucket.tooShort()
+                  : new ObjectStoreException(Reason.MISCONFIGURED, "the store ignores ranges");
+            })
+        .limit(sizeBytes);
   }
 
   /** The body is read inside the SDK's call, where its timeout and retries apply. */
@@ -142,8 +131,7 @@ public final class S3Bucket implements Bucket {
     }
   }
 
-  private static byte[] readFully(InputStream body, int size) throws IOException {
-    byte[] content = new byte[size];
+  private static byte[] readFully(InputStream body, int size, byte[] content) throws IOException {
     if (body.readNBytes(content, 0, size) < size) {
       throw new EOFException("fewer than " + size + " bytes");
     }

@@ -22,6 +22,7 @@ import software.amazon.awssdk.core.interceptor.ExecutionInterceptor;
 import software.amazon.awssdk.core.retry.RetryMode;
 import software.amazon.awssdk.http.Abortable;
 import software.amazon.awssdk.http.apache5.Apache5HttpClient;
+import software.amazon.awssdk.http.apache5.ProxyConfiguration;
 import software.amazon.awssdk.regions.Region;
 import software.amazon.awssdk.regions.providers.DefaultAwsRegionProviderChain;
 import software.amazon.awssdk.services.s3.S3Client;
@@ -34,20 +35,21 @@ final class S3Clients {
   static S3Client create(
       ObjectStoreConfig config, ObjectStoreConfig.S3 s3, ScheduledExecutorService timer) {
     Duration timeout = Duration.ofMillis(config.timeoutMs());
+    Apache5HttpClient.Builder http =
+        Apache5HttpClient.builder()
+            .maxConnections(2 * config.threads())
+            .socketTimeout(timeout)
+            .useIdleConnectionReaper(false);
     S3ClientBuilder builder =
         S3Client.builder()
             .region(region(s3))
             .credentialsProvider(s3.keys().map(S3Clients::fixed).orElseGet(Chain::new))
             .forcePathStyle(s3.pathStyle())
-            // Content-MD5 is the checksum that compatible stores have in common.
+            // UploadChecksums chooses one that the store knows.
             .requestChecksumCalculation(RequestChecksumCalculation.WHEN_REQUIRED)
             .responseChecksumValidation(ResponseChecksumValidation.WHEN_REQUIRED)
             .serviceConfiguration(it -> it.chunkedEncodingEnabled(false))
-            .httpClientBuilder(
-                Apache5HttpClient.builder()
-                    .maxConnections(2 * config.threads())
-                    .socketTimeout(timeout)
-                    .useIdleConnectionReaper(false))
+            .httpClientBuilder(http)
             // This timeout closes the connection, which frees the thread of an expired request.
             .overrideConfiguration(
                 it ->
@@ -56,6 +58,13 @@ final class S3Clients {
                         .addExecutionInterceptor(new DropAfterLostRace())
                         .retryStrategy(RetryMode.STANDARD));
     s3.endpoint().ifPresent(builder::endpointOverride);
+    // A proxy needs the SDK's route planner, and is reached over the network.
+    if (ProxyConfiguration.builder().build().host() == null) {
+      http.httpRoutePlanner(new LargeWrites());
+      if (s3.endpoint().filter(LoopbackSigning::suits).isPresent()) {
+        builder.putAuthScheme(new LoopbackSigning());
+      }
+    }
     return builder.build();
   }
 

@@ -18,6 +18,7 @@ import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Base64;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -30,11 +31,13 @@ import java.util.concurrent.atomic.LongAdder;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
 /**
- * As much of S3 as tiering needs, with 30 ms before each response. It verifies nothing, and sends
- * from the page cache: a real server on the same cores would be what is measured.
+ * As much of S3 as tiering needs, with 30 ms before each response. It verifies only an upload with
+ * two checksums, by which a broker probes it, and sends from the page cache: a real server on the
+ * same cores would be what is measured.
  */
 public final class LoopbackS3 implements AutoCloseable {
   public static final String BUCKET = "bucket";
@@ -164,17 +167,27 @@ public final class LoopbackS3 implements AutoCloseable {
   private void write(Connection connection, String key, Map<String, String> fields)
       throws IOException {
     Path file = Files.createTempFile(folder, "", "");
+    String probe = fields.containsKey("content-md5") ? fields.get("x-amz-checksum-crc32c") : null;
     try (FileChannel out = FileChannel.open(file, StandardOpenOption.APPEND)) {
       receivedBytes.add(
-          connection.body(fields, !keepsRecords && key.endsWith(".log") ? null : out));
+          connection.body(
+              fields, !keepsRecords && probe == null && key.endsWith(".log") ? null : out));
     }
     LockSupport.parkNanos(DELAY.toNanos());
-    if (fields.containsKey("if-none-match")) {
+    if (probe != null && !hasCrc(file, probe)) {
+      connection.respond(400, "<Error><Code>BadDigest</Code></Error>");
+    } else if (fields.containsKey("if-none-match")) {
       connection.respond(objects.putIfAbsent(key, file) == null ? 200 : 412, "");
     } else {
       objects.put(key, file);
       connection.respond(200, "");
     }
+  }
+
+  private static boolean hasCrc(Path file, String base64) throws IOException {
+    CRC32C crc = new CRC32C();
+    crc.update(Files.readAllBytes(file));
+    return (int) crc.getValue() == ByteBuffer.wrap(Base64.getDecoder().decode(base64)).getInt();
   }
 
   private static void read(Connection connection, @Nullable Path file, String range)

@@ -63,6 +63,9 @@ abstract class ObjectStoreContract extends StoreFixture {
     assertFails(store.getRange("five", 3, 3), Reason.CORRUPT, "ends before");
     assertFails(store.getRange("five", 9, 1), Reason.CORRUPT, "ends before");
     assertThat(await(store.getRange("five", 0, 5))).isEqualTo(bytes("12345"));
+    byte[] into = new byte[3];
+    assertThat(await(store.getRange("five", 1, 2, into))).isEqualTo(bytes("23"));
+    assertThat(into).containsExactly('2', '3', 0);
     assertThat(await(store.getRange("five", 5, 0))).isEqualTo(bytes(""));
   }
 

@@ -3,6 +3,7 @@ package io.barnabas.conformance.store;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.sun.net.httpserver.Headers;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpHandler;
 import com.sun.net.httpserver.HttpServer;
@@ -17,16 +18,20 @@ import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Base64;
 import java.util.List;
 import java.util.Map;
+import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Phaser;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
+import java.util.zip.CRC32C;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -81,6 +86,61 @@ class ScriptedS3Test extends StoreFixture {
     ObjectStore store = open(settings);
     List.of(store.get("a", 1), store.putIfAbsent("a", bytes("x")))
         .forEach(it -> assertFails(it, reason, message));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "400, BadDigest, 200, both crc crc",
+    "400, BadDigest, 501, both crc md5 md5",
+    "200, '', 200, both md5 md5",
+    "400, InvalidRequest, 200, both md5 md5",
+    "501, NotImplemented, 501, both md5 md5"
+  })
+  void aCrcReplacesMd5OnlyWhereTheStoreVerifiesIt(
+      int ofWrongCrc, String code, int ofRightCrc, String expected) {
+    byte[] content = new byte[300_001];
+    new Random(1).nextBytes(content);
+    List<String> sent = new CopyOnWriteArrayList<>();
+    script =
+        it -> {
+          CRC32C crc = new CRC32C();
+          crc.update(it.getRequestBody().readAllBytes());
+          String claimed = it.getRequestHeaders().getFirst("x-amz-checksum-crc32c");
+          if (it.getRequestHeaders().containsKey("Content-MD5")) {
+            sent.add(claimed == null ? "md5" : "both");
+          } else {
+            sent.add(claimed == null ? "none" : "crc");
+          }
+          if (claimed == null) {
+            answer(it, 200, "");
+          } else if (ByteBuffer.wrap(Base64.getDecoder().decode(claimed)).getInt()
+              == (int) crc.getValue()) {
+            answer(it, ofRightCrc, "");
+          } else {
+            answer(
+                it, ofWrongCrc, code.isEmpty() ? "" : "<Error><Code>" + code + "</Code></Error>");
+          }
+        };
+    ObjectStore store = open(settings);
+    await(store.put("a", ByteBuffer.wrap(content)));
+    await(store.put("b", ByteBuffer.wrap(content)));
+    assertThat(String.join(" ", sent)).isEqualTo(expected);
+  }
+
+  /** The client does not know the second spelling of this server's address as its own machine. */
+  @ParameterizedTest
+  @CsvSource({"127.0.0.1, UNSIGNED-PAYLOAD", "[::ffff:127.0.0.1], [0-9a-f]{64}"})
+  void plainHttpSignsTheBodyExceptForALocalGateway(String host, String hash) {
+    CompletableFuture<Headers> sent = new CompletableFuture<>();
+    script =
+        it -> {
+          sent.complete(it.getRequestHeaders());
+          answer(it, 200, "");
+        };
+    settings.put("remote.storage.s3.endpoint", endpoint(host));
+    await(open(settings).put("a", bytes("x")));
+    assertThat(sent.join().getFirst("x-amz-content-sha256")).matches(hash);
+    assertThat(sent.join().getFirst("Authorization")).contains("content-md5");
   }
 
   @Test

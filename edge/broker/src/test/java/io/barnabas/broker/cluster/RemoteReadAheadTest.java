@@ -1,0 +1,39 @@
+package io.barnabas.broker.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.barnabas.protocol.ErrorCode;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** One remote segment of three objects, in which each record is a block. */
+class RemoteReadAheadTest {
+  private static final int RECORDS = 40;
+
+  private final TieredTopic tiered = new TieredTopic();
+  private final ReplicatedTopic topic = tiered.topic;
+
+  @BeforeEach
+  void offload() {
+    tiered.set("segment.index.bytes=12000");
+    topic.paddingBytes = 530_000;
+    tiered.fill(RECORDS).set("local.retention.ms=1");
+    topic.pass(5);
+    assertThat(tiered.localStart(1)).isEqualTo(RECORDS);
+  }
+
+  @Test
+  void aSequentialReaderGetsSeveralBlocksWithOneRequest() {
+    long before = tiered.bucket.requests();
+    assertThat(topic.read(1).equals(topic.acknowledged)).isTrue();
+    assertThat(tiered.bucket.requests() - before).isLessThanOrEqualTo(RECORDS / 2);
+  }
+
+  @Test
+  void aCorruptBlockDoesNotFailTheOthersOfItsRange() {
+    tiered.bucket.corrupt(tiered.keys(".log").getLast());
+    int corrupt = topic.read(1).size();
+    assertThat(topic.fetch(1, corrupt).errorCode()).isEqualTo(ErrorCode.CORRUPT_MESSAGE.code());
+    assertThat(corrupt + topic.read(1, corrupt + 1).size()).isEqualTo(RECORDS - 1);
+  }
+}
