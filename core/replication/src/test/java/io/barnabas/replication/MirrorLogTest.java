@@ -115,6 +115,7 @@ class MirrorLogTest {
       cluster.passMs(12_000);
       assertThat(progress().phase()).isEqualTo(Phase.FAILED);
       assertThat(progress().problem()).contains(why);
+      assertThat(progress().lag()).isEqualTo(-1);
       assertThat(replica.log().logStartOffset()).isZero();
       assertThat(replica.log().logEndOffset()).isEqualTo(endOffset);
       elect();
@@ -174,7 +175,7 @@ class MirrorLogTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"", "x,y,z", "x,y,z,w", "x"})
+  @ValueSource(strings = {"", "x,y,z", "x,y,z,w", "x", "x,y"})
   void aDivergedSourceStopsTheCopy(String replacement) {
     source.append("a");
     source.append("b", "c", "d");

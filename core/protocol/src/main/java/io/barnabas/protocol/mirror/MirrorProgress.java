@@ -4,7 +4,8 @@ package io.barnabas.protocol.mirror;
  * What the leader of a mirror partition knows.
  *
  * @param highWatermark of the copy
- * @param sourceEndOffset the source's high watermark when it last responded; -1 if it has not
+ * @param sourceEndOffset the source's high watermark when it last responded; -1 if it has not, or
+ *     after a failure
  * @param contactAgeMs since that response, or else since the election
  * @param lagMs since the copy last had all of the source's records, or else since the election
  * @param copiedBytes by this leader

@@ -8,8 +8,8 @@ import io.barnabas.replication.fetch.FetchKey;
 import io.barnabas.replication.fetch.FetchPartition;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -31,10 +31,24 @@ public final class FollowerSession {
       FetchRequest request,
       Collection<FetchPartition> wanted,
       ToLongFunction<FetchKey> highWatermarks) {
+    Set<FetchKey> forgotten = new LinkedHashSet<>(told.keySet());
+    wanted.forEach(it -> forgotten.remove(it.key()));
+    change(request, wanted, forgotten, highWatermarks);
+  }
+
+  /** Whether the leader remembers what it was told. */
+  public boolean isOpen() {
+    return epoch > 0;
+  }
+
+  /** As {@link #ask}, but partitions that are neither wanted nor forgotten stay as they are. */
+  public void change(
+      FetchRequest request,
+      Collection<FetchPartition> wanted,
+      Collection<FetchKey> forgotten,
+      ToLongFunction<FetchKey> highWatermarks) {
     Map<FetchKey, FetchTopic> changed = new LinkedHashMap<>();
-    Set<FetchKey> forgotten = new HashSet<>(told.keySet());
     for (FetchPartition partition : wanted) {
-      forgotten.remove(partition.key());
       long highWatermark = highWatermarks.applyAsLong(partition.key());
       if (!partition.equals(told.put(partition.key(), partition)) || highWatermark >= 0) {
         changed
@@ -66,12 +80,10 @@ public final class FollowerSession {
         .partitionMaxBytes(partition.maxBytes());
   }
 
-  /** In the order in which they were told, so that equal runs send equal bytes. */
-  private List<ForgottenTopic> forget(Set<FetchKey> forgotten) {
+  private List<ForgottenTopic> forget(Collection<FetchKey> forgotten) {
     Map<FetchKey, ForgottenTopic> topics = new LinkedHashMap<>();
-    for (FetchKey key : List.copyOf(told.keySet())) {
-      if (forgotten.contains(key)) {
-        told.remove(key);
+    for (FetchKey key : forgotten) {
+      if (told.remove(key) != null) {
         topics
             .computeIfAbsent(
                 topicOf(key),

@@ -127,7 +127,12 @@ final class LinkFetchers {
 
   private void tick() {
     isSoon = false;
-    timer = shard.timers().schedule(TICK_MS, this::tick);
+    boolean isSettled =
+        fetchers.values().stream().mapToInt(SourceFetcher::size).sum() == places.size();
+    timer =
+        shard
+            .timers()
+            .schedule(isSettled ? SourceFetcher.idlePauseMs(places.size()) : TICK_MS, this::tick);
     boolean isStale = shard.clock().monotonicNs() - refreshedNs > MAX_METADATA_AGE_NS;
     for (SourceFetcher fetcher : fetchers.values()) {
       isStale |= fetcher.checkSilence();

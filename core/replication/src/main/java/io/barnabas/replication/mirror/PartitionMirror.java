@@ -73,6 +73,9 @@ final class PartitionMirror {
   private boolean hasCopiedSinceCheck;
   private boolean needsResponse = true;
 
+  /** Asks at the copy's end, which is out of range only if the source's log is shorter. */
+  private boolean isProbing;
+
   /** Why the source's log does not continue this one. Only a matching batch clears it. */
   private String failure = "";
 
@@ -140,7 +143,8 @@ final class PartitionMirror {
 
   private long position() {
     return Math.max(
-        sourceStartOffset, isVerified || last == null ? knownEndOffset : knownEndOffset - 1);
+        sourceStartOffset,
+        isVerified || isProbing || last == null ? knownEndOffset : knownEndOffset - 1);
   }
 
   private boolean canAppend() {
@@ -190,6 +194,7 @@ final class PartitionMirror {
 
   /** The source's log may be another one than before. */
   void doubt() {
+    isProbing = false;
     isVerified = false;
     hasCopiedSinceCheck = false;
     needsResponse = true;
@@ -231,11 +236,16 @@ final class PartitionMirror {
     if (answer.divergingEpoch().epoch() >= 0) {
       return diverged();
     }
+    if (isProbing) {
+      doubt();
+      return false;
+    }
     if (!isVerified
         && batches.isEmpty()
         && (position() < knownEndOffset || answer.highWatermark() != position())) {
       // A new leader's high watermark may be behind for a moment, or the response was full.
       if (answer.highWatermark() < knownEndOffset) {
+        isProbing = needsResponse = true;
         retry(
             "the source's high watermark %d is below the copy's end %d"
                 .formatted(answer.highWatermark(), knownEndOffset));
@@ -392,7 +402,7 @@ final class PartitionMirror {
         phase,
         Math.max(target.startOffset(), Math.min(sourceStartOffset, log().highWatermark())),
         log().highWatermark(),
-        contact.endOffset(),
+        hasFailed() ? -1 : contact.endOffset(),
         contact.ageMs(),
         contact.lagMs(),
         copiedBytes,

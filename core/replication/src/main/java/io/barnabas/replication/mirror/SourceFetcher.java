@@ -23,6 +23,7 @@ import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -58,6 +59,14 @@ final class SourceFetcher {
   private final LinkedHashMap<TopicPartition, Route> routes = new LinkedHashMap<>();
 
   private final Map<Uuid, String> names = new HashMap<>();
+
+  /**
+   * Those that got a response, or wait. The others are looked at only now and then, so idle ones
+   * cost little.
+   */
+  private final Set<Route> active = new LinkedHashSet<>();
+
+  private long lookAtAllNs = Long.MIN_VALUE;
   private boolean isUnderWay;
   private boolean isScheduled;
   private int writing;
@@ -101,16 +110,25 @@ final class SourceFetcher {
         name,
         new Route(partition, new FetchKey(topicId, name.topic(), name.partition()), leaderEpoch));
     names.put(topicId, name.topic());
+    lookAtAllNs = Long.MIN_VALUE;
     fetchIn(0);
   }
 
   void remove(PartitionMirror partition) {
-    routes.computeIfPresent(
-        partition.name(), (_, route) -> route.partition == partition ? null : route);
+    Route route = routes.get(partition.name());
+    if (route != null && route.partition == partition) {
+      routes.remove(partition.name());
+      route.asked = null;
+    }
+    lookAtAllNs = Long.MIN_VALUE;
     if (names.size() > 2 * routes.size()) {
       names.clear();
       routes.values().forEach(it -> names.put(it.key.topicId(), it.key.topic()));
     }
+  }
+
+  int size() {
+    return routes.size();
   }
 
   boolean isEmpty() {
@@ -151,12 +169,16 @@ final class SourceFetcher {
       return;
     }
     long nowNs = shard.clock().monotonicNs();
+    if (nowNs < notBeforeNs || !link.limit().admits(nowNs)) {
+      fetchIn(RETRY_MS);
+      return;
+    }
+    boolean isAll = nowNs >= lookAtAllNs || !session.isOpen();
+    List<Route> seen = List.copyOf(isAll ? routes.values() : active);
     int bytes = maxBytes.getAsInt();
-    List<FetchPartition> wanted =
-        nowNs < notBeforeNs || !link.limit().admits(nowNs) ? List.of() : wanted(bytes);
-    // Each look at the partitions costs time, so many of them are looked at less often.
-    int retryMs = Math.clamp(routes.size() / 20, RETRY_MS, MAX_WAIT_MS);
-    if (wanted.isEmpty()) {
+    List<FetchPartition> wanted = wanted(seen, bytes);
+    int retryMs = Math.clamp(active.size() / 20, RETRY_MS, MAX_WAIT_MS);
+    if (active.size() == routes.size()) {
       fetchIn(retryMs);
       return;
     }
@@ -164,15 +186,20 @@ final class SourceFetcher {
         new FetchRequest()
             .minBytes(1)
             .maxBytes(bytes)
-            .maxWaitMs(wanted.size() < routes.size() ? retryMs : MAX_WAIT_MS);
-    session.ask(request, wanted, _ -> -1);
+            .maxWaitMs(active.isEmpty() ? MAX_WAIT_MS : retryMs);
+    if (isAll) {
+      session.ask(request, wanted, _ -> -1);
+      lookAtAllNs = nowNs + idlePauseMs(routes.size()) * 1_000_000L;
+    } else {
+      session.change(request, wanted, active.stream().map(it -> it.key).toList(), _ -> -1);
+    }
     isUnderWay = true;
     askedNs = nowNs;
     short version =
         names.containsKey(Uuid.ZERO) ? LAST_VERSION_WITH_NAMES : ApiKey.FETCH.highestVersion();
     channel
         .borrow(request, version, FetchResponse.class, (long) link.timeoutMs() + MAX_WAIT_MS)
-        .thenCompose(this::onResponse)
+        .thenCompose(answer -> onResponse(answer, seen))
         .whenComplete(
             (_, failure) -> {
               if (failure != null) {
@@ -186,18 +213,27 @@ final class SourceFetcher {
             });
   }
 
-  private List<FetchPartition> wanted(int bytes) {
-    List<FetchPartition> wanted = new ArrayList<>(routes.size());
-    for (Route route : routes.values()) {
+  /** Between two looks at so many partitions that have no news. */
+  static int idlePauseMs(int partitions) {
+    return Math.clamp(partitions / 4, 400, 2_400);
+  }
+
+  /** Only those that wait stay active. */
+  private List<FetchPartition> wanted(List<Route> seen, int bytes) {
+    List<FetchPartition> wanted = new ArrayList<>(seen.size());
+    active.clear();
+    for (Route route : seen) {
       route.asked = route.partition.next(route.key, route.leaderEpoch, bytes);
       if (route.asked != null) {
         wanted.add(route.asked);
+      } else {
+        active.add(route);
       }
     }
     return wanted;
   }
 
-  private CompletionStage<?> onResponse(LentAnswer<FetchResponse> answer) {
+  private CompletionStage<?> onResponse(LentAnswer<FetchResponse> answer, List<Route> seen) {
     FetchResponse response = answer.message();
     notBeforeNs = shard.clock().monotonicNs() + response.throttleTimeMs() * 1_000_000L;
     if (response.errorCode() != ErrorCode.NONE.code()) {
@@ -215,6 +251,7 @@ final class SourceFetcher {
         if (route == null || route.asked == null) {
           continue;
         }
+        active.add(route);
         if (data.errorCode() == ErrorCode.OFFSET_OUT_OF_RANGE.code()) {
           outOfRange.put(route.partition.name(), route);
         } else if (data.errorCode() != ErrorCode.NONE.code()) {
@@ -225,7 +262,7 @@ final class SourceFetcher {
       }
     }
     if (response.throttleTimeMs() == 0 || !response.responses().isEmpty()) {
-      noteUnchanged(outOfRange.keySet());
+      noteUnchanged(seen);
     }
     writing++;
     CompletionStage<Void> written =
@@ -254,9 +291,9 @@ final class SourceFetcher {
     return written;
   }
 
-  private void noteUnchanged(Set<TopicPartition> others) {
-    for (Route route : routes.values()) {
-      if (route.asked != null && (others.isEmpty() || !others.contains(route.partition.name()))) {
+  private void noteUnchanged(List<Route> seen) {
+    for (Route route : seen) {
+      if (route.asked != null && (active.isEmpty() || !active.contains(route))) {
         if (route.partition.needsResponse()) {
           session.replace();
         } else {
