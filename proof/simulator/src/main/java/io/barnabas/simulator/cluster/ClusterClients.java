@@ -8,15 +8,17 @@ import java.util.HashMap;
 import java.util.Map;
 
 /** Holds what the clients of a cluster share: the world, and whether they are to work. */
-final class ClusterClients {
+public final class ClusterClients {
 
   private final SimulatedWorld world;
   private final Watch watch;
+  private final ClusterShape shape;
   private boolean running = true;
   private int acknowledged;
   private int read;
 
-  ClusterClients(SimulatedWorld world, Watch watch) {
+  ClusterClients(SimulatedWorld world, Watch watch, ClusterShape shape) {
+    this.shape = shape;
     this.world = world;
     this.watch = watch;
   }
@@ -34,11 +36,11 @@ final class ClusterClients {
     private final Map<Integer, WireClient> byPort = new HashMap<>();
 
     WireClient to(int brokerId) {
-      return at(ClusterShape.brokerPort(brokerId));
+      return at(shape.brokerPort(brokerId));
     }
 
     WireClient toController(int id) {
-      return at(ClusterShape.controllerPort(id));
+      return at(shape.controllerPort(id));
     }
 
     private WireClient at(int port) {
@@ -54,7 +56,7 @@ final class ClusterClients {
     return world.wallMs();
   }
 
-  void stop() {
+  public void stop() {
     running = false;
   }
 
@@ -66,7 +68,7 @@ final class ClusterClients {
     acknowledged++;
   }
 
-  int acknowledged() {
+  public int acknowledged() {
     return acknowledged;
   }
 

@@ -51,7 +51,7 @@ final class ClusterRun {
     patience = new Patience(world, watch, LIMIT);
     cluster = new SimulatedCluster(world, watch, shape, flaws, settings);
     chance = world.randomness().fork();
-    clients = new ClusterClients(world, watch);
+    clients = new ClusterClients(world, watch, cluster.shape());
     quorum = new QuorumWitness(clients, cluster);
   }
 
@@ -131,7 +131,7 @@ final class ClusterRun {
     quorum.start();
     String servers =
         cluster.brokers().stream()
-            .map(node -> "127.0.0.1:" + ClusterShape.brokerPort(node.id()))
+            .map(node -> "127.0.0.1:" + cluster.shape().brokerPort(node.id()))
             .collect(Collectors.joining(","));
     Guest guest =
         arrival.apply(

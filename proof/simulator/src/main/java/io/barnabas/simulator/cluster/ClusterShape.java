@@ -25,9 +25,16 @@ import org.jspecify.annotations.Nullable;
  * @param isCombined whether controllers share their processes with brokers
  * @param hasFixedVoters whether the configuration names the voters; else the log does
  * @param minInSync {@code min.insync.replicas}
+ * @param site tells the clusters of one world apart, from 0
  */
 record ClusterShape(
-    int controllers, int brokers, boolean isCombined, boolean hasFixedVoters, int minInSync) {
+    int controllers,
+    int brokers,
+    boolean isCombined,
+    boolean hasFixedVoters,
+    int minInSync,
+    int site) {
+  private static final int PORTS_OF_SITE = 2_000;
   private static final int FIRST_CONTROLLER_APART = 101;
 
   /** Short times, so that much happens in few seconds. */
@@ -63,6 +70,15 @@ record ClusterShape(
     """,
           List.of());
 
+  ClusterShape(
+      int controllers, int brokers, boolean isCombined, boolean hasFixedVoters, int minInSync) {
+    this(controllers, brokers, isCombined, hasFixedVoters, minInSync, 0);
+  }
+
+  ClusterShape at(int otherSite) {
+    return new ClusterShape(controllers, brokers, isCombined, hasFixedVoters, minInSync, otherSite);
+  }
+
   /** One to five controllers, and three to seven brokers. */
   static ClusterShape of(long seed) {
     SeededRandomness chance = new SeededRandomness(seed);
@@ -96,12 +112,12 @@ record ClusterShape(
         && (!isController(id) || (controllers >= 3 && !hasFixedVoters));
   }
 
-  static int brokerPort(int id) {
-    return 9_000 + id;
+  int brokerPort(int id) {
+    return 9_000 + site * PORTS_OF_SITE + id;
   }
 
-  static int controllerPort(int id) {
-    return 10_000 + id;
+  int controllerPort(int id) {
+    return 10_000 + site * PORTS_OF_SITE + id;
   }
 
   Map<String, String> properties(int id) {
@@ -129,6 +145,10 @@ record ClusterShape(
     return properties;
   }
 
+  private String clusterId() {
+    return site == 0 ? "simulated" : "simulated" + site;
+  }
+
   private String entryOf(int voter) {
     return (hasFixedVoters ? voter + "@" : "") + "127.0.0.1:" + controllerPort(voter);
   }
@@ -141,7 +161,7 @@ record ClusterShape(
     String owner =
         "version=1\ncluster.id=%s\nnode.id=%d\ndirectory.id=%s\n"
             .formatted(
-                restored == null ? "simulated" : restored.clusterId(), id, firstDirectoryOf(id));
+                restored == null ? clusterId() : restored.clusterId(), id, firstDirectoryOf(id));
     try {
       volume.replace(
           volume.root().resolve("meta.properties"), StandardCharsets.UTF_8.encode(owner));
@@ -149,9 +169,7 @@ record ClusterShape(
       var voters =
           new InitialVoters(
               "CONTROLLER",
-              hasFixedVoters
-                  ? List.of()
-                  : firstVoters().stream().map(ClusterShape::voter).toList());
+              hasFixedVoters ? List.of() : firstVoters().stream().map(this::voter).toList());
       if (restored != null) {
         volume.createDirectoriesDurably(folder);
         voters.writeAgreed(volume, folder, restored, 1);
@@ -164,7 +182,7 @@ record ClusterShape(
     }
   }
 
-  private static InitialVoters.Voter voter(int id) {
+  private InitialVoters.Voter voter(int id) {
     return new InitialVoters.Voter(
         id,
         firstDirectoryOf(id),

@@ -105,6 +105,16 @@ record Mix(
             : Tiering.NONE);
   }
 
+  /** For one of several clusters, which has a cleaner, and neither a bucket nor accidents. */
+  static Mix ofSite(long seed, int site) {
+    Mix any = of(seed, false);
+    Set<Feature> features = EnumSet.of(Feature.REASSIGNMENT, Feature.SEPARATE_METADATA);
+    features.retainAll(any.features);
+    features.add(Feature.COMPACTION);
+    return new Mix(
+        any.shape.at(site), features, any.troubles, any.diskFaults, List.of(), Tiering.NONE);
+  }
+
   /** The same cluster and features, with nothing but one accident. */
   Mix withOnly(Accident.Kind accident) {
     return new Mix(shape, features, List.of(), List.of(), List.of(accident), tiering);

@@ -13,17 +13,13 @@ import io.barnabas.protocol.Message;
 import io.barnabas.protocol.message.FetchRequest;
 import io.barnabas.protocol.message.FetchResponse;
 import io.barnabas.protocol.primitive.Uuid;
-import io.barnabas.record.RecordBatch;
-import io.barnabas.record.RecordBatches;
 import io.barnabas.simulator.Patience;
 import io.barnabas.simulator.Violation;
 import io.barnabas.simulator.Watch;
 import io.barnabas.simulator.WireClient;
-import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -57,7 +53,7 @@ final class RestoreRun {
     settings.put("log.cleaner.enable", "false");
     cluster = new SimulatedCluster(world, watch, Mix.of(seed).shape(), Flaws.NONE, settings);
     chance = world.randomness().fork();
-    clients = new ClusterClients(world, watch);
+    clients = new ClusterClients(world, watch, cluster.shape());
     connections = clients.newConnections();
   }
 
@@ -162,7 +158,7 @@ final class RestoreRun {
   private final class Reading {
     private final SimulatedPartition partition;
     private final int replica;
-    private final List<RecordBatch> visible = new ArrayList<>();
+    private final StoredLog visible = new StoredLog("restored", new ArrayList<>());
     private long offset;
     private ErrorCode error = ErrorCode.NONE;
 
@@ -178,7 +174,7 @@ final class RestoreRun {
           () ->
               "The restored %s on node %d can't be read at %d of %d: %s"
                   .formatted(partition, replica, offset, end, error));
-      return new StoredLog("restored", visible).records(end);
+      return visible.records(end).stream().filter(it -> !it.isMarker()).toList();
     }
 
     private long fetch() {
@@ -202,22 +198,7 @@ final class RestoreRun {
 
     private void take(FetchResponse.PartitionData data) {
       error = WireClient.errorOf(data.errorCode());
-      if (data.records() == null) {
-        return;
-      }
-      List<FetchResponse.AbortedTransaction> aborted =
-          new ArrayList<>(Objects.requireNonNullElse(data.abortedTransactions(), List.of()));
-      ByteBuffer bytes = WireClient.bytes(data.records());
-      for (RecordBatch batch : RecordBatches.withPartialTail(bytes)) {
-        Predicate<FetchResponse.AbortedTransaction> covers =
-            it -> it.producerId() == batch.producerId() && it.firstOffset() <= batch.baseOffset();
-        if (batch.isControl()) {
-          aborted.removeIf(covers);
-        } else if (aborted.stream().noneMatch(covers)) {
-          visible.add(RecordBatch.at(bytes, batch.position()));
-        }
-        offset = batch.nextOffset();
-      }
+      offset = visible.addFetched(offset, data);
     }
   }
 

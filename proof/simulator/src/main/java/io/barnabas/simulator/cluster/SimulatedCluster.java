@@ -1,7 +1,6 @@
 package io.barnabas.simulator.cluster;
 
 import io.barnabas.environment.simulated.SimulatedObjectStore;
-import io.barnabas.environment.simulated.SimulatedProcess;
 import io.barnabas.environment.simulated.SimulatedWorld;
 import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.metadata.image.PartitionImage;
@@ -57,20 +56,29 @@ final class SimulatedCluster implements Routes {
     IntStream.rangeClosed(1, shape.brokers())
         .filter(id -> !shape.isController(id))
         .forEach(this::add);
-    if (LOG.isInfoEnabled()) {
-      world.observe(this::nameThread);
-    }
+    nameThreads(world, List.of(this));
   }
 
   /** So that each line of the log tells the virtual time and the node. */
-  private void nameThread(@Nullable SimulatedProcess process) {
-    String name = world.nowNs() / 1_000_000 + " ms";
-    for (ClusterNode node : nodes.values()) {
-      if (process != null && process.volume() == node.volume()) {
-        name += " node " + node.id();
-      }
+  static void nameThreads(SimulatedWorld world, List<SimulatedCluster> clusters) {
+    if (LOG.isInfoEnabled()) {
+      world.observe(
+          process -> {
+            String name = world.nowNs() / 1_000_000 + " ms";
+            for (SimulatedCluster cluster : clusters) {
+              for (ClusterNode node : cluster.nodes.values()) {
+                if (process != null && process.volume() == node.volume()) {
+                  name += " node " + (clusters.size() > 1 ? cluster.name() : "") + node.id();
+                }
+              }
+            }
+            Thread.currentThread().setName(name);
+          });
     }
-    Thread.currentThread().setName(name);
+  }
+
+  String name() {
+    return Character.toString('A' + shape.site());
   }
 
   /** A setting without a value has the product's default, on controllers too. */
@@ -91,7 +99,7 @@ final class SimulatedCluster implements Routes {
   /** Another machine with a broker's settings and a port of its own. It is off, and no member. */
   ClusterNode twinOf(ClusterNode broker) {
     Map<String, String> properties = propertiesOf(broker.id());
-    properties.put("listeners", "PLAINTEXT://127.0.0.1:" + ClusterShape.brokerPort(TWIN));
+    properties.put("listeners", "PLAINTEXT://127.0.0.1:" + shape.brokerPort(TWIN));
     return new ClusterNode(world, watch, properties, this::bucket, _ -> {});
   }
 
@@ -196,13 +204,13 @@ final class SimulatedCluster implements Routes {
 
   @Override
   public int leader(String topic, int partition) {
-    return ClusterShape.brokerPort(topic(topic).partitions().get(partition).leader());
+    return shape.brokerPort(topic(topic).partitions().get(partition).leader());
   }
 
   @Override
   public List<Integer> replicas(String topic, int partition) {
     return topic(topic).partitions().get(partition).replicas().stream()
-        .map(ClusterShape::brokerPort)
+        .map(shape::brokerPort)
         .toList();
   }
 

@@ -7,7 +7,7 @@ import io.barnabas.simulator.PartitionHistory;
 import java.util.Objects;
 
 /** Names a partition, with what its clients know of it. */
-record SimulatedPartition(
+public record SimulatedPartition(
     SimulatedCluster cluster, String topic, Uuid topicId, int index, PartitionHistory history) {
   static SimulatedPartition of(SimulatedCluster cluster, TopicImage topic, int index) {
     String name = topic.name() + "-" + index;
@@ -16,7 +16,7 @@ record SimulatedPartition(
   }
 
   /** What the metadata says of it now; a client may act on what it said before. */
-  PartitionImage image() {
+  public PartitionImage image() {
     return Objects.requireNonNull(cluster.partition(topic, index));
   }
 

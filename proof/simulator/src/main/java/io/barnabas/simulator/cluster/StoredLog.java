@@ -1,23 +1,28 @@
 package io.barnabas.simulator.cluster;
 
+import io.barnabas.protocol.message.FetchResponse;
 import io.barnabas.record.ControlRecordType;
 import io.barnabas.record.Record;
 import io.barnabas.record.RecordBatch;
 import io.barnabas.record.RecordBatches;
 import io.barnabas.simulator.Violation;
+import io.barnabas.simulator.WireClient;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The batches in the segment files of one replica, whose broker has shut down cleanly. */
-record StoredLog(String name, List<RecordBatch> batches) {
+/** The batches of one replica. */
+public record StoredLog(String name, List<RecordBatch> batches) {
+  /** Reads the segment files of a broker that has shut down cleanly. */
   static StoredLog of(SimulatedPartition partition, ClusterNode node) {
     StoredLog log = new StoredLog(partition + " on " + node, new ArrayList<>());
     for (Path directory : ClusterNode.DIRECTORIES) {
@@ -46,7 +51,30 @@ record StoredLog(String name, List<RecordBatch> batches) {
     }
   }
 
-  long endOffset() {
+  /** Adds a response's batches, but not the aborted ones that it names. Returns where to go on. */
+  public long addFetched(long offset, FetchResponse.PartitionData data) {
+    if (data.records() == null) {
+      return offset;
+    }
+    List<FetchResponse.AbortedTransaction> aborted =
+        new ArrayList<>(Objects.requireNonNullElse(data.abortedTransactions(), List.of()));
+    ByteBuffer bytes = WireClient.bytes(data.records());
+    long next = offset;
+    for (RecordBatch batch : RecordBatches.withPartialTail(bytes)) {
+      Predicate<FetchResponse.AbortedTransaction> covers =
+          it -> it.producerId() == batch.producerId() && it.firstOffset() <= batch.baseOffset();
+      if (batch.isControl()) {
+        aborted.removeIf(covers);
+      }
+      if (!batch.isTransactional() || aborted.stream().noneMatch(covers)) {
+        batches.add(RecordBatch.at(bytes, batch.position()));
+      }
+      next = batch.nextOffset();
+    }
+    return next;
+  }
+
+  public long endOffset() {
     return batches.isEmpty() ? 0 : batches.getLast().nextOffset();
   }
 
@@ -54,7 +82,7 @@ record StoredLog(String name, List<RecordBatch> batches) {
    * Replicas compact and delete at their own pace, so their files may differ. Below an offset they
    * must agree on each record that both have, and on the committed value of each key.
    */
-  void requireSameAs(StoredLog other, long belowOffset) {
+  public void requireSameAs(StoredLog other, long belowOffset) {
     Map<Long, Stored> theirs = new HashMap<>();
     other.records(belowOffset).forEach(record -> theirs.put(record.offset(), record));
     for (Stored record : records(belowOffset)) {
@@ -87,17 +115,20 @@ record StoredLog(String name, List<RecordBatch> batches) {
   }
 
   /**
+   * A record.
+   *
    * @param transaction the id of the producer in whose transaction it is, else -1
    */
-  record Stored(
+  public record Stored(
       long offset,
       int leaderEpoch,
+      long timestampMs,
       long transaction,
       boolean isMarker,
       @Nullable ByteBuffer key,
       @Nullable ByteBuffer value) {}
 
-  List<Stored> records(long belowOffset) {
+  public List<Stored> records(long belowOffset) {
     List<Stored> records = new ArrayList<>();
     for (RecordBatch batch : batches) {
       for (Record record : batch.records(batch.sizeBytes())) {
@@ -106,6 +137,7 @@ record StoredLog(String name, List<RecordBatch> batches) {
               new Stored(
                   record.offset(),
                   batch.partitionLeaderEpoch(),
+                  record.timestampMs(),
                   batch.isTransactional() ? batch.producerId() : -1,
                   batch.isControl(),
                   record.key(),
@@ -125,7 +157,7 @@ record StoredLog(String name, List<RecordBatch> batches) {
   }
 
   /** What a consumer with {@code read_committed} gets. */
-  List<Stored> committed(long belowOffset) {
+  public List<Stored> committed(long belowOffset) {
     Map<Long, Boolean> commits = new HashMap<>(Map.of(-1L, true));
     List<Stored> committed = new ArrayList<>();
     for (Stored record : records(belowOffset).reversed()) {

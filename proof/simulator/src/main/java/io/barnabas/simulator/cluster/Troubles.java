@@ -49,7 +49,7 @@ final class Troubles {
     }
     ClusterNode node = chance.chance(200) ? activeController() : any();
     Kind kind = kinds.get(chance.nextInt(kinds.size()));
-    LOG.info("{} for {}", kind, node);
+    LOG.info("{} for {} of {}", kind, node, cluster.name());
     cause(kind, node);
     start();
   }

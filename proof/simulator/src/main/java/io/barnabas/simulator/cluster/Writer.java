@@ -20,7 +20,7 @@ import java.util.List;
  * Produces to one partition, idempotently and with acks=all. What is not acknowledged it sends
  * again, in order, to whoever leads by then.
  */
-final class Writer {
+public final class Writer {
   private static final int VERSION = 13;
   private static final int TIMEOUT_MS = 300;
   private static final long GIVE_UP_NS = 900_000_000;
@@ -34,6 +34,7 @@ final class Writer {
   private final ClusterClients clients;
   private final SimulatedPartition partition;
   private final int number;
+  private final long producerId;
   private final SeededRandomness chance;
   private final ClusterClients.Connections connections;
   private final List<Batch> unacknowledged = new ArrayList<>();
@@ -58,6 +59,17 @@ final class Writer {
       int number,
       int maxPauseNs,
       java.util.function.Consumer<List<Value>> onNewBatch) {
+    this(clients, partition, number, FIRST_PRODUCER_ID + number, maxPauseNs, onNewBatch);
+  }
+
+  public Writer(
+      ClusterClients clients,
+      SimulatedPartition partition,
+      int number,
+      long producerId,
+      int maxPauseNs,
+      java.util.function.Consumer<List<Value>> onNewBatch) {
+    this.producerId = producerId;
     this.maxPauseNs = maxPauseNs;
     this.onNewBatch = onNewBatch;
     this.clients = clients;
@@ -81,11 +93,11 @@ final class Writer {
     }
   }
 
-  boolean isIdle() {
+  public boolean isIdle() {
     return unacknowledged.isEmpty();
   }
 
-  void start() {
+  public void start() {
     clients.later(chance.nextInt(maxPauseNs), this::act);
   }
 
@@ -108,7 +120,7 @@ final class Writer {
   private Batch newBatch() {
     List<Value> values = new ArrayList<>();
     int count = 1 + chance.nextInt(MAX_RECORDS);
-    Sender sender = new Sender(FIRST_PRODUCER_ID + number, (short) 0, nextSequence);
+    Sender sender = new Sender(producerId, (short) 0, nextSequence);
     for (int i = 0; i < count; i++) {
       values.add(new Value(number, nextSequence++));
     }

@@ -38,11 +38,21 @@ public final class KeyedWorkload implements ClusterWorkload {
   private final WireClient client;
   private final KeyHistory history = new KeyHistory(Long.MAX_VALUE, true);
   private final long quietFromOffset;
+  private final long producerId;
+  private final long firstOffset;
   private Runnable onCalm = () -> {};
   private boolean calm;
   private boolean finished;
 
   public KeyedWorkload(SimulatedWorld world, Watch watch, Routes routes) {
+    this(world, watch, routes, PRODUCER_ID, 0);
+  }
+
+  /** Continues a log that ends at {@code firstOffset}; the history counts from there. */
+  public KeyedWorkload(
+      SimulatedWorld world, Watch watch, Routes routes, long producerId, long firstOffset) {
+    this.producerId = producerId;
+    this.firstOffset = firstOffset;
     this.world = world;
     chance = world.randomness().fork();
     // On a quiet topic, a new replica keeps a compacted segment as its active one for long.
@@ -78,10 +88,10 @@ public final class KeyedWorkload implements ClusterWorkload {
                 () -> sendLater(entry)));
   }
 
-  private static ProduceRequest request(Entry entry) {
+  private ProduceRequest request(Entry entry) {
     ByteBuffer batch =
         new RecordBatchBuilder()
-            .producer(PRODUCER_ID, (short) 0, (int) entry.offset())
+            .producer(producerId, (short) 0, (int) entry.offset())
             .add(entry.timestampMs(), bytes(entry.key()), bytes(entry.value()))
             .build();
     PartitionProduceData data = new PartitionProduceData().records(Outbound.of(batch));
@@ -93,7 +103,7 @@ public final class KeyedWorkload implements ClusterWorkload {
 
   private void onAnswer(Entry entry, PartitionProduceResponse answer) {
     switch (WireClient.errorOf(answer.errorCode())) {
-      case NONE -> onAcknowledged(entry, answer.baseOffset());
+      case NONE -> onAcknowledged(entry, answer.baseOffset() - firstOffset);
       case NOT_LEADER_OR_FOLLOWER, REQUEST_TIMED_OUT, NOT_ENOUGH_REPLICAS, KAFKA_STORAGE_ERROR ->
           sendLater(entry);
       default ->
@@ -119,6 +129,7 @@ public final class KeyedWorkload implements ClusterWorkload {
   public void calm() {
     calm = true;
     onCalm.run();
+    onCalm = () -> {};
   }
 
   @Override
@@ -126,7 +137,10 @@ public final class KeyedWorkload implements ClusterWorkload {
     patience.require(() -> finished, "A keyed record is never acknowledged");
   }
 
-  /** Checks all that one replica holds: the latest record of each key must be there. */
+  /**
+   * Checks all that one replica holds from the first offset on: the latest record of each key must
+   * be there.
+   */
   public void audit(List<RecordBatch> batches) {
     List<Entry> present = new ArrayList<>();
     long endOffset = 0;
@@ -134,12 +148,12 @@ public final class KeyedWorkload implements ClusterWorkload {
       for (Record record : batch.records(batch.sizeBytes())) {
         present.add(
             new Entry(
-                record.offset(),
+                record.offset() - firstOffset,
                 String.valueOf(text(record.key())),
                 text(record.value()),
                 record.timestampMs()));
       }
-      endOffset = batch.nextOffset();
+      endOffset = batch.nextOffset() - firstOffset;
     }
     history.readWhole(new WholeLog(0, present, endOffset, 0, world.wallMs()));
   }

@@ -13,19 +13,21 @@ public final class GroupWorkload implements ClusterWorkload {
   /** What the checkers expect of {@code group.consumer.session.timeout.ms}. */
   public static final int SESSION_MS = GroupWorld.SESSION_MS;
 
-  private static final String GROUP = "group";
   private static final int MEMBERS = 3;
 
+  private final String group;
   private final GroupWorld groups;
   private final OffsetWitness witness;
 
   /**
    * @param topic to subscribe to; its name is "topic" and a number
    */
-  public GroupWorkload(SimulatedWorld world, Watch watch, Routes routes, TopicImage topic) {
+  public GroupWorkload(
+      SimulatedWorld world, Watch watch, Routes routes, TopicImage topic, String group) {
+    this.group = group;
     groups = new GroupWorld(world, watch, routes);
     groups.topic(topic.name(), topic.partitions().size(), topic.id());
-    witness = new OffsetWitness(groups, GROUP);
+    witness = new OffsetWitness(groups, group);
   }
 
   @Override
@@ -35,11 +37,11 @@ public final class GroupWorkload implements ClusterWorkload {
     GroupKind kind = groups.newChance().oneOf(List.of(GroupKind.values()));
     for (int number = 0; number < MEMBERS; number++) {
       if (kind.isClassic() || (kind == GroupKind.MIXED && number > 0)) {
-        ClassicMember member = new ClassicMember(groups, GROUP, kind, null);
+        ClassicMember member = new ClassicMember(groups, group, kind, null);
         groups.add(member);
         member.start();
       } else {
-        ConsumerMember member = new ConsumerMember(groups, GROUP, null);
+        ConsumerMember member = new ConsumerMember(groups, group, null);
         groups.add(member);
         member.start();
       }
@@ -58,6 +60,11 @@ public final class GroupWorkload implements ClusterWorkload {
     patience.poll(
         settlement::isReached, () -> "The group does not settle: " + settlement.missing());
     patience.require(() -> witness.looks() > looks, "The offsets of the group can't be fetched");
+    suspend();
+  }
+
+  /** The members fall silent, without leaving. */
+  public void suspend() {
     groups.setRunning(false);
   }
 }

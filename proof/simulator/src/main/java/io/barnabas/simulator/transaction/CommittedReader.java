@@ -63,6 +63,10 @@ final class CommittedReader {
     this.client = world.newClient(route);
   }
 
+  void seek(long newOffset) {
+    offset = newOffset;
+  }
+
   void start() {
     world.later(
         chance, world.isCluster() && world.isWild() ? CLUSTER_PAUSE_MS : MAX_PAUSE_MS, this::fetch);

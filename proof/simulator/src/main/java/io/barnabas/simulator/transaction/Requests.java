@@ -19,6 +19,7 @@ import io.barnabas.protocol.message.WriteTxnMarkersRequest.WritableTxnMarker;
 import io.barnabas.protocol.message.WriteTxnMarkersRequest.WritableTxnMarkerTopic;
 import io.barnabas.record.RecordBatchBuilder;
 import io.barnabas.simulator.Routes;
+import java.nio.ByteBuffer;
 import java.util.List;
 
 /** The requests of one transactional producer in one epoch. */
@@ -55,6 +56,8 @@ record Requests(String transactionalId, long producerId, short producerEpoch) {
   }
 
   ProduceRequest produce(int partition, int sequence, Entry entry, long nowMs) {
+    // Workloads that follow each other in a compacted topic number their entries alike.
+    ByteBuffer key = entry.toBytes().putInt(0, transactionalId.hashCode());
     PartitionProduceData data =
         new PartitionProduceData()
             .index(partition)
@@ -63,7 +66,7 @@ record Requests(String transactionalId, long producerId, short producerEpoch) {
                     new RecordBatchBuilder()
                         .producer(producerId, producerEpoch, sequence)
                         .transactional()
-                        .add(nowMs, entry.toBytes(), entry.toBytes())
+                        .add(nowMs, key, entry.toBytes())
                         .build()));
     return new ProduceRequest()
         .transactionalId(transactionalId)

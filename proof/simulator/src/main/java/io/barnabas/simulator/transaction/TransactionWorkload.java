@@ -11,6 +11,7 @@ import io.barnabas.simulator.Violation;
 import io.barnabas.simulator.Watch;
 import io.barnabas.simulator.WireClient;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -22,13 +23,14 @@ public final class TransactionWorkload implements ClusterWorkload {
   public static final String TOPIC = TransactionWorld.TOPIC;
   public static final int PARTITIONS = TransactionWorld.PARTITIONS;
 
-  private static final int PRODUCERS = 2;
   private static final int MAX_LIFE_MS = 6_000;
   private static final int MAX_MARKER_PAUSE_MS = 60;
 
   private final TransactionWorld world;
   private final Routes routes;
   private final boolean sendsStaleMarkers;
+  private final List<String> transactionalIds;
+  private final List<Long> firstOffsets;
   private final SeededRandomness chance;
   private final List<TransactionalProducer> producers = new ArrayList<>();
   private final List<TransactionalProducer> zombies = new ArrayList<>();
@@ -37,6 +39,25 @@ public final class TransactionWorkload implements ClusterWorkload {
 
   public TransactionWorkload(
       SimulatedWorld world, Watch watch, Routes routes, boolean sendsStaleMarkers) {
+    this(
+        world,
+        watch,
+        routes,
+        sendsStaleMarkers,
+        List.of("payments0", "payments1"),
+        Collections.nCopies(PARTITIONS, 0L));
+  }
+
+  /** Continues partitions that end at {@code firstOffsets}. The ids must not have committed yet. */
+  public TransactionWorkload(
+      SimulatedWorld world,
+      Watch watch,
+      Routes routes,
+      boolean sendsStaleMarkers,
+      List<String> transactionalIds,
+      List<Long> firstOffsets) {
+    this.transactionalIds = transactionalIds;
+    this.firstOffsets = firstOffsets;
     this.world = new TransactionWorld(world, watch, routes);
     this.routes = routes;
     this.sendsStaleMarkers = sendsStaleMarkers;
@@ -46,14 +67,23 @@ public final class TransactionWorkload implements ClusterWorkload {
   @Override
   public void start() {
     world.setRunning(true);
-    for (int number = 0; number < PRODUCERS; number++) {
-      begin("payments" + number);
-    }
+    transactionalIds.forEach(this::begin);
     for (int partition = 0; partition < PARTITIONS; partition++) {
       readers.add(new CommittedReader(world, partition));
+      readers.getLast().seek(firstOffsets.get(partition));
     }
     readers.forEach(CommittedReader::start);
     world.later(chance, MAX_LIFE_MS, this::replaceOne);
+  }
+
+  /** The group whose offsets a producer commits. */
+  public static String groupOf(String transactionalId) {
+    return Requests.group(transactionalId);
+  }
+
+  /** While they do not run, the clients send nothing, and leave their transactions open. */
+  public void setRunning(boolean running) {
+    world.setRunning(running);
   }
 
   private void begin(String transactionalId) {
@@ -72,7 +102,7 @@ public final class TransactionWorkload implements ClusterWorkload {
 
   private void replaceOne() {
     if (world.isWild()) {
-      TransactionalProducer old = producers.remove(chance.nextInt(PRODUCERS));
+      TransactionalProducer old = producers.remove(chance.nextInt(producers.size()));
       old.replace();
       zombies.add(old);
       begin(old.transactionalId());
@@ -156,6 +186,7 @@ public final class TransactionWorkload implements ClusterWorkload {
     CommittedReader first = readers.get(partition);
     CommittedReader again =
         new CommittedReader(world, partition, _ -> portOf(partition, replica), _ -> {});
+    again.seek(firstOffsets.get(partition));
     again.start();
     String name = "%s-%d at port %d".formatted(TOPIC, partition, portOf(partition, replica));
     return () -> {

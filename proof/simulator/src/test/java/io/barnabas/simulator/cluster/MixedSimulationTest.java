@@ -16,6 +16,7 @@ import java.lang.classfile.CodeBuilder;
 import java.lang.constant.ClassDesc;
 import java.lang.constant.MethodTypeDesc;
 import java.util.OptionalLong;
+import java.util.function.LongPredicate;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.LongStream;
@@ -183,17 +184,17 @@ class MixedSimulationTest {
 
   private static void assertFound(Predicate<Mix> isRelevant, String symptom, Change... fault)
       throws ReflectiveOperationException {
-    assertFound(new MixedSimulation(), isRelevant, symptom, fault);
+    assertFound(new MixedSimulation(), seed -> isRelevant.test(Mix.of(seed)), symptom, fault);
   }
 
   /** Some seed must show the symptom with the fault, and hold without it. */
   static void assertFound(
-      Simulation sound, Predicate<Mix> isRelevant, String symptom, Change... fault)
+      Simulation sound, LongPredicate isRelevant, String symptom, Change... fault)
       throws ReflectiveOperationException {
     Simulation flawed = new PlantedFault(fault).simulation(sound.getClass());
     OptionalLong found =
         LongStream.range(0, 5_000)
-            .filter(seed -> isRelevant.test(Mix.of(seed)) && shows(flawed, seed, symptom))
+            .filter(seed -> isRelevant.test(seed) && shows(flawed, seed, symptom))
             .findFirst();
     assertThat(found).isPresent();
     DefectLog.watching(sound).run(found.orElseThrow());

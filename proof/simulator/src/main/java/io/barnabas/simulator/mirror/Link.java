@@ -1,0 +1,231 @@
+package io.barnabas.simulator.mirror;
+
+import io.barnabas.broker.cluster.InternalTopics;
+import io.barnabas.environment.simulated.SeededRandomness;
+import io.barnabas.metadata.image.ClusterImage;
+import io.barnabas.metadata.image.ConfigResource;
+import io.barnabas.metadata.mirror.MirrorTopic;
+import io.barnabas.protocol.message.DescribeConfigsResponse;
+import io.barnabas.protocol.message.IncrementalAlterConfigsResponse;
+import io.barnabas.protocol.mirror.LinkSettings;
+import io.barnabas.protocol.mirror.MirrorCommand;
+import io.barnabas.protocol.mirror.MirrorCommand.Action;
+import io.barnabas.protocol.mirror.MirrorDescription;
+import io.barnabas.protocol.mirror.MirrorDescription.Part;
+import io.barnabas.protocol.mirror.MirrorPartition;
+import io.barnabas.protocol.mirror.MirrorProgress;
+import io.barnabas.protocol.mirror.MirrorProgress.Phase;
+import io.barnabas.protocol.mirror.MirrorState;
+import io.barnabas.protocol.mirror.MirrorWire;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** A mirror link, as its operator works it. Commands are repeated until they succeed. */
+record Link(Scene scene, SiteClient source, SiteClient target) {
+  private static final Logger LOG = LoggerFactory.getLogger(Link.class);
+
+  Link reversed() {
+    return new Link(scene, /* source= */ target, /* target= */ source);
+  }
+
+  private String name() {
+    return "from-" + source;
+  }
+
+  /** With a long sync interval, only the cutover itself copies the last offsets. */
+  void create(List<String> topics) {
+    SeededRandomness chance = scene.chance();
+    command(
+        new MirrorCommand.Create(
+            new TreeMap<>(
+                Map.of(
+                    LinkSettings.BOOTSTRAP_SERVERS,
+                        source.site().brokerPorts().stream()
+                            .map(it -> "127.0.0.1:" + it)
+                            .collect(Collectors.joining(",")),
+                    LinkSettings.TOPICS_INCLUDE,
+                        String.join(chance.chance(500) ? "," : "|", topics),
+                    LinkSettings.SYNC_INTERVAL_MS, chance.oneOf(List.of("300", "1000", "3000")),
+                    LinkSettings.REQUEST_TIMEOUT_MS, chance.oneOf(List.of("1000", "3000")),
+                    LinkSettings.THROTTLE, chance.chance(200) ? "20000" : "-1"))));
+  }
+
+  private void command(MirrorCommand command) {
+    target.insist(() -> send(command), it -> it.errorCode() == 0);
+  }
+
+  private Optional<IncrementalAlterConfigsResponse.AlterConfigsResourceResponse> send(
+      MirrorCommand command) {
+    var response =
+        target
+            .ask(
+                target.anyBroker(),
+                1,
+                MirrorWire.request(name(), command),
+                IncrementalAlterConfigsResponse.class)
+            .map(it -> it.responses().getFirst());
+    LOG.info("{}: {}", command, response);
+    return response;
+  }
+
+  private Optional<MirrorDescription> describe(int port) {
+    return target
+        .ask(
+            port,
+            4,
+            MirrorWire.describe(name(), Part.PROGRESS, Part.REPORTS),
+            DescribeConfigsResponse.class)
+        .filter(it -> it.results().getFirst().errorCode() == 0)
+        .map(MirrorWire::description);
+  }
+
+  private List<MirrorTopic> mirrors() {
+    return MirrorTopic.all(target.site().image(), name());
+  }
+
+  boolean hasReached(MirrorState state) {
+    return mirrors().stream().anyMatch(it -> it.state().compareTo(state) >= 0);
+  }
+
+  List<String> topics() {
+    return mirrors().stream().map(MirrorTopic::name).toList();
+  }
+
+  /** Those that have a copy. */
+  List<Partition> partitions() {
+    List<String> topics = topics();
+    return target.partitions().stream().filter(it -> topics.contains(it.topic())).toList();
+  }
+
+  List<Partition> partitionsToCopy() {
+    return source.partitions().stream().filter(it -> !InternalTopics.contains(it.topic())).toList();
+  }
+
+  List<String> topicsToCopy() {
+    return partitionsToCopy().stream().map(Partition::topic).distinct().toList();
+  }
+
+  boolean isCompacted(String topic) {
+    return "compact"
+        .equals(source.site().image().configs(ConfigResource.ofTopic(topic)).get("cleanup.policy"));
+  }
+
+  MirrorPartition noted(Partition partition) {
+    return MirrorTopic.of(target.site().image(), partition.topic())
+        .orElseThrow()
+        .partition(partition.index());
+  }
+
+  void awaitTopics(List<String> topics) {
+    poll(() -> topics().containsAll(topics), topics + " are not mirrored");
+  }
+
+  private void poll(BooleanSupplier condition, String otherwise) {
+    scene.patience().poll(condition, () -> otherwise + ": " + diagnosis());
+  }
+
+  private List<Object> diagnosis() {
+    List<Object> facts = new ArrayList<>(mirrors().stream().map(MirrorTopic::state).toList());
+    for (int port : target.site().brokerPorts()) {
+      describe(port)
+          .ifPresent(
+              found -> {
+                facts.addAll(found.reports());
+                found.progress().stream()
+                    .filter(
+                        it ->
+                            !it.problem().isEmpty()
+                                || it.phase() == Phase.CHECKING
+                                || it.phase() == Phase.FINISHING)
+                    .forEach(facts::add);
+              });
+    }
+    return facts;
+  }
+
+  /** Waits until the current leader reports something. */
+  void await(Partition partition, String verb, Predicate<MirrorProgress> isDone) {
+    poll(() -> partitions().contains(partition), partition + " is not mirrored");
+    scene.resolve(
+        () -> {
+          Optional<MirrorProgress> progress =
+              describe(target.leader(partition)).stream()
+                  .flatMap(it -> it.progress().stream())
+                  .filter(
+                      it ->
+                          partition.equals(new Partition(it.topic(), it.partition()))
+                              && it.leaderEpoch() == target.leaderEpoch(partition))
+                  .findFirst();
+          return progress.filter(isDone).isPresent()
+              ? Optional.empty()
+              : Optional.of("%s does not %s: %s".formatted(partition, verb, progress));
+        });
+  }
+
+  /** Waits for the source's present start and end. */
+  void awaitCopied(Partition partition) {
+    long end = source.endOffset(partition);
+    await(
+        partition, "reach " + end, it -> it.phase() == Phase.COPYING && it.highWatermark() >= end);
+    await(
+        partition,
+        "follow the log start",
+        _ -> target.startOffset(partition) >= source.startOffset(partition));
+  }
+
+  void change(Action action, List<String> topics) {
+    command(new MirrorCommand.Change(action, topics));
+  }
+
+  void pause(Partition partition) {
+    change(Action.PAUSE, List.of(partition.topic()));
+    await(partition, "pause", it -> it.phase() == Phase.PAUSED);
+  }
+
+  void resume(Partition partition) {
+    change(Action.RESUME, List.of(partition.topic()));
+  }
+
+  void recover(Partition partition) {
+    target.insist(
+        () -> send(new MirrorCommand.Recover(List.of(partition.topic()))),
+        _ -> noted(partition).cut().offset() == 0);
+  }
+
+  /** Returns when all brokers take writes. A link that would mirror more is deleted. */
+  void promote(boolean isFailover) {
+    boolean keepsLink = topics().containsAll(topicsToCopy()) && scene.chance().chance(500);
+    target.insist(
+        () -> {
+          List<String> topics = topics();
+          change(isFailover ? Action.FAILOVER : Action.CUTOVER, topics);
+          poll(() -> arePromoted(target.site().image(), topics), "The promotion does not end");
+          return Optional.of(
+              keepsLink
+                  || send(new MirrorCommand.Delete())
+                      .filter(it -> it.errorCode() == 0)
+                      .isPresent());
+        },
+        isDone -> isDone);
+    target.site().awaitKnown(image -> arePromoted(image, topics()), "A node misses the promotion");
+  }
+
+  private boolean arePromoted(ClusterImage image, List<String> topics) {
+    return topics.stream()
+        .allMatch(
+            topic -> MirrorTopic.of(image, topic).filter(MirrorTopic::isPromoted).isPresent());
+  }
+
+  void failBack(List<String> topics) {
+    command(new MirrorCommand.Failback(scene.chance().chance(500) ? topics : List.of()));
+    awaitTopics(topics);
+  }
+}

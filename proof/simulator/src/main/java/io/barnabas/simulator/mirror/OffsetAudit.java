@@ -1,0 +1,65 @@
+package io.barnabas.simulator.mirror;
+
+import io.barnabas.simulator.Violation;
+import io.barnabas.simulator.mirror.SiteClient.Committed;
+import java.util.Map;
+
+/** Compares the groups' offsets in both clusters. Made before a promotion, and run after it. */
+final class OffsetAudit {
+  private static final Committed NONE = new Committed(-1, -1);
+
+  private final Link link;
+  private final Applications applications;
+
+  /** A member's last commit may still be under way, so a cutover owes only these. */
+  private final Map<Partition, Committed> ofMembers;
+
+  OffsetAudit(Link link, Applications applications) {
+    this.link = link;
+    this.applications = applications;
+    ofMembers = link.source().offsets(applications.groupWithMembers(), false);
+  }
+
+  /** No consumer may skip a record that is written from now on, or wait for a foreign epoch. */
+  void requireUsable() {
+    for (String group : applications.groups()) {
+      link.target()
+          .offsets(group, true)
+          .forEach(
+              (partition, copy) -> {
+                if (link.partitions().contains(partition)
+                    && (copy.offset() > link.target().endOffset(partition)
+                        || copy.leaderEpoch() > link.target().leaderEpoch(partition))) {
+                  throw new Violation(
+                      "%s is ahead of %s on %s: %s"
+                          .formatted(group, partition, link.target(), copy));
+                }
+              });
+    }
+  }
+
+  /** After a cutover, consumers neither repeat nor skip. */
+  void requireEqual() {
+    for (String group : applications.groups()) {
+      Map<Partition, Committed> copies = link.target().offsets(group, true);
+      Map<Partition, Committed> latest = link.source().offsets(group, true);
+      Map<Partition, Committed> owed =
+          group.equals(applications.groupWithMembers()) ? ofMembers : latest;
+      for (Partition partition : link.partitions()) {
+        if (owed.containsKey(partition)) {
+          long least = Math.min(owed.get(partition).offset(), link.noted(partition).end().offset());
+          long most =
+              Math.max(
+                  latest.getOrDefault(partition, NONE).offset(),
+                  link.target().startOffset(partition));
+          long copy = copies.getOrDefault(partition, NONE).offset();
+          if (copy < least || copy > most) {
+            throw new Violation(
+                "%s resumes %s on %s at %d, not from %d to %d"
+                    .formatted(group, partition, link.target(), copy, least, most));
+          }
+        }
+      }
+    }
+  }
+}

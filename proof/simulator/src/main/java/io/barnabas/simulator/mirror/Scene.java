@@ -1,0 +1,44 @@
+package io.barnabas.simulator.mirror;
+
+import io.barnabas.environment.simulated.SeededRandomness;
+import io.barnabas.environment.simulated.SimulatedWorld;
+import io.barnabas.simulator.Patience;
+import io.barnabas.simulator.Watch;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Supplier;
+
+/** What all parts of a run share. */
+record Scene(SimulatedWorld world, Watch watch, Patience patience, SeededRandomness chance) {
+  static final long MS = 1_000_000;
+  static final long LIMIT_NS = 30_000 * MS;
+
+  static Scene of(long seed) {
+    SimulatedWorld world = new SimulatedWorld(seed);
+    Watch watch = new Watch();
+    return new Scene(world, watch, new Patience(world, watch, LIMIT_NS), world.randomness().fork());
+  }
+
+  /** Lets a random time pass. */
+  void pass(int maxMs) {
+    patience.waitFor(() -> false, chance.nextLong(maxMs * MS));
+  }
+
+  void later(int maxMs, Runnable task) {
+    world.schedule(chance.nextLong(maxMs * MS), "scene", () -> watch.guard(task));
+  }
+
+  /** Like {@link Patience#resolve}, for a check that makes requests. */
+  void resolve(Supplier<Optional<String>> check) {
+    AtomicReference<Optional<String>> complaint = new AtomicReference<>(Optional.empty());
+    patience.poll(
+        () -> {
+          Optional<String> found = check.get();
+          complaint.set(found);
+          found.ifPresent(_ -> pass(100));
+          return found.isEmpty();
+        },
+        () -> Objects.requireNonNull(complaint.get()).orElseThrow());
+  }
+}

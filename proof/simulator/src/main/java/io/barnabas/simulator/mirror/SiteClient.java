@@ -1,0 +1,337 @@
+package io.barnabas.simulator.mirror;
+
+import io.barnabas.broker.cluster.InternalTopics;
+import io.barnabas.environment.Outbound;
+import io.barnabas.metadata.image.ClusterImage;
+import io.barnabas.protocol.ErrorCode;
+import io.barnabas.protocol.Message;
+import io.barnabas.protocol.message.DeleteRecordsRequest;
+import io.barnabas.protocol.message.DeleteRecordsResponse;
+import io.barnabas.protocol.message.DeleteTopicsRequest;
+import io.barnabas.protocol.message.FetchRequest;
+import io.barnabas.protocol.message.FetchResponse;
+import io.barnabas.protocol.message.InitProducerIdRequest;
+import io.barnabas.protocol.message.InitProducerIdResponse;
+import io.barnabas.protocol.message.ListOffsetsRequest;
+import io.barnabas.protocol.message.ListOffsetsResponse;
+import io.barnabas.protocol.message.OffsetCommitRequest;
+import io.barnabas.protocol.message.OffsetCommitResponse;
+import io.barnabas.protocol.message.OffsetFetchRequest;
+import io.barnabas.protocol.message.OffsetFetchResponse;
+import io.barnabas.protocol.message.ProduceRequest;
+import io.barnabas.protocol.message.ProduceResponse;
+import io.barnabas.protocol.primitive.Uuid;
+import io.barnabas.record.RecordBatchBuilder;
+import io.barnabas.simulator.Violation;
+import io.barnabas.simulator.WireClient;
+import io.barnabas.simulator.cluster.Site;
+import io.barnabas.simulator.cluster.StoredLog;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Asks one cluster, and lets time pass until it has a good response. */
+final class SiteClient {
+  private static final Logger LOG = LoggerFactory.getLogger(SiteClient.class);
+  private static final int TIMEOUT_MS = 500;
+
+  private final Scene scene;
+  private final Site site;
+  private final Map<Integer, WireClient> clients = new HashMap<>();
+
+  SiteClient(Scene scene, Site site) {
+    this.scene = scene;
+    this.site = site;
+  }
+
+  Site site() {
+    return site;
+  }
+
+  List<Partition> partitions() {
+    return site.partitions().stream().map(Partition::of).toList();
+  }
+
+  int anyBroker() {
+    return scene.chance().oneOf(site.brokerPorts());
+  }
+
+  int leader(Partition partition) {
+    return site.routes().leader(partition.topic(), partition.index());
+  }
+
+  int leaderEpoch(Partition partition) {
+    return site.routes().leaderEpoch(partition.topic(), partition.index());
+  }
+
+  List<Integer> replicas(Partition partition) {
+    return site.routes().replicas(partition.topic(), partition.index());
+  }
+
+  /** Asks once; empty if the connection breaks. */
+  <R extends Message> Optional<R> ask(int port, int version, Message request, Class<R> type) {
+    CompletableFuture<Optional<R>> response = new CompletableFuture<>();
+    clients
+        .computeIfAbsent(port, _ -> new WireClient(scene.world(), scene.watch(), port))
+        .ask(
+            version,
+            request,
+            type,
+            it -> response.complete(Optional.of(it)),
+            () -> response.complete(Optional.empty()));
+    scene
+        .patience()
+        .require(
+            response::isDone,
+            "Port %d does not respond to %s".formatted(port, request.getClass().getSimpleName()));
+    return response.join();
+  }
+
+  /** Repeats an attempt until its result is good. */
+  <T> T insist(Supplier<Optional<T>> attempt, Predicate<T> isGood) {
+    List<T> results = new ArrayList<>();
+    scene.resolve(
+        () -> {
+          Optional<T> result = attempt.get();
+          result.filter(isGood).ifPresent(results::add);
+          return results.isEmpty()
+              ? Optional.of(site + " keeps responding " + result)
+              : Optional.empty();
+        });
+    return results.getFirst();
+  }
+
+  /** Repeats a request until the metadata shows its effect. */
+  void change(int version, Message request, Predicate<ClusterImage> isDone) {
+    LOG.info("Asking {}: {}", site, request);
+    insist(() -> ask(anyBroker(), version, request, Message.class), _ -> isDone.test(site.image()));
+  }
+
+  void deleteTopic(String topic) {
+    Predicate<ClusterImage> isGone = image -> image.topics().find(topic) == null;
+    Uuid id = Objects.requireNonNull(site.image().topics().find(topic)).id();
+    change(
+        6,
+        new DeleteTopicsRequest()
+            .topics(List.of(new DeleteTopicsRequest.DeleteTopicState().topicId(id))),
+        isGone);
+    site.awaitKnown(isGone, topic + " is not deleted");
+  }
+
+  long newProducerId(@Nullable String transactionalId) {
+    var request =
+        new InitProducerIdRequest()
+            .transactionalId(transactionalId)
+            .transactionTimeoutMs(TIMEOUT_MS);
+    return insist(
+            () -> ask(anyBroker(), 4, request, InitProducerIdResponse.class),
+            it -> it.errorCode() == 0)
+        .producerId();
+  }
+
+  long startOffset(Partition partition) {
+    return listOffset(partition, -2);
+  }
+
+  long endOffset(Partition partition) {
+    return listOffset(partition, -1);
+  }
+
+  private long listOffset(Partition partition, long timestamp) {
+    return insist(
+            () -> {
+              var wanted =
+                  new ListOffsetsRequest.ListOffsetsPartition()
+                      .partitionIndex(partition.index())
+                      .currentLeaderEpoch(leaderEpoch(partition))
+                      .timestamp(timestamp);
+              var topic =
+                  new ListOffsetsRequest.ListOffsetsTopic()
+                      .name(partition.topic())
+                      .partitions(List.of(wanted));
+              return ask(
+                      leader(partition),
+                      7,
+                      new ListOffsetsRequest().replicaId(-1).topics(List.of(topic)),
+                      ListOffsetsResponse.class)
+                  .map(it -> it.topics().getFirst().partitions().getFirst());
+            },
+            it -> it.errorCode() == 0)
+        .offset();
+  }
+
+  void deleteRecords(Partition partition, long belowOffset) {
+    LOG.info("Deleting {} of {} below {}", partition, site, belowOffset);
+    insist(() -> tryDelete(partition, belowOffset), ErrorCode.NONE::equals);
+  }
+
+  Optional<ErrorCode> tryDelete(Partition partition, long belowOffset) {
+    var wanted =
+        new DeleteRecordsRequest.DeleteRecordsPartition()
+            .partitionIndex(partition.index())
+            .offset(belowOffset);
+    var topic =
+        new DeleteRecordsRequest.DeleteRecordsTopic()
+            .name(partition.topic())
+            .partitions(List.of(wanted));
+    return ask(
+            leader(partition),
+            2,
+            new DeleteRecordsRequest().topics(List.of(topic)).timeoutMs(TIMEOUT_MS),
+            DeleteRecordsResponse.class)
+        .map(it -> WireClient.errorOf(it.topics().getFirst().partitions().getFirst().errorCode()));
+  }
+
+  /** Sends a batch of random records, without a producer id. */
+  Optional<ErrorCode> tryWrite(Partition partition, boolean hasKeys) {
+    RecordBatchBuilder batch = new RecordBatchBuilder();
+    for (int left = scene.chance().nextInt(3); left >= 0; left--) {
+      ByteBuffer bytes = ByteBuffer.allocate(Long.BYTES).putLong(0, scene.chance().nextLong());
+      batch.add(scene.world().wallMs(), hasKeys ? bytes : null, bytes);
+    }
+    var data =
+        new ProduceRequest.PartitionProduceData()
+            .index(partition.index())
+            .records(Outbound.of(batch.build()));
+    var topic =
+        new ProduceRequest.TopicProduceData().name(partition.topic()).partitionData(List.of(data));
+    return ask(
+            leader(partition),
+            9,
+            new ProduceRequest().acks((short) -1).timeoutMs(TIMEOUT_MS).topicData(List.of(topic)),
+            ProduceResponse.class)
+        .map(
+            it ->
+                WireClient.errorOf(
+                    it.responses().getFirst().partitionResponses().getFirst().errorCode()));
+  }
+
+  void write(Partition partition, int batches) {
+    for (int left = batches; left > 0; left--) {
+      insist(() -> tryWrite(partition, false), ErrorCode.NONE::equals);
+    }
+  }
+
+  /** Commits with the leader epoch, as consumers do. */
+  void commit(String group, Partition partition, long offset) {
+    var committed =
+        new OffsetCommitRequest.OffsetCommitRequestPartition()
+            .partitionIndex(partition.index())
+            .committedOffset(offset)
+            .committedLeaderEpoch(leaderEpoch(partition));
+    var topic =
+        new OffsetCommitRequest.OffsetCommitRequestTopic()
+            .name(partition.topic())
+            .partitions(List.of(committed));
+    var request = new OffsetCommitRequest().groupId(group).topics(List.of(topic));
+    insist(
+        () -> ask(coordinator(group), 8, request, OffsetCommitResponse.class),
+        it -> it.topics().getFirst().partitions().getFirst().errorCode() == 0);
+  }
+
+  record Committed(long offset, int leaderEpoch) {}
+
+  /** A group's offsets; with {@code stable}, once no transaction has any pending. */
+  Map<Partition, Committed> offsets(String group, boolean stable) {
+    var request = new OffsetFetchRequest().groupId(group).topics(null).requireStable(stable);
+    OffsetFetchResponse response =
+        insist(
+            () -> ask(coordinator(group), 7, request, OffsetFetchResponse.class),
+            it ->
+                it.errorCode() == 0
+                    && it.topics().stream()
+                        .flatMap(topic -> topic.partitions().stream())
+                        .allMatch(partition -> partition.errorCode() == 0));
+    Map<Partition, Committed> offsets = new LinkedHashMap<>();
+    for (var topic : response.topics()) {
+      for (var it : topic.partitions()) {
+        offsets.put(
+            new Partition(topic.name(), it.partitionIndex()),
+            new Committed(it.committedOffset(), it.committedLeaderEpoch()));
+      }
+    }
+    return offsets;
+  }
+
+  private int coordinator(String group) {
+    return site.routes().coordinator(InternalTopics.OFFSETS, group);
+  }
+
+  /** All that some replica has committed from an offset on. */
+  StoredLog read(Partition partition, long fromOffset) {
+    return read(partition, 0, fromOffset, endOffset(partition), false);
+  }
+
+  /**
+   * Reads all that a replica serves, and waits until that reaches {@code endOffset}.
+   *
+   * @param replica its place in the assignment, which may change meanwhile
+   */
+  StoredLog read(
+      Partition partition, int replica, long fromOffset, long endOffset, boolean committed) {
+    StoredLog log =
+        new StoredLog(
+            "%s on replica %d of %s".formatted(partition, replica, site), new ArrayList<>());
+    long deadlineNs = scene.world().nowNs() + Scene.LIMIT_NS;
+    long offset = fromOffset;
+    while (true) {
+      long asked = offset;
+      var data = fetch(partition, replica, asked, committed);
+      offset = log.addFetched(asked, data);
+      if (offset >= endOffset && (committed || offset == asked || offset >= data.highWatermark())) {
+        return log;
+      }
+      if (scene.world().nowNs() > deadlineNs) {
+        throw new Violation(
+            "%s hangs at %d of %d: %s".formatted(log.name(), offset, endOffset, data));
+      }
+      if (offset == asked) {
+        scene.pass(100);
+      }
+    }
+  }
+
+  private FetchResponse.PartitionData fetch(
+      Partition partition, int replica, long offset, boolean committed) {
+    return insist(
+            () -> {
+              var wanted =
+                  new FetchRequest.FetchPartition()
+                      .partition(partition.index())
+                      .currentLeaderEpoch(leaderEpoch(partition))
+                      .fetchOffset(offset)
+                      .partitionMaxBytes(1 << 20);
+              var topic =
+                  new FetchRequest.FetchTopic()
+                      .topic(partition.topic())
+                      .partitions(List.of(wanted));
+              var request =
+                  new FetchRequest()
+                      .isolationLevel((byte) (committed ? 1 : 0))
+                      .sessionEpoch(-1)
+                      .topics(List.of(topic));
+              List<Integer> ports = replicas(partition);
+              return ask(ports.get(replica % ports.size()), 12, request, FetchResponse.class)
+                  .map(it -> it.responses().getFirst());
+            },
+            it -> it.partitions().getFirst().errorCode() == 0)
+        .partitions()
+        .getFirst();
+  }
+
+  @Override
+  public String toString() {
+    return site.toString();
+  }
+}

@@ -1,0 +1,116 @@
+package io.barnabas.simulator.mirror;
+
+import io.barnabas.environment.simulated.SimulatedLink;
+import io.barnabas.environment.simulated.SimulatedVolume;
+import io.barnabas.simulator.cluster.Site;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.BooleanSupplier;
+import java.util.stream.IntStream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Spells of faults on both clusters, and on the network between them. */
+final class Storms {
+  private static final Logger LOG = LoggerFactory.getLogger(Storms.class);
+  private static final int MAX_STORM_MS = 3_000;
+  private static final int MAX_CUT_MS = 1_500;
+  private static final int MAX_DOWN_MS = 500;
+  private static final int AMBUSH_MS = 40;
+
+  private final Scene scene;
+  private final List<Site> sites;
+  private final List<SimulatedLink> links = new ArrayList<>();
+  private boolean isRaging;
+  private boolean isSevered;
+
+  Storms(Scene scene, List<Site> sites) {
+    this.scene = scene;
+    this.sites = sites;
+    for (SimulatedVolume one : sites.getFirst().brokerMachines()) {
+      for (SimulatedVolume other : sites.getLast().brokerMachines()) {
+        links.add(scene.world().network().link(one, other));
+        links.add(scene.world().network().link(other, one));
+      }
+    }
+  }
+
+  /** Begins one that ends by itself, unless one is under way. */
+  void begin() {
+    if (isRaging) {
+      return;
+    }
+    isRaging = true;
+    List<Runnable> ends =
+        sites.stream().map(site -> site.suffer(scene.chance().chance(150))).toList();
+    scene.later(MAX_CUT_MS, this::disturbLinks);
+    scene.later(
+        MAX_STORM_MS,
+        () -> {
+          LOG.info("The storm ends");
+          isRaging = false;
+          ends.forEach(Runnable::run);
+          heal(links);
+        });
+  }
+
+  /** Crashes some brokers just after a moment that is too short for random faults to hit. */
+  void ambush(Site site, BooleanSupplier hasCome) {
+    if (!hasCome.getAsBoolean()) {
+      scene.later(AMBUSH_MS, () -> ambush(site, hasCome));
+      return;
+    }
+    begin();
+    int perMille = scene.chance().oneOf(List.of(0, 300, 300, 1_000));
+    IntStream.rangeClosed(1, site.brokerPorts().size())
+        .filter(_ -> scene.chance().chance(perMille))
+        .forEach(
+            broker ->
+                scene.later(
+                    AMBUSH_MS,
+                    () ->
+                        scene.later(MAX_DOWN_MS, site.crash(broker, scene.chance().chance(500)))));
+  }
+
+  private void disturbLinks() {
+    if (!isRaging) {
+      return;
+    }
+    int perMille = scene.chance().oneOf(List.of(100, 400, 1_000));
+    List<SimulatedLink> some = links.stream().filter(_ -> scene.chance().chance(perMille)).toList();
+    boolean cuts = scene.chance().chance(600);
+    LOG.info(
+        "{} of {} links between the clusters are {}",
+        some.size(),
+        links.size(),
+        cuts ? "cut" : "slow");
+    some.forEach(
+        cuts ? SimulatedLink::cut : link -> link.slowBy(scene.chance().nextLong(300 * Scene.MS)));
+    scene.later(MAX_CUT_MS, () -> heal(some));
+    scene.later(MAX_CUT_MS, this::disturbLinks);
+  }
+
+  private void heal(List<SimulatedLink> some) {
+    if (!isSevered) {
+      some.forEach(SimulatedLink::heal);
+    }
+  }
+
+  /** Nothing passes between the clusters until {@link #rejoin}. */
+  void sever() {
+    LOG.info("The clusters are severed");
+    isSevered = true;
+    links.forEach(SimulatedLink::cut);
+  }
+
+  void rejoin() {
+    LOG.info("The clusters are joined");
+    isSevered = false;
+    heal(links);
+  }
+
+  void awaitCalm() {
+    scene.patience().require(() -> !isRaging, "The storm lasts");
+    sites.forEach(Site::awaitHealth);
+  }
+}

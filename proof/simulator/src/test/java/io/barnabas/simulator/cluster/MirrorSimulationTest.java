@@ -1,0 +1,120 @@
+package io.barnabas.simulator.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.barnabas.simulator.DefectLog;
+import io.barnabas.simulator.SeedRange;
+import io.barnabas.simulator.cluster.PlantedFault.Change;
+import io.barnabas.simulator.mirror.MirrorSimulation;
+import io.barnabas.simulator.mirror.Plan;
+import java.lang.classfile.Opcode;
+import java.lang.classfile.instruction.ConstantInstruction;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+class MirrorSimulationTest {
+  private static final String REPLICATION = "io.barnabas.replication.";
+  private static final String MIRROR = REPLICATION + "mirror.PartitionMirror";
+
+  @Test
+  void everySeedHolds() {
+    SeedRange.fromProperties(2, 20)
+        .run("MirrorSimulationTest", DefectLog.watching(new MirrorSimulation()));
+  }
+
+  @Test
+  @Tag("long")
+  void aSeedRunsTheSameTwice() {
+    assertThat(new MirrorSimulation().run(1)).isEqualTo(new MirrorSimulation().run(1));
+  }
+
+  @Test
+  @Tag("long")
+  void collidingProducerIdsAreFound() throws ReflectiveOperationException {
+    assertFound(
+        Plan::hasCollidingIds,
+        "acknowledged|keyed record is refused",
+        returns(REPLICATION + "MirrorTerms", "resetsProducers", false));
+  }
+
+  @Test
+  @Tag("long")
+  void aTransactionLeftOpenByFailoverIsFound() throws ReflectiveOperationException {
+    assertFound(
+        it -> it.out().isFailover(),
+        "hangs at|serves the transactions",
+        Change.insteadOfCall(
+            REPLICATION + "MirrorLog",
+            "seal",
+            "currentTransactionStartOffset",
+            code -> code.pop().loadConstant(-1L)));
+  }
+
+  @Test
+  @Tag("long")
+  void aLogStartThatIsNotFollowedIsFound() throws ReflectiveOperationException {
+    assertFound(
+        it ->
+            Collections.indexOfSubList(
+                    it.out().events(),
+                    List.of(Plan.Event.CATCH_UP, Plan.Event.DELETE_RECORDS, Plan.Event.CATCH_UP))
+                >= 0,
+        "does not follow the log start",
+        Change.insteadOfCall(MIRROR, "maintain", "deleteRecordsBefore", code -> code.pop2().pop()));
+  }
+
+  @Test
+  @Tag("long")
+  void deletingWhatTheSourceStillHasIsFound() throws ReflectiveOperationException {
+    assertFound(
+        _ -> true,
+        "though only",
+        Change.insteadOfCall(
+            REPLICATION + "MirrorLog",
+            "deleteRecordsBefore",
+            "min",
+            code -> code.dup2_x2().pop2().pop2()));
+  }
+
+  @Test
+  @Tag("long")
+  void anUnnoticedDivergenceIsFound() throws ReflectiveOperationException {
+    assertFound(
+        it -> it.mishap().equals(Optional.of(Plan.Mishap.UNCLEAN_ELECTION)),
+        "does not fail",
+        Change.insteadOfCall(MIRROR, "diverged", "fail", code -> code.pop2().iconst_1()));
+  }
+
+  @Test
+  @Tag("long")
+  void anOffsetWithAForeignEpochIsFound() throws ReflectiveOperationException {
+    assertFound(
+        it -> !it.out().isFailover(),
+        "is ahead of",
+        new Change(
+            "io.barnabas.coordinator.group.offset.OffsetCopies",
+            "copy",
+            (code, element) -> {
+              if (element instanceof ConstantInstruction constant
+                  && constant.opcode() == Opcode.ICONST_M1) {
+                code.loadConstant(100);
+              } else {
+                code.with(element);
+              }
+            }));
+  }
+
+  private static Change returns(String className, String methodName, boolean result) {
+    return Change.atReturn(className, methodName, code -> code.pop().loadConstant(result ? 1 : 0));
+  }
+
+  private static void assertFound(Predicate<Plan> isRelevant, String symptom, Change... fault)
+      throws ReflectiveOperationException {
+    MixedSimulationTest.assertFound(
+        new MirrorSimulation(), seed -> isRelevant.test(Plan.of(seed)), symptom, fault);
+  }
+}
