@@ -223,6 +223,24 @@
             <goals><goal>copy</goal></goals>
             <configuration>
               <artifactItems>
+                <artifactItem><groupId>org.apache.kafka</groupId><artifactId>kafka_2.12</artifactId><version>2.1.1</version><outputDirectory>${servers.folder}/2.1</outputDirectory></artifactItem>
+                <artifactItem><groupId>org.apache.kafka</groupId><artifactId>kafka-clients</artifactId><version>2.1.1</version><outputDirectory>${servers.folder}/2.1</outputDirectory></artifactItem>
+                <artifactItem><groupId>org.scala-lang</groupId><artifactId>scala-library</artifactId><version>2.12.7</version><outputDirectory>${servers.folder}/2.1</outputDirectory></artifactItem>
+                <artifactItem><groupId>com.typesafe.scala-logging</groupId><artifactId>scala-logging_2.12</artifactId><version>3.9.0</version><outputDirectory>${servers.folder}/2.1</outputDirectory></artifactItem>
+                <artifactItem><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-annotations</artifactId><version>2.10.5</version><outputDirectory>${servers.folder}/2.1</outputDirectory></artifactItem>
+                <artifactItem><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-core</artifactId><version>2.10.5</version><outputDirectory>${servers.folder}/2.1</outputDirectory></artifactItem>
+                <artifactItem><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId><version>2.10.5.1</version><outputDirectory>${servers.folder}/2.1</outputDirectory></artifactItem>
+                <artifactItem><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId><version>1.7.25</version><outputDirectory>${servers.folder}/2.1</outputDirectory></artifactItem>
+                <artifactItem><groupId>org.slf4j</groupId><artifactId>slf4j-log4j12</artifactId><version>1.7.25</version><outputDirectory>${servers.folder}/2.1</outputDirectory></artifactItem>
+                <artifactItem><groupId>log4j</groupId><artifactId>log4j</artifactId><version>1.2.17</version><outputDirectory>${servers.folder}/2.1</outputDirectory></artifactItem>
+                <artifactItem><groupId>com.yammer.metrics</groupId><artifactId>metrics-core</artifactId><version>2.2.0</version><outputDirectory>${servers.folder}/2.1</outputDirectory></artifactItem>
+                <artifactItem><groupId>net.sf.jopt-simple</groupId><artifactId>jopt-simple</artifactId><version>5.0.4</version><outputDirectory>${servers.folder}/2.1</outputDirectory></artifactItem>
+                <artifactItem><groupId>com.101tec</groupId><artifactId>zkclient</artifactId><version>0.10</version><outputDirectory>${servers.folder}/2.1</outputDirectory></artifactItem>
+                <artifactItem><groupId>org.apache.zookeeper</groupId><artifactId>zookeeper</artifactId><version>3.5.9</version><outputDirectory>${servers.folder}/2.1</outputDirectory></artifactItem>
+                <artifactItem><groupId>org.apache.zookeeper</groupId><artifactId>zookeeper-jute</artifactId><version>3.5.9</version><outputDirectory>${servers.folder}/2.1</outputDirectory></artifactItem>
+                <artifactItem><groupId>at.yawk.lz4</groupId><artifactId>lz4-java</artifactId><version>1.10.2</version><outputDirectory>${servers.folder}/2.1</outputDirectory></artifactItem>
+                <artifactItem><groupId>org.xerial.snappy</groupId><artifactId>snappy-java</artifactId><version>1.1.10.7</version><outputDirectory>${servers.folder}/2.1</outputDirectory></artifactItem>
+                <artifactItem><groupId>com.github.luben</groupId><artifactId>zstd-jni</artifactId><version>1.5.6-10</version><outputDirectory>${servers.folder}/2.1</outputDirectory></artifactItem>
                 <artifactItem><groupId>org.apache.kafka</groupId><artifactId>kafka_2.13</artifactId><version>2.8.2</version><outputDirectory>${servers.folder}/2.8</outputDirectory></artifactItem>
                 <artifactItem><groupId>org.apache.kafka</groupId><artifactId>kafka-clients</artifactId><version>2.8.2</version><outputDirectory>${servers.folder}/2.8</outputDirectory></artifactItem>
                 <artifactItem><groupId>org.apache.kafka</groupId><artifactId>kafka-metadata</artifactId><version>2.8.2</version><outputDirectory>${servers.folder}/2.8</outputDirectory></artifactItem>

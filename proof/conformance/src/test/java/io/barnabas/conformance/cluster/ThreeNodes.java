@@ -7,6 +7,7 @@ import io.barnabas.conformance.broker.Ports;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.IntFunction;
@@ -18,14 +19,10 @@ import java.util.stream.Collectors;
 public final class ThreeNodes implements AutoCloseable {
   private static final Pattern LEADER = Pattern.compile("\"leaderId\":(-?\\d+)");
 
-  private final Path folder;
-  private final Map<Integer, Integer> controllerPorts = new TreeMap<>();
   private final Map<Integer, BrokerSettings> settings = new TreeMap<>();
   private final Map<Integer, BrokerProcess> processes = new TreeMap<>();
 
-  private ThreeNodes(Path folder) {
-    this.folder = folder;
-  }
+  private ThreeNodes() {}
 
   static ThreeNodes start(Path folder) throws IOException {
     return start(folder, Map.of());
@@ -37,13 +34,11 @@ public final class ThreeNodes implements AutoCloseable {
 
   public static ThreeNodes start(Path folder, IntFunction<Map<String, String>> configs)
       throws IOException {
-    ThreeNodes cluster = new ThreeNodes(folder);
-    for (int id = 1; id <= 3; id++) {
-      cluster.controllerPorts.put(id, Ports.free());
-    }
+    ThreeNodes cluster = new ThreeNodes();
+    List<BrokerSettings> nodes = settingsIn(folder);
     try {
       for (int id = 1; id <= 3; id++) {
-        BrokerSettings node = cluster.settings(id);
+        BrokerSettings node = nodes.get(id - 1);
         for (Map.Entry<String, String> config : configs.apply(id).entrySet()) {
           node = node.with(config.getKey(), config.getValue());
         }
@@ -60,7 +55,17 @@ public final class ThreeNodes implements AutoCloseable {
     }
   }
 
-  private BrokerSettings settings(int id) {
+  /** The settings of nodes 1 to 3, which suit Apache Kafka too. */
+  public static List<BrokerSettings> settingsIn(Path folder) {
+    Map<Integer, Integer> controllerPorts =
+        new TreeMap<>(Map.of(1, Ports.free(), 2, Ports.free(), 3, Ports.free()));
+    return controllerPorts.keySet().stream()
+        .map(id -> settings(folder, id, controllerPorts))
+        .toList();
+  }
+
+  private static BrokerSettings settings(
+      Path folder, int id, Map<Integer, Integer> controllerPorts) {
     BrokerSettings plain = BrokerSettings.in(folder.resolve("node-" + id)).forGroups();
     String voters =
         controllerPorts.entrySet().stream()

@@ -16,8 +16,9 @@ import java.util.stream.Stream;
  * Runs brokers and tools of a release of Apache Kafka with ZooKeeper, on a JDK 17 where there is
  * one.
  */
-enum OldKafka implements Make {
+public enum OldKafka implements Make {
   V0_11("0.11"),
+  V2_1("2.1"),
   V2_8("2.8"),
   V3_9("3.9");
 

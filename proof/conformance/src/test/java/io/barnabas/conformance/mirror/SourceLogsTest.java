@@ -1,0 +1,235 @@
+package io.barnabas.conformance.mirror;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.barnabas.conformance.broker.KafkaServer;
+import io.barnabas.conformance.broker.Make;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Future;
+import org.apache.kafka.clients.admin.NewPartitions;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.clients.producer.RecordMetadata;
+import org.apache.kafka.common.config.ConfigResource;
+import org.apache.kafka.common.record.internal.RecordBatch;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.CleanupMode;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** What the logs of Apache Kafka may hold, and what may happen to them. */
+@Tag("long")
+@Timeout(600)
+class SourceLogsTest {
+  private static final List<String> CODECS = List.of("none", "gzip", "snappy", "lz4", "zstd");
+
+  @TempDir(cleanup = CleanupMode.ON_SUCCESS)
+  Path folder;
+
+  private Site target;
+
+  @BeforeEach
+  void startTarget() throws IOException {
+    target = Site.single(folder.resolve("target"), Make.barnabas());
+  }
+
+  @AfterEach
+  void stopTarget() throws IOException {
+    target.close();
+  }
+
+  private Site kafka(String release) throws IOException {
+    Path home = folder.resolve("source");
+    return release.equals("2.1")
+        ? Site.ofKafka21(home, 1)
+        : Site.single(home, KafkaServer.V4_4.make());
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"2.1", "4.4"})
+  void batchesAreKeptAndTopicsAreFollowed(String release) throws Exception {
+    try (Site source = kafka(release)) {
+      SiteTopic codecs =
+          source.create(
+              "codecs",
+              1,
+              Map.of("message.timestamp.type", "LogAppendTime", "retention.ms", "123456789"));
+      for (String codec : CODECS) {
+        writeBatch(codecs, codec, true);
+      }
+      SiteTopic trimmed = source.create("trimmed", 1);
+      for (String codec : CODECS) {
+        writeBatch(trimmed, codec, true);
+      }
+      trimmed.deleteBefore(15); // inside a batch
+      SiteTopic emptied = source.create("emptied", 1);
+      emptied.write("a", "b");
+      emptied.deleteBefore(2);
+      Link link = Link.create(source, target, ".*");
+
+      List<RecordBatch> copied = codecs.awaitCopy(target).batches();
+      assertThat(copied).extracting(it -> it.compressionType().name).isEqualTo(CODECS);
+      assertThat(copied)
+          .extracting(RecordBatch::checksum)
+          .isEqualTo(codecs.batches().stream().map(RecordBatch::checksum).toList());
+      ConfigResource settings = new ConfigResource(ConfigResource.Type.TOPIC, "codecs");
+      assertThat(
+              target
+                  .admin()
+                  .describeConfigs(List.of(settings))
+                  .all()
+                  .get()
+                  .get(settings)
+                  .get("retention.ms")
+                  .value())
+          .isEqualTo("123456789");
+      assertThat(trimmed.awaitCopy(target).logStartOffset()).isEqualTo(15);
+      trimmed.deleteBefore(30);
+      assertThat(trimmed.awaitCopy(target).logStartOffset()).isEqualTo(30);
+
+      SiteTopic large = source.create("large", 1, Map.of("max.message.bytes", "5000000"));
+      source.admin().createPartitions(Map.of("codecs", NewPartitions.increaseTo(2))).all().get();
+      try (var producer = source.producer(Map.of("max.request.size", 5_000_000))) {
+        large.write(producer, "x".repeat(2_000_000));
+        source.await(
+            () ->
+                assertThat(
+                        source
+                            .admin()
+                            .describeTopics(List.of("codecs"))
+                            .allTopicNames()
+                            .get()
+                            .get("codecs")
+                            .partitions())
+                    .hasSize(2));
+        producer.send(new ProducerRecord<>("codecs", 1, "tombstone", null)).get();
+      }
+      large.awaitCopy(target);
+      codecs.awaitCopy(target);
+
+      link.run("--cutover");
+      target.topic("emptied").write("c");
+      assertThat(target.topic("emptied").read())
+          .extracting(SiteTopic.Entry::offset)
+          .containsExactly(2L);
+    }
+  }
+
+  @Test
+  void messagesOfFormatsV0AndV1KeepTheirOffsets() throws Exception {
+    try (Site source = kafka("2.1")) {
+      List<SiteTopic> topics =
+          List.of(
+              source.create("v0", 1, Map.of("message.format.version", "0.9.0")),
+              source.create("v1", 1, Map.of("message.format.version", "0.10.2")),
+              source.create(
+                  "v1-appended",
+                  1,
+                  Map.of(
+                      "message.format.version",
+                      "0.10.2",
+                      "message.timestamp.type",
+                      "LogAppendTime")));
+      for (SiteTopic topic : topics) {
+        for (String codec : CODECS.subList(0, 4)) {
+          writeBatch(topic, codec, false);
+        }
+        assertThat(topic.batches()).allMatch(it -> topic.name().startsWith("v" + it.magic()));
+      }
+      Link link = Link.create(source, target, "v.*");
+      // A new leader compares its last batch, which was converted, with the source's.
+      for (String codec : List.of("none", "gzip")) {
+        topics.forEach(it -> it.awaitCopy(target));
+        target.kill(1);
+        target.start(1);
+        for (SiteTopic topic : topics) {
+          writeBatch(topic, codec, false);
+        }
+      }
+      target.awaitInSync();
+      link.run("--cutover");
+      for (SiteTopic topic : topics) {
+        assertThat(target.topic(topic.name()).read()).hasSize(60).isEqualTo(topic.read());
+      }
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"2.1", "4.4"})
+  void aRecreatedTopicOrAGapStopsTheCopyUntilItIsRecovered(String release) throws Exception {
+    try (Site source = kafka(release)) {
+      List<SiteTopic> topics =
+          List.of(
+              source.create("running", 1),
+              source.create("paused", 1),
+              source.create("overtaken", 1));
+      Link link = Link.create(source, target, ".*");
+      for (SiteTopic topic : topics) {
+        topic.write("a", "b");
+        topic.awaitCopy(target);
+      }
+      link.run("--pause --topics paused,overtaken");
+      for (String name : List.of("running", "paused")) {
+        source.admin().deleteTopics(List.of(name)).all().get();
+        source.await(() -> source.create(name, 1));
+      }
+      // More than before, so that the mirror's next offset exists in the new logs.
+      for (SiteTopic topic : topics) {
+        topic.write("x", "y", "z");
+      }
+      topics.getLast().deleteBefore(3);
+      link.run("--resume");
+
+      target.await(
+          () ->
+              assertThat(link.fail("--describe"))
+                  .contains(
+                      "running-0 failed",
+                      "paused-0 failed",
+                      "recreated",
+                      "overtaken-0 failed",
+                      "deleted"));
+      assertThat(link.fail("--cutover")).contains("--recover");
+      for (SiteTopic topic : topics) {
+        assertThat(target.topic(topic.name()).values()).containsExactly("a", "b");
+      }
+
+      link.run("--recover --topics .*");
+      topics.forEach(it -> it.awaitCopy(target));
+      target.await(() -> link.run("--describe"));
+    }
+  }
+
+  /** Ten records. Formats before v2 have neither producer ids nor headers. */
+  private static void writeBatch(SiteTopic topic, String codec, boolean isV2) throws Exception {
+    try (var producer =
+        topic
+            .site()
+            .producer(
+                Map.of(
+                    "compression.type", codec, "linger.ms", 60_000, "enable.idempotence", isV2))) {
+      List<Future<RecordMetadata>> sent = new ArrayList<>();
+      for (int i = 0; i < 10; i++) {
+        var record =
+            new ProducerRecord<>(
+                topic.name(), 0, i == 3 ? null : "key " + i, i == 4 ? null : codec + i);
+        if (isV2) {
+          record.headers().add("number", new byte[] {(byte) i});
+        }
+        sent.add(producer.send(record));
+      }
+      producer.flush();
+      for (Future<RecordMetadata> each : sent) {
+        each.get();
+      }
+    }
+  }
+}
