@@ -27,6 +27,11 @@
       <artifactId>kafka-tools</artifactId>
       <version>${apache.kafka.version}</version>
     </dependency>
+    <dependency>
+      <groupId>org.apache.kafka</groupId>
+      <artifactId>connect-mirror</artifactId>
+      <version>${apache.kafka.version}</version>
+    </dependency>
     <!-- The logging back end of Kafka's own distribution, which the published artifact leaves to its user. -->
     <dependency>
       <groupId>org.apache.logging.log4j</groupId>

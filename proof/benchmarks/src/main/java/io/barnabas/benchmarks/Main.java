@@ -105,7 +105,7 @@ public final class Main implements Callable<Integer> {
       names = "--cold-gb",
       defaultValue = "10",
       description =
-          "Size of what cold-p99 reads, tiered-replica copies and retention-p99 removes. Default: ${DEFAULT-VALUE}")
+          "Size of what cold-p99 reads, tiered-replica and mirror copy, and retention-p99 removes. Default: ${DEFAULT-VALUE}")
   private int coldGigabytes;
 
   @Option(
@@ -209,19 +209,13 @@ public final class Main implements Callable<Integer> {
 
   private List<Contestant> contestants(Path target) {
     Path home = Objects.requireNonNull(root);
-    Path libraries = target.resolve("kafka/libs");
-    Path logging = home.resolve("proof/benchmarks/apache-kafka/log4j2.xml");
+
     Map<String, Contestant> known =
         Map.of(
             "kafka",
-            new ApacheKafka(Contestant.APACHE_KAFKA, libraries, logging, List.of(), false),
+            ApacheKafka.in(target, Contestant.APACHE_KAFKA),
             "kafka-sync",
-            new ApacheKafka(
-                Contestant.KAFKA_SYNCING,
-                libraries,
-                logging,
-                List.of("log.flush.interval.messages=1"),
-                false),
+            ApacheKafka.in(target, Contestant.KAFKA_SYNCING, "log.flush.interval.messages=1"),
             "barnabas",
             new Barnabas(Contestant.BARNABAS, home, List.of(), false),
             "barnabas-pagecache",

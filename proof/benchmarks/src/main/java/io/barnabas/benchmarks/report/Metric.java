@@ -362,7 +362,12 @@ public enum Metric {
   MANY_CREATED("create two topics of 10,000 partitions", "s", 2, Kind.NONE, 0),
   MANY_MEMORY("memory (RSS) with a batch in each of them", "MB", 0, Kind.NONE, 0),
   MANY_FILES("files and sockets open then", "", 0, Kind.NONE, 0),
-  MANY_RESTART("clean restart with them until all answer", "s", 2, Kind.NONE, 0);
+  MANY_RESTART("clean restart with them until all answer", "s", 2, Kind.NONE, 0),
+  MIRROR("mirror a backlog (to Kafka by MirrorMaker 2)", "MB/s", 0, Kind.AT_LEAST_TIMES, 3),
+  MIRROR_CPU("CPU for that, without the source", "s/GB", 2, Kind.AT_MOST_TIMES, 0.2),
+  MIRROR_LAG_P50("mirror lag at half its own rate, p50", "ms", 0, Kind.NONE, 0),
+  MIRROR_LAG_P99("mirror lag at half its own rate, p99", "ms", 0, Kind.AT_MOST, 1000),
+  MIRROR_IDLE("10,000 idle mirrored partitions", "% of a core", 1, Kind.AT_MOST, 5);
 
   /** The brokers that some targets are about. */
   private static final class Brokers {

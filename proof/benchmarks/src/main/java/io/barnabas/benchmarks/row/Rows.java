@@ -185,6 +185,8 @@ public record Rows(int coldGigabytes, int restartGigabytes) {
             new QueueRow(),
             new RegistryRow(),
             new HttpRow(),
+            new MirrorRow(coldGigabytes * GIGABYTE),
+            new IdleMirrorRow(10_000),
             new AuthorizedRow(
                 produce(
                     "produce-authorizer",

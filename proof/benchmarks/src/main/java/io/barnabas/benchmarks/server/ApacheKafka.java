@@ -39,6 +39,16 @@ public record ApacheKafka(
           "-Dcom.sun.management.jmxremote.authenticate=false",
           "-Dcom.sun.management.jmxremote.ssl=false");
 
+  /** The one that {@code proof/benchmarks/run} has fetched into that build folder. */
+  public static ApacheKafka in(Path target, String title, String... settings) {
+    return new ApacheKafka(
+        title,
+        target.resolve("kafka/libs"),
+        target.resolveSibling("apache-kafka/log4j2.xml"),
+        List.of(settings),
+        false);
+  }
+
   @Override
   public Contestant with(String... more) {
     return new ApacheKafka(
@@ -110,6 +120,21 @@ public record ApacheKafka(
     more.add("controller.quorum.bootstrap.servers=");
     more.addAll(node);
     return prepare(folder, port, more, List.of());
+  }
+
+  /** The command of its {@code connect-mirror-maker.sh}, with that script's largest heap. */
+  List<String> mirrorMaker(Path folder, Path settings) {
+    List<String> command = new ArrayList<>(List.of(java()));
+    command.addAll(JVM_OPTIONS);
+    command.add("-Xmx2G");
+    command.addAll(logging(folder));
+    command.addAll(
+        List.of(
+            "-cp",
+            classPath(),
+            "org.apache.kafka.connect.mirror.MirrorMaker",
+            settings.toString()));
+    return command;
   }
 
   private String settings(int port, int controllerPort, Path logs) {

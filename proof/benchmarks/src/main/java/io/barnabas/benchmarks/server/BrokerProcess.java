@@ -26,7 +26,9 @@ public final class BrokerProcess implements AutoCloseable {
   /** From here on a client that retries can connect to itself, and take the broker's port. */
   private static final int CLIENT_PORTS = 32_768;
 
-  private static final AtomicInteger LAST_PORT = new AtomicInteger(30_000);
+  /** Runs that began at the same port would take each other's starting brokers for their own. */
+  private static final AtomicInteger LAST_PORT =
+      new AtomicInteger(20_000 + 100 * (int) (ProcessHandle.current().pid() % 100));
 
   private final List<String> command;
   private final Process process;

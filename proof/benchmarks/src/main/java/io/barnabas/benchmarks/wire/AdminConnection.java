@@ -31,6 +31,8 @@ import java.net.StandardSocketOptions;
 import java.nio.ByteBuffer;
 import java.nio.channels.SocketChannel;
 import java.util.List;
+import java.util.LongSummaryStatistics;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
@@ -149,7 +151,8 @@ public final class AdminConnection implements AutoCloseable {
   /** The sum of the end offsets of a topic's first {@code partitions} partitions. */
   public long recordCount(String topic, int partitions) throws IOException {
     return endOffsets(topic, partitions)
-        .orElseThrow(() -> new IllegalStateException("A partition is without leader: " + topic));
+        .orElseThrow(() -> new IllegalStateException("A partition is without leader: " + topic))
+        .getSum();
   }
 
   /** Asks for an idempotent producer's id, again while the broker fetches a block of them. */
@@ -186,8 +189,9 @@ public final class AdminConnection implements AutoCloseable {
     }
   }
 
-  /** The sum of the end offsets; empty if one of the partitions has no leader here yet. */
-  private OptionalLong endOffsets(String topic, int partitions) throws IOException {
+  /** Sums up the end offsets; empty if one of the partitions has no leader here yet. */
+  public Optional<LongSummaryStatistics> endOffsets(String topic, int partitions)
+      throws IOException {
     List<ListOffsetsPartition> asked =
         IntStream.range(0, partitions)
             .mapToObj(p -> new ListOffsetsPartition().partitionIndex(p).timestamp(LATEST))
@@ -197,15 +201,15 @@ public final class AdminConnection implements AutoCloseable {
             .replicaId(CONSUMER)
             .topics(List.of(new ListOffsetsTopic().name(topic).partitions(asked)));
     var answer = (ListOffsetsResponse) call(ApiKey.LIST_OFFSETS, 7, request);
-    long sum = 0;
+    LongSummaryStatistics ends = new LongSummaryStatistics();
     for (ListOffsetsPartitionResponse partition : answer.topics().getFirst().partitions()) {
       if (isWithoutLeader(partition.errorCode())) {
-        return OptionalLong.empty();
+        return Optional.empty();
       }
       requireNoError(partition.errorCode(), "ListOffsets of " + topic);
-      sum += partition.offset();
+      ends.accept(partition.offset());
     }
-    return OptionalLong.of(sum);
+    return Optional.of(ends);
   }
 
   private static boolean isWithoutLeader(short errorCode) {
