@@ -91,7 +91,7 @@ class SecuredSourceTest {
           () ->
               assertThat(link.run("--describe"))
                   .contains("DescribeConfigs")
-                  .containsPattern("users: .*CLUSTER_AUTHORIZATION_FAILED"));
+                  .containsPattern("users: .*without Describe on the source cluster"));
       link.run("--cutover");
 
       assertThat(copy.consume("readers", 3)).containsExactly("b", "c", "d");
