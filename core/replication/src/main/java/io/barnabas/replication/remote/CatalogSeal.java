@@ -28,9 +28,15 @@ import java.util.stream.Stream;
  * all replicas download the same complete log. One shard.
  *
  * @param leastEpoch a catalog of this generation and epoch is sealed already
+ * @param resetsProducers whether the log may hold producers of a mirror's source, and takes writes
  */
 @Internal
-public record CatalogSeal(Shard shard, RemotePartition objects, long generation, int leastEpoch) {
+public record CatalogSeal(
+    Shard shard,
+    RemotePartition objects,
+    long generation,
+    int leastEpoch,
+    boolean resetsProducers) {
   /** More elections than the bucket is taken to have missed. */
   public static final int EPOCH_GAP = 1_000;
 
@@ -94,6 +100,7 @@ public record CatalogSeal(Shard shard, RemotePartition objects, long generation,
         .thenCompose(
             producers ->
                 markers(scan, producers)
+                    .thenApply(markers -> withReset(markers, producers))
                     .thenCompose(
                         markers ->
                             amendment.isEmpty()
@@ -136,6 +143,21 @@ public record CatalogSeal(Shard shard, RemotePartition objects, long generation,
                                     Math.max(0, it.coordinatorEpoch()))
                                 .toBatch(it.producerId(), it.producerEpoch(), it.lastTimestampMs()))
                     .toList());
+  }
+
+  /** The marker takes the records' time, so that it does not prolong their retention. */
+  private List<ByteBuffer> withReset(List<ByteBuffer> markers, ProducerStates producers) {
+    Stream<ByteBuffer> reset =
+        producers.activeProducers().stream()
+            .filter(_ -> resetsProducers)
+            .mapToLong(it -> it.lastTimestampMs())
+            .max()
+            .stream()
+            .mapToObj(
+                timeMs ->
+                    new EndTransactionMarker(false, 0)
+                        .toBatch(RecordBatch.RESET_PRODUCER_ID, (short) 0, timeMs));
+    return Stream.concat(markers.stream(), reset).toList();
   }
 
   private static CompletionStage<List<ByteBuffer>> amend(

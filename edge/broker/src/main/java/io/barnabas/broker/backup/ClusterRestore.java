@@ -5,6 +5,7 @@ import io.barnabas.environment.ObjectStore;
 import io.barnabas.environment.Shard;
 import io.barnabas.metadata.config.BrokerConfig;
 import io.barnabas.metadata.image.ClusterImage;
+import io.barnabas.metadata.mirror.MirrorTopic;
 import io.barnabas.metadata.placement.ReplicaSpread;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.RefusedException;
@@ -149,7 +150,12 @@ public final class ClusterRestore {
                         : new RestoredLogs(store, _ -> {})
                             .inspect(topics)
                             .thenCompose(_ -> claim(owner))
-                            .thenCompose(_ -> logs.seal(topics, owner.generation())))
+                            .thenCompose(
+                                _ ->
+                                    logs.seal(
+                                        topics,
+                                        owner.generation(),
+                                        it -> MirrorTopic.isReadOnly(copy.image(), it.name()))))
                     .thenApply(
                         _ -> {
                           var image = new RestoredImage(copy, config, target, owner, out);

@@ -30,7 +30,6 @@ final class RestoredImage {
   /** More producer ids than a cluster is taken to have given since its last copy. */
   private static final long PRODUCER_ID_GAP = 100_000_000;
 
-  private final ClusterImage old;
   private final ImageDelta delta;
   private final List<ReplicaSpread.Place> brokers;
   private final Consumer<String> out;
@@ -46,7 +45,7 @@ final class RestoredImage {
     this.out = out;
     brokers = target.brokers();
     delta = new ImageDelta(ClusterImage.empty(target.clusterId()));
-    old = copy.image();
+    ClusterImage old = copy.image();
     old.forEachRecord(
         record -> {
           if (isKept(record)) {
@@ -94,9 +93,7 @@ final class RestoredImage {
     delta.replay(new TopicRecord().name(topic.name()).topicId(topic.id()));
     Map<String, String> configs = new TreeMap<>(lostDefaults);
     configs.putAll(topic.configs());
-    if (old.topics().find(topic.id()) != null) {
-      configs.putAll(old.mirroring(ConfigResource.ofTopic(topic.name())));
-    }
+
     configs.forEach(
         (name, value) ->
             delta.replay(

@@ -24,6 +24,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
 /** Seals the partitions of a restore, and reports and remembers where they end. One shard. */
@@ -53,7 +54,8 @@ final class RestoredLogs {
     return visit(topics, part -> objects(part).latestUnlessLost());
   }
 
-  CompletionStage<Void> seal(List<SavedTopic> topics, long generation) {
+  CompletionStage<Void> seal(
+      List<SavedTopic> topics, long generation, Predicate<SavedTopic> staysMirror) {
     return visit(
         topics,
         part ->
@@ -61,7 +63,8 @@ final class RestoredLogs {
                     store.shard(),
                     objects(part),
                     generation,
-                    part.topic().epoch() + CatalogSeal.EPOCH_GAP)
+                    part.topic().epoch() + CatalogSeal.EPOCH_GAP,
+                    part.topic().mayHaveBeenMirror() && !staysMirror.test(part.topic()))
                 .run(
                     () ->
                         rewindOf(part.topic())

@@ -4,6 +4,7 @@ import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.metadata.image.ConfigResource;
 import io.barnabas.metadata.image.PartitionImage;
 import io.barnabas.metadata.image.TopicImage;
+import io.barnabas.protocol.mirror.LinkSettings;
 import io.barnabas.protocol.primitive.Uuid;
 import io.barnabas.replication.remote.RemotePartition;
 import java.io.DataInput;
@@ -30,6 +31,7 @@ record SavedTopic(
     Map<String, String> configs =
         new TreeMap<>(image.configs(ConfigResource.ofTopic(topic.name())));
     configs.keySet().removeIf(it -> it.endsWith(".replication.throttled.replicas"));
+    configs.putAll(image.mirroring(ConfigResource.ofTopic(topic.name())));
     List<PartitionImage> all = topic.partitions();
     return new SavedTopic(
         topic.name(),
@@ -66,6 +68,12 @@ record SavedTopic(
                         "-1",
                         "retention.bytes",
                         "-1"))));
+  }
+
+  /** A promoted one counts too: its backup may end before the promotion's markers. */
+  boolean mayHaveBeenMirror() {
+    return replicas < 0
+        || configs.keySet().stream().anyMatch(it -> it.startsWith(LinkSettings.STORED));
   }
 
   String prefix() {

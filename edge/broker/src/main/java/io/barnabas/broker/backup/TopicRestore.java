@@ -9,6 +9,7 @@ import io.barnabas.environment.Shard;
 import io.barnabas.metadata.controller.RestoredTopic;
 import io.barnabas.protocol.message.CreateTopicsRequest.CreatableTopic;
 import io.barnabas.protocol.message.CreateTopicsRequest.CreatableTopicConfig;
+import io.barnabas.protocol.mirror.LinkSettings;
 import io.barnabas.replication.remote.BucketOwner;
 import io.barnabas.replication.remote.ShardStore;
 import java.time.Instant;
@@ -64,7 +65,10 @@ public final class TopicRestore {
                                             : hold(deletion, topic)
                                                 .thenCompose(
                                                     held ->
-                                                        logs.seal(List.of(held), owner.generation())
+                                                        logs.seal(
+                                                                List.of(held),
+                                                                owner.generation(),
+                                                                _ -> false)
                                                             .thenApply(_ -> held)))))
         .thenApply(topic -> creation(topic, logs.epochOf(topic) + 1, brokers));
   }
@@ -149,6 +153,7 @@ public final class TopicRestore {
                 .replicationFactor((short) topic.replicasOn(brokers, out))
                 .configs(
                     topic.configs().entrySet().stream()
+                        .filter(it -> !it.getKey().startsWith(LinkSettings.STORED))
                         .map(
                             it -> new CreatableTopicConfig().name(it.getKey()).value(it.getValue()))
                         .toList()));

@@ -6,32 +6,23 @@ import io.barnabas.broker.simulated.Topics;
 import io.barnabas.metadata.mirror.MirrorLink;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.message.CreateTopicsRequest;
+import io.barnabas.protocol.mirror.MirrorCommand;
 import io.barnabas.protocol.mirror.MirrorCommand.Create;
 import io.barnabas.protocol.mirror.MirrorCommand.Pin;
 import io.barnabas.protocol.mirror.MirrorOrigin;
 import io.barnabas.protocol.mirror.MirrorWire;
 import io.barnabas.protocol.primitive.Uuid;
+import io.barnabas.record.RecordBatchBuilder;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 class MirrorRestoreTest {
   @Test
   void aRestoredMirrorStaysReadOnlyAndItsSecretIsEncryptedInTheBucket() throws IOException {
-    BackedUpNode node = new BackedUpNode().start();
-    MirrorWire.check(
-        node.client.ask(
-            1,
-            MirrorWire.request(
-                "old",
-                new Create(
-                    Map.of("bootstrap.servers", "127.0.0.1:1", "ssl.key.password", "s3cr3t")))));
-    MirrorWire.check(
-        node.client.ask(
-            1,
-            MirrorWire.request(
-                "old", new Pin(MirrorLink.all(node.image).getFirst().revision(), "source"))));
+    BackedUpNode node = linkedNode();
     node.create(
         new MirrorOrigin("old", Uuid.ZERO)
             .addTo(
@@ -49,5 +40,83 @@ class MirrorRestoreTest {
     assertThat(node.image.mirroring()).hasSize(2).isEqualTo(before);
     assertThat(Topics.error(node.topics.produce("orders", 0, Topics.batch(1))))
         .isEqualTo(ErrorCode.POLICY_VIOLATION);
+  }
+
+  @Test
+  void aDeletedMirrorComesBackWithoutTheSourcesProducers() {
+    BackedUpNode node = mirrorWithARecordOfProducer7();
+    node.topics.delete("orders");
+    node.awaitBackup();
+
+    assertThat(node.create(node.prepare("orders"))).isEqualTo(ErrorCode.NONE);
+
+    assertTakesARecordOfProducer7(node);
+  }
+
+  @Test
+  void aPromotedMirrorForgetsThemThoughItsBackupLacksTheMarker() throws IOException {
+    BackedUpNode node = mirrorWithARecordOfProducer7();
+    var early = Map.copyOf(node.bucket.content());
+    command(node, new MirrorCommand.Change(MirrorCommand.Action.FAILOVER, List.of()));
+    node.awaitBackup();
+    node.awaitBackup();
+    node.keys("topics/orders").forEach(node.bucket::remove);
+    early.forEach(
+        (key, bytes) -> {
+          if (key.startsWith("topics/orders")) {
+            node.await(node.bucket.connect().put(key, bytes.duplicate()));
+          }
+        });
+
+    assertTakesARecordOfProducer7(node.restore().start());
+  }
+
+  @Test
+  void aMirrorThatGoesOnGetsNoMarker() throws IOException {
+    assertThat(mirrorWithARecordOfProducer7().restore().start().fetch("orders", 0).highWatermark())
+        .isOne();
+  }
+
+  private static void assertTakesARecordOfProducer7(BackedUpNode node) {
+    assertThat(node.topics.produce("orders", 0, Topics.batch(7, 0)).errorCode()).isZero();
+    assertThat(node.read("orders", 0)).containsOnlyKeys(0L, 2L);
+  }
+
+  /** As after a failback, which needs no running source. */
+  private static BackedUpNode mirrorWithARecordOfProducer7() {
+    BackedUpNode node = linkedNode();
+    Uuid id = node.topics.create("orders", 1);
+    assertThat(
+            node.topics
+                .produce(
+                    "orders",
+                    0,
+                    new RecordBatchBuilder()
+                        .producer(7, (short) 0, 0)
+                        .add(node.broker.world().wallMs(), null, null)
+                        .build())
+                .errorCode())
+        .isZero();
+    command(
+        node,
+        new MirrorCommand.Cut(
+            List.of(
+                new MirrorCommand.TopicCut(
+                    new MirrorCommand.Seen(id, 0), Uuid.ZERO, 0, Map.of(0, 1L)))));
+    node.awaitBackup();
+    node.awaitBackup();
+    return node;
+  }
+
+  private static BackedUpNode linkedNode() {
+    var node = new BackedUpNode().start();
+    command(
+        node, new Create(Map.of("bootstrap.servers", "127.0.0.1:1", "ssl.key.password", "s3cr3t")));
+    command(node, new Pin(MirrorLink.all(node.image).getFirst().revision(), "source"));
+    return node;
+  }
+
+  private static void command(BackedUpNode node, MirrorCommand command) {
+    MirrorWire.check(node.client.ask(1, MirrorWire.request("old", command)));
   }
 }
