@@ -12,6 +12,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.NavigableSet;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
@@ -29,6 +30,9 @@ final class AclPlan {
 
   /** The source denies something there in a way that has no effect here. */
   private final List<ResourcePattern> blocked = new ArrayList<>();
+
+  /** Promoted topics with a denial that is not copied, which no new grant may reach. */
+  private final NavigableSet<String> denied = new TreeSet<>();
 
   private final Set<Acl> wanted = new LinkedHashSet<>();
   private final List<Acl> revoked = new ArrayList<>();
@@ -61,6 +65,9 @@ final class AclPlan {
         revoked.add(copy);
       }
     }
+    source.stream()
+        .filter(it -> !it.allows() && isOn(it, scope.promoted) && !wanted.contains(it))
+        .forEach(it -> denied.add(it.resource().name()));
     source.stream().filter(Acl::allows).forEach(this::grant);
     List<ResourcePattern> wide =
         wanted.stream()
@@ -151,7 +158,7 @@ final class AclPlan {
     // A cluster with topics of its own has its own groups and transactional ids too.
     boolean reachesOwn =
         isTopic
-            ? !covered(resource, scope.own).isEmpty()
+            ? !covered(resource, scope.own).isEmpty() || !covered(resource, denied).isEmpty()
             : isWide(resource) && !scope.own.stream().allMatch(TopicSync.SCHEMAS::equals);
     Set<String> names =
         resource.type() == ResourceType.TRANSACTIONAL_ID

@@ -133,4 +133,21 @@ class AclSyncTest {
     both.assertListed("acls: those copied earlier stay");
     assertThat(both.image().topics().find("secret")).isNotNull();
   }
+
+  @Test
+  void aNewWildcardDoesNotReachAPromotedTopicWithoutItsDenial() {
+    var linked = new LinkedClusters(LinkedClusters.AUTHORIZER, LinkedClusters.AUTHORIZER);
+    linked.create("pay.secret", 1);
+    linked.create("pay.open", 1);
+    linked.link(".*", "mirror.acls.enable=true");
+    linked.change(MirrorCommand.Action.CUTOVER, "pay.secret");
+    linked.awaitPromoted("pay.secret");
+
+    linked.addAcls(
+        linked.source, "ALLOW User:* ALL TOPIC pay+", "DENY User:b READ TOPIC pay.secret");
+    linked.settle();
+
+    assertThat(linked.image().acls().byId().values())
+        .containsExactly(LinkedClusters.acl("ALLOW User:* ALL TOPIC pay.open"));
+  }
 }
