@@ -12,6 +12,7 @@ import io.netty.util.ReferenceCountUtil;
 import io.netty.util.concurrent.Future;
 import java.io.EOFException;
 import java.io.IOException;
+import java.net.ConnectException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
@@ -129,8 +130,16 @@ final class NettyOutboundConnection extends ChannelInboundHandlerAdapter
     }
   }
 
+  /** Operators read the reason, so it drops the system call that Netty's native transport names. */
   private static IOException asIo(Throwable cause) {
-    return cause instanceof IOException io ? io : new IOException(cause);
+    String text = String.valueOf(cause.getMessage());
+    String plain = text.replaceFirst("^\\w+\\(\\.\\.\\) failed[^:]*: ", "");
+    if (plain.equals(text)) {
+      return cause instanceof IOException io ? io : new IOException(cause);
+    }
+    return cause instanceof ConnectException
+        ? new ConnectException(plain.replaceFirst(": \\S*/", " at "))
+        : new IOException(plain);
   }
 
   @Override
@@ -168,7 +177,7 @@ final class NettyOutboundConnection extends ChannelInboundHandlerAdapter
     try {
       readFrames();
     } catch (InvalidFrameException e) {
-      end(new IOException("This is no Kafka listener: " + e.getMessage(), e));
+      end(new IOException("This is no Kafka listener, or it needs TLS", e));
     }
   }
 

@@ -20,6 +20,7 @@ import org.junit.jupiter.api.Test;
 
 class OutboundConnectionTest {
   private final BlockingQueue<Object> heard = new LinkedBlockingQueue<>();
+  private volatile IOException lastReason;
 
   /** Notes the first number of each answer and its size, or the kind of the end. */
   private final class Listener implements AnswerHandler {
@@ -32,6 +33,7 @@ class OutboundConnectionTest {
 
     @Override
     public void onClosed(IOException reason) {
+      lastReason = reason;
       heard.add(
           reason.getClass().getSuperclass() == ConnectException.class
               ? ConnectException.class
@@ -118,6 +120,15 @@ class OutboundConnectionTest {
           });
       network.settle();
       assertThat(heard).isEmpty();
+    }
+  }
+
+  @Test
+  void aRefusalNamesNoSystemCall() throws Exception {
+    try (TestNetwork network = TestNetwork.open(TestNetwork::echo)) {
+      connect(network, new InetSocketAddress(InetAddress.getLoopbackAddress(), 1), _ -> {});
+      assertThat(heard.take()).isEqualTo(ConnectException.class);
+      assertThat(lastReason).hasMessageStartingWith("Connection refused");
     }
   }
 }
