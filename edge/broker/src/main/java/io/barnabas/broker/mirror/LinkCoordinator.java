@@ -2,6 +2,8 @@ package io.barnabas.broker.mirror;
 
 import io.barnabas.metadata.mirror.MirrorLink;
 import io.barnabas.metadata.mirror.MirrorTopic;
+import io.barnabas.protocol.ErrorCode;
+import io.barnabas.protocol.RefusedException;
 import io.barnabas.protocol.mirror.LinkReport;
 import io.barnabas.protocol.mirror.MirrorCommand;
 import io.barnabas.protocol.mirror.MirrorState;
@@ -109,8 +111,7 @@ final class LinkCoordinator {
         .thenCompose(
             source ->
                 link.sourceClusterId().isEmpty()
-                    ? local.submit(
-                        link.name(), new MirrorCommand.Pin(link.revision(), source.clusterId()))
+                    ? pin(source)
                     : copy(source).thenCompose(_ -> cutOver(source)))
         .handle(
             (_, failure) -> {
@@ -122,6 +123,15 @@ final class LinkCoordinator {
               retryMs = isWell ? RETRY_MS : Math.min(2 * retryMs, link.syncIntervalMs());
               return isDraining() ? RETRY_MS : isWell ? link.syncIntervalMs() : retryMs;
             });
+  }
+
+  private CompletionStage<Void> pin(Source source) {
+    if (source.isSameCluster(local.image())) {
+      throw new RefusedException(
+          ErrorCode.INVALID_CONFIG,
+          "bootstrap.servers names this cluster itself. Create the link on the destination, with the source's address");
+    }
+    return local.submit(link.name(), new MirrorCommand.Pin(link.revision(), source.clusterId()));
   }
 
   /** A step that fails does not hold the others back. */

@@ -1,6 +1,7 @@
 package io.barnabas.broker.mirror;
 
 import io.barnabas.environment.Shard;
+import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.metadata.mirror.MirrorTopic;
 import io.barnabas.protocol.ApiKey;
 import io.barnabas.protocol.ErrorCode;
@@ -44,6 +45,18 @@ final class Source {
 
   String clusterId() {
     return Objects.requireNonNullElse(metadata.clusterId(), "");
+  }
+
+  /** The id alone does not tell: clusters that are set up from one template share it. */
+  boolean isSameCluster(ClusterImage image) {
+    return clusterId().equals(image.clusterId())
+        && metadata.brokers().stream()
+            .allMatch(
+                theirs ->
+                    image.brokers().values().stream()
+                        .flatMap(it -> it.endpoints().stream())
+                        .anyMatch(
+                            it -> it.host().equals(theirs.host()) && it.port() == theirs.port()));
   }
 
   List<Integer> brokers() {

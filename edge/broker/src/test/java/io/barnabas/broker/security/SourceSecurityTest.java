@@ -37,13 +37,14 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A node mirrors from its own listeners, which would accept its own certificate and password. */
+/** A node mirrors from its twin, which would accept its own certificate and password. */
 @Timeout(120)
 class SourceSecurityTest {
   private static final String LOGIN =
       "org.apache.kafka.common.security.plain.PlainLoginModule required username=ann password=s3cr3t";
   @TempDir static Path folder;
   private static BrokerProcess node;
+  private static BrokerProcess source;
   private static Cluster admin;
   private static int links;
 
@@ -103,20 +104,27 @@ class SourceSecurityTest {
     node =
         BrokerProcess.start(
             BrokerConfig.parse(settings, new HostDefaults(1, folder.resolve("data").toString())));
+    source =
+        BrokerProcess.start(
+            BrokerConfig.parse(settings, new HostDefaults(1, folder.resolve("source").toString())));
     admin =
         new Cluster(
             ClientConfig.from(
-                new ClientProperties(Map.of("bootstrap.servers", address(0))), "test"));
+                new ClientProperties(
+                    Map.of(
+                        "bootstrap.servers", "127.0.0.1:" + node.addresses().getFirst().getPort())),
+                "test"));
   }
 
   @AfterAll
   static void stop() {
     admin.close();
     node.stop();
+    source.stop();
   }
 
   private static String address(int listener) {
-    return "127.0.0.1:" + node.addresses().get(listener).getPort();
+    return "127.0.0.1:" + source.addresses().get(listener).getPort();
   }
 
   private static void send(String link, MirrorCommand command) {

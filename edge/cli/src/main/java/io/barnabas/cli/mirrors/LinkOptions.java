@@ -10,7 +10,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
@@ -84,7 +83,7 @@ final class LinkOptions {
   private static void checkList(String name, String value) {
     boolean isWrong =
         switch (name) {
-          case LinkSettings.TOPICS_INCLUDE, LinkSettings.TOPICS_EXCLUDE ->
+          case "--topics", "--exclude", LinkSettings.TOPICS_INCLUDE, LinkSettings.TOPICS_EXCLUDE ->
               LinkSettings.split(value).stream()
                   .anyMatch(it -> it.matches("(?s).*([\"';#]|[^!-~]).*"));
           case LinkSettings.GROUPS_INCLUDE, LinkSettings.GROUPS_EXCLUDE ->
@@ -102,11 +101,19 @@ final class LinkOptions {
   }
 
   TopicChoice choice() {
-    List<String> included = LinkSettings.split(Objects.requireNonNullElse(topics, ""));
-    if (topics != null && included.isEmpty()) {
-      // An unset variable in a script must not promote everything.
-      throw new UsageException("--topics is empty");
+    return new TopicChoice(entries("--topics", topics), entries("--exclude", exclude));
+  }
+
+  private static List<String> entries(String option, @Nullable String list) {
+    if (list == null) {
+      return List.of();
     }
-    return new TopicChoice(included, LinkSettings.split(Objects.requireNonNullElse(exclude, "")));
+    List<String> entries = LinkSettings.split(list);
+    if (entries.isEmpty()) {
+      // An unset variable in a script must not promote everything.
+      throw new UsageException(option + " is empty");
+    }
+    checkList(option, list);
+    return entries;
   }
 }

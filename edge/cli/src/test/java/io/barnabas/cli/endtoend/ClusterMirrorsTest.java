@@ -237,6 +237,7 @@ class ClusterMirrorsTest {
     write(source, "x.a", 1);
     write(source, "x.own", 1);
     write(destination, "x.own", 1);
+    assertThat(fails("x --create" + from(destination))).contains("names this cluster itself");
     assertThat(fails("x --create --topics x.a,x.own" + from(source)))
         .contains("Not copied:", "not mirrored: x.own");
     Map.of(
@@ -271,6 +272,8 @@ class ClusterMirrorsTest {
             "groups.exclude=\"a,b\"")) {
       assertThat(fails("x --alter --config mirror." + list)).contains("separate names by commas");
     }
+    assertThat(fails("x --start --topics a;b")).contains("separate names by commas");
+    assertThat(fails("x --failover --exclude ,")).contains("--exclude is empty");
     assertThat(does("x --describe")).contains("x.a MIRRORING");
   }
 }
