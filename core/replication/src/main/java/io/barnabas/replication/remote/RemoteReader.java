@@ -39,13 +39,16 @@ final class RemoteReader {
   private static final long BUSY_RETRY_MS = 20;
   private static final long TROUBLE_NS = 60_000_000_000L;
 
+  /** Well below the time after which the cache drops what is unread. */
+  private static final long AHEAD_NS = 10_000_000_000L;
+
   private final TieredLog log;
   private final RemoteShard remote;
   private final RemotePartition objects;
   private final BlockReader blocks;
 
-  /** Where recent reads have ended, and how many blocks the next one is to read ahead. */
-  private final SequencedMap<Long, Integer> streams = new LinkedHashMap<>();
+  /** By the offsets at which recent reads have ended. */
+  private final SequencedMap<Long, Pace> streams = new LinkedHashMap<>();
 
   private @Nullable String trouble;
   private long troubleNs;
@@ -55,6 +58,14 @@ final class RemoteReader {
     this.remote = log.remote();
     this.objects = log.objects();
     this.blocks = new BlockReader(log);
+  }
+
+  /** How many blocks a stream's next read is to read ahead, and when its last one was. */
+  private record Pace(int ahead, long readNs) {
+    /** A slow reader would have the same blocks loaded and dropped again and again. */
+    int aheadAt(long nowNs) {
+      return (int) Math.min(ahead, AHEAD_NS / Math.max(1, nowNs - readNs));
+    }
   }
 
   private record Wanted(
@@ -139,7 +150,8 @@ final class RemoteReader {
     return manifest(segment, false)
         .thenCompose(
             manifest -> {
-              int ahead = streams.getOrDefault(wanted.offset(), 0);
+              Pace pace = streams.getOrDefault(wanted.offset(), new Pace(0, 0));
+              int ahead = pace.aheadAt(remote.nowNs());
               List<BlockRange> ranges = blocks.ranges(manifest, wanted.offset(), ahead + 1);
               if (ranges.isEmpty()) {
                 return readBehind(segment, wanted);
@@ -149,13 +161,13 @@ final class RemoteReader {
               // It grows only while a reader goes on and has to wait.
               int nextAhead =
                   loaded.isDone()
-                      ? ahead
+                      ? pace.ahead()
                       : Math.clamp(4L * ahead, BlockReader.FIRST_BLOCKS_AHEAD, MAX_BLOCKS_AHEAD);
               CompletionStage<ReadResult> result =
                   loaded.thenCompose(
                       block -> {
                         if (wanted.isGivenUp().getAsBoolean()) {
-                          streams.replace(wanted.offset(), nextAhead);
+                          streams.replace(wanted.offset(), new Pace(nextAhead, remote.nowNs()));
                           return CompletableFuture.completedStage(NOTHING);
                         }
                         return slice(wanted, segment, manifest, block, nextAhead);
@@ -225,7 +237,9 @@ final class RemoteReader {
   /** Whether the read has begun where another ended. A look at one record costs one block. */
   private boolean noteRead(long offset, long nextOffset, int ahead) {
     boolean isSequential = streams.remove(offset) != null;
-    streams.merge(nextOffset, ahead, Math::max);
+    streams.compute(
+        nextOffset,
+        (_, other) -> new Pace(Math.max(ahead, other == null ? 0 : other.ahead()), remote.nowNs()));
     if (streams.size() > MAX_STREAMS) {
       streams.pollFirstEntry();
     }

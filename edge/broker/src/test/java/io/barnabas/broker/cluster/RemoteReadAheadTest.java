@@ -3,6 +3,8 @@ package io.barnabas.broker.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.barnabas.protocol.ErrorCode;
+import java.util.ArrayList;
+import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -35,5 +37,16 @@ class RemoteReadAheadTest {
     int corrupt = topic.read(1).size();
     assertThat(topic.fetch(1, corrupt).errorCode()).isEqualTo(ErrorCode.CORRUPT_MESSAGE.code());
     assertThat(corrupt + topic.read(1, corrupt + 1).size()).isEqualTo(RECORDS - 1);
+  }
+
+  @Test
+  void nothingIsReadAheadThatWouldLeaveTheCacheBeforeItsReaderComes() {
+    List<String> keys = new ArrayList<>();
+    tiered.bucket.observe((_, key) -> keys.add(key));
+    for (int offset = 0; offset < 4; offset++) {
+      assertThat(topic.fetch(1, offset).records().sizeBytes()).isPositive();
+      topic.pass(32);
+    }
+    assertThat(keys.stream().filter(it -> it.endsWith(".log")).count()).isEqualTo(4);
   }
 }
