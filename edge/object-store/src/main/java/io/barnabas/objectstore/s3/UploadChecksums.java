@@ -23,6 +23,7 @@ final class UploadChecksums {
   private static final int MIN_CRC_BYTES = 256 << 10;
 
   private static final long PROBE_INTERVAL_NS = TimeUnit.HOURS.toNanos(1);
+  private static final Set<Integer> REFUSALS = Set.of(400, 403, 501);
   private static final Set<String> MISMATCHES = Set.of("BadDigest", "XAmzContentChecksumMismatch");
 
   /** Unbounded, the MD5 of a backlog would take the cores from producers. */
@@ -77,7 +78,8 @@ final class UploadChecksums {
       upload.send(it -> it.checksumCRC32C(base64(crc(content))));
       return true;
     } catch (S3Exception e) {
-      if (e.statusCode() != 400 && e.statusCode() != 501) {
+      // A gateway that drops the signed header answers 403.
+      if (!REFUSALS.contains(e.statusCode())) {
         throw e;
       }
       verifiesCrc = false;

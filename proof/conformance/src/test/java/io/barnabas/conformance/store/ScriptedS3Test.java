@@ -92,6 +92,7 @@ class ScriptedS3Test extends StoreFixture {
   @CsvSource({
     "400, BadDigest, 200, both crc crc",
     "400, BadDigest, 501, both crc md5 md5",
+    "400, BadDigest, 403, both crc md5 md5",
     "200, '', 200, both md5 md5",
     "400, InvalidRequest, 200, both md5 md5",
     "501, NotImplemented, 501, both md5 md5"
