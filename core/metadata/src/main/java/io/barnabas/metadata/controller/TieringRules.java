@@ -28,8 +28,9 @@ final class TieringRules {
       throw new InvalidConfigException(
           BucketClaim.OWNER_ID + " can't be changed: the bucket knows the cluster by it");
     }
-    long step = BucketClaim.of(wanted).sequence() - BucketClaim.of(before).sequence();
-    if (step != 0 && step != 1) {
+    BucketClaim claim = BucketClaim.of(before);
+    long sequence = BucketClaim.of(wanted).sequence();
+    if (sequence != claim.sequence() && sequence != claim.nextSequence()) {
       throw new InvalidConfigException(BucketClaim.SEQUENCE + " is set by the cluster");
     }
     if (!resource.equals(ConfigResource.ALL_BROKERS)

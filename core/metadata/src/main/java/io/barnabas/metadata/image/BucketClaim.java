@@ -22,6 +22,8 @@ public record BucketClaim(String ownerId, long generation, long sequence) {
   public static final String GENERATION = "remote.storage.owner.generation";
   public static final String SEQUENCE = "remote.storage.owner.sequence";
 
+  private static final long NUMBERS_PER_GENERATION = 1_000_000_000;
+
   public static BucketClaim of(ClusterImage image) {
     return of(image.configs(ConfigResource.ALL_BROKERS));
   }
@@ -32,6 +34,11 @@ public record BucketClaim(String ownerId, long generation, long sequence) {
         all.getOrDefault(OWNER_ID, ""),
         Long.parseLong(all.getOrDefault(GENERATION, "0").trim()),
         Long.parseLong(all.getOrDefault(SEQUENCE, "0").trim()));
+  }
+
+  /** A new generation leaps ahead, so that a fenced copy can't pass by taking its number. */
+  public long nextSequence() {
+    return Math.max(sequence + 1, (generation - 1) * NUMBERS_PER_GENERATION);
   }
 
   /** The sequence number changes often, and nothing is to be reconfigured for it. */

@@ -427,9 +427,10 @@ public final class TieredLog extends WholeLog {
    * which had other records in the same leader epochs.
    */
   long credibleEnd(Catalog catalog, long generation) {
-    return catalog.author().generation() < generation
-        ? Math.max(summary.head().endOffset(), local().logStartOffset())
-        : Long.MAX_VALUE;
+    long written = catalog.author().generation();
+    // An owner in between may have replaced what the checkpoint covers.
+    long known = written == summary.head().author().generation() ? summary.head().endOffset() : 0;
+    return written < generation ? Math.max(known, local().logStartOffset()) : Long.MAX_VALUE;
   }
 
   /**

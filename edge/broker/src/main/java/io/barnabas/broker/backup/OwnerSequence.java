@@ -99,16 +99,16 @@ public final class OwnerSequence {
     if (isDue(false)) {
       // Nothing waits for it: uploads must go on without a quorum, and on a full disk.
       isRenewing = true;
-      renew(generation, own().sequence(), names).whenComplete((_, failure) -> onRenewed(failure));
+      renew(generation, own(), names).whenComplete((_, failure) -> onRenewed(failure));
     }
   }
 
   /** The last object stays, or a listing that runs meanwhile could miss all. */
-  private CompletionStage<Void> renew(long generation, long number, List<String> names) {
-    String last = nameOf(generation, number);
+  private CompletionStage<Void> renew(long generation, BucketClaim own, List<String> names) {
+    String last = nameOf(generation, own.sequence());
     return (names.contains(last) ? Stages.done() : put(last))
-        .thenCompose(_ -> remember.apply(number + 1))
-        .thenCompose(_ -> put(nameOf(generation, number + 1)))
+        .thenCompose(_ -> remember.apply(own.nextSequence()))
+        .thenCompose(_ -> put(nameOf(generation, own.nextSequence())))
         .thenCompose(
             _ ->
                 Stages.each(

@@ -24,6 +24,10 @@ class CopiedDisksTest {
   private final BackedUpNode node = new BackedUpNode();
 
   private void begin(boolean isTiered) {
+    begin(isTiered, "100");
+  }
+
+  private void begin(boolean isTiered, String localBytes) {
     node.start()
         .topics
         .create(
@@ -33,7 +37,7 @@ class CopiedDisksTest {
                 "remote.storage.enable",
                 "" + isTiered,
                 "local.retention.bytes",
-                "100",
+                localBytes,
                 "index.interval.bytes",
                 "0",
                 "segment.index.bytes",
@@ -176,6 +180,52 @@ class CopiedDisksTest {
     assertThat(node.read("newer", 0)).hasSize(1);
     node.awaitBackup();
     assertRefused(original);
+    assertThat(node.restore().start().read("t", 0)).isEqualTo(records);
+  }
+
+  /** The original has run longer than its successor. */
+  @ParameterizedTest
+  @ValueSource(strings = {"0", "2"})
+  void onlyANewGenerationTakesTheBucketBack(String generation) throws IOException {
+    begin(false);
+    var copy = snapshot();
+    for (int run = 0; run < 5; run++) {
+      restart();
+    }
+    goOn();
+    var original = snapshot();
+    Map<Long, String> records = node.read("t", 0);
+    startFrom(copy);
+    node.put("t", "of", "the copy");
+    set("generation", "2");
+
+    startFrom(original);
+    var before = node.bucket.content();
+    set("generation", generation);
+    assertThat(node.troubles()).singleElement().asString().contains("generation=3");
+    assertThat(node.bucket.content()).isEqualTo(before);
+
+    set("generation", "3");
+    assertThat(node.troubles()).isEmpty();
+    assertThat(node.read("t", 0)).isEqualTo(records);
+  }
+
+  /** The copy has replaced records that the original's checkpoint covers, in the same epoch. */
+  @Test
+  void anOriginalThatTakesTheBucketBackUploadsItsOwnRecordsAgain() throws IOException {
+    begin(true, "-2");
+    var copy = snapshot();
+    restart();
+    goOn();
+    var original = snapshot();
+    startFrom(copy);
+    node.put("t", "of", "the copy");
+    set("generation", "2");
+
+    startFrom(original);
+    node.fill("t", 1);
+    Map<Long, String> records = node.read("t", 0);
+    set("generation", "3");
     assertThat(node.restore().start().read("t", 0)).isEqualTo(records);
   }
 
