@@ -18,6 +18,8 @@ import java.util.stream.Stream;
 /**
  * What all brokers know of one link.
  *
+ * <p>Internal: applications have no use for it.
+ *
  * @param report empty until its coordinator has worked with the present settings
  * @param failures of the brokers that did not report
  */

@@ -25,7 +25,11 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 
-/** Changes and describes links. Throws {@link ServerErrorException} if the cluster refuses. */
+/**
+ * Changes and describes links. Throws {@link ServerErrorException} if the cluster refuses.
+ *
+ * <p>Internal: applications have no use for it.
+ */
 public final class MirrorAdmin {
   /** A broker that hangs must not hide the others' progress. */
   private static final int BROKER_TIMEOUT_MS = 5_000;

@@ -5,7 +5,11 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Objects;
 
-/** Estimates a link's speed and time left from the samples of the last half minute. One thread. */
+/**
+ * Estimates a link's speed and time left from the samples of the last half minute. One thread.
+ *
+ * <p>Internal: applications have no use for it.
+ */
 public final class MirrorPace {
   private static final long WINDOW_MS = 30_000;
   private static final long MIN_SPAN_MS = 1_000;

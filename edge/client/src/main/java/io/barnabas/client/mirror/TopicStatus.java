@@ -13,6 +13,8 @@ import java.util.TreeMap;
 /**
  * A topic that is or was a mirror.
  *
+ * <p>Internal: applications have no use for it.
+ *
  * @param progress of the partitions whose leaders reported, in order; none once it is promoted
  */
 public record TopicStatus(MirrorTopicDescription stored, List<MirrorProgress> progress) {
