@@ -187,8 +187,10 @@ class MirrorLogTest {
     assertFailed("diverged", 4);
   }
 
-  @Test
-  void aDeposedLeadersShortLogStopsItOnlyForAWhile() {
+  @ParameterizedTest
+  @ValueSource(ints = {1, 2})
+  void aDeposedLeadersShortLogStopsItOnlyForAWhile(int maxBatches) {
+    source.maxBatches = maxBatches;
     source.append("a", "b");
     elect();
     source.loseLastBatch();
@@ -253,6 +255,35 @@ class MirrorLogTest {
     source.append("b");
     enter(MirrorState.MIRRORING);
     assertFailed("tombstones", 1);
+  }
+
+  @Test
+  void aResponseWithOnlyTheLastBatchDoesNotHideMissedTombstones() {
+    compact();
+    source.maxBatches = 1;
+    source.append("a");
+    elect();
+    enter(MirrorState.PAUSED);
+    cluster.passMs(30_000);
+    source.endOffset++;
+    source.append("b");
+    enter(MirrorState.MIRRORING);
+    for (int step = 0; step < 1_200; step++) {
+      cluster.passMs(10);
+      assertThat(progress().phase()).isEqualTo(Phase.FAILED);
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"PAUSED", "STOPPING"})
+  void theReportedStartIsAppliedThoughFetchingEnds(MirrorState state) {
+    source.append("a", "b");
+    elect();
+    source.startOffset = 1;
+    cluster.passMs(25);
+    assertThat(progress().logStartOffset()).isOne();
+    enter(state);
+    assertThat(replica.log().logStartOffset()).isOne();
   }
 
   @Test

@@ -41,6 +41,7 @@ final class ScriptedSource implements Transport {
   long endOffset;
   int leaderEpoch = 70;
   int throttleMs;
+  int maxBatches = Integer.MAX_VALUE;
   int fetches;
   boolean isDown;
 
@@ -178,6 +179,7 @@ final class ScriptedSource implements Transport {
             new Outbound(
                 log.stream()
                     .filter(it -> RecordBatch.at(it, 0).nextOffset() > wanted.fetchOffset())
+                    .limit(maxBatches)
                     .<Outbound.Piece>map(Outbound.Bytes::new)
                     .toList()));
   }

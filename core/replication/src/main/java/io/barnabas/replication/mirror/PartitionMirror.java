@@ -65,6 +65,9 @@ final class PartitionMirror {
   /** Beyond the log's end only while the copy may still choose its first offset. */
   private long sourceStartOffset;
 
+  /** The source's start when its log last continued this one. It holds after fetching ends. */
+  private long verifiedStartOffset;
+
   /** The log's end at the first response. A failed write can take that choice back. */
   private long begunAtOffset = Long.MAX_VALUE;
 
@@ -271,7 +274,16 @@ final class PartitionMirror {
           "the source has compacted records behind offset %d while the copy was behind for longer than delete.retention.ms, so tombstones may be missing"
               .formatted(knownEndOffset));
     }
-    return failure.isEmpty() || isMatch || knownEndOffset == 0 || fail(failure);
+    if (hasFailed() && isMatch && batches.isEmpty() && answer.highWatermark() > knownEndOffset) {
+      // A response ends with its segment, and the failure may lie in the next batch.
+      isVerified = true;
+      return false;
+    }
+    return failure.isEmpty()
+        || isMatch
+        || (isVerified && !batches.isEmpty())
+        || knownEndOffset == 0
+        || fail(failure);
   }
 
   private CompletionStage<?> copy(
@@ -293,6 +305,7 @@ final class PartitionMirror {
       onCopied.accept(bytes.remaining());
     }
     sourceStartOffset = Math.min(logStartOffset, knownEndOffset);
+    verifiedStartOffset = sourceStartOffset;
     isVerified = true;
     begunAtOffset = Math.min(begunAtOffset, knownEndOffset);
     if (!failure.isEmpty()) {
@@ -375,8 +388,8 @@ final class PartitionMirror {
 
   /** Does what needs no response. */
   void maintain() {
-    if (isVerified) {
-      target.deleteRecordsBefore(sourceStartOffset);
+    if (!hasFailed()) {
+      target.deleteRecordsBefore(verifiedStartOffset);
     }
     if (terms.state() == MirrorState.SEALING
         && (sealing == null || sealing.isCompletedExceptionally())
@@ -400,7 +413,7 @@ final class PartitionMirror {
         name().partition(),
         target.leaderEpoch(),
         phase,
-        Math.max(target.startOffset(), Math.min(sourceStartOffset, log().highWatermark())),
+        Math.max(target.startOffset(), Math.min(verifiedStartOffset, log().highWatermark())),
         log().highWatermark(),
         hasFailed() ? -1 : contact.endOffset(),
         contact.ageMs(),
