@@ -102,9 +102,7 @@ class CopiedDisksTest {
             .resourceName("")
             .configs(
                 List.of(
-                    new IncrementalAlterConfigsRequest.AlterableConfig()
-                        .name("remote.storage.owner." + name)
-                        .value(value)));
+                    new IncrementalAlterConfigsRequest.AlterableConfig().name(name).value(value)));
     IncrementalAlterConfigsResponse response =
         node.client.ask(1, new IncrementalAlterConfigsRequest().resources(List.of(change)));
     node.broker.runForMs(2 * BackedUpNode.LAG_MS);
@@ -169,10 +167,10 @@ class CopiedDisksTest {
     assertRefused(copy);
     Map<Long, String> records = node.read("t", 0);
 
-    assertThat(set("sequence", "99")).contains("is set by the cluster");
-    set("generation", "7");
+    assertThat(set("remote.storage.owner.sequence", "99")).contains("is set by the cluster");
+    set("remote.storage.owner.generation", "7");
     assertThat(node.troubles()).singleElement().asString().contains("generation is 7");
-    set("generation", "2");
+    set("remote.storage.owner.generation", "2");
 
     assertThat(node.troubles()).isEmpty();
     assertThat(node.read("t", 0)).isEqualTo(records);
@@ -197,15 +195,15 @@ class CopiedDisksTest {
     Map<Long, String> records = node.read("t", 0);
     startFrom(copy);
     node.put("t", "of", "the copy");
-    set("generation", "2");
+    set("remote.storage.owner.generation", "2");
 
     startFrom(original);
     var before = node.bucket.content();
-    set("generation", generation);
+    set("remote.storage.owner.generation", generation);
     assertThat(node.troubles()).singleElement().asString().contains("generation=3");
     assertThat(node.bucket.content()).isEqualTo(before);
 
-    set("generation", "3");
+    set("remote.storage.owner.generation", "3");
     assertThat(node.troubles()).isEmpty();
     assertThat(node.read("t", 0)).isEqualTo(records);
   }
@@ -220,12 +218,12 @@ class CopiedDisksTest {
     var original = snapshot();
     startFrom(copy);
     node.put("t", "of", "the copy");
-    set("generation", "2");
+    set("remote.storage.owner.generation", "2");
 
     startFrom(original);
     node.fill("t", 1);
     Map<Long, String> records = node.read("t", 0);
-    set("generation", "3");
+    set("remote.storage.owner.generation", "3");
     assertThat(node.restore().start().read("t", 0)).isEqualTo(records);
   }
 
