@@ -270,7 +270,7 @@ class MessagesTest {
     assertThat(api.get("/api/reassignments")).isEqualTo("[]");
     assertThat(api.json("/api/features").propertyStream().filter(it -> !it.getValue().asBoolean()))
         .map(Map.Entry::getKey)
-        .containsExactlyInAnyOrder("registry", "connect", "reassignments", "authorizer");
+        .containsExactlyInAnyOrder("registry", "connect", "reassignments", "authorizer", "mirrors");
     assertThat(api.json("/api/connectors").get("url").asText()).isEmpty();
     assertThat(api.post("/api/connectors/a/restart", "")).contains("console.connect.url");
     assertThat(api.post("/api/topics", "{'name':'wrapped','replicas':65537}"))
