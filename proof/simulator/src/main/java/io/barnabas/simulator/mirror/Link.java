@@ -206,7 +206,10 @@ record Link(Scene scene, SiteClient source, SiteClient target) {
     target.insist(
         () -> {
           List<String> topics = topics();
-          change(isFailover ? Action.FAILOVER : Action.CUTOVER, topics);
+          // A deletion without a response may have taken effect.
+          if (!arePromoted(target.site().image(), topics)) {
+            change(isFailover ? Action.FAILOVER : Action.CUTOVER, topics);
+          }
           poll(() -> arePromoted(target.site().image(), topics), "The promotion does not end");
           return Optional.of(
               keepsLink
