@@ -13,20 +13,26 @@ import java.util.Optional;
 import java.util.function.ToLongFunction;
 
 /**
- * Searches an index file without loading it: a lookup reads a dozen entries, which is cheaper than
- * keeping megabytes of index for segments that are seldom read. Blocking.
+ * Searches an index file without loading it: a lookup reads a few entries and one page, which is
+ * cheaper than keeping megabytes of index for segments that are seldom read. Blocking.
  */
 public final class IndexFile implements Closeable {
+  /** So much is read about as quickly as one entry. */
+  private static final int WINDOW_BYTES = 4096;
+
   private final VolumeFile file;
   private final int entryBytes;
   private final int entries;
-  private final ByteBuffer entry;
+
+  /** The entries that were read last, from the number {@link #windowStart} on. */
+  private ByteBuffer window = ByteBuffer.allocate(0);
+
+  private int windowStart;
 
   private IndexFile(VolumeFile file, int entryBytes) throws IOException {
     this.file = file;
     this.entryBytes = entryBytes;
     this.entries = (int) (file.size() / entryBytes);
-    this.entry = ByteBuffer.allocate(entryBytes);
   }
 
   /**
@@ -92,10 +98,19 @@ public final class IndexFile implements Closeable {
     return entries;
   }
 
-  /** One entry, at position 0 of a buffer that the next call overwrites. */
+  /** One entry, at position 0. */
   ByteBuffer entry(int number) throws IOException {
-    file.read(entry.clear(), (long) number * entryBytes);
-    return entry.flip();
+    load(number, number + 1);
+    return window.slice((number - windowStart) * entryBytes, Math.min(entryBytes, window.limit()));
+  }
+
+  private void load(int first, int end) throws IOException {
+    if (first < windowStart || end > windowStart + window.limit() / entryBytes) {
+      ByteBuffer read = ByteBuffer.allocate((end - first) * entryBytes);
+      file.read(read, (long) first * entryBytes);
+      window = read.flip();
+      windowStart = first;
+    }
   }
 
   /** The last entry whose key is not above the one wanted, -1 if there is none. */
@@ -108,6 +123,9 @@ public final class IndexFile implements Closeable {
     int low = -1;
     int high = Math.min(entries, maxEntries);
     while (high - low > 1) {
+      if (high - low <= WINDOW_BYTES / entryBytes) {
+        load(Math.max(0, low), high);
+      }
       int middle = (low + high) >>> 1;
       if (key.applyAsLong(entry(middle)) <= wanted) {
         low = middle;
