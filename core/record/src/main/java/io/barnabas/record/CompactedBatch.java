@@ -2,6 +2,7 @@ package io.barnabas.record;
 
 import static io.barnabas.record.InvalidBatchException.require;
 
+import io.barnabas.environment.Internal;
 import java.nio.ByteBuffer;
 import java.util.BitSet;
 import java.util.List;
@@ -41,13 +42,25 @@ public final class CompactedBatch {
    */
   public static ByteBuffer keeping(
       RecordBatch batch, RecordScanner records, BitSet kept, OptionalLong deleteHorizonMs) {
+    return keeping(batch, records, kept, deleteHorizonMs, batch.lastOffset());
+  }
+
+  /** With another last offset, which must not be below that of a kept record. */
+  @Internal
+  public static ByteBuffer keeping(
+      RecordBatch batch,
+      RecordScanner records,
+      BitSet kept,
+      OptionalLong deleteHorizonMs,
+      long lastOffset) {
     int first = kept.nextSetBit(0);
     for (int i = 0; i <= first; i++) {
       require(records.next(), "fewer records than are to be kept");
     }
     long baseOffset = batch.isLegacy() ? records.offset() : batch.baseOffset();
     RecordBatchBuilder header =
-        copyHeader(batch, CompressionType.NONE, baseOffset, RecordBatch.NO_TIMESTAMP);
+        copyHeader(batch, CompressionType.NONE, baseOffset, RecordBatch.NO_TIMESTAMP)
+            .endingAt(lastOffset, RecordBatch.NO_TIMESTAMP);
     deleteHorizonMs.ifPresent(header::deleteHorizon);
     CompressionType codec = batch.compression();
     GrowingBuffer target = GrowingBuffer.forRewriting(batch.sizeBytes());

@@ -12,6 +12,7 @@ import io.barnabas.protocol.mirror.MirrorState;
 import io.barnabas.record.EndTransactionMarker;
 import io.barnabas.record.RecordBatch;
 import io.barnabas.record.RecordBatches;
+import io.barnabas.replication.mirror.Arrivals;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
@@ -70,6 +71,10 @@ public final class MirrorLog {
     return replica.log();
   }
 
+  public Arrivals arrivals() {
+    return replica.arrivals();
+  }
+
   public int leaderEpoch() {
     return leader.leaderEpoch();
   }
@@ -112,6 +117,7 @@ public final class MirrorLog {
     for (RecordBatch batch : RecordBatches.whole(batches)) {
       batch.assignPartitionLeaderEpoch(leaderEpoch());
     }
+    arrivals().note(log(), true, replica.world().shard().clock().wallMs());
     return FetchedBatches.append(
         batches,
         log().config(),

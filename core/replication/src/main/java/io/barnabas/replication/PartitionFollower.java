@@ -200,6 +200,7 @@ public final class PartitionFollower implements Role {
       waitForRoom();
       return Replica.done();
     }
+    replica.arrivals().note(log(), isInSync(), world.shard().clock().wallMs());
     long endOffset = log().logEndOffset();
     CompletionStage<Void> appended =
         endOffset == log().logStartOffset() ? appendFirst(batches) : append(batches);

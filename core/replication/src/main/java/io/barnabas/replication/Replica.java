@@ -13,6 +13,7 @@ import io.barnabas.log.write.ShardJournal;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.RefusedException;
 import io.barnabas.replication.fetch.FetchPartition;
+import io.barnabas.replication.mirror.Arrivals;
 import io.barnabas.replication.remote.RemoteSeed;
 import io.barnabas.replication.remote.RemoteShard;
 import io.barnabas.replication.remote.TieredLog;
@@ -34,6 +35,7 @@ public final class Replica {
 
   private final ReplicaWorld world;
   private final Owner owner;
+  private final Arrivals arrivals = new Arrivals();
   private PartitionLog log;
   private WholeLog whole;
   private ReplicaTerms terms;
@@ -266,6 +268,10 @@ public final class Replica {
 
   public Role role() {
     return role;
+  }
+
+  Arrivals arrivals() {
+    return arrivals;
   }
 
   /** The leader, if this replica is the one. */

@@ -3,11 +3,8 @@ package io.barnabas.replication;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.barnabas.log.AppendResult;
-import io.barnabas.log.LogConfig;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.RefusedException;
-import io.barnabas.protocol.mirror.MirrorProgress;
 import io.barnabas.protocol.mirror.MirrorProgress.Phase;
 import io.barnabas.protocol.mirror.MirrorState;
 import io.barnabas.protocol.primitive.Uuid;
@@ -15,113 +12,12 @@ import io.barnabas.record.CompactedBatch;
 import io.barnabas.record.RecordBatch;
 import io.barnabas.record.RecordBatchBuilder;
 import io.barnabas.record.TransactionMarker;
-import io.barnabas.replication.mirror.ShardMirrors;
-import io.barnabas.replication.mirror.SourceLink;
-import java.nio.ByteBuffer;
 import java.util.List;
-import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-class MirrorLogTest {
-  private final ScriptedCluster cluster = new ScriptedCluster();
-  private final ScriptedSource source = new ScriptedSource();
-  private final ShardMirrors mirrors = new ShardMirrors(cluster.process.shards().getFirst());
-  private final SourceLink link =
-      new SourceLink(
-          "old",
-          List.of(Brokers.address("127.0.0.1", 1)),
-          source,
-          "source",
-          1_000,
-          CopyLimit.NONE,
-          Long.MAX_VALUE);
-  private Uuid sourceTopicId = Uuid.ZERO;
-  private LogConfig config = LogConfig.DEFAULT;
-  private List<Integer> isr = List.of(1);
-  private boolean hasBegun;
-  private int epoch;
-  private Replica replica;
-
-  private void enter(MirrorState state) {
-    cluster.mirrors = mirrors;
-    mirrors.configure(
-        Map.of("old", link),
-        _ -> new MirrorTerms("old", state, sourceTopicId, 0, hasBegun, true, -1, -1));
-    var terms =
-        new ReplicaTerms(
-            new Assignment(1, epoch, epoch, List.of(1, 2), isr), 1, config, false, false, false);
-    if (replica == null) {
-      replica = cluster.open(terms);
-    } else {
-      replica.apply(terms);
-    }
-    cluster.passMs(2_000);
-  }
-
-  private void elect() {
-    epoch++;
-    enter(MirrorState.MIRRORING);
-  }
-
-  private void compact() {
-    config =
-        new LogConfig(
-            config.segments(),
-            config.messages(),
-            new LogConfig.Retention(-1, -1, true),
-            new LogConfig.Compaction(20_000, 0, Long.MAX_VALUE, 0.5),
-            config.flush(),
-            0,
-            Long.MAX_VALUE);
-  }
-
-  private MirrorProgress progress() {
-    return mirrors.progress("old").getFirst();
-  }
-
-  private RecordBatch stored(long offset) {
-    ByteBuffer bytes = cluster.await(replica.log().readBytes(offset, 1, Long.MAX_VALUE, true));
-    return RecordBatch.at(bytes, bytes.position());
-  }
-
-  private AppendResult produce(long producerId) {
-    return cluster.await(
-        replica
-            .leader()
-            .append(
-                new RecordBatchBuilder()
-                    .producer(producerId, (short) 0, 0)
-                    .add(1_000, null, null)
-                    .build(),
-                Acknowledgement.of(RequiredAcks.ALL)));
-  }
-
-  private void assertCopied(long endOffset) {
-    cluster.passMs(7_000);
-    assertThat(progress())
-        .extracting(
-            MirrorProgress::phase,
-            MirrorProgress::highWatermark,
-            MirrorProgress::lag,
-            MirrorProgress::problem)
-        .containsExactly(Phase.COPYING, endOffset, 0L, "");
-  }
-
-  /** The next leader finds the same. */
-  private void assertFailed(String why, long endOffset) {
-    for (int leader = 0; leader < 2; leader++) {
-      cluster.passMs(12_000);
-      assertThat(progress().phase()).isEqualTo(Phase.FAILED);
-      assertThat(progress().problem()).contains(why);
-      assertThat(progress().lag()).isEqualTo(-1);
-      assertThat(replica.log().logStartOffset()).isZero();
-      assertThat(replica.log().logEndOffset()).isEqualTo(endOffset);
-      elect();
-    }
-  }
-
+class MirrorLogTest extends MirrorFixture {
   @Test
   void batchesKeepOffsetAndChecksumThroughElectionsOnBothSides() {
     source.append("a", "b");

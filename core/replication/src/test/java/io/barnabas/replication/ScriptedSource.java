@@ -44,11 +44,18 @@ final class ScriptedSource implements Transport {
   int maxBatches = Integer.MAX_VALUE;
   int fetches;
   boolean isDown;
+  long timestampMs = 1_000;
+
+  /** So many responses have no records, as if they were full. */
+  int emptyResponses;
+
+  /** If not negative, it lacks any epoch that a fetch names, and the one before ends here. */
+  long earlierEpochEnd = -1;
 
   void append(RecordBatchBuilder builder, String... values) {
     for (String value : values) {
       builder.add(
-          1_000, StandardCharsets.UTF_8.encode(value), StandardCharsets.UTF_8.encode(value));
+          timestampMs, StandardCharsets.UTF_8.encode(value), StandardCharsets.UTF_8.encode(value));
     }
     ByteBuffer bytes = builder.partitionLeaderEpoch(leaderEpoch).build();
     RecordBatch.at(bytes, 0).assignOffset(endOffset);
@@ -172,6 +179,14 @@ final class ScriptedSource implements Transport {
     if (wanted.fetchOffset() < startOffset || wanted.fetchOffset() > endOffset) {
       return new PartitionData().errorCode(ErrorCode.OFFSET_OUT_OF_RANGE.code());
     }
+    if (wanted.lastFetchedEpoch() >= 0 && earlierEpochEnd >= 0) {
+      return new PartitionData()
+          .highWatermark(endOffset)
+          .divergingEpoch(
+              new FetchResponse.EpochEndOffset()
+                  .epoch(wanted.lastFetchedEpoch() - 1)
+                  .endOffset(earlierEpochEnd));
+    }
     return new PartitionData()
         .highWatermark(endOffset)
         .logStartOffset(startOffset)
@@ -179,7 +194,7 @@ final class ScriptedSource implements Transport {
             new Outbound(
                 log.stream()
                     .filter(it -> RecordBatch.at(it, 0).nextOffset() > wanted.fetchOffset())
-                    .limit(maxBatches)
+                    .limit(emptyResponses-- > 0 ? 0 : maxBatches)
                     .<Outbound.Piece>map(Outbound.Bytes::new)
                     .toList()));
   }

@@ -148,14 +148,14 @@ final class LinkFetchers {
   private void logProblem() {
     Optional<PartitionMirror> first =
         places.keySet().stream()
-            .filter(it -> !it.hasFailed() && !it.problem().isEmpty())
+            .filter(it -> !it.hasFailed() && !it.setbacks().problem().isEmpty())
             .findFirst();
     if (first.isPresent() && !hasProblem) {
       LOG.warn(
           "Link {} can't copy {}, and tries again: {}",
           link.name(),
           first.get().name(),
-          first.get().problem());
+          first.get().setbacks().problem());
     }
     hasProblem = first.isPresent();
   }
@@ -217,9 +217,10 @@ final class LinkFetchers {
     } else if (!knownId.equals(Uuid.ZERO)
         && !topic.topicId().equals(Uuid.ZERO)
         && !knownId.equals(topic.topicId())) {
-      partition.fail(
+      partition.stop(
           "the topic was recreated on the source: its id is %s, not %s"
-              .formatted(topic.topicId(), knownId));
+              .formatted(topic.topicId(), knownId),
+          false);
       detach(partition, place);
     } else if (found == null || leader == null) {
       unrouted(
@@ -251,7 +252,7 @@ final class LinkFetchers {
   /** A fetcher that works knows better than metadata, which may be old. */
   private void unrouted(PartitionMirror partition, String why) {
     if (Objects.requireNonNull(places.get(partition)).fetcher == null) {
-      partition.retry(why);
+      partition.setbacks().retry(why);
     }
   }
 }

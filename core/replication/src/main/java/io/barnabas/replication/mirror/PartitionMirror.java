@@ -37,18 +37,23 @@ import org.slf4j.LoggerFactory;
  */
 final class PartitionMirror {
   private static final Logger LOG = LoggerFactory.getLogger(PartitionMirror.class);
-  private static final long FIRST_BACKOFF_MS = 25;
-  private static final long MAX_BACKOFF_MS = 1_000;
 
-  /** A deposed leader of the source may have caused the failure. */
-  private static final long RECHECK_MS = 5_000;
-
-  /** An election on either side is no problem to tell of. */
-  private static final long GRACE_MS = 3_000;
+  /** How far the source's log is known to continue this one. Any error leads back to the first. */
+  private enum Check {
+    /** Asks for the last batch again. */
+    COMPARING,
+    /** Asks at the copy's end, which is out of range only if the source's log is shorter. */
+    MEASURING,
+    VERIFIED,
+    /** Verified, and batches were appended since. */
+    EXTENDED
+  }
 
   private final MirrorLog target;
   private final SourceContact contact;
+  private final Setbacks setbacks;
   private MirrorTerms terms;
+  private Check check = Check.COMPARING;
 
   /**
    * Null where the log has none on this disk. It holds while the log ends at {@link
@@ -71,21 +76,12 @@ final class PartitionMirror {
   /** The log's end at the first response. A failed write can take that choice back. */
   private long begunAtOffset = Long.MAX_VALUE;
 
-  private boolean isVerified;
+  /** Of the source's leader that is asked, and of the latest whose log continued this one. */
+  private int askedEpoch = -1;
 
-  private boolean hasCopiedSinceCheck;
+  private int verifiedEpoch = -1;
+
   private boolean needsResponse = true;
-
-  /** Asks at the copy's end, which is out of range only if the source's log is shorter. */
-  private boolean isProbing;
-
-  /** Why the source's log does not continue this one. Only a matching batch clears it. */
-  private String failure = "";
-
-  private String problem = "";
-  private long problemSinceMs;
-  private long notBeforeMs = Long.MIN_VALUE;
-  private long backoffMs = FIRST_BACKOFF_MS;
   private long copiedBytes;
   private @Nullable CompletableFuture<Void> sealing;
 
@@ -93,6 +89,7 @@ final class PartitionMirror {
     this.target = target;
     this.terms = terms;
     this.contact = new SourceContact(clock);
+    this.setbacks = new Setbacks(contact::nowMs);
   }
 
   TopicPartition name() {
@@ -107,21 +104,38 @@ final class PartitionMirror {
     return target.log();
   }
 
+  private boolean isCompacted() {
+    return log().config().retention().compact();
+  }
+
+  private boolean isVerified() {
+    return check == Check.VERIFIED || check == Check.EXTENDED;
+  }
+
   void update(MirrorTerms next) {
     if (next.isFetching() != terms.isFetching()) {
-      problem = "";
+      setbacks.clearProblem();
     }
     terms = next;
   }
 
   /** Whether it is to have a fetcher now. */
   boolean isDue() {
-    return terms.isFetching() && contact.nowMs() >= notBeforeMs;
+    return terms.isFetching() && setbacks.isDue();
   }
 
   /** Whether a session must not leave it out of a response as unchanged. */
   boolean needsResponse() {
     return needsResponse;
+  }
+
+  /**
+   * Whether compaction may have left no batch up to the source's end. Other topics skip no offsets:
+   * a remote read that times out is empty too.
+   */
+  boolean isStalled() {
+    return contact.isStalledAt(position())
+        && (isCompacted() || contact.endOffset() == knownEndOffset);
   }
 
   /** What is to be fetched; null while there is a reason to wait. */
@@ -136,24 +150,27 @@ final class PartitionMirror {
       return null;
     }
     boolean hasId = !key.topicId().equals(Uuid.ZERO);
-    if ((!hasId || sourceLeaderEpoch < 0) && hasCopiedSinceCheck && contact.ageMs() > GRACE_MS) {
+    if ((!hasId || sourceLeaderEpoch < 0)
+        && check == Check.EXTENDED
+        && contact.ageMs() > Setbacks.GRACE_MS) {
       doubt(); // no error would tell what has happened meanwhile
     }
     // Compaction may have removed the last batch; then only its epoch tells.
-    int lastEpoch = !isVerified && hasId && log().config().retention().compact() ? sourceEpoch : -1;
+    int lastEpoch = !isVerified() && hasId && isCompacted() ? sourceEpoch : -1;
+    askedEpoch = sourceLeaderEpoch;
     return new FetchPartition(key, sourceLeaderEpoch, position(), lastEpoch, -1, maxBytes);
   }
 
   private long position() {
     return Math.max(
         sourceStartOffset,
-        isVerified || isProbing || last == null ? knownEndOffset : knownEndOffset - 1);
+        check == Check.COMPARING && last != null ? knownEndOffset - 1 : knownEndOffset);
   }
 
   private boolean canAppend() {
     String obstacle = target.obstacle();
     if (!obstacle.isEmpty()) {
-      retry(obstacle);
+      setbacks.retry(obstacle);
     }
     return obstacle.isEmpty() && !target.isBusy();
   }
@@ -177,10 +194,9 @@ final class PartitionMirror {
                       : null,
                   endOffset);
               sourceEpoch = -1;
-              if (last != null) {
-                // What a failback keeps is older than its link.
+              if (last != null || terms.hasBegun()) {
                 contact.inherit(
-                    Math.max(last.maxTimestampMs(), terms.cutOffset() > 0 ? 0 : terms.sinceMs()));
+                    target.arrivals(), last == null ? -1 : last.maxTimestampMs(), terms);
               }
             })
         .whenComplete(
@@ -197,23 +213,27 @@ final class PartitionMirror {
 
   /** The source's log may be another one than before. */
   void doubt() {
-    isProbing = false;
-    isVerified = false;
-    hasCopiedSinceCheck = false;
+    check = Check.COMPARING;
+    contact.onNews();
     needsResponse = true;
     sourceStartOffset = 0;
   }
 
   /** A session has left it out of a response. */
   void onUnchanged() {
-    if (isVerified) {
+    if (isVerified()) {
       contact.onResponse(contact.endOffset(), log());
       onSuccess();
     }
   }
 
-  /** Works a response in; completes when its memory is free. Never fails. */
-  CompletionStage<?> take(FetchPartition asked, PartitionData answer, LongConsumer onCopied) {
+  /**
+   * Works a response in; completes when its memory is free. Never fails.
+   *
+   * @param isEmptyProbe whether it was stalled, and the response had room for any batch
+   */
+  CompletionStage<?> take(
+      FetchPartition asked, PartitionData answer, boolean isEmptyProbe, LongConsumer onCopied) {
     if (!canAppend()
         || knownEndOffset != log().logEndOffset()
         || asked.fetchOffset() != position()) {
@@ -225,7 +245,10 @@ final class PartitionMirror {
       List<RecordBatch> batches = new ArrayList<>();
       RecordBatches.whole(FetchedBatches.whole(answer)).forEach(batches::add);
       contact.onResponse(answer.highWatermark(), log());
-      return continues(batches, answer)
+      if (!batches.isEmpty()) {
+        contact.onNews();
+      }
+      return continues(batches, answer, isEmptyProbe && contact.onEmptyProbe())
           ? copy(batches, answer.logStartOffset(), onCopied)
           : Stages.done();
     } catch (RuntimeException e) {
@@ -234,32 +257,48 @@ final class PartitionMirror {
     }
   }
 
-  /** Whether the batches continue the log. Leaves those that are new, in the format v2. */
-  private boolean continues(List<RecordBatch> batches, PartitionData answer) {
+  /**
+   * Whether the batches continue the log. Leaves those that are new, in the format v2.
+   *
+   * @param isExhausted whether the source has no batch from the position to its high watermark
+   */
+  private boolean continues(List<RecordBatch> batches, PartitionData answer, boolean isExhausted) {
     if (answer.divergingEpoch().epoch() >= 0) {
-      return diverged();
-    }
-    if (isProbing) {
+      if (answer.divergingEpoch().endOffset() < knownEndOffset) {
+        return diverged();
+      }
+      // A replica that copied a compacted log lacks the epochs of which no batch was left.
+      sourceEpoch = -1;
       doubt();
       return false;
     }
-    if (!isVerified
-        && batches.isEmpty()
+    if (check == Check.MEASURING) {
+      doubt();
+      return false;
+    }
+    if (isExhausted) {
+      SourceBatches.bridge(Math.max(knownEndOffset, position()), answer.highWatermark(), batches);
+    } else if (batches.isEmpty()
+        && (!isVerified() || hasFailed())
         && (position() < knownEndOffset || answer.highWatermark() != position())) {
       // A new leader's high watermark may be behind for a moment, or the response was full.
       if (answer.highWatermark() < knownEndOffset) {
-        isProbing = needsResponse = true;
-        retry(
+        check = Check.MEASURING;
+        needsResponse = true;
+        setbacks.retry(
             "the source's high watermark %d is below the copy's end %d"
                 .formatted(answer.highWatermark(), knownEndOffset));
       }
       return false;
     }
-    boolean isMatch = false;
+    if (last != null && !isVerified() && isCompacted()) {
+      last.align(batches);
+    }
+    boolean isMatch = isVerified();
     if (last != null && !batches.isEmpty() && batches.getFirst().nextOffset() <= knownEndOffset) {
       RecordBatch repeated = batches.removeFirst();
       BatchChecker.checkCrc(repeated);
-      isMatch = last.matches(repeated);
+      isMatch = last.matches(repeated, isCompacted());
       if (!isMatch) {
         return diverged();
       }
@@ -276,14 +315,21 @@ final class PartitionMirror {
     }
     if (hasFailed() && isMatch && batches.isEmpty() && answer.highWatermark() > knownEndOffset) {
       // A response ends with its segment, and the failure may lie in the next batch.
-      isVerified = true;
+      check = Check.VERIFIED;
       return false;
     }
-    return failure.isEmpty()
-        || isMatch
-        || (isVerified && !batches.isEmpty())
-        || knownEndOffset == 0
-        || fail(failure);
+    return !hasFailed() || isMatch || isFailureVoid(answer) || fail(setbacks.failure());
+  }
+
+  /** Without a batch to compare, a log that lost records and grew again looks like a sound one. */
+  private boolean isFailureVoid(PartitionData answer) {
+    boolean isEmpty = Math.max(target.startOffset(), verifiedStartOffset) >= knownEndOffset;
+    return (isEmpty && answer.logStartOffset() >= knownEndOffset)
+        || (!setbacks.isConfirmed() && !asksDeposedLeader());
+  }
+
+  private boolean asksDeposedLeader() {
+    return askedEpoch >= 0 && askedEpoch < verifiedEpoch;
   }
 
   private CompletionStage<?> copy(
@@ -300,17 +346,18 @@ final class PartitionMirror {
       RecordBatch newest = batches.isEmpty() ? null : batches.getLast();
       remember(newest, newest == null ? sourceStartOffset : newest.nextOffset());
       sourceEpoch = epoch;
-      hasCopiedSinceCheck = true;
+      check = Check.EXTENDED;
       copiedBytes += bytes.remaining();
       onCopied.accept(bytes.remaining());
     }
     sourceStartOffset = Math.min(logStartOffset, knownEndOffset);
     verifiedStartOffset = sourceStartOffset;
-    isVerified = true;
+    check = isVerified() ? check : Check.VERIFIED;
+    verifiedEpoch = askedEpoch;
     begunAtOffset = Math.min(begunAtOffset, knownEndOffset);
-    if (!failure.isEmpty()) {
-      LOG.info("Mirror partition {} goes on: its last batch matches the source again", name());
-      failure = "";
+    if (hasFailed()) {
+      LOG.info("Mirror partition {} goes on: the source continues it again", name());
+      setbacks.clearFailure();
     }
     onSuccess();
     return written.handle(
@@ -322,8 +369,7 @@ final class PartitionMirror {
 
   private void onSuccess() {
     contact.onCopied(knownEndOffset);
-    problem = "";
-    backoffMs = FIRST_BACKOFF_MS;
+    setbacks.clearProblem();
   }
 
   /**
@@ -355,35 +401,31 @@ final class PartitionMirror {
   }
 
   /** Stops copying; returns false. */
-  boolean fail(String why) {
-    if (failure.isEmpty()) {
-      LOG.error("Mirror partition {} of link {} stops: {}", name(), terms.link(), why);
-    }
-    failure = why;
-    notBeforeMs = contact.nowMs() + RECHECK_MS;
-    doubt();
+  private boolean fail(String why) {
+    stop(why, !asksDeposedLeader());
     return false;
   }
 
+  void stop(String why, boolean isByCurrentLeader) {
+    if (!hasFailed()) {
+      LOG.error("Mirror partition {} of link {} stops: {}", name(), terms.link(), why);
+    }
+    setbacks.fail(why, isByCurrentLeader);
+    doubt();
+  }
+
   boolean hasFailed() {
-    return !failure.isEmpty();
+    return !setbacks.failure().isEmpty();
   }
 
   private void retryIf(@Nullable Throwable cause) {
     if (cause != null) {
-      retry(SourceLink.messageOf(cause));
+      setbacks.retry(SourceLink.messageOf(cause));
     }
   }
 
-  void retry(String why) {
-    note(why);
-    notBeforeMs = contact.nowMs() + backoffMs;
-    backoffMs = Math.min(2 * backoffMs, MAX_BACKOFF_MS);
-  }
-
-  void note(String why) {
-    problemSinceMs = problem.isEmpty() ? contact.nowMs() : problemSinceMs;
-    problem = why;
+  Setbacks setbacks() {
+    return setbacks;
   }
 
   /** Does what needs no response. */
@@ -399,15 +441,12 @@ final class PartitionMirror {
     }
   }
 
-  /** Empty unless it has lasted for a while. */
-  String problem() {
-    return problem.isEmpty() || contact.nowMs() - problemSinceMs < GRACE_MS ? "" : problem;
-  }
-
   MirrorProgress progress() {
     Phase phase = phase();
     String why =
-        phase == Phase.FAILED ? failure : phase == Phase.FINISHING ? target.obstacle() : problem();
+        phase == Phase.FAILED
+            ? setbacks.failure()
+            : phase == Phase.FINISHING ? target.obstacle() : setbacks.problem();
     return new MirrorProgress(
         name().topic(),
         name().partition(),
@@ -430,7 +469,7 @@ final class PartitionMirror {
       case MIRRORING, DRAINING ->
           hasFailed()
               ? Phase.FAILED
-              : isVerified && log().highWatermark() >= sourceStartOffset
+              : isVerified() && log().highWatermark() >= sourceStartOffset
                   ? Phase.COPYING
                   : Phase.CHECKING;
       case PAUSED -> hasFailed() ? Phase.FAILED : Phase.PAUSED;

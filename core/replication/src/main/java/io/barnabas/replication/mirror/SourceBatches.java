@@ -13,6 +13,7 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalLong;
 
 /** Makes a source's batches fit for this log. Batches that need no change are not copied. */
@@ -24,19 +25,30 @@ final class SourceBatches {
 
   /** Messages of the formats v0 and v1 have no field for the leader epoch. */
   static RecordBatch asV2(RecordBatch batch) {
-    if (!batch.isLegacy()) {
-      return batch;
-    }
-    BatchChecker.checkCrc(batch);
-    BitSet all = new BitSet();
-    try (RecordScanner records = LegacyMessages.scanAnyFormat(batch, Integer.MAX_VALUE)) {
-      while (records.next()) {
-        all.set(all.length());
+    return batch.isLegacy() ? part(batch, Long.MIN_VALUE, Long.MAX_VALUE).orElseThrow() : batch;
+  }
+
+  /** An old message's records between two offsets as a v2 batch; empty if it has none there. */
+  static Optional<RecordBatch> part(RecordBatch message, long fromOffset, long toOffset) {
+    BatchChecker.checkCrc(message);
+    BitSet kept = new BitSet();
+    try (RecordScanner records = LegacyMessages.scanAnyFormat(message, Integer.MAX_VALUE)) {
+      for (int index = 0; records.next(); index++) {
+        kept.set(index, records.offset() >= fromOffset && records.offset() < toOffset);
       }
     }
-    try (RecordScanner records = LegacyMessages.scanAnyFormat(batch, Integer.MAX_VALUE)) {
-      ByteBuffer bytes = CompactedBatch.keeping(batch, records, all, OptionalLong.empty());
-      return RecordBatch.at(bytes, bytes.position());
+    if (kept.isEmpty()) {
+      return Optional.empty();
+    }
+    try (RecordScanner records = LegacyMessages.scanAnyFormat(message, Integer.MAX_VALUE)) {
+      ByteBuffer bytes =
+          CompactedBatch.keeping(
+              message,
+              records,
+              kept,
+              OptionalLong.empty(),
+              Math.min(toOffset - 1, message.lastOffset()));
+      return Optional.of(RecordBatch.at(bytes, bytes.position()));
     }
   }
 
@@ -64,7 +76,7 @@ final class SourceBatches {
     return join(all);
   }
 
-  private static void bridge(long fromOffset, long toOffset, List<RecordBatch> out) {
+  static void bridge(long fromOffset, long toOffset, List<RecordBatch> out) {
     if (toOffset - fromOffset > MAX_GAP) {
       throw new RefusedException(
           ErrorCode.OFFSET_OUT_OF_RANGE,

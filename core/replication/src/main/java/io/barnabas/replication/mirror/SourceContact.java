@@ -3,6 +3,7 @@ package io.barnabas.replication.mirror;
 import io.barnabas.environment.Clock;
 import io.barnabas.log.PartitionLog;
 import io.barnabas.record.RecordBatch;
+import io.barnabas.replication.MirrorTerms;
 import java.util.List;
 
 /** What a partition has heard of its source's end, and when. */
@@ -12,6 +13,12 @@ final class SourceContact {
 
   /** A copy that goes on is as good as any consumer, unless it lags for this long. */
   private static final long MIN_LAG_MS = 3_600_000;
+
+  /** Responses without records are common while others fill them. */
+  private static final long STALL_MS = 2_000;
+
+  /** A source may hold records back for a moment. */
+  private static final int EMPTY_PROBES = 3;
 
   private final Clock clock;
   private long endOffset = -1;
@@ -23,12 +30,18 @@ final class SourceContact {
 
   private long goalMs;
 
+  /** What earlier leaders add to {@link #ageMs} and {@link #lagMs}. */
   private long earlierOutageMs;
+
+  private long earlierLagMs;
   private long unsafeEndOffset;
+
+  private long newsMs;
+  private int emptyProbes;
 
   SourceContact(Clock clock) {
     this.clock = clock;
-    contactMs = caughtUpMs = nowMs();
+    contactMs = caughtUpMs = newsMs = nowMs();
   }
 
   long nowMs() {
@@ -48,9 +61,33 @@ final class SourceContact {
     return nowMs() - caughtUpMs;
   }
 
-  /** An earlier leader may have had no contact since this wall-clock time. */
-  void inherit(long lastContactMs) {
-    earlierOutageMs = endOffset < 0 ? Math.max(0, clock.wallMs() - lastContactMs) : 0;
+  static long maxOutageMs(PartitionLog log) {
+    return Math.max(log.config().compaction().deleteRetentionMs(), MIN_OUTAGE_MS);
+  }
+
+  /** Takes over from earlier leaders, unless this one has had a response. */
+  void inherit(Arrivals arrivals, long lastTimestampMs, MirrorTerms terms) {
+    if (endOffset < 0) {
+      Arrivals.Past past = arrivals.past(lastTimestampMs, terms, clock.wallMs());
+      earlierOutageMs = Math.max(0, past.outageMs() - ageMs());
+      earlierLagMs = Math.max(0, past.lagMs() - lagMs());
+    }
+  }
+
+  /** The source has sent records, or may have others than before. */
+  void onNews() {
+    newsMs = nowMs();
+    emptyProbes = 0;
+  }
+
+  /** Whether the source has offsets from this one on, and has sent none of them for a while. */
+  boolean isStalledAt(long offset) {
+    return endOffset > offset && nowMs() - newsMs > STALL_MS;
+  }
+
+  /** Returns whether the source is now known to have no batch up to its end. */
+  boolean onEmptyProbe() {
+    return ++emptyProbes >= EMPTY_PROBES;
   }
 
   /** Notes the source's high watermark, before the records that came with it are appended. */
@@ -58,14 +95,16 @@ final class SourceContact {
     long nowMs = nowMs();
     long keptMs = log.config().compaction().deleteRetentionMs();
     boolean isLate =
-        nowMs - contactMs + earlierOutageMs > Math.max(keptMs, MIN_OUTAGE_MS)
-            || nowMs - caughtUpMs > Math.max(keptMs, MIN_LAG_MS);
+        nowMs - contactMs + earlierOutageMs > maxOutageMs(log)
+            || nowMs - caughtUpMs + earlierLagMs > Math.max(keptMs, MIN_LAG_MS);
     if (log.logEndOffset() == log.logStartOffset() && isLate) {
-      caughtUpMs = nowMs; // no value is here whose tombstone could be missed
+      caughtUpAt(nowMs); // no value is here whose tombstone could be missed
     } else if (isLate) {
       // Whatever the cleanup policy here: a consumer may not read the source's.
-
       unsafeEndOffset = Math.max(unsafeEndOffset, highWatermark);
+    }
+    if (highWatermark != endOffset) {
+      onNews();
     }
     endOffset = highWatermark;
     contactMs = nowMs;
@@ -74,15 +113,20 @@ final class SourceContact {
 
   void onCopied(long logEndOffset) {
     if (logEndOffset >= goalOffset) {
-      caughtUpMs = Math.max(caughtUpMs, goalMs);
+      caughtUpAt(goalMs);
     }
     if (logEndOffset >= goalOffset || goalOffset > endOffset) {
       goalOffset = endOffset;
       goalMs = contactMs;
     }
     if (logEndOffset >= endOffset) {
-      caughtUpMs = contactMs;
+      caughtUpAt(contactMs);
     }
+  }
+
+  private void caughtUpAt(long timeMs) {
+    caughtUpMs = Math.max(caughtUpMs, timeMs);
+    earlierLagMs = 0;
   }
 
   /**

@@ -32,6 +32,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiConsumer;
 import java.util.function.IntSupplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -45,6 +46,8 @@ final class SourceFetcher {
   private static final short LAST_VERSION_WITH_NAMES = 12;
   private static final int MAX_WAIT_MS = 500;
   private static final int RETRY_MS = 20;
+  private static final long PROBE_PAUSE_NS = 1_000_000_000L;
+  private static final int NO_SESSION = -1;
   private static final long SILENCE_NS = 2_000_000_000L;
   private static final long EARLIEST_TIMESTAMP = -2;
 
@@ -67,6 +70,7 @@ final class SourceFetcher {
   private final Set<Route> active = new LinkedHashSet<>();
 
   private long lookAtAllNs = Long.MIN_VALUE;
+  private long probeNs = Long.MIN_VALUE;
   private boolean isUnderWay;
   private boolean isScheduled;
   private int writing;
@@ -140,7 +144,7 @@ final class SourceFetcher {
     boolean isSilent = isUnderWay && shard.clock().monotonicNs() - askedNs > SILENCE_NS;
     if (isSilent) {
       String why = SourceLink.describe(channel.address(), new IOException("no response"));
-      routes.values().forEach(it -> it.partition.note(why));
+      routes.values().forEach(it -> it.partition.setbacks().note(why));
     }
     return isSilent;
   }
@@ -187,7 +191,12 @@ final class SourceFetcher {
             .minBytes(1)
             .maxBytes(bytes)
             .maxWaitMs(active.isEmpty() ? MAX_WAIT_MS : retryMs);
-    if (isAll) {
+    List<FetchPartition> stalled = isAll && nowNs >= probeNs ? stalled() : List.of();
+    if (!stalled.isEmpty()) {
+      // Only the first partition with records is sure to get a batch (KIP-74), so these ask alone.
+      new FollowerSession().ask(request, stalled, _ -> -1);
+      request.sessionEpoch(NO_SESSION);
+    } else if (isAll) {
       session.ask(request, wanted, _ -> -1);
       lookAtAllNs = nowNs + idlePauseMs(routes.size()) * 1_000_000L;
     } else {
@@ -199,7 +208,7 @@ final class SourceFetcher {
         names.containsKey(Uuid.ZERO) ? LAST_VERSION_WITH_NAMES : ApiKey.FETCH.highestVersion();
     channel
         .borrow(request, version, FetchResponse.class, (long) link.timeoutMs() + MAX_WAIT_MS)
-        .thenCompose(answer -> onResponse(answer, seen))
+        .thenCompose(answer -> onResponse(answer, seen, !stalled.isEmpty()))
         .whenComplete(
             (_, failure) -> {
               if (failure != null) {
@@ -233,14 +242,39 @@ final class SourceFetcher {
     return wanted;
   }
 
-  private CompletionStage<?> onResponse(LentAnswer<FetchResponse> answer, List<Route> seen) {
+  private List<FetchPartition> stalled() {
+    return routes.values().stream()
+        .filter(it -> it.partition.isStalled())
+        .flatMap(it -> Stream.ofNullable(it.asked))
+        .toList();
+  }
+
+  /** Whether the source had no records to send, and no reason to hold any back. */
+  private static boolean foundNothing(FetchResponse response) {
+    return response.throttleTimeMs() == 0
+        && response.responses().stream()
+            .flatMap(it -> it.partitions().stream())
+            .noneMatch(it -> hasRecords(it) || it.preferredReadReplica() >= 0);
+  }
+
+  private static boolean hasRecords(PartitionData data) {
+    return data.records() != null && data.records().bytes().hasRemaining();
+  }
+
+  private CompletionStage<?> onResponse(
+      LentAnswer<FetchResponse> answer, List<Route> seen, boolean isProbe) {
     FetchResponse response = answer.message();
     notBeforeNs = shard.clock().monotonicNs() + response.throttleTimeMs() * 1_000_000L;
     if (response.errorCode() != ErrorCode.NONE.code()) {
       answer.release().run();
       return CompletableFuture.failedStage(new IOException(nameOf(response.errorCode())));
     }
-    session.answered(response.sessionId());
+    if (isProbe) {
+      probeNs = notBeforeNs + PROBE_PAUSE_NS;
+    } else {
+      session.answered(response.sessionId());
+    }
+    boolean isEmptyProbe = isProbe && foundNothing(response);
     List<CompletableFuture<?>> writes = new ArrayList<>();
     Map<TopicPartition, Route> outOfRange = new LinkedHashMap<>();
     for (FetchResponse.FetchableTopicResponse topic : response.responses()) {
@@ -257,11 +291,11 @@ final class SourceFetcher {
         } else if (data.errorCode() != ErrorCode.NONE.code()) {
           refused(route, data.errorCode());
         } else {
-          writes.add(take(route, route.asked, data).toCompletableFuture());
+          writes.add(take(route, route.asked, data, isEmptyProbe).toCompletableFuture());
         }
       }
     }
-    if (response.throttleTimeMs() == 0 || !response.responses().isEmpty()) {
+    if (!isProbe && (response.throttleTimeMs() == 0 || !response.responses().isEmpty())) {
       noteUnchanged(seen);
     }
     writing++;
@@ -276,16 +310,18 @@ final class SourceFetcher {
     return outOfRange.isEmpty() ? Stages.done() : findStarts(outOfRange);
   }
 
-  private CompletionStage<?> take(Route route, FetchPartition asked, PartitionData data) {
+  private CompletionStage<?> take(
+      Route route, FetchPartition asked, PartitionData data, boolean isEmptyProbe) {
     route.asked = null;
     CompletionStage<?> written =
         route.partition.take(
-            asked, data, bytes -> link.limit().count(bytes, shard.clock().monotonicNs()));
+            asked,
+            data,
+            isEmptyProbe,
+            bytes -> link.limit().count(bytes, shard.clock().monotonicNs()));
     if (route.partition.hasFailed() && !route.partition.isDue()) {
       onLost.accept(route.partition, ErrorCode.NONE);
-    } else if (data.records() != null
-        && data.records().bytes().hasRemaining()
-        && routes.get(route.partition.name()) == route) {
+    } else if (hasRecords(data) && routes.get(route.partition.name()) == route) {
       routes.putLast(route.partition.name(), route);
     }
     return written;
@@ -350,7 +386,7 @@ final class SourceFetcher {
   }
 
   private void lose(Route route, ErrorCode error, String why) {
-    route.partition.retry(why);
+    route.partition.setbacks().retry(why);
     onLost.accept(route.partition, error);
   }
 
