@@ -102,6 +102,15 @@ public final class ClusterImage {
     return brokers;
   }
 
+  /** Whether a broker has the lowest id in service, and so does what only one of them should. */
+  @Internal
+  public boolean isFirstInService(int brokerId) {
+    return brokers().values().stream()
+        .filter(BrokerRegistration::isInService)
+        .limit(1)
+        .anyMatch(it -> it.id() == brokerId);
+  }
+
   /** Registered controllers by id (KIP-919); the records are not to be changed. */
   public PSortedMap<Integer, RegisterControllerRecord> controllers() {
     return controllers;

@@ -3,11 +3,10 @@ package io.barnabas.replication.follow;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.channel.RequestChannel;
 import io.barnabas.protocol.message.ListOffsetsRequest;
-import io.barnabas.protocol.message.ListOffsetsRequest.ListOffsetsPartition;
-import io.barnabas.protocol.message.ListOffsetsRequest.ListOffsetsTopic;
 import io.barnabas.protocol.message.ListOffsetsResponse;
 import io.barnabas.protocol.message.ListOffsetsResponse.ListOffsetsPartitionResponse;
 import io.barnabas.replication.PartitionFollower;
+import io.barnabas.replication.fetch.LogBound;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -17,22 +16,14 @@ import java.util.concurrent.CompletionStage;
  * more.
  */
 record LeaderStart(RequestChannel channel, int self, int timeoutMs, boolean isTiered) {
-  private static final long EARLIEST_LOCAL_TIMESTAMP = -4;
-  private static final long EARLIEST_TIMESTAMP = -2;
 
   /** Has the follower begin there; completes when it has, or when it is to try again later. */
   CompletionStage<Void> find(PartitionFollower follower) {
-    ListOffsetsPartition partition =
-        new ListOffsetsPartition()
-            .partitionIndex(follower.key().partition())
-            .currentLeaderEpoch(follower.leaderEpoch())
-            .timestamp(isTiered ? EARLIEST_LOCAL_TIMESTAMP : EARLIEST_TIMESTAMP);
+    LogBound start = isTiered ? LogBound.EARLIEST_LOCAL : LogBound.EARLIEST;
     ListOffsetsRequest request =
-        new ListOffsetsRequest()
-            .replicaId(self)
-            .topics(
-                List.of(
-                    new ListOffsetsTopic().name(follower.topic()).partitions(List.of(partition))));
+        start
+            .request(List.of(follower.log().topicPartition()), _ -> follower.leaderEpoch())
+            .replicaId(self);
     return channel
         .ask(request, ListOffsetsResponse.class, timeoutMs)
         .thenApply(answer -> answer.topics().getFirst().partitions().getFirst())

@@ -9,13 +9,11 @@ import io.barnabas.protocol.channel.RequestChannel;
 import io.barnabas.protocol.message.FetchRequest;
 import io.barnabas.protocol.message.FetchResponse;
 import io.barnabas.protocol.message.FetchResponse.PartitionData;
-import io.barnabas.protocol.message.ListOffsetsRequest;
-import io.barnabas.protocol.message.ListOffsetsRequest.ListOffsetsPartition;
-import io.barnabas.protocol.message.ListOffsetsRequest.ListOffsetsTopic;
 import io.barnabas.protocol.message.ListOffsetsResponse;
 import io.barnabas.protocol.primitive.Uuid;
 import io.barnabas.replication.fetch.FetchKey;
 import io.barnabas.replication.fetch.FetchPartition;
+import io.barnabas.replication.fetch.LogBound;
 import io.barnabas.replication.follow.FollowerSession;
 import io.barnabas.replication.remote.Stages;
 import java.io.IOException;
@@ -49,7 +47,6 @@ final class SourceFetcher {
   private static final long PROBE_PAUSE_NS = 1_000_000_000L;
   private static final int NO_SESSION = -1;
   private static final long SILENCE_NS = 2_000_000_000L;
-  private static final long EARLIEST_TIMESTAMP = -2;
 
   private final Shard shard;
   private final SourceLink link;
@@ -340,22 +337,11 @@ final class SourceFetcher {
   }
 
   private CompletionStage<?> findStarts(Map<TopicPartition, Route> outOfRange) {
-    Map<String, ListOffsetsTopic> topics = new LinkedHashMap<>();
-    outOfRange.forEach(
-        (name, route) ->
-            topics
-                .computeIfAbsent(
-                    name.topic(),
-                    it -> new ListOffsetsTopic().name(it).partitions(new ArrayList<>()))
-                .partitions()
-                .add(
-                    new ListOffsetsPartition()
-                        .partitionIndex(name.partition())
-                        .currentLeaderEpoch(route.leaderEpoch)
-                        .timestamp(EARLIEST_TIMESTAMP)));
+
     return channel
         .ask(
-            new ListOffsetsRequest().replicaId(-1).topics(List.copyOf(topics.values())),
+            LogBound.EARLIEST.request(
+                outOfRange.keySet(), it -> Objects.requireNonNull(outOfRange.get(it)).leaderEpoch),
             ListOffsetsResponse.class,
             link.timeoutMs())
         .thenAccept(

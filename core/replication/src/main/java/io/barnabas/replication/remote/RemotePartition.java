@@ -280,7 +280,7 @@ public record RemotePartition(ObjectStore store, String prefix) {
     int count = Math.min(keys.size(), PARALLEL_DELETIONS);
     return count == 0
         ? Stages.done()
-        : Stages.all(keys.subList(0, count).stream().map(store::delete).toList())
+        : Stages.all(keys.subList(0, count), store::delete)
             .thenCompose(_ -> delete(keys.subList(count, keys.size())));
   }
 }

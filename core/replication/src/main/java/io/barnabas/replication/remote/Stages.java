@@ -16,7 +16,7 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
-/** Combines the stages of this package, and reads their failures. */
+/** Combines stages, and reads their failures. */
 @Internal
 public final class Stages {
   private Stages() {}
@@ -31,6 +31,12 @@ public final class Stages {
         stages.stream()
             .map(CompletionStage::toCompletableFuture)
             .toArray(CompletableFuture[]::new));
+  }
+
+  /** Works on all items at once. */
+  public static <T> CompletionStage<Void> all(
+      Collection<T> items, Function<T, CompletionStage<?>> work) {
+    return all(items.stream().map(work).toList());
   }
 
   public static CompletionStage<Void> after(Shard shard, long delayMs) {

@@ -8,7 +8,6 @@ import io.barnabas.environment.Shard;
 import io.barnabas.metadata.config.BackupConfig;
 import io.barnabas.metadata.config.BrokerConfig;
 import io.barnabas.metadata.controller.EffectiveConfig;
-import io.barnabas.metadata.image.BrokerRegistration;
 import io.barnabas.metadata.image.BucketClaim;
 import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.metadata.image.ImageDelta;
@@ -166,10 +165,7 @@ public final class Backup {
 
   private boolean isInCharge(ClusterImage image) {
     return (config.isEnabled() || BucketClaim.of(image).generation() > 0)
-        && image.brokers().values().stream()
-            .filter(BrokerRegistration::isInService)
-            .limit(1)
-            .anyMatch(it -> it.id() == current.nodeId());
+        && image.isFirstInService(current.nodeId());
   }
 
   private CompletableFuture<?> noted(String what, CompletionStage<?> work) {

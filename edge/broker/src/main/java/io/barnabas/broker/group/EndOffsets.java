@@ -6,11 +6,9 @@ import io.barnabas.environment.Shard;
 import io.barnabas.log.TopicPartition;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.RefusedException;
-import io.barnabas.protocol.message.ListOffsetsRequest;
-import io.barnabas.protocol.message.ListOffsetsRequest.ListOffsetsPartition;
-import io.barnabas.protocol.message.ListOffsetsRequest.ListOffsetsTopic;
 import io.barnabas.protocol.message.ListOffsetsResponse;
 import io.barnabas.replication.PartitionLeader;
+import io.barnabas.replication.fetch.LogBound;
 import java.util.List;
 import java.util.Objects;
 import java.util.OptionalInt;
@@ -19,8 +17,6 @@ import java.util.concurrent.CompletionStage;
 
 /** Asks leaders, on this broker or another, for their high watermark. Any shard may ask. */
 public record EndOffsets(Partitions own, OtherBrokers others) {
-  private static final long LATEST = -1;
-  private static final int CONSUMER = -1;
 
   /** Fails with a {@link RefusedException}: what the leader says, or that it can't be reached. */
   public CompletionStage<Long> of(Shard asker, TopicPartition partition) {
@@ -39,19 +35,12 @@ public record EndOffsets(Partitions own, OtherBrokers others) {
   }
 
   private CompletionStage<Long> askOther(Shard asker, int leader, TopicPartition partition) {
-    ListOffsetsTopic topic =
-        new ListOffsetsTopic()
-            .name(partition.topic())
-            .partitions(
-                List.of(
-                    new ListOffsetsPartition()
-                        .partitionIndex(partition.partition())
-                        .timestamp(LATEST)));
+
     return others
         .ask(
             asker,
             leader,
-            new ListOffsetsRequest().replicaId(CONSUMER).topics(List.of(topic)),
+            LogBound.LATEST.request(List.of(partition), _ -> -1),
             ListOffsetsResponse.class)
         .thenApply(
             response -> {

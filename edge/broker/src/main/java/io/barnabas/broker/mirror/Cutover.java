@@ -4,15 +4,14 @@ import io.barnabas.log.TopicPartition;
 import io.barnabas.metadata.image.PartitionImage;
 import io.barnabas.metadata.mirror.MirrorTopic;
 import io.barnabas.protocol.ErrorCode;
-import io.barnabas.protocol.message.ListOffsetsRequest;
-import io.barnabas.protocol.message.ListOffsetsRequest.ListOffsetsPartition;
-import io.barnabas.protocol.message.ListOffsetsRequest.ListOffsetsTopic;
 import io.barnabas.protocol.message.ListOffsetsResponse;
 import io.barnabas.protocol.mirror.MirrorCommand;
 import io.barnabas.protocol.mirror.MirrorProgress;
+import io.barnabas.replication.fetch.LogBound;
 import io.barnabas.replication.remote.Stages;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -29,8 +28,6 @@ final class Cutover {
   static final long QUIET_MS = 2_000;
 
   private static final int LIST_OFFSETS_VERSION = 5;
-  private static final long LATEST = -1;
-  private static final int CONSUMER = -1;
 
   private final String link;
   private final Destination local;
@@ -89,7 +86,7 @@ final class Cutover {
 
   /** The source is asked last, so that its ends are the newer ones. */
   private CompletionStage<Void> compare(Source source) {
-    Map<Integer, Map<String, List<ListOffsetsPartition>>> byLeader = new TreeMap<>();
+    Map<Integer, Map<TopicPartition, Integer>> byLeader = new TreeMap<>();
     List<TopicPartition> asked = new ArrayList<>();
     for (MirrorTopic topic : topics) {
       var origin = source.originOf(topic).orElse(null);
@@ -104,15 +101,11 @@ final class Cutover {
                     .formatted(origin.partitions().size(), topic.topic().partitions().size())));
       } else {
         for (var partition : origin.partitions()) {
-          asked.add(new TopicPartition(topic.name(), partition.partitionIndex()));
+          TopicPartition name = new TopicPartition(topic.name(), partition.partitionIndex());
+          asked.add(name);
           byLeader
-              .computeIfAbsent(partition.leaderId(), _ -> new TreeMap<>())
-              .computeIfAbsent(topic.name(), _ -> new ArrayList<>())
-              .add(
-                  new ListOffsetsPartition()
-                      .partitionIndex(partition.partitionIndex())
-                      .currentLeaderEpoch(partition.leaderEpoch())
-                      .timestamp(LATEST));
+              .computeIfAbsent(partition.leaderId(), _ -> new LinkedHashMap<>())
+              .put(name, partition.leaderEpoch());
         }
       }
     }
@@ -122,7 +115,7 @@ final class Cutover {
         .progress(link, topics)
         .thenCompose(
             progress ->
-                Source.forAll(
+                Stages.all(
                         byLeader.entrySet(),
                         it -> readEnds(source, it.getKey(), it.getValue(), ends))
                     .thenRun(
@@ -141,15 +134,9 @@ final class Cutover {
   private static CompletionStage<Void> readEnds(
       Source source,
       int leader,
-      Map<String, List<ListOffsetsPartition>> led,
+      Map<TopicPartition, Integer> leaderEpochs,
       Map<TopicPartition, Long> ends) {
-    var request =
-        new ListOffsetsRequest()
-            .replicaId(CONSUMER)
-            .topics(
-                led.entrySet().stream()
-                    .map(it -> new ListOffsetsTopic().name(it.getKey()).partitions(it.getValue()))
-                    .toList());
+    var request = LogBound.LATEST.request(leaderEpochs.keySet(), leaderEpochs::get);
     return source
         .ask(leader, request, LIST_OFFSETS_VERSION, ListOffsetsResponse.class)
         .thenAccept(

@@ -165,7 +165,7 @@ final class Destination {
     topics.forEach(topic -> topic.topic().partitions().forEach(it -> brokers.add(it.leader())));
     brokers.remove(PartitionImage.NO_LEADER);
     Map<TopicPartition, MirrorProgress> all = new HashMap<>();
-    return Source.forAll(
+    return Stages.all(
             brokers,
             broker ->
                 progressAt(broker, link)
@@ -240,7 +240,7 @@ final class Destination {
   /** Of the coordinators that respond. */
   CompletionStage<Set<String>> groups() {
     Set<String> all = new TreeSet<>();
-    return Source.forAll(
+    return Stages.all(
             image().brokers().values().stream().filter(BrokerRegistration::isInService).toList(),
             broker -> groupsAt(broker.id()).exceptionally(_ -> List.of()).thenAccept(all::addAll))
         .thenApply(_ -> all);

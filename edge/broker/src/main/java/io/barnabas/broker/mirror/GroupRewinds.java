@@ -54,7 +54,7 @@ record GroupRewinds(
     }
     Function<Boolean, CompletionStage<Void>> round =
         onlyChecks ->
-            Source.forAll(
+            Stages.all(
                 coordinators.entrySet(),
                 at -> {
                   var rewind = new MirrorCommand.Rewind(tails, at.getValue(), onlyChecks);

@@ -5,7 +5,6 @@ import io.barnabas.broker.cluster.NodeTransports;
 import io.barnabas.broker.coordinator.HostedCoordinators;
 import io.barnabas.coordinator.group.GroupCoordinator;
 import io.barnabas.metadata.config.BrokerConfig;
-import io.barnabas.metadata.image.BrokerRegistration;
 import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.metadata.mirror.MirrorLink;
 import io.barnabas.protocol.mirror.LinkReport;
@@ -71,7 +70,8 @@ public final class LinkCoordinators {
     if (links.isEmpty() && image.mirroring().isEmpty()) {
       return;
     }
-    List<MirrorLink> wanted = !isClosed && isInCharge(image) ? MirrorLink.all(image) : List.of();
+    List<MirrorLink> wanted =
+        !isClosed && image.isFirstInService(nodeId) ? MirrorLink.all(image) : List.of();
     for (LinkCoordinator running : published) {
       if (wanted.stream().noneMatch(running::serves)) {
         links.values().remove(running);
@@ -92,12 +92,5 @@ public final class LinkCoordinators {
       destination.close();
       destination = null;
     }
-  }
-
-  private boolean isInCharge(ClusterImage image) {
-    return image.brokers().values().stream()
-        .filter(BrokerRegistration::isInService)
-        .limit(1)
-        .anyMatch(it -> it.id() == nodeId);
   }
 }

@@ -7,10 +7,9 @@ import io.barnabas.metadata.image.PartitionImage;
 import io.barnabas.metadata.image.TopicImage;
 import io.barnabas.protocol.RefusedException;
 import io.barnabas.protocol.message.ListOffsetsRequest;
-import io.barnabas.protocol.message.ListOffsetsRequest.ListOffsetsPartition;
-import io.barnabas.protocol.message.ListOffsetsRequest.ListOffsetsTopic;
 import io.barnabas.protocol.message.ListOffsetsResponse;
 import io.barnabas.replication.PartitionLeader;
+import io.barnabas.replication.fetch.LogBound;
 import io.barnabas.replication.remote.Stages;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -24,9 +23,6 @@ import java.util.stream.Collectors;
 
 /** A leader's log start offset, the first offset on its disk, and its high watermark. */
 record LogRange(long start, long localStart, long end) {
-  private static final long LATEST = -1;
-  private static final long EARLIEST = -2;
-  private static final long EARLIEST_LOCAL = -4;
 
   /** Of all partitions of the topics; fails unless each leader tells. Home shard. */
   static CompletionStage<Map<TopicPartition, LogRange>> of(
@@ -43,11 +39,11 @@ record LogRange(long start, long localStart, long end) {
       }
     }
     Map<TopicPartition, LogRange> all = new HashMap<>();
-    return Source.forAll(
+    return Stages.all(
             byLeader.entrySet(),
             led ->
                 led.getKey() == self
-                    ? Source.forAll(
+                    ? Stages.all(
                         led.getValue(),
                         name ->
                             member
@@ -82,10 +78,10 @@ record LogRange(long start, long localStart, long end) {
     Map<TopicPartition, List<Long>> found = new HashMap<>();
     CompletionStage<Void> asked = Stages.done();
     // In this order, retention between two requests does not look like offloading.
-    for (long place : List.of(EARLIEST_LOCAL, EARLIEST, LATEST)) {
+    for (LogBound bound : List.of(LogBound.EARLIEST_LOCAL, LogBound.EARLIEST, LogBound.LATEST)) {
       asked =
           asked
-              .thenCompose(_ -> leader.apply(request(names, place)))
+              .thenCompose(_ -> leader.apply(bound.request(names, _ -> -1)))
               .thenAccept(it -> note(it, found));
     }
     return asked.thenApply(
@@ -99,21 +95,6 @@ record LogRange(long start, long localStart, long end) {
                                 it.getValue().get(1),
                                 it.getValue().get(0),
                                 it.getValue().get(2)))));
-  }
-
-  private static ListOffsetsRequest request(List<TopicPartition> names, long place) {
-    Map<String, List<ListOffsetsPartition>> byTopic = new TreeMap<>();
-    names.forEach(
-        it ->
-            byTopic
-                .computeIfAbsent(it.topic(), _ -> new ArrayList<>())
-                .add(new ListOffsetsPartition().partitionIndex(it.partition()).timestamp(place)));
-    return new ListOffsetsRequest()
-        .replicaId(-1)
-        .topics(
-            byTopic.entrySet().stream()
-                .map(it -> new ListOffsetsTopic().name(it.getKey()).partitions(it.getValue()))
-                .toList());
   }
 
   private static void note(ListOffsetsResponse response, Map<TopicPartition, List<Long>> found) {

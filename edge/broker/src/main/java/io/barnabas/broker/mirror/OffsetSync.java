@@ -181,7 +181,7 @@ final class OffsetSync {
                 "*",
                 "a partition of " + InternalTopics.OFFSETS + " is offline at the source"));
       }
-      return Source.forAll(
+      return Stages.all(
               filter.hasPatterns() ? source.brokers() : List.of(), broker -> guarded(list(broker)))
           .thenCompose(_ -> guarded(findUnlisted()))
           .thenCompose(
@@ -190,7 +190,7 @@ final class OffsetSync {
                 coordinators.forEach(
                     (group, broker) ->
                         byBroker.computeIfAbsent(broker, _ -> new ArrayList<>()).add(group));
-                return Source.forAll(
+                return Stages.all(
                     byBroker.entrySet(),
                     it ->
                         guarded(
@@ -258,7 +258,7 @@ final class OffsetSync {
           unsure,
           BATCH,
           batch ->
-              Source.forAll(
+              Stages.all(
                   batch,
                   group ->
                       groups
@@ -289,7 +289,7 @@ final class OffsetSync {
     private CompletionStage<Void> copyBatch(int broker, List<String> batch) {
       return groups
           .fetch(broker, batch, isForCutover, () -> pauseMs += PAUSE_MS_PER_REQUEST)
-          .thenCompose(fetched -> Source.forAll(fetched, this::copyGroup));
+          .thenCompose(fetched -> Stages.all(fetched, this::copyGroup));
     }
 
     private CompletionStage<?> copyGroup(Fetched fetched) {

@@ -23,7 +23,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import java.util.stream.Gatherers;
@@ -115,14 +114,5 @@ final class Source {
   <T> CompletionStage<Void> inBatches(
       Collection<T> items, int size, Function<List<T>, CompletionStage<?>> work) {
     return Stages.each(shard, items.stream().gather(Gatherers.windowFixed(size)).toList(), 1, work);
-  }
-
-  /** All at once. */
-  static <T> CompletionStage<Void> forAll(
-      Collection<T> items, Function<T, CompletionStage<?>> work) {
-    return CompletableFuture.allOf(
-        items.stream()
-            .map(it -> work.apply(it).toCompletableFuture())
-            .toArray(CompletableFuture[]::new));
   }
 }

@@ -12,6 +12,7 @@ import io.barnabas.protocol.message.OffsetFetchRequest;
 import io.barnabas.protocol.message.OffsetFetchRequest.OffsetFetchRequestGroup;
 import io.barnabas.protocol.message.OffsetFetchResponse;
 import io.barnabas.replication.mirror.SourceCluster;
+import io.barnabas.replication.remote.Stages;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
@@ -84,7 +85,7 @@ record SourceGroups(Source source) {
                       : groups.stream()
                           .map(it -> new OffsetFetchRequest().groupId(it).topics(null))
                           .toList();
-              return Source.forAll(
+              return Stages.all(
                       requests,
                       request -> {
                         onRequest.run();

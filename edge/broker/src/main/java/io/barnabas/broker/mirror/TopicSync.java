@@ -302,7 +302,7 @@ final class TopicSync {
 
   private CompletionStage<Void> alter(List<DescribeConfigsResult> described) {
     CopiedSettings settings = new CopiedSettings(local.config());
-    return Source.forAll(
+    return Stages.all(
         described.stream().filter(TopicSync::isFinal).toList(), it -> alter(it, settings));
   }
 
