@@ -97,10 +97,14 @@
     <google-java-format.version>1.36.1</google-java-format.version>
     <spotless.version>3.11.0</spotless.version>
     <test.jvm.arguments/>
+    <!-- Options for the memory of test JVMs, which .ci/run sets. -->
+    <test.memory/>
     <!-- JaCoCo's agent, which build/coverage sets during the build. Only @{...} reads it that late. -->
     <test.coverage/>
     <!-- Most tests end before the second compiler has paid for its work. -->
     <test.compiler>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m</test.compiler>
+    <!-- For the others. Less inlining saves more in compiling than it costs in running. -->
+    <test.both.compilers>-XX:MaxInlineLevel=9 -XX:InlineSmallCode=1000 -XX:FreqInlineSize=150</test.both.compilers>
     <excludedGroups>long</excludedGroups>
   </properties>
 
@@ -254,7 +258,7 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
-          <argLine>--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -Xshare:auto -XX:+UseSerialGC ${test.compiler} @{test.coverage} ${test.jvm.arguments}</argLine>
+          <argLine>--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -Xshare:auto -XX:+UseSerialGC ${test.memory} ${test.compiler} @{test.coverage} ${test.jvm.arguments}</argLine>
           <trimStackTrace>false</trimStackTrace>
         </configuration>
       </plugin>

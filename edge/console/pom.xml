@@ -13,7 +13,7 @@
 
   <properties>
     <!-- Only the second compiler makes password hashing fast. -->
-    <test.compiler/>
+    <test.compiler>${test.both.compilers}</test.compiler>
   </properties>
 
   <dependencies>

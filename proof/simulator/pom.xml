@@ -13,7 +13,7 @@
 
   <properties>
     <!-- Simulations run long enough for the second compiler. -->
-    <test.compiler/>
+    <test.compiler>${test.both.compilers}</test.compiler>
   </properties>
 
   <dependencies>
