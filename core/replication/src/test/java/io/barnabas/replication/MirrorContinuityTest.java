@@ -3,7 +3,6 @@ package io.barnabas.replication;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.barnabas.environment.Outbound;
-import io.barnabas.log.LogConfig;
 import io.barnabas.protocol.message.FetchResponse.PartitionData;
 import io.barnabas.protocol.mirror.MirrorProgress.Phase;
 import io.barnabas.protocol.mirror.MirrorState;
@@ -245,51 +244,52 @@ class MirrorContinuityTest extends MirrorFixture {
     assertCopied(2);
   }
 
-  @ParameterizedTest
-  @ValueSource(ints = {0, 1})
-  void theCopyReachesAnEndThatHasNoBatchBelowIt(int records) {
-    if (records > 0) {
-      source.append("a");
-    }
+  @Test
+  void withoutTopicIdsALowerEpochMayBeARecreatedTopic() {
+    source.topicId = sourceTopicId = Uuid.ZERO;
+    source.append("a", "b");
+    elect();
+    failByAShortLog(0);
+    source.log.clear();
+    source.append("c");
+    cluster.passMs(12_000);
+    assertThat(progress().phase()).isEqualTo(Phase.FAILED);
+  }
+
+  @Test
+  void anEndWithoutBatchesShowsAsLagUntilTheNextRecord() {
+    source.append("a");
     source.endOffset = 9;
     elect();
-    assertCopied(9);
-    assertThat(stored(0).recordCount()).isEqualTo(records);
-    elect();
+    cluster.passMs(60_000);
+    assertThat(progress().lag()).isEqualTo(8);
     source.append("b");
     assertCopied(10);
   }
 
-  @Test
-  void theCheckEndsThoughTheSourceHasRemovedItsLastBatch() {
-    source.append("a");
-    elect();
-    source.log.clear();
-    elect();
-    assertCopied(1);
-  }
-
-  @Test
-  void anEndWithoutBatchesMayLackTombstonesToo() {
-    source.append("a");
-    elect();
-    enter(MirrorState.PAUSED);
-    cluster.passMs(30_000);
-    source.endOffset++;
-    enter(MirrorState.MIRRORING);
-    assertFailed("tombstones", 1);
-  }
-
-  @ParameterizedTest
-  @ValueSource(strings = {"briefly", "by a quota", "by remote storage"})
-  void recordsThatAreHeldBackAreNotSkipped(String how) {
-    config = how.equals("by remote storage") ? LogConfig.DEFAULT : config;
-    source.throttleMs = how.equals("by a quota") ? 1 : 0;
-    source.emptyResponses = how.equals("briefly") ? 150 : 400;
-    source.append("a");
+  /** Kafka's quota for remote reads gives empty responses, with no error or throttle time. */
+  private void electWhileRecordsAreHeldBack() {
+    source.emptyResponses = Integer.MAX_VALUE;
     elect();
     cluster.passMs(15_000);
+    source.emptyResponses = 0;
+  }
+
+  @Test
+  void recordsThatAreHeldBackAreNotSkipped() {
+    source.append("a");
+    electWhileRecordsAreHeldBack();
     assertCopied(1);
     assertThat(stored(0).recordCount()).isOne();
+  }
+
+  @Test
+  void recordsThatAreHeldBackHideNoDivergence() {
+    source.append("a");
+    elect();
+    source.loseLastBatch();
+    source.append("x");
+    electWhileRecordsAreHeldBack();
+    assertFailed("diverged", 1);
   }
 }

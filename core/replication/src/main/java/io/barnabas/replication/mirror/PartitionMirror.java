@@ -129,15 +129,6 @@ final class PartitionMirror {
     return needsResponse;
   }
 
-  /**
-   * Whether compaction may have left no batch up to the source's end. Other topics skip no offsets:
-   * a remote read that times out is empty too.
-   */
-  boolean isStalled() {
-    return contact.isStalledAt(position())
-        && (isCompacted() || contact.endOffset() == knownEndOffset);
-  }
-
   /** What is to be fetched; null while there is a reason to wait. */
   @Nullable FetchPartition next(FetchKey key, int sourceLeaderEpoch, int maxBytes) {
     if (!isDue() || !canAppend()) {
@@ -214,7 +205,6 @@ final class PartitionMirror {
   /** The source's log may be another one than before. */
   void doubt() {
     check = Check.COMPARING;
-    contact.onNews();
     needsResponse = true;
     sourceStartOffset = 0;
   }
@@ -227,13 +217,8 @@ final class PartitionMirror {
     }
   }
 
-  /**
-   * Works a response in; completes when its memory is free. Never fails.
-   *
-   * @param isEmptyProbe whether it was stalled, and the response had room for any batch
-   */
-  CompletionStage<?> take(
-      FetchPartition asked, PartitionData answer, boolean isEmptyProbe, LongConsumer onCopied) {
+  /** Works a response in; completes when its memory is free. Never fails. */
+  CompletionStage<?> take(FetchPartition asked, PartitionData answer, LongConsumer onCopied) {
     if (!canAppend()
         || knownEndOffset != log().logEndOffset()
         || asked.fetchOffset() != position()) {
@@ -245,10 +230,7 @@ final class PartitionMirror {
       List<RecordBatch> batches = new ArrayList<>();
       RecordBatches.whole(FetchedBatches.whole(answer)).forEach(batches::add);
       contact.onResponse(answer.highWatermark(), log());
-      if (!batches.isEmpty()) {
-        contact.onNews();
-      }
-      return continues(batches, answer, isEmptyProbe && contact.onEmptyProbe())
+      return continues(batches, answer)
           ? copy(batches, answer.logStartOffset(), onCopied)
           : Stages.done();
     } catch (RuntimeException e) {
@@ -257,12 +239,8 @@ final class PartitionMirror {
     }
   }
 
-  /**
-   * Whether the batches continue the log. Leaves those that are new, in the format v2.
-   *
-   * @param isExhausted whether the source has no batch from the position to its high watermark
-   */
-  private boolean continues(List<RecordBatch> batches, PartitionData answer, boolean isExhausted) {
+  /** Whether the batches continue the log. Leaves those that are new, in the format v2. */
+  private boolean continues(List<RecordBatch> batches, PartitionData answer) {
     if (answer.divergingEpoch().epoch() >= 0) {
       if (answer.divergingEpoch().endOffset() < knownEndOffset) {
         return diverged();
@@ -276,9 +254,7 @@ final class PartitionMirror {
       doubt();
       return false;
     }
-    if (isExhausted) {
-      SourceBatches.bridge(Math.max(knownEndOffset, position()), answer.highWatermark(), batches);
-    } else if (batches.isEmpty()
+    if (batches.isEmpty()
         && (!isVerified() || hasFailed())
         && (position() < knownEndOffset || answer.highWatermark() != position())) {
       // A new leader's high watermark may be behind for a moment, or the response was full.
@@ -328,8 +304,11 @@ final class PartitionMirror {
         || (!setbacks.isConfirmed() && !asksDeposedLeader());
   }
 
+  /** A recreated topic has lower epochs too, and only its id tells it apart. */
   private boolean asksDeposedLeader() {
-    return askedEpoch >= 0 && askedEpoch < verifiedEpoch;
+    return !terms.sourceTopicId().equals(Uuid.ZERO)
+        && askedEpoch >= 0
+        && askedEpoch < verifiedEpoch;
   }
 
   private CompletionStage<?> copy(

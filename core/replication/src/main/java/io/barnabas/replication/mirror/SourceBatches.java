@@ -76,7 +76,7 @@ final class SourceBatches {
     return join(all);
   }
 
-  static void bridge(long fromOffset, long toOffset, List<RecordBatch> out) {
+  private static void bridge(long fromOffset, long toOffset, List<RecordBatch> out) {
     if (toOffset - fromOffset > MAX_GAP) {
       throw new RefusedException(
           ErrorCode.OFFSET_OUT_OF_RANGE,

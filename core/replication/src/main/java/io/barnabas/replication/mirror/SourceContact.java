@@ -14,12 +14,6 @@ final class SourceContact {
   /** A copy that goes on is as good as any consumer, unless it lags for this long. */
   private static final long MIN_LAG_MS = 3_600_000;
 
-  /** Responses without records are common while others fill them. */
-  private static final long STALL_MS = 2_000;
-
-  /** A source may hold records back for a moment. */
-  private static final int EMPTY_PROBES = 3;
-
   private final Clock clock;
   private long endOffset = -1;
   private long contactMs;
@@ -36,12 +30,9 @@ final class SourceContact {
   private long earlierLagMs;
   private long unsafeEndOffset;
 
-  private long newsMs;
-  private int emptyProbes;
-
   SourceContact(Clock clock) {
     this.clock = clock;
-    contactMs = caughtUpMs = newsMs = nowMs();
+    contactMs = caughtUpMs = nowMs();
   }
 
   long nowMs() {
@@ -74,22 +65,6 @@ final class SourceContact {
     }
   }
 
-  /** The source has sent records, or may have others than before. */
-  void onNews() {
-    newsMs = nowMs();
-    emptyProbes = 0;
-  }
-
-  /** Whether the source has offsets from this one on, and has sent none of them for a while. */
-  boolean isStalledAt(long offset) {
-    return endOffset > offset && nowMs() - newsMs > STALL_MS;
-  }
-
-  /** Returns whether the source is now known to have no batch up to its end. */
-  boolean onEmptyProbe() {
-    return ++emptyProbes >= EMPTY_PROBES;
-  }
-
   /** Notes the source's high watermark, before the records that came with it are appended. */
   void onResponse(long highWatermark, PartitionLog log) {
     long nowMs = nowMs();
@@ -102,9 +77,6 @@ final class SourceContact {
     } else if (isLate) {
       // Whatever the cleanup policy here: a consumer may not read the source's.
       unsafeEndOffset = Math.max(unsafeEndOffset, highWatermark);
-    }
-    if (highWatermark != endOffset) {
-      onNews();
     }
     endOffset = highWatermark;
     contactMs = nowMs;

@@ -30,7 +30,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiConsumer;
 import java.util.function.IntSupplier;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -44,8 +43,6 @@ final class SourceFetcher {
   private static final short LAST_VERSION_WITH_NAMES = 12;
   private static final int MAX_WAIT_MS = 500;
   private static final int RETRY_MS = 20;
-  private static final long PROBE_PAUSE_NS = 1_000_000_000L;
-  private static final int NO_SESSION = -1;
   private static final long SILENCE_NS = 2_000_000_000L;
 
   private final Shard shard;
@@ -67,7 +64,6 @@ final class SourceFetcher {
   private final Set<Route> active = new LinkedHashSet<>();
 
   private long lookAtAllNs = Long.MIN_VALUE;
-  private long probeNs = Long.MIN_VALUE;
   private boolean isUnderWay;
   private boolean isScheduled;
   private int writing;
@@ -188,12 +184,7 @@ final class SourceFetcher {
             .minBytes(1)
             .maxBytes(bytes)
             .maxWaitMs(active.isEmpty() ? MAX_WAIT_MS : retryMs);
-    List<FetchPartition> stalled = isAll && nowNs >= probeNs ? stalled() : List.of();
-    if (!stalled.isEmpty()) {
-      // Only the first partition with records is sure to get a batch (KIP-74), so these ask alone.
-      new FollowerSession().ask(request, stalled, _ -> -1);
-      request.sessionEpoch(NO_SESSION);
-    } else if (isAll) {
+    if (isAll) {
       session.ask(request, wanted, _ -> -1);
       lookAtAllNs = nowNs + idlePauseMs(routes.size()) * 1_000_000L;
     } else {
@@ -205,7 +196,7 @@ final class SourceFetcher {
         names.containsKey(Uuid.ZERO) ? LAST_VERSION_WITH_NAMES : ApiKey.FETCH.highestVersion();
     channel
         .borrow(request, version, FetchResponse.class, (long) link.timeoutMs() + MAX_WAIT_MS)
-        .thenCompose(answer -> onResponse(answer, seen, !stalled.isEmpty()))
+        .thenCompose(answer -> onResponse(answer, seen))
         .whenComplete(
             (_, failure) -> {
               if (failure != null) {
@@ -239,39 +230,18 @@ final class SourceFetcher {
     return wanted;
   }
 
-  private List<FetchPartition> stalled() {
-    return routes.values().stream()
-        .filter(it -> it.partition.isStalled())
-        .flatMap(it -> Stream.ofNullable(it.asked))
-        .toList();
-  }
-
-  /** Whether the source had no records to send, and no reason to hold any back. */
-  private static boolean foundNothing(FetchResponse response) {
-    return response.throttleTimeMs() == 0
-        && response.responses().stream()
-            .flatMap(it -> it.partitions().stream())
-            .noneMatch(it -> hasRecords(it) || it.preferredReadReplica() >= 0);
-  }
-
   private static boolean hasRecords(PartitionData data) {
     return data.records() != null && data.records().bytes().hasRemaining();
   }
 
-  private CompletionStage<?> onResponse(
-      LentAnswer<FetchResponse> answer, List<Route> seen, boolean isProbe) {
+  private CompletionStage<?> onResponse(LentAnswer<FetchResponse> answer, List<Route> seen) {
     FetchResponse response = answer.message();
     notBeforeNs = shard.clock().monotonicNs() + response.throttleTimeMs() * 1_000_000L;
     if (response.errorCode() != ErrorCode.NONE.code()) {
       answer.release().run();
       return CompletableFuture.failedStage(new IOException(nameOf(response.errorCode())));
     }
-    if (isProbe) {
-      probeNs = notBeforeNs + PROBE_PAUSE_NS;
-    } else {
-      session.answered(response.sessionId());
-    }
-    boolean isEmptyProbe = isProbe && foundNothing(response);
+    session.answered(response.sessionId());
     List<CompletableFuture<?>> writes = new ArrayList<>();
     Map<TopicPartition, Route> outOfRange = new LinkedHashMap<>();
     for (FetchResponse.FetchableTopicResponse topic : response.responses()) {
@@ -288,11 +258,11 @@ final class SourceFetcher {
         } else if (data.errorCode() != ErrorCode.NONE.code()) {
           refused(route, data.errorCode());
         } else {
-          writes.add(take(route, route.asked, data, isEmptyProbe).toCompletableFuture());
+          writes.add(take(route, route.asked, data).toCompletableFuture());
         }
       }
     }
-    if (!isProbe && (response.throttleTimeMs() == 0 || !response.responses().isEmpty())) {
+    if (response.throttleTimeMs() == 0 || !response.responses().isEmpty()) {
       noteUnchanged(seen);
     }
     writing++;
@@ -307,15 +277,11 @@ final class SourceFetcher {
     return outOfRange.isEmpty() ? Stages.done() : findStarts(outOfRange);
   }
 
-  private CompletionStage<?> take(
-      Route route, FetchPartition asked, PartitionData data, boolean isEmptyProbe) {
+  private CompletionStage<?> take(Route route, FetchPartition asked, PartitionData data) {
     route.asked = null;
     CompletionStage<?> written =
         route.partition.take(
-            asked,
-            data,
-            isEmptyProbe,
-            bytes -> link.limit().count(bytes, shard.clock().monotonicNs()));
+            asked, data, bytes -> link.limit().count(bytes, shard.clock().monotonicNs()));
     if (route.partition.hasFailed() && !route.partition.isDue()) {
       onLost.accept(route.partition, ErrorCode.NONE);
     } else if (hasRecords(data) && routes.get(route.partition.name()) == route) {
@@ -337,7 +303,6 @@ final class SourceFetcher {
   }
 
   private CompletionStage<?> findStarts(Map<TopicPartition, Route> outOfRange) {
-
     return channel
         .ask(
             LogBound.EARLIEST.request(
