@@ -21,6 +21,7 @@
     <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter-api</artifactId><optional>true</optional></dependency>
     <!-- Packed into the jar, so that nothing of it reaches the user's class path. -->
     <dependency><groupId>io.barnabas</groupId><artifactId>barnabas-broker</artifactId><scope>provided</scope></dependency>
+    <dependency><groupId>io.barnabas</groupId><artifactId>barnabas-property</artifactId><scope>test</scope></dependency>
   </dependencies>
 
   <build>

@@ -27,6 +27,7 @@
     <dependency>
       <groupId>software.amazon.awssdk</groupId><artifactId>apache5-client</artifactId><version>${aws-sdk.version}</version><scope>provided</scope>
     </dependency>
+    <dependency><groupId>io.barnabas</groupId><artifactId>barnabas-property</artifactId><scope>test</scope></dependency>
   </dependencies>
 
   <build>

@@ -17,5 +17,6 @@
 
   <dependencies>
     <dependency><groupId>io.barnabas</groupId><artifactId>barnabas-protocol</artifactId></dependency>
+    <dependency><groupId>io.barnabas</groupId><artifactId>barnabas-property</artifactId><scope>test</scope></dependency>
   </dependencies>
 </project>

@@ -18,5 +18,6 @@
     <dependency><groupId>ch.qos.logback</groupId><artifactId>logback-core</artifactId></dependency>
     <dependency><groupId>io.barnabas</groupId><artifactId>barnabas-broker</artifactId><version>${project.version}</version><type>test-jar</type><scope>test</scope></dependency>
     <dependency><groupId>io.barnabas</groupId><artifactId>barnabas-simulated-environment</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>io.barnabas</groupId><artifactId>barnabas-property</artifactId><scope>test</scope></dependency>
   </dependencies>
 </project>

@@ -20,5 +20,6 @@
     <dependency><groupId>io.barnabas</groupId><artifactId>barnabas-broker</artifactId></dependency>
     <dependency><groupId>io.barnabas</groupId><artifactId>barnabas-client</artifactId></dependency>
     <dependency><groupId>io.barnabas</groupId><artifactId>barnabas-simulated-environment</artifactId></dependency>
+    <dependency><groupId>io.barnabas</groupId><artifactId>barnabas-property</artifactId><scope>test</scope></dependency>
   </dependencies>
 </project>

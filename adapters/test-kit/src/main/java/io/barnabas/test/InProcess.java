@@ -1,5 +1,6 @@
 package io.barnabas.test;
 
+import io.barnabas.environment.task.Stages;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
@@ -16,7 +17,7 @@ final class InProcess implements Launcher {
         started,
         () -> {
           if (!started.isDone()) {
-            var ignored = started.thenAccept(Runnable::run);
+            Stages.onSuccess(started, Runnable::run);
           } else if (!started.isCompletedExceptionally()) {
             started.join().run();
           }

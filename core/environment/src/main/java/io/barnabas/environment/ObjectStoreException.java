@@ -1,5 +1,7 @@
 package io.barnabas.environment;
 
+import io.barnabas.environment.task.Stages;
+
 /** A failed request to an {@link ObjectStore}. The message is for operators, and has no secret. */
 @Internal
 public final class ObjectStoreException extends RuntimeException {
@@ -27,5 +29,11 @@ public final class ObjectStoreException extends RuntimeException {
 
   public Reason reason() {
     return reason;
+  }
+
+  /** Whether a stage has failed because an object is missing or corrupt. */
+  public static boolean isLoss(Throwable failure) {
+    return Stages.causeOf(failure) instanceof ObjectStoreException known
+        && (known.reason() == Reason.MISSING || known.reason() == Reason.CORRUPT);
   }
 }

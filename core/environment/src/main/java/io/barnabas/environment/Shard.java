@@ -1,5 +1,6 @@
 package io.barnabas.environment;
 
+import io.barnabas.environment.task.Supervisor;
 import java.util.concurrent.Executor;
 
 /**
@@ -39,5 +40,11 @@ public interface Shard extends Executor {
   @Internal
   default StateMemory stateMemory() {
     return new StateMemory(budget());
+  }
+
+  /** Knows this shard's background tasks; by default nobody keeps it. Any thread. */
+  @Internal
+  default Supervisor supervisor() {
+    return new Supervisor(clock());
   }
 }

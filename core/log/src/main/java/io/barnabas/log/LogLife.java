@@ -1,5 +1,8 @@
 package io.barnabas.log;
 
+import static io.barnabas.environment.task.Stages.outcome;
+import static io.barnabas.environment.task.Stages.recovery;
+
 import io.barnabas.environment.DiskWork;
 import io.barnabas.environment.Lane;
 import io.barnabas.environment.ReserveFile;
@@ -167,7 +170,7 @@ final class LogLife {
         .thenCompose(_ -> unlessFailed(truncating))
         .thenCompose(_ -> journaled == null ? done() : journaled.cut(offset))
         .thenCompose(_ -> unlessFailed(truncating))
-        .exceptionallyCompose(error -> failed(truncating, error))
+        .exceptionallyCompose(recovery(error -> failed(truncating, error)))
         .thenCompose(
             _ -> {
               before.flusher().lowerTo(before.state().segments().floor(offset).baseOffset());
@@ -252,7 +255,7 @@ final class LogLife {
     return LogOpening.load(
             lanes.write(),
             volume -> new LogOpening.Opened(how.apply(loader).run(volume), loader.damage()))
-        .handle((loaded, error) -> onReloaded(before, loaded, error))
+        .handle(outcome((loaded, error) -> onReloaded(before, loaded, error)))
         .thenCompose(stage -> stage);
   }
 
@@ -291,7 +294,7 @@ final class LogLife {
   private CompletionStage<Void> noteEnd(long endOffset) {
     return journaled == null || deleted
         ? done()
-        : journaled.cut(endOffset).exceptionally(_ -> null);
+        : journaled.cut(endOffset).exceptionally(recovery(_ -> null));
   }
 
   /** A truncation ends at the start of a batch, and so does the high watermark. */
@@ -335,13 +338,13 @@ final class LogLife {
    */
   CompletionStage<Void> discard() {
     if (reopening != null && !reopening.toCompletableFuture().isDone()) {
-      return reopening.handle((_, _) -> null).thenCompose(_ -> discard());
+      return reopening.handle(outcome((_, _) -> null)).thenCompose(_ -> discard());
     }
     unavailable = new LogException.Unavailable(identity.topicPartition() + " is deleted");
     deleted = true;
     return parts
         .quiet(lanes.flush())
-        .handle((_, _) -> parts)
+        .handle(outcome((_, _) -> parts))
         .thenCompose(
             left -> left.queue().ended().thenCompose(_ -> changesEnded()).thenApply(_ -> left))
         .thenCompose(

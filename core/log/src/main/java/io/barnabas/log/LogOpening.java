@@ -1,5 +1,7 @@
 package io.barnabas.log;
 
+import static io.barnabas.environment.task.Stages.recovery;
+
 import io.barnabas.environment.DiskWork;
 import io.barnabas.environment.Lane;
 import io.barnabas.environment.ReserveFile;
@@ -26,7 +28,8 @@ final class LogOpening {
    * @param lane behind what is still being done to the files
    */
   static CompletionStage<Opened> load(Lane lane, DiskWork<Opened> work) {
-    return lane.submit(work).exceptionallyCompose(e -> CompletableFuture.failedFuture(failure(e)));
+    return lane.submit(work)
+        .exceptionallyCompose(recovery(e -> CompletableFuture.failedFuture(failure(e))));
   }
 
   /** Opens a log with what the journal has of it, or has spilled into its folder. */

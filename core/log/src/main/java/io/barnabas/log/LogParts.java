@@ -1,6 +1,7 @@
 package io.barnabas.log;
 
 import io.barnabas.environment.Lane;
+import io.barnabas.environment.task.Stages;
 import io.barnabas.log.compaction.CleanerProgress;
 import io.barnabas.log.compaction.LogCleaner;
 import io.barnabas.log.compaction.SegmentSwap;
@@ -60,7 +61,8 @@ record LogParts(
     Lane changes = LogLanes.forChanges(state);
     WriteQueue queue = new WriteQueue(state.shard(), writer, changes, owner);
     late.queue = queue;
-    LogAppender appender = new LogAppender(state, queue, changes, flusher::flush);
+    LogAppender appender =
+        new LogAppender(state, queue, changes, () -> Stages.watch(flusher.flush()));
     DelayedDeletion deletion = new DelayedDeletion(state, lanes.flush());
     LogTrimmer trimmer = new LogTrimmer(state, queue, appender, deletion);
     late.trimmer = trimmer;
@@ -118,7 +120,7 @@ record LogParts(
       }
       CompletionStage<Void> changed = known.changingInTurn(change.get());
       aiding = changed;
-      changed.whenComplete((_, _) -> aiding = null);
+      Stages.whenDone(changed, (_, _) -> aiding = null);
       return changed;
     }
 

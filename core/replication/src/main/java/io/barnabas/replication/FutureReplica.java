@@ -1,6 +1,9 @@
 package io.barnabas.replication;
 
+import static io.barnabas.environment.task.Stages.outcome;
+
 import io.barnabas.environment.Shard;
+import io.barnabas.environment.task.Stages;
 import io.barnabas.log.FutureEnd;
 import io.barnabas.log.LogIdentity;
 import io.barnabas.log.PartitionLog;
@@ -108,7 +111,8 @@ public final class FutureReplica {
   }
 
   private <T> void after(CompletionStage<T> step, Consumer<T> next) {
-    step.whenComplete(
+    Stages.whenDone(
+        step,
         (result, failure) -> {
           if (ended) {
             return;
@@ -182,7 +186,7 @@ public final class FutureReplica {
     RefusedException why =
         new RefusedException(ErrorCode.REPLICA_NOT_AVAILABLE, "the move has ended");
     return opening
-        .handle((_, _) -> copy)
+        .handle(outcome((_, _) -> copy))
         .thenCompose(
             begun ->
                 begun == null

@@ -1,5 +1,6 @@
 package io.barnabas.replication;
 
+import io.barnabas.environment.task.Stages;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.RefusedException;
 import io.barnabas.protocol.primitive.Uuid;
@@ -13,7 +14,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
 import java.util.TreeMap;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
@@ -235,10 +235,9 @@ final class InSyncReplicas {
 
   private void submit(Proposal proposal) {
     proposed = proposal;
-    world
-        .inSyncChanges()
-        .propose(world.shard(), proposal)
-        .whenComplete((decision, failure) -> onDecided(proposal, decision, failure));
+    Stages.whenDone(
+        world.inSyncChanges().propose(world.shard(), proposal),
+        (decision, failure) -> onDecided(proposal, decision, failure));
   }
 
   private void onDecided(
@@ -275,9 +274,8 @@ final class InSyncReplicas {
    * sets count. Only two errors say for sure that nothing has changed.
    */
   private void onRefused(Proposal proposal, @Nullable Throwable failure) {
-    Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
     ErrorCode error =
-        cause instanceof RefusedException refused
+        failure instanceof RefusedException refused
             ? refused.error()
             : ErrorCode.UNKNOWN_SERVER_ERROR;
     switch (error) {

@@ -2,7 +2,6 @@ package io.barnabas.replication;
 
 import io.barnabas.log.PartitionLog;
 import java.util.List;
-import org.slf4j.LoggerFactory;
 
 /**
  * What must hold of every replica. The checks are cheap and always on: a defect ends the step that
@@ -51,10 +50,6 @@ final class Invariants {
 
   @SuppressWarnings("AnnotateFormatMethod") // the annotation is not on the class path
   private static IllegalStateException violated(String format, Object... values) {
-    IllegalStateException defect =
-        new IllegalStateException("Invariant violated: " + format.formatted(values));
-    // Within a stage that nobody waits for it would go unseen.
-    LoggerFactory.getLogger(Invariants.class).error("Replication defect", defect);
-    return defect;
+    return new IllegalStateException("Invariant violated: " + format.formatted(values));
   }
 }

@@ -1,5 +1,7 @@
 package io.barnabas.replication;
 
+import static io.barnabas.environment.task.Stages.recovery;
+
 import io.barnabas.environment.Outbound;
 import io.barnabas.log.LocalTier;
 import io.barnabas.log.LogException;
@@ -81,10 +83,11 @@ final class LocalFetcher implements LeaderFetches {
         .thenCompose(
             batches -> seeds ? seed(copy, offset, batches) : give(asker, batches, copy, bound))
         .exceptionallyCompose(
-            error ->
-                log.unavailable().isPresent() || offset < log.logStartOffset()
-                    ? CompletableFuture.completedStage(Progress.WAITING)
-                    : CompletableFuture.failedStage(error));
+            recovery(
+                error ->
+                    log.unavailable().isPresent() || offset < log.logStartOffset()
+                        ? CompletableFuture.completedStage(Progress.WAITING)
+                        : CompletableFuture.failedStage(error)));
   }
 
   /**

@@ -1,6 +1,7 @@
 package io.barnabas.replication;
 
 import io.barnabas.environment.Internal;
+import io.barnabas.environment.task.Stages;
 import io.barnabas.log.AppendOrigin;
 import io.barnabas.log.AppendResult;
 import io.barnabas.log.LogException;
@@ -132,7 +133,7 @@ public final class MirrorLog {
   public void deleteRecordsBefore(long sourceStartOffset) {
     long offset = Math.min(sourceStartOffset, log().highWatermark());
     if (offset > startOffset() && !replica.isHeldBack() && log().unavailable().isEmpty()) {
-      replica.whole().deleteRecordsBefore(offset);
+      Stages.watch(replica.whole().deleteRecordsBefore(offset));
     }
   }
 

@@ -1,6 +1,9 @@
 package io.barnabas.replication;
 
+import static io.barnabas.environment.task.Stages.recovery;
+
 import io.barnabas.environment.Internal;
+import io.barnabas.environment.task.Stages;
 import io.barnabas.log.AppendOrigin;
 import io.barnabas.log.LeaderEpochs.EpochEnd;
 import io.barnabas.log.PartitionLog;
@@ -165,11 +168,12 @@ public final class PartitionFollower implements Role {
             ? cut(answer.divergingEpoch())
             : copy(batches).thenCompose(_ -> follow(answer));
     return done.exceptionally(
-        failure -> {
-          LOG.warn("Replication of {} failed: {}", log().topicPartition(), failure.toString());
-          pause();
-          return null;
-        });
+        recovery(
+            failure -> {
+              LOG.warn("Replication of {} failed: {}", log().topicPartition(), failure.toString());
+              pause();
+              return null;
+            }));
   }
 
   /** An answer to what was asked before the last change of role says nothing of use. */
@@ -307,11 +311,12 @@ public final class PartitionFollower implements Role {
     return replica
         .beginAt(leadersStartOffset)
         .exceptionally(
-            failure -> {
-              LOG.error("Full truncation of {} failed", log().topicPartition(), failure);
-              pause();
-              return null;
-            });
+            recovery(
+                failure -> {
+                  LOG.error("Full truncation of {} failed", log().topicPartition(), failure);
+                  pause();
+                  return null;
+                }));
   }
 
   /**
@@ -327,21 +332,22 @@ public final class PartitionFollower implements Role {
       return;
     }
     isSeeding = true;
-    tiered
-        .findSeed(leadersLocalStart)
-        .thenCompose(
-            seed -> {
-              if (seed.isEmpty()
-                  || ended
-                  || replica.isHeldBack()
-                  || log().unavailable().isPresent()) {
-                pause(SEED_RETRY_MS);
-                return Replica.done();
-              }
-              bytes.onCut(0);
-              return replica.beginAt(seed.get());
-            })
-        .whenComplete((_, _) -> isSeeding = false);
+    Stages.whenDone(
+        tiered
+            .findSeed(leadersLocalStart)
+            .thenCompose(
+                seed -> {
+                  if (seed.isEmpty()
+                      || ended
+                      || replica.isHeldBack()
+                      || log().unavailable().isPresent()) {
+                    pause(SEED_RETRY_MS);
+                    return Replica.done();
+                  }
+                  bytes.onCut(0);
+                  return replica.beginAt(seed.get());
+                }),
+        (_, _) -> isSeeding = false);
   }
 
   /** The leader has refused: most often one of the two brokers has yet to hear of an election. */

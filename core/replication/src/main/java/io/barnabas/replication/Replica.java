@@ -1,5 +1,7 @@
 package io.barnabas.replication;
 
+import static io.barnabas.environment.task.Stages.recovery;
+
 import io.barnabas.environment.Internal;
 import io.barnabas.environment.Lane;
 import io.barnabas.log.FileChange;
@@ -415,7 +417,7 @@ public final class Replica {
         () -> PartitionLog.deleteUnopened(world.shard(), identity, owner.journal());
     return cutting(
         log.delete()
-            .exceptionallyCompose(_ -> untilDone(deletion))
+            .exceptionallyCompose(recovery(_ -> untilDone(deletion)))
             .thenCompose(_ -> untilDone(preparation))
             .thenCompose(_ -> untilDone(() -> continueIn(identity, start, owner.journal())))
             .thenCompose(_ -> owner.onCut()));
@@ -425,15 +427,16 @@ public final class Replica {
   private CompletionStage<Void> untilDone(Supplier<CompletionStage<Void>> step) {
     return step.get()
         .exceptionallyCompose(
-            failure -> {
-              if (ended) {
-                return CompletableFuture.failedStage(failure);
-              }
-              LOG.error("Full truncation of {} failed", log.topicPartition(), failure);
-              CompletableFuture<Void> pause = new CompletableFuture<>();
-              world.shard().timers().schedule(RETRY_MS, () -> pause.complete(null));
-              return pause.thenCompose(_ -> untilDone(step));
-            });
+            recovery(
+                failure -> {
+                  if (ended) {
+                    return CompletableFuture.failedStage(failure);
+                  }
+                  LOG.error("Full truncation of {} failed", log.topicPartition(), failure);
+                  CompletableFuture<Void> pause = new CompletableFuture<>();
+                  world.shard().timers().schedule(RETRY_MS, () -> pause.complete(null));
+                  return pause.thenCompose(_ -> untilDone(step));
+                }));
   }
 
   /**
@@ -443,7 +446,7 @@ public final class Replica {
     ended = true;
     closeRemote();
     role.end(why);
-    return cutting == null ? done() : cutting.exceptionally(_ -> null);
+    return cutting == null ? done() : cutting.exceptionally(recovery(_ -> null));
   }
 
   /** Whether nothing may be appended by a follower, because the log is about to be closed. */

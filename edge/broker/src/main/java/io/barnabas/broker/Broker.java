@@ -1,5 +1,8 @@
 package io.barnabas.broker;
 
+import static io.barnabas.environment.task.Stages.outcome;
+import static io.barnabas.environment.task.Stages.recovery;
+
 import io.barnabas.broker.access.AccessControl;
 import io.barnabas.broker.access.AuditLog;
 import io.barnabas.broker.cluster.ClusterMember;
@@ -27,6 +30,7 @@ import io.barnabas.broker.storage.OwnNode;
 import io.barnabas.console.figures.ObservedBroker;
 import io.barnabas.environment.Shard;
 import io.barnabas.environment.Transport.ConnectionAcceptor;
+import io.barnabas.environment.task.Stages;
 import io.barnabas.metadata.config.BrokerConfig;
 import io.barnabas.metadata.config.Listener;
 import io.barnabas.metadata.image.ClusterImage;
@@ -89,17 +93,17 @@ public final class Broker {
         .execute(
             () ->
                 // What is thrown, be it an Error, fails the start too.
-                CompletableFuture.completedStage(config)
-                    .thenCompose(given -> OwnNode.identify(given, shards.getFirst()))
-                    .thenCompose(own -> startAtHome(own, shards, network, hostName))
-                    .whenComplete(
-                        (broker, failure) -> {
-                          if (failure == null) {
-                            started.complete(broker);
-                          } else {
-                            started.completeExceptionally(failure);
-                          }
-                        }));
+                Stages.whenDone(
+                    CompletableFuture.completedStage(config)
+                        .thenCompose(given -> OwnNode.identify(given, shards.getFirst()))
+                        .thenCompose(own -> startAtHome(own, shards, network, hostName)),
+                    (broker, failure) -> {
+                      if (failure == null) {
+                        started.complete(broker);
+                      } else {
+                        started.completeExceptionally(failure);
+                      }
+                    }));
     return started;
   }
 
@@ -117,9 +121,11 @@ public final class Broker {
                     .thenCompose(
                         _ -> open(config, List.copyOf(shards), member, network, controller))
                     .thenCompose(broker -> broker.announce(config, hostName, network.plugins()))
-                    .exceptionallyCompose(failure -> giveUp(member, failure)))
+                    .exceptionallyCompose(recovery(failure -> giveUp(member, failure))))
         .exceptionallyCompose(
-            failure -> controller.close().thenCompose(_ -> CompletableFuture.failedStage(failure)));
+            recovery(
+                failure ->
+                    controller.close().thenCompose(_ -> CompletableFuture.failedStage(failure))));
   }
 
   private static CompletionStage<Broker> open(
@@ -168,7 +174,7 @@ public final class Broker {
         .thenApply(_ -> views(config, member, network, apis, metrics, listeners, controller))
         .thenApply(
             views -> new Broker(member, coordination, links, listeners, controller, metrics, views))
-        .exceptionallyCompose(failure -> closeAfter(failure, listeners));
+        .exceptionallyCompose(recovery(failure -> closeAfter(failure, listeners)));
   }
 
   private static Views views(
@@ -257,7 +263,10 @@ public final class Broker {
 
   /** A start that fails late leaves the directories as a stop does. */
   private static CompletionStage<Broker> giveUp(ClusterMember member, Throwable failure) {
-    return member.stop().handle((_, _) -> failure).thenCompose(CompletableFuture::failedStage);
+    return member
+        .stop()
+        .handle(outcome((_, _) -> failure))
+        .thenCompose(CompletableFuture::failedStage);
   }
 
   private static <T> CompletionStage<T> closeAfter(Throwable failure, OpenListeners listeners) {
@@ -281,10 +290,11 @@ public final class Broker {
         .thenCompose(_ -> plugins.ready(member.home()))
         .thenApply(_ -> this)
         .exceptionallyCompose(
-            failure -> {
-              links.close();
-              return closeAfter(failure, listeners);
-            });
+            recovery(
+                failure -> {
+                  links.close();
+                  return closeAfter(failure, listeners);
+                }));
   }
 
   /** Where it listens, in the order of the configuration. */
@@ -330,24 +340,24 @@ public final class Broker {
         .home()
         .execute(
             () ->
-                member
-                    .leave()
-                    .whenComplete((_, _) -> links.close())
-                    // Members that wait for their group are answered before connections close.
-                    .thenCompose(_ -> coordination.stop(member.home()))
-                    .thenCompose(_ -> listeners.close())
-                    .thenRun(coordination::disconnect)
-                    .thenCompose(_ -> member.stop())
-                    // A controller that resigns listens until it has heard of its successor.
-                    .thenCompose(_ -> controller.close())
-                    .whenComplete(
-                        (_, failure) -> {
-                          if (failure == null) {
-                            stopped.complete(null);
-                          } else {
-                            stopped.completeExceptionally(failure);
-                          }
-                        }));
+                Stages.whenDone(
+                    member
+                        .leave()
+                        .whenComplete((_, _) -> links.close())
+                        // Members that wait for their group are answered before connections close.
+                        .thenCompose(_ -> coordination.stop(member.home()))
+                        .thenCompose(_ -> listeners.close())
+                        .thenRun(coordination::disconnect)
+                        .thenCompose(_ -> member.stop())
+                        // A controller that resigns listens until it has heard of its successor.
+                        .thenCompose(_ -> controller.close()),
+                    (_, failure) -> {
+                      if (failure == null) {
+                        stopped.complete(null);
+                      } else {
+                        stopped.completeExceptionally(failure);
+                      }
+                    }));
     return stopped;
   }
 }

@@ -1,7 +1,8 @@
 package io.barnabas.broker;
 
+import static io.barnabas.environment.task.Stages.outcome;
+
 import io.barnabas.broker.cluster.OtherBrokers;
-import io.barnabas.broker.partition.Failure;
 import io.barnabas.broker.storage.DiskReserve;
 import io.barnabas.environment.Shard;
 import io.barnabas.log.directory.DiskSpace;
@@ -45,16 +46,17 @@ final class BrokerDisks {
                 .map(it -> ask(it.id(), disks).toCompletableFuture())
                 .toArray(CompletableFuture[]::new))
         .handle(
-            (_, failure) -> {
-              brokers.close();
-              if (failure != null && !hasWarned) {
-                log.warn(
-                    "The balancer counts replicas, not bytes: DescribeLogDirs failed at the inter-broker listener: {}",
-                    Failure.causeOf(failure).getMessage());
-              }
-              hasWarned = failure != null;
-              return failure == null ? disks : new Balancer.Disks(Map.of(), Map.of());
-            });
+            outcome(
+                (_, failure) -> {
+                  brokers.close();
+                  if (failure != null && !hasWarned) {
+                    log.warn(
+                        "The balancer counts replicas, not bytes: DescribeLogDirs failed at the inter-broker listener: {}",
+                        failure.getMessage());
+                  }
+                  hasWarned = failure != null;
+                  return failure == null ? disks : new Balancer.Disks(Map.of(), Map.of());
+                }));
   }
 
   private CompletionStage<Void> ask(int broker, Balancer.Disks disks) {

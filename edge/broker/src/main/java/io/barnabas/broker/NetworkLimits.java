@@ -1,5 +1,7 @@
 package io.barnabas.broker;
 
+import static io.barnabas.environment.task.Stages.recovery;
+
 import io.barnabas.metadata.config.BrokerConfig;
 import io.barnabas.metadata.config.ConfigTable;
 import io.barnabas.metadata.config.Listener;
@@ -83,10 +85,11 @@ final class NetworkLimits {
           applied
               .thenRunAsync(() -> apply(next), Thread::startVirtualThread)
               .exceptionally(
-                  failure -> {
-                    log.error("Connection limits were not updated", failure);
-                    return null;
-                  });
+                  recovery(
+                      failure -> {
+                        log.error("Connection limits were not updated", failure);
+                        return null;
+                      }));
     }
   }
 

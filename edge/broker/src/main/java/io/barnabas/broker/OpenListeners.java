@@ -1,5 +1,7 @@
 package io.barnabas.broker;
 
+import static io.barnabas.environment.task.Stages.recovery;
+
 import io.barnabas.broker.handler.ListenerNames;
 import io.barnabas.broker.security.Network;
 import io.barnabas.environment.Connection;
@@ -69,7 +71,7 @@ final class OpenListeners implements ListenerNames {
                       .thenAccept(listening -> add(listener, listening)));
     }
     return all.exceptionallyCompose(
-        failure -> close().thenCompose(_ -> CompletableFuture.failedStage(failure)));
+        recovery(failure -> close().thenCompose(_ -> CompletableFuture.failedStage(failure))));
   }
 
   /** Requests wait until this is called. */

@@ -3,6 +3,7 @@ package io.barnabas.broker;
 import io.barnabas.environment.Exchange;
 import io.barnabas.environment.Transport.ConnectionAcceptor;
 import io.barnabas.environment.Transport.FrameHandler;
+import io.barnabas.environment.task.Stages;
 import java.util.ArrayDeque;
 import java.util.concurrent.CompletableFuture;
 
@@ -26,7 +27,7 @@ final class StartGate {
         return handler;
       }
       EarlyConnection early = new EarlyConnection(handler);
-      var _ = opened.thenRun(() -> connection.shard().execute(early::admit));
+      Stages.runAfter(opened, () -> connection.shard().execute(early::admit));
       return early;
     };
   }

@@ -1,7 +1,6 @@
 package io.barnabas.client;
 
-import java.util.concurrent.CompletionException;
-import java.util.concurrent.ExecutionException;
+import io.barnabas.environment.task.Stages;
 
 /**
  * Reports that a client can't do what it was asked for. The message is for the person at the
@@ -60,12 +59,7 @@ public class ClientException extends RuntimeException {
 
   /** What went wrong in a stage, without the wrappings that stages put around it. */
   public static Throwable causeOf(Throwable failure) {
-    Throwable cause = failure;
-    while ((cause instanceof CompletionException || cause instanceof ExecutionException)
-        && cause.getCause() != null) {
-      cause = cause.getCause();
-    }
-    return cause;
+    return Stages.causeOf(failure);
   }
 
   /** The same, as an exception of this kind. */

@@ -4,6 +4,7 @@ import io.barnabas.environment.Disk;
 import io.barnabas.environment.FileSlice;
 import io.barnabas.environment.Outbound;
 import io.barnabas.environment.VolumeFile;
+import io.barnabas.environment.task.Stages;
 import java.util.ArrayDeque;
 import java.util.Queue;
 import java.util.concurrent.CompletionStage;
@@ -68,7 +69,7 @@ final class ColdReads {
     FileSlice piece = nextPiece();
     if (piece != null) {
       isUnderWay = true;
-      read(piece).whenComplete((_, failure) -> onRead(piece, failure));
+      Stages.whenDone(read(piece), (_, failure) -> onRead(piece, failure));
     }
   }
 

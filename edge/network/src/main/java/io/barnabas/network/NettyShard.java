@@ -8,6 +8,7 @@ import io.barnabas.environment.ResourceBudget;
 import io.barnabas.environment.Shard;
 import io.barnabas.environment.StateMemory;
 import io.barnabas.environment.Timers;
+import io.barnabas.environment.task.Supervisor;
 import io.netty.channel.SingleThreadEventLoop;
 import java.util.function.Function;
 
@@ -21,6 +22,7 @@ public final class NettyShard implements Shard {
   private final Clock clock;
   private final Randomness randomness;
   private final Timers timers;
+  private final Supervisor supervisor;
   private final Disk disk;
   private final ResourceBudget budget;
   private final StateMemory stateMemory;
@@ -39,6 +41,7 @@ public final class NettyShard implements Shard {
     this.loop = loop;
     this.clock = clock;
     this.randomness = randomness;
+    supervisor = new Supervisor(clock);
     timers = new LoopTimers(loop);
     disk = disks.apply(this);
   }
@@ -96,5 +99,11 @@ public final class NettyShard implements Shard {
   @Override
   public StateMemory stateMemory() {
     return stateMemory;
+  }
+
+  @Internal
+  @Override
+  public Supervisor supervisor() {
+    return supervisor;
   }
 }

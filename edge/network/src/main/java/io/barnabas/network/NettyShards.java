@@ -88,7 +88,7 @@ public final class NettyShards implements AutoCloseable {
           thread.setDaemon(isDaemon);
           return thread;
         };
-    return new SingleThreadIoEventLoop(null, threads, SocketIo.best().handlers());
+    return new GuardedLoop(threads);
   }
 
   /** All shards, each at the place of its index. */

@@ -6,6 +6,7 @@ import io.barnabas.environment.ResourceBudget;
 import io.barnabas.environment.ResourceBudget.Share;
 import io.barnabas.environment.Shard;
 import io.barnabas.environment.Transport;
+import io.barnabas.environment.task.Stages;
 import io.barnabas.network.tls.TlsCapableTransport;
 import io.barnabas.network.tls.TlsContext;
 import io.barnabas.network.tls.TlsSettings;
@@ -150,7 +151,7 @@ public final class NettyTransport implements TlsCapableTransport {
       admission.add(listener);
       opened.complete(listener);
     } else {
-      CompletionStage<Void> _ = listener.close();
+      Stages.watch(listener.close());
       BindException failure = new BindException(address + ": " + bound.cause().getMessage());
       failure.initCause(bound.cause());
       opened.completeExceptionally(failure);

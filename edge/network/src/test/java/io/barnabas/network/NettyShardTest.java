@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.barnabas.environment.Timers.Timer;
+import io.barnabas.environment.task.Defects;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -57,6 +58,7 @@ class NettyShardTest {
         });
     onShard(() -> trace.add("alive"));
     assertThat(trace).containsExactly("alive");
+    assertThat(Defects.drain()).hasSize(1);
   }
 
   @Test
@@ -121,6 +123,7 @@ class NettyShardTest {
           Timer _ = shard.timers().schedule(1, ran::countDown);
         });
     ran.await();
+    assertThat(Defects.drain()).hasSize(1);
   }
 
   @Test

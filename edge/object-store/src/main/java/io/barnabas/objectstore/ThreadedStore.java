@@ -4,6 +4,7 @@ import io.barnabas.environment.ObjectKeys;
 import io.barnabas.environment.ObjectStore;
 import io.barnabas.environment.ObjectStoreException;
 import io.barnabas.environment.ObjectStoreException.Reason;
+import io.barnabas.environment.task.Stages;
 import io.barnabas.metadata.config.ObjectStoreConfig;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -187,15 +188,15 @@ final class ThreadedStore implements ObjectStore {
           Reason.UNAVAILABLE,
           pool.isShutdown() ? "the store is closed" : "too many requests are waiting");
     }
-    var _ =
-        request.result.whenComplete(
-            (_, failure) -> {
-              deadline.cancel(false);
-              pending.remove(request);
-              if (failure != null) {
-                pool.remove(request);
-              }
-            });
+    Stages.whenDone(
+        request.result,
+        (_, failure) -> {
+          deadline.cancel(false);
+          pending.remove(request);
+          if (failure != null) {
+            pool.remove(request);
+          }
+        });
     return request.result;
   }
 

@@ -1,5 +1,8 @@
 package io.barnabas.plugin;
 
+import static io.barnabas.environment.task.Stages.outcome;
+
+import io.barnabas.environment.task.Stages;
 import io.barnabas.network.login.ClientCredentials;
 import io.barnabas.protocol.login.BearerClient;
 import io.barnabas.protocol.login.ClientExchange;
@@ -60,16 +63,17 @@ final class JaasLogins extends Configuration implements ClientLogins {
       return known.logins().begin(host);
     }
     CompletableFuture<ClientExchange> begun = new CompletableFuture<>();
-    var _ =
+    Stages.watch(
         latest
             .thenCompose(it -> it.logins().begin(host))
             .handle(
-                (exchange, failure) ->
-                    failure == null
-                        ? begun.complete(exchange)
-                        : begun.completeExceptionally(
-                            new LoginRefusedException(
-                                "The login callback handler failed", failure)));
+                outcome(
+                    (exchange, failure) ->
+                        failure == null
+                            ? begun.complete(exchange)
+                            : begun.completeExceptionally(
+                                new LoginRefusedException(
+                                    "The login callback handler failed", failure)))));
     return begun;
   }
 

@@ -1,5 +1,8 @@
 package io.barnabas.plugin;
 
+import static io.barnabas.environment.task.Stages.recovery;
+
+import io.barnabas.environment.task.Stages;
 import io.barnabas.metadata.config.InvalidConfigException;
 import io.barnabas.metadata.config.PluginSettings;
 import io.barnabas.protocol.ErrorCode;
@@ -164,17 +167,16 @@ final class Plugin implements AutoCloseable {
   /** Runs work on one of the plugin's threads, and completes by {@code back}. */
   <T> CompletableFuture<T> call(Executor back, Callable<T> work) {
     CompletableFuture<T> answer = new CompletableFuture<>();
-    var _ =
-        submit(() -> run(work), timeoutMs)
-            .whenComplete(
-                (value, failure) ->
-                    back.execute(
-                        () -> {
-                          var _ =
-                              failure == null
-                                  ? answer.complete(value)
-                                  : answer.completeExceptionally(failure);
-                        }));
+    Stages.whenDone(
+        submit(() -> run(work), timeoutMs),
+        (value, failure) ->
+            back.execute(
+                () -> {
+                  var _ =
+                      failure == null
+                          ? answer.complete(value)
+                          : answer.completeExceptionally(failure);
+                }));
     return answer;
   }
 
@@ -216,10 +218,11 @@ final class Plugin implements AutoCloseable {
   <T> CompletableFuture<T> starting(Callable<T> work) {
     return submit(work, Math.max(timeoutMs, MIN_START_MS))
         .exceptionally(
-            failure -> {
-              throw new InvalidConfigException(
-                  "The plugin " + name + " " + obstacle(failure), failure);
-            });
+            recovery(
+                failure -> {
+                  throw new InvalidConfigException(
+                      "The plugin " + name + " " + obstacle(failure), failure);
+                }));
   }
 
   /** Waits for a step of the start. */
@@ -308,7 +311,7 @@ final class Plugin implements AutoCloseable {
                 instance.close();
                 return true;
               })
-          .exceptionally(_ -> false)
+          .exceptionally(recovery(_ -> false))
           .join();
     }
     threads.shutdown();

@@ -1,5 +1,7 @@
 package io.barnabas.plugin;
 
+import static io.barnabas.environment.task.Stages.recovery;
+
 import io.barnabas.metadata.config.PluginSettings;
 import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.protocol.Message;
@@ -166,7 +168,8 @@ public final class Telemetry {
                         asker,
                         ((GetTelemetrySubscriptionsRequest) copy).data().clientInstanceId(),
                         image))
-        .exceptionally(_ -> copy.getErrorResponse(Errors.INVALID_RECORD.exception()).data())
+        .exceptionally(
+            recovery(_ -> copy.getErrorResponse(Errors.INVALID_RECORD.exception()).data()))
         .thenApply(response -> KafkaMessages.ours(asker.api(), response));
   }
 

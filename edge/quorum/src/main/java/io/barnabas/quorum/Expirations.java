@@ -1,5 +1,6 @@
 package io.barnabas.quorum;
 
+import io.barnabas.environment.task.Stages;
 import java.util.Comparator;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
@@ -27,7 +28,7 @@ final class Expirations implements ExpirationService {
     Expiry expiry = new Expiry(time.milliseconds() + timeoutMs, sequence++, future);
     waiting.add(expiry);
     // The library would wait for weeks for each commit.
-    var _ = future.whenComplete((_, _) -> waiting.remove(expiry));
+    Stages.whenDone(future, (_, _) -> waiting.remove(expiry));
     return future;
   }
 

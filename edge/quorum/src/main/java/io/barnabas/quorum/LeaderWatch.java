@@ -2,6 +2,7 @@ package io.barnabas.quorum;
 
 import io.barnabas.environment.Shard;
 import io.barnabas.environment.Timers.Timer;
+import io.barnabas.environment.task.Stages;
 import java.util.OptionalInt;
 import java.util.concurrent.CompletionStage;
 import java.util.function.IntPredicate;
@@ -47,7 +48,8 @@ final class LeaderWatch {
       long sentNs = home.clock().monotonicNs();
       long patienceMs = Math.max(SILENCE_MS, lastFetchMs + MARGIN_MS);
       Timer timer = home.timers().schedule(patienceMs, () -> onSilence(node));
-      response.whenComplete(
+      Stages.whenDone(
+          response,
           (_, failure) -> {
             timer.cancel();
             if (failure == null && node == leader) {

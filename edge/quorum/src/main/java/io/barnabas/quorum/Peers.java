@@ -1,7 +1,10 @@
 package io.barnabas.quorum;
 
+import static io.barnabas.environment.task.Stages.recovery;
+
 import io.barnabas.environment.Shard;
 import io.barnabas.environment.Transport;
+import io.barnabas.environment.task.Stages;
 import io.barnabas.protocol.ApiKey;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.Message;
@@ -115,33 +118,32 @@ final class Peers implements NetworkChannel {
             request.destination().host(), request.destination().port());
     Runnable sending =
         () ->
-            ask(request.destination().id(), new Way(address, api == ApiKey.FETCH), message)
-                .thenApply(
-                    response -> {
-                      if (errorOf(response) == ErrorCode.INCONSISTENT_CLUSTER_ID.code()) {
-                        signs.onForeign(address);
-                      }
-                      return signs.isRival(address)
-                          ? noAnswer(api)
-                          : KafkaMessages.kafkaResponse(api, response);
-                    })
-                .exceptionally(
-                    failure -> {
-                      if (!closed && failure.getCause() instanceof ConnectException) {
-                        signs.onGone(address);
-                      }
-                      return noAnswer(api);
-                    })
-                .thenAccept(
-                    response ->
-                        deliver(
-                            response,
-                            () ->
-                                answer.complete(
-                                    new RaftResponse.Inbound(
-                                        request.correlationId(),
-                                        response,
-                                        request.destination()))));
+            Stages.onSuccess(
+                ask(request.destination().id(), new Way(address, api == ApiKey.FETCH), message)
+                    .thenApply(
+                        response -> {
+                          if (errorOf(response) == ErrorCode.INCONSISTENT_CLUSTER_ID.code()) {
+                            signs.onForeign(address);
+                          }
+                          return signs.isRival(address)
+                              ? noAnswer(api)
+                              : KafkaMessages.kafkaResponse(api, response);
+                        })
+                    .exceptionally(
+                        recovery(
+                            failure -> {
+                              if (!closed && failure instanceof ConnectException) {
+                                signs.onGone(address);
+                              }
+                              return noAnswer(api);
+                            })),
+                response ->
+                    deliver(
+                        response,
+                        () ->
+                            answer.complete(
+                                new RaftResponse.Inbound(
+                                    request.correlationId(), response, request.destination()))));
     outgoing.add(new Outgoing(request.destination().id(), sending));
     return answer;
   }

@@ -2,6 +2,7 @@ package io.barnabas.quorum;
 
 import io.barnabas.environment.Shard;
 import io.barnabas.environment.Transport;
+import io.barnabas.environment.task.Stages;
 import io.barnabas.metadata.config.Listener;
 import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.metadata.store.MetadataStoreException;
@@ -136,7 +137,7 @@ public final class QuorumStore implements SharedStore {
     CompletableFuture<T> stage = new CompletableFuture<>();
     long number = questions++;
     unanswered.put(number, stage);
-    var _ = stage.whenComplete((_, _) -> unanswered.remove(number));
+    Stages.whenDone(stage, (_, _) -> unanswered.remove(number));
     if (hasFailed || closed.isDone()) {
       stage.completeExceptionally(new NotLeaderException(epoch, epoch));
     }
@@ -185,17 +186,17 @@ public final class QuorumStore implements SharedStore {
     CompletableFuture<Message> answer = expected();
     thread.run(
         _ ->
-            node.handle(request, version)
-                .whenComplete(
-                    (response, failure) ->
-                        home.execute(
-                            () -> {
-                              if (failure == null) {
-                                answer.complete(KafkaMessages.response(api, response, version));
-                              } else {
-                                answer.completeExceptionally(failure);
-                              }
-                            })));
+            Stages.whenDone(
+                node.handle(request, version),
+                (response, failure) ->
+                    home.execute(
+                        () -> {
+                          if (failure == null) {
+                            answer.complete(KafkaMessages.response(api, response, version));
+                          } else {
+                            answer.completeExceptionally(failure);
+                          }
+                        })));
     return answer;
   }
 
@@ -265,7 +266,9 @@ public final class QuorumStore implements SharedStore {
       return closed;
     }
     thread.run(
-        _ -> node.shutDown().whenComplete((_, _) -> home.execute(() -> thread.run(_ -> finish()))));
+        _ ->
+            Stages.whenDone(
+                node.shutDown(), (_, _) -> home.execute(() -> thread.run(_ -> finish()))));
     return closed;
   }
 
@@ -308,7 +311,7 @@ public final class QuorumStore implements SharedStore {
     @Override
     public void onForeign(InetSocketAddress other) {
       if (foreign.add(other)) {
-        survey.clusterOf(other).thenAccept(cluster -> tellOfForeign(other, cluster));
+        Stages.onSuccess(survey.clusterOf(other), cluster -> tellOfForeign(other, cluster));
       }
     }
 
@@ -361,7 +364,7 @@ public final class QuorumStore implements SharedStore {
   }
 
   private MetadataStoreException told(Throwable failure) {
-    Throwable cause = failure.getCause() == null ? failure : failure.getCause();
+    Throwable cause = Stages.causeOf(failure);
     return failure instanceof MetadataStoreException known
         ? known
         : new MetadataStoreException(

@@ -1,8 +1,11 @@
 package io.barnabas.quorum;
 
+import static io.barnabas.environment.task.Stages.outcome;
+
 import io.barnabas.environment.Shard;
 import io.barnabas.environment.Timers.Timer;
 import io.barnabas.environment.Transport;
+import io.barnabas.environment.task.Stages;
 import io.barnabas.metadata.store.MetadataStoreException;
 import io.barnabas.protocol.channel.ChannelSettings;
 import io.barnabas.protocol.channel.RequestChannel;
@@ -17,7 +20,6 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -93,12 +95,12 @@ final class QuorumSurvey {
               .schedule(
                   INTERVAL_MS,
                   () ->
-                      askAll()
-                          .thenAccept(
-                              quorums -> {
-                                conclude(quorums, followed.get());
-                                repeat(followed);
-                              }));
+                      Stages.onSuccess(
+                          askAll(),
+                          quorums -> {
+                            conclude(quorums, followed.get());
+                            repeat(followed);
+                          }));
     }
   }
 
@@ -166,14 +168,15 @@ final class QuorumSurvey {
             DescribeQuorumResponse.class,
             member.settings().requestTimeoutMs())
         .handle(
-            (answer, failure) -> {
-              if (failure != null) {
-                noteFailure(controller, failure);
-                return Optional.empty();
-              }
-              failures.remove(controller);
-              return ledBy(controller, answer);
-            });
+            outcome(
+                (answer, failure) -> {
+                  if (failure != null) {
+                    noteFailure(controller, failure);
+                    return Optional.empty();
+                  }
+                  failures.remove(controller);
+                  return ledBy(controller, answer);
+                }));
   }
 
   /** The id of a controller's cluster, for the operator. */
@@ -184,10 +187,11 @@ final class QuorumSurvey {
             DescribeClusterResponse.class,
             member.settings().requestTimeoutMs())
         .handle(
-            (answer, _) ->
-                answer == null || answer.clusterId().isEmpty()
-                    ? "another cluster"
-                    : "cluster " + answer.clusterId());
+            outcome(
+                (answer, _) ->
+                    answer == null || answer.clusterId().isEmpty()
+                        ? "another cluster"
+                        : "cluster " + answer.clusterId()));
   }
 
   private RequestChannel channelTo(InetSocketAddress controller) {
@@ -203,7 +207,7 @@ final class QuorumSurvey {
       log.warn(
           "The controller at {} does not respond ({}): start it, or check its listeners and the network",
           text(controller),
-          Objects.requireNonNullElse(failure.getCause(), failure).getMessage());
+          Stages.causeOf(failure).getMessage());
     }
   }
 

@@ -4,6 +4,7 @@ import io.barnabas.environment.CommitLane;
 import io.barnabas.environment.Shard;
 import io.barnabas.environment.Timers.Timer;
 import io.barnabas.environment.Volume;
+import io.barnabas.environment.task.Stages;
 import io.barnabas.metadata.store.MetadataStoreException;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -69,16 +70,16 @@ final class RaftThread {
 
   /** Has something done on the thread. To be called on the home shard. */
   void run(Work work) {
-    lane.submit(home, work)
-        .whenComplete(
-            (waitMs, failure) -> {
-              if (failure == null) {
-                pollAgainIn(waitMs);
-              } else if (!hasEnded) {
-                hasEnded = true;
-                onFailure.accept(failure);
-              }
-            });
+    Stages.whenDone(
+        lane.submit(home, work),
+        (waitMs, failure) -> {
+          if (failure == null) {
+            pollAgainIn(waitMs);
+          } else if (!hasEnded) {
+            hasEnded = true;
+            onFailure.accept(failure);
+          }
+        });
   }
 
   private void pollAgainIn(long waitMs) {

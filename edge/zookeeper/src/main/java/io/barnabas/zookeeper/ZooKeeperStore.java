@@ -2,6 +2,7 @@ package io.barnabas.zookeeper;
 
 import io.barnabas.environment.Shard;
 import io.barnabas.environment.Transport;
+import io.barnabas.environment.task.Stages;
 import io.barnabas.metadata.config.Listener;
 import io.barnabas.metadata.image.BrokerRegistration;
 import io.barnabas.metadata.image.ClusterImage;
@@ -78,7 +79,8 @@ public final class ZooKeeperStore implements SharedStore {
     CompletableFuture<Void> shown = new CompletableFuture<>();
     thread.run(
         _ -> {
-          presence.announce(registration).thenRun(() -> atHome(() -> shown.complete(null)));
+          Stages.runAfter(
+              presence.announce(registration), () -> atHome(() -> shown.complete(null)));
           thread.reviewSoon();
         });
     return shown;

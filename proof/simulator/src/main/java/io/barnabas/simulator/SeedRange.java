@@ -46,7 +46,7 @@ public record SeedRange(long first, long count) {
     long seed = first;
     for (; seed < end && (keepGoing || failed == 0); seed++) {
       try {
-        simulation.run(seed);
+        simulation.runChecked(seed);
       } catch (RuntimeException | Error e) {
         report.accept("%s: seed %d fails: %s".formatted(test, seed, e));
         if (failed++ == 0) {

@@ -1,5 +1,6 @@
 package io.barnabas.simulator;
 
+import io.barnabas.environment.task.Defects;
 import java.util.Collection;
 import java.util.EnumSet;
 import java.util.Map;
@@ -10,11 +11,10 @@ import org.tinylog.core.LogEntryValue;
 import org.tinylog.writers.Writer;
 
 /**
- * The log of simulated brokers. A broker survives its own defects, a violated invariant among them,
- * and only logs them; a simulation must not. Prints only if {@code tinylog.level} is set.
+ * The log of simulated brokers. An error that names a defect is reported as one. Prints only if
+ * {@code tinylog.level} is set.
  */
 public final class DefectLog implements Writer {
-  private static final ThreadLocal<Violation> FIRST = new ThreadLocal<>();
   private static final Pattern DEFECT =
       Pattern.compile(
           "Invariant violated|AssertionError|(NullPointer|IndexOutOfBounds|ClassCast|ConcurrentModification|NoSuchElement)Exception");
@@ -26,14 +26,7 @@ public final class DefectLog implements Writer {
 
   /** The same simulation, whose seeds also fail if a defect is logged. */
   public static Simulation watching(Simulation simulation) {
-    return seed -> {
-      FIRST.remove();
-      Simulation.Outcome outcome = simulation.run(seed);
-      if (FIRST.get() != null) {
-        throw FIRST.get();
-      }
-      return outcome;
-    };
+    return simulation::runChecked;
   }
 
   @Override
@@ -48,9 +41,8 @@ public final class DefectLog implements Writer {
     if (prints) {
       System.out.printf("[%s] %s %s%n", Thread.currentThread().getName(), entry.getLevel(), line);
     }
-    if (entry.getLevel() == Level.ERROR && FIRST.get() == null && DEFECT.matcher(line).find()) {
-      FIRST.set(new Violation("A defect was logged: " + line));
-      FIRST.get().initCause(entry.getException());
+    if (entry.getLevel() == Level.ERROR && DEFECT.matcher(line).find()) {
+      Defects.report(entry.getException() == null ? new Violation(line) : entry.getException());
     }
   }
 

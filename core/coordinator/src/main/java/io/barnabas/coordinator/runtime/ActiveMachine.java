@@ -1,10 +1,13 @@
 package io.barnabas.coordinator.runtime;
 
+import static io.barnabas.environment.task.Stages.recovery;
+
 import io.barnabas.coordinator.ProducerIdentity;
 import io.barnabas.environment.Clock;
 import io.barnabas.environment.Randomness;
 import io.barnabas.environment.Shard;
 import io.barnabas.environment.Timers;
+import io.barnabas.environment.task.Stages;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.RefusedException;
 import io.barnabas.record.TransactionMarker;
@@ -203,7 +206,7 @@ final class ActiveMachine<S extends StateMachine> {
       shard.execute(
           () -> {
             if (begun && !ended) {
-              askNow(_ -> decision.get(), null).exceptionally(this::warn);
+              Stages.watch(askNow(_ -> decision.get(), null).exceptionally(recovery(this::warn)));
             }
           });
     }

@@ -2,6 +2,7 @@ package io.barnabas.coordinator.runtime;
 
 import io.barnabas.coordinator.ProducerIdentity;
 import io.barnabas.environment.Shard;
+import io.barnabas.environment.task.Stages;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.RefusedException;
 import io.barnabas.record.TransactionMarker;
@@ -102,16 +103,16 @@ public final class CoordinatorRuntime<S extends StateMachine> {
     LogLoad load = new LogLoad(shard, coordinatorLog, replay, budget);
     machine.drawOn(budget);
     state = new Loading<>(load, machine);
-    load.run()
-        .whenComplete(
-            (_, failure) -> {
-              if (failure == null) {
-                onLoaded(load, replay, machine);
-              } else {
-                machine.releaseHeap();
-                onLoadFailed(failure);
-              }
-            });
+    Stages.whenDone(
+        load.run(),
+        (_, failure) -> {
+          if (failure == null) {
+            onLoaded(load, replay, machine);
+          } else {
+            machine.releaseHeap();
+            onLoadFailed(failure);
+          }
+        });
   }
 
   private void onLoaded(LogLoad load, BatchReplay replay, ActiveMachine<S> machine) {

@@ -2,6 +2,8 @@ package io.barnabas.coordinator.runtime;
 
 import io.barnabas.coordinator.ProducerIdentity;
 import io.barnabas.environment.Shard;
+import io.barnabas.environment.task.Defects;
+import io.barnabas.environment.task.Stages;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.RefusedException;
 import io.barnabas.record.RecordBatch;
@@ -10,7 +12,6 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -293,7 +294,7 @@ final class DecisionWriter {
     while (earlyOutcome == null && underWay.size() < MAX_UNDER_WAY && !waiting.isEmpty()) {
       PendingBatch batch = waiting.removeFirst();
       underWay.add(batch);
-      append(batch).whenComplete((offset, failure) -> onAppended(batch, offset, failure));
+      Stages.whenDone(append(batch), (offset, failure) -> onAppended(batch, offset, failure));
     }
   }
 
@@ -345,10 +346,7 @@ final class DecisionWriter {
   }
 
   private RefusedException refusal(@Nullable Throwable failure) {
-    Throwable cause =
-        failure instanceof CompletionException && failure.getCause() != null
-            ? failure.getCause()
-            : failure;
+    Throwable cause = failure == null ? null : Defects.check(failure);
     if (cause instanceof RefusedException known) {
       log.warn("{} could not be written: {}", coordinatorLog.name(), known.getMessage());
       return known;

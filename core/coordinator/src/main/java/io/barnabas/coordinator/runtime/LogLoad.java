@@ -1,6 +1,7 @@
 package io.barnabas.coordinator.runtime;
 
 import io.barnabas.environment.Shard;
+import io.barnabas.environment.task.Stages;
 import io.barnabas.record.InvalidBatchException;
 import java.nio.ByteBuffer;
 import java.util.concurrent.CompletableFuture;
@@ -43,7 +44,7 @@ final class LogLoad {
 
   /** Completes when the log is replayed; fails if it can't be read. */
   CompletionStage<Void> run() {
-    var _ = done.whenComplete((_, _) -> endTurn());
+    Stages.whenDone(done, (_, _) -> endTurn());
     readOn();
     return done;
   }
@@ -85,9 +86,9 @@ final class LogLoad {
       shard.timers().schedule(POLL_MS, this::readOn);
     } else {
       long committed = coordinatorLog.committedOffset();
-      coordinatorLog
-          .read(offset, SLICE_BYTES)
-          .whenComplete((slice, failure) -> onSlice(committed, slice, failure));
+      Stages.whenDone(
+          coordinatorLog.read(offset, SLICE_BYTES),
+          (slice, failure) -> onSlice(committed, slice, failure));
     }
   }
 

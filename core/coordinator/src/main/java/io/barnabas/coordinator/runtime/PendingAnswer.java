@@ -1,5 +1,8 @@
 package io.barnabas.coordinator.runtime;
 
+import static io.barnabas.environment.task.Stages.outcome;
+
+import io.barnabas.environment.task.Stages;
 import io.barnabas.protocol.RefusedException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -35,7 +38,7 @@ final class PendingAnswer<T> {
       return;
     }
     tell(Decision.Outcome::committed);
-    decision.response().whenComplete(this::complete);
+    Stages.whenDone(decision.response(), this::complete);
   }
 
   void fail(RefusedException why) {

@@ -4,6 +4,7 @@ import io.barnabas.coordinator.runtime.CoordinatorContext;
 import io.barnabas.coordinator.runtime.Decision;
 import io.barnabas.coordinator.transaction.TransactionState.Ending;
 import io.barnabas.environment.Timers.Timer;
+import io.barnabas.environment.task.Stages;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.RefusedException;
 import io.barnabas.record.TransactionMarker;
@@ -131,22 +132,21 @@ final class Completions {
 
   private void write(
       String transactionalId, Participant participant, TransactionMarker marker, int attempt) {
-    markers
-        .write(participant, marker)
-        .whenComplete(
-            (_, failure) -> {
-              if (failure == null) {
-                onMarked(transactionalId, participant);
-              } else {
-                log.atLevel(attempt == ATTEMPTS_BEFORE_WARNING ? Level.WARN : Level.DEBUG)
-                    .log(
-                        "The transaction marker of {} is not written to {} yet: {}",
-                        transactionalId,
-                        participant,
-                        failure.toString());
-                retry(() -> write(transactionalId, participant, marker, attempt + 1));
-              }
-            });
+    Stages.whenDone(
+        markers.write(participant, marker),
+        (_, failure) -> {
+          if (failure == null) {
+            onMarked(transactionalId, participant);
+          } else {
+            log.atLevel(attempt == ATTEMPTS_BEFORE_WARNING ? Level.WARN : Level.DEBUG)
+                .log(
+                    "The transaction marker of {} is not written to {} yet: {}",
+                    transactionalId,
+                    participant,
+                    failure.toString());
+            retry(() -> write(transactionalId, participant, marker, attempt + 1));
+          }
+        });
   }
 
   private void retry(Runnable task) {

@@ -8,6 +8,8 @@ import io.barnabas.record.CompressionType;
 import io.barnabas.record.EndTransactionMarker;
 import io.barnabas.record.RecordBatch;
 import io.barnabas.record.TransactionMarker;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.List;
@@ -113,7 +115,8 @@ final class SimulatedLog implements CoordinatorLog {
             randomness.nextInt(3),
             () -> {
               if (unreadable) {
-                slice.completeExceptionally(new IllegalStateException("the disk is gone"));
+                slice.completeExceptionally(
+                    new UncheckedIOException(new IOException("the disk is gone")));
               } else {
                 slice.complete(stored.read(offset, bytes));
               }

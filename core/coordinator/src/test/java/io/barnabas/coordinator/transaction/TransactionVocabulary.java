@@ -9,6 +9,8 @@ import io.barnabas.coordinator.runtime.Decision;
 import io.barnabas.protocol.message.ListTransactionsRequest;
 import io.barnabas.protocol.message.ListTransactionsResponse;
 import io.barnabas.record.TransactionMarker;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
@@ -71,7 +73,9 @@ final class TransactionVocabulary implements Vocabulary {
                 markers.equals("succeed") ? "" : ", which will " + markers));
     return switch (markers) {
       case "succeed" -> CompletableFuture.completedStage(null);
-      case "fail" -> CompletableFuture.failedStage(new IllegalStateException("the disk is gone"));
+      case "fail" ->
+          CompletableFuture.failedStage(
+              new UncheckedIOException(new IOException("the disk is gone")));
       default -> new CompletableFuture<>();
     };
   }

@@ -5,6 +5,7 @@ import io.barnabas.environment.Disk;
 import io.barnabas.environment.Randomness;
 import io.barnabas.environment.Shard;
 import io.barnabas.environment.Timers;
+import io.barnabas.environment.task.Defects;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.channels.SelectableChannel;
@@ -12,7 +13,6 @@ import java.nio.channels.SelectionKey;
 import java.nio.channels.Selector;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicBoolean;
-import org.slf4j.LoggerFactory;
 
 /** A shard on a daemon thread that also waits for sockets. It has no disk: it is for clients. */
 public final class SelectorShard implements Shard, AutoCloseable {
@@ -74,12 +74,7 @@ public final class SelectorShard implements Shard, AutoCloseable {
 
   private void runTask(Runnable task) {
     needsWakeup.lazySet(false);
-    try {
-      task.run();
-    } catch (RuntimeException | Error e) {
-      LoggerFactory.getLogger(SelectorShard.class)
-          .error("A task on {} failed", thread.getName(), e);
-    }
+    Defects.guard(task);
   }
 
   @Override

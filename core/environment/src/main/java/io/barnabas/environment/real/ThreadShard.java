@@ -2,21 +2,21 @@ package io.barnabas.environment.real;
 
 import io.barnabas.environment.Clock;
 import io.barnabas.environment.Disk;
+import io.barnabas.environment.Internal;
 import io.barnabas.environment.Randomness;
 import io.barnabas.environment.Shard;
 import io.barnabas.environment.Timers;
+import io.barnabas.environment.task.Defects;
+import io.barnabas.environment.task.Supervisor;
 import java.util.concurrent.RejectedExecutionException;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** A shard on a thread of its own, without a network; for tools and tests. */
 public final class ThreadShard implements Shard, AutoCloseable {
-  private static final Logger LOG = LoggerFactory.getLogger(ThreadShard.class);
-
   private final Inbox<Runnable> inbox = new Inbox<>();
   private final Clock clock = new SystemClock();
   private final Randomness randomness = new SystemRandomness();
   private final TimerQueue timers = new TimerQueue(clock);
+  private final Supervisor supervisor = new Supervisor(clock);
   private final int index;
   private final Disk disk;
   private final Thread thread;
@@ -33,8 +33,8 @@ public final class ThreadShard implements Shard, AutoCloseable {
 
   private void run() {
     while (true) {
-      boolean worked = inbox.drain(ThreadShard::runTask);
-      worked |= timers.runDue(ThreadShard::runTask);
+      boolean worked = inbox.drain(Defects::guard);
+      worked |= timers.runDue(Defects::guard);
       if (worked) {
         continue;
       }
@@ -43,15 +43,6 @@ public final class ThreadShard implements Shard, AutoCloseable {
       } else if (inbox.closeIfEmpty()) {
         return;
       }
-    }
-  }
-
-  /** A task that fails must not take the shard's others with it. */
-  private static void runTask(Runnable task) {
-    try {
-      task.run();
-    } catch (RuntimeException e) {
-      LOG.error("A task of the shard failed", e);
     }
   }
 
@@ -98,5 +89,11 @@ public final class ThreadShard implements Shard, AutoCloseable {
     finishing = true;
     inbox.wake();
     Threads.joinUninterrupted(thread);
+  }
+
+  @Internal
+  @Override
+  public Supervisor supervisor() {
+    return supervisor;
   }
 }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.barnabas.environment.Timers.Timer;
+import io.barnabas.environment.task.Defects;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -66,6 +67,7 @@ class ThreadShardTest {
         });
     shard.execute(() -> end.complete(shard.isCurrent()));
     assertThat(end.get()).isTrue();
+    assertThat(Defects.drain()).hasSize(1);
   }
 
   @Test

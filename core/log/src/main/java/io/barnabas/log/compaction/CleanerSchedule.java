@@ -1,8 +1,11 @@
 package io.barnabas.log.compaction;
 
+import static io.barnabas.environment.task.Stages.outcome;
+
 import io.barnabas.environment.Lane;
 import io.barnabas.environment.Shard;
 import io.barnabas.environment.Timers;
+import io.barnabas.environment.task.Stages;
 import io.barnabas.log.PartitionLog;
 import java.util.Collection;
 import java.util.Comparator;
@@ -79,15 +82,15 @@ public final class CleanerSchedule {
         logs.get().stream().filter(log -> log.config().retention().compact()).toList();
     List<CompletableFuture<Optional<Job>>> jobs = compacted.stream().map(this::job).toList();
     CompletionStage<Void> planned = CompletableFuture.allOf(jobs.toArray(CompletableFuture[]::new));
-    planned
-        .thenCompose(_ -> work(mostUrgent(jobs)))
-        .whenComplete((worked, _) -> goOn(Boolean.TRUE.equals(worked)));
+    Stages.whenDone(
+        planned.thenCompose(_ -> work(mostUrgent(jobs))),
+        (worked, _) -> goOn(Boolean.TRUE.equals(worked)));
   }
 
   /** A log whose files can't be looked into has nothing to do for now. */
   private CompletableFuture<Optional<Job>> job(PartitionLog log) {
     return log.planCleaning(lane)
-        .handle((plan, _) -> plan == null ? Optional.<CleaningPlan>empty() : plan)
+        .handle(outcome((plan, _) -> plan == null ? Optional.<CleaningPlan>empty() : plan))
         .thenApply(plan -> plan.map(found -> new Job(log, found)))
         .toCompletableFuture();
   }

@@ -2,6 +2,7 @@ package io.barnabas.log.compaction;
 
 import io.barnabas.environment.Lane;
 import io.barnabas.environment.Shard;
+import io.barnabas.environment.task.Stages;
 import io.barnabas.log.FileChange;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -78,12 +79,13 @@ final class CleaningSlices {
       return;
     }
     int bytes = Math.max(1, limits.get().sliceBytes());
-    lane.submit(
+    Stages.whenDone(
+        lane.submit(
             volume -> {
               volume.yieldToCommits();
               return step.slice(volume, bytes);
-            })
-        .whenComplete((moved, error) -> onSlice(step, done, moved, error));
+            }),
+        (moved, error) -> onSlice(step, done, moved, error));
   }
 
   private void onSlice(

@@ -1,6 +1,10 @@
 package io.barnabas.log.compaction;
 
+import static io.barnabas.environment.task.Stages.outcome;
+import static io.barnabas.environment.task.Stages.recovery;
+
 import io.barnabas.environment.Lane;
+import io.barnabas.environment.task.Stages;
 import io.barnabas.log.LogConfig;
 import io.barnabas.log.LogException;
 import io.barnabas.log.LogState;
@@ -14,7 +18,6 @@ import java.nio.file.NoSuchFileException;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
@@ -81,17 +84,17 @@ public final class LogCleaner {
     running = done;
     CleaningSlices slices = new CleaningSlices(state.shard(), lane, limits, () -> stopped);
     // What is thrown fails the stage too: else the log would count as being cleaned for ever.
-    CompletableFuture.completedStage(plan)
-        .thenCompose(_ -> newMap(plan, lane, limits.get()))
-        .thenCompose(map -> pass(plan, map, slices))
-        .whenComplete(
-            (end, error) -> {
-              running = null;
-              done.complete(end != null && onCleaned(plan, slices, end));
-              if (error != null) {
-                onFailed(error);
-              }
-            });
+    Stages.whenDone(
+        CompletableFuture.completedStage(plan)
+            .thenCompose(_ -> newMap(plan, lane, limits.get()))
+            .thenCompose(map -> pass(plan, map, slices)),
+        (end, error) -> {
+          running = null;
+          done.complete(end != null && onCleaned(plan, slices, end));
+          if (error != null) {
+            onFailed(error);
+          }
+        });
     return done;
   }
 
@@ -167,7 +170,7 @@ public final class LogCleaner {
     return slices
         .run(rewrite)
         .thenCompose(_ -> swap.swap(group, files, rewrite.sizeBytes()))
-        .exceptionallyCompose(error -> discard(files, slices, error));
+        .exceptionallyCompose(recovery(error -> discard(files, slices, error)));
   }
 
   /** What is left over is of no harm, and goes at the next start if it does not now. */
@@ -175,7 +178,7 @@ public final class LogCleaner {
       SwapFiles files, CleaningSlices slices, Throwable error) {
     return slices
         .once(files::discard)
-        .handle((_, _) -> error)
+        .handle(outcome((_, _) -> error))
         .thenCompose(CompletableFuture::failedFuture);
   }
 
@@ -191,8 +194,7 @@ public final class LogCleaner {
   }
 
   private void onFailed(Throwable error) {
-    Throwable cause =
-        error instanceof CompletionException && error.getCause() != null ? error.getCause() : error;
+    Throwable cause = Stages.causeOf(error);
     switch (cause) {
       case CleaningSlices.AbandonedException e -> LOG.debug("{}", e.getMessage());
       case LogException e -> LOG.debug("The log has failed meanwhile", e);

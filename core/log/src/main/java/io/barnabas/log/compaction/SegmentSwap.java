@@ -1,6 +1,7 @@
 package io.barnabas.log.compaction;
 
 import io.barnabas.environment.Lane;
+import io.barnabas.environment.task.Stages;
 import io.barnabas.log.LogState;
 import io.barnabas.log.retention.DelayedDeletion;
 import io.barnabas.log.segment.Segment;
@@ -60,7 +61,7 @@ public final class SegmentSwap {
                   segments.replace(old, new Segment(files.target(), cleanedBytes, null));
                   deletion.deleteLater(doomed);
                 });
-    swapped.whenComplete((_, error) -> segments.endReplacement(replacement, error));
+    Stages.whenDone(swapped, (_, error) -> segments.endReplacement(replacement, error));
     return swapped;
   }
 }

@@ -1,7 +1,10 @@
 package io.barnabas.log.directory;
 
+import static io.barnabas.environment.task.Stages.recovery;
+
 import io.barnabas.environment.Lane;
 import io.barnabas.environment.Shard;
+import io.barnabas.environment.task.Stages;
 import io.barnabas.log.FileChange;
 import io.barnabas.log.LogException;
 import io.barnabas.log.LogIdentity;
@@ -43,11 +46,11 @@ public final class LogDirectory {
     Lane lane = shard.disk().lane(path.hashCode());
     return lane.submit(volume -> DirectoryContent.open(volume, path))
         .thenApply(content -> new LogDirectory(path, lane, content))
-        .exceptionallyCompose(e -> CompletableFuture.failedFuture(failure(path, e)));
+        .exceptionallyCompose(recovery(e -> CompletableFuture.failedFuture(failure(path, e))));
   }
 
   private static LogException failure(Path path, Throwable error) {
-    Throwable cause = error.getCause() == null ? error : error.getCause();
+    Throwable cause = Stages.causeOf(error);
     if (error instanceof LogException known) {
       return known;
     }

@@ -1,5 +1,7 @@
 package io.barnabas.log.integrity;
 
+import static io.barnabas.environment.task.Stages.outcome;
+
 import io.barnabas.environment.Lane;
 import io.barnabas.environment.MemoryFile;
 import io.barnabas.environment.Volume;
@@ -58,10 +60,11 @@ public final class LogScrub {
               return step;
             })
         .handle(
-            (step, failure) ->
-                step == null
-                    ? onFailed(failure)
-                    : Math.max(onVerified(check, step.result()), step.coldBytes()));
+            outcome(
+                (step, failure) ->
+                    failure != null
+                        ? onFailed(failure)
+                        : Math.max(onVerified(check, step.result()), step.coldBytes())));
   }
 
   /**

@@ -1,5 +1,7 @@
 package io.barnabas.log.integrity;
 
+import static io.barnabas.environment.task.Stages.outcome;
+
 import io.barnabas.environment.FileCache;
 import io.barnabas.environment.FileSlice;
 import io.barnabas.environment.Internal;
@@ -52,10 +54,12 @@ public final class ReadCheck {
   public CompletionStage<FileSlice> verify(Lane lane, FileSlice slice) {
     return lane.submit(volume -> run(volume, slice))
         .handle(
-            (result, failure) ->
-                result == null
-                    ? intactPart(slice, 0, failure)
-                    : intactPart(slice, result.position() - slice.position(), result.corruption()));
+            outcome(
+                (result, failure) ->
+                    result == null
+                        ? intactPart(slice, 0, failure)
+                        : intactPart(
+                            slice, result.position() - slice.position(), result.corruption())));
   }
 
   /**

@@ -1,6 +1,7 @@
 package io.barnabas.log.integrity;
 
 import io.barnabas.environment.Shard;
+import io.barnabas.environment.task.Stages;
 import io.barnabas.log.PartitionLog;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -79,13 +80,12 @@ public final class Scrubber {
       shard.execute(this::nextLog);
       return;
     }
-    scrub
-        .step(shard.disk().coldLane(shard.index()), STEP_BYTES)
-        .thenAccept(
-            bytes -> {
-              long pauseMs = Math.ceilDiv(1_000 * Math.max(bytes, MIN_STEP_BYTES), bytesPerSecond);
-              passMs += pauseMs;
-              shard.timers().schedule(Math.max(minPauseMs, pauseMs), () -> step(log, scrub));
-            });
+    Stages.onSuccess(
+        scrub.step(shard.disk().coldLane(shard.index()), STEP_BYTES),
+        bytes -> {
+          long pauseMs = Math.ceilDiv(1_000 * Math.max(bytes, MIN_STEP_BYTES), bytesPerSecond);
+          passMs += pauseMs;
+          shard.timers().schedule(Math.max(minPauseMs, pauseMs), () -> step(log, scrub));
+        });
   }
 }

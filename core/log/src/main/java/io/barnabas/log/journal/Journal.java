@@ -1,8 +1,11 @@
 package io.barnabas.log.journal;
 
+import static io.barnabas.environment.task.Stages.recovery;
+
 import io.barnabas.environment.CommitLane;
 import io.barnabas.environment.DiskWork;
 import io.barnabas.environment.Shard;
+import io.barnabas.environment.task.Stages;
 import io.barnabas.log.DataLoss;
 import io.barnabas.log.directory.LogDirectory;
 import java.nio.ByteBuffer;
@@ -138,7 +141,7 @@ public final class Journal {
     kept = new HashSet<>(keys); // Set.copyOf is quadratic on the dense hash codes of partitions
     recovered.keys().stream()
         .filter(key -> !keys.contains(key))
-        .forEach(key -> forget(caller, key).exceptionally(_ -> 0L));
+        .forEach(key -> Stages.watch(forget(caller, key).exceptionally(recovery(_ -> 0L))));
     return lane.submit(caller, new JournalRequest.ReleaseOthers(keys, foundSequence));
   }
 

@@ -1,5 +1,8 @@
 package io.barnabas.log.read;
 
+import static io.barnabas.environment.task.Stages.outcome;
+import static io.barnabas.environment.task.Stages.recovery;
+
 import io.barnabas.environment.DiskWork;
 import io.barnabas.environment.FileSlice;
 import io.barnabas.environment.Lane;
@@ -102,7 +105,7 @@ public final class LogReader {
     }
     VolumeFile lent = file == null ? null : file.retain();
     return lane.submit(volume -> lookup.run(volume, lent))
-        .handle((answer, error) -> onAnswer(segment, lookup, request, answer, error))
+        .handle(outcome((answer, error) -> onAnswer(segment, lookup, request, answer, error)))
         .thenCompose(stage -> stage);
   }
 
@@ -123,10 +126,11 @@ public final class LogReader {
     return lane.submit(lookup::read)
         .thenApply(found::passingOver)
         .exceptionallyCompose(
-            error -> {
-              discard(found);
-              return onError(segment, request, error.getCause());
-            });
+            recovery(
+                error -> {
+                  discard(found);
+                  return onError(segment, request, error);
+                }));
   }
 
   private static void discard(ReadResult found) {
@@ -236,10 +240,11 @@ public final class LogReader {
     return lane.submit(
             FileChange.work(volume -> check.requireNoGap(volume, request.offset(), cleaned)))
         .handle(
-            (_, error) ->
-                error == null
-                    ? readAgain(request.from(nextBase))
-                    : onError(segment, request, error))
+            outcome(
+                (_, error) ->
+                    error == null
+                        ? readAgain(request.from(nextBase))
+                        : onError(segment, request, error)))
         .thenCompose(stage -> stage);
   }
 
@@ -311,14 +316,15 @@ public final class LogReader {
             asked.stream().map(TimeLookup.Candidate::of).toList(), state.logStartOffset());
     return lane.submit(question.apply(lookup))
         .exceptionallyCompose(
-            error -> {
-              boolean deletedMeanwhile =
-                  error instanceof NoSuchFileException
-                      && !asked.stream().allMatch(state.segments()::holds);
-              return deletedMeanwhile
-                  ? lookUp(question)
-                  : CompletableFuture.failedFuture(failure(error));
-            });
+            recovery(
+                error -> {
+                  boolean deletedMeanwhile =
+                      error instanceof NoSuchFileException
+                          && !asked.stream().allMatch(state.segments()::holds);
+                  return deletedMeanwhile
+                      ? lookUp(question)
+                      : CompletableFuture.failedFuture(failure(error));
+                }));
   }
 
   /** Takes over a reference to the file. */

@@ -4,6 +4,7 @@ import io.barnabas.environment.Disk;
 import io.barnabas.environment.FileSlice;
 import io.barnabas.environment.Lane;
 import io.barnabas.environment.VolumeFile;
+import io.barnabas.environment.task.Stages;
 import io.barnabas.log.LogState;
 import io.barnabas.log.integrity.ReadCheck;
 import io.barnabas.log.segment.Segment;
@@ -52,15 +53,14 @@ final class ReadAheadCheck {
     CompletableFuture<Void> done = new CompletableFuture<>();
     segment = read;
     running = done;
-    laneFor(next)
-        .submit(volume -> check.run(volume, next))
-        .whenComplete(
-            (_, _) -> {
-              Segment.close(file);
-              segment = null;
-              running = null;
-              done.complete(null);
-            });
+    Stages.whenDone(
+        laneFor(next).submit(volume -> check.run(volume, next)),
+        (_, _) -> {
+          Segment.close(file);
+          segment = null;
+          running = null;
+          done.complete(null);
+        });
   }
 
   private Lane laneFor(FileSlice slice) {

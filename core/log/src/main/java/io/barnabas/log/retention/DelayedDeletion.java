@@ -2,6 +2,7 @@ package io.barnabas.log.retention;
 
 import io.barnabas.environment.Lane;
 import io.barnabas.environment.Timers;
+import io.barnabas.environment.task.Stages;
 import io.barnabas.log.FileChange;
 import io.barnabas.log.LogState;
 import java.nio.file.Path;
@@ -40,13 +41,14 @@ public final class DelayedDeletion {
 
   private void delete(Pending pending, List<Path> files) {
     waiting.remove(pending);
-    lane.submit(
-        FileChange.work(
-            volume -> {
-              for (Path file : files) {
-                volume.delete(file);
-              }
-            }));
+    Stages.watch(
+        lane.submit(
+            FileChange.work(
+                volume -> {
+                  for (Path file : files) {
+                    volume.delete(file);
+                  }
+                })));
   }
 
   void cancel() {

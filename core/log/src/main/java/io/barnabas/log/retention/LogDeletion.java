@@ -2,6 +2,7 @@ package io.barnabas.log.retention;
 
 import io.barnabas.environment.Shard;
 import io.barnabas.environment.Volume;
+import io.barnabas.environment.task.Stages;
 import io.barnabas.log.FileChange;
 import io.barnabas.log.LogIdentity;
 import io.barnabas.log.LogLanes;
@@ -29,7 +30,8 @@ public final class LogDeletion {
     return lanes
         .write()
         .submit(FileChange.work(volume -> moveAway(volume, identity, doomed)))
-        .thenAccept(_ -> lanes.flush().submit(volume -> volume.deleteRecursively(doomed)));
+        .thenAccept(
+            _ -> Stages.watch(lanes.flush().submit(volume -> volume.deleteRecursively(doomed))));
   }
 
   /** An earlier attempt may have moved the folder, and then failed to make that durable. */

@@ -1,5 +1,7 @@
 package io.barnabas.log.retention;
 
+import static io.barnabas.environment.task.Stages.outcome;
+
 import io.barnabas.environment.Volume;
 import io.barnabas.environment.Volume.OpenMode;
 import io.barnabas.log.FileChange;
@@ -72,7 +74,7 @@ public final class LogTrimmer {
   private CompletionStage<Void> removeSegments() {
     CompletionStage<Void> replacement = state.segments().replacement();
     if (replacement != null) {
-      return replacement.handle((_, _) -> true).thenCompose(_ -> removeSegments());
+      return replacement.handle(outcome((_, _) -> true)).thenCompose(_ -> removeSegments());
     }
     removals++;
     List<Path> doomed = new ArrayList<>();

@@ -1,8 +1,8 @@
 package io.barnabas.log.write;
 
+import io.barnabas.environment.task.Stages;
 import java.util.LinkedHashMap;
 import java.util.Objects;
-import java.util.concurrent.CompletionStage;
 
 /**
  * Bounds what recovery has to check of writes that bypassed the journal. They fill no journal file,
@@ -27,7 +27,7 @@ final class BypassedBytes {
     while (totalBytes > maxBytes) {
       JournaledLog oldest = unflushed.firstEntry().getKey();
       forget(oldest);
-      CompletionStage<Void> _ = oldest.flush(); // a log reports its own failure
+      Stages.watch(oldest.flush()); // a log reports its own failure
     }
   }
 

@@ -1,10 +1,13 @@
 package io.barnabas.log.write;
 
+import static io.barnabas.environment.task.Stages.recovery;
+
 import io.barnabas.environment.Lane;
 import io.barnabas.environment.Timers;
 import io.barnabas.environment.Volume;
 import io.barnabas.environment.Volume.OpenMode;
 import io.barnabas.environment.VolumeFile;
+import io.barnabas.environment.task.Stages;
 import io.barnabas.log.FileChange;
 import io.barnabas.log.LogConfig;
 import io.barnabas.log.LogException;
@@ -86,7 +89,7 @@ public final class Flusher {
   public void onWritten() {
     LogConfig.Flush limits = state.config().flush();
     if (state.writtenOffset() - flushedOffset >= limits.messages()) {
-      flush();
+      Stages.watch(flush());
     } else if (timer == null && limits.ms() != Long.MAX_VALUE) {
       timer = state.shard().timers().schedule(limits.ms(), this::onTimer);
     }
@@ -94,7 +97,7 @@ public final class Flusher {
 
   private void onTimer() {
     timer = null;
-    flush();
+    Stages.watch(flush());
   }
 
   public void cancel() {
@@ -143,7 +146,7 @@ public final class Flusher {
    */
   CompletionStage<Void> syncBy(FileChange work) {
     return lane.submit(FileChange.work(work))
-        .exceptionallyCompose(this::fail)
+        .exceptionallyCompose(recovery(this::fail))
         .thenCompose(
             _ -> failure == null ? CompletableFuture.completedFuture(null) : failed(failure));
   }

@@ -1,6 +1,7 @@
 package io.barnabas.log.write;
 
 import io.barnabas.environment.Lane;
+import io.barnabas.environment.task.Stages;
 import io.barnabas.log.FileChange;
 import io.barnabas.log.LogState;
 import io.barnabas.log.segment.IndexTail;
@@ -50,15 +51,15 @@ final class IndexRelief {
       return;
     }
     isWriting = true;
-    lane.submit(FileChange.work(volume -> entries.write(volume, active.paths())))
-        .whenComplete(
-            (_, error) -> {
-              isWriting = false;
-              if (error == null) {
-                index.forget(entries);
-              } else {
-                LOG.debug("The index entries of {} stay in memory", active.paths().log(), error);
-              }
-            });
+    Stages.whenDone(
+        lane.submit(FileChange.work(volume -> entries.write(volume, active.paths()))),
+        (_, error) -> {
+          isWriting = false;
+          if (error == null) {
+            index.forget(entries);
+          } else {
+            LOG.debug("The index entries of {} stay in memory", active.paths().log(), error);
+          }
+        });
   }
 }

@@ -1,6 +1,10 @@
 package io.barnabas.log.write;
 
+import static io.barnabas.environment.task.Stages.outcome;
+import static io.barnabas.environment.task.Stages.recovery;
+
 import io.barnabas.environment.Shard;
+import io.barnabas.environment.task.Stages;
 import io.barnabas.log.journal.Journal;
 import io.barnabas.log.journal.JournalKey;
 import io.barnabas.log.journal.JournalSpan;
@@ -175,7 +179,8 @@ public final class JournaledLog {
 
   private void release(long sequence) {
     if (sequence > 0) {
-      journal.release(shard, key, sequence, flushedOffset).exceptionally(_ -> 0L);
+      Stages.watch(
+          journal.release(shard, key, sequence, flushedOffset).exceptionally(recovery(_ -> 0L)));
       owner.noteReleased(this);
     }
   }
@@ -192,8 +197,8 @@ public final class JournaledLog {
             ? journal.forget(shard, key)
             : CompletableFuture.completedStage(0L);
     return forgotten
-        .exceptionallyCompose(_ -> journal.release(shard, key, ALL))
-        .handle((_, _) -> null);
+        .exceptionallyCompose(recovery(_ -> journal.release(shard, key, ALL)))
+        .handle(outcome((_, _) -> null));
   }
 
   CompletionStage<Void> flush() {

@@ -1,6 +1,10 @@
 package io.barnabas.log.write;
 
+import static io.barnabas.environment.task.Stages.outcome;
+import static io.barnabas.environment.task.Stages.recovery;
+
 import io.barnabas.environment.Shard;
+import io.barnabas.environment.task.Stages;
 import io.barnabas.log.FileChange;
 import io.barnabas.log.LogIdentity;
 import io.barnabas.log.StartPoint;
@@ -54,7 +58,7 @@ public final class ShardJournal {
   /** Begins to use a journal on a shard; to be called on it. */
   public static ShardJournal of(Shard shard, Journal journal, TailMemory memory) {
     ShardJournal begun = new ShardJournal(shard, journal, memory);
-    journal.subscribe(shard, begun::onFileBegun).exceptionally(_ -> 0L);
+    Stages.watch(journal.subscribe(shard, begun::onFileBegun).exceptionally(recovery(_ -> 0L)));
     return begun;
   }
 
@@ -133,13 +137,13 @@ public final class ShardJournal {
         .submit(FileChange.work(volume -> new JournalSpill(volume, identity.folder()).write(found)))
         .thenRun(() -> settle(identity))
         .thenCompose(_ -> journal.release(shard, key(identity), journal.foundSequence()))
-        .handle((_, _) -> null);
+        .handle(outcome((_, _) -> null));
   }
 
   /** A log that can't be opened is deleted; completes when nothing of it can come back. */
   public CompletionStage<Void> forgetFound(LogIdentity identity) {
     settle(identity);
-    return journal.forget(shard, key(identity)).handle((_, _) -> null);
+    return journal.forget(shard, key(identity)).handle(outcome((_, _) -> null));
   }
 
   /**
@@ -171,12 +175,12 @@ public final class ShardJournal {
     if (flush.isDone()) {
       onFlushed(log, !flush.isCompletedExceptionally(), stillDirty);
     } else {
-      CompletionStage<Void> _ =
-          flush.whenComplete(
-              (_, error) -> {
-                onFlushed(log, error == null, dirty);
-                flushOldest();
-              });
+      Stages.whenDone(
+          flush,
+          (_, error) -> {
+            onFlushed(log, error == null, dirty);
+            flushOldest();
+          });
     }
   }
 

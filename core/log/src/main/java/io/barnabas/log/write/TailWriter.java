@@ -1,7 +1,11 @@
 package io.barnabas.log.write;
 
+import static io.barnabas.environment.task.Stages.outcome;
+import static io.barnabas.environment.task.Stages.recovery;
+
 import io.barnabas.environment.Lane;
 import io.barnabas.environment.Volume;
+import io.barnabas.environment.task.Stages;
 import io.barnabas.log.FileChange;
 import io.barnabas.log.segment.Segment;
 import io.barnabas.log.segment.SegmentTail;
@@ -44,7 +48,11 @@ public final class TailWriter {
       known.free();
     }
     SegmentTail begun =
-        new SegmentTail(memory, appendedTo, position, () -> settle().exceptionally(_ -> null));
+        new SegmentTail(
+            memory,
+            appendedTo,
+            position,
+            () -> Stages.watch(settle().exceptionally(recovery(_ -> null))));
     appendedTo.keepTail(begun);
     return begun;
   }
@@ -56,9 +64,9 @@ public final class TailWriter {
       return;
     }
     if (memory.isShort()) {
-      start(grown, grown.writtenBytes());
+      Stages.watch(start(grown, grown.writtenBytes()));
     } else if (grown.pendingBytes() >= memory.pieceBytes()) {
-      start(grown, grown.writtenBytes() & -Volume.BLOCK_BYTES);
+      Stages.watch(start(grown, grown.writtenBytes() & -Volume.BLOCK_BYTES));
     }
   }
 
@@ -88,7 +96,7 @@ public final class TailWriter {
     long end = Math.min(wantedEnd, (from + MAX_PIECES * memory.pieceBytes()) & -Volume.BLOCK_BYTES);
     CompletionStage<Void> done =
         lane.submit(FileChange.work(new SegmentWrite(grown.paths(), from, tail.slices(from, end))))
-            .handle((_, error) -> onDone(grown, end, error))
+            .handle(outcome((_, error) -> onDone(grown, end, error)))
             .thenCompose(stage -> stage);
     running = done;
     return done;

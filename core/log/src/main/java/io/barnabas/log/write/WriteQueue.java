@@ -1,6 +1,7 @@
 package io.barnabas.log.write;
 
 import io.barnabas.environment.Lane;
+import io.barnabas.environment.task.Stages;
 import io.barnabas.log.FileChange;
 import io.barnabas.log.LogException;
 import io.barnabas.log.segment.Segment;
@@ -190,16 +191,14 @@ public final class WriteQueue {
   private void start(WriteStep.Group group) {
     waiting.remove();
     underWay.add(group);
-    writer.write(group).whenComplete((_, error) -> onWritten(group, error));
+    Stages.whenDone(writer.write(group), (_, error) -> onWritten(group, error));
   }
 
   private void start(WriteStep.Change change) {
     waiting.remove();
     isChanging = true;
-    writer
-        .settle()
-        .thenCompose(_ -> submit(change))
-        .whenComplete((_, error) -> onChanged(change, error));
+    Stages.whenDone(
+        writer.settle().thenCompose(_ -> submit(change)), (_, error) -> onChanged(change, error));
   }
 
   /** After a failure the files may be recovered or deleted on another lane. */

@@ -9,6 +9,7 @@ import io.barnabas.environment.Volume;
 import io.barnabas.environment.simulated.CrashedException;
 import io.barnabas.environment.simulated.FaultPlan;
 import io.barnabas.environment.simulated.FaultPlan.Fault;
+import io.barnabas.environment.task.Defects;
 import io.barnabas.log.LogConfig;
 import io.barnabas.log.LogFixture;
 import io.barnabas.log.PartitionLog;
@@ -171,6 +172,7 @@ class LogCleanerTest {
     CleanerLimits huge = new CleanerLimits(Long.MAX_VALUE, 1e-12, 100, 1e9, 1);
 
     assertThat(clean(huge)).isFalse();
+    assertThat(Defects.drain()).singleElement().isInstanceOf(OutOfMemoryError.class);
 
     assertThat(clean()).isTrue();
     assertThat(contents()).containsExactly("a=2@1");

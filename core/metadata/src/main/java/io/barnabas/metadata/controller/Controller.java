@@ -1,7 +1,12 @@
 package io.barnabas.metadata.controller;
 
+import static io.barnabas.environment.task.Stages.outcome;
+import static io.barnabas.environment.task.Stages.recovery;
+
 import io.barnabas.environment.Internal;
 import io.barnabas.environment.Shard;
+import io.barnabas.environment.task.Defects;
+import io.barnabas.environment.task.Stages;
 import io.barnabas.metadata.config.BrokerConfig;
 import io.barnabas.metadata.controller.node.QuorumFeatures;
 import io.barnabas.metadata.image.ClusterImage;
@@ -24,7 +29,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -101,13 +105,13 @@ public final class Controller implements ControllerLink {
     return store
         .open(new StoreListener())
         .thenAccept(_ -> requireKnownFeatures())
-        .thenCompose(_ -> beginLeading().exceptionallyCompose(this::unlessDeposed))
+        .thenCompose(_ -> beginLeading().exceptionallyCompose(recovery(this::unlessDeposed)))
         .thenApply(_ -> image);
   }
 
   /** A node that loses the lead while it starts goes on as a follower. */
   private CompletionStage<Long> unlessDeposed(Throwable failure) {
-    Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
+    Throwable cause = Stages.causeOf(failure);
     return cause instanceof NotLeaderException
         ? CompletableFuture.completedStage(image.offset())
         : CompletableFuture.failedStage(failure);
@@ -218,7 +222,9 @@ public final class Controller implements ControllerLink {
       long sinceNs = shard.clock().monotonicNs();
       CompletionStage<R> response =
           lastChange
-              .handle((_, _) -> new PolicyReview(policy, shard.clock().monotonicNs() - sinceNs))
+              .handle(
+                  outcome(
+                      (_, _) -> new PolicyReview(policy, shard.clock().monotonicNs() - sinceNs)))
               .thenCompose(review -> enqueue(command, review));
       lastChange = response;
       return response;
@@ -280,7 +286,7 @@ public final class Controller implements ControllerLink {
       return;
     }
     committing = true;
-    store.append(epoch, records).whenComplete((offset, failure) -> onCommitted(group, failure));
+    Stages.whenDone(store.append(epoch, records), (offset, failure) -> onCommitted(group, failure));
   }
 
   /** Decides one after the other, each on what the ones before it will have done. */
@@ -303,7 +309,7 @@ public final class Controller implements ControllerLink {
   }
 
   private void noteIfError(@Nullable Throwable failure) {
-    Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
+    Throwable cause = failure == null ? null : Defects.check(failure);
     if (cause != null
         && !(cause instanceof NotLeaderException || cause instanceof RefusedException)) {
       observer.onMetadataError();
@@ -328,14 +334,13 @@ public final class Controller implements ControllerLink {
     if (!opened || transactions.isOpen() || store.bytesSinceSnapshot() < snapshotBytes) {
       return;
     }
-    store
-        .writeSnapshot(image)
-        .whenComplete(
-            (done, failure) -> {
-              if (failure != null) {
-                LOG.warn("Writing a metadata snapshot failed: {}", failure.getMessage());
-              }
-            });
+    Stages.whenDone(
+        store.writeSnapshot(image),
+        (done, failure) -> {
+          if (failure != null) {
+            LOG.warn("Writing a metadata snapshot failed: {}", failure.getMessage());
+          }
+        });
   }
 
   private void publish(ImageDelta delta, long lastOffset) {
@@ -385,7 +390,7 @@ public final class Controller implements ControllerLink {
       epoch = leaderId == nodeId ? newEpoch : NOT_LEADING;
       boolean isLeading = epoch != NOT_LEADING;
       if (opened && isLeading) {
-        beginLeading();
+        Stages.watch(beginLeading());
       }
       if (isLeading != wasLeading) {
         leadershipListeners.forEach(listener -> listener.accept(isLeading));
@@ -433,8 +438,7 @@ public final class Controller implements ControllerLink {
     }
 
     void fail(Throwable failure) {
-      Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
-      response.completeExceptionally(cause != null ? cause : failure);
+      response.completeExceptionally(Stages.causeOf(failure));
     }
   }
 }

@@ -1,6 +1,7 @@
 package io.barnabas.metadata.policy;
 
 import io.barnabas.environment.Shard;
+import io.barnabas.environment.task.Stages;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.RefusedException;
 import java.util.ArrayDeque;
@@ -64,19 +65,16 @@ public final class PolicyReview {
       then.run();
       return;
     }
-    policy
-        .orElseThrow()
-        .validate(next, shard)
-        .whenComplete(
-            (_, failure) -> {
-              verdicts.put(next, Optional.ofNullable(failure).map(PolicyReview::refusalOf));
-              if (failure instanceof RefusedException e
-                  && e.error() == ErrorCode.REQUEST_TIMED_OUT) {
-                timeout = e;
-                open.clear();
-              }
-              settle(shard, then);
-            });
+    Stages.whenDone(
+        policy.orElseThrow().validate(next, shard),
+        (_, failure) -> {
+          verdicts.put(next, Optional.ofNullable(failure).map(PolicyReview::refusalOf));
+          if (failure instanceof RefusedException e && e.error() == ErrorCode.REQUEST_TIMED_OUT) {
+            timeout = e;
+            open.clear();
+          }
+          settle(shard, then);
+        });
   }
 
   private static RefusedException refusalOf(Throwable failure) {

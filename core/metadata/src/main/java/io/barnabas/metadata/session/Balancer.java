@@ -2,6 +2,7 @@ package io.barnabas.metadata.session;
 
 import io.barnabas.environment.Internal;
 import io.barnabas.environment.Shard;
+import io.barnabas.environment.task.Stages;
 import io.barnabas.metadata.config.BalancerConfig;
 import io.barnabas.metadata.config.BrokerConfig;
 import io.barnabas.metadata.controller.Command;
@@ -111,16 +112,15 @@ public final class Balancer {
   }
 
   private void run() {
-    CompletableFuture.completedStage(Optional.<Disks>empty())
-        .thenCompose(this::step)
-        .whenComplete(
-            (isBusy, failure) -> {
-              if (failure != null && controller.isLeading()) {
-                report(failure.toString());
-              }
-              isRunning = false;
-              schedule(failure == null && isBusy);
-            });
+    Stages.whenDone(
+        CompletableFuture.completedStage(Optional.<Disks>empty()).thenCompose(this::step),
+        (isBusy, failure) -> {
+          if (failure != null && controller.isLeading()) {
+            report(failure.toString());
+          }
+          isRunning = false;
+          schedule(failure == null && isBusy);
+        });
   }
 
   /** Completes with whether the next step is due soon. */

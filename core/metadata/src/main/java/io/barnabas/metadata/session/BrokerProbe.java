@@ -2,6 +2,7 @@ package io.barnabas.metadata.session;
 
 import io.barnabas.environment.Shard;
 import io.barnabas.environment.Transport;
+import io.barnabas.environment.task.Stages;
 import io.barnabas.metadata.image.BrokerRegistration;
 import io.barnabas.metadata.image.BrokerRegistration.Endpoint;
 import io.barnabas.protocol.channel.ChannelSettings;
@@ -97,17 +98,12 @@ public final class BrokerProbe {
   private void look(InetSocketAddress address, int tries, CompletableFuture<Result> answer) {
     RequestChannel channel =
         new RequestChannel(shard, transport, address, ChannelSettings.of("controller"));
-    channel
-        .ask(new ApiVersionsRequest(), ApiVersionsResponse.class, PATIENCE_MS)
-        .whenComplete(
-            (_, failure) -> {
-              channel.close();
-              conclude(address, tries, answer, causeOf(failure));
-            });
-  }
-
-  private static @Nullable Throwable causeOf(@Nullable Throwable failure) {
-    return failure == null || failure.getCause() == null ? failure : failure.getCause();
+    Stages.whenDone(
+        channel.ask(new ApiVersionsRequest(), ApiVersionsResponse.class, PATIENCE_MS),
+        (_, failure) -> {
+          channel.close();
+          conclude(address, tries, answer, failure);
+        });
   }
 
   private void conclude(

@@ -2,6 +2,7 @@ package io.barnabas.metadata.session;
 
 import io.barnabas.environment.Shard;
 import io.barnabas.environment.Timers.Timer;
+import io.barnabas.environment.task.Stages;
 import io.barnabas.metadata.controller.Command;
 import io.barnabas.metadata.controller.Controller;
 import io.barnabas.metadata.image.BrokerRegistration;
@@ -126,7 +127,7 @@ public final class BrokerSessions {
             fenceIfDead(broker.id(), session);
           }
         };
-    shard.timers().schedule(intervalMs, () -> probed.thenRun(decision));
+    shard.timers().schedule(intervalMs, () -> Stages.runAfter(probed, decision));
   }
 
   /**
@@ -138,7 +139,8 @@ public final class BrokerSessions {
     BrokerSession session = sessions.get(node);
     if (session != null) {
       session.markPredecessor();
-      isGone.thenAccept(
+      Stages.onSuccess(
+          isGone,
           refuses -> {
             if (refuses) {
               session.onListenerGone();
@@ -355,15 +357,13 @@ public final class BrokerSessions {
     session.onFencing();
     BrokerHeartbeatRequest wish =
         new BrokerHeartbeatRequest().brokerId(id).brokerEpoch(session.epoch()).wantFence(true);
-    controller
-        .submit(new Command.BrokerHeartbeat(wish))
-        .exceptionally(
-            failure -> {
-              if (controller.epoch() >= 0) {
-                log.warn("Broker {} can't be fenced: {}", id, failure.toString());
-              }
-              return null;
-            });
+    Stages.onFailure(
+        controller.submit(new Command.BrokerHeartbeat(wish)),
+        failure -> {
+          if (controller.epoch() >= 0) {
+            log.warn("Broker {} can't be fenced: {}", id, failure.toString());
+          }
+        });
   }
 
   /** A broker follows the metadata by a connection, which ends when its process does. */
@@ -400,7 +400,8 @@ public final class BrokerSessions {
 
   private void note(BrokerRegistration broker, CompletionStage<BrokerProbe.Result> probed) {
     BrokerSession session = sessionOf(broker);
-    probed.thenAccept(
+    Stages.onSuccess(
+        probed,
         result -> {
           session.onProbed(result);
           fenceIfDead(broker.id(), session);

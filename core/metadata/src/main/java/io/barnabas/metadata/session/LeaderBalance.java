@@ -2,6 +2,7 @@ package io.barnabas.metadata.session;
 
 import io.barnabas.environment.Shard;
 import io.barnabas.environment.Timers.Timer;
+import io.barnabas.environment.task.Stages;
 import io.barnabas.metadata.config.ClusterConfig;
 import io.barnabas.metadata.controller.Command;
 import io.barnabas.metadata.controller.Controller;
@@ -54,7 +55,7 @@ public final class LeaderBalance {
     }
     ElectLeadersRequest all =
         new ElectLeadersRequest().electionType(PREFERRED).topicPartitions(null);
-    controller.submit(new Command.ElectLeaders(all)).whenComplete((_, _) -> lookLater());
+    Stages.whenDone(controller.submit(new Command.ElectLeaders(all)), (_, _) -> lookLater());
   }
 
   /** An election costs clients a moment, so a few partitions in the wrong place are borne. */

@@ -1,5 +1,6 @@
 package io.barnabas.metadata.session;
 
+import io.barnabas.environment.task.Stages;
 import io.barnabas.metadata.image.BrokerRegistration;
 import java.util.HashMap;
 import java.util.Map;
@@ -29,14 +30,13 @@ final class ReachedBrokers {
     for (BrokerRegistration broker : brokers.values()) {
       if (!broker.isFenced() && !isIn(probedEpochs, broker)) {
         probedEpochs.put(broker.id(), broker.epoch());
-        probe
-            .probeOnce(broker)
-            .thenAccept(
-                result -> {
-                  if (result != BrokerProbe.Result.GONE) {
-                    reachedEpochs.merge(broker.id(), broker.epoch(), Math::max);
-                  }
-                });
+        Stages.onSuccess(
+            probe.probeOnce(broker),
+            result -> {
+              if (result != BrokerProbe.Result.GONE) {
+                reachedEpochs.merge(broker.id(), broker.epoch(), Math::max);
+              }
+            });
       }
     }
   }

@@ -1,5 +1,6 @@
 package io.barnabas.metadata.session;
 
+import io.barnabas.environment.task.Stages;
 import io.barnabas.metadata.controller.Command;
 import io.barnabas.metadata.controller.Controller;
 import io.barnabas.metadata.controller.ImageListener;
@@ -90,8 +91,10 @@ public final class TopicGrowth implements ImageListener {
         });
     if (!wishes.isEmpty()) {
       // What fails is tried again when a broker comes or goes, or the topic changes.
-      controller.submit(
-          new Command.AlterReassignments(new AlterPartitionReassignmentsRequest().topics(wishes)));
+      Stages.watch(
+          controller.submit(
+              new Command.AlterReassignments(
+                  new AlterPartitionReassignmentsRequest().topics(wishes))));
     }
   }
 
@@ -133,9 +136,10 @@ public final class TopicGrowth implements ImageListener {
                     new IncrementalAlterConfigsRequest.AlterableConfig()
                         .name(MIN_ISR)
                         .value(Integer.toString(minIsr))));
-    controller.submitUnreviewed(
-        new Command.IncrementalAlterConfigs(
-            new IncrementalAlterConfigsRequest().resources(List.of(resource))));
+    Stages.watch(
+        controller.submitUnreviewed(
+            new Command.IncrementalAlterConfigs(
+                new IncrementalAlterConfigsRequest().resources(List.of(resource)))));
   }
 
   /** The new replicas of neighbouring partitions begin with different brokers. */

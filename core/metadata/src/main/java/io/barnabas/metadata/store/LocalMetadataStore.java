@@ -1,9 +1,12 @@
 package io.barnabas.metadata.store;
 
+import static io.barnabas.environment.task.Stages.outcome;
+
 import io.barnabas.environment.Lane;
 import io.barnabas.environment.ReserveFile;
 import io.barnabas.environment.Shard;
 import io.barnabas.environment.Volume;
+import io.barnabas.environment.task.Stages;
 import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.metadata.store.FileNames.SnapshotId;
 import io.barnabas.protocol.Message;
@@ -62,7 +65,7 @@ public final class LocalMetadataStore implements MetadataStore {
   public CompletionStage<Void> open(Listener newListener) {
     this.listener = newListener;
     return lane.submit(this::load)
-        .handle((loaded, failure) -> result(loaded, failure, "read"))
+        .handle(outcome((loaded, failure) -> result(loaded, failure, "read")))
         .thenAccept(this::publish);
   }
 
@@ -116,7 +119,7 @@ public final class LocalMetadataStore implements MetadataStore {
     }
     long timestampMs = shard.clock().wallMs();
     return lane.submit(volume -> write(volume, leaderEpoch, timestampMs, records))
-        .handle((appended, failure) -> result(appended, failure, "written"))
+        .handle(outcome((appended, failure) -> result(appended, failure, "written")))
         .thenApply(
             appended -> {
               bytesSinceSnapshot += appended.sizeBytes();
@@ -140,7 +143,7 @@ public final class LocalMetadataStore implements MetadataStore {
               log.writeSnapshot(volume, id, image, timestampMs);
               return true;
             })
-        .handle((done, failure) -> result(done, failure, "written"))
+        .handle(outcome((done, failure) -> result(done, failure, "written")))
         .thenAccept(done -> {});
   }
 
@@ -151,7 +154,7 @@ public final class LocalMetadataStore implements MetadataStore {
               log.close();
               return true;
             })
-        .handle((done, failure) -> result(done, failure, "closed"))
+        .handle(outcome((done, failure) -> result(done, failure, "closed")))
         .thenAccept(done -> {});
   }
 
@@ -159,7 +162,7 @@ public final class LocalMetadataStore implements MetadataStore {
     if (value != null) {
       return value;
     }
-    Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
+    Throwable cause = Stages.causeOf(Objects.requireNonNull(failure));
     if (cause instanceof MetadataStoreException e) {
       throw e;
     }
@@ -167,6 +170,6 @@ public final class LocalMetadataStore implements MetadataStore {
       throw new MetadataStoreException(
           "The metadata log in " + folder + " can't be " + verb + ": " + e.getMessage(), e);
     }
-    throw new CompletionException(Objects.requireNonNull(cause));
+    throw new CompletionException(cause);
   }
 }

@@ -5,6 +5,7 @@ import io.barnabas.environment.Internal;
 import io.barnabas.environment.Shard;
 import io.barnabas.environment.Timers.Timer;
 import io.barnabas.environment.Transport;
+import io.barnabas.environment.task.Stages;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.Message;
 import io.barnabas.protocol.message.ApiVersionsRequest;
@@ -155,7 +156,7 @@ public final class RequestChannel {
             deadlines.after(settings.setupTimeoutMs()));
     deadlines.watch(question.deadlineNs());
     opened.ask(question, API_VERSIONS_VERSION);
-    question.answer().thenAccept(answer -> onVersions(opened, answer.message()));
+    Stages.onSuccess(question.answer(), answer -> onVersions(opened, answer.message()));
   }
 
   private void onVersions(Conversation opened, ApiVersionsResponse response) {

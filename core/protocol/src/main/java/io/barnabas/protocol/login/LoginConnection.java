@@ -6,6 +6,7 @@ import io.barnabas.environment.OutboundConnection.AnswerHandler;
 import io.barnabas.environment.OutboundConnection.LentFrame;
 import io.barnabas.environment.Shard;
 import io.barnabas.environment.Timers.Timer;
+import io.barnabas.environment.task.Stages;
 import io.barnabas.protocol.ApiKey;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.MalformedMessageException;
@@ -71,10 +72,9 @@ final class LoginConnection implements OutboundConnection, AnswerHandler {
 
   private void logIn() {
     isLoggedIn = false;
-    terms
-        .logins()
-        .begin(address.getHostString())
-        .whenComplete((begun, failure) -> shard.execute(() -> onBegun(begun, failure)));
+    Stages.whenDone(
+        terms.logins().begin(address.getHostString()),
+        (begun, failure) -> shard.execute(() -> onBegun(begun, failure)));
   }
 
   private void onBegun(ClientExchange begun, @Nullable Throwable failure) {

@@ -3,6 +3,7 @@ package io.barnabas.replication.follow;
 import io.barnabas.environment.Shard;
 import io.barnabas.environment.Timers.Timer;
 import io.barnabas.environment.Transport;
+import io.barnabas.environment.task.Stages;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.channel.ChannelSettings;
 import io.barnabas.protocol.channel.LentAnswer;
@@ -65,7 +66,8 @@ final class LeaderFetcher {
     if (awaitsAnswer && channel != null) {
       // The leader answers what waits there when another request comes.
       awaitsAnswer = false;
-      channel.ask(new ApiVersionsRequest(), ApiVersionsResponse.class, settings.timeoutMs());
+      Stages.watch(
+          channel.ask(new ApiVersionsRequest(), ApiVersionsResponse.class, settings.timeoutMs()));
     } else if (!underWay) {
       // Others may come in the same turn.
       fetchIn(0);
@@ -112,8 +114,8 @@ final class LeaderFetcher {
     }
     underWay = true;
     awaitsAnswer = true;
-    open.borrow(request(wanted), FetchResponse.class, settings.timeoutMs())
-        .whenComplete(this::onAnswer);
+    Stages.whenDone(
+        open.borrow(request(wanted), FetchResponse.class, settings.timeoutMs()), this::onAnswer);
   }
 
   /** The address may be another one since the last connection. */
@@ -174,13 +176,13 @@ final class LeaderFetcher {
       // The session was pushed out, or its connection is served by another shard now.
       session.reset();
     }
-    workIn(response)
-        .thenRun(
-            () -> {
-              answer.release().run();
-              underWay = false;
-              fetch();
-            });
+    Stages.runAfter(
+        workIn(response),
+        () -> {
+          answer.release().run();
+          underWay = false;
+          fetch();
+        });
   }
 
   private CompletionStage<Void> workIn(FetchResponse response) {

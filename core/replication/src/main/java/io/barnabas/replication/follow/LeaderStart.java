@@ -1,5 +1,7 @@
 package io.barnabas.replication.follow;
 
+import static io.barnabas.environment.task.Stages.outcome;
+
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.channel.RequestChannel;
 import io.barnabas.protocol.message.ListOffsetsRequest;
@@ -27,7 +29,7 @@ record LeaderStart(RequestChannel channel, int self, int timeoutMs, boolean isTi
     return channel
         .ask(request, ListOffsetsResponse.class, timeoutMs)
         .thenApply(answer -> answer.topics().getFirst().partitions().getFirst())
-        .handle((answer, _) -> answer)
+        .handle(outcome((answer, _) -> answer))
         .thenCompose(answer -> begin(follower, answer));
   }
 

@@ -2,6 +2,7 @@ package io.barnabas.replication.mirror;
 
 import io.barnabas.environment.Shard;
 import io.barnabas.environment.Timers.Timer;
+import io.barnabas.environment.task.Stages;
 import io.barnabas.log.TopicPartition;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.message.MetadataResponse;
@@ -175,18 +176,17 @@ final class LinkFetchers {
     }
     isRefreshing = true;
     refreshedNs = isStale ? shard.clock().monotonicNs() : refreshedNs;
-    source
-        .metadata(due.stream().map(it -> it.name().topic()).distinct().toList())
-        .whenComplete(
-            (response, failure) -> {
-              isRefreshing = false;
-              due.removeIf(it -> !places.containsKey(it) || !it.terms().isFetching());
-              if (failure == null) {
-                route(due, response);
-              } else {
-                due.forEach(it -> unrouted(it, SourceLink.messageOf(failure)));
-              }
-            });
+    Stages.whenDone(
+        source.metadata(due.stream().map(it -> it.name().topic()).distinct().toList()),
+        (response, failure) -> {
+          isRefreshing = false;
+          due.removeIf(it -> !places.containsKey(it) || !it.terms().isFetching());
+          if (failure == null) {
+            route(due, response);
+          } else {
+            due.forEach(it -> unrouted(it, SourceLink.messageOf(failure)));
+          }
+        });
   }
 
   private void route(List<PartitionMirror> due, MetadataResponse response) {

@@ -1,6 +1,9 @@
 package io.barnabas.replication.mirror;
 
+import static io.barnabas.environment.task.Stages.outcome;
+
 import io.barnabas.environment.Clock;
+import io.barnabas.environment.task.Stages;
 import io.barnabas.log.PartitionLog;
 import io.barnabas.log.TopicPartition;
 import io.barnabas.protocol.message.FetchResponse.PartitionData;
@@ -16,7 +19,6 @@ import io.barnabas.replication.MirrorLog;
 import io.barnabas.replication.MirrorTerms;
 import io.barnabas.replication.fetch.FetchKey;
 import io.barnabas.replication.fetch.FetchPartition;
-import io.barnabas.replication.remote.Stages;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
@@ -176,7 +178,8 @@ final class PartitionMirror {
         endOffset == log().logStartOffset()
             ? CompletableFuture.completedStage(ByteBuffer.allocate(0))
             : log().readBytes(endOffset - 1, 1, endOffset, true);
-    read.thenAccept(
+    Stages.whenDone(
+        read.thenAccept(
             bytes -> {
               doubt();
               remember(
@@ -189,12 +192,11 @@ final class PartitionMirror {
                 contact.inherit(
                     target.arrivals(), last == null ? -1 : last.maxTimestampMs(), terms);
               }
-            })
-        .whenComplete(
-            (_, cause) -> {
-              isLoading = false;
-              retryIf(cause);
-            });
+            }),
+        (_, cause) -> {
+          isLoading = false;
+          retryIf(cause);
+        });
   }
 
   private void remember(@Nullable RecordBatch batch, long endOffset) {
@@ -340,10 +342,11 @@ final class PartitionMirror {
     }
     onSuccess();
     return written.handle(
-        (_, cause) -> {
-          retryIf(cause);
-          return null;
-        });
+        outcome(
+            (_, cause) -> {
+              retryIf(cause);
+              return null;
+            }));
   }
 
   private void onSuccess() {

@@ -1,5 +1,7 @@
 package io.barnabas.replication.mirror;
 
+import static io.barnabas.environment.task.Stages.recovery;
+
 import io.barnabas.environment.Shard;
 import io.barnabas.protocol.ApiKey;
 import io.barnabas.protocol.ErrorCode;
@@ -9,7 +11,6 @@ import io.barnabas.protocol.channel.RequestChannel;
 import io.barnabas.protocol.message.MetadataRequest;
 import io.barnabas.protocol.message.MetadataResponse;
 import io.barnabas.replication.Brokers;
-import io.barnabas.replication.remote.Stages;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.Collection;
@@ -118,14 +119,15 @@ public final class SourceCluster {
     int asked = turn;
     return askAt(candidates.get(Math.floorMod(turn, candidates.size())), question)
         .exceptionallyCompose(
-            failure -> {
-              if (turn == asked) {
-                nextTurn();
-              }
-              return tries > 1
-                  ? askAny(question, tries - 1)
-                  : CompletableFuture.failedStage(failure);
-            });
+            recovery(
+                failure -> {
+                  if (turn == asked) {
+                    nextTurn();
+                  }
+                  return tries > 1
+                      ? askAny(question, tries - 1)
+                      : CompletableFuture.failedStage(failure);
+                }));
   }
 
   private void nextTurn() {
@@ -140,10 +142,10 @@ public final class SourceCluster {
         : question
             .apply(channels.computeIfAbsent(address, it -> link.open(shard, it)))
             .exceptionallyCompose(
-                failure ->
-                    CompletableFuture.failedStage(
-                        new IOException(
-                            SourceLink.describe(address, failure), Stages.causeOf(failure))));
+                recovery(
+                    failure ->
+                        CompletableFuture.failedStage(
+                            new IOException(SourceLink.describe(address, failure), failure))));
   }
 
   private static <R> CompletionStage<R> failed(String why) {

@@ -1,6 +1,7 @@
 package io.barnabas.replication.mirror;
 
 import io.barnabas.environment.Shard;
+import io.barnabas.environment.task.Stages;
 import io.barnabas.log.TopicPartition;
 import io.barnabas.protocol.ApiKey;
 import io.barnabas.protocol.ErrorCode;
@@ -15,7 +16,6 @@ import io.barnabas.replication.fetch.FetchKey;
 import io.barnabas.replication.fetch.FetchPartition;
 import io.barnabas.replication.fetch.LogBound;
 import io.barnabas.replication.follow.FollowerSession;
-import io.barnabas.replication.remote.Stages;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
@@ -194,20 +194,19 @@ final class SourceFetcher {
     askedNs = nowNs;
     short version =
         names.containsKey(Uuid.ZERO) ? LAST_VERSION_WITH_NAMES : ApiKey.FETCH.highestVersion();
-    channel
-        .borrow(request, version, FetchResponse.class, (long) link.timeoutMs() + MAX_WAIT_MS)
-        .thenCompose(answer -> onResponse(answer, seen))
-        .whenComplete(
-            (_, failure) -> {
-              if (failure != null) {
-                session.replace();
-                String why = SourceLink.describe(channel.address(), failure);
-                List.copyOf(routes.values())
-                    .forEach(it -> lose(it, ErrorCode.NETWORK_EXCEPTION, why));
-              }
-              isUnderWay = false;
-              fetch();
-            });
+    Stages.whenDone(
+        channel
+            .borrow(request, version, FetchResponse.class, (long) link.timeoutMs() + MAX_WAIT_MS)
+            .thenCompose(answer -> onResponse(answer, seen)),
+        (_, failure) -> {
+          if (failure != null) {
+            session.replace();
+            String why = SourceLink.describe(channel.address(), failure);
+            List.copyOf(routes.values()).forEach(it -> lose(it, ErrorCode.NETWORK_EXCEPTION, why));
+          }
+          isUnderWay = false;
+          fetch();
+        });
   }
 
   /** Between two looks at so many partitions that have no news. */
@@ -268,7 +267,8 @@ final class SourceFetcher {
     writing++;
     CompletionStage<Void> written =
         CompletableFuture.allOf(writes.toArray(CompletableFuture[]::new));
-    written.thenRun(
+    Stages.runAfter(
+        written,
         () -> {
           answer.release().run();
           writing--;

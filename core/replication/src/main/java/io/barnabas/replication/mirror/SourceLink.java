@@ -2,10 +2,10 @@ package io.barnabas.replication.mirror;
 
 import io.barnabas.environment.Shard;
 import io.barnabas.environment.Transport;
+import io.barnabas.environment.task.Stages;
 import io.barnabas.protocol.channel.ChannelSettings;
 import io.barnabas.protocol.channel.RequestChannel;
 import io.barnabas.replication.CopyLimit;
-import io.barnabas.replication.remote.Stages;
 import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.Objects;

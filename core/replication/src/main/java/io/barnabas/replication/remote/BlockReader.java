@@ -1,5 +1,9 @@
 package io.barnabas.replication.remote;
 
+import static io.barnabas.environment.task.Stages.recovery;
+
+import io.barnabas.environment.ObjectStoreException;
+import io.barnabas.environment.task.Stages;
 import io.barnabas.replication.CopyLimit;
 import java.nio.ByteBuffer;
 import java.util.List;
@@ -28,10 +32,11 @@ record BlockReader(TieredLog log) {
         ? load(segment, alone, block)
         : load(segment, range, block)
             .exceptionallyCompose(
-                failure ->
-                    Stages.isLoss(failure)
-                        ? load(segment, alone, block)
-                        : CompletableFuture.failedStage(failure));
+                recovery(
+                    failure ->
+                        ObjectStoreException.isLoss(failure)
+                            ? load(segment, alone, block)
+                            : CompletableFuture.failedStage(failure)));
   }
 
   private CompletionStage<Loaded> load(Extent segment, BlockRange range, Manifest.Block block) {
@@ -63,7 +68,7 @@ record BlockReader(TieredLog log) {
             return ahead;
           }
           if (!isCached(segment, part)) {
-            cache().get(blocks(segment, part), true);
+            Stages.watch(cache().get(blocks(segment, part), true));
           }
         }
         distance += unread;

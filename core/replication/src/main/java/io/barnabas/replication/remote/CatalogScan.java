@@ -1,6 +1,10 @@
 package io.barnabas.replication.remote;
 
+import static io.barnabas.environment.task.Stages.recovery;
+
+import io.barnabas.environment.ObjectStoreException;
 import io.barnabas.environment.Shard;
+import io.barnabas.environment.task.Stages;
 import io.barnabas.record.RecordBatch;
 import io.barnabas.record.RecordBatches;
 import java.nio.ByteBuffer;
@@ -99,10 +103,11 @@ record CatalogScan(Shard shard, RemotePartition objects, Catalog catalog) {
     return request
         .get()
         .exceptionallyCompose(
-            failure ->
-                pauseMs > LAST_RETRY_MS || Stages.isLoss(failure)
-                    ? CompletableFuture.failedStage(failure)
-                    : Stages.after(shard, pauseMs)
-                        .thenCompose(_ -> retrying(request, 2 * pauseMs)));
+            recovery(
+                failure ->
+                    pauseMs > LAST_RETRY_MS || ObjectStoreException.isLoss(failure)
+                        ? CompletableFuture.failedStage(failure)
+                        : Stages.after(shard, pauseMs)
+                            .thenCompose(_ -> retrying(request, 2 * pauseMs))));
   }
 }

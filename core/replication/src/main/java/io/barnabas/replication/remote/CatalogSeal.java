@@ -2,6 +2,7 @@ package io.barnabas.replication.remote;
 
 import io.barnabas.environment.Internal;
 import io.barnabas.environment.Shard;
+import io.barnabas.environment.task.Stages;
 import io.barnabas.log.LeaderEpochs;
 import io.barnabas.log.MalformedFileException;
 import io.barnabas.log.producer.ProducerSnapshot;

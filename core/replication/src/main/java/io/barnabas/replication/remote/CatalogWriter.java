@@ -1,5 +1,8 @@
 package io.barnabas.replication.remote;
 
+import static io.barnabas.environment.task.Stages.recovery;
+
+import io.barnabas.environment.task.Stages;
 import io.barnabas.log.LogConfig;
 import io.barnabas.log.LogException;
 import io.barnabas.log.PartitionLog;
@@ -129,13 +132,14 @@ final class CatalogWriter {
   private CompletionStage<Void> step(
       RemoteShard.Event error, List<Throwable> failures, CompletionStage<Void> step) {
     return step.exceptionallyCompose(
-        failure -> {
-          task.requireCurrent();
-          log.count(error, 1);
-          failures.add(failure);
-          mayHaveRivals = true;
-          return isCurrent ? Stages.done() : CompletableFuture.failedStage(failure);
-        });
+        recovery(
+            failure -> {
+              task.requireCurrent();
+              log.count(error, 1);
+              failures.add(failure);
+              mayHaveRivals = true;
+              return isCurrent ? Stages.done() : CompletableFuture.failedStage(failure);
+            }));
   }
 
   /** The end of the sealed segments beyond the copy lag, or of all that a backup wants. */
@@ -360,7 +364,9 @@ final class CatalogWriter {
 
   /** What can't be deleted now expires with its number. */
   private CompletionStage<Void> deleteRivals(Catalog committed) {
-    return log.objects().deleteRivals(committed.author().attempt(), "").exceptionally(_ -> null);
+    return log.objects()
+        .deleteRivals(committed.author().attempt(), "")
+        .exceptionally(recovery(_ -> null));
   }
 
   private CompletionStage<Void> sweep() {

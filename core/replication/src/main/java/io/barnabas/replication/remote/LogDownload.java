@@ -1,7 +1,10 @@
 package io.barnabas.replication.remote;
 
+import static io.barnabas.environment.task.Stages.recovery;
+
 import io.barnabas.environment.Internal;
 import io.barnabas.environment.Lane;
+import io.barnabas.environment.task.Stages;
 import io.barnabas.log.FileChange;
 import io.barnabas.log.LogConfig;
 import io.barnabas.log.LogException;
@@ -54,33 +57,33 @@ public final class LogDownload {
   /** Completes with nothing if the replica has files, or a leader has written since the restore. */
   public CompletionStage<Optional<StartPoint>> run() {
     Path folder = log.folder();
-    lane()
-        .submit(
-            volume ->
-                volume.exists(folder)
-                    && volume.list(folder).stream()
-                        .anyMatch(it -> it.name().endsWith(SegmentPaths.LOG)))
-        .thenCompose(
-            exists ->
-                exists
-                    ? Stages.done()
-                    : remote
-                        .downloads()
-                        .acquire()
-                        .thenCompose(_ -> remote.generation())
-                        .thenCompose(_ -> objects.latest())
-                        .thenCompose(
-                            catalog ->
-                                CatalogSeal.isSealed(catalog) ? fetch(catalog) : Stages.done())
-                        .whenComplete((_, _) -> remote.downloads().release()))
-        .whenComplete(
-            (_, failure) -> {
-              if (failure == null) {
-                result.complete(Optional.empty());
-              } else {
-                result.completeExceptionally(failure);
-              }
-            });
+    Stages.whenDone(
+        lane()
+            .submit(
+                volume ->
+                    volume.exists(folder)
+                        && volume.list(folder).stream()
+                            .anyMatch(it -> it.name().endsWith(SegmentPaths.LOG)))
+            .thenCompose(
+                exists ->
+                    exists
+                        ? Stages.done()
+                        : remote
+                            .downloads()
+                            .acquire()
+                            .thenCompose(_ -> remote.generation())
+                            .thenCompose(_ -> objects.latest())
+                            .thenCompose(
+                                catalog ->
+                                    CatalogSeal.isSealed(catalog) ? fetch(catalog) : Stages.done())
+                            .whenComplete((_, _) -> remote.downloads().release())),
+        (_, failure) -> {
+          if (failure == null) {
+            result.complete(Optional.empty());
+          } else {
+            result.completeExceptionally(failure);
+          }
+        });
     return result;
   }
 
@@ -123,10 +126,11 @@ public final class LogDownload {
             })
         .thenCompose(_ -> finish(volume -> files.finish(volume, log), catalog.startOffset()))
         .exceptionallyCompose(
-            failure ->
-                lane()
-                    .submit(volume -> volume.deleteRecursively(folder))
-                    .thenCompose(_ -> CompletableFuture.failedStage(failure)));
+            recovery(
+                failure ->
+                    lane()
+                        .submit(volume -> volume.deleteRecursively(folder))
+                        .thenCompose(_ -> CompletableFuture.failedStage(failure))));
   }
 
   private void report(Catalog catalog, List<RecordBatch> batches) {

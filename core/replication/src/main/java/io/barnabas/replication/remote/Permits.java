@@ -1,6 +1,7 @@
 package io.barnabas.replication.remote;
 
 import io.barnabas.environment.Shard;
+import io.barnabas.environment.task.Stages;
 import java.util.ArrayDeque;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;

@@ -3,6 +3,7 @@ package io.barnabas.replication.remote;
 import io.barnabas.environment.ObjectStoreException;
 import io.barnabas.environment.Shard;
 import io.barnabas.environment.Timers;
+import io.barnabas.environment.task.Stages;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.RefusedException;
 import java.util.HashMap;
@@ -230,28 +231,27 @@ final class RemoteCache {
     allBytes += slot.bytes;
     loads++;
     file(slot, 1);
-    item.load()
-        .get()
-        .whenComplete(
-            (value, failure) -> {
-              loads--;
-              slot.isUnread = failure == null && item.isLeased();
-              if (slot.isUnread) {
-                slot.lease = shard.timers().schedule(LEASE_MS, () -> endLease(slot));
-              } else {
-                file(slot, -1);
-              }
-              if (failure == null) {
-                slot.value.complete(value);
-                return;
-              }
-              if (Stages.causeOf(failure) instanceof ObjectStoreException) {
-                shard.timers().schedule(FAILURE_MS, () -> remove(slot));
-              } else {
-                remove(slot);
-              }
-              slot.value.completeExceptionally(failure);
-            });
+    Stages.whenDone(
+        item.load().get(),
+        (value, failure) -> {
+          loads--;
+          slot.isUnread = failure == null && item.isLeased();
+          if (slot.isUnread) {
+            slot.lease = shard.timers().schedule(LEASE_MS, () -> endLease(slot));
+          } else {
+            file(slot, -1);
+          }
+          if (failure == null) {
+            slot.value.complete(value);
+            return;
+          }
+          if (failure instanceof ObjectStoreException) {
+            shard.timers().schedule(FAILURE_MS, () -> remove(slot));
+          } else {
+            remove(slot);
+          }
+          slot.value.completeExceptionally(failure);
+        });
   }
 
   /** Puts a slot at the end of the list that it belongs in. */

@@ -1,7 +1,11 @@
 package io.barnabas.replication.remote;
 
+import static io.barnabas.environment.task.Stages.outcome;
+import static io.barnabas.environment.task.Stages.recovery;
+
 import io.barnabas.environment.ObjectStore;
 import io.barnabas.environment.ObjectStoreException;
+import io.barnabas.environment.task.Stages;
 import io.barnabas.log.LogIdentity;
 import io.barnabas.log.segment.SegmentPaths;
 import io.barnabas.protocol.primitive.Uuid;
@@ -131,8 +135,11 @@ public record RemotePartition(ObjectStore store, String prefix) {
     }
     CompletionStage<Catalog> read = catalog(number);
     return read.exceptionallyCompose(
-            failure ->
-                Stages.isLoss(failure) ? CompletableFuture.completedStage(Catalog.EMPTY) : read)
+            recovery(
+                failure ->
+                    ObjectStoreException.isLoss(failure)
+                        ? CompletableFuture.completedStage(Catalog.EMPTY)
+                        : read))
         .thenCompose(_ -> latestNumber())
         .thenCompose(highest -> highest > number ? latest(highest) : read);
   }
@@ -158,7 +165,7 @@ public record RemotePartition(ObjectStore store, String prefix) {
                 numbers.indexOf(next.number()) != 0
                     ? CompletableFuture.completedStage(false)
                     : delete(numbers.stream().skip(1).map(this::catalogKey).toList())
-                        .handle((_, _) -> true));
+                        .handle(outcome((_, _) -> true)));
   }
 
   /** The segments of a page; a segment stands for itself. */

@@ -1,10 +1,13 @@
 package io.barnabas.replication.remote;
 
+import static io.barnabas.environment.task.Stages.recovery;
+
 import io.barnabas.environment.FileSlice;
 import io.barnabas.environment.MemoryFile;
 import io.barnabas.environment.ObjectStoreException;
 import io.barnabas.environment.Outbound;
 import io.barnabas.environment.Timers;
+import io.barnabas.environment.task.Stages;
 import io.barnabas.log.LogException;
 import io.barnabas.log.TimestampedOffset;
 import io.barnabas.log.read.ReadResult;
@@ -84,15 +87,16 @@ final class RemoteReader {
         segmentsFrom(offset)
             .thenCompose(segments -> read(wanted, segments))
             .exceptionally(
-                failure -> {
-                  if (isBusy(failure)) {
-                    return NOTHING;
-                  }
-                  throw offset < log.startOffset()
-                      ? new LogException.OffsetOutOfRange(
-                          offset, log.startOffset(), log.local().logEndOffset())
-                      : refusal(failure);
-                })
+                recovery(
+                    failure -> {
+                      if (isBusy(failure)) {
+                        return NOTHING;
+                      }
+                      throw offset < log.startOffset()
+                          ? new LogException.OffsetOutOfRange(
+                              offset, log.startOffset(), log.local().logEndOffset())
+                          : refusal(failure);
+                    }))
             .toCompletableFuture();
     if (read.isDone()) {
       return read;
@@ -104,7 +108,8 @@ final class RemoteReader {
   private <T> CompletionStage<T> within(
       long timeoutMs, CompletionStage<T> work, CompletableFuture<T> answer, Runnable onTimeout) {
     Timers.Timer timer = remote.shard().timers().schedule(timeoutMs, onTimeout);
-    work.whenComplete(
+    Stages.whenDone(
+        work,
         (value, failure) -> {
           timer.cancel();
           if (failure != null) {
@@ -255,11 +260,11 @@ final class RemoteReader {
     }
     Extent next = extents.getFirst();
     if (next.isPage()) {
-      segments(next, true).thenAccept(segments -> readAhead(segments, distance, ahead));
+      Stages.onSuccess(segments(next, true), segments -> readAhead(segments, distance, ahead));
     } else {
-      manifest(next, true)
-          .thenAccept(
-              it -> blocks.readAhead(next, blocks.ranges(it, 0, ahead), 0, distance, ahead));
+      Stages.onSuccess(
+          manifest(next, true),
+          it -> blocks.readAhead(next, blocks.ranges(it, 0, ahead), 0, distance, ahead));
       readAhead(
           extents.subList(1, extents.size()),
           distance + 1 + next.sizeBytes() / SegmentUpload.BLOCK_BYTES,
@@ -285,11 +290,13 @@ final class RemoteReader {
     return catalog()
         .thenCompose(catalog -> search(catalog.extents(), timestampMs))
         .exceptionallyCompose(
-            failure ->
-                (isBusy(failure) || startOffset != log.startOffset()) && remote.nowNs() < deadlineNs
-                    ? Stages.after(remote.shard(), BUSY_RETRY_MS)
-                        .thenCompose(_ -> lookUp(timestampMs, deadlineNs))
-                    : CompletableFuture.failedStage(refusal(failure)));
+            recovery(
+                failure ->
+                    (isBusy(failure) || startOffset != log.startOffset())
+                            && remote.nowNs() < deadlineNs
+                        ? Stages.after(remote.shard(), BUSY_RETRY_MS)
+                            .thenCompose(_ -> lookUp(timestampMs, deadlineNs))
+                        : CompletableFuture.failedStage(refusal(failure))));
   }
 
   private CompletionStage<Optional<TimestampedOffset>> search(
@@ -406,9 +413,9 @@ final class RemoteReader {
     }
     log.count(RemoteShard.Event.FETCH_REQUESTS, 1);
     log.count(RemoteShard.Event.FETCH_ERRORS, 1);
-    boolean isLost = Stages.isLoss(cause) && log.confirm();
+    boolean isLost = ObjectStoreException.isLoss(cause) && log.confirm();
     String text = "A remote read failed: " + RemoteTask.textOf(cause);
-    if (trouble().isEmpty() && (isLost || !Stages.isLoss(cause))) {
+    if (trouble().isEmpty() && (isLost || !ObjectStoreException.isLoss(cause))) {
       LOG.warn("Partition {}: {}", log.local().topicPartition(), text);
       trouble = text;
       troubleNs = remote.nowNs();

@@ -1,6 +1,7 @@
 package io.barnabas.replication.remote;
 
 import io.barnabas.environment.Volume;
+import io.barnabas.environment.task.Stages;
 import io.barnabas.log.LogIdentity;
 import io.barnabas.log.directory.PartitionMetadata;
 import io.barnabas.log.segment.SegmentPaths;

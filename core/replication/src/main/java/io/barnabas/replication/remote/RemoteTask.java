@@ -1,6 +1,7 @@
 package io.barnabas.replication.remote;
 
 import io.barnabas.environment.ObjectStoreException;
+import io.barnabas.environment.task.Stages;
 import io.barnabas.log.LocalTier;
 import io.barnabas.log.LogException;
 import io.barnabas.log.retention.LogRetention;
@@ -86,31 +87,31 @@ final class RemoteTask {
   }
 
   private void run() {
-    remote
-        .tasks()
-        .acquire()
-        .thenCompose(_ -> remote.store().here(Stages.done()))
-        .thenCompose(_ -> round())
-        .whenComplete(
-            (hasMore, failure) -> {
-              remote.tasks().release();
-              if (isEnded) {
-                return;
-              }
-              if (failure != null) {
-                note(failure);
-                long pauseMs = Math.min(retryMs, remote.host().settings().taskIntervalMs());
-                retryMs = 2 * pauseMs;
-                remote.shard().timers().schedule(pauseMs, () -> goOn(true));
-                return;
-              }
-              if (trouble != null) {
-                LOG.info("Partition {} uses remote storage again", log.local().topicPartition());
-              }
-              trouble = null;
-              retryMs = FIRST_RETRY_MS;
-              goOn(hasMore);
-            });
+    Stages.whenDone(
+        remote
+            .tasks()
+            .acquire()
+            .thenCompose(_ -> remote.store().here(Stages.done()))
+            .thenCompose(_ -> round()),
+        (hasMore, failure) -> {
+          remote.tasks().release();
+          if (isEnded) {
+            return;
+          }
+          if (failure != null) {
+            note(failure);
+            long pauseMs = Math.min(retryMs, remote.host().settings().taskIntervalMs());
+            retryMs = 2 * pauseMs;
+            remote.shard().timers().schedule(pauseMs, () -> goOn(true));
+            return;
+          }
+          if (trouble != null) {
+            LOG.info("Partition {} uses remote storage again", log.local().topicPartition());
+          }
+          trouble = null;
+          retryMs = FIRST_RETRY_MS;
+          goOn(hasMore);
+        });
   }
 
   private void goOn(boolean hasMore) {

@@ -1,5 +1,9 @@
 package io.barnabas.replication.remote;
 
+import static io.barnabas.environment.task.Stages.outcome;
+import static io.barnabas.environment.task.Stages.recovery;
+
+import io.barnabas.environment.task.Stages;
 import io.barnabas.log.AbortedTransaction;
 import io.barnabas.log.read.ReadResult;
 import io.barnabas.log.segment.SegmentPaths;
@@ -71,12 +75,13 @@ final class SegmentUpload {
                     .thenCompose(this::putManifest)
                     .whenComplete((_, _) -> remote.uploads().release()))
         .exceptionallyCompose(
-            failure ->
-                Stages.all(puts)
-                    .handle((_, _) -> keys)
-                    .thenCompose(log.objects()::delete)
-                    .handle((_, _) -> failure)
-                    .thenCompose(CompletableFuture::failedStage));
+            recovery(
+                failure ->
+                    Stages.all(puts)
+                        .handle(outcome((_, _) -> keys))
+                        .thenCompose(log.objects()::delete)
+                        .handle(outcome((_, _) -> failure))
+                        .thenCompose(CompletableFuture::failedStage)));
   }
 
   private void next() {

@@ -1,7 +1,10 @@
 package io.barnabas.replication.remote;
 
+import static io.barnabas.environment.task.Stages.recovery;
+
 import io.barnabas.environment.ObjectStore;
 import io.barnabas.environment.Shard;
+import io.barnabas.environment.task.Stages;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -22,11 +25,12 @@ public record ShardStore(ObjectStore store, Shard shard) implements ObjectStore 
   private CompletionStage<Void> put(String key, ByteBuffer content, long retryMs) {
     return here(store.put(key, content.duplicate()))
         .exceptionallyCompose(
-            failure ->
-                retryMs > LAST_RETRY_MS
-                    ? CompletableFuture.failedStage(failure)
-                    : Stages.after(shard, retryMs)
-                        .thenCompose(_ -> put(key, content, 4 * retryMs)));
+            recovery(
+                failure ->
+                    retryMs > LAST_RETRY_MS
+                        ? CompletableFuture.failedStage(failure)
+                        : Stages.after(shard, retryMs)
+                            .thenCompose(_ -> put(key, content, 4 * retryMs))));
   }
 
   @Override
@@ -67,7 +71,8 @@ public record ShardStore(ObjectStore store, Shard shard) implements ObjectStore 
   /** A shard that has ended leaves the stage incomplete, so nothing runs on another thread. */
   <T> CompletionStage<T> here(CompletionStage<T> stage) {
     CompletableFuture<T> result = new CompletableFuture<>();
-    stage.whenComplete(
+    Stages.whenDone(
+        stage,
         (value, failure) ->
             shard.execute(
                 () -> {

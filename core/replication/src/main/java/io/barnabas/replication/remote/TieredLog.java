@@ -1,5 +1,10 @@
 package io.barnabas.replication.remote;
 
+import static io.barnabas.environment.task.Stages.outcome;
+import static io.barnabas.environment.task.Stages.recovery;
+
+import io.barnabas.environment.ObjectStoreException;
+import io.barnabas.environment.task.Stages;
 import io.barnabas.log.FileChange;
 import io.barnabas.log.LeaderEpochs;
 import io.barnabas.log.LocalTier;
@@ -79,19 +84,21 @@ public final class TieredLog extends WholeLog {
                 // The directory's checkpoints are older. The first round repeats it after a
                 // failure.
                 local.advanceHighWatermark(log.startOffset);
-                local.deleteRecordsBefore(log.startOffset);
+                Stages.watch(local.deleteRecordsBefore(log.startOffset));
               }
               return log;
             })
         .exceptionallyCompose(
-            failure ->
-                local
-                    .close()
-                    .handle(
-                        (_, _) -> {
-                          throw new LogException.StorageFailure(
-                              "The log can't be opened: " + failure, failure);
-                        }));
+            recovery(
+                failure ->
+                    local
+                        .close()
+                        .handle(
+                            outcome(
+                                (_, _) -> {
+                                  throw new LogException.StorageFailure(
+                                      "The log can't be opened: " + failure, failure);
+                                }))));
   }
 
   /**
@@ -215,10 +222,11 @@ public final class TieredLog extends WholeLog {
     return !isTiered
         ? read
         : read.exceptionallyCompose(
-            failure ->
-                isRemote(offset)
-                    ? read(offset, maxBytes, reading, bound)
-                    : CompletableFuture.failedStage(failure));
+            recovery(
+                failure ->
+                    isRemote(offset)
+                        ? read(offset, maxBytes, reading, bound)
+                        : CompletableFuture.failedStage(failure)));
   }
 
   @Override
@@ -295,15 +303,16 @@ public final class TieredLog extends WholeLog {
         .thenCompose(_ -> objects().latest())
         .thenCompose(catalog -> RemoteSeed.find(objects(), catalog, offset))
         .handle(
-            (seed, failure) -> {
-              remote.tasks().release();
-              if (failure == null) {
-                return seed;
-              }
-              count(RemoteShard.Event.BUILD_AUX_STATE_ERRORS, 1);
-              current.note(failure);
-              return Optional.empty();
-            });
+            outcome(
+                (seed, failure) -> {
+                  remote.tasks().release();
+                  if (failure == null) {
+                    return seed;
+                  }
+                  count(RemoteShard.Event.BUILD_AUX_STATE_ERRORS, 1);
+                  current.note(failure);
+                  return Optional.empty();
+                }));
   }
 
   /**
@@ -331,12 +340,13 @@ public final class TieredLog extends WholeLog {
                   .write(volume, identity);
             })
         .exceptionally(
-            failure -> {
-              throw Stages.causeOf(failure) instanceof LogException known
-                  ? known
-                  : new LogException.StorageFailure(
-                      LocalTier.CHECKPOINT_FILE + " can't be written: " + failure, failure);
-            })
+            recovery(
+                failure -> {
+                  throw failure instanceof LogException known
+                      ? known
+                      : new LogException.StorageFailure(
+                          LocalTier.CHECKPOINT_FILE + " can't be written: " + failure, failure);
+                }))
         .thenAccept(this::onSaved);
   }
 
@@ -370,16 +380,17 @@ public final class TieredLog extends WholeLog {
   /** An object that another leader has expired is no loss: this replica's catalog is outdated. */
   <T> CompletionStage<T> unlessExpired(Extent extent, CompletionStage<T> read) {
     return read.exceptionallyCompose(
-        failure ->
-            !Stages.isLoss(failure)
-                ? read
-                : objects()
-                    .latest()
-                    .thenCompose(
-                        latest ->
-                            latest.expiredNumber() < extent.attempt().number()
-                                ? read
-                                : outdated()));
+        recovery(
+            failure ->
+                !ObjectStoreException.isLoss(failure)
+                    ? read
+                    : objects()
+                        .latest()
+                        .thenCompose(
+                            latest ->
+                                latest.expiredNumber() < extent.attempt().number()
+                                    ? read
+                                    : outdated())));
   }
 
   private <T> CompletionStage<T> outdated() {

@@ -1,7 +1,10 @@
 package io.barnabas.replication.repair;
 
+import static io.barnabas.environment.task.Stages.recovery;
+
 import io.barnabas.environment.DiskWork;
 import io.barnabas.environment.Lane;
+import io.barnabas.environment.task.Stages;
 import io.barnabas.log.FileChange;
 import io.barnabas.log.LeaderEpochs;
 import io.barnabas.log.LogIdentity;
@@ -94,7 +97,7 @@ final class CopySearch {
         .thenCompose(
             range ->
                 range.map(it -> askEach(peers, it)).orElseGet(() -> askForAll(assignment.leader())))
-        .exceptionally(_ -> new Result.NotFound(hasLeaderAnswered));
+        .exceptionally(recovery(_ -> new Result.NotFound(hasLeaderAnswered)));
   }
 
   /** A whole log is given up only for one that was read to its end. */
@@ -141,7 +144,7 @@ final class CopySearch {
           isGone ? new Result.StartIsGone() : new Result.NotFound(hasLeaderAnswered));
     }
     return ask(peers.getFirst(), range)
-        .exceptionally(_ -> Optional.empty())
+        .exceptionally(recovery(_ -> Optional.empty()))
         .thenCompose(
             found ->
                 found
@@ -222,20 +225,19 @@ final class CopySearch {
   }
 
   private void step(int peer, SegmentPatch patch, CompletableFuture<ErrorCode> ended) {
-    CompletionStage<Boolean> _ =
-        fetch(peer, patch.nextOffset(), answer -> take(peer, patch, answer, ended))
-            .whenComplete(
-                (goesOn, failure) -> {
-                  if (failure == null && goesOn) {
-                    step(peer, patch, ended);
-                  } else if (failure == null) {
-                    ended.complete(ErrorCode.NONE);
-                  } else if (Corruption.in(failure).isPresent()) {
-                    ended.complete(ErrorCode.CORRUPT_MESSAGE); // Kafka sends what it has
-                  } else {
-                    ended.completeExceptionally(failure);
-                  }
-                });
+    Stages.whenDone(
+        fetch(peer, patch.nextOffset(), answer -> take(peer, patch, answer, ended)),
+        (goesOn, failure) -> {
+          if (failure == null && goesOn) {
+            step(peer, patch, ended);
+          } else if (failure == null) {
+            ended.complete(ErrorCode.NONE);
+          } else if (Corruption.in(failure).isPresent()) {
+            ended.complete(ErrorCode.CORRUPT_MESSAGE); // Kafka sends what it has
+          } else {
+            ended.completeExceptionally(failure);
+          }
+        });
   }
 
   private CompletionStage<Boolean> take(
@@ -277,14 +279,14 @@ final class CopySearch {
   /** Tells a leader that compares logs not to wait for this one, which can't fetch. */
   void reportEmpty() {
     int self = world.brokers().self();
-    CompletionStage<PartitionData> _ =
+    Stages.watch(
         world
             .fetches()
             .read(
                 assignment.leader(),
                 Reader.follower(self, world.brokers().epochOf(self)),
                 wanted(assignment.leaderEpoch(), 0).upTo(1),
-                CompletableFuture::completedStage);
+                CompletableFuture::completedStage));
   }
 
   private FetchPartition wanted(int leaderEpoch, long offset) {

@@ -1,9 +1,9 @@
 package io.barnabas.replication.repair;
 
+import io.barnabas.environment.task.Stages;
 import io.barnabas.log.DataLoss;
 import io.barnabas.log.integrity.Corruption;
 import java.util.Objects;
-import java.util.concurrent.CompletionException;
 
 /** Why a replica is not simply online. Code branches on the type; the text is for people. */
 sealed interface Fault {
@@ -58,9 +58,7 @@ sealed interface Fault {
 
   /** The message of a failure, without the wrappers that stages have put around it. */
   static String textOf(Throwable failure) {
-    Throwable cause = failure.getCause();
-    return failure instanceof CompletionException && cause != null
-        ? textOf(cause)
-        : Objects.requireNonNullElse(failure.getMessage(), failure.toString());
+    Throwable cause = Stages.causeOf(failure);
+    return Objects.requireNonNullElse(cause.getMessage(), cause.toString());
   }
 }

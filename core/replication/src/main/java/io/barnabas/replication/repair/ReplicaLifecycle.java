@@ -1,9 +1,13 @@
 package io.barnabas.replication.repair;
 
+import static io.barnabas.environment.task.Stages.outcome;
+import static io.barnabas.environment.task.Stages.recovery;
+
 import io.barnabas.environment.DiskWork;
 import io.barnabas.environment.Internal;
 import io.barnabas.environment.Shard;
 import io.barnabas.environment.Timers.Timer;
+import io.barnabas.environment.task.Stages;
 import io.barnabas.log.DataLoss;
 import io.barnabas.log.FileChange;
 import io.barnabas.log.LeaderEpochs;
@@ -911,24 +915,30 @@ public final class ReplicaLifecycle {
             ? CompletableFuture.failedStage(
                 new IOException(identity().directory() + " can't be used"))
             : finishCut().thenCompose(_ -> preparation.get());
-    prepared
-        .thenCompose(_ -> confirmedStart())
-        .thenCompose(
-            start ->
-                Replica.open(
-                    world, identity(), start, stored.highWatermark(), allowedTerms(), new Events()))
-        .whenComplete(
-            (opened, failure) -> {
-              if (failure == null) {
-                onOpened(opened, attempt);
-              } else {
-                Supplier<CompletionStage<?>> rest =
-                    prepared.toCompletableFuture().isCompletedExceptionally()
-                        ? preparation
-                        : () -> prepared;
-                inspect(failure).thenAccept(epochs -> onNotOpened(failure, epochs, attempt, rest));
-              }
-            });
+    Stages.whenDone(
+        prepared
+            .thenCompose(_ -> confirmedStart())
+            .thenCompose(
+                start ->
+                    Replica.open(
+                        world,
+                        identity(),
+                        start,
+                        stored.highWatermark(),
+                        allowedTerms(),
+                        new Events())),
+        (opened, failure) -> {
+          if (failure == null) {
+            onOpened(opened, attempt);
+          } else {
+            Supplier<CompletionStage<?>> rest =
+                prepared.toCompletableFuture().isCompletedExceptionally()
+                    ? preparation
+                    : () -> prepared;
+            Stages.onSuccess(
+                inspect(failure), epochs -> onNotOpened(failure, epochs, attempt, rest));
+          }
+        });
   }
 
   private <T> CompletionStage<T> onLane(DiskWork<T> work) {
@@ -956,7 +966,7 @@ public final class ReplicaLifecycle {
     }
     Path folder = identity().folder();
     return onLane(volume -> new EpochCheckpoint(volume, folder).read())
-        .exceptionally(_ -> new LeaderEpochs());
+        .exceptionally(recovery(_ -> new LeaderEpochs()));
   }
 
   private void onOpened(Replica opened, CompletableFuture<Replica> attempt) {
@@ -1030,22 +1040,21 @@ public final class ReplicaLifecycle {
       retryLater(() -> reopen(failed));
       return;
     }
-    failed
-        .reopen()
-        .whenComplete(
-            (_, failure) -> {
-              if (replica == null || !replica.log().equals(failed)) {
-                return;
-              }
-              if (failure == null) {
-                LOG.info("Partition {} is online again", partition());
-                onWorking();
-                review();
-              } else {
-                retryLater(() -> reopen(failed));
-                noteUnopenable(failure, failed.leaderEpochs().forChecks());
-              }
-            });
+    Stages.whenDone(
+        failed.reopen(),
+        (_, failure) -> {
+          if (replica == null || !replica.log().equals(failed)) {
+            return;
+          }
+          if (failure == null) {
+            LOG.info("Partition {} is online again", partition());
+            onWorking();
+            review();
+          } else {
+            retryLater(() -> reopen(failed));
+            noteUnopenable(failure, failed.leaderEpochs().forChecks());
+          }
+        });
   }
 
   private void retryLater(Runnable attempt) {
@@ -1097,19 +1106,19 @@ public final class ReplicaLifecycle {
     }
     isBusy = true;
     long endOffset = log.logEndOffset();
-    log.flush()
-        .whenComplete(
-            (_, failure) -> {
-              isBusy = false;
-              if (failure == null
-                  && isAtRest(log)
-                  && log.logEndOffset() == endOffset
-                  && hasVoidTail(open)) {
-                beginCut(open, Objects.requireNonNull(cut()));
-              } else if (!isClosed()) {
-                reviewSoon();
-              }
-            });
+    Stages.whenDone(
+        log.flush(),
+        (_, failure) -> {
+          isBusy = false;
+          if (failure == null
+              && isAtRest(log)
+              && log.logEndOffset() == endOffset
+              && hasVoidTail(open)) {
+            beginCut(open, Objects.requireNonNull(cut()));
+          } else if (!isClosed()) {
+            reviewSoon();
+          }
+        });
   }
 
   private void reviewSoon() {
@@ -1126,18 +1135,17 @@ public final class ReplicaLifecycle {
 
   private void beginCut(Replica open, MirrorTerms cut) {
     isCutting = true;
-    endForRepair(PartitionLog::discard, () -> forgetJournal(true))
-        .whenComplete(
-            (_, _) -> {
-              TailCut tail =
-                  new TailCut(
-                      identity(),
-                      shard.clock().wallMs(),
-                      cut.cutOffset(),
-                      VoidTail.restOf(open.whole(), cut.cutOffset()));
-              loadRepaired(
-                  () -> onLane(FileChange.work(tail::begin)).thenCompose(_ -> finishCut()));
-            });
+    Stages.whenDone(
+        endForRepair(PartitionLog::discard, () -> forgetJournal(true)),
+        (_, _) -> {
+          TailCut tail =
+              new TailCut(
+                  identity(),
+                  shard.clock().wallMs(),
+                  cut.cutOffset(),
+                  VoidTail.restOf(open.whole(), cut.cutOffset()));
+          loadRepaired(() -> onLane(FileChange.work(tail::begin)).thenCompose(_ -> finishCut()));
+        });
   }
 
   /** Comes before each opening: a crash or a failure may have interrupted a cut. */
@@ -1233,16 +1241,16 @@ public final class ReplicaLifecycle {
     Damage compared = damage;
     stored = Stored.of(Objects.requireNonNull(replica).log(), false);
     isBusy = true;
-    (isInDoubt() ? host.checkpoint() : CompletableFuture.<Void>completedStage(null))
-        .thenRun(
-            () -> {
-              isBusy = false;
-              doubt = DataLoss.NONE;
-              if (compared != null && compared.finding() == Finding.DAMAGED && damage != null) {
-                damage = damage.as(Finding.KEPT);
-              }
-              review();
-            });
+    Stages.runAfter(
+        (isInDoubt() ? host.checkpoint() : CompletableFuture.<Void>completedStage(null)),
+        () -> {
+          isBusy = false;
+          doubt = DataLoss.NONE;
+          if (compared != null && compared.finding() == Finding.DAMAGED && damage != null) {
+            damage = damage.as(Finding.KEPT);
+          }
+          review();
+        });
   }
 
   // Repair
@@ -1257,30 +1265,29 @@ public final class ReplicaLifecycle {
     Assignment asked = assignment();
     CopySearch search = new CopySearch(world, asked, ownLog(sought), () -> !isClosed());
     isBusy = true;
-    search
-        .run()
-        .thenAccept(
-            result -> {
-              isBusy = false;
-              long nowNs = shard.clock().monotonicNs();
-              long restNs =
-                  Math.max(FIRST_RETRY_MS * NS_PER_MS, SEARCH_REST_FACTOR * (nowNs - beganNs));
-              boolean isUnanswered = result.equals(new Result.NotFound(false));
-              if (asked.partitionEpoch() == assignment().partitionEpoch()) {
-                nextSearchNs = nowNs + (isUnanswered && !isKept ? 0 : restNs) + NS_PER_MS;
-              }
-              if (!isClosed()
-                  && isSettled()
-                  && asked.leaderEpoch() == assignment().leaderEpoch()
-                  && damage != null
-                  && damage.corruption().equals(sought.corruption())
-                  && verdict() == (isKept ? Verdict.KEEP : Verdict.REPAIR)) {
-                onSearched(search, damage, result);
-              }
-              if (!isUnanswered) {
-                review();
-              }
-            });
+    Stages.onSuccess(
+        search.run(),
+        result -> {
+          isBusy = false;
+          long nowNs = shard.clock().monotonicNs();
+          long restNs =
+              Math.max(FIRST_RETRY_MS * NS_PER_MS, SEARCH_REST_FACTOR * (nowNs - beganNs));
+          boolean isUnanswered = result.equals(new Result.NotFound(false));
+          if (asked.partitionEpoch() == assignment().partitionEpoch()) {
+            nextSearchNs = nowNs + (isUnanswered && !isKept ? 0 : restNs) + NS_PER_MS;
+          }
+          if (!isClosed()
+              && isSettled()
+              && asked.leaderEpoch() == assignment().leaderEpoch()
+              && damage != null
+              && damage.corruption().equals(sought.corruption())
+              && verdict() == (isKept ? Verdict.KEEP : Verdict.REPAIR)) {
+            onSearched(search, damage, result);
+          }
+          if (!isUnanswered) {
+            review();
+          }
+        });
   }
 
   private CopySearch.Own ownLog(Damage sought) {
@@ -1357,8 +1364,9 @@ public final class ReplicaLifecycle {
     if (damage != null && damage.isAtStart()) {
       damage = null;
     }
-    onLane(FileChange.work(volume -> MissingSegments.forget(volume, folder)))
-        .whenComplete((_, _) -> review());
+    Stages.whenDone(
+        onLane(FileChange.work(volume -> MissingSegments.forget(volume, folder))),
+        (_, _) -> review());
   }
 
   private void patch(CopySearch search, Damage sought, Result.Patchable found) {
@@ -1373,23 +1381,24 @@ public final class ReplicaLifecycle {
     Quarantine aside = quarantine(repaired);
     long roomBytes = host.roomBytes() - found.addedBytes();
     Replica old = replica;
-    endForRepair(PartitionLog::close, () -> CompletableFuture.completedStage(null))
-        .thenRun(() -> stored = old == null ? stored : Stored.of(old.log(), true))
-        .thenCompose(_ -> onLane(FileChange.work(it -> aside.copy(it, range.start(), roomBytes))))
-        .thenCompose(_ -> search.patch(found))
-        .whenComplete(
-            (_, failure) -> {
-              if (failure != null) {
-                LOG.warn("The repair of {} failed: {}", partition(), Fault.textOf(failure));
-              } else {
-                patchedSegment = range.start();
-                damage = repaired;
-                stored = afterPatch(range);
-                nextSearchNs = shard.clock().monotonicNs();
-              }
-              boolean isEndReplaced = failure == null && range.place() == SegmentPatch.Place.LAST;
-              loadRepaired(() -> forgetJournal(isEndReplaced).thenCompose(_ -> host.checkpoint()));
-            });
+    Stages.whenDone(
+        endForRepair(PartitionLog::close, () -> CompletableFuture.completedStage(null))
+            .thenRun(() -> stored = old == null ? stored : Stored.of(old.log(), true))
+            .thenCompose(
+                _ -> onLane(FileChange.work(it -> aside.copy(it, range.start(), roomBytes))))
+            .thenCompose(_ -> search.patch(found)),
+        (_, failure) -> {
+          if (failure != null) {
+            LOG.warn("The repair of {} failed: {}", partition(), Fault.textOf(failure));
+          } else {
+            patchedSegment = range.start();
+            damage = repaired;
+            stored = afterPatch(range);
+            nextSearchNs = shard.clock().monotonicNs();
+          }
+          boolean isEndReplaced = failure == null && range.place() == SegmentPatch.Place.LAST;
+          loadRepaired(() -> forgetJournal(isEndReplaced).thenCompose(_ -> host.checkpoint()));
+        });
   }
 
   private Stored afterPatch(SegmentPatch.Range range) {
@@ -1426,29 +1435,29 @@ public final class ReplicaLifecycle {
         aside.folder(),
         assignment().leader());
 
-    endForRepair(PartitionLog::discard, () -> forgetJournal(true))
-        .whenComplete(
-            (_, _) -> {
-              damage = repaired;
-              doubt = DataLoss.NONE;
-              patchedSegment = -1;
-              nextSearchNs = shard.clock().monotonicNs();
-              loadRepaired(
-                  () -> {
-                    long roomBytes = host.roomBytes();
-                    return shard
-                        .disk()
-                        .lane(shard.index())
-                        .submit(
-                            FileChange.work(
-                                volume -> {
-                                  aside.make(volume);
-                                  aside.shrink(volume, sought.ownFromOffset(), roomBytes);
-                                }))
-                        .thenRun(() -> stored = new Stored(identity(), StartPoint.UNKNOWN, 0))
-                        .thenCompose(_ -> host.checkpoint());
-                  });
-            });
+    Stages.whenDone(
+        endForRepair(PartitionLog::discard, () -> forgetJournal(true)),
+        (_, _) -> {
+          damage = repaired;
+          doubt = DataLoss.NONE;
+          patchedSegment = -1;
+          nextSearchNs = shard.clock().monotonicNs();
+          loadRepaired(
+              () -> {
+                long roomBytes = host.roomBytes();
+                return shard
+                    .disk()
+                    .lane(shard.index())
+                    .submit(
+                        FileChange.work(
+                            volume -> {
+                              aside.make(volume);
+                              aside.shrink(volume, sought.ownFromOffset(), roomBytes);
+                            }))
+                    .thenRun(() -> stored = new Stored(identity(), StartPoint.UNKNOWN, 0))
+                    .thenCompose(_ -> host.checkpoint());
+              });
+        });
   }
 
   private Damage repaired(Damage sought) {
@@ -1495,8 +1504,9 @@ public final class ReplicaLifecycle {
     if (refusedBytes >= 0) {
       Quarantine aside = quarantine(repaired);
       isBusy = true;
-      onLane(FileChange.work(volume -> aside.shrink(volume, repaired.ownFromOffset(), 0)))
-          .whenComplete((_, _) -> isBusy = false);
+      Stages.whenDone(
+          onLane(FileChange.work(volume -> aside.shrink(volume, repaired.ownFromOffset(), 0))),
+          (_, _) -> isBusy = false);
     }
     endRepairIf(Peers.of(assignment(), self) == Peers.BEHIND);
   }
@@ -1513,7 +1523,7 @@ public final class ReplicaLifecycle {
     Quarantine aside = quarantine(done);
     LOG.info("Replica of {} is repaired; what was set aside is in {}", partition(), aside.folder());
     if (isReplaceable()) {
-      CompletionStage<Boolean> _ = onLane(FileChange.work(aside::deleteEarlier));
+      Stages.watch(onLane(FileChange.work(aside::deleteEarlier)));
     }
     review();
   }
@@ -1535,7 +1545,7 @@ public final class ReplicaLifecycle {
         .map(CompletableFuture::<Void>failedStage)
         .orElseGet(log::close)
         .exceptionallyCompose(
-            why -> log.close().thenCompose(_ -> CompletableFuture.failedStage(why)));
+            recovery(why -> log.close().thenCompose(_ -> CompletableFuture.failedStage(why))));
   }
 
   /** Deletes the log and its files; completes with whether that went well. */
@@ -1565,13 +1575,16 @@ public final class ReplicaLifecycle {
     }
     return end(opening, isShutdown, why, how, unopened)
         .handle(
-            (_, failure) -> {
-              if (failure != null) {
-                LOG.warn(
-                    "Partition {} was not closed cleanly: {}", partition(), Fault.textOf(failure));
-              }
-              return failure == null;
-            });
+            outcome(
+                (_, failure) -> {
+                  if (failure != null) {
+                    LOG.warn(
+                        "Partition {} was not closed cleanly: {}",
+                        partition(),
+                        Fault.textOf(failure));
+                  }
+                  return failure == null;
+                }));
   }
 
   private CompletionStage<Void> end(
@@ -1584,10 +1597,13 @@ public final class ReplicaLifecycle {
         .thenCompose(
             _ ->
                 attempt.handle(
-                    (opened, failure) ->
-                        opened == null
-                            ? unopened.apply(failure)
-                            : opened.end(goodbye(why)).thenCompose(_ -> how.apply(opened.log()))))
+                    outcome(
+                        (opened, failure) ->
+                            opened == null
+                                ? unopened.apply(failure)
+                                : opened
+                                    .end(goodbye(why))
+                                    .thenCompose(_ -> how.apply(opened.log())))))
         .thenCompose(ended -> ended);
   }
 

@@ -1,5 +1,6 @@
 package io.barnabas.replication.repair;
 
+import io.barnabas.environment.task.Stages;
 import io.barnabas.log.DataLoss;
 import io.barnabas.log.LogIdentity;
 import io.barnabas.log.PartitionLog;
@@ -168,13 +169,13 @@ public final class ReplicaRepair {
   private void accept() {
     isAccepting = true;
     finding = isCorrupt() ? Finding.KEPT : finding;
-    host.onCut()
-        .thenRun(
-            () -> {
-              isAccepting = false;
-              loss = DataLoss.NONE;
-              host.onHealthChanged();
-            });
+    Stages.runAfter(
+        host.onCut(),
+        () -> {
+          isAccepting = false;
+          loss = DataLoss.NONE;
+          host.onHealthChanged();
+        });
   }
 
   private Verdict verdict() {

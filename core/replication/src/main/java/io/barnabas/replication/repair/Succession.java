@@ -1,5 +1,6 @@
 package io.barnabas.replication.repair;
 
+import io.barnabas.environment.task.Stages;
 import io.barnabas.log.DataLoss;
 import io.barnabas.log.LogIdentity;
 import io.barnabas.log.integrity.Corruption;
@@ -108,26 +109,26 @@ final class Succession {
             new InSyncChanges.Member(
                 assignment.leader(), world.brokers().epochOf(assignment.leader())),
             new InSyncChanges.Member(follower.brokerId(), follower.brokerEpoch()));
-    world
-        .inSyncChanges()
-        .propose(
-            world.shard(),
-            new InSyncChanges.Proposal(
-                log.topicId(),
-                log.topicPartition().partition(),
-                assignment.leaderEpoch(),
-                assignment.partitionEpoch(),
-                isr))
-        .whenComplete(
-            (decision, _) -> {
-              isProposing = false;
-              if (decision != null) {
-                LOG.warn(
-                    "Partition {}: broker {} takes over with the longest log, which ends at offset {}",
-                    log.topicPartition(),
-                    follower.brokerId(),
-                    candidate.end().offset());
-              }
-            });
+    Stages.whenDone(
+        world
+            .inSyncChanges()
+            .propose(
+                world.shard(),
+                new InSyncChanges.Proposal(
+                    log.topicId(),
+                    log.topicPartition().partition(),
+                    assignment.leaderEpoch(),
+                    assignment.partitionEpoch(),
+                    isr)),
+        (decision, _) -> {
+          isProposing = false;
+          if (decision != null) {
+            LOG.warn(
+                "Partition {}: broker {} takes over with the longest log, which ends at offset {}",
+                log.topicPartition(),
+                follower.brokerId(),
+                candidate.end().offset());
+          }
+        });
   }
 }

@@ -6,6 +6,7 @@ import io.barnabas.environment.MemoryFile;
 import io.barnabas.environment.ObjectStoreException;
 import io.barnabas.environment.Shard;
 import io.barnabas.environment.simulated.SimulatedWorld;
+import io.barnabas.environment.task.Stages;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.ArrayList;

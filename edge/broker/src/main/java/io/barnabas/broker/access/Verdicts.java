@@ -1,6 +1,7 @@
 package io.barnabas.broker.access;
 
-import io.barnabas.broker.partition.Failure;
+import static io.barnabas.environment.task.Stages.outcome;
+
 import io.barnabas.environment.Internal;
 import io.barnabas.environment.Shard;
 import io.barnabas.metadata.acl.Operation;
@@ -122,14 +123,15 @@ public final class Verdicts {
             : last.thenCompose(_ -> authorizer.consult(shard, work));
     last =
         decided.handle(
-            (_, failure) -> {
-              if (failure != null
-                  && Failure.causeOf(failure) instanceof RefusedException e
-                  && e.error() == ErrorCode.REQUEST_TIMED_OUT) {
-                throw e;
-              }
-              return true;
-            });
+            outcome(
+                (_, failure) -> {
+                  if (failure != null
+                      && failure instanceof RefusedException e
+                      && e.error() == ErrorCode.REQUEST_TIMED_OUT) {
+                    throw e;
+                  }
+                  return true;
+                }));
     return decided;
   }
 

@@ -1,10 +1,13 @@
 package io.barnabas.broker.backup;
 
+import static io.barnabas.environment.task.Stages.recovery;
+
 import io.barnabas.broker.cluster.InternalTopics;
 import io.barnabas.broker.partition.Partitions;
 import io.barnabas.broker.partition.ShardPartitions;
 import io.barnabas.environment.Internal;
 import io.barnabas.environment.Shard;
+import io.barnabas.environment.task.Stages;
 import io.barnabas.metadata.config.BackupConfig;
 import io.barnabas.metadata.config.BrokerConfig;
 import io.barnabas.metadata.controller.EffectiveConfig;
@@ -15,7 +18,6 @@ import io.barnabas.observability.metrics.MetricType;
 import io.barnabas.observability.metrics.MetricWriter;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.RefusedException;
-import io.barnabas.replication.remote.Stages;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -171,13 +173,14 @@ public final class Backup {
   private CompletableFuture<?> noted(String what, CompletionStage<?> work) {
     return work.thenRun(() -> troubles.remove(what))
         .exceptionally(
-            failure -> {
-              String cause = String.valueOf(Stages.causeOf(failure).getMessage());
-              if (troubles.put(what, cause) == null && !isClosed) {
-                LOG.warn("{} failed, and is tried again: {}", what, cause);
-              }
-              return null;
-            })
+            recovery(
+                failure -> {
+                  String cause = String.valueOf(failure.getMessage());
+                  if (troubles.put(what, cause) == null && !isClosed) {
+                    LOG.warn("{} failed, and is tried again: {}", what, cause);
+                  }
+                  return null;
+                }))
         .toCompletableFuture();
   }
 

@@ -1,11 +1,13 @@
 package io.barnabas.broker.backup;
 
+import static io.barnabas.environment.task.Stages.recovery;
+
 import io.barnabas.environment.Internal;
 import io.barnabas.environment.ObjectStoreException;
+import io.barnabas.environment.task.Stages;
 import io.barnabas.metadata.config.BackupConfig;
 import io.barnabas.metadata.config.InvalidConfigException;
 import io.barnabas.replication.remote.ShardStore;
-import io.barnabas.replication.remote.Stages;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -62,16 +64,18 @@ public record BackupVerification(
   /** An object that is gone since the listing was deleted by the cluster. */
   private CompletionStage<?> reported(CompletionStage<?> read) {
     return read.exceptionally(
-        failure -> {
-          Throwable cause = Stages.causeOf(failure);
-          if (!Stages.isLoss(cause) && !(cause instanceof InvalidConfigException)) {
-            throw new CompletionException(cause);
-          }
-          if (!(cause instanceof ObjectStoreException lost
-              && lost.reason() == ObjectStoreException.Reason.MISSING)) {
-            problems.accept(String.valueOf(cause.getMessage()));
-          }
-          return null;
-        });
+        recovery(
+            failure -> {
+              Throwable cause = failure;
+              if (!ObjectStoreException.isLoss(cause)
+                  && !(cause instanceof InvalidConfigException)) {
+                throw new CompletionException(cause);
+              }
+              if (!(cause instanceof ObjectStoreException lost
+                  && lost.reason() == ObjectStoreException.Reason.MISSING)) {
+                problems.accept(String.valueOf(cause.getMessage()));
+              }
+              return null;
+            }));
   }
 }

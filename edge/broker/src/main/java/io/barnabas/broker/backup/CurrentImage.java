@@ -2,6 +2,7 @@ package io.barnabas.broker.backup;
 
 import io.barnabas.environment.Internal;
 import io.barnabas.environment.Shard;
+import io.barnabas.environment.task.Stages;
 import io.barnabas.metadata.controller.Command;
 import io.barnabas.metadata.controller.ControllerLink;
 import io.barnabas.metadata.image.BrokerRegistration;
@@ -11,7 +12,6 @@ import io.barnabas.protocol.RefusedException;
 import io.barnabas.protocol.message.AllocateProducerIdsRequest;
 import io.barnabas.replication.remote.Bucket;
 import io.barnabas.replication.remote.ShardStore;
-import io.barnabas.replication.remote.Stages;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 

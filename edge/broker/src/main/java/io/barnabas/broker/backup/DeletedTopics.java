@@ -1,6 +1,7 @@
 package io.barnabas.broker.backup;
 
 import io.barnabas.environment.ObjectStore;
+import io.barnabas.environment.task.Stages;
 import io.barnabas.metadata.config.BackupConfig;
 import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.metadata.image.TopicImage;
@@ -8,7 +9,6 @@ import io.barnabas.metadata.image.TopicsImage;
 import io.barnabas.protocol.primitive.Uuid;
 import io.barnabas.replication.remote.RemotePartition;
 import io.barnabas.replication.remote.ShardStore;
-import io.barnabas.replication.remote.Stages;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

@@ -1,10 +1,10 @@
 package io.barnabas.broker.backup;
 
 import io.barnabas.environment.ObjectStore;
+import io.barnabas.environment.task.Stages;
 import io.barnabas.protocol.primitive.Uuid;
 import io.barnabas.replication.remote.Frame;
 import io.barnabas.replication.remote.ShardStore;
-import io.barnabas.replication.remote.Stages;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;

@@ -1,9 +1,9 @@
 package io.barnabas.broker.backup;
 
 import io.barnabas.environment.ObjectStore;
+import io.barnabas.environment.task.Stages;
 import io.barnabas.replication.remote.RemotePartition;
 import io.barnabas.replication.remote.ShardStore;
-import io.barnabas.replication.remote.Stages;
 import java.util.Collections;
 import java.util.List;
 import java.util.TreeSet;

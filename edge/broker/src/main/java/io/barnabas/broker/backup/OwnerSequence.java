@@ -2,11 +2,11 @@ package io.barnabas.broker.backup;
 
 import io.barnabas.environment.Internal;
 import io.barnabas.environment.ObjectStoreException;
+import io.barnabas.environment.task.Stages;
 import io.barnabas.metadata.image.BucketClaim;
 import io.barnabas.metadata.image.ConfigResource;
 import io.barnabas.replication.remote.Attempt;
 import io.barnabas.replication.remote.ShardStore;
-import io.barnabas.replication.remote.Stages;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
@@ -99,7 +99,7 @@ public final class OwnerSequence {
     if (isDue(false)) {
       // Nothing waits for it: uploads must go on without a quorum, and on a full disk.
       isRenewing = true;
-      renew(generation, own(), names).whenComplete((_, failure) -> onRenewed(failure));
+      Stages.whenDone(renew(generation, own(), names), (_, failure) -> onRenewed(failure));
     }
   }
 

@@ -4,6 +4,7 @@ import io.barnabas.broker.storage.LogDirs;
 import io.barnabas.environment.Shard;
 import io.barnabas.environment.Timers.Timer;
 import io.barnabas.environment.Transport;
+import io.barnabas.environment.task.Stages;
 import io.barnabas.metadata.config.BrokerConfig;
 import io.barnabas.metadata.controller.Command;
 import io.barnabas.metadata.controller.Controller;
@@ -292,22 +293,21 @@ public final class ActiveController implements ControllerLink {
   /** As Kafka's brokers do, it asks again where an answer was lost. */
   private <R> void attempt(
       Supplier<CompletionStage<R>> question, long endNs, CompletableFuture<R> answer) {
-    question
-        .get()
-        .whenComplete(
-            (response, failure) -> {
-              if (failure == null) {
-                answer.complete(response);
-              } else if (mayPass(failure) && home.clock().monotonicNs() < endNs && !closed) {
-                home.timers().schedule(RETRY_MS, () -> attempt(question, endNs, answer));
-              } else {
-                answer.completeExceptionally(failure);
-              }
-            });
+    Stages.whenDone(
+        question.get(),
+        (response, failure) -> {
+          if (failure == null) {
+            answer.complete(response);
+          } else if (mayPass(failure) && home.clock().monotonicNs() < endNs && !closed) {
+            home.timers().schedule(RETRY_MS, () -> attempt(question, endNs, answer));
+          } else {
+            answer.completeExceptionally(failure);
+          }
+        });
   }
 
   private static boolean mayPass(Throwable failure) {
-    Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
+    Throwable cause = Stages.causeOf(failure);
     return cause instanceof NotLeaderException || cause instanceof IOException;
   }
 

@@ -8,6 +8,7 @@ import io.barnabas.broker.storage.GivenPartitions;
 import io.barnabas.broker.storage.OffsetCheckpoints;
 import io.barnabas.environment.Shard;
 import io.barnabas.environment.Timers.Timer;
+import io.barnabas.environment.task.Stages;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -64,9 +65,8 @@ final class CheckpointKeeper {
             .schedule(
                 intervalMs,
                 () -> {
-                  partitions
-                      .askAll(home, CheckpointKeeper::changes)
-                      .thenAccept(this::writeIfChanged);
+                  Stages.onSuccess(
+                      partitions.askAll(home, CheckpointKeeper::changes), this::writeIfChanged);
                   every(intervalMs);
                 });
   }
@@ -97,10 +97,11 @@ final class CheckpointKeeper {
     isOutdated = false;
     List<Wait> served = List.copyOf(waiting);
     waiting.clear();
-    partitions
-        .askAll(home, shard -> CompletableFuture.completedStage(shard.offsets()))
-        .thenCompose(this::writeAll)
-        .whenComplete((notWritten, failure) -> onWritten(served, notWritten, failure));
+    Stages.whenDone(
+        partitions
+            .askAll(home, shard -> CompletableFuture.completedStage(shard.offsets()))
+            .thenCompose(this::writeAll),
+        (notWritten, failure) -> onWritten(served, notWritten, failure));
   }
 
   /** One who waits until what is to be said of a directory's logs is in its files. */

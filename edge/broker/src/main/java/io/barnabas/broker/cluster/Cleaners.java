@@ -5,6 +5,7 @@ import io.barnabas.broker.partition.ShardPartitions;
 import io.barnabas.environment.Lane;
 import io.barnabas.environment.ResourceBudget;
 import io.barnabas.environment.Shard;
+import io.barnabas.environment.task.Stages;
 import io.barnabas.log.compaction.CleanerLimits;
 import io.barnabas.log.compaction.CleanerPool;
 import io.barnabas.log.compaction.CleanerSchedule;
@@ -38,7 +39,7 @@ final class Cleaners {
   }
 
   void start() {
-    partitions.askAll(home, this::start).thenAccept(schedules::addAll);
+    Stages.onSuccess(partitions.askAll(home, this::start), schedules::addAll);
   }
 
   private CompletionStage<CleanerSchedule> start(ShardPartitions owner) {

@@ -1,5 +1,7 @@
 package io.barnabas.broker.cluster;
 
+import static io.barnabas.environment.task.Stages.recovery;
+
 import io.barnabas.broker.partition.Partitions;
 import io.barnabas.broker.security.Network;
 import io.barnabas.broker.storage.DirectoryReports;
@@ -154,7 +156,10 @@ public final class ClusterMember {
         .thenApply(logDirs -> new ClusterMember(config, shards, network, logDirs, door.address()))
         .thenCompose(
             member ->
-                member.load(door).thenApply(_ -> member).exceptionallyCompose(member::giveBack));
+                member
+                    .load(door)
+                    .thenApply(_ -> member)
+                    .exceptionallyCompose(recovery(member::giveBack)));
   }
 
   /** A start that fails before any log is open leaves the directories as they were. */
@@ -162,7 +167,7 @@ public final class ClusterMember {
     remote.ifPresent(RemoteStorage::close);
     return controller
         .close()
-        .exceptionally(ClusterMember::warn)
+        .exceptionally(recovery(ClusterMember::warn))
         .thenCompose(_ -> logDirs.giveBack())
         .thenCompose(_ -> CompletableFuture.failedStage(failure));
   }
@@ -364,7 +369,7 @@ public final class ClusterMember {
             inOrder ->
                 controller
                     .close()
-                    .exceptionally(ClusterMember::warn)
+                    .exceptionally(recovery(ClusterMember::warn))
                     .thenCompose(_ -> logDirs.close(inOrder)));
   }
 

@@ -2,6 +2,7 @@ package io.barnabas.broker.cluster;
 
 import io.barnabas.broker.partition.ShardQuestion;
 import io.barnabas.environment.Shard;
+import io.barnabas.environment.task.Stages;
 import io.barnabas.metadata.controller.Command;
 import io.barnabas.metadata.controller.Controller;
 import io.barnabas.metadata.controller.ControllerLink;
@@ -11,7 +12,6 @@ import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.RefusedException;
 import java.io.IOException;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
@@ -37,11 +37,9 @@ public final class ControllerClient {
     CompletableFuture<R> answer = new CompletableFuture<>();
     shard.execute(
         () ->
-            controller
-                .submit(command)
-                .whenComplete(
-                    (response, failure) ->
-                        asker.execute(() -> complete(answer, response, failure))));
+            Stages.whenDone(
+                controller.submit(command),
+                (response, failure) -> asker.execute(() -> complete(answer, response, failure))));
     return answer;
   }
 
@@ -66,12 +64,11 @@ public final class ControllerClient {
 
   /** A failure of the controller, as those hear it who have asked. */
   public static Throwable told(Throwable failure) {
-    Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
+    Throwable cause = Stages.causeOf(failure);
     return switch (cause) {
       case NotLeaderException e -> refused(ErrorCode.NOT_CONTROLLER, e);
       case IOException e -> refused(ErrorCode.NOT_CONTROLLER, e);
       case MetadataStoreException e -> refused(ErrorCode.KAFKA_STORAGE_ERROR, e);
-      case null -> failure;
       case Throwable defect -> defect;
     };
   }

@@ -1,5 +1,6 @@
 package io.barnabas.broker.cluster;
 
+import io.barnabas.environment.task.Stages;
 import io.barnabas.metadata.config.BrokerConfig;
 import io.barnabas.metadata.config.Listener;
 import io.barnabas.metadata.controller.Command;
@@ -70,14 +71,13 @@ public final class ControllerIdentity {
     if (closed) {
       return;
     }
-    quorum
-        .submit(new Command.RegisterController(request))
-        .whenComplete(
-            (answer, failure) -> {
-              if (failure != null || answer.errorCode() != ErrorCode.NONE.code()) {
-                quorum.home().timers().schedule(RETRY_MS, this::register);
-              }
-            });
+    Stages.whenDone(
+        quorum.submit(new Command.RegisterController(request)),
+        (answer, failure) -> {
+          if (failure != null || answer.errorCode() != ErrorCode.NONE.code()) {
+            quorum.home().timers().schedule(RETRY_MS, this::register);
+          }
+        });
   }
 
   private static ControllerRegistrationRequest.Listener endpoint(Listener listener, String host) {

@@ -2,6 +2,7 @@ package io.barnabas.broker.cluster;
 
 import io.barnabas.environment.Shard;
 import io.barnabas.environment.Timers.Timer;
+import io.barnabas.environment.task.Stages;
 import io.barnabas.metadata.config.BrokerConfig;
 import io.barnabas.metadata.controller.Command;
 import io.barnabas.metadata.controller.ControllerLink;
@@ -134,9 +135,9 @@ final class Heartbeats {
             .cordonedLogDirs(cordoned)
             .wantShutDown(isLeaving);
     boolean wasLeaving = isLeaving;
-    controller
-        .submit(new Command.BrokerHeartbeat(request))
-        .whenComplete((answer, failure) -> onAnswer(wasLeaving, answer, failure));
+    Stages.whenDone(
+        controller.submit(new Command.BrokerHeartbeat(request)),
+        (answer, failure) -> onAnswer(wasLeaving, answer, failure));
   }
 
   private void onAnswer(

@@ -7,6 +7,7 @@ import io.barnabas.broker.partition.ShardPartitions;
 import io.barnabas.environment.ResourceBudget.Share;
 import io.barnabas.environment.Shard;
 import io.barnabas.environment.StateMemory;
+import io.barnabas.environment.task.Stages;
 import io.barnabas.metadata.config.BrokerConfig;
 import io.barnabas.metadata.controller.PartitionLimit;
 import java.util.List;
@@ -82,10 +83,8 @@ final class LogHeapLimits {
   }
 
   private void check() {
-    partitions
-        .askAll(home, LogHeapLimits::usage)
-        .thenAccept(this::limit)
-        .whenComplete((_, _) -> start());
+    Stages.whenDone(
+        partitions.askAll(home, LogHeapLimits::usage).thenAccept(this::limit), (_, _) -> start());
   }
 
   private static CompletionStage<Usage> usage(ShardPartitions shard) {

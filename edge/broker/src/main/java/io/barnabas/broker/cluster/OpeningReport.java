@@ -3,6 +3,7 @@ package io.barnabas.broker.cluster;
 import io.barnabas.broker.partition.OpeningProgress;
 import io.barnabas.broker.partition.Partitions;
 import io.barnabas.environment.Shard;
+import io.barnabas.environment.task.Stages;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.slf4j.Logger;
@@ -34,9 +35,9 @@ final class OpeningReport {
   }
 
   private void look() {
-    partitions
-        .askAll(home, shard -> CompletableFuture.completedStage(shard.openingProgress()))
-        .thenAccept(this::report);
+    Stages.onSuccess(
+        partitions.askAll(home, shard -> CompletableFuture.completedStage(shard.openingProgress())),
+        this::report);
   }
 
   private void report(List<OpeningProgress> byShard) {

@@ -1,6 +1,7 @@
 package io.barnabas.broker.cluster;
 
-import io.barnabas.broker.partition.Failure;
+import static io.barnabas.environment.task.Stages.recovery;
+
 import io.barnabas.environment.Shard;
 import io.barnabas.environment.Transport;
 import io.barnabas.log.TopicPartition;
@@ -81,8 +82,7 @@ public final class OtherBrokers {
         ? unanswered(broker, "it is not registered")
         : channel
             .ask(request, answerType, ANSWER_TIMEOUT_MS)
-            .exceptionallyCompose(
-                failure -> unanswered(broker, Failure.causeOf(failure).toString()));
+            .exceptionallyCompose(recovery(failure -> unanswered(broker, failure.toString())));
   }
 
   private static <R> CompletionStage<R> unanswered(int broker, String why) {

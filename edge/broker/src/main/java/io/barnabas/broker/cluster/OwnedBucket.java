@@ -1,5 +1,8 @@
 package io.barnabas.broker.cluster;
 
+import static io.barnabas.environment.task.Stages.outcome;
+import static io.barnabas.environment.task.Stages.recovery;
+
 import io.barnabas.broker.backup.CurrentImage;
 import io.barnabas.broker.backup.OwnerSequence;
 import io.barnabas.broker.partition.ShardQuestion;
@@ -244,12 +247,13 @@ final class OwnedBucket implements Bucket {
     return remember(BucketClaim.OWNER_ID, proposed)
         .thenApply(_ -> proposed)
         .exceptionallyCompose(
-            failure -> {
-              CompletableFuture<String> winner = new CompletableFuture<>();
-              home.timers().schedule(RETRY_MS, () -> winner.complete(remembered().ownerId()));
-              return winner.thenCompose(
-                  id -> id.isEmpty() ? CompletableFuture.failedStage(failure) : winner);
-            });
+            recovery(
+                failure -> {
+                  CompletableFuture<String> winner = new CompletableFuture<>();
+                  home.timers().schedule(RETRY_MS, () -> winner.complete(remembered().ownerId()));
+                  return winner.thenCompose(
+                      id -> id.isEmpty() ? CompletableFuture.failedStage(failure) : winner);
+                }));
   }
 
   private CompletionStage<Void> remember(String name, String value) {

@@ -5,6 +5,7 @@ import io.barnabas.broker.partition.Partitions;
 import io.barnabas.broker.storage.LogDirs;
 import io.barnabas.broker.storage.OffsetCheckpoints;
 import io.barnabas.environment.Shard;
+import io.barnabas.environment.task.Stages;
 import io.barnabas.log.DataLoss;
 import io.barnabas.log.LogIdentity;
 import io.barnabas.log.TopicPartition;
@@ -192,17 +193,16 @@ final class PartitionUpdates implements ImageListener {
   /** Tries until it works: the disk that keeps it from working keeps the partition from working. */
   private void openWhenPurged(LogIdentity identity) {
     TopicPartition name = identity.topicPartition();
-    checkpoints
-        .purge(identity)
-        .whenComplete(
-            (_, failure) -> {
-              if (failure == null) {
-                partitions.order(name, shard -> shard.open(identity));
-              } else {
-                log.warn("Partition {} waits for its checkpoints: {}", name, failure.toString());
-                home.timers().schedule(RETRY_MS, () -> openWhenPurged(identity));
-              }
-            });
+    Stages.whenDone(
+        checkpoints.purge(identity),
+        (_, failure) -> {
+          if (failure == null) {
+            partitions.order(name, shard -> shard.open(identity));
+          } else {
+            log.warn("Partition {} waits for its checkpoints: {}", name, failure.toString());
+            home.timers().schedule(RETRY_MS, () -> openWhenPurged(identity));
+          }
+        });
   }
 
   /**

@@ -1,13 +1,15 @@
 package io.barnabas.broker.cluster;
 
+import static io.barnabas.environment.task.Stages.recovery;
+
 import io.barnabas.environment.Shard;
+import io.barnabas.environment.task.Stages;
 import io.barnabas.metadata.config.BrokerConfig;
 import io.barnabas.metadata.store.NotLeaderException;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.RefusedException;
 import java.io.IOException;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -49,12 +51,7 @@ final class Patience {
 
   /** Fails as the last try did, with {@link UnreachableControllerException} if nobody answered. */
   <R> CompletionStage<R> untilAnswered(Supplier<CompletionStage<R>> question) {
-    return question.get().exceptionallyCompose(failure -> again(question, causeOf(failure)));
-  }
-
-  private static Throwable causeOf(Throwable failure) {
-    Throwable cause = failure.getCause();
-    return failure instanceof CompletionException && cause != null ? cause : failure;
+    return question.get().exceptionallyCompose(recovery(failure -> again(question, failure)));
   }
 
   private <R> CompletionStage<R> again(Supplier<CompletionStage<R>> question, Throwable failure) {
@@ -82,15 +79,15 @@ final class Patience {
         .schedule(
             RETRY_MS,
             () ->
-                untilAnswered(question)
-                    .whenComplete(
-                        (result, last) -> {
-                          if (last == null) {
-                            answer.complete(result);
-                          } else {
-                            answer.completeExceptionally(causeOf(last));
-                          }
-                        }));
+                Stages.whenDone(
+                    untilAnswered(question),
+                    (result, last) -> {
+                      if (last == null) {
+                        answer.complete(result);
+                      } else {
+                        answer.completeExceptionally(last);
+                      }
+                    }));
     return answer;
   }
 }

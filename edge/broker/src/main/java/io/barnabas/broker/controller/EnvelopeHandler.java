@@ -1,9 +1,12 @@
 package io.barnabas.broker.controller;
 
+import static io.barnabas.environment.task.Stages.recovery;
+
 import io.barnabas.broker.cluster.LeadersAnswer;
 import io.barnabas.broker.partition.Failure;
 import io.barnabas.broker.request.ApiHandler;
 import io.barnabas.broker.request.Call;
+import io.barnabas.environment.task.Stages;
 import io.barnabas.metadata.acl.Operation;
 import io.barnabas.metadata.acl.Requester;
 import io.barnabas.protocol.ApiKey;
@@ -58,24 +61,23 @@ public final class EnvelopeHandler implements ApiHandler<EnvelopeRequest> {
 
   @Override
   public void handle(Call<EnvelopeRequest> call) {
-    call.rights()
-        .ifAllowed(Operation.CLUSTER_ACTION, () -> principalIn(call))
-        .whenComplete(
-            (principal, failure) -> {
-              try {
-                if (failure == null) {
-                  open(call, principal);
-                } else {
-                  call.answer(refusal(Failure.of(failure).error()));
-                }
-              } catch (RefusedException e) {
-                call.answer(refusal(e.error()));
-              } catch (MalformedMessageException | UnknownHostException _) {
-                call.answer(refusal(ErrorCode.INVALID_REQUEST));
-              } catch (RuntimeException e) {
-                call.fail(e);
-              }
-            });
+    Stages.whenDone(
+        call.rights().ifAllowed(Operation.CLUSTER_ACTION, () -> principalIn(call)),
+        (principal, failure) -> {
+          try {
+            if (failure == null) {
+              open(call, principal);
+            } else {
+              call.answer(refusal(Failure.of(failure).error()));
+            }
+          } catch (RefusedException e) {
+            call.answer(refusal(e.error()));
+          } catch (MalformedMessageException | UnknownHostException _) {
+            call.answer(refusal(ErrorCode.INVALID_REQUEST));
+          } catch (RuntimeException e) {
+            call.fail(e);
+          }
+        });
   }
 
   private static void open(Call<EnvelopeRequest> call, Principal principal)
@@ -107,10 +109,11 @@ public final class EnvelopeHandler implements ApiHandler<EnvelopeRequest> {
         .orElseGet(
             () -> CompletableFuture.completedStage(bytes).thenApply(EnvelopeHandler::principal))
         .exceptionally(
-            failure -> {
-              throw new RefusedException(
-                  ErrorCode.PRINCIPAL_DESERIALIZATION_FAILURE, failure.toString());
-            });
+            recovery(
+                failure -> {
+                  throw new RefusedException(
+                      ErrorCode.PRINCIPAL_DESERIALIZATION_FAILURE, failure.toString());
+                }));
   }
 
   /** As Kafka's default {@code principal.builder.class} writes it: a version, then the fields. */

@@ -1,5 +1,6 @@
 package io.barnabas.broker.controller;
 
+import static io.barnabas.environment.task.Stages.recovery;
 import static io.barnabas.metadata.acl.ResourceType.CLUSTER;
 import static io.barnabas.metadata.acl.ResourceType.CLUSTER_NAME;
 
@@ -32,6 +33,6 @@ public record QuorumClientHandler<Q extends Message, R extends Message>(
                 call.shard(),
                 controller.home(),
                 () -> controller.askLeader(call.info().apiKey(), call.request(), call.version()))
-            .exceptionally(_ -> refusal.apply(ErrorCode.NOT_CONTROLLER.code())));
+            .exceptionally(recovery(_ -> refusal.apply(ErrorCode.NOT_CONTROLLER.code()))));
   }
 }

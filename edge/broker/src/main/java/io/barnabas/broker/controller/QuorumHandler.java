@@ -1,5 +1,6 @@
 package io.barnabas.broker.controller;
 
+import static io.barnabas.environment.task.Stages.recovery;
 import static io.barnabas.metadata.acl.Operation.CLUSTER_ACTION;
 import static io.barnabas.metadata.acl.ResourceType.CLUSTER;
 import static io.barnabas.metadata.acl.ResourceType.CLUSTER_NAME;
@@ -63,7 +64,7 @@ public record QuorumHandler<Q extends Message>(
             () ->
                 store
                     .answer(call.info().apiKey(), call.request(), call.version())
-                    .exceptionallyCompose(this::unavailable)));
+                    .exceptionallyCompose(recovery(this::unavailable))));
   }
 
   /** The other side's library takes this answer as it takes none. */

@@ -1,5 +1,7 @@
 package io.barnabas.broker.controller;
 
+import static io.barnabas.environment.task.Stages.recovery;
+
 import io.barnabas.broker.cluster.ControllerClient;
 import io.barnabas.broker.partition.Failure;
 import io.barnabas.broker.request.ApiHandler;
@@ -30,7 +32,7 @@ public record UpdateFeaturesHandler(ControllerClient controller)
                     answer.errorCode() == ErrorCode.NONE.code()
                         ? answer.results(successes(request))
                         : answer)
-            .exceptionally(UpdateFeaturesHandler::refusal));
+            .exceptionally(recovery(UpdateFeaturesHandler::refusal)));
   }
 
   /** Clients of the versions 0 and 1 look for each feature. */

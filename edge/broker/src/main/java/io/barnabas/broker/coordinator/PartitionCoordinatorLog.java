@@ -1,5 +1,7 @@
 package io.barnabas.broker.coordinator;
 
+import static io.barnabas.environment.task.Stages.recovery;
+
 import io.barnabas.broker.partition.Failure;
 import io.barnabas.coordinator.runtime.CoordinatorLog;
 import io.barnabas.coordinator.runtime.RecordDialect;
@@ -110,7 +112,7 @@ public final class PartitionCoordinatorLog implements CoordinatorLog {
     return append
         .<Long>thenApply(AppendResult::baseOffset)
         .exceptionallyCompose(
-            failure -> CompletableFuture.failedStage(refusal(Failure.of(failure))));
+            recovery(failure -> CompletableFuture.failedStage(refusal(Failure.of(failure)))));
   }
 
   /** What clients make of a log's refusal: most of all whether to look for another coordinator. */

@@ -4,6 +4,7 @@ import io.barnabas.broker.partition.PartitionQuestion;
 import io.barnabas.broker.partition.Partitions;
 import io.barnabas.environment.Shard;
 import io.barnabas.environment.Timers.Timer;
+import io.barnabas.environment.task.Stages;
 import io.barnabas.log.TopicPartition;
 import io.barnabas.replication.Reader;
 import io.barnabas.replication.ReplicaRead;
@@ -77,12 +78,12 @@ final class DataWait {
     TopicPartition partition = target.partition();
     if (partition != null) {
       asleep.add(target);
-      partitions
-          .<Long>ask(
+      Stages.whenDone(
+          partitions.<Long>ask(
               shard,
               partition,
-              PartitionQuestion.toAny(replica -> replica.whenReadable(ticket, mark, reader)))
-          .whenComplete((newMark, failure) -> onMore(target, mark, newMark, failure));
+              PartitionQuestion.toAny(replica -> replica.whenReadable(ticket, mark, reader))),
+          (newMark, failure) -> onMore(target, mark, newMark, failure));
     }
   }
 

@@ -1,5 +1,6 @@
 package io.barnabas.broker.fetch;
 
+import static io.barnabas.environment.task.Stages.recovery;
 import static io.barnabas.metadata.acl.Operation.CLUSTER_ACTION;
 import static io.barnabas.metadata.acl.Operation.READ;
 import static io.barnabas.metadata.acl.ResourceType.CLUSTER;
@@ -10,6 +11,7 @@ import io.barnabas.broker.access.Rights;
 import io.barnabas.broker.partition.Partitions;
 import io.barnabas.broker.request.ApiHandler;
 import io.barnabas.broker.request.Call;
+import io.barnabas.environment.task.Stages;
 import io.barnabas.log.TopicPartition;
 import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.metadata.image.TopicImage;
@@ -90,10 +92,11 @@ public final class Fetch {
       read(context, format, queue, conversions);
     } else {
       // The session has topics that this request does not name.
-      call.rights()
-          .prepareTopics(READ, () -> context.partitions().stream().map(it -> nameOf(it.key())))
-          .thenRun(() -> read(context, format, queue, conversions))
-          .exceptionally(call::failed);
+      Stages.watch(
+          call.rights()
+              .prepareTopics(READ, () -> context.partitions().stream().map(it -> nameOf(it.key())))
+              .thenRun(() -> read(context, format, queue, conversions))
+              .exceptionally(recovery(call::failed)));
     }
   }
 

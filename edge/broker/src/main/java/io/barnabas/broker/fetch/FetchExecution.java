@@ -3,6 +3,7 @@ package io.barnabas.broker.fetch;
 import io.barnabas.broker.partition.Failure;
 import io.barnabas.broker.partition.Partitions;
 import io.barnabas.environment.Shard;
+import io.barnabas.environment.task.Stages;
 import io.barnabas.log.TopicPartition;
 import io.barnabas.replication.ReplicaRead;
 import io.barnabas.replication.fetch.FetchPartition;
@@ -72,10 +73,10 @@ final class FetchExecution {
     if (partition == null) {
       readsUnderWay--;
     } else {
-      partitions
-          .<ReplicaRead>ask(
-              shard, partition, new ReadQuestion(wanted, target.followersHighWatermark(), limits))
-          .whenComplete((result, failure) -> onRead(target, result, failure));
+      Stages.whenDone(
+          partitions.<ReplicaRead>ask(
+              shard, partition, new ReadQuestion(wanted, target.followersHighWatermark(), limits)),
+          (result, failure) -> onRead(target, result, failure));
     }
   }
 

@@ -1,5 +1,7 @@
 package io.barnabas.broker.fetch;
 
+import static io.barnabas.environment.task.Stages.outcome;
+
 import io.barnabas.broker.partition.Failure;
 import io.barnabas.environment.FileSlice;
 import io.barnabas.environment.Lane;
@@ -182,14 +184,15 @@ final class FetchTarget {
     return check
         .verify(isWarm ? shard.disk().lane(key) : shard.disk().coldLane(key), slice)
         .handle(
-            (intact, failure) -> {
-              if (failure == null) {
-                data = new Outbound.FileBytes(intact);
-              } else {
-                fail(Failure.of(failure));
-              }
-              return null;
-            });
+            outcome(
+                (intact, failure) -> {
+                  if (failure == null) {
+                    data = new Outbound.FileBytes(intact);
+                  } else {
+                    fail(Failure.of(failure));
+                  }
+                  return null;
+                }));
   }
 
   /** Brings the data into memory; what can't be read fails the partition. */
@@ -201,14 +204,15 @@ final class FetchTarget {
     data = null;
     return lane.submit(_ -> slice.load())
         .handle(
-            (bytes, failure) -> {
-              if (failure == null) {
-                data = new Outbound.Bytes(bytes);
-              } else {
-                fail(Failure.of(failure));
-              }
-              return null;
-            });
+            outcome(
+                (bytes, failure) -> {
+                  if (failure == null) {
+                    data = new Outbound.Bytes(bytes);
+                  } else {
+                    fail(Failure.of(failure));
+                  }
+                  return null;
+                }));
   }
 
   void fail(Failure newFailure) {

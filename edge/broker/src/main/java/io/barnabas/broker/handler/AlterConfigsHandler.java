@@ -1,5 +1,6 @@
 package io.barnabas.broker.handler;
 
+import static io.barnabas.environment.task.Stages.recovery;
 import static io.barnabas.metadata.acl.Operation.ALTER_CONFIGS;
 
 import io.barnabas.broker.access.Sifted;
@@ -74,7 +75,7 @@ public final class AlterConfigsHandler implements ApiHandler<AlterConfigsRequest
       Shard shard, AlterConfigsRequest request, List<AlterConfigsResourceResponse> refused) {
     return controller
         .submit(shard, new Command.AlterConfigs(request))
-        .exceptionally(failure -> refusal(request, Failure.of(failure)))
+        .exceptionally(recovery(failure -> refusal(request, Failure.of(failure))))
         .thenApply(answer -> answer.responses(Sifted.together(answer.responses(), refused)));
   }
 

@@ -1,5 +1,6 @@
 package io.barnabas.broker.handler;
 
+import static io.barnabas.environment.task.Stages.recovery;
 import static io.barnabas.metadata.acl.Operation.ALTER;
 
 import io.barnabas.broker.partition.Failure;
@@ -53,11 +54,12 @@ public final class AlterReplicaLogDirsHandler implements ApiHandler<AlterReplica
         call.rights()
             .ifAllowed(ALTER, () -> change.alter(call.shard(), wanted))
             .exceptionally(
-                failure -> {
-                  ErrorCode error = Failure.of(failure).error();
-                  return wanted.keySet().stream()
-                      .collect(Collectors.toMap(Function.identity(), _ -> error));
-                })
+                recovery(
+                    failure -> {
+                      ErrorCode error = Failure.of(failure).error();
+                      return wanted.keySet().stream()
+                          .collect(Collectors.toMap(Function.identity(), _ -> error));
+                    }))
             .thenApply(AlterReplicaLogDirsHandler::response));
   }
 

@@ -1,5 +1,6 @@
 package io.barnabas.broker.handler;
 
+import static io.barnabas.environment.task.Stages.recovery;
 import static io.barnabas.metadata.acl.Operation.ALTER;
 
 import io.barnabas.broker.cluster.ControllerClient;
@@ -32,7 +33,7 @@ public final class AlterUserScramCredentialsHandler
                 ALTER,
                 () ->
                     controller.submit(call.shard(), new Command.AlterUserScramCredentials(request)))
-            .exceptionally(failure -> refusal(request, Failure.of(failure))));
+            .exceptionally(recovery(failure -> refusal(request, Failure.of(failure)))));
   }
 
   private static AlterUserScramCredentialsResponse refusal(

@@ -1,5 +1,7 @@
 package io.barnabas.broker.handler;
 
+import static io.barnabas.environment.task.Stages.recovery;
+
 import io.barnabas.broker.cluster.ControllerClient;
 import io.barnabas.broker.partition.Failure;
 import io.barnabas.broker.partition.ShardQuestion;
@@ -67,7 +69,8 @@ public final class ControllerRequestHandler<Q extends Message, R extends Message
         call.rights()
             .ifAllowed(operation, () -> decision.apply(call.shard(), call.request()))
             .exceptionally(
-                failure ->
-                    refusal.apply(Failure.of(ControllerClient.told(failure)).error().code())));
+                recovery(
+                    failure ->
+                        refusal.apply(Failure.of(ControllerClient.told(failure)).error().code()))));
   }
 }

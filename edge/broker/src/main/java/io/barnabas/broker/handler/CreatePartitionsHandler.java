@@ -1,5 +1,6 @@
 package io.barnabas.broker.handler;
 
+import static io.barnabas.environment.task.Stages.recovery;
 import static io.barnabas.metadata.acl.Operation.ALTER;
 import static io.barnabas.metadata.acl.ResourceType.TOPIC;
 
@@ -55,7 +56,7 @@ public final class CreatePartitionsHandler implements ApiHandler<CreatePartition
     CreatePartitionsRequest request = call.request().topics(topics.allowed());
     return controller
         .submit(call.shard(), new Command.CreatePartitions(request))
-        .exceptionally(failure -> refusal(request, Failure.of(failure)))
+        .exceptionally(recovery(failure -> refusal(request, Failure.of(failure))))
         .thenApply(answer -> withRefusals(answer, topics.refused(), Failure.ABOVE_QUOTA))
         .thenApply(answer -> answer.throttleTimeMs(topics.throttleTimeMs()));
   }

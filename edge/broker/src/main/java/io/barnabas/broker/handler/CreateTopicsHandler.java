@@ -1,5 +1,6 @@
 package io.barnabas.broker.handler;
 
+import static io.barnabas.environment.task.Stages.recovery;
 import static io.barnabas.metadata.acl.Operation.CREATE;
 import static io.barnabas.metadata.acl.Operation.DESCRIBE_CONFIGS;
 import static io.barnabas.metadata.acl.ResourceType.TOPIC;
@@ -70,7 +71,7 @@ public final class CreateTopicsHandler implements ApiHandler<CreateTopicsRequest
     CreateTopicsRequest request = call.request().topics(topics.allowed());
     return controller
         .submit(call.shard(), new Command.CreateTopics(request))
-        .exceptionally(failure -> refusal(request, Failure.of(failure)))
+        .exceptionally(recovery(failure -> refusal(request, Failure.of(failure))))
         .thenApply(answer -> withRefusals(answer, topics.refused(), Failure.ABOVE_QUOTA))
         .thenApply(answer -> answer.throttleTimeMs(topics.throttleTimeMs()));
   }

@@ -1,5 +1,6 @@
 package io.barnabas.broker.handler;
 
+import static io.barnabas.environment.task.Stages.recovery;
 import static io.barnabas.metadata.acl.Operation.DELETE;
 import static io.barnabas.metadata.acl.ResourceType.TOPIC;
 
@@ -98,7 +99,7 @@ public final class DeleteRecordsHandler implements ApiHandler<DeleteRecordsReque
                                 new RefusedException(
                                     refusal, "records of this topic can't be deleted"))))
         .thenApply(start -> new DeleteRecordsPartitionResult().lowWatermark(start))
-        .exceptionally(DeleteRecordsHandler::refused)
+        .exceptionally(recovery(DeleteRecordsHandler::refused))
         .thenApply(answer -> answer.partitionIndex(asked.partitionIndex()));
   }
 

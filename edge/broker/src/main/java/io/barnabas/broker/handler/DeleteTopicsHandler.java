@@ -1,5 +1,6 @@
 package io.barnabas.broker.handler;
 
+import static io.barnabas.environment.task.Stages.recovery;
 import static io.barnabas.metadata.acl.Operation.DELETE;
 import static io.barnabas.metadata.acl.Operation.DESCRIBE;
 import static io.barnabas.metadata.acl.ResourceType.TOPIC;
@@ -63,7 +64,7 @@ public final class DeleteTopicsHandler implements ApiHandler<DeleteTopicsRequest
     DeleteTopicsRequest request = call.request().topicNames(List.of()).topics(topics.allowed());
     return controller
         .submit(call.shard(), new Command.DeleteTopics(request))
-        .exceptionally(failure -> refusal(request, Failure.of(failure)))
+        .exceptionally(recovery(failure -> refusal(request, Failure.of(failure))))
         .thenApply(answer -> withRefusals(answer, topics.refused(), Failure.ABOVE_QUOTA))
         .thenApply(answer -> answer.throttleTimeMs(topics.throttleTimeMs()));
   }

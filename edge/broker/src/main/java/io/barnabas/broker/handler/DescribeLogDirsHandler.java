@@ -1,5 +1,6 @@
 package io.barnabas.broker.handler;
 
+import static io.barnabas.environment.task.Stages.recovery;
 import static io.barnabas.metadata.acl.Operation.DESCRIBE;
 
 import io.barnabas.broker.handler.LogDirReport.LogDir;
@@ -44,8 +45,10 @@ public final class DescribeLogDirsHandler implements ApiHandler<DescribeLogDirsR
             .thenApply(results -> new DescribeLogDirsResponse().results(results))
             .thenCompose(response -> withRemote(call, asked, response))
             .exceptionally(
-                failure ->
-                    new DescribeLogDirsResponse().errorCode(Failure.of(failure).error().code())));
+                recovery(
+                    failure ->
+                        new DescribeLogDirsResponse()
+                            .errorCode(Failure.of(failure).error().code()))));
   }
 
   private CompletionStage<DescribeLogDirsResponse> withRemote(

@@ -1,5 +1,6 @@
 package io.barnabas.broker.handler;
 
+import static io.barnabas.environment.task.Stages.recovery;
 import static io.barnabas.metadata.acl.Operation.READ;
 import static io.barnabas.metadata.acl.ResourceType.TOPIC;
 
@@ -82,7 +83,7 @@ public final class DescribeProducersHandler implements ApiHandler<DescribeProduc
                     partition,
                     PartitionQuestion.toAny(role -> activeProducers(role, room))))
         .thenApply(DescribeProducersHandler::producers)
-        .exceptionally(failure -> refusal(Failure.of(failure)))
+        .exceptionally(recovery(failure -> refusal(Failure.of(failure))))
         .thenApply(answer -> answer.partitionIndex(partition.partition()));
   }
 

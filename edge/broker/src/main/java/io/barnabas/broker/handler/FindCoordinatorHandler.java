@@ -1,5 +1,6 @@
 package io.barnabas.broker.handler;
 
+import static io.barnabas.environment.task.Stages.outcome;
 import static io.barnabas.metadata.acl.Operation.DESCRIBE;
 
 import io.barnabas.broker.access.Rights;
@@ -113,14 +114,15 @@ public final class FindCoordinatorHandler implements ApiHandler<FindCoordinatorR
             call.shard(),
             new Command.CreateTopics(new CreateTopicsRequest().topics(List.of(topic))))
         .handle(
-            (created, failure) -> {
-              if (failure != null) {
-                log.warn("{} can't be created: {}", topic.name(), failure.toString());
-              } else {
-                created.topics().forEach(FindCoordinatorHandler::logRefusal);
-              }
-              return null;
-            });
+            outcome(
+                (created, failure) -> {
+                  if (failure != null) {
+                    log.warn("{} can't be created: {}", topic.name(), failure.toString());
+                  } else {
+                    created.topics().forEach(FindCoordinatorHandler::logRefusal);
+                  }
+                  return null;
+                }));
   }
 
   private static void logRefusal(CreatableTopicResult result) {

@@ -1,5 +1,6 @@
 package io.barnabas.broker.handler;
 
+import static io.barnabas.environment.task.Stages.recovery;
 import static io.barnabas.metadata.acl.Operation.ALTER_CONFIGS;
 
 import io.barnabas.broker.access.Sifted;
@@ -10,6 +11,7 @@ import io.barnabas.broker.request.ApiHandler;
 import io.barnabas.broker.request.Call;
 import io.barnabas.broker.security.SecurityValidator;
 import io.barnabas.environment.Internal;
+import io.barnabas.environment.task.Stages;
 import io.barnabas.metadata.controller.Command;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.RefusedException;
@@ -18,7 +20,6 @@ import io.barnabas.protocol.message.IncrementalAlterConfigsRequest.AlterConfigsR
 import io.barnabas.protocol.message.IncrementalAlterConfigsResponse;
 import io.barnabas.protocol.message.IncrementalAlterConfigsResponse.AlterConfigsResourceResponse;
 import io.barnabas.protocol.mirror.MirrorWire;
-import io.barnabas.replication.remote.Stages;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -167,7 +168,7 @@ public final class IncrementalAlterConfigsHandler
         .orElseGet(
             () -> controller.submit(call.shard(), new Command.IncrementalAlterConfigs(request)))
         .thenCompose(answer -> onceVisible(call, answer, MAX_POLLS))
-        .exceptionally(failure -> refusal(request, Failure.of(failure)))
+        .exceptionally(recovery(failure -> refusal(request, Failure.of(failure))))
         .thenApply(answer -> answer.responses(Sifted.together(answer.responses(), refused)));
   }
 

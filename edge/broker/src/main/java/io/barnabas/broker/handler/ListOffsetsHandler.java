@@ -1,5 +1,6 @@
 package io.barnabas.broker.handler;
 
+import static io.barnabas.environment.task.Stages.recovery;
 import static io.barnabas.metadata.acl.Operation.DESCRIBE;
 import static io.barnabas.metadata.acl.ResourceType.TOPIC;
 
@@ -69,7 +70,7 @@ public final class ListOffsetsHandler implements ApiHandler<ListOffsetsRequest> 
       Call<ListOffsetsRequest> call, String topic, ListOffsetsPartition asked) {
     return offsets(call, topic, asked)
         .thenApply(found -> found(call.version(), found))
-        .exceptionally(ListOffsetsHandler::refusal)
+        .exceptionally(recovery(ListOffsetsHandler::refusal))
         .thenApply(answer -> answer.partitionIndex(asked.partitionIndex()));
   }
 

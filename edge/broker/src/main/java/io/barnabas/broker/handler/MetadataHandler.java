@@ -1,5 +1,6 @@
 package io.barnabas.broker.handler;
 
+import static io.barnabas.environment.task.Stages.recovery;
 import static io.barnabas.metadata.acl.Operation.CREATE;
 import static io.barnabas.metadata.acl.Operation.DESCRIBE;
 import static io.barnabas.metadata.acl.ResourceType.TOPIC;
@@ -11,6 +12,7 @@ import io.barnabas.broker.cluster.InternalTopics;
 import io.barnabas.broker.coordinator.CoordinatorTopic;
 import io.barnabas.broker.request.ApiHandler;
 import io.barnabas.broker.request.Call;
+import io.barnabas.environment.task.Stages;
 import io.barnabas.log.TopicPartition;
 import io.barnabas.metadata.config.BrokerConfig;
 import io.barnabas.metadata.controller.Command;
@@ -75,14 +77,17 @@ public final class MetadataHandler implements ApiHandler<MetadataRequest> {
       return;
     }
     Rights rights = call.rights();
-    rights
-        .decide(
-            () ->
-                Sifted.of(
-                    missing.stream().filter(name -> rights.cover(DESCRIBE, TOPIC, name)).toList(),
-                    name -> rights.allowOnTopicOrCluster(CREATE, name)))
-        .thenAccept(sifted -> createAllowed(call, sifted))
-        .exceptionally(call::failed);
+    Stages.watch(
+        rights
+            .decide(
+                () ->
+                    Sifted.of(
+                        missing.stream()
+                            .filter(name -> rights.cover(DESCRIBE, TOPIC, name))
+                            .toList(),
+                        name -> rights.allowOnTopicOrCluster(CREATE, name)))
+            .thenAccept(sifted -> createAllowed(call, sifted))
+            .exceptionally(recovery(call::failed)));
   }
 
   private void createAllowed(Call<MetadataRequest> call, Sifted<String> missing) {
@@ -124,20 +129,23 @@ public final class MetadataHandler implements ApiHandler<MetadataRequest> {
   private void create(
       Call<MetadataRequest> call, List<String> names, Map<String, ErrorCode> errors) {
     List<CreatableTopic> topics = names.stream().map(this::creatable).toList();
-    controller
-        .submit(call.shard(), new Command.CreateTopics(new CreateTopicsRequest().topics(topics)))
-        .thenApply(MetadataHandler::errors)
-        .exceptionally(
-            failure -> {
-              log.warn("Could not create {}: {}", names, failure.toString());
-              return Map.of();
-            })
-        .thenAccept(
-            others -> {
-              errors.putAll(others);
-              answer(call, errors);
-            })
-        .exceptionally(call::failed);
+    Stages.watch(
+        controller
+            .submit(
+                call.shard(), new Command.CreateTopics(new CreateTopicsRequest().topics(topics)))
+            .thenApply(MetadataHandler::errors)
+            .exceptionally(
+                recovery(
+                    failure -> {
+                      log.warn("Could not create {}: {}", names, failure.toString());
+                      return Map.of();
+                    }))
+            .thenAccept(
+                others -> {
+                  errors.putAll(others);
+                  answer(call, errors);
+                })
+            .exceptionally(recovery(call::failed)));
   }
 
   private CreatableTopic creatable(String name) {

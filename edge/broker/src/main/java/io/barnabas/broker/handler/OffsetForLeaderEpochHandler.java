@@ -1,5 +1,6 @@
 package io.barnabas.broker.handler;
 
+import static io.barnabas.environment.task.Stages.recovery;
 import static io.barnabas.metadata.acl.Operation.CLUSTER_ACTION;
 import static io.barnabas.metadata.acl.Operation.DESCRIBE;
 import static io.barnabas.metadata.acl.ResourceType.TOPIC;
@@ -47,7 +48,7 @@ public final class OffsetForLeaderEpochHandler implements ApiHandler<OffsetForLe
     return end(call, new TopicPartition(topic, asked.partition()), asked)
         .thenApply(end -> new EpochEndOffset().leaderEpoch(end.epoch()).endOffset(end.endOffset()))
         .exceptionally(
-            failure -> new EpochEndOffset().errorCode(Failure.of(failure).error().code()))
+            recovery(failure -> new EpochEndOffset().errorCode(Failure.of(failure).error().code())))
         .thenApply(answer -> answer.partition(asked.partition()));
   }
 

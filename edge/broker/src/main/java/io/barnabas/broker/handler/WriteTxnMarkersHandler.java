@@ -1,5 +1,6 @@
 package io.barnabas.broker.handler;
 
+import static io.barnabas.environment.task.Stages.recovery;
 import static io.barnabas.metadata.acl.Operation.ALTER;
 import static io.barnabas.metadata.acl.Operation.CLUSTER_ACTION;
 import static io.barnabas.metadata.acl.ResourceType.CLUSTER;
@@ -86,7 +87,7 @@ public final class WriteTxnMarkersHandler implements ApiHandler<WriteTxnMarkersR
                 ? markers
                     .write(call.shard(), partition, marker)
                     .thenApply(_ -> ErrorCode.NONE)
-                    .exceptionally(WriteTxnMarkersHandler::errorOf)
+                    .exceptionally(recovery(WriteTxnMarkersHandler::errorOf))
                 : CompletableFuture.completedStage(ErrorCode.UNKNOWN_TOPIC_OR_PARTITION);
     return written.thenApply(
         error ->

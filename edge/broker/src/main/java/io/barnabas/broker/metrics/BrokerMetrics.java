@@ -21,6 +21,7 @@ import io.barnabas.coordinator.group.GroupKind;
 import io.barnabas.environment.Internal;
 import io.barnabas.environment.Shard;
 import io.barnabas.environment.Transport;
+import io.barnabas.environment.task.Stages;
 import io.barnabas.log.TopicPartition;
 import io.barnabas.metadata.config.BrokerConfig;
 import io.barnabas.metadata.controller.Controller;
@@ -341,11 +342,10 @@ public final class BrokerMetrics {
     CompletableFuture<List<GroupCount>> counted = new CompletableFuture<>();
     home.execute(
         () ->
-            groups
-                .askAll(home, coordinator -> coordinator.administration().count())
-                .whenComplete(
-                    (counts, failure) ->
-                        counted.complete(failure == null ? inOneList(counts) : List.of())));
+            Stages.whenDone(
+                groups.askAll(home, coordinator -> coordinator.administration().count()),
+                (counts, failure) ->
+                    counted.complete(failure == null ? inOneList(counts) : List.of())));
     return counted.join();
   }
 

@@ -4,6 +4,7 @@ import io.barnabas.broker.cluster.ActiveController;
 import io.barnabas.broker.cluster.ClusterMember;
 import io.barnabas.environment.Shard;
 import io.barnabas.environment.Transport;
+import io.barnabas.environment.task.Stages;
 import io.barnabas.metadata.config.BrokerConfig;
 import io.barnabas.metadata.session.BrokerProbe;
 import io.barnabas.quorum.QuorumStore;
@@ -90,7 +91,8 @@ final class QuorumContact {
     }
     CompletionStage<Set<Integer>> unreachable =
         isLost() ? unreachable(probe) : CompletableFuture.completedStage(Set.of());
-    unreachable.thenAccept(
+    Stages.onSuccess(
+        unreachable,
         brokers -> {
           publish(isLost() ? new Status(false, brokers) : Status.IN_CONTACT);
           home.timers().schedule(CHECK_MS, () -> check(probe));

@@ -1,5 +1,7 @@
 package io.barnabas.broker.mirror;
 
+import static io.barnabas.environment.task.Stages.recovery;
+
 import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.metadata.quota.QuotaEntity;
 import io.barnabas.protocol.ApiKey;
@@ -32,7 +34,7 @@ final class Accounts {
             new DescribeUserScramCredentialsRequest().users(List.of()),
             DescribeUserScramCredentialsResponse.class)
         .thenApply(it -> users(it, image))
-        .exceptionally(it -> unknown("users", it))
+        .exceptionally(recovery(it -> unknown("users", it)))
         .thenCompose(
             users ->
                 source
@@ -41,7 +43,7 @@ final class Accounts {
                         new DescribeClientQuotasRequest(),
                         DescribeClientQuotasResponse.class)
                     .thenApply(it -> quotas(it, image))
-                    .exceptionally(it -> unknown("quotas", it))
+                    .exceptionally(recovery(it -> unknown("quotas", it)))
                     .thenApply(quotas -> Stream.concat(users.stream(), quotas.stream()).toList()));
   }
 

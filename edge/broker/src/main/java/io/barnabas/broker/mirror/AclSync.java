@@ -1,6 +1,9 @@
 package io.barnabas.broker.mirror;
 
+import static io.barnabas.environment.task.Stages.recovery;
+
 import io.barnabas.broker.cluster.InternalTopics;
+import io.barnabas.environment.task.Stages;
 import io.barnabas.metadata.acl.Acl;
 import io.barnabas.metadata.acl.Acls;
 import io.barnabas.metadata.acl.Authorizer;
@@ -20,7 +23,6 @@ import io.barnabas.protocol.message.DescribeAclsRequest;
 import io.barnabas.protocol.message.DescribeAclsResponse;
 import io.barnabas.protocol.mirror.MirrorCommand;
 import io.barnabas.protocol.mirror.MirrorState;
-import io.barnabas.replication.remote.Stages;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -97,11 +99,13 @@ final class AclSync {
     return source
         .ask(ApiKey.DESCRIBE_ACLS, all, DescribeAclsResponse.class)
         .exceptionallyCompose(
-            failure ->
-                Responses.isDenial(failure)
-                    ? CompletableFuture.completedStage(
-                        new DescribeAclsResponse().errorCode(ErrorCode.UNSUPPORTED_VERSION.code()))
-                    : CompletableFuture.failedStage(failure))
+            recovery(
+                failure ->
+                    Responses.isDenial(failure)
+                        ? CompletableFuture.completedStage(
+                            new DescribeAclsResponse()
+                                .errorCode(ErrorCode.UNSUPPORTED_VERSION.code()))
+                        : CompletableFuture.failedStage(failure)))
         .thenCompose(
             response -> {
               ErrorCode error = Responses.error(response.errorCode());

@@ -1,5 +1,6 @@
 package io.barnabas.broker.mirror;
 
+import io.barnabas.environment.task.Stages;
 import io.barnabas.log.TopicPartition;
 import io.barnabas.metadata.image.PartitionImage;
 import io.barnabas.metadata.mirror.MirrorTopic;
@@ -8,7 +9,6 @@ import io.barnabas.protocol.message.ListOffsetsResponse;
 import io.barnabas.protocol.mirror.MirrorCommand;
 import io.barnabas.protocol.mirror.MirrorProgress;
 import io.barnabas.replication.fetch.LogBound;
-import io.barnabas.replication.remote.Stages;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;

@@ -1,5 +1,7 @@
 package io.barnabas.broker.mirror;
 
+import static io.barnabas.environment.task.Stages.recovery;
+
 import io.barnabas.broker.cluster.ClusterMember;
 import io.barnabas.broker.cluster.ControllerClient;
 import io.barnabas.broker.cluster.InternalTopics;
@@ -11,6 +13,7 @@ import io.barnabas.coordinator.group.GroupCoordinator;
 import io.barnabas.coordinator.group.offset.OffsetCopies;
 import io.barnabas.coordinator.runtime.Decision;
 import io.barnabas.environment.Shard;
+import io.barnabas.environment.task.Stages;
 import io.barnabas.log.TopicPartition;
 import io.barnabas.metadata.config.BrokerConfig;
 import io.barnabas.metadata.controller.Command;
@@ -35,7 +38,6 @@ import io.barnabas.protocol.mirror.MirrorDescription;
 import io.barnabas.protocol.mirror.MirrorProgress;
 import io.barnabas.protocol.mirror.MirrorState;
 import io.barnabas.protocol.mirror.MirrorWire;
-import io.barnabas.replication.remote.Stages;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
@@ -170,10 +172,11 @@ final class Destination {
             broker ->
                 progressAt(broker, link)
                     .exceptionallyCompose(
-                        failure ->
-                            Responses.isDenial(failure)
-                                ? CompletableFuture.failedStage(failure)
-                                : CompletableFuture.completedStage(List.of()))
+                        recovery(
+                            failure ->
+                                Responses.isDenial(failure)
+                                    ? CompletableFuture.failedStage(failure)
+                                    : CompletableFuture.completedStage(List.of())))
                     .thenAccept(
                         led ->
                             led.stream()
@@ -242,7 +245,10 @@ final class Destination {
     Set<String> all = new TreeSet<>();
     return Stages.all(
             image().brokers().values().stream().filter(BrokerRegistration::isInService).toList(),
-            broker -> groupsAt(broker.id()).exceptionally(_ -> List.of()).thenAccept(all::addAll))
+            broker ->
+                groupsAt(broker.id())
+                    .exceptionally(recovery(_ -> List.of()))
+                    .thenAccept(all::addAll))
         .thenApply(_ -> all);
   }
 

@@ -1,5 +1,7 @@
 package io.barnabas.broker.mirror;
 
+import static io.barnabas.environment.task.Stages.recovery;
+
 import io.barnabas.broker.cluster.ClusterMember;
 import io.barnabas.broker.cluster.NodeTransports;
 import io.barnabas.broker.cluster.OtherBrokers;
@@ -9,6 +11,7 @@ import io.barnabas.broker.partition.ShardQuestion;
 import io.barnabas.coordinator.group.GroupCoordinator;
 import io.barnabas.coordinator.share.state.ShareCoordinator;
 import io.barnabas.environment.Shard;
+import io.barnabas.environment.task.Stages;
 import io.barnabas.log.TopicPartition;
 import io.barnabas.metadata.config.BrokerConfig;
 import io.barnabas.metadata.config.TopicConfig;
@@ -30,7 +33,6 @@ import io.barnabas.protocol.mirror.MirrorState;
 import io.barnabas.protocol.mirror.MirrorTopicDescription;
 import io.barnabas.protocol.mirror.MirrorWire;
 import io.barnabas.replication.mirror.SourceCluster;
-import io.barnabas.replication.remote.Stages;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -92,11 +94,12 @@ public final class Failbacks implements MirrorRequests.Cuts {
               run.close();
             })
         .exceptionallyCompose(
-            failure ->
-                CompletableFuture.failedStage(
-                    Stages.causeOf(failure) instanceof IOException lost
-                        ? CutPlan.tryAgain(String.valueOf(lost.getMessage()))
-                        : failure));
+            recovery(
+                failure ->
+                    CompletableFuture.failedStage(
+                        failure instanceof IOException lost
+                            ? CutPlan.tryAgain(String.valueOf(lost.getMessage()))
+                            : failure)));
   }
 
   /** One command, with its connections. */

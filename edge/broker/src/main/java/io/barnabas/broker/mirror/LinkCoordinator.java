@@ -1,5 +1,9 @@
 package io.barnabas.broker.mirror;
 
+import static io.barnabas.environment.task.Stages.outcome;
+import static io.barnabas.environment.task.Stages.recovery;
+
+import io.barnabas.environment.task.Stages;
 import io.barnabas.metadata.mirror.MirrorLink;
 import io.barnabas.metadata.mirror.MirrorTopic;
 import io.barnabas.protocol.ErrorCode;
@@ -8,7 +12,6 @@ import io.barnabas.protocol.mirror.LinkReport;
 import io.barnabas.protocol.mirror.MirrorCommand;
 import io.barnabas.protocol.mirror.MirrorState;
 import io.barnabas.replication.mirror.SourceCluster;
-import io.barnabas.replication.remote.Stages;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -90,7 +93,7 @@ final class LinkCoordinator {
     List<MirrorTopic> pending = promotion.pending();
     return promotion
         .advance(pending)
-        .exceptionally(this::waitingAfter)
+        .exceptionally(recovery(this::waitingAfter))
         .thenApply(
             waiting -> {
               finishing = Note.lines(waiting.stream());
@@ -114,15 +117,16 @@ final class LinkCoordinator {
                     ? pin(source)
                     : copy(source).thenCompose(_ -> cutOver(source)))
         .handle(
-            (_, failure) -> {
-              if (failure != null) {
-                draining = List.of(Responses.messageOf(failure));
-                conclude(draining.getFirst());
-              }
-              boolean isWell = problem.isEmpty() && !offsets.isBehind();
-              retryMs = isWell ? RETRY_MS : Math.min(2 * retryMs, link.syncIntervalMs());
-              return isDraining() ? RETRY_MS : isWell ? link.syncIntervalMs() : retryMs;
-            });
+            outcome(
+                (_, failure) -> {
+                  if (failure != null) {
+                    draining = List.of(Responses.messageOf(failure));
+                    conclude(draining.getFirst());
+                  }
+                  boolean isWell = problem.isEmpty() && !offsets.isBehind();
+                  retryMs = isWell ? RETRY_MS : Math.min(2 * retryMs, link.syncIntervalMs());
+                  return isDraining() ? RETRY_MS : isWell ? link.syncIntervalMs() : retryMs;
+                }));
   }
 
   private CompletionStage<Void> pin(Source source) {
@@ -157,8 +161,9 @@ final class LinkCoordinator {
             step ->
                 step.get()
                     .handle(
-                        (_, failure) ->
-                            failure != null && problems.add(Responses.messageOf(failure))))
+                        outcome(
+                            (_, failure) ->
+                                failure != null && problems.add(Responses.messageOf(failure)))))
         .thenRun(() -> conclude(problems.isEmpty() ? offsets.problem() : problems.getFirst()));
   }
 
@@ -182,7 +187,7 @@ final class LinkCoordinator {
                     .copySettings(source, drained)
                     .thenCompose(_ -> acls.copy(source, List.of(), offsets.groups()))
                     .thenCompose(_ -> listAccounts(source)))
-        .exceptionally(this::waitingAfter)
+        .exceptionally(recovery(this::waitingAfter))
         .thenAccept(
             waiting -> {
               draining = Note.lines(waiting.stream());

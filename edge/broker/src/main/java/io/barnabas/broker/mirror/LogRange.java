@@ -2,6 +2,7 @@ package io.barnabas.broker.mirror;
 
 import io.barnabas.broker.cluster.ClusterMember;
 import io.barnabas.broker.cluster.OtherBrokers;
+import io.barnabas.environment.task.Stages;
 import io.barnabas.log.TopicPartition;
 import io.barnabas.metadata.image.PartitionImage;
 import io.barnabas.metadata.image.TopicImage;
@@ -10,7 +11,6 @@ import io.barnabas.protocol.message.ListOffsetsRequest;
 import io.barnabas.protocol.message.ListOffsetsResponse;
 import io.barnabas.replication.PartitionLeader;
 import io.barnabas.replication.fetch.LogBound;
-import io.barnabas.replication.remote.Stages;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

@@ -1,9 +1,12 @@
 package io.barnabas.broker.mirror;
 
+import static io.barnabas.environment.task.Stages.recovery;
+
 import io.barnabas.broker.cluster.InternalTopics;
 import io.barnabas.broker.mirror.SourceGroups.Fetched;
 import io.barnabas.broker.mirror.SourceGroups.Offset;
 import io.barnabas.broker.partition.Failure;
+import io.barnabas.environment.task.Stages;
 import io.barnabas.log.TopicPartition;
 import io.barnabas.metadata.mirror.MirrorLink;
 import io.barnabas.metadata.mirror.MirrorTopic;
@@ -15,7 +18,6 @@ import io.barnabas.protocol.message.OffsetCommitRequest.OffsetCommitRequestParti
 import io.barnabas.protocol.message.OffsetCommitRequest.OffsetCommitRequestTopic;
 import io.barnabas.protocol.mirror.LinkSettings;
 import io.barnabas.protocol.mirror.MirrorProgress;
-import io.barnabas.replication.remote.Stages;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -202,10 +204,11 @@ final class OffsetSync {
     /** One broker's failure does not keep the groups of the others from being copied. */
     private CompletionStage<Void> guarded(CompletionStage<Void> work) {
       return work.exceptionally(
-          failure -> {
-            pending.add(new Note("groups", "*", Responses.messageOf(failure)));
-            return null;
-          });
+          recovery(
+              failure -> {
+                pending.add(new Note("groups", "*", Responses.messageOf(failure)));
+                return null;
+              }));
     }
 
     private CompletionStage<Void> list(int broker) {
@@ -213,19 +216,20 @@ final class OffsetSync {
           .list(broker)
           .thenAccept(listed -> listed.forEach(it -> onListed(broker, it)))
           .exceptionallyCompose(
-              failure -> {
-                if (!Responses.isDenial(failure)) {
-                  return CompletableFuture.failedStage(failure);
-                }
-                skipped.put(
-                    "*",
-                    new Note(
-                        "groups",
+              recovery(
+                  failure -> {
+                    if (!Responses.isDenial(failure)) {
+                      return CompletableFuture.failedStage(failure);
+                    }
+                    skipped.put(
                         "*",
-                        "the source refuses to list them; name them in "
-                            + LinkSettings.GROUPS_INCLUDE));
-                return Stages.done();
-              });
+                        new Note(
+                            "groups",
+                            "*",
+                            "the source refuses to list them; name them in "
+                                + LinkSettings.GROUPS_INCLUDE));
+                    return Stages.done();
+                  }));
     }
 
     private void onListed(int broker, ListedGroup listed) {
@@ -404,7 +408,7 @@ final class OffsetSync {
                       .filter(it -> it != ErrorCode.NONE)
                       .distinct()
                       .toList())
-          .exceptionally(failure -> List.of(Failure.of(failure).error()));
+          .exceptionally(recovery(failure -> List.of(Failure.of(failure).error())));
     }
 
     private void onLocalError(String group, ErrorCode error) {

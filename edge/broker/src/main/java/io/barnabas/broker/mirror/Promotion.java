@@ -1,5 +1,6 @@
 package io.barnabas.broker.mirror;
 
+import io.barnabas.environment.task.Stages;
 import io.barnabas.log.TopicPartition;
 import io.barnabas.metadata.mirror.MirrorTopic;
 import io.barnabas.protocol.mirror.MirrorCommand;
@@ -7,7 +8,6 @@ import io.barnabas.protocol.mirror.MirrorPartition.End;
 import io.barnabas.protocol.mirror.MirrorProgress;
 import io.barnabas.protocol.mirror.MirrorProgress.Phase;
 import io.barnabas.protocol.mirror.MirrorState;
-import io.barnabas.replication.remote.Stages;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -1,9 +1,9 @@
 package io.barnabas.broker.mirror;
 
 import io.barnabas.broker.partition.Failure;
+import io.barnabas.environment.task.Stages;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.RefusedException;
-import io.barnabas.replication.remote.Stages;
 import java.io.IOException;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;

@@ -2,7 +2,7 @@ package io.barnabas.broker.mirror;
 
 import io.barnabas.environment.Shard;
 import io.barnabas.environment.Timers.Timer;
-import io.barnabas.replication.remote.Stages;
+import io.barnabas.environment.task.Stages;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -50,16 +50,15 @@ final class Rounds {
   private void run() {
     isRunning = true;
     isWoken = false;
-    Stages.done()
-        .thenCompose(_ -> round.get())
-        .whenComplete(
-            (pauseMs, failure) -> {
-              if (failure != null) {
-                LoggerFactory.getLogger(Rounds.class)
-                    .error("A mirror link's coordinator failed", failure);
-              }
-              isRunning = false;
-              schedule(failure != null ? RETRY_MS : isWoken ? WAKE_MS : pauseMs);
-            });
+    Stages.whenDone(
+        Stages.done().thenCompose(_ -> round.get()),
+        (pauseMs, failure) -> {
+          if (failure != null) {
+            LoggerFactory.getLogger(Rounds.class)
+                .error("A mirror link's coordinator failed", failure);
+          }
+          isRunning = false;
+          schedule(failure != null ? RETRY_MS : isWoken ? WAKE_MS : pauseMs);
+        });
   }
 }

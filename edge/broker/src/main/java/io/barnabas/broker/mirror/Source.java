@@ -1,6 +1,7 @@
 package io.barnabas.broker.mirror;
 
 import io.barnabas.environment.Shard;
+import io.barnabas.environment.task.Stages;
 import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.metadata.mirror.MirrorTopic;
 import io.barnabas.protocol.ApiKey;
@@ -15,7 +16,6 @@ import io.barnabas.protocol.message.MetadataResponse.MetadataResponseBroker;
 import io.barnabas.protocol.message.MetadataResponse.MetadataResponseTopic;
 import io.barnabas.protocol.primitive.Uuid;
 import io.barnabas.replication.mirror.SourceCluster;
-import io.barnabas.replication.remote.Stages;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashMap;

@@ -1,6 +1,7 @@
 package io.barnabas.broker.mirror;
 
 import io.barnabas.broker.cluster.InternalTopics;
+import io.barnabas.environment.task.Stages;
 import io.barnabas.protocol.ApiKey;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.message.FindCoordinatorRequest;
@@ -12,7 +13,6 @@ import io.barnabas.protocol.message.OffsetFetchRequest;
 import io.barnabas.protocol.message.OffsetFetchRequest.OffsetFetchRequestGroup;
 import io.barnabas.protocol.message.OffsetFetchResponse;
 import io.barnabas.replication.mirror.SourceCluster;
-import io.barnabas.replication.remote.Stages;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletionStage;

@@ -1,7 +1,11 @@
 package io.barnabas.broker.mirror;
 
+import static io.barnabas.environment.task.Stages.outcome;
+import static io.barnabas.environment.task.Stages.recovery;
+
 import io.barnabas.broker.cluster.InternalTopics;
 import io.barnabas.broker.partition.Failure;
+import io.barnabas.environment.task.Stages;
 import io.barnabas.log.TopicPartition;
 import io.barnabas.metadata.controller.Command;
 import io.barnabas.metadata.controller.node.Drains;
@@ -26,7 +30,6 @@ import io.barnabas.protocol.mirror.LinkSettings;
 import io.barnabas.protocol.mirror.MirrorCommand;
 import io.barnabas.protocol.mirror.MirrorOrigin;
 import io.barnabas.protocol.mirror.MirrorState;
-import io.barnabas.replication.remote.Stages;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -270,12 +273,13 @@ final class TopicSync {
                 local
                     .submit(link.name(), it.getValue())
                     .exceptionally(
-                        failure -> {
-                          note(
-                              it.getKey(),
-                              "adding partitions failed: " + Responses.messageOf(failure));
-                          return null;
-                        }))
+                        recovery(
+                            failure -> {
+                              note(
+                                  it.getKey(),
+                                  "adding partitions failed: " + Responses.messageOf(failure));
+                              return null;
+                            })))
         .thenCompose(_ -> copySettings(source, due));
   }
 
@@ -326,13 +330,14 @@ final class TopicSync {
         : local
             .submit(link.name(), new MirrorCommand.Configure(mirror.seen(), set, remove))
             .exceptionallyCompose(
-                failure -> {
-                  Failure refusal = Failure.of(failure);
-                  return CompletableFuture.failedStage(
-                      new RefusedException(
-                          refusal.error(),
-                          "Copying the settings of " + name + " failed: " + refusal.message()));
-                });
+                recovery(
+                    failure -> {
+                      Failure refusal = Failure.of(failure);
+                      return CompletableFuture.failedStage(
+                          new RefusedException(
+                              refusal.error(),
+                              "Copying the settings of " + name + " failed: " + refusal.message()));
+                    }));
   }
 
   private static CompletionStage<List<DescribeConfigsResult>> describe(
@@ -356,17 +361,18 @@ final class TopicSync {
                     .filter(it -> topics.contains(it.resourceName()))
                     .toList())
         .exceptionallyCompose(
-            failure ->
-                Responses.isDenial(failure)
-                    ? CompletableFuture.completedStage(
-                        topics.stream()
-                            .map(
-                                it ->
-                                    new DescribeConfigsResult()
-                                        .resourceName(it)
-                                        .errorCode(ErrorCode.UNSUPPORTED_VERSION.code()))
-                            .toList())
-                    : CompletableFuture.failedStage(failure));
+            recovery(
+                failure ->
+                    Responses.isDenial(failure)
+                        ? CompletableFuture.completedStage(
+                            topics.stream()
+                                .map(
+                                    it ->
+                                        new DescribeConfigsResult()
+                                            .resourceName(it)
+                                            .errorCode(ErrorCode.UNSUPPORTED_VERSION.code()))
+                                .toList())
+                        : CompletableFuture.failedStage(failure)));
   }
 
   private static boolean isFinal(DescribeConfigsResult result) {

@@ -1,12 +1,11 @@
 package io.barnabas.broker.partition;
 
+import io.barnabas.environment.task.Defects;
+import io.barnabas.environment.task.Stages;
 import io.barnabas.metadata.store.NotLeaderException;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.RefusedException;
-import java.util.concurrent.CompletionException;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Translates a failure into what a client is told: an error code, and a sentence where there is
@@ -18,27 +17,28 @@ public record Failure(ErrorCode error, @Nullable String message) {
       new Failure(
           ErrorCode.THROTTLING_QUOTA_EXCEEDED, ErrorCode.THROTTLING_QUOTA_EXCEEDED.message());
 
-  private static final Logger log = LoggerFactory.getLogger(Failure.class);
-
   /**
    * Reads a failure; one that nobody foresaw is a defect, logged here and told as
    * UNKNOWN_SERVER_ERROR.
    */
   public static Failure of(Throwable failure) {
-    return switch (causeOf(failure)) {
+    return switch (Stages.causeOf(failure)) {
       case RefusedException refused -> new Failure(refused.error(), refused.getMessage());
       case NotLeaderException deposed ->
           new Failure(ErrorCode.NOT_CONTROLLER, deposed.getMessage());
       case Throwable defect -> {
-        log.error("A request failed", defect);
+        Defects.report(defect);
         yield new Failure(ErrorCode.UNKNOWN_SERVER_ERROR, "the broker failed; its log says more");
       }
     };
   }
 
-  /** What made a stage fail, which may come wrapped. */
+  /**
+   * @deprecated use {@link Stages#causeOf}
+   */
+  @Deprecated
+  @SuppressWarnings("InlineMeSuggester")
   public static Throwable causeOf(Throwable failure) {
-    Throwable cause = failure.getCause();
-    return failure instanceof CompletionException && cause != null ? causeOf(cause) : failure;
+    return Stages.causeOf(failure);
   }
 }

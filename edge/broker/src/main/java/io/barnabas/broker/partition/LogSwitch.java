@@ -1,7 +1,10 @@
 package io.barnabas.broker.partition;
 
+import static io.barnabas.environment.task.Stages.recovery;
+
 import io.barnabas.environment.Shard;
 import io.barnabas.environment.Volume;
+import io.barnabas.environment.task.Stages;
 import io.barnabas.log.LogIdentity;
 import io.barnabas.log.StartPoint;
 import io.barnabas.log.directory.LogReplacement;
@@ -64,10 +67,11 @@ final class LogSwitch {
         .finish()
         .thenCompose(this::replace)
         .exceptionally(
-            failure -> {
-              onStuck.accept(failure);
-              return false;
-            })
+            recovery(
+                failure -> {
+                  onStuck.accept(failure);
+                  return false;
+                }))
         .thenCompose(_ -> settle());
   }
 
@@ -96,7 +100,7 @@ final class LogSwitch {
         .lane(target.directory().hashCode())
         .submit(this::isInNewPlace)
         .thenCompose(this::open)
-        .exceptionallyCompose(this::settleLater);
+        .exceptionallyCompose(recovery(this::settleLater));
   }
 
   /**
@@ -147,12 +151,13 @@ final class LogSwitch {
   /** Deletes what is left of the log where it is not any more. */
   void deleteRest(PartitionPlace place) {
     boolean moved = place.identity().equals(target);
-    shard
-        .disk()
-        .lane(old.hashCode())
-        .submit(
-            volume ->
-                volume.deleteRecursively(
-                    moved ? replacement.doomed() : future.identity().folder()));
+    Stages.watch(
+        shard
+            .disk()
+            .lane(old.hashCode())
+            .submit(
+                volume ->
+                    volume.deleteRecursively(
+                        moved ? replacement.doomed() : future.identity().folder())));
   }
 }

@@ -1,6 +1,9 @@
 package io.barnabas.broker.partition;
 
+import static io.barnabas.environment.task.Stages.recovery;
+
 import io.barnabas.environment.Shard;
+import io.barnabas.environment.task.Stages;
 import io.barnabas.log.write.ShardJournal;
 import io.barnabas.replication.FutureReplica;
 import io.barnabas.replication.Replica;
@@ -85,7 +88,7 @@ final class PartitionMover implements FutureReplica.Mover {
     Move next = new Move(order, new FutureReplica(replica, order.copy(), this));
     move = next;
     log.info("Partition {} is being moved to {}", replica.log().topicPartition(), next.directory());
-    before.thenRun(() -> addIfWanted(next));
+    Stages.runAfter(before, () -> addIfWanted(next));
   }
 
   /** Null without a move. */
@@ -97,7 +100,7 @@ final class PartitionMover implements FutureReplica.Mover {
   void beginAgain() {
     Move outdated = move;
     if (outdated != null && switching == null) {
-      CompletionStage<Void> _ = cancel();
+      Stages.watch(cancel());
       move(outdated.order());
     }
   }
@@ -116,7 +119,7 @@ final class PartitionMover implements FutureReplica.Mover {
       host.resume();
       cleared =
           cleared.thenCombine(
-              cancelled.future().discard().exceptionally(_ -> null), (_, _) -> null);
+              cancelled.future().discard().exceptionally(recovery(_ -> null)), (_, _) -> null);
       queue.remove(cancelled.future());
       listener.onGivenUp(replica.log().topicPartition());
     }
@@ -145,18 +148,17 @@ final class PartitionMover implements FutureReplica.Mover {
     switching = started;
     CompletableFuture<Void> done = new CompletableFuture<>();
     settled = done;
-    started
-        .run(host::refuse)
-        .whenComplete(
-            (place, failure) -> {
-              switching = null;
-              move = null;
-              if (place != null) {
-                onSettled(started, complete, place);
-              }
-              queue.remove(complete.future());
-              done.complete(null);
-            });
+    Stages.whenDone(
+        started.run(host::refuse),
+        (place, failure) -> {
+          switching = null;
+          move = null;
+          if (place != null) {
+            onSettled(started, complete, place);
+          }
+          queue.remove(complete.future());
+          done.complete(null);
+        });
   }
 
   private void onSettled(LogSwitch settledSwitch, Move complete, PartitionPlace place) {
@@ -179,7 +181,7 @@ final class PartitionMover implements FutureReplica.Mover {
         replica.log().topicPartition(),
         Objects.requireNonNull(move).directory(),
         failure.toString());
-    cancel();
+    Stages.watch(cancel());
   }
 
   /** Ends a move because the partition is deleted; completes when it may be. */
@@ -194,7 +196,7 @@ final class PartitionMover implements FutureReplica.Mover {
       return settle();
     }
     move = null;
-    return abandoned.future().abandon().exceptionally(_ -> null);
+    return abandoned.future().abandon().exceptionally(recovery(_ -> null));
   }
 
   private CompletionStage<Void> settle() {

@@ -2,6 +2,7 @@ package io.barnabas.broker.partition;
 
 import io.barnabas.environment.Internal;
 import io.barnabas.environment.Shard;
+import io.barnabas.environment.task.Stages;
 import io.barnabas.log.LogIdentity;
 import io.barnabas.log.PartitionLog;
 import io.barnabas.log.TopicPartition;
@@ -188,12 +189,11 @@ public final class ShardPartitions {
 
   /** A log whose disk fails is told of elsewhere, and tried again the next time. */
   private static void deleteOldSegments(WholeLog log) {
-    log.deleteOldSegments()
-        .exceptionally(
-            failure -> {
-              LOG.debug("The retention check of {} failed", log.local().topicPartition(), failure);
-              return null;
-            });
+    Stages.onFailure(
+        log.deleteOldSegments(),
+        failure -> {
+          LOG.debug("The retention check of {} failed", log.local().topicPartition(), failure);
+        });
   }
 
   /** The open logs here, of leaders and followers. */
@@ -385,9 +385,9 @@ public final class ShardPartitions {
     TopicPartition partition = expected.topicPartition();
     HostedPartition hosted = partitions.get(partition);
     if (hosted != null && hosted.identity().equals(expected)) {
-      deletions
-          .getOrDefault(partition, CompletableFuture.completedStage(true))
-          .thenRun(hosted.life()::open);
+      Stages.runAfter(
+          deletions.getOrDefault(partition, CompletableFuture.completedStage(true)),
+          hosted.life()::open);
     }
   }
 
@@ -411,7 +411,7 @@ public final class ShardPartitions {
       CompletionStage<Boolean> deletion =
           hosted.life().delete().thenCombine(before, Boolean::logicalAnd);
       deletions.put(partition, deletion);
-      deletion.thenRun(() -> deletions.remove(partition, deletion));
+      Stages.runAfter(deletion, () -> deletions.remove(partition, deletion));
     }
   }
 

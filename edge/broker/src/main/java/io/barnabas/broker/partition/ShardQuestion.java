@@ -1,9 +1,11 @@
 package io.barnabas.broker.partition;
 
 import io.barnabas.environment.Shard;
+import io.barnabas.environment.task.Stages;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /** A question from one shard to what belongs to another; the answer comes back on the asker's. */
 public final class ShardQuestion {
@@ -21,14 +23,14 @@ public final class ShardQuestion {
     CompletableFuture<R> answer = new CompletableFuture<>();
     owner.execute(
         () ->
-            question
-                .get()
-                .whenComplete(
-                    (result, failure) -> asker.execute(() -> complete(answer, result, failure))));
+            Stages.whenDone(
+                Stages.attempt(question),
+                (result, failure) -> asker.execute(() -> complete(answer, result, failure))));
     return answer;
   }
 
-  private static <R> void complete(CompletableFuture<R> answer, R result, Throwable failure) {
+  private static <R> void complete(
+      CompletableFuture<R> answer, R result, @Nullable Throwable failure) {
     if (failure == null) {
       answer.complete(result);
     } else {

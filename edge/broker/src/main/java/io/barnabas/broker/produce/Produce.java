@@ -12,6 +12,7 @@ import io.barnabas.broker.request.ApiHandler;
 import io.barnabas.broker.request.Call;
 import io.barnabas.broker.transaction.Enrollment;
 import io.barnabas.broker.transaction.TransactionalProducer;
+import io.barnabas.environment.task.Stages;
 import io.barnabas.log.AppendResult;
 import io.barnabas.log.TopicPartition;
 import io.barnabas.metadata.image.ClusterImage;
@@ -120,20 +121,20 @@ public final class Produce {
       unwritten++;
       LentBatch lent = new LentBatch();
       long sizeBytes = data.records() == null ? 0 : data.records().sizeBytes();
-      (isAllowed
+      Stages.whenDone(
+          (isAllowed
               ? append(acks, byId, topic, data, lent)
-              : CompletableFuture.<AppendResult>failedStage(Rights.refusal(TOPIC)))
-          .whenComplete(
-              (result, failure) -> {
-                if (topic != null) {
-                  count(topic.name(), sizeBytes, failure == null ? result : null);
-                }
-                if (failure != null) {
-                  call.metrics().onRejected(Failure.causeOf(failure), sizeBytes);
-                }
-                onAppended(answer, result, failure);
-                lent.onWritten();
-              });
+              : CompletableFuture.<AppendResult>failedStage(Rights.refusal(TOPIC))),
+          (result, failure) -> {
+            if (topic != null) {
+              count(topic.name(), sizeBytes, failure == null ? result : null);
+            }
+            if (failure != null) {
+              call.metrics().onRejected(failure, sizeBytes);
+            }
+            onAppended(answer, result, failure);
+            lent.onWritten();
+          });
     }
   }
 
@@ -262,7 +263,7 @@ public final class Produce {
       Failure told = Failure.of(failure);
       anyFailed = true;
       answer.errorCode(told.error().code()).errorMessage(told.message()).baseOffset(-1);
-      if (Failure.causeOf(failure) instanceof InvalidBatchException invalid) {
+      if (Stages.causeOf(failure) instanceof InvalidBatchException invalid) {
         answer.recordErrors(invalid.recordErrors().stream().map(Produce::recordError).toList());
       }
     }

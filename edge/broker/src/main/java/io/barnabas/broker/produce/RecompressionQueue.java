@@ -4,6 +4,7 @@ import io.barnabas.broker.partition.PartitionQuestion;
 import io.barnabas.broker.partition.Partitions;
 import io.barnabas.environment.ResourceBudget.Share;
 import io.barnabas.environment.Shard;
+import io.barnabas.environment.task.Stages;
 import io.barnabas.log.AppendResult;
 import io.barnabas.log.PartitionLog;
 import io.barnabas.log.TopicPartition;
@@ -90,24 +91,23 @@ final class RecompressionQueue {
 
     /** The leader may have changed while it waited. */
     void ask() {
-      partitions
-          .ask(
+      Stages.whenDone(
+          partitions.ask(
               shard,
               partition,
               leader -> {
                 CompletionStage<AppendResult> appended = appendTo(leader);
                 leaveQueue();
                 return appended;
-              })
-          .whenComplete(
-              (appended, failure) -> {
-                leaveQueue();
-                if (failure == null) {
-                  result.complete(appended);
-                } else {
-                  result.completeExceptionally(failure);
-                }
-              });
+              }),
+          (appended, failure) -> {
+            leaveQueue();
+            if (failure == null) {
+              result.complete(appended);
+            } else {
+              result.completeExceptionally(failure);
+            }
+          });
     }
 
     private void leaveQueue() {
@@ -129,7 +129,7 @@ final class RecompressionQueue {
       // The size of a batch that waits for its transaction's verification is not known yet.
       heldBytes = grownBytes > 0 ? grownBytes : leader.log().config().messages().maxBytes();
       usedBytes += heldBytes;
-      appended.whenComplete((_, _) -> release());
+      Stages.whenDone(appended, (_, _) -> release());
       return appended;
     }
 

@@ -1,11 +1,11 @@
 package io.barnabas.broker.produce;
 
-import io.barnabas.broker.partition.Failure;
 import io.barnabas.broker.partition.PartitionQuestion;
 import io.barnabas.broker.partition.Partitions;
 import io.barnabas.broker.transaction.Enrollment;
 import io.barnabas.broker.transaction.TransactionalProducer;
 import io.barnabas.environment.Shard;
+import io.barnabas.environment.task.Stages;
 import io.barnabas.log.AppendResult;
 import io.barnabas.log.LogException.UnverifiedTransaction;
 import io.barnabas.log.TopicPartition;
@@ -59,18 +59,17 @@ final class VerificationQueues {
       return;
     }
     PartitionQuestion<AppendResult> append = it -> waiting.append().to(it, verification);
-    append
-        .attempt(leader)
-        .whenComplete(
-            (result, failure) -> {
-              if (failure == null) {
-                waiting.result().complete(result);
-              } else if (!(Failure.causeOf(failure) instanceof UnverifiedTransaction unverified)) {
-                waiting.result().completeExceptionally(failure);
-              } else if (!joinQueue(waiting)) {
-                verify(waiting, unverified.verification());
-              }
-            });
+    Stages.whenDone(
+        append.attempt(leader),
+        (result, failure) -> {
+          if (failure == null) {
+            waiting.result().complete(result);
+          } else if (!(failure instanceof UnverifiedTransaction unverified)) {
+            waiting.result().completeExceptionally(failure);
+          } else if (!joinQueue(waiting)) {
+            verify(waiting, unverified.verification());
+          }
+        });
   }
 
   private boolean joinQueue(Waiting waiting) {
@@ -81,17 +80,14 @@ final class VerificationQueues {
   private void verify(Waiting first, Verification verification) {
     Key key = first.key();
     queues.put(key, new ArrayList<>(List.of(first)));
-    enrollment
-        .enroll(key.producer(), key.partition(), first.append().terms())
-        .thenCompose(
-            _ ->
-                partitions.ask(
-                    shard, key.partition(), leader -> release(leader, key, verification)))
-        .exceptionally(
-            failure -> {
-              take(key).forEach(waiting -> waiting.result().completeExceptionally(failure));
-              return null;
-            });
+    Stages.onFailure(
+        enrollment
+            .enroll(key.producer(), key.partition(), first.append().terms())
+            .thenCompose(
+                _ ->
+                    partitions.ask(
+                        shard, key.partition(), leader -> release(leader, key, verification))),
+        failure -> take(key).forEach(waiting -> waiting.result().completeExceptionally(failure)));
   }
 
   /**

@@ -4,6 +4,7 @@ import io.barnabas.environment.Connection;
 import io.barnabas.environment.Exchange;
 import io.barnabas.environment.Transport.ConnectionAcceptor;
 import io.barnabas.environment.Transport.FrameHandler;
+import io.barnabas.environment.task.Stages;
 
 /**
  * Closes the connections of an address that makes too many (KIP-612). They are not served, and not
@@ -14,9 +15,10 @@ public record AddressQuota(ClientQuotas quotas, ConnectionAcceptor next)
   @Override
   public FrameHandler accept(Connection connection) {
     Guarded guarded = new Guarded(connection, next.accept(connection));
-    quotas
-        .connect(connection.shard(), connection.remoteAddress().getAddress().getHostAddress())
-        .thenAccept(guarded::refuse);
+    Stages.onSuccess(
+        quotas.connect(
+            connection.shard(), connection.remoteAddress().getAddress().getHostAddress()),
+        guarded::refuse);
     return guarded;
   }
 

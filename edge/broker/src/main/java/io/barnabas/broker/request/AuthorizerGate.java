@@ -1,6 +1,7 @@
 package io.barnabas.broker.request;
 
 import io.barnabas.environment.Shard;
+import io.barnabas.environment.task.Stages;
 import io.barnabas.plugin.ExternalAuthorizer;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.RefusedException;
@@ -47,7 +48,8 @@ final class AuthorizerGate {
         failure == null
             ? authorizer.consult(shard, () -> prepare(batch))
             : CompletableFuture.failedStage(failure);
-    decided.whenComplete(
+    Stages.whenDone(
+        decided,
         (refusals, thrown) -> {
           failure = thrown;
           if (thrown != null) {

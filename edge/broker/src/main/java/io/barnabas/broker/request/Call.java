@@ -1,12 +1,13 @@
 package io.barnabas.broker.request;
 
+import static io.barnabas.environment.task.Stages.recovery;
+
 import io.barnabas.broker.access.AccessControl;
 import io.barnabas.broker.access.Rights;
 import io.barnabas.broker.access.Verdicts;
 import io.barnabas.broker.metrics.RequestKind;
 import io.barnabas.broker.metrics.RequestPhases;
 import io.barnabas.broker.metrics.ShardMetrics;
-import io.barnabas.broker.partition.Failure;
 import io.barnabas.broker.quota.ClientQuotas;
 import io.barnabas.broker.quota.Usage;
 import io.barnabas.environment.Connection;
@@ -14,6 +15,7 @@ import io.barnabas.environment.Exchange;
 import io.barnabas.environment.Internal;
 import io.barnabas.environment.Outbound;
 import io.barnabas.environment.Shard;
+import io.barnabas.environment.task.Stages;
 import io.barnabas.metadata.acl.Operation;
 import io.barnabas.metadata.acl.Requester;
 import io.barnabas.observability.http.ListenerAccess;
@@ -128,15 +130,16 @@ public final class Call<Q extends Message> {
     if (inner.rights.verdicts() == null) {
       api.handler().handle(inner);
     } else {
-      inner
-          .rights
-          .decide(
-              () -> {
-                inner.prepareRights();
-                return inner;
-              })
-          .thenAccept(api.handler()::handle)
-          .exceptionally(inner::failed);
+      Stages.watch(
+          inner
+              .rights
+              .decide(
+                  () -> {
+                    inner.prepareRights();
+                    return inner;
+                  })
+              .thenAccept(api.handler()::handle)
+              .exceptionally(recovery(inner::failed)));
     }
     return true;
   }
@@ -299,16 +302,16 @@ public final class Call<Q extends Message> {
       send(response);
       return;
     }
-    charge(response)
-        .whenComplete(
-            (quotaTimeMs, failure) -> {
-              if (failure == null && response instanceof Throttled throttled) {
-                throttleTimeMs = Math.max(throttled.throttleTimeMs(), quotaTimeMs);
-                throttled.throttleTimeMs(throttleTimeMs);
-                context.pace().pause(throttleTimeMs);
-              }
-              send(response);
-            });
+    Stages.whenDone(
+        charge(response),
+        (quotaTimeMs, failure) -> {
+          if (failure == null && response instanceof Throttled throttled) {
+            throttleTimeMs = Math.max(throttled.throttleTimeMs(), quotaTimeMs);
+            throttled.throttleTimeMs(throttleTimeMs);
+            context.pace().pause(throttleTimeMs);
+          }
+          send(response);
+        });
   }
 
   private CompletionStage<Integer> charge(@Nullable Message response) {
@@ -374,7 +377,8 @@ public final class Call<Q extends Message> {
    * connection.
    */
   public void answer(CompletionStage<? extends Message> response) {
-    response.whenComplete(
+    Stages.whenDone(
+        response,
         (message, failure) -> {
           if (failure == null) {
             answer(message);
@@ -387,7 +391,7 @@ public final class Call<Q extends Message> {
   /** Ends the call without an answer, as acks=0 wants it. */
   public void answerNothing() {
     if (quotas().isOn()) {
-      charge(null).thenAccept(context.pace()::pause);
+      Stages.onSuccess(charge(null), context.pace()::pause);
     }
     end();
     exchange.complete();
@@ -441,7 +445,7 @@ public final class Call<Q extends Message> {
   public void fail(@Nullable Throwable failure) {
     if (rights.verdicts() != null
         && failure != null
-        && Failure.causeOf(failure) instanceof RefusedException ofPlugin) {
+        && Stages.causeOf(failure) instanceof RefusedException ofPlugin) {
       refuse(ofPlugin);
       return;
     }

@@ -5,6 +5,7 @@ import io.barnabas.environment.Connection;
 import io.barnabas.environment.Exchange;
 import io.barnabas.environment.Internal;
 import io.barnabas.environment.Transport.FrameHandler;
+import io.barnabas.environment.task.Stages;
 import java.util.ArrayDeque;
 import java.util.Queue;
 import java.util.concurrent.CompletionStage;
@@ -21,7 +22,8 @@ public final class PendingHandler implements FrameHandler {
    * @param choice completes on the connection's shard; its failure closes the connection
    */
   public PendingHandler(Connection connection, CompletionStage<FrameHandler> choice) {
-    choice.whenComplete(
+    Stages.whenDone(
+        choice,
         (handler, failure) -> {
           if (failure != null) {
             onClosed();

@@ -7,6 +7,7 @@ import io.barnabas.environment.Exchange;
 import io.barnabas.environment.Outbound;
 import io.barnabas.environment.Timers.Timer;
 import io.barnabas.environment.Transport.FrameHandler;
+import io.barnabas.environment.task.Stages;
 import io.barnabas.plugin.Origin;
 import io.barnabas.plugin.PluginExchange;
 import io.barnabas.plugin.PluginExchange.Step;
@@ -195,29 +196,29 @@ final class SaslLogin implements FrameHandler {
       return;
     }
     state = new Checking();
-    plugin
-        .evaluate(token, connection.shard())
-        .thenAccept(
-            step -> {
-              if (state instanceof Checking) {
-                state = login;
-                then.accept(step);
-              } else {
-                exchange.complete();
-              }
-            })
-        .whenComplete(
-            (_, failure) -> {
-              if (failure != null) {
-                // Without an answer, which clients would take for a wrong password and give up.
-                String why = String.valueOf(Failure.of(failure).message());
-                service.onRefused(connection, why);
-                close(exchange, why);
-              }
-              while (!held.isEmpty() && !(state instanceof Checking)) {
-                onFrame(held.remove());
-              }
-            });
+    Stages.whenDone(
+        plugin
+            .evaluate(token, connection.shard())
+            .thenAccept(
+                step -> {
+                  if (state instanceof Checking) {
+                    state = login;
+                    then.accept(step);
+                  } else {
+                    exchange.complete();
+                  }
+                }),
+        (_, failure) -> {
+          if (failure != null) {
+            // Without an answer, which clients would take for a wrong password and give up.
+            String why = String.valueOf(Failure.of(failure).message());
+            service.onRefused(connection, why);
+            close(exchange, why);
+          }
+          while (!held.isEmpty() && !(state instanceof Checking)) {
+            onFrame(held.remove());
+          }
+        });
   }
 
   private byte[] answer(Answering login, Step step) throws LoginRefusedException {

@@ -1,5 +1,7 @@
 package io.barnabas.broker.security;
 
+import static io.barnabas.environment.task.Stages.outcome;
+
 import io.barnabas.broker.partition.Failure;
 import io.barnabas.environment.Shard;
 import io.barnabas.metadata.config.BrokerConfig;
@@ -104,7 +106,9 @@ public final class SecurityValidator {
     return CompletableFuture.supplyAsync(
             () -> refusal(before, wanted, names), Thread::startVirtualThread)
         .handleAsync(
-            (refusal, defect) -> defect == null ? refusal : Optional.of(Failure.of(defect)), asker);
+            outcome(
+                (refusal, defect) -> defect == null ? refusal : Optional.of(Failure.of(defect))),
+            asker);
   }
 
   private static boolean isAllPlaintext(BrokerConfig config) {

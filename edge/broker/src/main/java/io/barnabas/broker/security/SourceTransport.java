@@ -7,6 +7,7 @@ import io.barnabas.environment.Shard;
 import io.barnabas.environment.Transport;
 import io.barnabas.environment.Transport.ConnectionAcceptor;
 import io.barnabas.environment.Transport.Listening;
+import io.barnabas.environment.task.Stages;
 import io.barnabas.environment.text.ConfigProviders;
 import io.barnabas.environment.text.UserProperties;
 import io.barnabas.metadata.mirror.MirrorLink;
@@ -25,7 +26,6 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
@@ -64,16 +64,17 @@ final class SourceTransport implements Transport {
   @Override
   public OutboundConnection connect(Shard shard, InetSocketAddress address, AnswerHandler handler) {
     var connection = new Deferred(handler);
-    current(shard.clock().monotonicNs())
-        .whenCompleteAsync(
-            (transport, failure) -> {
-              if (failure == null) {
-                connection.open(() -> transport.connect(shard, address, handler));
-              } else {
-                connection.fail(Objects.requireNonNullElse(failure.getCause(), failure));
-              }
-            },
-            shard);
+    Stages.watch(
+        current(shard.clock().monotonicNs())
+            .whenCompleteAsync(
+                (transport, failure) -> {
+                  if (failure == null) {
+                    connection.open(() -> transport.connect(shard, address, handler));
+                  } else {
+                    connection.fail(Stages.causeOf(failure));
+                  }
+                },
+                shard));
     return connection;
   }
 

@@ -1,11 +1,14 @@
 package io.barnabas.broker.share;
 
+import static io.barnabas.environment.task.Stages.outcome;
+
 import io.barnabas.broker.cluster.InternalTopics;
 import io.barnabas.broker.partition.PartitionListener;
 import io.barnabas.coordinator.share.delivery.ShareWorld;
 import io.barnabas.coordinator.share.state.SharePartitionKey;
 import io.barnabas.coordinator.share.state.ShareState;
 import io.barnabas.coordinator.share.state.StateBatch;
+import io.barnabas.environment.task.Stages;
 import io.barnabas.log.TopicPartition;
 import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.metadata.image.ConfigResource;
@@ -69,10 +72,11 @@ final class HeldDeadLetters implements PartitionListener {
     for (String group : groups()) {
       succeeded =
           succeeded.thenComposeAsync(
-              soFar -> check(leader, group).handle((_, failure) -> soFar && failure == null),
+              soFar ->
+                  check(leader, group).handle(outcome((_, failure) -> soFar && failure == null)),
               world.shard());
     }
-    succeeded.thenAccept(all -> onChecked(leader, all));
+    Stages.onSuccess(succeeded, all -> onChecked(leader, all));
   }
 
   /** One whose coordinator is away goes behind the others. */

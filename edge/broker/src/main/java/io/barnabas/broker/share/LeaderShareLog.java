@@ -5,6 +5,7 @@ import io.barnabas.environment.FileSlice;
 import io.barnabas.environment.Lane;
 import io.barnabas.environment.Outbound;
 import io.barnabas.environment.Shard;
+import io.barnabas.environment.task.Stages;
 import io.barnabas.log.AbortedTransaction;
 import io.barnabas.log.LogException;
 import io.barnabas.log.TimestampedOffset;
@@ -175,9 +176,10 @@ final class LeaderShareLog implements ShareLog {
     onGrowth = task;
     if (!isWatching) {
       // No mark is above this one, so it waits for the next commit.
-      leader
-          .whenReadable(ticket, Long.MAX_VALUE, Reader.CONSUMER)
-          .whenCompleteAsync((_, _) -> onGrown(), shard);
+      Stages.watch(
+          leader
+              .whenReadable(ticket, Long.MAX_VALUE, Reader.CONSUMER)
+              .whenCompleteAsync((_, _) -> onGrown(), shard));
     }
   }
 

@@ -1,5 +1,7 @@
 package io.barnabas.broker.share;
 
+import static io.barnabas.environment.task.Stages.recovery;
+
 import io.barnabas.broker.coordinator.CoordinatorTopic;
 import io.barnabas.broker.coordinator.HostedCoordinators;
 import io.barnabas.broker.coordinator.PartitionCoordinatorLog;
@@ -13,6 +15,7 @@ import io.barnabas.coordinator.share.state.ShareCoordinator;
 import io.barnabas.environment.ResourceBudget;
 import io.barnabas.environment.Shard;
 import io.barnabas.environment.StateMemory;
+import io.barnabas.environment.task.Stages;
 import io.barnabas.metadata.config.BrokerConfig;
 import io.barnabas.metadata.config.ShareConfig;
 import io.barnabas.metadata.image.ClusterImage;
@@ -91,17 +94,19 @@ final class ShareCoordinators {
     @Override
     public void prune(long offset) {
       if (offset > leader.log().logStartOffset()) {
-        leader
-            .deleteRecordsBefore(offset, timeoutMs)
-            .exceptionally(
-                failure -> {
-                  log.warn(
-                      "Pruning {} before offset {} failed: {}",
-                      leader.log().topicPartition(),
-                      offset,
-                      Failure.of(failure).message());
-                  return offset;
-                });
+        Stages.watch(
+            leader
+                .deleteRecordsBefore(offset, timeoutMs)
+                .exceptionally(
+                    recovery(
+                        failure -> {
+                          log.warn(
+                              "Pruning {} before offset {} failed: {}",
+                              leader.log().topicPartition(),
+                              offset,
+                              Failure.of(failure).message());
+                          return offset;
+                        })));
       }
     }
   }

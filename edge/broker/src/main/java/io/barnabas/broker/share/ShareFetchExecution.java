@@ -7,6 +7,7 @@ import io.barnabas.coordinator.share.delivery.Demand;
 import io.barnabas.coordinator.share.delivery.SharePartition;
 import io.barnabas.environment.Shard;
 import io.barnabas.environment.Timers;
+import io.barnabas.environment.task.Stages;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -128,21 +129,20 @@ public final class ShareFetchExecution {
 
   private void measure(Target target) {
     isReading = true;
-    partitions
-        .availableBytes(shard, target, minBytes, unverified.remove(target))
-        .whenComplete(
-            (available, failure) -> {
-              isReading = false;
-              if (failure != null) {
-                result.failures().put(target, Failure.of(failure));
-              } else if (available == 0) {
-                empty.add(target);
-              } else {
-                measured.put(target, available);
-                hasEnough = measured.values().stream().mapToLong(it -> it).sum() >= minBytes;
-              }
-              advance();
-            });
+    Stages.whenDone(
+        partitions.availableBytes(shard, target, minBytes, unverified.remove(target)),
+        (available, failure) -> {
+          isReading = false;
+          if (failure != null) {
+            result.failures().put(target, Failure.of(failure));
+          } else if (available == 0) {
+            empty.add(target);
+          } else {
+            measured.put(target, available);
+            hasEnough = measured.values().stream().mapToLong(it -> it).sum() >= minBytes;
+          }
+          advance();
+        });
   }
 
   private void measureAgainSoon() {
@@ -179,18 +179,17 @@ public final class ShareFetchExecution {
             (int) (maxBytes - bytes),
             bytes == 0,
             demand.batchSize());
-    partitions
-        .acquire(shard, target, rest, unverified.remove(target))
-        .whenComplete(
-            (acquired, failure) -> {
-              isReading = false;
-              if (failure == null) {
-                add(target, acquired);
-              } else {
-                result.failures().put(target, Failure.of(failure));
-              }
-              advance();
-            });
+    Stages.whenDone(
+        partitions.acquire(shard, target, rest, unverified.remove(target)),
+        (acquired, failure) -> {
+          isReading = false;
+          if (failure == null) {
+            add(target, acquired);
+          } else {
+            result.failures().put(target, Failure.of(failure));
+          }
+          advance();
+        });
   }
 
   private void add(Target target, Acquired acquired) {
@@ -206,21 +205,20 @@ public final class ShareFetchExecution {
 
   private void await(Target target) {
     awaited.add(target);
-    partitions
-        .whenAvailable(shard, target, this)
-        .whenComplete(
-            (_, failure) -> {
-              if (done.isDone()) {
-                return;
-              }
-              awaited.remove(target);
-              if (failure == null) {
-                toRead.add(target);
-              } else {
-                result.failures().put(target, Failure.of(failure));
-              }
-              advance();
-            });
+    Stages.whenDone(
+        partitions.whenAvailable(shard, target, this),
+        (_, failure) -> {
+          if (done.isDone()) {
+            return;
+          }
+          awaited.remove(target);
+          if (failure == null) {
+            toRead.add(target);
+          } else {
+            result.failures().put(target, Failure.of(failure));
+          }
+          advance();
+        });
   }
 
   private void end() {

@@ -2,6 +2,7 @@ package io.barnabas.broker.share;
 
 import static io.barnabas.broker.share.ShareStateMessages.only;
 import static io.barnabas.broker.share.ShareStateMessages.requireSuccess;
+import static io.barnabas.environment.task.Stages.outcome;
 
 import io.barnabas.broker.cluster.InternalTopics;
 import io.barnabas.broker.cluster.OtherBrokers;
@@ -15,6 +16,7 @@ import io.barnabas.coordinator.share.state.ShareStateAdmin;
 import io.barnabas.coordinator.share.state.ShareStateStore;
 import io.barnabas.coordinator.share.state.ShareStateSummary;
 import io.barnabas.environment.Shard;
+import io.barnabas.environment.task.Stages;
 import io.barnabas.log.TopicPartition;
 import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.metadata.image.TopicImage;
@@ -162,14 +164,16 @@ final class ShareStateClient implements ShareStateStore, ShareStateAdmin {
       return topics
           .create(own.topic().creatable(image.get()))
           .handle(
-              (_, failure) -> {
-                String why =
-                    failure == null
-                        ? "is being created"
-                        : "can't be created: " + Failure.of(failure).message();
-                throw new RefusedException(
-                    ErrorCode.COORDINATOR_NOT_AVAILABLE, InternalTopics.SHARE_STATE + " " + why);
-              });
+              outcome(
+                  (_, failure) -> {
+                    String why =
+                        failure == null
+                            ? "is being created"
+                            : "can't be created: " + Failure.of(failure).message();
+                    throw new RefusedException(
+                        ErrorCode.COORDINATOR_NOT_AVAILABLE,
+                        InternalTopics.SHARE_STATE + " " + why);
+                  }));
     }
     String id = key.toString();
     OptionalInt broker =
@@ -191,26 +195,26 @@ final class ShareStateClient implements ShareStateStore, ShareStateAdmin {
       Supplier<CompletionStage<T>> call,
       CompletableFuture<T> outcome,
       long beganNs) {
-    call.get()
-        .whenComplete(
-            (result, failure) -> {
-              long spentNs = shard.clock().monotonicNs() - beganNs;
-              if (failure == null) {
-                outcome.complete(result);
-              } else if (spentNs < PATIENCE_NS && isRetried(key, failure)) {
-                long delayMs = RETRY_MS + TimeUnit.NANOSECONDS.toMillis(spentNs) / 10;
-                shard.timers().schedule(delayMs, () -> attempt(key, call, outcome, beganNs));
-              } else {
-                outcome.completeExceptionally(Failure.causeOf(failure));
-              }
-            });
+    Stages.whenDone(
+        call.get(),
+        (result, failure) -> {
+          long spentNs = shard.clock().monotonicNs() - beganNs;
+          if (failure == null) {
+            outcome.complete(result);
+          } else if (spentNs < PATIENCE_NS && isRetried(key, failure)) {
+            long delayMs = RETRY_MS + TimeUnit.NANOSECONDS.toMillis(spentNs) / 10;
+            shard.timers().schedule(delayMs, () -> attempt(key, call, outcome, beganNs));
+          } else {
+            outcome.completeExceptionally(failure);
+          }
+        });
   }
 
   private boolean isRetried(SharePartitionKey key, Throwable failure) {
     TopicImage topic = image.get().topics().find(key.topicId());
     return topic != null
         && topic.partition(key.partition()) != null
-        && Failure.causeOf(failure) instanceof RefusedException refusal
+        && Stages.causeOf(failure) instanceof RefusedException refusal
         && RETRIED.contains(refusal.error());
   }
 }

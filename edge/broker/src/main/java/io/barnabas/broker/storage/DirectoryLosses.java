@@ -1,9 +1,13 @@
 package io.barnabas.broker.storage;
 
+import static io.barnabas.environment.task.Stages.outcome;
+import static io.barnabas.environment.task.Stages.recovery;
+
 import io.barnabas.broker.partition.Partitions;
 import io.barnabas.environment.Internal;
 import io.barnabas.environment.Lane;
 import io.barnabas.environment.Shard;
+import io.barnabas.environment.task.Stages;
 import io.barnabas.log.DataLoss;
 import io.barnabas.log.FileChange;
 import io.barnabas.log.directory.DataLossMarker;
@@ -75,7 +79,7 @@ public final class DirectoryLosses {
     IncarnationFile file = new IncarnationFile(path);
     return lane(path)
         .submit(volume -> file.check(volume, lastRun.epoch(), lastRun.incarnationId()))
-        .exceptionally(failure -> DataLoss.possible(path + " can't be read: " + failure))
+        .exceptionally(recovery(failure -> DataLoss.possible(path + " can't be read: " + failure)))
         .thenCompose(found -> mark(path, found.or(unfinished)));
   }
 
@@ -103,7 +107,8 @@ public final class DirectoryLosses {
       FileChange write = volume -> file.write(volume, previousEpoch, incarnation);
       written = written.thenCompose(_ -> lane(directory.path()).submit(FileChange.work(write)));
     }
-    return written.handle((_, failure) -> failure == null ? List.of(INCARNATION_FILE) : List.of());
+    return written.handle(
+        outcome((_, failure) -> failure == null ? List.of(INCARNATION_FILE) : List.of()));
   }
 
   /** The registration that the directories were compared with; they prove no later one. */
@@ -123,18 +128,19 @@ public final class DirectoryLosses {
   /** Removes the markers as soon as every log has been compared with its replicas. */
   public void clearWhenSettled(Partitions partitions) {
     if (!losses.isEmpty() && !isClosed) {
-      partitions
-          .askAll(home, shard -> CompletableFuture.completedStage(shard.hasLogsInDoubt()))
-          .thenAccept(
-              doubts -> {
-                if (doubts.contains(true)) {
-                  home.timers().schedule(LOOK_EVERY_MS, () -> clearWhenSettled(partitions));
-                } else {
-                  losses
-                      .keySet()
-                      .forEach(path -> lane(path).submit(new DataLossMarker(path)::clear));
-                }
-              });
+      Stages.onSuccess(
+          partitions.askAll(
+              home, shard -> CompletableFuture.completedStage(shard.hasLogsInDoubt())),
+          doubts -> {
+            if (doubts.contains(true)) {
+              home.timers().schedule(LOOK_EVERY_MS, () -> clearWhenSettled(partitions));
+            } else {
+              losses
+                  .keySet()
+                  .forEach(
+                      path -> Stages.watch(lane(path).submit(new DataLossMarker(path)::clear)));
+            }
+          });
     }
   }
 

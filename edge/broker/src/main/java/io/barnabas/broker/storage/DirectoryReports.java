@@ -3,6 +3,7 @@ package io.barnabas.broker.storage;
 import io.barnabas.broker.partition.ReplicaFaults;
 import io.barnabas.environment.Shard;
 import io.barnabas.environment.Timers.Timer;
+import io.barnabas.environment.task.Stages;
 import io.barnabas.log.TopicPartition;
 import io.barnabas.log.directory.LogDirectory;
 import io.barnabas.metadata.config.BrokerConfig;
@@ -132,16 +133,15 @@ public final class DirectoryReports {
   private void look(long epoch, Supplier<BrokerRegistrationRequest> registration) {
     next = null;
     isHurried = false;
-    report(epoch, registration)
-        .whenComplete(
-            (_, _) -> {
-              if (isOn) {
-                next =
-                    home.timers()
-                        .schedule(
-                            isHurried ? SOON_MS : LOOK_EVERY_MS, () -> look(epoch, registration));
-              }
-            });
+    Stages.whenDone(
+        report(epoch, registration),
+        (_, _) -> {
+          if (isOn) {
+            next =
+                home.timers()
+                    .schedule(isHurried ? SOON_MS : LOOK_EVERY_MS, () -> look(epoch, registration));
+          }
+        });
   }
 
   private CompletionStage<?> report(long epoch, Supplier<BrokerRegistrationRequest> registration) {

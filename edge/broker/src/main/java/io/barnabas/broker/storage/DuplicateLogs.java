@@ -1,5 +1,7 @@
 package io.barnabas.broker.storage;
 
+import static io.barnabas.environment.task.Stages.recovery;
+
 import io.barnabas.environment.Shard;
 import io.barnabas.environment.Volume;
 import io.barnabas.log.TopicPartition;
@@ -58,7 +60,7 @@ final class DuplicateLogs {
     }
     return looked
         .thenCompose(_ -> keepLongest(partition, found))
-        .exceptionally(failure -> leaveUndecided(partition, failure));
+        .exceptionally(recovery(failure -> leaveUndecided(partition, failure)));
   }
 
   private CompletionStage<Void> keepLongest(TopicPartition partition, List<Found> found) {

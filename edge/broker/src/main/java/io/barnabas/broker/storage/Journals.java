@@ -1,6 +1,9 @@
 package io.barnabas.broker.storage;
 
+import static io.barnabas.environment.task.Stages.recovery;
+
 import io.barnabas.environment.Shard;
+import io.barnabas.environment.task.Stages;
 import io.barnabas.log.LogException;
 import io.barnabas.log.MalformedFileException;
 import io.barnabas.log.directory.LogDirectory;
@@ -39,11 +42,12 @@ public final class Journals {
     Path path = directory.path();
     return Journal.open(shard, directory, terms)
         .thenAccept(journal -> byDirectory.put(path, journal))
-        .exceptionallyCompose(failure -> CompletableFuture.failedStage(failure(path, failure)));
+        .exceptionallyCompose(
+            recovery(failure -> CompletableFuture.failedStage(failure(path, failure))));
   }
 
   private static LogException failure(Path path, Throwable failure) {
-    Throwable cause = failure.getCause() == null ? failure : failure.getCause();
+    Throwable cause = Stages.causeOf(failure);
     return new LogException.StorageFailure(
         "The journal of the log directory %s can't be read: %s"
             .formatted(path, cause instanceof MalformedFileException ? cause.getMessage() : cause),
@@ -71,7 +75,8 @@ public final class Journals {
     byDirectory.forEach(
         (path, journal) -> {
           if (journal.foundSequence() > 0) {
-            journal.releaseAllBut(shard, keys.apply(path)).exceptionally(_ -> 0L);
+            Stages.watch(
+                journal.releaseAllBut(shard, keys.apply(path)).exceptionally(recovery(_ -> 0L)));
           }
         });
   }
@@ -99,10 +104,12 @@ public final class Journals {
     return journal
         .close(shard)
         .exceptionally(
-            failure -> {
-              log.warn("The journal of {} was not closed cleanly: {}", path, failure.toString());
-              return null;
-            });
+            recovery(
+                failure -> {
+                  log.warn(
+                      "The journal of {} was not closed cleanly: {}", path, failure.toString());
+                  return null;
+                }));
   }
 
   Shard shard() {

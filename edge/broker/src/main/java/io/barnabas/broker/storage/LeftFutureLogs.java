@@ -2,6 +2,7 @@ package io.barnabas.broker.storage;
 
 import io.barnabas.environment.Shard;
 import io.barnabas.environment.Volume;
+import io.barnabas.environment.task.Stages;
 import io.barnabas.log.TopicPartition;
 import io.barnabas.log.directory.LogDirectory;
 import io.barnabas.log.directory.PartitionFolder;
@@ -78,7 +79,7 @@ final class LeftFutureLogs {
                 log.info("The move of partition {} to {} is completed", partition, target);
                 logDirs.placement().add(partition, directory);
               } else {
-                directory.delete(folder);
+                Stages.watch(directory.delete(folder));
               }
             });
   }

@@ -1,5 +1,7 @@
 package io.barnabas.broker.storage;
 
+import static io.barnabas.environment.task.Stages.recovery;
+
 import io.barnabas.broker.cluster.RemoteMetrics;
 import io.barnabas.broker.handler.LogDirReport;
 import io.barnabas.broker.handler.LogDirReport.LogDir;
@@ -134,6 +136,6 @@ public final class LogDirSizes implements LogDirReport {
                     volume.totalBytes(directory),
                     volume.usableBytes(directory),
                     inside))
-        .exceptionally(_ -> failed);
+        .exceptionally(recovery(_ -> failed));
   }
 }

@@ -5,6 +5,7 @@ import io.barnabas.broker.partition.ShardPartitions;
 import io.barnabas.environment.Internal;
 import io.barnabas.environment.Shard;
 import io.barnabas.environment.Timers.Timer;
+import io.barnabas.environment.task.Stages;
 import io.barnabas.log.directory.DirectoryLook;
 import io.barnabas.log.directory.DiskSpace;
 import java.nio.file.Path;
@@ -122,16 +123,16 @@ public final class LogDirWatch {
     }
     DirectoryState before = states.getOrDefault(path, DirectoryState.unknown(path));
     boolean writes = suspects.remove(path) || before.hasFailed();
-    home.disk()
-        .lane(path.hashCode())
-        .submit(new DirectoryLook(path, directory.owner(), writes))
-        .whenComplete(
-            (room, failure) -> {
-              beingLookedAt.remove(path);
-              if (!ended) {
-                onLooked(before, room, failure);
-              }
-            });
+    Stages.whenDone(
+        home.disk()
+            .lane(path.hashCode())
+            .submit(new DirectoryLook(path, directory.owner(), writes)),
+        (room, failure) -> {
+          beingLookedAt.remove(path);
+          if (!ended) {
+            onLooked(before, room, failure);
+          }
+        });
   }
 
   private void onLooked(

@@ -1,5 +1,8 @@
 package io.barnabas.broker.storage;
 
+import static io.barnabas.environment.task.Stages.outcome;
+import static io.barnabas.environment.task.Stages.recovery;
+
 import io.barnabas.broker.partition.PartitionPlace;
 import io.barnabas.environment.Internal;
 import io.barnabas.environment.Lane;
@@ -117,11 +120,11 @@ public final class LogDirs {
                     it ->
                         it.directory()
                             .backUpOwner(it.owner())
-                            .exceptionally(_ -> null)
+                            .exceptionally(recovery(_ -> null))
                             .toCompletableFuture())
                 .toArray(CompletableFuture[]::new))
         .thenCompose(_ -> metadataDirBackup.get())
-        .handle((_, _) -> null);
+        .handle(outcome((_, _) -> null));
   }
 
   public String clusterId() {
@@ -224,10 +227,11 @@ public final class LogDirs {
       LogDirectory directory, CompletionStage<Void> marking) {
     return marking
         .exceptionally(
-            failure -> {
-              log.warn("{} is not marked as closed: {}", directory.path(), failure.toString());
-              return null;
-            })
+            recovery(
+                failure -> {
+                  log.warn("{} is not marked as closed: {}", directory.path(), failure.toString());
+                  return null;
+                }))
         .thenCompose(_ -> directory.close());
   }
 

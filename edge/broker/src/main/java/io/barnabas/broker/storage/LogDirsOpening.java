@@ -1,5 +1,7 @@
 package io.barnabas.broker.storage;
 
+import static io.barnabas.environment.task.Stages.recovery;
+
 import io.barnabas.environment.FileLockedException;
 import io.barnabas.environment.Shard;
 import io.barnabas.log.LogException;
@@ -12,7 +14,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -51,17 +52,18 @@ final class LogDirsOpening {
     }
     return all.thenCompose(_ -> identify())
         .exceptionallyCompose(
-            failure ->
-                journals
-                    .close()
-                    .thenCompose(_ -> LogDirs.giveBack(opened))
-                    .thenCompose(_ -> CompletableFuture.failedStage(failure)));
+            recovery(
+                failure ->
+                    journals
+                        .close()
+                        .thenCompose(_ -> LogDirs.giveBack(opened))
+                        .thenCompose(_ -> CompletableFuture.failedStage(failure))));
   }
 
   private CompletionStage<Void> open(Path path) {
     return LogDirectory.open(shard, path)
         .thenCompose(this::openJournal)
-        .exceptionallyCompose(failure -> leaveOut(path, cause(failure)));
+        .exceptionallyCompose(recovery(failure -> leaveOut(path, failure)));
   }
 
   private CompletionStage<Void> openJournal(LogDirectory directory) {
@@ -69,9 +71,10 @@ final class LogDirsOpening {
         .open(directory)
         .thenAccept(_ -> opened.add(directory))
         .exceptionallyCompose(
-            failure ->
-                LogDirs.giveBack(List.of(directory))
-                    .thenCompose(_ -> CompletableFuture.failedStage(cause(failure))));
+            recovery(
+                failure ->
+                    LogDirs.giveBack(List.of(directory))
+                        .thenCompose(_ -> CompletableFuture.failedStage(failure))));
   }
 
   private CompletionStage<Void> leaveOut(Path path, Throwable failure) {
@@ -84,11 +87,6 @@ final class LogDirsOpening {
     offline.add(new OfflineDirectory(path, String.valueOf(failure.getMessage())));
     firstFailure = firstFailure == null ? failure : firstFailure;
     return CompletableFuture.completedStage(null);
-  }
-
-  private static Throwable cause(Throwable failure) {
-    Throwable cause = failure.getCause();
-    return failure instanceof CompletionException && cause != null ? cause : failure;
   }
 
   /** Checks whose the directories are, and gives ids to those that lack them. */

@@ -1,5 +1,7 @@
 package io.barnabas.broker.storage;
 
+import static io.barnabas.environment.task.Stages.recovery;
+
 import io.barnabas.broker.partition.CheckpointedOffsets;
 import io.barnabas.log.LogIdentity;
 import io.barnabas.log.TopicPartition;
@@ -68,14 +70,15 @@ public final class OffsetCheckpoints {
       writes.add(
           write(directory, byDirectory.getOrDefault(directory, List.of()))
               .exceptionally(
-                  failure -> {
-                    log.warn(
-                        "The checkpoints in {} can't be written: {}",
-                        directory,
-                        failure.toString());
-                    failed.add(directory);
-                    return null;
-                  })
+                  recovery(
+                      failure -> {
+                        log.warn(
+                            "The checkpoints in {} can't be written: {}",
+                            directory,
+                            failure.toString());
+                        failed.add(directory);
+                        return null;
+                      }))
               .toCompletableFuture());
     }
     return CompletableFuture.allOf(writes.toArray(CompletableFuture[]::new)).thenApply(_ -> failed);

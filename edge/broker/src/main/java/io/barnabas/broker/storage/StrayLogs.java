@@ -2,6 +2,7 @@ package io.barnabas.broker.storage;
 
 import io.barnabas.environment.Shard;
 import io.barnabas.environment.Volume;
+import io.barnabas.environment.task.Stages;
 import io.barnabas.log.TopicPartition;
 import io.barnabas.log.directory.LogDirectory;
 import io.barnabas.log.directory.PartitionFolder;
@@ -62,7 +63,7 @@ public final class StrayLogs {
   private CompletionStage<Void> clear(LogDirectory directory) {
     for (PartitionFolder folder : directory.partitionFolders()) {
       if (folder.kind() == PartitionFolder.Kind.DELETED && !isLastTrace(folder)) {
-        directory.delete(folder);
+        Stages.watch(directory.delete(folder));
       }
     }
     Map<TopicPartition, Optional<Uuid>> expected = new LinkedHashMap<>();
@@ -106,7 +107,7 @@ public final class StrayLogs {
                         .disk()
                         .lane(directory.path().hashCode())
                         .submit(volume -> rename(volume, doomed)))
-            .thenAccept(renamed -> renamed.forEach(directory::delete));
+            .thenAccept(renamed -> renamed.forEach(it -> Stages.watch(directory.delete(it))));
   }
 
   /** Entries that outlived the log would keep its successor from opening after a crash. */

@@ -1,5 +1,7 @@
 package io.barnabas.broker.transaction;
 
+import static io.barnabas.environment.task.Stages.recovery;
+
 import io.barnabas.broker.partition.Failure;
 import io.barnabas.environment.Shard;
 import io.barnabas.log.TopicPartition;
@@ -32,7 +34,7 @@ public record CoordinatedEnrollment(TransactionParticipants participants) implem
                     isIn.test(partition)
                         ? CompletableFuture.<Void>completedStage(null)
                         : refused(notAdded(terms), partition + " was not added to the transaction"))
-            .exceptionallyCompose(CoordinatedEnrollment::refusedToProducer);
+            .exceptionallyCompose(recovery(CoordinatedEnrollment::refusedToProducer));
   }
 
   private static ErrorCode notAdded(Terms terms) {

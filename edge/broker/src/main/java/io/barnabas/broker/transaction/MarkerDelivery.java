@@ -1,10 +1,13 @@
 package io.barnabas.broker.transaction;
 
+import static io.barnabas.environment.task.Stages.recovery;
+
 import io.barnabas.broker.cluster.OtherBrokers;
 import io.barnabas.broker.partition.Failure;
 import io.barnabas.coordinator.transaction.MarkerWriter;
 import io.barnabas.coordinator.transaction.Participant;
 import io.barnabas.environment.Shard;
+import io.barnabas.environment.task.Stages;
 import io.barnabas.log.TopicPartition;
 import io.barnabas.protocol.message.WriteTxnMarkersResponse;
 import io.barnabas.record.TransactionMarker;
@@ -47,7 +50,7 @@ final class MarkerDelivery implements MarkerWriter {
         leader.isPresent()
             ? send(leader.getAsInt(), partition, marker)
             : own.write(shard, partition, marker);
-    return written.exceptionallyCompose(failure -> onRefused(partition, marker, failure));
+    return written.exceptionallyCompose(recovery(failure -> onRefused(partition, marker, failure)));
   }
 
   private CompletionStage<Void> send(
@@ -65,9 +68,9 @@ final class MarkerDelivery implements MarkerWriter {
     shard.execute(
         () -> {
           due.remove(broker, begun);
-          others
-              .ask(shard, broker, begun.request(), WriteTxnMarkersResponse.class)
-              .whenComplete(begun::onAnswer);
+          Stages.whenDone(
+              others.ask(shard, broker, begun.request(), WriteTxnMarkersResponse.class),
+              begun::onAnswer);
         });
     return begun;
   }

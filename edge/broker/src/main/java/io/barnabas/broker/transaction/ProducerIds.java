@@ -3,6 +3,7 @@ package io.barnabas.broker.transaction;
 import io.barnabas.broker.cluster.ControllerClient;
 import io.barnabas.coordinator.transaction.ProducerIdSource;
 import io.barnabas.environment.Shard;
+import io.barnabas.environment.task.Stages;
 import io.barnabas.metadata.controller.Command;
 import io.barnabas.metadata.image.BrokerRegistration;
 import io.barnabas.metadata.image.ClusterImage;
@@ -65,7 +66,8 @@ public final class ProducerIds implements ProducerIdSource {
         new AllocateProducerIdsRequest()
             .brokerId(brokerId)
             .brokerEpoch(self == null ? -1 : self.epoch());
-    controller.submit(shard, new Command.AllocateProducerIds(request)).whenComplete(this::onBlock);
+    Stages.whenDone(
+        controller.submit(shard, new Command.AllocateProducerIds(request)), this::onBlock);
   }
 
   private void onBlock(AllocateProducerIdsResponse block, @Nullable Throwable failure) {

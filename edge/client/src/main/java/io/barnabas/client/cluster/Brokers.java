@@ -9,6 +9,7 @@ import io.barnabas.client.metadata.Node;
 import io.barnabas.client.network.BrokerAddress;
 import io.barnabas.client.network.ConnectionException;
 import io.barnabas.client.network.Connections;
+import io.barnabas.environment.task.Stages;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.Message;
 import io.barnabas.protocol.message.ApiVersionsRequest;
@@ -152,17 +153,16 @@ public final class Brokers {
 
     void askNext(List<BrokerAddress> candidates) {
       BrokerAddress broker = candidates.removeFirst();
-      connections
-          .ask(broker, request, highestVersion, answerType, config.requestTimeoutMs())
-          .whenComplete(
-              (message, failure) -> {
-                if (failure == null) {
-                  lastAnswered = broker;
-                  answer.complete(message);
-                } else {
-                  onFailure(ClientException.of(failure), candidates);
-                }
-              });
+      Stages.whenDone(
+          connections.ask(broker, request, highestVersion, answerType, config.requestTimeoutMs()),
+          (message, failure) -> {
+            if (failure == null) {
+              lastAnswered = broker;
+              answer.complete(message);
+            } else {
+              onFailure(ClientException.of(failure), candidates);
+            }
+          });
     }
 
     private void onFailure(ClientException failure, List<BrokerAddress> left) {

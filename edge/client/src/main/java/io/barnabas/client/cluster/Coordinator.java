@@ -6,6 +6,7 @@ import io.barnabas.client.metadata.Node;
 import io.barnabas.client.network.BrokerAddress;
 import io.barnabas.client.network.ConnectionException;
 import io.barnabas.client.network.Connections;
+import io.barnabas.environment.task.Stages;
 import io.barnabas.protocol.ApiKey;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.Message;
@@ -135,7 +136,7 @@ public final class Coordinator {
                         null);
                   });
       node = known;
-      known.whenComplete((ignored, failure) -> node = failure == null ? node : null);
+      Stages.whenDone(known, (ignored, failure) -> node = failure == null ? node : null);
     }
     return known;
   }

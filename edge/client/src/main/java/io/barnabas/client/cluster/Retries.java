@@ -2,6 +2,7 @@ package io.barnabas.client.cluster;
 
 import io.barnabas.client.ClientException;
 import io.barnabas.environment.Shard;
+import io.barnabas.environment.task.Stages;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
@@ -47,19 +48,19 @@ public record Retries(Shard shard, long backoffMs, long maxBackoffMs) {
       long deadlineNs,
       int number,
       CompletableFuture<R> result) {
-    work.get()
-        .whenComplete(
-            (value, failure) -> {
-              if (failure == null) {
-                result.complete(value);
-              } else if (mayPass(failure, deadlineNs)) {
-                shard
-                    .timers()
-                    .schedule(pauseMs(number), () -> attempt(work, deadlineNs, number + 1, result));
-              } else {
-                result.completeExceptionally(ClientException.of(failure));
-              }
-            });
+    Stages.whenDone(
+        work.get(),
+        (value, failure) -> {
+          if (failure == null) {
+            result.complete(value);
+          } else if (mayPass(failure, deadlineNs)) {
+            shard
+                .timers()
+                .schedule(pauseMs(number), () -> attempt(work, deadlineNs, number + 1, result));
+          } else {
+            result.completeExceptionally(ClientException.of(failure));
+          }
+        });
   }
 
   private boolean mayPass(Throwable failure, long deadlineNs) {

@@ -9,6 +9,7 @@ import io.barnabas.client.metadata.PartitionView;
 import io.barnabas.client.metadata.TopicView;
 import io.barnabas.environment.Shard;
 import io.barnabas.environment.Timers.Timer;
+import io.barnabas.environment.task.Stages;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.message.MetadataRequest;
 import java.util.ArrayList;
@@ -180,13 +181,13 @@ public final class Topics {
 
   private void renewNow() {
     renewing = false;
-    refresh()
-        .whenComplete(
-            (ignored, failure) -> {
-              if (failure != null && ClientException.of(failure).isRetriable()) {
-                renew();
-              }
-            });
+    Stages.whenDone(
+        refresh(),
+        (ignored, failure) -> {
+          if (failure != null && ClientException.of(failure).isRetriable()) {
+            renew();
+          }
+        });
   }
 
   /** Asks now; whoever asks meanwhile shares the next answer. */
@@ -204,25 +205,23 @@ public final class Topics {
   private CompletableFuture<Void> ask(CompletableFuture<Void> done) {
     asking = true;
     MetadataRequest request = MetadataReading.of(inUse, autoCreate);
-    brokers
-        .describe(request)
-        .thenAccept(this::learn)
-        .whenComplete(
-            (ignored2, failure) -> {
-              lastFailure = failure == null ? null : ClientException.of(failure);
-              onNews.run();
-              asking = false;
-              CompletableFuture<Void> waiting = next;
-              next = null;
-              if (waiting != null) {
-                CompletableFuture<Void> ignored = ask(waiting);
-              }
-              if (failure == null) {
-                done.complete(null);
-              } else {
-                done.completeExceptionally(ClientException.of(failure));
-              }
-            });
+    Stages.whenDone(
+        brokers.describe(request).thenAccept(this::learn),
+        (ignored2, failure) -> {
+          lastFailure = failure == null ? null : ClientException.of(failure);
+          onNews.run();
+          asking = false;
+          CompletableFuture<Void> waiting = next;
+          next = null;
+          if (waiting != null) {
+            Stages.watch(ask(waiting));
+          }
+          if (failure == null) {
+            done.complete(null);
+          } else {
+            done.completeExceptionally(ClientException.of(failure));
+          }
+        });
     return done;
   }
 

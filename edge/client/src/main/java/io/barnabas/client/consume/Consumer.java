@@ -13,6 +13,7 @@ import io.barnabas.client.group.GroupMember;
 import io.barnabas.client.group.Subscription;
 import io.barnabas.client.group.assignor.Assignor;
 import io.barnabas.client.network.ClientLoop;
+import io.barnabas.environment.task.Stages;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -286,7 +287,7 @@ public final class Consumer<K, V> implements AutoCloseable {
   /** Also unchanged offsets: those of a group without members expire. */
   private void commitIfDue() {
     if (!progress.isCommitting() && autoCommit.tick()) {
-      var ignored = commitLater();
+      Stages.watch(commitLater());
     }
   }
 

@@ -9,6 +9,7 @@ import io.barnabas.client.cluster.Topics;
 import io.barnabas.client.network.Connections;
 import io.barnabas.environment.Outbound;
 import io.barnabas.environment.Shard;
+import io.barnabas.environment.task.Stages;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.message.FetchResponse;
 import io.barnabas.protocol.message.FetchResponse.PartitionData;
@@ -152,17 +153,17 @@ final class Fetcher {
     long askedNs = shard.clock().monotonicNs();
     long timeoutMs = (long) config.fetching().maxWaitMs() + brokers.config().requestTimeoutMs();
     try {
-      connections
-          .ask(brokers.address(leader), question.request(), FetchResponse.class, timeoutMs)
-          .whenComplete(
-              (response, failure) -> {
-                if (failure == null) {
-                  onAnswer(leader, question, response, askedNs);
-                } else {
-                  wanted.forEach(Place::preferLeader);
-                  onFailure(leader, ClientException.of(failure));
-                }
-              });
+      Stages.whenDone(
+          connections.ask(
+              brokers.address(leader), question.request(), FetchResponse.class, timeoutMs),
+          (response, failure) -> {
+            if (failure == null) {
+              onAnswer(leader, question, response, askedNs);
+            } else {
+              wanted.forEach(Place::preferLeader);
+              onFailure(leader, ClientException.of(failure));
+            }
+          });
     } catch (ServerErrorException e) {
       wanted.forEach(Place::preferLeader);
       onFailure(leader, e);

@@ -5,6 +5,7 @@ import io.barnabas.client.TopicPartition;
 import io.barnabas.client.cluster.Topics;
 import io.barnabas.client.consume.Place.Origin;
 import io.barnabas.client.group.CommittedOffset;
+import io.barnabas.environment.task.Stages;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -133,15 +134,14 @@ final class Positions {
       }
     }
     if (!lookups.isEmpty()) {
-      topics
-          .watch(lookups.keySet().stream().map(place -> place.partition().topic()).toList())
-          .thenRun(
-              () ->
-                  lookups.keySet().stream()
-                      .collect(
-                          Collectors.groupingBy(
-                              this::queryFor, LinkedHashMap::new, Collectors.toList()))
-                      .forEach((query, places) -> lookUp(query.origin(), places, lookups)));
+      Stages.runAfter(
+          topics.watch(lookups.keySet().stream().map(place -> place.partition().topic()).toList()),
+          () ->
+              lookups.keySet().stream()
+                  .collect(
+                      Collectors.groupingBy(
+                          this::queryFor, LinkedHashMap::new, Collectors.toList()))
+                  .forEach((query, places) -> lookUp(query.origin(), places, lookups)));
     }
   }
 
@@ -156,19 +156,19 @@ final class Positions {
   private void lookUp(
       Origin origin, List<Place> places, Map<Place, CompletableFuture<Void>> lookups) {
     Map<TopicPartition, CommittedOffset> offsets = new HashMap<>();
-    search(places.stream().map(Place::partition).collect(Collectors.toSet()), origin, offsets)
-        .whenComplete(
-            (ignored, failure) -> {
-              places.forEach(
-                  place ->
-                      settle(
-                          place,
-                          Objects.requireNonNull(lookups.get(place)),
-                          offsets.get(place.partition()),
-                          failure));
-              fetcher.fetch();
-              onNews.run();
-            });
+    Stages.whenDone(
+        search(places.stream().map(Place::partition).collect(Collectors.toSet()), origin, offsets),
+        (ignored, failure) -> {
+          places.forEach(
+              place ->
+                  settle(
+                      place,
+                      Objects.requireNonNull(lookups.get(place)),
+                      offsets.get(place.partition()),
+                      failure));
+          fetcher.fetch();
+          onNews.run();
+        });
   }
 
   private void settle(

@@ -16,6 +16,7 @@ import io.barnabas.client.group.GroupReader;
 import io.barnabas.client.group.Subscription;
 import io.barnabas.environment.Shard;
 import io.barnabas.environment.Timers.Timer;
+import io.barnabas.environment.task.Stages;
 import io.barnabas.protocol.ErrorCode;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -143,7 +144,7 @@ public final class Reader implements GroupReader, Fetcher.Listener {
     if (subscription != null) {
       subscribed =
           subscription instanceof Subscription.Topics(Set<String> names) ? names : Set.of();
-      topics.watch(subscribed);
+      Stages.watch(topics.watch(subscribed));
       join =
           () -> {
             member =
@@ -216,7 +217,7 @@ public final class Reader implements GroupReader, Fetcher.Listener {
     } else if (refusal != null && member != null) {
       refusal = null;
       former = committer();
-      member.leave();
+      Stages.watch(member.leave());
       join.run();
     }
     if (subscribed.stream().anyMatch(name -> topics.refusal(name) != null)) {

@@ -8,6 +8,7 @@ import io.barnabas.client.group.ClientSubscription.Former;
 import io.barnabas.client.group.assignor.Assignor;
 import io.barnabas.client.group.assignor.StandardAssignor;
 import io.barnabas.client.group.assignor.WireAssignor;
+import io.barnabas.environment.task.Stages;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.message.JoinGroupRequest;
 import io.barnabas.protocol.message.JoinGroupRequest.JoinGroupRequestProtocol;
@@ -76,19 +77,19 @@ final class ClassicEntry {
             .map(assignor -> protocol(assignor, topics, former, owned))
             .toList();
     CompletableFuture<JoinGroupResponse> joined = new CompletableFuture<>();
-    join(memberId, protocols)
-        .whenComplete(
-            (response, failure) -> {
-              if (failure != null) {
-                joined.completeExceptionally(ClientException.of(failure));
-              } else if (response.errorCode() == ErrorCode.MEMBER_ID_REQUIRED.code()) {
-                onName.accept(response.memberId());
-                join(response.memberId(), protocols)
-                    .whenComplete((second, why) -> settle(joined, second, why));
-              } else {
-                joined.complete(response);
-              }
-            });
+    Stages.whenDone(
+        join(memberId, protocols),
+        (response, failure) -> {
+          if (failure != null) {
+            joined.completeExceptionally(ClientException.of(failure));
+          } else if (response.errorCode() == ErrorCode.MEMBER_ID_REQUIRED.code()) {
+            onName.accept(response.memberId());
+            Stages.whenDone(
+                join(response.memberId(), protocols), (second, why) -> settle(joined, second, why));
+          } else {
+            joined.complete(response);
+          }
+        });
     return joined.thenCompose(this::sync);
   }
 

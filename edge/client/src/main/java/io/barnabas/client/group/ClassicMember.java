@@ -10,6 +10,7 @@ import io.barnabas.client.group.ClassicEntry.Entered;
 import io.barnabas.client.group.ClientSubscription.Former;
 import io.barnabas.environment.Shard;
 import io.barnabas.environment.Timers.Timer;
+import io.barnabas.environment.task.Stages;
 import io.barnabas.protocol.message.HeartbeatRequest;
 import io.barnabas.protocol.message.HeartbeatResponse;
 import io.barnabas.protocol.message.LeaveGroupRequest;
@@ -113,7 +114,7 @@ final class ClassicMember implements GroupMember {
     CompletionStage<Void> ready =
         cooperative ? CompletableFuture.completedStage(null) : reader.giveUp(reader.owned());
     int mine = ++turn;
-    ready.whenComplete((ignored, ignored2) -> ifStill(mine, this::enter));
+    Stages.whenDone(ready, (ignored, ignored2) -> ifStill(mine, this::enter));
   }
 
   /** What was waited for may have been overtaken: by a loss of the membership, or the end. */
@@ -126,24 +127,24 @@ final class ClassicMember implements GroupMember {
   private void enter() {
     phase = Phase.ENTERING;
     int mine = turn;
-    topics
-        .names()
-        .thenCompose(
-            wanted -> {
-              joinedTopics = wanted;
-              return entry.attempt(memberId, wanted, former, reader.owned());
-            })
-        .whenComplete(
-            (entered, failure) ->
-                ifStill(
-                    mine,
-                    () -> {
-                      if (failure == null) {
-                        change(entered);
-                      } else {
-                        onRefusedEntry(ClientException.of(failure));
-                      }
-                    }));
+    Stages.whenDone(
+        topics
+            .names()
+            .thenCompose(
+                wanted -> {
+                  joinedTopics = wanted;
+                  return entry.attempt(memberId, wanted, former, reader.owned());
+                }),
+        (entered, failure) ->
+            ifStill(
+                mine,
+                () -> {
+                  if (failure == null) {
+                    change(entered);
+                  } else {
+                    onRefusedEntry(ClientException.of(failure));
+                  }
+                }));
   }
 
   private void change(Entered entered) {
@@ -158,19 +159,18 @@ final class ClassicMember implements GroupMember {
     reviewLater();
     PartitionChange change = PartitionChange.between(reader.owned(), assigned);
     int mine = turn;
-    reader
-        .giveUp(change.givenUp())
-        .whenComplete(
-            (ignored, ignored2) ->
-                ifStill(
-                    mine,
-                    () -> {
-                      phase = Phase.MEMBER;
-                      reader.take(change.taken());
-                      if (mustRejoin || (cooperative && !change.givenUp().isEmpty())) {
-                        join();
-                      }
-                    }));
+    Stages.whenDone(
+        reader.giveUp(change.givenUp()),
+        (ignored, ignored2) ->
+            ifStill(
+                mine,
+                () -> {
+                  phase = Phase.MEMBER;
+                  reader.take(change.taken());
+                  if (mustRejoin || (cooperative && !change.givenUp().isEmpty())) {
+                    join();
+                  }
+                }));
   }
 
   private void onRefusedEntry(ClientException failure) {
@@ -198,7 +198,7 @@ final class ClassicMember implements GroupMember {
   private void refuse(ClientException failure) {
     phase = Phase.ENDED;
     cancelTimers();
-    reader.lose(reader.owned());
+    Stages.watch(reader.lose(reader.owned()));
     reader.refused(failure);
   }
 
@@ -223,9 +223,8 @@ final class ClassicMember implements GroupMember {
     generation = NO_GENERATION;
     memberId = asNewMember ? "" : memberId;
     int mine = ++turn;
-    reader
-        .lose(reader.owned())
-        .whenComplete((ignored, ignored2) -> ifStill(mine, () -> rejoinAfter(0)));
+    Stages.whenDone(
+        reader.lose(reader.owned()), (ignored, ignored2) -> ifStill(mine, () -> rejoinAfter(0)));
   }
 
   private void beatLater(long delayMs) {
@@ -251,7 +250,7 @@ final class ClassicMember implements GroupMember {
 
   /** Who sets {@code max.poll.interval.ms} wants a reader that hangs to make room for others. */
   private void giveUpMembership() {
-    sendLeave();
+    Stages.watch(sendLeave());
     loseAll(true);
   }
 
@@ -262,19 +261,18 @@ final class ClassicMember implements GroupMember {
             .generationId(generation)
             .memberId(memberId)
             .groupInstanceId(config.instanceId());
-    coordinator
-        .ask(
+    Stages.whenDone(
+        coordinator.ask(
             request,
             request.highestVersion(),
             HeartbeatResponse.class,
             requestTimeoutMs,
-            HeartbeatResponse::errorCode)
-        .whenComplete(
-            (ignored, failure) -> {
-              if (phase != Phase.ENDED && generation != NO_GENERATION) {
-                onHeartbeat(failure == null ? null : ClientException.of(failure));
-              }
-            });
+            HeartbeatResponse::errorCode),
+        (ignored, failure) -> {
+          if (phase != Phase.ENDED && generation != NO_GENERATION) {
+            onHeartbeat(failure == null ? null : ClientException.of(failure));
+          }
+        });
   }
 
   private void onHeartbeat(@Nullable ClientException failure) {
@@ -326,20 +324,20 @@ final class ClassicMember implements GroupMember {
 
   /** Topics may have come or gone, or may have more partitions. */
   private void reviewTopics() {
-    topics
-        .names()
-        .thenCombine(
-            leads ? shares.areOutdated() : CompletableFuture.completedStage(false),
-            (names, outdated) -> outdated || !names.equals(joinedTopics))
-        .whenComplete(
-            (isNews, failure) -> {
-              if (phase != Phase.ENDED) {
-                reviewLater();
-                if (failure == null && isNews) {
-                  join();
-                }
-              }
-            });
+    Stages.whenDone(
+        topics
+            .names()
+            .thenCombine(
+                leads ? shares.areOutdated() : CompletableFuture.completedStage(false),
+                (names, outdated) -> outdated || !names.equals(joinedTopics)),
+        (isNews, failure) -> {
+          if (phase != Phase.ENDED) {
+            reviewLater();
+            if (failure == null && isNews) {
+              join();
+            }
+          }
+        });
   }
 
   /** After an eviction it stays the old one: brokers fence that, but not generation -1. */

@@ -8,6 +8,7 @@ import io.barnabas.client.cluster.Coordinator;
 import io.barnabas.client.cluster.Retries;
 import io.barnabas.environment.Shard;
 import io.barnabas.environment.Timers.Timer;
+import io.barnabas.environment.task.Stages;
 import io.barnabas.protocol.message.ConsumerGroupHeartbeatRequest;
 import io.barnabas.protocol.message.ConsumerGroupHeartbeatResponse;
 import java.util.List;
@@ -90,23 +91,23 @@ final class ConsumerMember implements GroupMember {
     }
     long idleMs = TimeUnit.NANOSECONDS.toMillis(shard.clock().monotonicNs() - reader.lastPollNs());
     if (epoch != ConsumerHeartbeats.JOIN_EPOCH && idleMs >= config.timing().maxPollIntervalMs()) {
-      sendLast(config.instanceId() != null);
+      Stages.watch(sendLast(config.instanceId() != null));
       loseAll();
       return;
     }
     isBeating = true;
     int life = lives;
-    send(heartbeats.next(epoch, owned))
-        .whenComplete(
-            (response, failure) -> {
-              isBeating = false;
-              if (life == lives && !hasEnded) {
-                onAnswer(response, failure);
-              }
-              if (mustBeat) {
-                beat();
-              }
-            });
+    Stages.whenDone(
+        send(heartbeats.next(epoch, owned)),
+        (response, failure) -> {
+          isBeating = false;
+          if (life == lives && !hasEnded) {
+            onAnswer(response, failure);
+          }
+          if (mustBeat) {
+            beat();
+          }
+        });
   }
 
   private void onAnswer(
@@ -155,7 +156,7 @@ final class ConsumerMember implements GroupMember {
       beatAfter(Math.min(retries.pauseMs(++failures), intervalMs));
     } else {
       hasEnded = true;
-      reader.lose(reader.owned());
+      Stages.watch(reader.lose(reader.owned()));
       reader.refused(failure);
     }
   }
@@ -168,15 +169,14 @@ final class ConsumerMember implements GroupMember {
     target = null;
     owned = Set.of();
     isChanging = false;
-    reader
-        .lose(reader.owned())
-        .whenComplete(
-            (ignored, ignored2) -> {
-              if (!hasEnded && life == lives) {
-                isLosing = false;
-                beatAfter(0);
-              }
-            });
+    Stages.whenDone(
+        reader.lose(reader.owned()),
+        (ignored, ignored2) -> {
+          if (!hasEnded && life == lives) {
+            isLosing = false;
+            beatAfter(0);
+          }
+        });
   }
 
   /** Changes to what is to be. Telling that it is done may at once bring the next step. */
@@ -188,39 +188,37 @@ final class ConsumerMember implements GroupMember {
     isChanging = true;
     target = null;
     int life = lives;
-    topics
-        .named(goal)
-        .whenComplete(
-            (wanted, failure) -> {
-              if (hasEnded || life != lives) {
-                return;
-              }
-              if (failure == null) {
-                change(wanted);
-              } else {
-                isChanging = false;
-                target = target == null ? goal : target;
-              }
-            });
+    Stages.whenDone(
+        topics.named(goal),
+        (wanted, failure) -> {
+          if (hasEnded || life != lives) {
+            return;
+          }
+          if (failure == null) {
+            change(wanted);
+          } else {
+            isChanging = false;
+            target = target == null ? goal : target;
+          }
+        });
   }
 
   private void change(Set<TopicPartition> wanted) {
     PartitionChange change = PartitionChange.between(reader.owned(), wanted);
     int life = lives;
-    reader
-        .giveUp(change.givenUp())
-        .whenComplete(
-            (ignored, ignored2) -> {
-              if (!hasEnded && life == lives) {
-                reader.take(change.taken());
-                owned = new TreeSet<>(reader.owned());
-                isChanging = false;
-                if (heartbeats.isNews(owned)) {
-                  beatAfter(0);
-                }
-                reconcile();
-              }
-            });
+    Stages.whenDone(
+        reader.giveUp(change.givenUp()),
+        (ignored, ignored2) -> {
+          if (!hasEnded && life == lives) {
+            reader.take(change.taken());
+            owned = new TreeSet<>(reader.owned());
+            isChanging = false;
+            if (heartbeats.isNews(owned)) {
+              beatAfter(0);
+            }
+            reconcile();
+          }
+        });
   }
 
   @Override

@@ -5,6 +5,7 @@ import io.barnabas.client.ClientException;
 import io.barnabas.environment.Shard;
 import io.barnabas.environment.Transport;
 import io.barnabas.environment.real.SelectorShard;
+import io.barnabas.environment.task.Stages;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -72,15 +73,15 @@ public final class ClientLoop implements AutoCloseable {
         tell(
             () -> {
               try {
-                work.get()
-                    .whenComplete(
-                        (value, failure) -> {
-                          if (failure == null) {
-                            result.complete(value);
-                          } else {
-                            result.completeExceptionally(ClientException.of(failure));
-                          }
-                        });
+                Stages.whenDone(
+                    work.get(),
+                    (value, failure) -> {
+                      if (failure == null) {
+                        result.complete(value);
+                      } else {
+                        result.completeExceptionally(ClientException.of(failure));
+                      }
+                    });
               } catch (RuntimeException e) {
                 result.completeExceptionally(ClientException.of(e));
               }
@@ -96,7 +97,7 @@ public final class ClientLoop implements AutoCloseable {
     CompletableFuture<R> result = new LoopFuture<>(shard);
     Runnable fail = () -> result.completeExceptionally(closed());
     atEnd.add(fail);
-    CompletableFuture<R> ignored = result.whenComplete((ignored2, ignored3) -> atEnd.remove(fail));
+    Stages.whenDone(result, (ignored2, ignored3) -> atEnd.remove(fail));
     return result;
   }
 

@@ -3,6 +3,7 @@ package io.barnabas.client.network;
 import io.barnabas.client.ClientException;
 import io.barnabas.environment.Shard;
 import io.barnabas.environment.Transport;
+import io.barnabas.environment.task.Stages;
 import io.barnabas.protocol.ApiKey;
 import io.barnabas.protocol.Message;
 import io.barnabas.protocol.channel.ChannelSettings;
@@ -66,7 +67,8 @@ public final class Connections {
   private static <R> CompletionStage<R> explained(
       ApiKey api, BrokerAddress broker, CompletionStage<R> answer) {
     CompletableFuture<R> explained = new CompletableFuture<>();
-    answer.whenComplete(
+    Stages.whenDone(
+        answer,
         (message, failure) -> {
           if (failure == null) {
             explained.complete(message);

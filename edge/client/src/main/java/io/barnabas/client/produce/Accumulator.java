@@ -5,6 +5,7 @@ import io.barnabas.client.metadata.PartitionView;
 import io.barnabas.client.metadata.TopicView;
 import io.barnabas.client.network.LoopFuture;
 import io.barnabas.environment.Shard;
+import io.barnabas.environment.task.Stages;
 import io.barnabas.record.CompressionType;
 import io.barnabas.record.RecordBatchBuilder;
 import java.util.Arrays;
@@ -137,7 +138,8 @@ final class Accumulator {
         new Batch(
             partition, records, bytes, ratio, shard.clock().monotonicNs(), new LoopFuture<>(shard));
     CompletionStage<Batch.Place> written = batch.written();
-    written.whenComplete(
+    Stages.whenDone(
+        written,
         (ignored, failure) -> {
           memory.release(bytes);
           if (!isPlain && failure == null) {

@@ -3,6 +3,7 @@ package io.barnabas.client.produce;
 import io.barnabas.client.ClientException;
 import io.barnabas.client.TopicPartition;
 import io.barnabas.client.network.ClientLoop;
+import io.barnabas.environment.task.Stages;
 import io.barnabas.record.RecordBatch;
 import io.barnabas.record.RecordBatchBuilder;
 import io.barnabas.record.RecordCursor;
@@ -191,9 +192,9 @@ final class Batch {
     first.sealAsPartOf(whole, 0);
     second.sealAsPartOf(whole, first.recordCount());
     halves = List.of(first, second);
-    var ignored =
-        CompletableFuture.allOf(first.written, second.written)
-            .whenComplete((ignored2, ignored3) -> written.complete(new Place(-1, -1)));
+    Stages.whenDone(
+        CompletableFuture.allOf(first.written, second.written),
+        (ignored2, ignored3) -> written.complete(new Place(-1, -1)));
     return halves;
   }
 

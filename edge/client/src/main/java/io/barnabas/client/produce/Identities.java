@@ -4,6 +4,7 @@ import io.barnabas.client.ClientException;
 import io.barnabas.client.ServerErrorException;
 import io.barnabas.client.cluster.Brokers;
 import io.barnabas.client.cluster.Retries;
+import io.barnabas.environment.task.Stages;
 import io.barnabas.protocol.message.InitProducerIdRequest;
 import io.barnabas.protocol.message.InitProducerIdResponse;
 import java.util.Collection;
@@ -71,25 +72,24 @@ final class Identities {
   private void ask() {
     if (!isAsking) {
       isAsking = true;
-      retries
-          .repeat(
+      Stages.whenDone(
+          retries.repeat(
               patienceMs,
               () ->
                   brokers
                       .askAny(
                           new InitProducerIdRequest().transactionalId(null),
                           InitProducerIdResponse.class)
-                      .thenApply(Identities::identityOf))
-          .whenComplete(
-              (identity, failure) -> {
-                isAsking = false;
-                if (failure == null) {
-                  current = identity;
-                  onNews.run();
-                } else {
-                  onRefusal.accept(ClientException.of(failure));
-                }
-              });
+                      .thenApply(Identities::identityOf)),
+          (identity, failure) -> {
+            isAsking = false;
+            if (failure == null) {
+              current = identity;
+              onNews.run();
+            } else {
+              onRefusal.accept(ClientException.of(failure));
+            }
+          });
     }
   }
 

@@ -4,6 +4,7 @@ import io.barnabas.client.ClientException;
 import io.barnabas.client.Cluster;
 import io.barnabas.client.cluster.Topics;
 import io.barnabas.client.network.ClientLoop;
+import io.barnabas.environment.task.Stages;
 import java.util.concurrent.CompletableFuture;
 import org.slf4j.LoggerFactory;
 
@@ -30,7 +31,7 @@ final class ProducerCore {
     this.steps = new TransactionSteps(batches.sender());
     this.life = loop.promise();
     this.deregister = cluster.beforeClose(this::closeWithClient);
-    var ignored = life.whenComplete((ignored2, ignored3) -> end());
+    Stages.whenDone(life, (ignored2, ignored3) -> end());
   }
 
   boolean isClosed() {
@@ -77,7 +78,7 @@ final class ProducerCore {
   private synchronized void drain() {
     if (!isClosed) {
       isClosed = true;
-      var ignored =
+      Stages.watch(
           loop.begin(
               () ->
                   batches
@@ -87,7 +88,7 @@ final class ProducerCore {
                               transaction.hasTransaction()
                                   ? steps.abort(false)
                                   : CompletableFuture.completedStage(null))
-                      .whenComplete((ignored2, ignored3) -> abandon()));
+                      .whenComplete((ignored2, ignored3) -> abandon())));
     }
   }
 

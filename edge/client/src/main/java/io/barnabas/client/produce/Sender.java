@@ -11,6 +11,7 @@ import io.barnabas.client.group.Committer;
 import io.barnabas.client.produce.ProduceParts.Part;
 import io.barnabas.environment.DeadlineTimer;
 import io.barnabas.environment.Shard;
+import io.barnabas.environment.task.Stages;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.message.ApiVersionsRequest;
 import io.barnabas.protocol.message.ApiVersionsResponse;
@@ -197,18 +198,18 @@ final class Sender {
     requests++;
     counters.requests.increment();
     counters.bytes.add(parts.sizeBytes());
-    answer(leader, parts)
-        .whenComplete(
-            (ignored, failure) -> {
-              inFlight.merge(leader, -1, Integer::sum);
-              requests--;
-              if (failure != null) {
-                ClientException cause = ClientException.of(failure);
-                parts.all().forEach(part -> onFailure(part, cause));
-              }
-              tellQuiet();
-              pumpSoon();
-            });
+    Stages.whenDone(
+        answer(leader, parts),
+        (ignored, failure) -> {
+          inFlight.merge(leader, -1, Integer::sum);
+          requests--;
+          if (failure != null) {
+            ClientException cause = ClientException.of(failure);
+            parts.all().forEach(part -> onFailure(part, cause));
+          }
+          tellQuiet();
+          pumpSoon();
+        });
   }
 
   /** Completes when all parts are settled. Without acknowledgements, what has left is written. */
@@ -402,7 +403,7 @@ final class Sender {
   /** Memory is short, so nothing lingers. */
   void hurry() {
     if (flushes == 0) {
-      flush();
+      Stages.watch(flush());
     }
   }
 

@@ -1,5 +1,7 @@
 package io.barnabas.console.cluster;
 
+import static io.barnabas.environment.task.Stages.recovery;
+
 import io.barnabas.client.Cluster;
 import io.barnabas.client.metadata.ClusterView;
 import io.barnabas.protocol.ApiKey;
@@ -97,7 +99,7 @@ public final class BrokerProbe {
         (id, response) ->
             response
                 .thenApply(Optional::of)
-                .exceptionally(_ -> Optional.empty())
+                .exceptionally(recovery(_ -> Optional.empty()))
                 .join()
                 .ifPresent(it -> responses.put(id, it)));
     return responses;

@@ -1,5 +1,7 @@
 package io.barnabas.console.cluster;
 
+import static io.barnabas.environment.task.Stages.recovery;
+
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -26,7 +28,7 @@ public final class Timely<T> {
       running = read;
     }
     return read.thenApply(Optional::of)
-        .exceptionally(_ -> Optional.empty())
+        .exceptionally(recovery(_ -> Optional.empty()))
         .completeOnTimeout(Optional.empty(), timeoutMs, TimeUnit.MILLISECONDS);
   }
 

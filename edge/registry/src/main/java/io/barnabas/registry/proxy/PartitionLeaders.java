@@ -1,5 +1,8 @@
 package io.barnabas.registry.proxy;
 
+import static io.barnabas.environment.task.Stages.outcome;
+import static io.barnabas.environment.task.Stages.recovery;
+
 import io.barnabas.client.ClientException;
 import io.barnabas.client.Cluster;
 import io.barnabas.client.ServerErrorException;
@@ -55,7 +58,7 @@ record PartitionLeaders(Cluster cluster) {
                             question.request().apply(Map.of(topic.name(), led.getValue())),
                             question.answerType())
                         .thenApply(question.outcomes())
-                        .exceptionally(_ -> Map.of()))
+                        .exceptionally(recovery(_ -> Map.of())))
             .toList();
     Map<Integer, Long> offsets = new HashMap<>();
     for (var response : responses) {

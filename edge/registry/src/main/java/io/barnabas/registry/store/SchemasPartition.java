@@ -16,6 +16,7 @@ import io.barnabas.client.metadata.TopicView;
 import io.barnabas.client.network.BrokerAddress;
 import io.barnabas.client.network.Connections;
 import io.barnabas.environment.Outbound;
+import io.barnabas.environment.task.Stages;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.Message;
 import io.barnabas.protocol.message.FetchRequest;
@@ -122,16 +123,15 @@ final class SchemasPartition {
     CompletableFuture<Optional<Route>> first = new CompletableFuture<>();
     AtomicInteger left = new AtomicInteger(brokers.size());
     for (BrokerAddress broker : brokers) {
-      var _ =
-          locateAt(broker)
-              .whenComplete(
-                  (route, failure) -> {
-                    if (failure == null) {
-                      first.complete(route);
-                    } else if (left.decrementAndGet() == 0) {
-                      first.completeExceptionally(failure);
-                    }
-                  });
+      Stages.whenDone(
+          locateAt(broker),
+          (route, failure) -> {
+            if (failure == null) {
+              first.complete(route);
+            } else if (left.decrementAndGet() == 0) {
+              first.completeExceptionally(failure);
+            }
+          });
     }
     return first;
   }

@@ -4,6 +4,7 @@ import io.barnabas.environment.Outbound;
 import io.barnabas.environment.Shard;
 import io.barnabas.environment.Timers.Timer;
 import io.barnabas.environment.Transport;
+import io.barnabas.environment.task.Stages;
 import io.barnabas.metadata.store.CommittedBatch;
 import io.barnabas.metadata.store.MetadataStoreException;
 import io.barnabas.metadata.store.SharedStore;
@@ -98,10 +99,9 @@ public final class FeedReader {
                     new FetchRequest.FetchTopic()
                         .topicId(Feed.TOPIC_ID)
                         .partitions(List.of(from))));
-    channel
-        .ask(request, FetchResponse.class, ANSWER_TIMEOUT_MS)
-        .thenCompose(this::take)
-        .whenComplete((_, failure) -> goOn(failure));
+    Stages.whenDone(
+        channel.ask(request, FetchResponse.class, ANSWER_TIMEOUT_MS).thenCompose(this::take),
+        (_, failure) -> goOn(failure));
   }
 
   private CompletionStage<Void> take(FetchResponse answer) {
@@ -179,7 +179,7 @@ public final class FeedReader {
       fetch();
       return;
     }
-    Throwable cause = Objects.requireNonNullElse(failure.getCause(), failure);
+    Throwable cause = Stages.causeOf(failure);
     if (cause instanceof ConnectException && wasReached) {
       sink.onDead(leader);
     }

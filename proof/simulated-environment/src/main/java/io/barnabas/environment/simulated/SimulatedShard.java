@@ -8,6 +8,7 @@ import io.barnabas.environment.ResourceBudget;
 import io.barnabas.environment.Shard;
 import io.barnabas.environment.StateMemory;
 import io.barnabas.environment.Timers;
+import io.barnabas.environment.task.Supervisor;
 
 /** An event loop of a simulated process. */
 public final class SimulatedShard implements Shard {
@@ -17,11 +18,13 @@ public final class SimulatedShard implements Shard {
   private final SimulatedDisk disk;
   private final OrderedWay inbox = new OrderedWay();
   private final ResourceBudget budget;
+  private final Supervisor supervisor;
   private boolean current;
 
   SimulatedShard(SimulatedProcess process, int index) {
     this.process = process;
     this.index = index;
+    supervisor = new Supervisor(process.clock());
     budget = process.world().budget();
     randomness = process.world().randomness().fork();
     disk = new SimulatedDisk(process, this);
@@ -114,5 +117,11 @@ public final class SimulatedShard implements Shard {
   @Override
   public StateMemory stateMemory() {
     return process.stateMemory();
+  }
+
+  @Internal
+  @Override
+  public Supervisor supervisor() {
+    return supervisor;
   }
 }

@@ -4,6 +4,7 @@ import io.barnabas.coordinator.group.Requester;
 import io.barnabas.coordinator.group.TopicCatalog;
 import io.barnabas.coordinator.group.assignor.Assignment;
 import io.barnabas.coordinator.runtime.Decision;
+import io.barnabas.environment.task.Stages;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.RefusedException;
 import io.barnabas.protocol.message.HeartbeatRequest;
@@ -59,7 +60,7 @@ public final class ClassicMembers {
               @Override
               public void committed() {
                 decision.outcome().committed();
-                decision.response().thenAccept(joined -> expectSync(group, joined));
+                Stages.onSuccess(decision.response(), joined -> expectSync(group, joined));
               }
 
               @Override

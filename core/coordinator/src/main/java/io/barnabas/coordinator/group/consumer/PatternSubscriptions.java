@@ -6,6 +6,7 @@ import io.barnabas.coordinator.group.Requester;
 import io.barnabas.coordinator.group.TopicCatalog;
 import io.barnabas.coordinator.runtime.CoordinatorContext;
 import io.barnabas.coordinator.runtime.Decision;
+import io.barnabas.environment.task.Stages;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
@@ -120,7 +121,8 @@ final class PatternSubscriptions {
       return take(change, answer.toCompletableFuture().join(), topics);
     }
     resolving.add(groupId);
-    answer.whenComplete(
+    Stages.whenDone(
+        answer,
         (found, failure) -> {
           resolving.remove(groupId);
           if (failure == null) {

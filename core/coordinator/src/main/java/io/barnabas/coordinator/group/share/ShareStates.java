@@ -1,11 +1,14 @@
 package io.barnabas.coordinator.group.share;
 
+import static io.barnabas.environment.task.Stages.outcome;
+
 import io.barnabas.coordinator.group.GroupProtocol;
 import io.barnabas.coordinator.group.assignor.Assignment;
 import io.barnabas.coordinator.runtime.Decision;
 import io.barnabas.coordinator.runtime.StateBudget;
 import io.barnabas.coordinator.share.state.SharePartitionKey;
 import io.barnabas.coordinator.share.state.ShareStateAdmin;
+import io.barnabas.environment.task.Stages;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.RefusedException;
 import io.barnabas.protocol.primitive.Uuid;
@@ -116,8 +119,9 @@ final class ShareStates {
     int stateEpoch = change.epoch();
     return Decision.Outcome.of(
         () ->
-            initialize(starts, stateEpoch)
-                .thenAccept(errors -> onInitialized(groupId, partitions, errors, operation)),
+            Stages.onSuccess(
+                initialize(starts, stateEpoch),
+                errors -> onInitialized(groupId, partitions, errors, operation)),
         _ -> end(groupId, operation));
   }
 
@@ -129,7 +133,9 @@ final class ShareStates {
       CompletableFuture<Void> operation) {
     Set<Uuid> failed =
         errors.keySet().stream().map(SharePartitionKey::topicId).collect(Collectors.toSet());
-    host.context().ask(() -> initialized(groupId, asked.filter((id, _) -> !failed.contains(id))));
+    Stages.watch(
+        host.context()
+            .ask(() -> initialized(groupId, asked.filter((id, _) -> !failed.contains(id)))));
     if (errors.isEmpty()) {
       end(groupId, operation);
     } else {
@@ -200,7 +206,9 @@ final class ShareStates {
     for (SharePartitionKey key : keys) {
       calls.add(
           call.apply(key)
-              .handle((_, failure) -> failure == null ? null : errors.put(key, refusal(failure)))
+              .handle(
+                  outcome(
+                      (_, failure) -> failure == null ? null : errors.put(key, refusal(failure))))
               .toCompletableFuture());
     }
     return CompletableFuture.allOf(calls.toArray(CompletableFuture[]::new)).thenApply(_ -> errors);

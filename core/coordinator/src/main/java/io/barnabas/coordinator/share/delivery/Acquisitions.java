@@ -1,5 +1,6 @@
 package io.barnabas.coordinator.share.delivery;
 
+import io.barnabas.environment.task.Stages;
 import io.barnabas.protocol.RefusedException;
 import io.barnabas.record.RecordBatch;
 import io.barnabas.record.RecordBatches;
@@ -81,26 +82,27 @@ final class Acquisitions {
     boolean isReadCommitted = settings.get().isReadCommitted();
     long end = intake.log().endOffset(isReadCommitted);
     long expectedBytes = Math.max(MIN_READ_BYTES, acquisition.missingRecords() * bytesPerRecord);
-    intake
-        .log()
-        .read(offset, (int) Math.min(expectedBytes, acquisition.missingBytes()), isReadCommitted)
-        .thenAccept(
-            slice -> {
-              if (!turn.result().isDone()) {
-                take(acquisition, offset, end, slice);
-              }
-            })
-        .whenComplete(
-            (_, failure) -> {
-              if (turn.result().isDone()) {
-                return;
-              }
-              if (failure == null || offset < intake.log().startOffset()) {
-                read(turn, acquisition, readsLeft - 1);
-              } else {
-                end(turn, acquisition, failure);
-              }
-            });
+    Stages.whenDone(
+        intake
+            .log()
+            .read(
+                offset, (int) Math.min(expectedBytes, acquisition.missingBytes()), isReadCommitted)
+            .thenAccept(
+                slice -> {
+                  if (!turn.result().isDone()) {
+                    take(acquisition, offset, end, slice);
+                  }
+                }),
+        (_, failure) -> {
+          if (turn.result().isDone()) {
+            return;
+          }
+          if (failure == null || offset < intake.log().startOffset()) {
+            read(turn, acquisition, readsLeft - 1);
+          } else {
+            end(turn, acquisition, failure);
+          }
+        });
   }
 
   private void take(Acquisition acquisition, long offset, long end, ShareLog.Slice slice) {

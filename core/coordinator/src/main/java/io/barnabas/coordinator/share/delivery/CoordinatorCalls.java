@@ -4,9 +4,9 @@ import io.barnabas.coordinator.share.state.SharePartitionKey;
 import io.barnabas.coordinator.share.state.ShareProgress;
 import io.barnabas.coordinator.share.state.ShareState;
 import io.barnabas.coordinator.share.state.ShareStateSummary;
+import io.barnabas.environment.task.Stages;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.RefusedException;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -74,17 +74,17 @@ final class CoordinatorCalls {
     if (isClosed) {
       return;
     }
-    call.get()
-        .whenComplete(
-            (result, failure) ->
-                inOwnTurn(
-                    () -> {
-                      if (failure == null) {
-                        then.accept(result);
-                      } else {
-                        onFailure(failure, failures, () -> attempt(call, then, failures + 1));
-                      }
-                    }));
+    Stages.whenDone(
+        call.get(),
+        (result, failure) ->
+            inOwnTurn(
+                () -> {
+                  if (failure == null) {
+                    then.accept(result);
+                  } else {
+                    onFailure(failure, failures, () -> attempt(call, then, failures + 1));
+                  }
+                }));
   }
 
   /** A stage would swallow a defect, and leave the share partition waiting for ever. */
@@ -104,7 +104,7 @@ final class CoordinatorCalls {
   }
 
   private void onFailure(Throwable failure, int failures, Runnable retry) {
-    Throwable cause = causeOf(failure);
+    Throwable cause = Stages.causeOf(failure);
     String why = String.valueOf(cause.getMessage());
     switch (cause instanceof RefusedException it ? it.error() : ErrorCode.UNKNOWN_SERVER_ERROR) {
       case FENCED_LEADER_EPOCH, FENCED_STATE_EPOCH -> fence(ErrorCode.NOT_LEADER_OR_FOLLOWER, why);
@@ -117,11 +117,6 @@ final class CoordinatorCalls {
         world.shard().timers().schedule(delayMs, retry);
       }
     }
-  }
-
-  static Throwable causeOf(Throwable failure) {
-    Throwable cause = failure.getCause();
-    return failure instanceof CompletionException && cause != null ? cause : failure;
   }
 
   private void fence(ErrorCode told, String why) {

@@ -4,6 +4,7 @@ import io.barnabas.coordinator.share.state.SharePartitionKey;
 import io.barnabas.coordinator.share.state.StateBatch;
 import io.barnabas.environment.ResourceBudget;
 import io.barnabas.environment.Shard;
+import io.barnabas.environment.task.Stages;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.RefusedException;
 import java.util.ArrayList;
@@ -109,7 +110,8 @@ final class DeadLetterRelay {
         target == null
             ? CompletableFuture.completedStage(letters.size())
             : build(letters, target).thenCompose(batch -> append(batch, target));
-    written.whenComplete(
+    Stages.whenDone(
+        written,
         (count, failure) -> world.shard().execute(() -> onOutcome(letters, count, failure)));
   }
 
@@ -121,7 +123,7 @@ final class DeadLetterRelay {
     if (failure == null) {
       onWritten(letters.subList(0, count));
     } else {
-      onFailure(letters.getFirst().offset(), CoordinatorCalls.causeOf(failure));
+      onFailure(letters.getFirst().offset(), Stages.causeOf(failure));
     }
   }
 

@@ -1,5 +1,7 @@
 package io.barnabas.coordinator.share.delivery;
 
+import static io.barnabas.environment.task.Stages.outcome;
+
 import io.barnabas.coordinator.share.state.SharePartitionKey;
 import io.barnabas.coordinator.share.state.ShareProgress;
 import io.barnabas.environment.DeadlineTimer;
@@ -99,7 +101,7 @@ final class LoadedPartition {
         .log()
         .sizeFrom(intake.nextOffset(0, current), maxBytes, current.isReadCommitted())
         // The acquisition that follows knows what a failed read means.
-        .handle((bytes, failure) -> failure == null ? Math.max(1, bytes) : maxBytes);
+        .handle(outcome((bytes, failure) -> failure == null ? Math.max(1, bytes) : maxBytes));
   }
 
   /** Stores, sends and times what follows from the window as it is now. */

@@ -2,6 +2,7 @@ package io.barnabas.coordinator.share.delivery;
 
 import io.barnabas.coordinator.share.state.SharePartitionKey;
 import io.barnabas.coordinator.share.state.ShareProgress;
+import io.barnabas.environment.task.Stages;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.RefusedException;
 import java.util.LinkedHashMap;
@@ -61,18 +62,17 @@ public final class SharePartition {
       onLoaded(stored);
       return;
     }
-    firstStartOffset()
-        .whenComplete(
-            (offset, failure) -> {
-              if (failure == null) {
-                calls.write(
-                    new ShareProgress(offset, -1, List.of()), () -> calls.read(this::onRead));
-              } else {
-                close(
-                    new RefusedException(
-                        ErrorCode.KAFKA_STORAGE_ERROR, "No start offset was found: " + failure));
-              }
-            });
+    Stages.whenDone(
+        firstStartOffset(),
+        (offset, failure) -> {
+          if (failure == null) {
+            calls.write(new ShareProgress(offset, -1, List.of()), () -> calls.read(this::onRead));
+          } else {
+            close(
+                new RefusedException(
+                    ErrorCode.KAFKA_STORAGE_ERROR, "No start offset was found: " + failure));
+          }
+        });
   }
 
   private CompletionStage<Long> firstStartOffset() {

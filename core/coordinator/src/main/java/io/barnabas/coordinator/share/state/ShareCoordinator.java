@@ -11,6 +11,7 @@ import io.barnabas.coordinator.runtime.StateMachine;
 import io.barnabas.coordinator.runtime.TrackedMap;
 import io.barnabas.coordinator.runtime.TrackedValue;
 import io.barnabas.environment.Internal;
+import io.barnabas.environment.task.Stages;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.RefusedException;
 import io.barnabas.protocol.coordinator.ShareRecords;
@@ -255,7 +256,7 @@ public final class ShareCoordinator implements StateMachine {
 
   /** The response comes when the snapshots that it rests on are committed. */
   private void prune() {
-    context.ask(() -> Decision.answer(firstNeededOffset())).thenAccept(host::prune);
+    Stages.onSuccess(context.ask(() -> Decision.answer(firstNeededOffset())), host::prune);
   }
 
   private long firstNeededOffset() {

@@ -1,5 +1,6 @@
 package io.barnabas.broker.handler.acl;
 
+import static io.barnabas.environment.task.Stages.recovery;
 import static io.barnabas.metadata.acl.Operation.ALTER;
 
 import io.barnabas.broker.access.AccessControl;
@@ -32,7 +33,7 @@ public final class CreateAclsHandler implements ApiHandler<CreateAclsRequest> {
                   access.requireAuthorizer();
                   return controller.submit(call.shard(), new Command.CreateAcls(call.request()));
                 })
-            .exceptionally(failure -> refusal(call.request(), Failure.of(failure))));
+            .exceptionally(recovery(failure -> refusal(call.request(), Failure.of(failure)))));
   }
 
   private static CreateAclsResponse refusal(CreateAclsRequest request, Failure failure) {

@@ -1,5 +1,6 @@
 package io.barnabas.broker.handler.group;
 
+import static io.barnabas.environment.task.Stages.recovery;
 import static io.barnabas.metadata.acl.Operation.READ;
 import static io.barnabas.metadata.acl.ResourceType.TOPIC;
 
@@ -28,11 +29,12 @@ public record AlterShareGroupOffsetsHandler(
     call.answer(
         gate.ifAllowed(call, READ, call.request().groupId(), () -> alter(call))
             .exceptionally(
-                GroupChecks.refusal(
-                    (code, message) ->
-                        new AlterShareGroupOffsetsResponse()
-                            .errorCode(code)
-                            .errorMessage(message))));
+                recovery(
+                    GroupChecks.refusal(
+                        (code, message) ->
+                            new AlterShareGroupOffsetsResponse()
+                                .errorCode(code)
+                                .errorMessage(message)))));
   }
 
   private CompletionStage<AlterShareGroupOffsetsResponse> alter(

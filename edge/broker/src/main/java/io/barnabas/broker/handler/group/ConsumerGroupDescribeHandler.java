@@ -1,5 +1,6 @@
 package io.barnabas.broker.handler.group;
 
+import static io.barnabas.environment.task.Stages.recovery;
 import static io.barnabas.metadata.acl.Operation.DESCRIBE;
 import static io.barnabas.metadata.acl.ResourceType.GROUP;
 import static io.barnabas.metadata.acl.ResourceType.TOPIC;
@@ -72,7 +73,7 @@ public final class ConsumerGroupDescribeHandler
             groupId,
             coordinator -> Decision.answer(coordinator.consumer().describe(groupId)))
         .thenCompose(call.rights().deciding(group -> checked(call.rights(), group)))
-        .exceptionally(failure -> refusal(groupId, Failure.of(failure)));
+        .exceptionally(recovery(failure -> refusal(groupId, Failure.of(failure))));
   }
 
   /** A group is no way to learn of topics that the client may not see. */

@@ -1,5 +1,6 @@
 package io.barnabas.broker.handler.group;
 
+import static io.barnabas.environment.task.Stages.recovery;
 import static io.barnabas.metadata.acl.Operation.DESCRIBE;
 import static io.barnabas.metadata.acl.Operation.READ;
 import static io.barnabas.metadata.acl.ResourceType.GROUP;
@@ -54,7 +55,7 @@ public final class ConsumerGroupHeartbeatHandler
                       request.groupId(),
                       coordinator -> coordinator.consumer().heartbeat(request, sender));
                 })
-            .exceptionally(ConsumerGroupHeartbeatHandler::refusal));
+            .exceptionally(recovery(ConsumerGroupHeartbeatHandler::refusal)));
   }
 
   /** Nobody learns by a subscription of topics that it may not see. */

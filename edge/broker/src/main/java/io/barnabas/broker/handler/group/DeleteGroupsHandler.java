@@ -1,5 +1,6 @@
 package io.barnabas.broker.handler.group;
 
+import static io.barnabas.environment.task.Stages.recovery;
 import static io.barnabas.metadata.acl.Operation.DELETE;
 import static io.barnabas.metadata.acl.ResourceType.GROUP;
 
@@ -47,7 +48,7 @@ public final class DeleteGroupsHandler implements ApiHandler<DeleteGroupsRequest
                 deleteShareState(call.shard(), groupId)
                     .thenCompose(_ -> deleteWhole(call.shard(), groupId)))
         .thenApply(complete -> new DeletableGroupResult())
-        .exceptionally(DeleteGroupsHandler::refusal)
+        .exceptionally(recovery(DeleteGroupsHandler::refusal))
         .thenApply(result -> result.groupId(groupId));
   }
 

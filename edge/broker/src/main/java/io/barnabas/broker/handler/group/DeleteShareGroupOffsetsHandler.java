@@ -1,5 +1,6 @@
 package io.barnabas.broker.handler.group;
 
+import static io.barnabas.environment.task.Stages.recovery;
 import static io.barnabas.metadata.acl.Operation.DELETE;
 import static io.barnabas.metadata.acl.Operation.READ;
 import static io.barnabas.metadata.acl.ResourceType.TOPIC;
@@ -27,11 +28,12 @@ public record DeleteShareGroupOffsetsHandler(
     call.answer(
         gate.ifAllowed(call, DELETE, call.request().groupId(), () -> delete(call))
             .exceptionally(
-                GroupChecks.refusal(
-                    (code, message) ->
-                        new DeleteShareGroupOffsetsResponse()
-                            .errorCode(code)
-                            .errorMessage(message))));
+                recovery(
+                    GroupChecks.refusal(
+                        (code, message) ->
+                            new DeleteShareGroupOffsetsResponse()
+                                .errorCode(code)
+                                .errorMessage(message)))));
   }
 
   private CompletionStage<DeleteShareGroupOffsetsResponse> delete(

@@ -1,5 +1,6 @@
 package io.barnabas.broker.handler.group;
 
+import static io.barnabas.environment.task.Stages.recovery;
 import static io.barnabas.metadata.acl.Operation.DESCRIBE;
 import static io.barnabas.metadata.acl.ResourceType.GROUP;
 
@@ -56,10 +57,11 @@ public final class DescribeGroupsHandler implements ApiHandler<DescribeGroupsReq
             coordinator -> describe(coordinator, groupId, call.version()))
         .thenCompose(call.rights().deciding(group -> withOperations(call, group)))
         .exceptionally(
-            failure ->
-                new DescribedGroup()
-                    .groupId(groupId)
-                    .errorCode(Failure.of(failure).error().code()));
+            recovery(
+                failure ->
+                    new DescribedGroup()
+                        .groupId(groupId)
+                        .errorCode(Failure.of(failure).error().code())));
   }
 
   private static Decision<DescribedGroup> describe(

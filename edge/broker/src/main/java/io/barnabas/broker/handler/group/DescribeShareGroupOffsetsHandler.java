@@ -1,5 +1,6 @@
 package io.barnabas.broker.handler.group;
 
+import static io.barnabas.environment.task.Stages.recovery;
 import static io.barnabas.metadata.acl.Operation.DESCRIBE;
 import static io.barnabas.metadata.acl.ResourceType.TOPIC;
 
@@ -70,11 +71,12 @@ public record DescribeShareGroupOffsetsHandler(
                     topics.stream().map(topic -> topic(call, groupId, topic)).toList()))
         .thenApply(topics -> new DescribeShareGroupOffsetsResponseGroup().topics(topics))
         .exceptionally(
-            GroupChecks.refusal(
-                (code, message) ->
-                    new DescribeShareGroupOffsetsResponseGroup()
-                        .errorCode(code)
-                        .errorMessage(message)))
+            recovery(
+                GroupChecks.refusal(
+                    (code, message) ->
+                        new DescribeShareGroupOffsetsResponseGroup()
+                            .errorCode(code)
+                            .errorMessage(message))))
         .thenApply(group -> group.groupId(groupId));
   }
 
@@ -128,8 +130,9 @@ public record DescribeShareGroupOffsetsHandler(
       partitions.add(
           found
               .exceptionally(
-                  GroupChecks.refusal(
-                      (code, message) -> none().errorCode(code).errorMessage(message)))
+                  recovery(
+                      GroupChecks.refusal(
+                          (code, message) -> none().errorCode(code).errorMessage(message))))
               .thenApply(it -> it.partitionIndex(index)));
     }
     return TopicLeaders.all(partitions)
@@ -173,7 +176,7 @@ public record DescribeShareGroupOffsetsHandler(
     return led.get()
         .deliveries(call.shard(), target)
         .thenApply(it -> List.of(new RawTaggedField(ShareDeliveries.TAG, it.toBytes())))
-        .exceptionally(_ -> List.of());
+        .exceptionally(recovery(_ -> List.of()));
   }
 
   private static boolean isOfConsole(Call<DescribeShareGroupOffsetsRequest> call) {

@@ -1,5 +1,6 @@
 package io.barnabas.broker.handler.group;
 
+import static io.barnabas.environment.task.Stages.recovery;
 import static io.barnabas.metadata.acl.Operation.READ;
 import static io.barnabas.metadata.acl.ResourceType.GROUP;
 
@@ -27,7 +28,7 @@ public final class HeartbeatHandler implements ApiHandler<HeartbeatRequest> {
         coordinators
             .askFor(
                 call, READ, GROUP, request.groupId(), coordinator -> coordinator.heartbeat(request))
-            .exceptionally(failure -> refusal(Failure.of(failure).error())));
+            .exceptionally(recovery(failure -> refusal(Failure.of(failure).error()))));
   }
 
   /** A session does not run while its coordinator is loading: to that, every member is alive. */

@@ -1,5 +1,6 @@
 package io.barnabas.broker.handler.group;
 
+import static io.barnabas.environment.task.Stages.recovery;
 import static io.barnabas.metadata.acl.Operation.READ;
 import static io.barnabas.metadata.acl.ResourceType.GROUP;
 
@@ -40,7 +41,7 @@ public final class JoinGroupHandler implements ApiHandler<JoinGroupRequest> {
                 GROUP,
                 request.groupId(),
                 coordinator -> coordinator.joinGroup(requester, request))
-            .exceptionally(failure -> refusal(request, failure))
+            .exceptionally(recovery(failure -> refusal(request, failure)))
             .thenApply(response -> told(response, call.version())));
   }
 

@@ -1,5 +1,6 @@
 package io.barnabas.broker.handler.group;
 
+import static io.barnabas.environment.task.Stages.recovery;
 import static io.barnabas.metadata.acl.Operation.READ;
 import static io.barnabas.metadata.acl.ResourceType.GROUP;
 
@@ -40,7 +41,9 @@ public final class LeaveGroupHandler implements ApiHandler<LeaveGroupRequest> {
                 coordinator -> coordinator.leaveGroup(request))
             .thenApply(response -> batched ? response : single(response))
             .exceptionally(
-                failure -> new LeaveGroupResponse().errorCode(Failure.of(failure).error().code())));
+                recovery(
+                    failure ->
+                        new LeaveGroupResponse().errorCode(Failure.of(failure).error().code()))));
   }
 
   private static LeaveGroupResponse single(LeaveGroupResponse response) {

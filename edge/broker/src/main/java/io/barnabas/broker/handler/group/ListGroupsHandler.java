@@ -1,5 +1,6 @@
 package io.barnabas.broker.handler.group;
 
+import static io.barnabas.environment.task.Stages.recovery;
 import static io.barnabas.metadata.acl.Operation.DESCRIBE;
 import static io.barnabas.metadata.acl.ResourceType.GROUP;
 
@@ -31,7 +32,9 @@ public final class ListGroupsHandler implements ApiHandler<ListGroupsRequest> {
             .askAll(call.shard(), coordinator -> coordinator.administration().list(request))
             .thenCompose(call.rights().deciding(groups -> answer(groups, seen(call.rights()))))
             .exceptionally(
-                failure -> new ListGroupsResponse().errorCode(Failure.of(failure).error().code())));
+                recovery(
+                    failure ->
+                        new ListGroupsResponse().errorCode(Failure.of(failure).error().code()))));
   }
 
   private static ListGroupsResponse answer(

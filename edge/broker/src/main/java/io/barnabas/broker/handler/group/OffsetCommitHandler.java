@@ -1,5 +1,6 @@
 package io.barnabas.broker.handler.group;
 
+import static io.barnabas.environment.task.Stages.recovery;
 import static io.barnabas.metadata.acl.Operation.READ;
 import static io.barnabas.metadata.acl.ResourceType.GROUP;
 
@@ -39,7 +40,8 @@ public final class OffsetCommitHandler implements ApiHandler<OffsetCommitRequest
         (link.isPresent()
                 ? copy(call, link.get())
                 : call.rights().ifAllowed(READ, GROUP, request.groupId(), () -> commit(call)))
-            .exceptionally(failure -> refusal(request.topics(), Failure.of(failure).error())));
+            .exceptionally(
+                recovery(failure -> refusal(request.topics(), Failure.of(failure).error()))));
   }
 
   /** Refuses all offsets of a request alike. */
@@ -75,7 +77,7 @@ public final class OffsetCommitHandler implements ApiHandler<OffsetCommitRequest
             call.shard(),
             request.groupId(),
             coordinator -> coordinator.offsets().commit(request, call.version()))
-        .exceptionally(failure -> refusal(topics.allowed(), Failure.of(failure).error()))
+        .exceptionally(recovery(failure -> refusal(topics.allowed(), Failure.of(failure).error())))
         .thenApply(answer -> answer.topics(Sifted.together(answer.topics(), refused.topics())));
   }
 

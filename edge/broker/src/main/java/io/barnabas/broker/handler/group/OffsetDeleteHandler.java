@@ -1,5 +1,6 @@
 package io.barnabas.broker.handler.group;
 
+import static io.barnabas.environment.task.Stages.recovery;
 import static io.barnabas.metadata.acl.Operation.DELETE;
 import static io.barnabas.metadata.acl.Operation.READ;
 import static io.barnabas.metadata.acl.ResourceType.GROUP;
@@ -34,8 +35,9 @@ public final class OffsetDeleteHandler implements ApiHandler<OffsetDeleteRequest
         call.rights()
             .ifAllowed(DELETE, GROUP, request.groupId(), () -> delete(call))
             .exceptionally(
-                failure ->
-                    new OffsetDeleteResponse().errorCode(Failure.of(failure).error().code())));
+                recovery(
+                    failure ->
+                        new OffsetDeleteResponse().errorCode(Failure.of(failure).error().code()))));
   }
 
   private CompletionStage<OffsetDeleteResponse> delete(Call<OffsetDeleteRequest> call) {

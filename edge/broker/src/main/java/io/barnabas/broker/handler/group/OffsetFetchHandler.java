@@ -1,5 +1,6 @@
 package io.barnabas.broker.handler.group;
 
+import static io.barnabas.environment.task.Stages.recovery;
 import static io.barnabas.metadata.acl.Operation.DESCRIBE;
 import static io.barnabas.metadata.acl.ResourceType.GROUP;
 
@@ -54,10 +55,11 @@ public final class OffsetFetchHandler implements ApiHandler<OffsetFetchRequest> 
     return call.rights()
         .ifAllowed(DESCRIBE, GROUP, group.groupId(), () -> fetchAllowed(call, group))
         .exceptionally(
-            failure ->
-                new OffsetFetchResponseGroup()
-                    .groupId(group.groupId())
-                    .errorCode(Failure.of(failure).error().code()));
+            recovery(
+                failure ->
+                    new OffsetFetchResponseGroup()
+                        .groupId(group.groupId())
+                        .errorCode(Failure.of(failure).error().code())));
   }
 
   /** Of all topics, those that the client may see; of named ones it hears that it may not. */

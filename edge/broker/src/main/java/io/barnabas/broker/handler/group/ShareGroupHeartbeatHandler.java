@@ -1,5 +1,6 @@
 package io.barnabas.broker.handler.group;
 
+import static io.barnabas.environment.task.Stages.recovery;
 import static io.barnabas.metadata.acl.Operation.DESCRIBE;
 import static io.barnabas.metadata.acl.Operation.READ;
 import static io.barnabas.metadata.acl.ResourceType.TOPIC;
@@ -25,9 +26,12 @@ public record ShareGroupHeartbeatHandler(
     call.answer(
         gate.ifAllowed(call, READ, call.request().groupId(), () -> heartbeat(call))
             .exceptionally(
-                GroupChecks.refusal(
-                    (code, message) ->
-                        new ShareGroupHeartbeatResponse().errorCode(code).errorMessage(message))));
+                recovery(
+                    GroupChecks.refusal(
+                        (code, message) ->
+                            new ShareGroupHeartbeatResponse()
+                                .errorCode(code)
+                                .errorMessage(message)))));
   }
 
   private CompletionStage<ShareGroupHeartbeatResponse> heartbeat(

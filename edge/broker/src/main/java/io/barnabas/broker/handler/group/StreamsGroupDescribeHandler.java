@@ -1,5 +1,6 @@
 package io.barnabas.broker.handler.group;
 
+import static io.barnabas.environment.task.Stages.recovery;
 import static io.barnabas.metadata.acl.Operation.DESCRIBE;
 import static io.barnabas.metadata.acl.ResourceType.GROUP;
 
@@ -54,9 +55,13 @@ public record StreamsGroupDescribeHandler(
             })
         .thenCompose(call.rights().deciding(group -> checked(call, group)))
         .exceptionally(
-            GroupChecks.refusal(
-                (code, message) ->
-                    new DescribedGroup().groupId(groupId).errorCode(code).errorMessage(message)));
+            recovery(
+                GroupChecks.refusal(
+                    (code, message) ->
+                        new DescribedGroup()
+                            .groupId(groupId)
+                            .errorCode(code)
+                            .errorMessage(message))));
   }
 
   private static DescribedGroup checked(

@@ -1,5 +1,6 @@
 package io.barnabas.broker.handler.group;
 
+import static io.barnabas.environment.task.Stages.recovery;
 import static io.barnabas.metadata.acl.Operation.CREATE;
 import static io.barnabas.metadata.acl.Operation.DESCRIBE;
 import static io.barnabas.metadata.acl.Operation.READ;
@@ -17,6 +18,7 @@ import io.barnabas.coordinator.group.GroupCoordinator;
 import io.barnabas.coordinator.group.Heartbeater;
 import io.barnabas.coordinator.group.streams.StreamsGroups;
 import io.barnabas.environment.Shard;
+import io.barnabas.environment.task.Stages;
 import io.barnabas.metadata.controller.Command;
 import io.barnabas.metadata.controller.TopicNameRules;
 import io.barnabas.protocol.ErrorCode;
@@ -53,11 +55,12 @@ public record StreamsGroupHeartbeatHandler(
     call.answer(
         gate.ifAllowed(call, READ, call.request().groupId(), () -> heartbeat(call))
             .exceptionally(
-                GroupChecks.refusal(
-                    (code, message) ->
-                        new StreamsGroupHeartbeatResponse()
-                            .errorCode(code)
-                            .errorMessage(message))));
+                recovery(
+                    GroupChecks.refusal(
+                        (code, message) ->
+                            new StreamsGroupHeartbeatResponse()
+                                .errorCode(code)
+                                .errorMessage(message)))));
   }
 
   private CompletionStage<StreamsGroupHeartbeatResponse> heartbeat(
@@ -130,8 +133,9 @@ public record StreamsGroupHeartbeatHandler(
         .thenAccept(
             limited -> {
               limited.refused().forEach(it -> failures.put(it.name(), "the quota is exceeded"));
-              submit(shard, limited.allowed(), failures)
-                  .thenRun(() -> report(shard, groupId, failures));
+              Stages.runAfter(
+                  submit(shard, limited.allowed(), failures),
+                  () -> report(shard, groupId, failures));
             });
   }
 
@@ -151,22 +155,24 @@ public record StreamsGroupHeartbeatHandler(
                                 && it.errorCode() != ErrorCode.TOPIC_ALREADY_EXISTS.code())
                     .forEach(it -> failures.put(it.name(), String.valueOf(it.errorMessage()))))
         .exceptionally(
-            failure -> {
-              String why = String.valueOf(Failure.of(failure).message());
-              topics.forEach(it -> failures.put(it.name(), why));
-              return null;
-            });
+            recovery(
+                failure -> {
+                  String why = String.valueOf(Failure.of(failure).message());
+                  topics.forEach(it -> failures.put(it.name(), why));
+                  return null;
+                }));
   }
 
   private void report(Shard shard, String groupId, Map<String, String> failures) {
     if (!failures.isEmpty()) {
       log.warn("Creating internal topics of streams group {} failed: {}", groupId, failures);
-      coordinators.ask(
-          shard,
-          groupId,
-          it ->
-              StreamsGroups.of(it)
-                  .onCreationFailed(groupId, "Internal topics can't be created: " + failures));
+      Stages.watch(
+          coordinators.ask(
+              shard,
+              groupId,
+              it ->
+                  StreamsGroups.of(it)
+                      .onCreationFailed(groupId, "Internal topics can't be created: " + failures)));
     }
   }
 }

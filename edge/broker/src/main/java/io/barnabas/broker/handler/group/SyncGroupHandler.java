@@ -1,5 +1,6 @@
 package io.barnabas.broker.handler.group;
 
+import static io.barnabas.environment.task.Stages.recovery;
 import static io.barnabas.metadata.acl.Operation.READ;
 import static io.barnabas.metadata.acl.ResourceType.GROUP;
 
@@ -34,7 +35,7 @@ public final class SyncGroupHandler implements ApiHandler<SyncGroupRequest> {
         coordinators
             .askFor(
                 call, READ, GROUP, request.groupId(), coordinator -> coordinator.syncGroup(request))
-            .exceptionally(failure -> refusal(Failure.of(failure).error())));
+            .exceptionally(recovery(failure -> refusal(Failure.of(failure).error()))));
   }
 
   private static boolean saysProtocol(SyncGroupRequest request) {

@@ -1,5 +1,6 @@
 package io.barnabas.broker.handler.group;
 
+import static io.barnabas.environment.task.Stages.recovery;
 import static io.barnabas.metadata.acl.Operation.READ;
 
 import io.barnabas.broker.group.ProtocolGate;
@@ -29,7 +30,7 @@ public record TopologyDescriptionHandler(ProtocolGate gate)
                         refusal(
                             ErrorCode.UNSUPPORTED_VERSION.code(),
                             "Descriptions of topologies are not stored.")))
-            .exceptionally(GroupChecks.refusal(TopologyDescriptionHandler::refusal)));
+            .exceptionally(recovery(GroupChecks.refusal(TopologyDescriptionHandler::refusal))));
   }
 
   private static StreamsGroupTopologyDescriptionUpdateResponse refusal(

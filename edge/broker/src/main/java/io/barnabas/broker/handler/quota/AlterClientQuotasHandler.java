@@ -1,5 +1,6 @@
 package io.barnabas.broker.handler.quota;
 
+import static io.barnabas.environment.task.Stages.recovery;
 import static io.barnabas.metadata.acl.Operation.ALTER_CONFIGS;
 
 import io.barnabas.broker.cluster.ControllerClient;
@@ -28,7 +29,7 @@ public final class AlterClientQuotasHandler implements ApiHandler<AlterClientQuo
                 ALTER_CONFIGS,
                 () ->
                     controller.submit(call.shard(), new Command.AlterClientQuotas(call.request())))
-            .exceptionally(failure -> refusal(call.request(), Failure.of(failure))));
+            .exceptionally(recovery(failure -> refusal(call.request(), Failure.of(failure)))));
   }
 
   private static AlterClientQuotasResponse refusal(

@@ -1,5 +1,8 @@
 package io.barnabas.broker.handler.share;
 
+import static io.barnabas.environment.task.Stages.outcome;
+import static io.barnabas.environment.task.Stages.recovery;
+
 import io.barnabas.broker.group.ProtocolGate;
 import io.barnabas.broker.handler.ListenerNames;
 import io.barnabas.broker.handler.ListenerView;
@@ -37,7 +40,7 @@ public record ShareAcknowledgeHandler(
                 request.groupId(),
                 request.memberId(),
                 it -> acknowledge(it, request))
-            .exceptionally(ShareAcknowledgeHandler::refusal));
+            .exceptionally(recovery(ShareAcknowledgeHandler::refusal)));
   }
 
   private CompletionStage<ShareAcknowledgeResponse> acknowledge(

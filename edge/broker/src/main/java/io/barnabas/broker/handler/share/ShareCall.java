@@ -1,5 +1,7 @@
 package io.barnabas.broker.handler.share;
 
+import static io.barnabas.environment.task.Stages.outcome;
+
 import io.barnabas.broker.access.Rights;
 import io.barnabas.broker.group.ProtocolGate;
 import io.barnabas.broker.partition.Failure;
@@ -94,8 +96,11 @@ record ShareCall(Call<?> call, SharePartitions partitions, ShareSessions.Member 
                   .thenApply(this::resolve)
                   .thenCompose(target -> acknowledge(target, AckRange.of(own, mayRenew)))
                   .handle(
-                      (_, failure) ->
-                          failure == null ? null : outcomes.put(partition, Failure.of(failure))));
+                      outcome(
+                          (_, failure) ->
+                              failure == null
+                                  ? null
+                                  : outcomes.put(partition, Failure.of(failure)))));
         });
     return CompletableFuture.allOf(pending.toArray(CompletableFuture[]::new))
         .thenApply(_ -> outcomes);

@@ -1,5 +1,7 @@
 package io.barnabas.broker.handler.share;
 
+import static io.barnabas.environment.task.Stages.recovery;
+
 import io.barnabas.broker.group.ProtocolGate;
 import io.barnabas.broker.handler.ListenerNames;
 import io.barnabas.broker.handler.ListenerView;
@@ -13,6 +15,7 @@ import io.barnabas.coordinator.share.delivery.AckRange;
 import io.barnabas.coordinator.share.delivery.Demand;
 import io.barnabas.coordinator.share.session.ShareSessions;
 import io.barnabas.coordinator.share.session.ShareSessions.Partition;
+import io.barnabas.environment.task.Stages;
 import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.protocol.RefusedException;
 import io.barnabas.protocol.message.ShareFetchRequest;
@@ -51,7 +54,7 @@ public record ShareFetchHandler(
                 request.groupId(),
                 request.memberId(),
                 it -> serve(it, request))
-            .exceptionally(ShareFetchHandler::refusal));
+            .exceptionally(recovery(ShareFetchHandler::refusal)));
   }
 
   private CompletionStage<ShareFetchResponse> serve(ShareCall share, ShareFetchRequest request) {
@@ -134,7 +137,7 @@ public record ShareFetchHandler(
     call.onConnectionClosed(
         () -> {
           execution.stop();
-          result.thenRun(execution::giveBack);
+          Stages.runAfter(result, execution::giveBack);
         });
     return result.thenAccept(answer::add);
   }

@@ -1,5 +1,7 @@
 package io.barnabas.broker.handler.share;
 
+import static io.barnabas.environment.task.Stages.recovery;
+
 import io.barnabas.broker.coordinator.HostedCoordinators;
 import io.barnabas.broker.partition.Failure;
 import io.barnabas.broker.request.Call;
@@ -45,9 +47,10 @@ record ShareStateCall(
             Operation.CLUSTER_ACTION,
             () -> coordinators.ask(call.shard(), key.toString(), it -> question.apply(it, key)))
         .exceptionally(
-            thrown -> {
-              Failure failure = Failure.of(thrown);
-              return refused.apply(failure.error().code(), failure.message());
-            });
+            recovery(
+                thrown -> {
+                  Failure failure = Failure.of(thrown);
+                  return refused.apply(failure.error().code(), failure.message());
+                }));
   }
 }

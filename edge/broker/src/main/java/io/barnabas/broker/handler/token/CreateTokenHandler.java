@@ -1,5 +1,7 @@
 package io.barnabas.broker.handler.token;
 
+import static io.barnabas.environment.task.Stages.recovery;
+
 import io.barnabas.broker.cluster.ControllerClient;
 import io.barnabas.broker.partition.Failure;
 import io.barnabas.broker.request.ApiHandler;
@@ -30,7 +32,7 @@ public record CreateTokenHandler(ControllerClient controller)
             : CompletableFuture.completedStage(refusal(call, obstacle));
     call.answer(
         decided
-            .exceptionally(failure -> refusal(call, Failure.of(failure).error()))
+            .exceptionally(recovery(failure -> refusal(call, Failure.of(failure).error())))
             .thenApply(answer -> told(call, answer)));
   }
 

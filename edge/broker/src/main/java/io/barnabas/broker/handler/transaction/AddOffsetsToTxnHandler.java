@@ -1,5 +1,6 @@
 package io.barnabas.broker.handler.transaction;
 
+import static io.barnabas.environment.task.Stages.recovery;
 import static io.barnabas.metadata.acl.Operation.READ;
 import static io.barnabas.metadata.acl.Operation.WRITE;
 import static io.barnabas.metadata.acl.ResourceType.GROUP;
@@ -54,10 +55,11 @@ public final class AddOffsetsToTxnHandler implements ApiHandler<AddOffsetsToTxnR
                 })
             .thenApply(_ -> new AddOffsetsToTxnResponse())
             .exceptionally(
-                failure ->
-                    new AddOffsetsToTxnResponse()
-                        .errorCode(
-                            Refusal.of(failure, call.version(), FIRST_VERSION_WITH_FENCED)
-                                .code())));
+                recovery(
+                    failure ->
+                        new AddOffsetsToTxnResponse()
+                            .errorCode(
+                                Refusal.of(failure, call.version(), FIRST_VERSION_WITH_FENCED)
+                                    .code()))));
   }
 }

@@ -1,5 +1,6 @@
 package io.barnabas.broker.handler.transaction;
 
+import static io.barnabas.environment.task.Stages.recovery;
 import static io.barnabas.metadata.acl.Operation.CLUSTER_ACTION;
 import static io.barnabas.metadata.acl.Operation.WRITE;
 import static io.barnabas.metadata.acl.ResourceType.TOPIC;
@@ -61,9 +62,10 @@ public final class AddPartitionsToTxnHandler implements ApiHandler<AddPartitions
             : call.rights()
                 .ifAllowed(CLUSTER_ACTION, () -> forBroker(call))
                 .exceptionally(
-                    failure ->
-                        new AddPartitionsToTxnResponse()
-                            .errorCode(Failure.of(failure).error().code())));
+                    recovery(
+                        failure ->
+                            new AddPartitionsToTxnResponse()
+                                .errorCode(Failure.of(failure).error().code()))));
   }
 
   private CompletionStage<AddPartitionsToTxnResponse> forBroker(
@@ -92,10 +94,11 @@ public final class AddPartitionsToTxnHandler implements ApiHandler<AddPartitions
         .<Function<Participant, ErrorCode>>thenApply(
             found -> one -> found.contains(one) ? ErrorCode.NONE : ErrorCode.TRANSACTION_ABORTABLE)
         .exceptionally(
-            failure -> {
-              ErrorCode error = Refusal.of(failure, Short.MAX_VALUE, FIRST_VERSION_WITH_FENCED);
-              return _ -> error;
-            })
+            recovery(
+                failure -> {
+                  ErrorCode error = Refusal.of(failure, Short.MAX_VALUE, FIRST_VERSION_WITH_FENCED);
+                  return _ -> error;
+                }))
         .thenApply(
             errors ->
                 new AddPartitionsToTxnResult()
@@ -124,7 +127,8 @@ public final class AddPartitionsToTxnHandler implements ApiHandler<AddPartitions
     return coordinators
         .ask(call.shard(), id, coordinator -> coordinator.addForClient(id, producer, asked))
         .thenApply(_ -> ErrorCode.NONE)
-        .exceptionally(failure -> Refusal.of(failure, call.version(), FIRST_VERSION_WITH_FENCED))
+        .exceptionally(
+            recovery(failure -> Refusal.of(failure, call.version(), FIRST_VERSION_WITH_FENCED)))
         .thenApply(error -> answer(topics, _ -> error));
   }
 

@@ -1,5 +1,6 @@
 package io.barnabas.broker.handler.transaction;
 
+import static io.barnabas.environment.task.Stages.recovery;
 import static io.barnabas.metadata.acl.Operation.DESCRIBE;
 import static io.barnabas.metadata.acl.ResourceType.TOPIC;
 import static io.barnabas.metadata.acl.ResourceType.TRANSACTIONAL_ID;
@@ -42,10 +43,11 @@ public final class DescribeTransactionsHandler implements ApiHandler<DescribeTra
         .thenCompose(
             call.rights().deciding(state -> state.topics(seen(call.rights(), state.topics()))))
         .exceptionally(
-            failure ->
-                new TransactionState()
-                    .transactionalId(id)
-                    .errorCode(Failure.of(failure).error().code()));
+            recovery(
+                failure ->
+                    new TransactionState()
+                        .transactionalId(id)
+                        .errorCode(Failure.of(failure).error().code())));
   }
 
   private static List<TopicData> seen(Rights rights, List<TopicData> topics) {

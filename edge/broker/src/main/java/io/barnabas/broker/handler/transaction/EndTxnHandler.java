@@ -1,5 +1,6 @@
 package io.barnabas.broker.handler.transaction;
 
+import static io.barnabas.environment.task.Stages.recovery;
 import static io.barnabas.metadata.acl.Operation.WRITE;
 import static io.barnabas.metadata.acl.ResourceType.TRANSACTIONAL_ID;
 
@@ -45,10 +46,11 @@ public final class EndTxnHandler implements ApiHandler<EndTxnRequest> {
             .thenApply(
                 next -> new EndTxnResponse().producerId(next.id()).producerEpoch(next.epoch()))
             .exceptionally(
-                failure ->
-                    new EndTxnResponse()
-                        .errorCode(
-                            Refusal.of(failure, call.version(), FIRST_VERSION_WITH_FENCED)
-                                .code())));
+                recovery(
+                    failure ->
+                        new EndTxnResponse()
+                            .errorCode(
+                                Refusal.of(failure, call.version(), FIRST_VERSION_WITH_FENCED)
+                                    .code()))));
   }
 }

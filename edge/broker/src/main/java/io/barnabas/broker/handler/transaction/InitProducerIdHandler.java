@@ -1,5 +1,6 @@
 package io.barnabas.broker.handler.transaction;
 
+import static io.barnabas.environment.task.Stages.recovery;
 import static io.barnabas.metadata.acl.Operation.IDEMPOTENT_WRITE;
 import static io.barnabas.metadata.acl.Operation.WRITE;
 import static io.barnabas.metadata.acl.ResourceType.CLUSTER;
@@ -57,8 +58,9 @@ public final class InitProducerIdHandler implements ApiHandler<InitProducerIdReq
                         .producerId(producer.id())
                         .producerEpoch(producer.epoch()))
             .exceptionally(
-                failure ->
-                    refusal(Refusal.of(failure, call.version(), FIRST_VERSION_WITH_FENCED))));
+                recovery(
+                    failure ->
+                        refusal(Refusal.of(failure, call.version(), FIRST_VERSION_WITH_FENCED)))));
   }
 
   private CompletionStage<ProducerIdentity> identity(Call<InitProducerIdRequest> call) {

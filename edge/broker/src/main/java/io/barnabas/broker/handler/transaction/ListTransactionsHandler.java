@@ -1,5 +1,6 @@
 package io.barnabas.broker.handler.transaction;
 
+import static io.barnabas.environment.task.Stages.recovery;
 import static io.barnabas.metadata.acl.Operation.DESCRIBE;
 import static io.barnabas.metadata.acl.ResourceType.TRANSACTIONAL_ID;
 
@@ -42,8 +43,10 @@ public final class ListTransactionsHandler implements ApiHandler<ListTransaction
                                         .filter(state -> isSeen(call.rights(), state))
                                         .toList())))
             .exceptionally(
-                failure ->
-                    new ListTransactionsResponse().errorCode(Failure.of(failure).error().code())));
+                recovery(
+                    failure ->
+                        new ListTransactionsResponse()
+                            .errorCode(Failure.of(failure).error().code()))));
   }
 
   private static boolean isSeen(Rights rights, TransactionState state) {

@@ -1,5 +1,6 @@
 package io.barnabas.broker.handler.transaction;
 
+import static io.barnabas.environment.task.Stages.recovery;
 import static io.barnabas.metadata.acl.Operation.READ;
 import static io.barnabas.metadata.acl.Operation.WRITE;
 import static io.barnabas.metadata.acl.ResourceType.GROUP;
@@ -63,7 +64,8 @@ public final class TxnOffsetCommitHandler implements ApiHandler<TxnOffsetCommitR
                   return commit(call);
                 })
             .exceptionally(
-                failure -> refusal(request, call.version(), told(failure, call.version())))
+                recovery(
+                    failure -> refusal(request, call.version(), told(failure, call.version()))))
             .thenApply(
                 answer ->
                     call.version() < FIRST_VERSION_WITH_LOADING ? withoutLoading(answer) : answer));
@@ -90,7 +92,8 @@ public final class TxnOffsetCommitHandler implements ApiHandler<TxnOffsetCommitR
     return (topics.allowed().isEmpty()
             ? CompletableFuture.completedStage(new TxnOffsetCommitResponse())
             : commitAllowed(call))
-        .exceptionally(failure -> refusal(request, call.version(), told(failure, call.version())))
+        .exceptionally(
+            recovery(failure -> refusal(request, call.version(), told(failure, call.version()))))
         .thenApply(answer -> answer.topics(Sifted.together(answer.topics(), refused.topics())));
   }
 

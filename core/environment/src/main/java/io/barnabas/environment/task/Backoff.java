@@ -1,0 +1,23 @@
+package io.barnabas.environment.task;
+
+import io.barnabas.environment.Randomness;
+
+/** The pause before a retry: it doubles from {@code firstMs} to {@code maxMs}, with 20 % jitter. */
+public record Backoff(long firstMs, long maxMs) {
+  public static Backoff fixed(long pauseMs) {
+    return new Backoff(pauseMs, pauseMs);
+  }
+
+  /** Without jitter, after so many failures in a row. */
+  public long nominalMs(int failures) {
+    int doublings = Math.clamp(failures - 1L, 0, Long.numberOfLeadingZeros(firstMs) - 1);
+    return Math.min(maxMs, firstMs << doublings);
+  }
+
+  /** After so many failures in a row. */
+  public long pauseMs(int failures, Randomness randomness) {
+    long pauseMs = Math.min(nominalMs(failures), Long.MAX_VALUE / 2);
+    int spread = (int) Math.min(pauseMs / 5, Integer.MAX_VALUE / 4);
+    return pauseMs + randomness.nextInt(2 * spread + 1) - spread;
+  }
+}

@@ -1,0 +1,220 @@
+package io.barnabas.environment.task;
+
+import io.barnabas.environment.Shard;
+import java.util.ArrayDeque;
+import java.util.Collection;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ExecutionException;
+import java.util.function.BiConsumer;
+import java.util.function.BiFunction;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Ends and combines stages. A stage keeps what its callback throws, so one that is dropped hides
+ * it. Handlers that are attached here get the unwrapped cause, after {@link Defects#check}.
+ */
+public final class Stages {
+  private Stages() {}
+
+  /** The end of a chain. Whatever the callback throws is a defect. */
+  public static <T> void whenDone(CompletionStage<T> stage, Callback<? super T> callback) {
+    CompletionStage<T> unused = stage.whenComplete(callback);
+  }
+
+  /** The end of a chain whose expected failures need no reaction here. */
+  public static <T> void onSuccess(CompletionStage<T> stage, Success<? super T> callback) {
+    CompletionStage<T> unused = stage.whenComplete(callback);
+  }
+
+  /** As {@link #onSuccess}, without the result. */
+  public static void runAfter(CompletionStage<?> stage, Runnable callback) {
+    onSuccess(stage, result -> callback.run());
+  }
+
+  /** The end of a chain whose success needs no reaction. */
+  public static void onFailure(CompletionStage<?> stage, Consumer<Throwable> callback) {
+    whenDone(
+        stage,
+        (result, cause) -> {
+          if (cause != null) {
+            callback.accept(cause);
+          }
+        });
+  }
+
+  /** For work that nobody waits for, and whose expected failures need no reaction here. */
+  public static void watch(CompletionStage<?> stage) {
+    onSuccess(stage, result -> {});
+  }
+
+  /** Completes the target as the stage completes. */
+  public static <T> void forward(CompletionStage<? extends T> stage, CompletableFuture<T> target) {
+    whenDone(
+        stage,
+        (result, cause) -> {
+          if (cause == null) {
+            target.complete(result);
+          } else {
+            target.completeExceptionally(cause);
+          }
+        });
+  }
+
+  /** The argument of {@code exceptionally} and {@code exceptionallyCompose}. */
+  public static <T> Function<Throwable, T> recovery(Function<Throwable, T> handler) {
+    return failure -> handler.apply(Defects.check(failure));
+  }
+
+  /** The argument of {@code handle}. */
+  public static <T, R> BiFunction<T, Throwable, R> outcome(Outcome<T, R> handler) {
+    return handler;
+  }
+
+  /** Succeeds when the stage has completed in any way. */
+  public static CompletionStage<Void> settled(CompletionStage<?> stage) {
+    return stage.handle(outcome((result, cause) -> null));
+  }
+
+  /** Starts the work; what it throws at once fails the stage. */
+  public static <T> CompletionStage<T> attempt(Supplier<? extends CompletionStage<T>> work) {
+    try {
+      return work.get();
+    } catch (Throwable e) {
+      return CompletableFuture.failedStage(e);
+    }
+  }
+
+  /** What made a stage fail, without the wrappers of stages. */
+  public static Throwable causeOf(Throwable failure) {
+    Throwable cause = failure.getCause();
+    boolean wraps = failure instanceof CompletionException || failure instanceof ExecutionException;
+    return wraps && cause != null ? causeOf(cause) : failure;
+  }
+
+  public static CompletionStage<Void> done() {
+    return CompletableFuture.completedStage(null);
+  }
+
+  /** Completes on the shard after the delay. */
+  public static CompletionStage<Void> after(Shard shard, long delayMs) {
+    CompletableFuture<Void> pause = new CompletableFuture<>();
+    shard.timers().schedule(delayMs, () -> pause.complete(null));
+    return pause;
+  }
+
+  /** Completes when all have, also where one has failed. */
+  public static CompletionStage<Void> all(List<? extends CompletionStage<?>> stages) {
+    // The result has only one of the failures, which could hide a defect among the others.
+    stages.forEach(Stages::watch);
+    return CompletableFuture.allOf(
+        stages.stream()
+            .map(CompletionStage::toCompletableFuture)
+            .toArray(CompletableFuture[]::new));
+  }
+
+  /** Works on all items at once. */
+  public static <T> CompletionStage<Void> all(
+      Collection<T> items, Function<T, CompletionStage<?>> work) {
+    return all(items.stream().map(work).toList());
+  }
+
+  /** Works on so many items at a time, and on no further one after a failure. One shard. */
+  public static <T> CompletionStage<Void> each(
+      Shard shard, Collection<T> items, int width, Function<T, CompletionStage<?>> work) {
+    Queue<T> left = new ArrayDeque<>(items);
+    Supplier<CompletionStage<Boolean>> step =
+        () ->
+            left.isEmpty()
+                ? CompletableFuture.completedStage(false)
+                : work.apply(left.remove()).thenApply(result -> true);
+    return all(
+        IntStream.range(0, width)
+            .mapToObj(i -> repeat(shard, step).whenComplete((result, failure) -> left.clear()))
+            .toList());
+  }
+
+  /** Takes a step until it completes with false, without a chain of stages that grows. */
+  public static CompletionStage<Void> repeat(Shard shard, Supplier<CompletionStage<Boolean>> step) {
+    CompletableFuture<Void> end = new CompletableFuture<>();
+    repeat(shard, step, end);
+    return end;
+  }
+
+  private static void repeat(
+      Shard shard, Supplier<CompletionStage<Boolean>> step, CompletableFuture<Void> end) {
+    Callback<Boolean> next =
+        (goesOn, cause) -> {
+          if (cause != null) {
+            end.completeExceptionally(cause);
+          } else if (goesOn) {
+            repeat(shard, step, end);
+          } else {
+            end.complete(null);
+          }
+        };
+    shard.execute(() -> whenDone(attempt(step), next));
+  }
+
+  /** Asks one after the other, until one has an answer. */
+  public static <T, R> CompletionStage<Optional<R>> first(
+      Iterator<T> items, Function<T, CompletionStage<Optional<R>>> question) {
+    return !items.hasNext()
+        ? CompletableFuture.completedStage(Optional.empty())
+        : question
+            .apply(items.next())
+            .thenCompose(
+                found ->
+                    found.isPresent()
+                        ? CompletableFuture.completedStage(found)
+                        : first(items, question));
+  }
+
+  /** Its guard is a default method and no wrapper, so that a callback stays one object. */
+  @FunctionalInterface
+  public interface Callback<T> extends BiConsumer<T, Throwable> {
+    void done(T result, @Nullable Throwable cause);
+
+    @Override
+    default void accept(T result, @Nullable Throwable failure) {
+      try {
+        done(result, failure == null ? null : Defects.check(failure));
+      } catch (Throwable e) {
+        Defects.report(e);
+      }
+    }
+  }
+
+  /** See {@link #onSuccess}. */
+  @FunctionalInterface
+  public interface Success<T> extends Callback<T> {
+    void succeeded(T result);
+
+    @Override
+    default void done(T result, @Nullable Throwable cause) {
+      if (cause == null) {
+        succeeded(result);
+      }
+    }
+  }
+
+  /** See {@link #outcome}. */
+  @FunctionalInterface
+  public interface Outcome<T, R> extends BiFunction<T, Throwable, R> {
+    @Nullable R of(T result, @Nullable Throwable cause);
+
+    @Override
+    default @Nullable R apply(T result, @Nullable Throwable failure) {
+      return of(result, failure == null ? null : Defects.check(failure));
+    }
+  }
+}
