@@ -75,7 +75,7 @@ public final class Stages {
     return failure -> handler.apply(Defects.check(failure));
   }
 
-  /** The argument of {@code handle}. */
+  /** The argument of {@link CompletionStage#handle}. */
   public static <T, R> BiFunction<T, Throwable, R> outcome(Outcome<T, R> handler) {
     return handler;
   }
@@ -180,7 +180,6 @@ public final class Stages {
   }
 
   /** Its guard is a default method and no wrapper, so that a callback stays one object. */
-  @FunctionalInterface
   public interface Callback<T> extends BiConsumer<T, Throwable> {
     void done(T result, @Nullable Throwable cause);
 
@@ -195,7 +194,6 @@ public final class Stages {
   }
 
   /** See {@link #onSuccess}. */
-  @FunctionalInterface
   public interface Success<T> extends Callback<T> {
     void succeeded(T result);
 
@@ -208,7 +206,6 @@ public final class Stages {
   }
 
   /** See {@link #outcome}. */
-  @FunctionalInterface
   public interface Outcome<T, R> extends BiFunction<T, Throwable, R> {
     @Nullable R of(T result, @Nullable Throwable cause);
 
