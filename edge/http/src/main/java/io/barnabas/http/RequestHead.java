@@ -3,6 +3,7 @@ package io.barnabas.http;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.barnabas.observability.http.BrowserGuard;
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpHeaders;
 import io.netty.handler.codec.http.HttpRequest;
@@ -13,6 +14,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
@@ -94,5 +96,13 @@ public record RequestHead(
   /** Whether it is a GET or a HEAD. */
   public boolean isRead() {
     return method.equals("GET") || isHead();
+  }
+
+  /** Why the guard refuses this request. */
+  public Optional<String> refusalBy(BrowserGuard guard) {
+    // Load balancers check so, and no browser does.
+    return isHttp10() && header("Host").isEmpty()
+        ? Optional.empty()
+        : guard.refusal(isRead(), this::header);
   }
 }

@@ -1,5 +1,6 @@
 package io.barnabas.http;
 
+import io.barnabas.observability.http.BrowserGuard;
 import java.net.InetAddress;
 import java.util.List;
 import java.util.Optional;

@@ -2,6 +2,7 @@ package io.barnabas.http;
 
 import io.barnabas.metadata.config.BrokerConfig;
 import io.barnabas.metadata.config.InvalidConfigException;
+import io.barnabas.observability.http.BrowserGuard;
 import io.netty.handler.ipfilter.IpFilterRuleType;
 import io.netty.handler.ipfilter.IpSubnetFilterRule;
 import io.netty.util.NetUtil;
@@ -84,6 +85,11 @@ public final class Site {
   /** The public URL up to its path, as a browser names it; empty for none. */
   String origin() {
     return origin;
+  }
+
+  /** The guard of a server that listens on this address, and whose settings have this prefix. */
+  public BrowserGuard guard(InetAddress address, String server) {
+    return new BrowserGuard(address, origin, server);
   }
 
   /** The public URL's path, such as {@code /kafka}; empty for none. */

@@ -28,8 +28,8 @@ class BrowserGuardTest {
   }
 
   private @Nullable String refusal(String method, String... headers) {
-    return new BrowserGuard(InetAddress.getLoopbackAddress(), site, "console")
-        .refusal(head(method, headers))
+    return head(method, headers)
+        .refusalBy(site.guard(InetAddress.getLoopbackAddress(), "console"))
         .orElse(null);
   }
 

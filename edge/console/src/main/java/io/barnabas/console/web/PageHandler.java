@@ -1,12 +1,12 @@
 package io.barnabas.console.web;
 
 import io.barnabas.client.ClientException;
-import io.barnabas.http.BrowserGuard;
 import io.barnabas.http.ClientGoneException;
 import io.barnabas.http.Exchange;
 import io.barnabas.http.HttpServer;
 import io.barnabas.http.RequestHead;
 import io.barnabas.http.Router;
+import io.barnabas.observability.http.BrowserGuard;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.HashMap;
@@ -57,7 +57,7 @@ final class PageHandler implements HttpServer.Handler {
     String user = isFirst || !path.startsWith("/api/") ? "" : entrance.nameOf(visitor);
     // Files are the same for all. Browsers ask for a script with Origin, but can't add our header.
     boolean isFile = head.isRead() && Assets.find(path) != null;
-    Optional<String> refusal = isFile ? Optional.empty() : guard.refusal(head);
+    Optional<String> refusal = isFile ? Optional.empty() : head.refusalBy(guard);
     if (user == null) {
       exchange.sendText(401, whyLogIn(exchange));
     } else if (refusal.isPresent()) {

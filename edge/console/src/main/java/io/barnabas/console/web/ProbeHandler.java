@@ -1,10 +1,10 @@
 package io.barnabas.console.web;
 
-import io.barnabas.http.BrowserGuard;
 import io.barnabas.http.Exchange;
 import io.barnabas.http.HttpServer;
 import io.barnabas.http.RequestHead;
 import io.barnabas.http.Router;
+import io.barnabas.observability.http.BrowserGuard;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
@@ -54,7 +54,7 @@ final class ProbeHandler implements HttpServer.Handler {
   }
 
   private void scrape(Exchange exchange, Routes.Handler handler) throws IOException {
-    Optional<String> refusal = guard.refusal(exchange.head());
+    Optional<String> refusal = exchange.head().refusalBy(guard);
     if (refusal.isPresent()) {
       exchange.sendText(403, refusal.get());
       return;

@@ -1,11 +1,11 @@
 package io.barnabas.console.web;
 
 import io.barnabas.console.ConsoleConfig;
-import io.barnabas.http.BrowserGuard;
 import io.barnabas.http.HttpServer;
 import io.barnabas.http.ServerLimits;
 import io.barnabas.http.Site;
 import io.barnabas.network.ProcessResources;
+import io.barnabas.observability.http.BrowserGuard;
 import java.io.IOException;
 import java.net.BindException;
 import java.net.InetAddress;
@@ -75,7 +75,7 @@ public final class WebServer implements AutoCloseable {
    * @param entrance says who may ask the others
    */
   public void start(Routes first, Supplier<Routes> others, Entrance entrance) {
-    BrowserGuard guard = new BrowserGuard(server.host(), site, "console");
+    BrowserGuard guard = site.guard(server.host(), "console");
     server.start(
         new ProbeHandler(() -> first, guard, new PageHandler(first, others, entrance, guard)),
         site,
@@ -88,7 +88,7 @@ public final class WebServer implements AutoCloseable {
     server.start(
         new ProbeHandler(
             probes,
-            new BrowserGuard(server.host(), site, "console"),
+            site.guard(server.host(), "console"),
             exchange -> exchange.sendText(404, "this port has only /health, /ready and /metrics")),
         site,
         ServerLimits.of(ProcessResources.budget(1)).withConnections(PROBE_CONNECTIONS),

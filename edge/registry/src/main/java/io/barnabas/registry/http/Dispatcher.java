@@ -4,7 +4,6 @@ import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import com.sun.net.httpserver.Headers;
-import io.barnabas.http.BrowserGuard;
 import io.barnabas.http.ClientGoneException;
 import io.barnabas.http.EventWriter;
 import io.barnabas.http.Exchange;
@@ -12,6 +11,7 @@ import io.barnabas.http.HttpServer;
 import io.barnabas.http.JsonCodec;
 import io.barnabas.http.RequestHead;
 import io.barnabas.http.Router;
+import io.barnabas.observability.http.BrowserGuard;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -91,7 +91,7 @@ final class Dispatcher implements HttpServer.Handler {
 
   private void serve(Exchange exchange) throws IOException {
     RequestHead head = exchange.head();
-    Optional<String> refusal = guard.refusal(head);
+    Optional<String> refusal = head.refusalBy(guard);
     if (refusal.isPresent()) {
       throw new HttpError(403, "Forbidden: " + refusal.get());
     }

@@ -1,7 +1,6 @@
 package io.barnabas.registry.http;
 
 import io.barnabas.environment.ResourceBudget;
-import io.barnabas.http.BrowserGuard;
 import io.barnabas.http.HttpServer;
 import io.barnabas.http.ServerLimits;
 import io.barnabas.http.Site;
@@ -12,6 +11,7 @@ import io.barnabas.network.ProcessResources;
 import io.barnabas.network.tls.InvalidTlsException;
 import io.barnabas.network.tls.TlsContext;
 import io.barnabas.network.tls.TlsSettings;
+import io.barnabas.observability.http.BrowserGuard;
 import io.barnabas.observability.http.ListenerAccess;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -95,7 +95,7 @@ public final class HttpFront implements AutoCloseable {
     config = access::config;
     tls.ifPresent(TlsContext::refresh);
     Authenticator authenticator = new Authenticator(name, endpoint, access, InstantSource.system());
-    BrowserGuard guard = new BrowserGuard(server.host(), site, endpoint.prefix());
+    BrowserGuard guard = site.guard(server.host(), endpoint.prefix());
     server.start(
         new Dispatcher(guard, authenticator, routes, mediaType, within),
         site,

@@ -1,5 +1,6 @@
-package io.barnabas.http;
+package io.barnabas.observability.http;
 
+import io.barnabas.environment.Internal;
 import java.net.InetAddress;
 import java.util.Locale;
 import java.util.Optional;
@@ -12,21 +13,15 @@ import java.util.function.UnaryOperator;
  * load nothing but our own files.
  *
  * @param address that the server listens on
+ * @param publicOrigin of its public URL, empty without one
  * @param server the prefix of its settings
  */
-public record BrowserGuard(InetAddress address, Site site, String server) {
+@Internal
+public record BrowserGuard(InetAddress address, String publicOrigin, String server) {
   private static final Set<String> OWN_NAMES = Set.of("localhost", "127.0.0.1", "[::1]");
   private static final String POLICY =
       "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self' data:;"
           + " font-src 'self'; connect-src 'self'; base-uri 'none'; form-action 'none'; frame-ancestors 'none'";
-
-  /** Why a request is refused. */
-  public Optional<String> refusal(RequestHead head) {
-    // Load balancers check so, and no browser does.
-    return head.isHttp10() && head.header("Host").isEmpty()
-        ? Optional.empty()
-        : refusal(head.isRead(), head::header);
-  }
 
   /**
    * Why a request is refused.
@@ -65,21 +60,21 @@ public record BrowserGuard(InetAddress address, Site site, String server) {
       case "same-origin" -> true;
       default ->
           isOriginOfHost(origin, host)
-              || origin.equals(site.origin())
-              || (site.origin().isEmpty() && header.apply("X-Requested-With").equals("Barnabas"));
+              || origin.equals(publicOrigin)
+              || (publicOrigin.isEmpty() && header.apply("X-Requested-With").equals("Barnabas"));
     };
   }
 
   /** Also without an origin. */
-  static boolean isOriginOfHost(String origin, String host) {
+  public static boolean isOriginOfHost(String origin, String host) {
     return origin.isEmpty() || authority(origin).equals(host);
   }
 
   private boolean isPublicName(String host) {
-    return !site.origin().isEmpty() && name(authority(site.origin())).equals(name(host));
+    return !publicOrigin.isEmpty() && name(authority(publicOrigin)).equals(name(host));
   }
 
-  static boolean isOwnName(String host, InetAddress own) {
+  public static boolean isOwnName(String host, InetAddress own) {
     return OWN_NAMES.contains(name(host)) || name(host).equals(own.getHostAddress());
   }
 

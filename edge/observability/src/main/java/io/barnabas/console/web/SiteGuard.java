@@ -1,8 +1,7 @@
 package io.barnabas.console.web;
 
 import com.sun.net.httpserver.Headers;
-import io.barnabas.http.BrowserGuard;
-import io.barnabas.http.Site;
+import io.barnabas.observability.http.BrowserGuard;
 import java.net.InetAddress;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -20,7 +19,7 @@ public final class SiteGuard {
    * @param address that is listened on
    */
   public SiteGuard(InetAddress address) {
-    guard = new BrowserGuard(address, Site.DIRECT, "console");
+    guard = new BrowserGuard(address, "", "console");
   }
 
   /** Why a request is refused, null if it is not. */
