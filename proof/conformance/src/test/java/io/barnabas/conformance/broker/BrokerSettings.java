@@ -80,6 +80,22 @@ public record BrokerSettings(
     return new BrokerSettings(folder, configs, options, make);
   }
 
+  /** The same with MBeans, and JMX without a login on this port of the loopback address. */
+  public BrokerSettings withJmx(int port) {
+    List<String> options = new ArrayList<>(jvmOptions);
+    options.addAll(List.of("-Dbarnabas.jmx=true", "-Djava.rmi.server.hostname=127.0.0.1"));
+    for (String option :
+        List.of(
+            "host=127.0.0.1",
+            "port=" + port,
+            "rmi.port=" + port,
+            "authenticate=false",
+            "ssl=false")) {
+      options.add("-Dcom.sun.management.jmxremote." + option);
+    }
+    return new BrokerSettings(folder, configs, options, make);
+  }
+
   public Path logFolder() {
     return folder.resolve("logs");
   }

@@ -116,18 +116,9 @@ class MBeansTest {
   private BrokerSettings settings() {
     BrokerSettings plain = BrokerSettings.in(folder).forGroups();
     String controller = "127.0.0.1:" + Ports.free();
-    String jmx = "-Dcom.sun.management.jmxremote.";
-    List<String> options =
-        List.of(
-            "-Xmx256m",
-            "-Dbarnabas.jmx=true",
-            "-Djava.rmi.server.hostname=127.0.0.1",
-            jmx + "host=127.0.0.1",
-            jmx + "port=" + jmxPort,
-            jmx + "rmi.port=" + jmxPort,
-            jmx + "authenticate=false",
-            jmx + "ssl=false");
-    return new BrokerSettings(folder, plain.configs(), options, Make.barnabas())
+    return plain
+        .madeBy(Make.barnabas())
+        .withJmx(jmxPort)
         .with("console.port", "0")
         .with("log.retention.check.interval.ms", "200")
         .with("process.roles", "broker,controller")

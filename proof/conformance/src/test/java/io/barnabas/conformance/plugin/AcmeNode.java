@@ -45,7 +45,7 @@ import org.apache.kafka.common.serialization.StringSerializer;
  * The settings of a node with all of {@link Acme}'s plugins, and its clients. Staff log in at a
  * port of their own.
  */
-record AcmeNode(BrokerSettings settings, int staffPort) {
+public record AcmeNode(BrokerSettings settings, int staffPort) {
   private static final String KAFKA = "org.apache.kafka.common.security.";
   static final Map<String, String> MODULES =
       Map.of(
@@ -98,7 +98,8 @@ record AcmeNode(BrokerSettings settings, int staffPort) {
     return node;
   }
 
-  private static Path jar(Path folder) throws IOException {
+  /** Packs the plugins for {@code plugin.path}. */
+  public static Path jar(Path folder) throws IOException {
     Path classes = Path.of("target", "test-classes");
     Path jar = folder.resolve("acme.jar");
     try (var out = new JarOutputStream(Files.newOutputStream(jar));

@@ -1,32 +1,19 @@
 package io.barnabas.conformance.release;
 
-import java.io.ByteArrayOutputStream;
-import java.io.DataOutputStream;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.lang.classfile.Attributes;
-import java.lang.classfile.ClassFile;
+import java.lang.classfile.ClassModel;
 import java.lang.classfile.attribute.RecordAttribute;
 import java.lang.classfile.attribute.RecordComponentInfo;
 import java.lang.classfile.attribute.SignatureAttribute;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
-import javassist.CtClass;
 
 /** A record's components in their order, which japicmp does not compare. */
 record RecordComponents(List<String> names, List<String> types) {
   /** Empty if the type is no record. */
-  static Optional<RecordComponents> of(CtClass type) {
-    ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-    try {
-      type.getClassFile2().write(new DataOutputStream(bytes));
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
-    return ClassFile.of()
-        .parse(bytes.toByteArray())
-        .findAttribute(Attributes.record())
+  static Optional<RecordComponents> of(ClassModel type) {
+    return type.findAttribute(Attributes.record())
         .map(RecordAttribute::components)
         .map(
             components ->
