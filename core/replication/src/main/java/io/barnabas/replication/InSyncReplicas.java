@@ -14,7 +14,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
 import java.util.TreeMap;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -38,6 +40,7 @@ final class InSyncReplicas {
   private final Runnable onChange;
   private final Map<Integer, FollowerProgress> followers = new TreeMap<>();
   private Assignment known;
+  private int minInsyncReplicas;
   private @Nullable Proposal proposed;
 
   /**
@@ -93,8 +96,18 @@ final class InSyncReplicas {
     return known.isr().size();
   }
 
-  /** Whether there are fewer in sync than a topic wants, or than there are. */
-  boolean isBelow(int minInsyncReplicas) {
+  void setMinimum(int replicas) {
+    minInsyncReplicas = replicas;
+  }
+
+  RefusedException tooFew() {
+    return new RefusedException(
+        ErrorCode.NOT_ENOUGH_REPLICAS,
+        "min.insync.replicas is %d, and %d are in sync".formatted(minInsyncReplicas, size()));
+  }
+
+  /** Whether there are fewer in sync than the topic wants, or than there are. */
+  boolean isBelowMinimum() {
     return size() < Math.min(minInsyncReplicas, known.replicas().size());
   }
 
@@ -127,6 +140,27 @@ final class InSyncReplicas {
 
   private boolean counts(int brokerId) {
     return known.isr().contains(brokerId) || (proposed != null && names(proposed, brokerId));
+  }
+
+  /** Below the minimum, replicas that have left the set may still be eligible (KIP-966). */
+  boolean maySucceed(int follower) {
+    return counts(follower) || isBelowMinimum();
+  }
+
+  /** The followers that a clean election may choose, whatever the controller has done meanwhile. */
+  Stream<Integer> successors() {
+    return followers.keySet().stream().filter(this::maySucceed);
+  }
+
+  /** Whether one of them can't be expected to fetch. */
+  boolean hasAbsentSuccessor() {
+    return successors()
+        .anyMatch(it -> !world.brokers().isInService(it) || known.eligibility().isOffline(it));
+  }
+
+  /** Proposes the set as it is, which the controller accepts from the current leader only. */
+  CompletionStage<Decision> proposeUnchanged() {
+    return world.inSyncChanges().propose(world.shard(), proposal(known.isr()));
   }
 
   private static boolean names(Proposal proposal, int brokerId) {
@@ -218,13 +252,12 @@ final class InSyncReplicas {
 
   private void propose(List<Integer> wanted) {
     Invariants.checkProposal(wanted, known);
-    submit(
-        new Proposal(
-            topicId,
-            partition,
-            leaderEpoch,
-            known.partitionEpoch(),
-            wanted.stream().map(this::member).toList()));
+    submit(proposal(wanted));
+  }
+
+  private Proposal proposal(List<Integer> isr) {
+    List<Member> members = isr.stream().map(this::member).toList();
+    return new Proposal(topicId, partition, leaderEpoch, known.partitionEpoch(), members);
   }
 
   private Member member(int brokerId) {

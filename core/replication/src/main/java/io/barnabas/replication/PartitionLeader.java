@@ -4,7 +4,6 @@ import io.barnabas.environment.Clock;
 import io.barnabas.environment.Internal;
 import io.barnabas.log.AppendOrigin;
 import io.barnabas.log.AppendResult;
-import io.barnabas.log.LeaderEpochs;
 import io.barnabas.log.LeaderEpochs.EpochEnd;
 import io.barnabas.log.LogException;
 import io.barnabas.log.PartitionLog;
@@ -38,7 +37,7 @@ public final class PartitionLeader implements Role {
   private final Clock clock;
   private final LeaderEpoch leaderEpoch;
   private final boolean sendsToNearest;
-  private final long epochStartOffset;
+  private final EpochBounds bounds;
   private final InSyncReplicas inSync;
   private final OffsetWaiters commits;
   private final OffsetWaiters deletions;
@@ -47,7 +46,7 @@ public final class PartitionLeader implements Role {
   private final DataWaiters followers = new DataWaiters();
   private final FollowerFeed feed;
   private final LeaderIsolation isolation;
-  private int minInsyncReplicas;
+  private final LeadershipProof proof;
 
   private @Nullable MirrorLog mirror;
   private boolean ended;
@@ -57,8 +56,7 @@ public final class PartitionLeader implements Role {
     this.clock = world.shard().clock();
     this.leaderEpoch = new LeaderEpoch(terms.assignment().leaderEpoch());
     this.sendsToNearest = world.sendsToNearest();
-    this.minInsyncReplicas = terms.minInsyncReplicas();
-    this.epochStartOffset = log().logEndOffset();
+    this.bounds = new EpochBounds(replica, leaderEpoch.number());
     this.bytes = ByteMarks.of(log());
     this.feed = new FollowerFeed(replica, followers);
     this.commits = new OffsetWaiters(world, "written, but not by all replicas in sync in time");
@@ -70,7 +68,11 @@ public final class PartitionLeader implements Role {
             log().topicPartition().partition(),
             terms.assignment(),
             this::advance);
+    inSync.setMinimum(terms.minInsyncReplicas());
     this.isolation = new LeaderIsolation(world, inSync, followers, commits);
+    this.proof =
+        new LeadershipProof(
+            world.shard(), inSync, isolation, () -> followers.complete(feed.mark() + MARKER_BYTES));
     this.mirror = MirrorLog.update(null, replica, this);
     advance();
   }
@@ -91,7 +93,7 @@ public final class PartitionLeader implements Role {
 
   /** Takes changed terms over that leave the epoch as it is. */
   void update(ReplicaTerms terms) {
-    minInsyncReplicas = terms.minInsyncReplicas();
+    inSync.setMinimum(terms.minInsyncReplicas());
     inSync.update(terms.assignment());
     mirror = ended ? mirror : MirrorLog.update(mirror, replica, this);
     advance();
@@ -112,7 +114,8 @@ public final class PartitionLeader implements Role {
     }
     PartitionLog log = log();
     deletions.complete(commonStart());
-    if (inSync.isBelow(minInsyncReplicas)
+    proof.settle();
+    if (inSync.isBelowMinimum()
         || !log.advanceHighWatermark(inSync.commonEnd(log.writtenOffset()))) {
       return;
     }
@@ -236,12 +239,7 @@ public final class PartitionLeader implements Role {
       return new RefusedException(
           ErrorCode.KAFKA_STORAGE_ERROR, "a write has failed in this leader epoch");
     }
-    return required == RequiredAcks.ALL && inSync.isBelow(minInsyncReplicas)
-        ? new RefusedException(
-            ErrorCode.NOT_ENOUGH_REPLICAS,
-            "min.insync.replicas is %d, and %d are in sync"
-                .formatted(minInsyncReplicas, inSync.size()))
-        : null;
+    return required == RequiredAcks.ALL && inSync.isBelowMinimum() ? inSync.tooFew() : null;
   }
 
   /** Tells followers and consumers of an append. */
@@ -300,6 +298,25 @@ public final class PartitionLeader implements Role {
         .thenApply(read -> reader.isFollower() ? read.withoutLogStart() : read);
   }
 
+  /** Reads for a fetch request. That of a follower also shows that it still follows this leader. */
+  @Internal
+  public CompletionStage<ReplicaRead> read(
+      FetchPartition wanted, Reading reading, Reader reader, FetchOrigin origin) {
+    if (reader.isFollower() && leaderEpoch.admits(wanted.currentLeaderEpoch())) {
+      proof.onFetch(reader.brokerId(), origin);
+    }
+    return read(wanted, reading, reader);
+  }
+
+  /**
+   * Completes when it is proven that no other broker had taken over at the time of the call, so
+   * that this log has all that was acknowledged by then. Fails with NOT_LEADER_OR_FOLLOWER.
+   */
+  @Internal
+  public CompletionStage<Void> confirmLeadership() {
+    return ended ? deposed() : proof.await();
+  }
+
   /** Whether the first segment is missing here, and another replica may yet bring it back. */
   @Internal
   public boolean awaitsLostStart() {
@@ -338,7 +355,7 @@ public final class PartitionLeader implements Role {
       if (!whole().knowsEndOf(wanted.lastFetchedEpoch())) {
         return epochsUnknown();
       }
-      EpochEnd end = endOfEpoch(wanted.lastFetchedEpoch());
+      EpochEnd end = bounds.endOf(wanted.lastFetchedEpoch());
       if (end.epoch() < 0 && !reader.isFollower()) {
         return refused(ErrorCode.OFFSET_OUT_OF_RANGE, "the last fetched epoch is not known here");
       }
@@ -383,15 +400,10 @@ public final class PartitionLeader implements Role {
       if (offset > log.writtenOffset()) {
         replica.noteSent(offset); // it may have got them in an earlier epoch
       }
-      long needed = Math.max(log.highWatermark(), epochStart());
+      long needed = Math.max(log.highWatermark(), bounds.start());
       inSync.onFetch(reader, wanted, log.writtenOffset(), needed);
       advance();
     }
-  }
-
-  /** What was still being written at the election may have failed. */
-  private long epochStart() {
-    return Math.min(epochStartOffset, log().logEndOffset());
   }
 
   private long mark(Reader reader) {
@@ -400,6 +412,9 @@ public final class PartitionLeader implements Role {
 
   @Override
   public CompletionStage<Long> whenReadable(WaitTicket ticket, long mark, Reader reader) {
+    if (reader.isFollower() && proof.awaits(reader.brokerId())) {
+      return CompletableFuture.completedStage(mark + MARKER_BYTES);
+    }
     long readable = mark(reader);
     if (readable > mark) {
       return CompletableFuture.completedStage(readable);
@@ -420,6 +435,7 @@ public final class PartitionLeader implements Role {
     followers.fail(why);
     commits.fail(why);
     deletions.fail(why);
+    proof.fail(why);
   }
 
   @Override
@@ -447,30 +463,12 @@ public final class PartitionLeader implements Role {
         .thenCompose(
             _ ->
                 whole().knowsEndOf(epoch)
-                    ? CompletableFuture.completedStage(endOfEpoch(epoch))
+                    ? CompletableFuture.completedStage(bounds.endOf(epoch))
                     : epochsUnknown());
   }
 
   private static <T> CompletionStage<T> epochsUnknown() {
     return refused(ErrorCode.KAFKA_STORAGE_ERROR, "remote storage has not been read yet");
-  }
-
-  /**
-   * The epoch of this leader begins with its election, even before its first record is in the log:
-   * without that a follower could keep what it has of an epoch in between.
-   */
-  private EpochEnd endOfEpoch(int epoch) {
-    if (epoch == leaderEpoch()) {
-      return new EpochEnd(epoch, Math.max(log().writtenOffset(), replica.sentOffset(epoch)));
-    }
-
-    long startOffset = epochStart();
-    LeaderEpochs epochs = whole().epochsSince(epoch);
-    OptionalInt latest = epochs.latest();
-    boolean isAfterAll = epoch < leaderEpoch() && epoch > latest.orElse(LeaderEpoch.UNKNOWN);
-    return isAfterAll
-        ? new EpochEnd(latest.orElse(epoch), startOffset)
-        : epochs.endOffsetFor(epoch, startOffset);
   }
 
   /**
@@ -488,7 +486,7 @@ public final class PartitionLeader implements Role {
    * watermark may be lower than what an earlier leader has told (KIP-207).
    */
   public boolean knowsHighWatermark() {
-    return log().highWatermark() >= epochStart();
+    return log().highWatermark() >= bounds.start();
   }
 
   private static <T> CompletionStage<T> refused(ErrorCode error, String message) {

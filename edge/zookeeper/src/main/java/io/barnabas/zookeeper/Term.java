@@ -6,6 +6,7 @@ import io.barnabas.metadata.image.ImageDelta;
 import io.barnabas.metadata.image.ImageDifference;
 import io.barnabas.metadata.store.MetadataStoreException;
 import io.barnabas.protocol.Message;
+import io.barnabas.protocol.metadata.NoOpRecord;
 import io.barnabas.zookeeper.layout.ClusterZnodes;
 import io.barnabas.zookeeper.layout.ConfigZnodes;
 import io.barnabas.zookeeper.layout.Edits;
@@ -80,6 +81,10 @@ final class Term {
    * @throws MetadataStoreException if ZooKeeper can't hold them; nothing is written then
    */
   void commit(List<Message> records) {
+    if (records.stream().anyMatch(NoOpRecord.class::isInstance)) {
+      // It changes no znode, and is there to fail if another controller was elected.
+      election.znodes().write(List.of(election.guard()));
+    }
     apply(records);
     write(requests.finishedMoves(image));
   }

@@ -4,6 +4,7 @@ import io.barnabas.protocol.RefusedException;
 import io.barnabas.record.CompressionType;
 import io.barnabas.record.TransactionMarker;
 import java.nio.ByteBuffer;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 /**
@@ -27,6 +28,14 @@ public interface CoordinatorLog {
 
   /** Everything below is committed, and can be read. */
   long committedOffset();
+
+  /**
+   * Completes when it is proven that no other broker had taken over at the time of the call. Fails
+   * with {@link RefusedException}, NOT_COORDINATOR, where there is no proof in time.
+   */
+  default CompletionStage<Void> confirmLeadership() {
+    return CompletableFuture.completedStage(null);
+  }
 
   /** How long an asker waits for a commit; {@code offsets.commit.timeout.ms}, from 1. */
   int commitTimeoutMs();

@@ -1,6 +1,7 @@
 package io.barnabas.coordinator.runtime;
 
 import io.barnabas.coordinator.ProducerIdentity;
+import io.barnabas.environment.Internal;
 import io.barnabas.environment.Shard;
 import io.barnabas.environment.task.Stages;
 import io.barnabas.protocol.ErrorCode;
@@ -191,12 +192,21 @@ public final class CoordinatorRuntime<S extends StateMachine> {
 
   /**
    * Asks the machine for a decision. The answer comes when it is committed, and everything that was
-   * decided before it. Fails with {@link RefusedException}: the machine's refusal, or
-   * COORDINATOR_LOAD_IN_PROGRESS, COORDINATOR_NOT_AVAILABLE, NOT_COORDINATOR, or why the records
-   * could not be written.
+   * decided before it, and when no other coordinator can have taken over before the call. Fails
+   * with {@link RefusedException}: the machine's refusal, or COORDINATOR_LOAD_IN_PROGRESS,
+   * COORDINATOR_NOT_AVAILABLE, NOT_COORDINATOR, or why the records could not be written.
    */
   public <T> CompletionStage<T> ask(Function<? super S, Decision<T>> question) {
-    return onMachine(machine -> machine.ask(question, null));
+    return unlessDeposed(true, machine -> machine.ask(question, null));
+  }
+
+  /**
+   * As {@link #ask}, for what keeps a member in its group; only a refusal waits for proof. A member
+   * of a deposed coordinator can neither fetch nor commit offsets, so it does no harm.
+   */
+  @Internal
+  public <T> CompletionStage<T> askAsMember(Function<? super S, Decision<T>> question) {
+    return unlessDeposed(false, machine -> machine.ask(question, null));
   }
 
   /**
@@ -210,7 +220,8 @@ public final class CoordinatorRuntime<S extends StateMachine> {
       ProducerIdentity producer,
       Supplier<CompletionStage<Void>> confirmation,
       Function<? super S, Decision<T>> question) {
-    return onMachine(machine -> machine.askInTransaction(producer, confirmation, question));
+    return unlessDeposed(
+        true, machine -> machine.askInTransaction(producer, confirmation, question));
   }
 
   /**
@@ -219,6 +230,33 @@ public final class CoordinatorRuntime<S extends StateMachine> {
    */
   public CompletionStage<Void> endTransaction(TransactionMarker marker) {
     return onMachine(machine -> machine.end(marker));
+  }
+
+  /**
+   * Holds an answer back until it is proven that this broker still led when the question came. The
+   * commit of a later record proves that, so writes pay nothing.
+   */
+  private <T> CompletionStage<T> unlessDeposed(
+      boolean provesSuccess, Function<ActiveMachine<S>, CompletionStage<T>> question) {
+    long endOffset = coordinatorLog.endOffset();
+    CompletionStage<T> answer = onMachine(question);
+    return answer
+        .handle(
+            Stages.<T, CompletionStage<T>>outcome(
+                (_, failure) ->
+                    (failure == null ? provesSuccess : isVerdict(failure))
+                            && coordinatorLog.committedOffset() <= endOffset
+                        ? coordinatorLog.confirmLeadership().thenCompose(_ -> answer)
+                        : answer))
+        .thenCompose(Function.identity());
+  }
+
+  /** Whether a failure says something of the state, rather than that the client is to retry. */
+  private static boolean isVerdict(Throwable failure) {
+    return failure instanceof RefusedException refusal
+        && refusal.error() != ErrorCode.NOT_COORDINATOR
+        && refusal.error() != ErrorCode.COORDINATOR_NOT_AVAILABLE
+        && refusal.error() != ErrorCode.COORDINATOR_LOAD_IN_PROGRESS;
   }
 
   private <T> CompletionStage<T> onMachine(

@@ -10,6 +10,7 @@ import io.barnabas.protocol.Message;
 import io.barnabas.protocol.message.AlterPartitionRequest;
 import io.barnabas.protocol.message.AlterPartitionRequest.BrokerState;
 import io.barnabas.protocol.message.AlterPartitionResponse;
+import io.barnabas.protocol.metadata.NoOpRecord;
 import io.barnabas.protocol.metadata.PartitionChangeRecord;
 import java.util.ArrayList;
 import java.util.List;
@@ -90,6 +91,8 @@ final class InSyncAlteration {
       record.leaderRecoveryState(wish.leaderRecoveryState());
     }
     if (record.equals(new PartitionChangeRecord().topicId(topic.id()).partitionId(number))) {
+      // The leader asks whether it still leads. Only a commit shows that this controller does.
+      records.add(new NoOpRecord());
       return before;
     }
     records.add(record);

@@ -70,6 +70,13 @@ public final class HostedCoordinators<S extends StateMachine> {
     return onPartition(asker, partitionOf(id), runtime -> runtime.ask(question));
   }
 
+  /** See {@link CoordinatorRuntime#askAsMember}. */
+  @Internal
+  public <T> CompletionStage<T> askAsMember(
+      Shard asker, String groupId, Function<S, Decision<T>> question) {
+    return onPartition(asker, partitionOf(groupId), runtime -> runtime.askAsMember(question));
+  }
+
   /** Asks for a client, if it may do that to the group or transactional id. */
   public <T> CompletionStage<T> askFor(
       Call<?> call,

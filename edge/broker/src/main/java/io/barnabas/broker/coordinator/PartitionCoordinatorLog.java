@@ -68,6 +68,11 @@ public final class PartitionCoordinatorLog implements CoordinatorLog {
   }
 
   @Override
+  public CompletionStage<Void> confirmLeadership() {
+    return leader.confirmLeadership().exceptionallyCompose(recovery(this::refused));
+  }
+
+  @Override
   public int commitTimeoutMs() {
     return commitTimeoutMs;
   }
@@ -111,12 +116,12 @@ public final class PartitionCoordinatorLog implements CoordinatorLog {
   private CompletionStage<Long> appended(CompletionStage<AppendResult> append) {
     return append
         .<Long>thenApply(AppendResult::baseOffset)
-        .exceptionallyCompose(
-            recovery(failure -> CompletableFuture.failedStage(refusal(Failure.of(failure)))));
+        .exceptionallyCompose(recovery(this::refused));
   }
 
   /** What clients make of a log's refusal: most of all whether to look for another coordinator. */
-  private RefusedException refusal(Failure failure) {
+  private <T> CompletionStage<T> refused(Throwable cause) {
+    Failure failure = Failure.of(cause);
     ErrorCode told =
         switch (failure.error()) {
           case NOT_LEADER_OR_FOLLOWER -> ErrorCode.NOT_COORDINATOR;
@@ -129,6 +134,7 @@ public final class PartitionCoordinatorLog implements CoordinatorLog {
           case MESSAGE_TOO_LARGE, RECORD_LIST_TOO_LARGE -> ErrorCode.UNKNOWN_SERVER_ERROR;
           default -> failure.error();
         };
-    return new RefusedException(told, name() + ": " + failure.message());
+    return CompletableFuture.failedStage(
+        new RefusedException(told, name() + ": " + failure.message()));
   }
 }

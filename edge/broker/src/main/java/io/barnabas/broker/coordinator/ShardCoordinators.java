@@ -5,6 +5,7 @@ import io.barnabas.coordinator.runtime.CoordinatorRuntime;
 import io.barnabas.coordinator.runtime.Decision;
 import io.barnabas.coordinator.runtime.StateMachine;
 import io.barnabas.environment.Shard;
+import io.barnabas.environment.task.Stages;
 import io.barnabas.log.TopicPartition;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.RefusedException;
@@ -102,10 +103,23 @@ public final class ShardCoordinators<S extends StateMachine> implements Partitio
       answers.add(this.<T>ask(partition, runtime -> runtime.ask(question)).toCompletableFuture());
     }
     for (CoordinatorRuntime<S> runtime : runtimes.values()) {
-      answers.add(runtime.ask(question).toCompletableFuture());
+      answers.add(
+          runtime
+              .ask(question)
+              .exceptionallyCompose(Stages.recovery(this::retryHere))
+              .toCompletableFuture());
     }
     return CompletableFuture.allOf(answers.toArray(CompletableFuture[]::new))
         .thenApply(_ -> answers.stream().map(CompletableFuture::join).toList());
+  }
+
+  /** A request for all coordinators of a broker has no other to go to: clients would give up. */
+  private <T> CompletionStage<T> retryHere(Throwable failure) {
+    return CompletableFuture.failedStage(
+        failure instanceof RefusedException refusal && refusal.error() == ErrorCode.NOT_COORDINATOR
+            ? new RefusedException(
+                ErrorCode.COORDINATOR_LOAD_IN_PROGRESS, String.valueOf(refusal.getMessage()))
+            : failure);
   }
 
   CoordinatorCensus<S> census() {

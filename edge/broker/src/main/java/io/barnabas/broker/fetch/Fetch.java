@@ -20,6 +20,7 @@ import io.barnabas.protocol.message.FetchRequest;
 import io.barnabas.protocol.message.FetchResponse;
 import io.barnabas.protocol.primitive.Uuid;
 import io.barnabas.replication.Brokers;
+import io.barnabas.replication.FetchOrigin;
 import io.barnabas.replication.Reader;
 import io.barnabas.replication.Reading;
 import io.barnabas.replication.fetch.FetchContext;
@@ -170,6 +171,7 @@ public final class Fetch {
         allBytes,
         reading,
         reader,
+        new FetchOrigin(call.connection()),
         !format.isAsStored());
   }
 

@@ -1,5 +1,6 @@
 package io.barnabas.broker.fetch;
 
+import io.barnabas.replication.FetchOrigin;
 import io.barnabas.replication.Reader;
 import io.barnabas.replication.Reading;
 
@@ -14,4 +15,5 @@ record FetchLimits(
     int maxBytes,
     Reading reading,
     Reader reader,
+    FetchOrigin origin,
     boolean isConverted) {}

@@ -13,7 +13,7 @@ record ReadQuestion(FetchPartition wanted, long followersHighWatermark, FetchLim
     implements PartitionQuestion<ReplicaRead> {
   @Override
   public CompletionStage<ReplicaRead> ask(PartitionLeader leader) {
-    return leader.read(wanted, limits.reading(), limits.reader());
+    return leader.read(wanted, limits.reading(), limits.reader(), limits.origin());
   }
 
   @Override

@@ -28,7 +28,7 @@ public record EndOffsets(Partitions own, OtherBrokers others) {
 
   private static CompletionStage<Long> endOf(PartitionLeader leader) {
     return leader.knowsHighWatermark()
-        ? CompletableFuture.completedStage(leader.log().latestOffset().offset())
+        ? leader.confirmLeadership().thenApply(_ -> leader.log().latestOffset().offset())
         : CompletableFuture.failedStage(
             new RefusedException(
                 ErrorCode.OFFSET_NOT_AVAILABLE, "the leader has just been elected"));

@@ -104,6 +104,7 @@ public final class ListOffsetsHandler implements ApiHandler<ListOffsetsRequest> 
                         leader
                             .inEpoch(asked.currentLeaderEpoch())
                             .thenCompose(current -> requireKnown(current, wanted, call.version()))
+                            .thenCompose(current -> requireLeading(current, wanted))
                             .thenCompose(
                                 current ->
                                     call.version() == 0
@@ -146,6 +147,14 @@ public final class ListOffsetsHandler implements ApiHandler<ListOffsetsRequest> 
                 ? ErrorCode.LEADER_NOT_AVAILABLE
                 : ErrorCode.OFFSET_NOT_AVAILABLE,
             "the leader has yet to learn where its log begins or ends"));
+  }
+
+  /** A deposed leader would report an old end, or miss the record of a time. */
+  private static CompletionStage<PartitionLeader> requireLeading(
+      PartitionLeader leader, WantedOffset wanted) {
+    return wanted instanceof WantedOffset.Earliest || wanted instanceof WantedOffset.Tiered
+        ? CompletableFuture.completedStage(leader)
+        : leader.confirmLeadership().thenApply(_ -> leader);
   }
 
   /**

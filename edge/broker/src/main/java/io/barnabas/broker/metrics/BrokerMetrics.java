@@ -21,7 +21,6 @@ import io.barnabas.coordinator.group.GroupKind;
 import io.barnabas.environment.Internal;
 import io.barnabas.environment.Shard;
 import io.barnabas.environment.Transport;
-import io.barnabas.environment.task.Stages;
 import io.barnabas.log.TopicPartition;
 import io.barnabas.metadata.config.BrokerConfig;
 import io.barnabas.metadata.controller.Controller;
@@ -334,19 +333,17 @@ public final class BrokerMetrics {
 
   /** Whether this broker coordinates any group; false while it loads them. */
   public boolean hasGroups() {
-    return !groups().isEmpty();
+    return member
+        .partitions()
+        .askAll(member.home(), owner -> CompletableFuture.completedStage(hasGroups(owner.shard())))
+        .toCompletableFuture()
+        .join()
+        .contains(true);
   }
 
-  private List<GroupCount> groups() {
-    Shard home = member.home();
-    CompletableFuture<List<GroupCount>> counted = new CompletableFuture<>();
-    home.execute(
-        () ->
-            Stages.whenDone(
-                groups.askAll(home, coordinator -> coordinator.administration().count()),
-                (counts, failure) ->
-                    counted.complete(failure == null ? inOneList(counts) : List.of())));
-    return counted.join();
+  private boolean hasGroups(Shard shard) {
+    return groups.census(shard).active().stream()
+        .anyMatch(coordinator -> !coordinator.administration().countNow().isEmpty());
   }
 
   private static List<GroupCount> inOneList(List<Map<GroupKind, Long>> counts) {

@@ -64,11 +64,14 @@ record LogRange(long start, long localStart, long end) {
 
   private static CompletionStage<LogRange> ofLeader(PartitionLeader leader) {
     return leader.knowsHighWatermark() && leader.whole().knowsStart()
-        ? CompletableFuture.completedStage(
-            new LogRange(
-                leader.whole().startOffset(),
-                leader.log().logStartOffset(),
-                leader.log().highWatermark()))
+        ? leader
+            .confirmLeadership()
+            .thenApply(
+                _ ->
+                    new LogRange(
+                        leader.whole().startOffset(),
+                        leader.log().logStartOffset(),
+                        leader.log().highWatermark()))
         : CompletableFuture.failedStage(unknown(leader.log().topicPartition()));
   }
 

@@ -19,6 +19,7 @@ final class LeaderWitness {
   private static final long PAUSE_NS = 150_000_000;
   private static final int VERSION = 7;
   private static final int CONSUMER = -1;
+  private static final int ANY_EPOCH = -1;
   private static final long LATEST = -1;
 
   private final ClusterClients clients;
@@ -38,13 +39,15 @@ final class LeaderWitness {
 
   void start(long pauseNs) {
     if (clients.isRunning()) {
-      partition.image().replicas().forEach(this::ask);
+      for (int broker : partition.image().replicas()) {
+        ask(broker, partition.image().leaderEpoch());
+        ask(broker, ANY_EPOCH); // which a deposed leader admits
+      }
       clients.later(pauseNs, () -> start(pauseNs));
     }
   }
 
-  private void ask(int broker) {
-    int epoch = partition.image().leaderEpoch();
+  private void ask(int broker, int epoch) {
     long promisedEnd = partition.history().promisedEnd();
     connections
         .to(broker)
@@ -76,7 +79,7 @@ final class LeaderWitness {
 
   private void onLeading(int broker, int epoch) {
     Integer other = leaderByEpoch.putIfAbsent(epoch, broker);
-    if (other != null && other != broker) {
+    if (epoch != ANY_EPOCH && other != null && other != broker) {
       throw new Violation(
           "Brokers %d and %d both lead %s in epoch %d".formatted(other, broker, partition, epoch));
     }

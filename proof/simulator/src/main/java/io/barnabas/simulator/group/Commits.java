@@ -42,6 +42,7 @@ final class Commits {
           Replies reply = world.reply(code, answer);
           if (reply == Replies.DONE) {
             world.offsets().acknowledged(group, place, offset);
+            world.freshness.onAcknowledged(group, place.topic(), place.partition(), offset);
             world.generations().commitTaken(group, epoch, latest);
             world.countDone();
           }

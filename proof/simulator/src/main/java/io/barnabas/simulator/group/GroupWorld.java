@@ -6,6 +6,7 @@ import io.barnabas.environment.simulated.SimulatedWorld;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.primitive.Uuid;
 import io.barnabas.simulator.BrokerLives;
+import io.barnabas.simulator.OffsetFreshness;
 import io.barnabas.simulator.Population;
 import io.barnabas.simulator.Routes;
 import io.barnabas.simulator.Violation;
@@ -40,6 +41,7 @@ final class GroupWorld implements Population {
   private final ExclusiveOwners owners = new ExclusiveOwners(SESSION_MS * 1_000_000L);
   private final CommittedOffsets offsets = new CommittedOffsets();
   private final @Nullable Routes routes;
+  final OffsetFreshness freshness;
   private boolean running;
   private boolean wild = true;
   private int done;
@@ -55,6 +57,7 @@ final class GroupWorld implements Population {
     this.routes = routes;
     this.world = world;
     this.watch = watch;
+    freshness = new OffsetFreshness(world, watch, routes, () -> running);
   }
 
   long nowNs() {

@@ -3,6 +3,7 @@ package io.barnabas.simulator.transaction;
 import io.barnabas.environment.simulated.SeededRandomness;
 import io.barnabas.environment.simulated.SimulatedWorld;
 import io.barnabas.simulator.BrokerLives;
+import io.barnabas.simulator.OffsetFreshness;
 import io.barnabas.simulator.Population;
 import io.barnabas.simulator.Routes;
 import io.barnabas.simulator.Watch;
@@ -22,6 +23,7 @@ final class TransactionWorld implements Population {
   private final List<WireClient> clients = new ArrayList<>();
   private final History history = new History();
   private final @Nullable Routes routes;
+  final OffsetFreshness freshness;
   private boolean running;
   private boolean wild = true;
   private boolean ending;
@@ -37,6 +39,7 @@ final class TransactionWorld implements Population {
     this.routes = routes;
     this.world = world;
     this.watch = watch;
+    freshness = new OffsetFreshness(world, watch, routes, () -> running);
   }
 
   SeededRandomness newChance() {

@@ -201,6 +201,8 @@ final class TransactionalProducer {
   private void onEnded(boolean commit, EndTxnResponse answer) {
     if (commit) {
       world.history().committed(transaction);
+      world.freshness.onAcknowledged(
+          Requests.group(transactionalId), TransactionWorld.TOPIC, 0, transaction);
       commits++;
       lastCommitted = transaction;
     }

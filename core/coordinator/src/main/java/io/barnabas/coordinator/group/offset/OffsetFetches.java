@@ -13,6 +13,10 @@ import io.barnabas.protocol.message.OffsetFetchResponse.OffsetFetchResponseTopic
 import io.barnabas.protocol.primitive.Uuid;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -56,6 +60,9 @@ final class OffsetFetches {
     List<OffsetFetchResponseTopics> answers =
         wanted == null ? all(found, byTopicId) : these(found, wanted, byTopicId);
     if (requireStable && !pending.isEmpty()) {
+      if (wanted == null) {
+        addFirstCommits(asked.groupId(), answers, byTopicId);
+      }
       answers.forEach(topic -> hideUnstable(asked.groupId(), topic));
     }
     return new OffsetFetchResponseGroup().groupId(asked.groupId()).topics(answers);
@@ -121,6 +128,37 @@ final class OffsetFetches {
       }
     }
     return new OffsetFetchResponseTopics().name(topic.topic()).topicId(id).partitions(answers);
+  }
+
+  /** Left out, a partition whose first offset waits for its marker would seem to have none. */
+  private void addFirstCommits(
+      String groupId, List<OffsetFetchResponseTopics> answers, boolean byTopicId) {
+    Map<String, SortedSet<Integer>> byTopic = new TreeMap<>();
+    for (OffsetPlace place : pending.ofGroup(groupId)) {
+      byTopic.computeIfAbsent(place.topic(), _ -> new TreeSet<>()).add(place.partition());
+    }
+    byTopic.forEach(
+        (name, partitions) -> {
+          Topic known = byTopicId ? topics.get().find(name) : null;
+          if (!byTopicId || known != null) {
+            var listed =
+                entryOf(name, known == null ? Uuid.ZERO : known.id(), answers).partitions();
+            listed.forEach(answer -> partitions.remove(answer.partitionIndex()));
+            partitions.forEach(partition -> listed.add(none(partition)));
+          }
+        });
+  }
+
+  private static OffsetFetchResponseTopics entryOf(
+      String topic, Uuid id, List<OffsetFetchResponseTopics> answers) {
+    for (OffsetFetchResponseTopics answer : answers) {
+      if (answer.name().equals(topic)) {
+        return answer;
+      }
+    }
+    answers.add(
+        new OffsetFetchResponseTopics().name(topic).topicId(id).partitions(new ArrayList<>()));
+    return answers.getLast();
   }
 
   private void hideUnstable(String groupId, OffsetFetchResponseTopics topic) {

@@ -109,6 +109,27 @@ class TransactionOffsetsTest {
   }
 
   @Test
+  void aFetchOfAllTopicsNamesPartitionsWhoseFirstOffsetIsPending() {
+    replay(PRODUCER, 1, 7);
+    assertThat(stableOfAll(9)).containsExactly("1: UNSTABLE_OFFSET_COMMIT");
+
+    replay(NO_PRODUCER, 0, 3);
+    for (int version : List.of(9, 10)) {
+      assertThat(stableOfAll(version)).containsExactly("0: NONE", "1: UNSTABLE_OFFSET_COMMIT");
+    }
+    end(false);
+    assertThat(stableOfAll(10)).containsExactly("0: NONE");
+  }
+
+  private List<String> stableOfAll(int version) {
+    OffsetFetchRequestGroup all = new OffsetFetchRequestGroup().groupId("g").topics(null);
+    return stage.await(it -> it.offsets().fetch(all, true, (short) version)).topics().stream()
+        .flatMap(topic -> topic.partitions().stream())
+        .map(it -> it.partitionIndex() + ": " + ErrorCode.forCode(it.errorCode()))
+        .toList();
+  }
+
+  @Test
   void anOffsetThatIsAboutToChangeDoesNotExpire() {
     stage.machine().groups().put(FakeGroup.empty("g", 0));
     replay(NO_PRODUCER, 0, 3);

@@ -50,7 +50,7 @@ public final class ConsumerGroupHeartbeatHandler
                 request.groupId(),
                 () -> {
                   requireTopics(call);
-                  return coordinators.ask(
+                  return coordinators.askAsMember(
                       call.shard(),
                       request.groupId(),
                       coordinator -> coordinator.consumer().heartbeat(request, sender));

@@ -25,9 +25,14 @@ public final class HeartbeatHandler implements ApiHandler<HeartbeatRequest> {
   public void handle(Call<HeartbeatRequest> call) {
     HeartbeatRequest request = call.request();
     call.answer(
-        coordinators
-            .askFor(
-                call, READ, GROUP, request.groupId(), coordinator -> coordinator.heartbeat(request))
+        call.rights()
+            .ifAllowed(
+                READ,
+                GROUP,
+                request.groupId(),
+                () ->
+                    coordinators.askAsMember(
+                        call.shard(), request.groupId(), it -> it.heartbeat(request)))
             .exceptionally(recovery(failure -> refusal(Failure.of(failure).error()))));
   }
 

@@ -34,13 +34,14 @@ public final class JoinGroupHandler implements ApiHandler<JoinGroupRequest> {
     }
     Requester requester = Requesters.of(call);
     call.answer(
-        coordinators
-            .askFor(
-                call,
+        call.rights()
+            .ifAllowed(
                 READ,
                 GROUP,
                 request.groupId(),
-                coordinator -> coordinator.joinGroup(requester, request))
+                () ->
+                    coordinators.askAsMember(
+                        call.shard(), request.groupId(), it -> it.joinGroup(requester, request)))
             .exceptionally(recovery(failure -> refusal(request, failure)))
             .thenApply(response -> told(response, call.version())));
   }

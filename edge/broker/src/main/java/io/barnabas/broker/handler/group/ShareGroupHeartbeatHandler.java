@@ -42,7 +42,7 @@ public record ShareGroupHeartbeatHandler(
       topics.forEach(topic -> call.rights().require(DESCRIBE, TOPIC, topic));
     }
     Heartbeater sender = Requesters.ofHeartbeat(call);
-    return coordinators.ask(
+    return coordinators.askAsMember(
         call.shard(), request.groupId(), it -> ShareGroups.of(it).heartbeat(request, sender));
   }
 }

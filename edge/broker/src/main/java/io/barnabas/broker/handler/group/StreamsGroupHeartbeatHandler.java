@@ -86,7 +86,8 @@ public record StreamsGroupHeartbeatHandler(
     StreamsGroupHeartbeatRequest request = call.request();
     Heartbeater sender = Requesters.ofHeartbeat(call);
     return coordinators
-        .ask(call.shard(), request.groupId(), it -> StreamsGroups.of(it).heartbeat(request, sender))
+        .askAsMember(
+            call.shard(), request.groupId(), it -> StreamsGroups.of(it).heartbeat(request, sender))
         .thenCompose(
             result -> create(call, result.topicsToCreate()).thenApply(_ -> result.response()));
   }

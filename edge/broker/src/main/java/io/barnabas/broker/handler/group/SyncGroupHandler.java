@@ -32,9 +32,14 @@ public final class SyncGroupHandler implements ApiHandler<SyncGroupRequest> {
       return;
     }
     call.answer(
-        coordinators
-            .askFor(
-                call, READ, GROUP, request.groupId(), coordinator -> coordinator.syncGroup(request))
+        call.rights()
+            .ifAllowed(
+                READ,
+                GROUP,
+                request.groupId(),
+                () ->
+                    coordinators.askAsMember(
+                        call.shard(), request.groupId(), it -> it.syncGroup(request)))
             .exceptionally(recovery(failure -> refusal(Failure.of(failure).error()))));
   }
 

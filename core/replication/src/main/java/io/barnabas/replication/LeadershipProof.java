@@ -1,0 +1,182 @@
+package io.barnabas.replication;
+
+import io.barnabas.environment.Shard;
+import io.barnabas.protocol.ErrorCode;
+import io.barnabas.protocol.RefusedException;
+import java.util.ArrayDeque;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+
+/**
+ * Holds reads until it is proven that no other broker had taken over the partition when they came,
+ * as Raft's ReadIndex does. No clock is trusted. One of two things is proof:
+ *
+ * <ul>
+ *   <li>Each replica that may be elected has sent a fetch in this leader epoch since. That a fetch
+ *       arrives later does not show it, for it may have waited in a socket. But a follower sends
+ *       one fetch at a time on a connection, so it sent this one after the previous was answered.
+ *   <li>The controller has accepted an AlterPartition that was sent since.
+ * </ul>
+ *
+ * To be used on the partition's shard.
+ */
+final class LeadershipProof {
+  /**
+   * A read that has waited for a whole period is put to the controller, whose answer is a write.
+   */
+  private static final long CHECK_MS = 250;
+
+  private static final long TIMEOUT_NS = 5_000_000_000L;
+
+  private final Shard shard;
+  private final InSyncReplicas inSync;
+  private final LeaderIsolation isolation;
+  private final Runnable endFetchWaits;
+  private final ArrayDeque<Read> reads = new ArrayDeque<>(1);
+
+  /** By follower; kept only while reads wait. */
+  private final Map<Integer, Seen> fetches = new HashMap<>();
+
+  /** Reads are numbered from 1. */
+  private long lastRead;
+
+  private boolean isWatching;
+  private boolean asksController;
+
+  private record Read(long number, long cameNs, CompletableFuture<Void> proven) {}
+
+  /**
+   * @param answeredAfter the last read that came before this fetch is answered
+   * @param sentAfter the last read that came before the follower sent it, as far as is known
+   */
+  private record Seen(FetchOrigin fetch, long answeredAfter, long sentAfter) {}
+
+  LeadershipProof(
+      Shard shard, InSyncReplicas inSync, LeaderIsolation isolation, Runnable endFetchWaits) {
+    this.endFetchWaits = endFetchWaits;
+    this.shard = shard;
+    this.inSync = inSync;
+    this.isolation = isolation;
+  }
+
+  /** As {@link PartitionLeader#confirmLeadership}. */
+  CompletionStage<Void> await() {
+    if (inSync.isAlone() || inSync.successors().findAny().isEmpty()) {
+      return CompletableFuture.completedStage(null);
+    }
+    if (isolation.isIsolated()) {
+      return CompletableFuture.failedStage(LeaderIsolation.refusal());
+    }
+    Read read = new Read(++lastRead, shard.clock().monotonicNs(), new CompletableFuture<>());
+    reads.add(read);
+    if (inSync.hasAbsentSuccessor()) {
+      askController();
+    }
+    watch();
+    endFetchWaits.run();
+    return read.proven();
+  }
+
+  /** Whether a follower's fetch is to be answered at once, because a read waits for its next. */
+  boolean awaits(int follower) {
+    return !reads.isEmpty() && sentAfter(follower) < lastRead && inSync.maySucceed(follower);
+  }
+
+  /** A follower's fetch in this leader epoch is about to read the partition. */
+  void onFetch(int follower, FetchOrigin fetch) {
+    if (reads.isEmpty()) {
+      return;
+    }
+    Seen before = fetches.get(follower);
+    long sentAfter =
+        before != null && fetch.follows(before.fetch())
+            ? before.answeredAfter()
+            : sentAfter(follower);
+    fetches.put(follower, new Seen(fetch, lastRead, sentAfter));
+    settle();
+  }
+
+  private long sentAfter(int follower) {
+    Seen seen = fetches.get(follower);
+    return seen == null ? 0 : seen.sentAfter();
+  }
+
+  /** Lets the reads go that all possible successors have confirmed; those may be fewer by now. */
+  void settle() {
+    if (!reads.isEmpty()) {
+      proveUpTo(inSync.successors().mapToLong(this::sentAfter).min().orElse(lastRead));
+    }
+  }
+
+  private void proveUpTo(long number) {
+    while (!reads.isEmpty() && reads.element().number() <= number) {
+      take().complete(null);
+    }
+  }
+
+  private CompletableFuture<Void> take() {
+    Read first = reads.remove();
+    if (reads.isEmpty()) {
+      fetches.clear();
+    }
+    return first.proven();
+  }
+
+  private void askController() {
+    if (asksController) {
+      return;
+    }
+    asksController = true;
+    long number = lastRead;
+    var _ =
+        inSync
+            .proposeUnchanged()
+            .whenComplete(
+                (_, refusal) -> {
+                  asksController = false;
+                  if (refusal == null) {
+                    proveUpTo(number);
+                    if (!reads.isEmpty() && inSync.hasAbsentSuccessor()) {
+                      askController();
+                    }
+                  }
+                });
+  }
+
+  private void watch() {
+    if (!isWatching && !reads.isEmpty()) {
+      isWatching = true;
+      long number = lastRead;
+      shard.timers().schedule(CHECK_MS, () -> check(number));
+    }
+  }
+
+  private void check(long overdue) {
+    isWatching = false;
+    watch();
+    if (reads.isEmpty() || reads.element().number() > overdue) {
+      return;
+    }
+    if (isolation.isIsolated()) {
+      fail(LeaderIsolation.refusal());
+      return;
+    }
+    askController();
+    long nowNs = shard.clock().monotonicNs();
+    while (!reads.isEmpty() && nowNs - reads.element().cameNs() > TIMEOUT_NS) {
+      take()
+          .completeExceptionally(
+              new RefusedException(
+                  ErrorCode.NOT_LEADER_OR_FOLLOWER,
+                  "neither the followers nor the controller confirm that this broker leads"));
+    }
+  }
+
+  void fail(RuntimeException why) {
+    for (long last = lastRead; !reads.isEmpty() && reads.element().number() <= last; ) {
+      take().completeExceptionally(why);
+    }
+  }
+}

@@ -1,0 +1,42 @@
+package io.barnabas.simulator.cluster;
+
+import io.barnabas.simulator.cluster.Mix.Feature;
+import io.barnabas.simulator.cluster.PlantedFault.Change;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** Plants the ways in which a committed offset may be read stale, and has seeds find each. */
+@Tag("long")
+class StaleOffsetsTest {
+  private static final String STALE = "Stale offset";
+
+  @Test
+  void aDeposedCoordinatorThatAnswersFromMemoryIsFound() throws ReflectiveOperationException {
+    assertFound(
+        Change.atStart(
+            "io.barnabas.coordinator.runtime.CoordinatorRuntime",
+            "unlessDeposed",
+            code -> code.iconst_0().istore(code.parameterSlot(0))));
+  }
+
+  @Test
+  void aFetchThatWaitedInASocketAndPassesForProofIsFound() throws ReflectiveOperationException {
+    String proof = "io.barnabas.replication.LeadershipProof";
+    assertFound(Change.insteadOfCall(proof, "onFetch", "follows", code -> code.pop2().iconst_1()));
+  }
+
+  @Test
+  void aPendingFirstOffsetThatPassesForNoneIsFound() throws ReflectiveOperationException {
+    assertFound(
+        Change.insteadOfCall(
+            "io.barnabas.coordinator.group.offset.OffsetFetches",
+            "fetch",
+            "addFirstCommits",
+            code -> code.pop2().pop2()));
+  }
+
+  private static void assertFound(Change fault) throws ReflectiveOperationException {
+    MixedSimulationTest.assertFound(
+        new MixedSimulation(), seed -> Mix.of(seed).has(Feature.TRANSACTIONS), STALE, fault);
+  }
+}
