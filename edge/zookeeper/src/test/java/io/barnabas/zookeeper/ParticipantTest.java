@@ -3,6 +3,7 @@ package io.barnabas.zookeeper;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.barnabas.metadata.controller.Command;
 import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.metadata.image.ConfigResource;
 import io.barnabas.metadata.image.ImageDifference;
@@ -52,6 +53,16 @@ class ParticipantTest {
     assertThat(first.submit(Wishes.create("stale", 1, 1))).isFalse();
     assertThat(tool.read("/brokers/topics/stale")).isEmpty();
     assertThat(second.submit(Wishes.create("fresh", 1, 1))).isTrue();
+  }
+
+  @Test
+  void onlyTheLaterOfTwoConfirmsALeaderThatProposesItsIsrUnchanged() {
+    Command<?> unchanged = Wishes.catchUp(image(), image().topics().find("orders"));
+    assertThat(first.submit(unchanged)).isTrue();
+
+    successorsImage();
+
+    assertThat(first.submit(unchanged)).isFalse();
   }
 
   @Test

@@ -15,7 +15,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Supplier;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -39,28 +38,21 @@ class PausedNodeTest {
         String topic = TOPIC + node;
         admin.createTopic(topic, 3, 3, Map.of("min.insync.replicas", "2"));
         writeThroughPause(cluster, node, topic);
-        awaitBothWrites(Clients.newest(cluster.broker(node)), topic);
+        assertBothWrites(Clients.newest(cluster.broker(node)), topic);
         Eventually.holds(
             () ->
                 PARTITIONS.stream()
                     .allMatch(it -> admin.describeTopic(topic).get(it).inSync().size() == 3),
             () -> "all in sync");
-        try (OfficialConsumer consumer = Clients.newest(cluster.broker(node)).consumer()) {
-          assertThat(consumer.endOffsets(topic, 0, 1, 2).values()).containsExactly(2L, 2L, 2L);
-        }
+        assertBothWrites(Clients.newest(cluster.broker(node)), topic);
       }
     }
   }
 
-  /** Until a resumed node hears that it was deposed, it reports its old end offset. */
-  private static void awaitBothWrites(Clients resumed, String topic) {
-    Supplier<List<Long>> endOffsets =
-        () -> {
-          try (OfficialConsumer consumer = resumed.consumer()) {
-            return List.copyOf(consumer.endOffsets(topic, 0, 1, 2).values());
-          }
-        };
-    Eventually.holds(() -> endOffsets.get().equals(List.of(2L, 2L, 2L)), endOffsets);
+  private static void assertBothWrites(Clients resumed, String topic) {
+    try (OfficialConsumer consumer = resumed.consumer()) {
+      assertThat(consumer.endOffsets(topic, 0, 1, 2).values()).containsExactly(2L, 2L, 2L);
+    }
   }
 
   private static void writeThroughPause(ThreeNodes cluster, int node, String topic)
@@ -98,7 +90,7 @@ class PausedNodeTest {
     return writes.stream().map(CompletableFuture::join).toList();
   }
 
-  private static void signal(String signal, BrokerProcess process) throws IOException {
+  static void signal(String signal, BrokerProcess process) throws IOException {
     assertThat(Command.run("", List.of("kill", signal, Long.toString(process.pid()))).exitCode())
         .isZero();
   }

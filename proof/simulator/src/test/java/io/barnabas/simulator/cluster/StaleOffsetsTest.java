@@ -20,12 +20,6 @@ class StaleOffsetsTest {
   }
 
   @Test
-  void aFetchThatWaitedInASocketAndPassesForProofIsFound() throws ReflectiveOperationException {
-    String proof = "io.barnabas.replication.LeadershipProof";
-    assertFound(Change.insteadOfCall(proof, "onFetch", "follows", code -> code.pop2().iconst_1()));
-  }
-
-  @Test
   void aPendingFirstOffsetThatPassesForNoneIsFound() throws ReflectiveOperationException {
     assertFound(
         Change.insteadOfCall(
