@@ -14,7 +14,8 @@ public final class DeadlineTimer {
 
   private static final long NS_PER_MS = 1_000_000;
 
-  private final Shard shard;
+  private final Clock clock;
+  private final Timers timers;
   private final LongUnaryOperator expire;
   private @Nullable Timer timer;
   private long nextNs;
@@ -24,13 +25,19 @@ public final class DeadlineTimer {
    *     {@link #NONE}
    */
   public DeadlineTimer(Shard shard, LongUnaryOperator expire) {
-    this.shard = shard;
+    this(shard.clock(), shard.timers(), expire);
+  }
+
+  @Internal
+  public DeadlineTimer(Clock clock, Timers timers, LongUnaryOperator expire) {
+    this.clock = clock;
+    this.timers = timers;
     this.expire = expire;
   }
 
   /** The deadline that is so far from now, by {@link Clock#monotonicNs}. */
   public long after(long delayMs) {
-    return shard.clock().monotonicNs() + delayMs * NS_PER_MS;
+    return clock.monotonicNs() + delayMs * NS_PER_MS;
   }
 
   /** Has the owner called at a deadline, or before. */
@@ -38,14 +45,14 @@ public final class DeadlineTimer {
     if (timer == null || deadlineNs < nextNs) {
       cancel();
       nextNs = deadlineNs;
-      long delayNs = deadlineNs - shard.clock().monotonicNs();
-      timer = shard.timers().schedule(Math.ceilDiv(delayNs, NS_PER_MS), this::run);
+      long delayNs = deadlineNs - clock.monotonicNs();
+      timer = timers.schedule(Math.ceilDiv(delayNs, NS_PER_MS), this::run);
     }
   }
 
   private void run() {
     timer = null;
-    long leftNs = expire.applyAsLong(shard.clock().monotonicNs());
+    long leftNs = expire.applyAsLong(clock.monotonicNs());
     if (leftNs != NONE) {
       watch(leftNs);
     }

@@ -1,6 +1,7 @@
 package io.barnabas.replication;
 
 import io.barnabas.environment.Shard;
+import io.barnabas.environment.task.Stages;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.RefusedException;
 import java.util.ArrayDeque;
@@ -130,19 +131,17 @@ final class LeadershipProof {
     }
     asksController = true;
     long number = lastRead;
-    var _ =
-        inSync
-            .proposeUnchanged()
-            .whenComplete(
-                (_, refusal) -> {
-                  asksController = false;
-                  if (refusal == null) {
-                    proveUpTo(number);
-                    if (!reads.isEmpty() && inSync.hasAbsentSuccessor()) {
-                      askController();
-                    }
-                  }
-                });
+    Stages.whenDone(
+        Stages.attempt(inSync::proposeUnchanged),
+        (_, refusal) -> {
+          asksController = false;
+          if (refusal == null) {
+            proveUpTo(number);
+            if (!reads.isEmpty() && inSync.hasAbsentSuccessor()) {
+              askController();
+            }
+          }
+        });
   }
 
   private void watch() {

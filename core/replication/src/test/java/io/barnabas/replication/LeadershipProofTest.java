@@ -1,7 +1,6 @@
 package io.barnabas.replication;
 
 import static io.barnabas.replication.ScriptedCluster.SELF;
-import static io.barnabas.replication.ScriptedCluster.from;
 import static io.barnabas.replication.ScriptedCluster.terms;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -42,7 +41,7 @@ class LeadershipProofTest {
   private static void fetch(PartitionLeader leader, int follower, FetchOrigin origin, int epoch) {
     var _ =
         leader.read(
-            from(0, epoch, -1),
+            ScriptedCluster.from(0, epoch, -1),
             Reading.AS_STORED,
             Reader.follower(follower, 100L * follower),
             origin);

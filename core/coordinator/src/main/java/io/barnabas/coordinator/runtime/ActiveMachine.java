@@ -1,13 +1,13 @@
 package io.barnabas.coordinator.runtime;
 
-import static io.barnabas.environment.task.Stages.recovery;
-
 import io.barnabas.coordinator.ProducerIdentity;
 import io.barnabas.environment.Clock;
 import io.barnabas.environment.Randomness;
 import io.barnabas.environment.Shard;
 import io.barnabas.environment.Timers;
+import io.barnabas.environment.task.Defects;
 import io.barnabas.environment.task.Stages;
+import io.barnabas.environment.task.Tasks;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.RefusedException;
 import io.barnabas.record.TransactionMarker;
@@ -17,8 +17,6 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * A state machine and its world, from the first replayed record until it is unloaded. Decisions are
@@ -26,10 +24,10 @@ import org.slf4j.LoggerFactory;
  * other's records are not replayed yet.
  */
 final class ActiveMachine<S extends StateMachine> {
-  private static final Logger log = LoggerFactory.getLogger(ActiveMachine.class);
 
   private final Shard shard;
   private final String name;
+  private final Tasks tasks;
   private final S machine;
   private final DecisionWriter writer;
   private final UndoLog undoLog = new UndoLog();
@@ -37,7 +35,6 @@ final class ActiveMachine<S extends StateMachine> {
   private final HeapAccount heap = new HeapAccount();
   private @Nullable StateBudget budget;
   private boolean begun;
-  private boolean ended;
   private boolean deciding;
 
   ActiveMachine(
@@ -48,8 +45,10 @@ final class ActiveMachine<S extends StateMachine> {
       Runnable onDiverged) {
     this.shard = shard;
     this.name = coordinatorLog.name();
+    this.tasks = new Tasks(shard);
     this.machine = factory.apply(new Context());
-    this.writer = new DecisionWriter(shard, coordinatorLog, machine, undoLog, metrics, onDiverged);
+    this.writer =
+        new DecisionWriter(shard, tasks, coordinatorLog, machine, undoLog, metrics, onDiverged);
   }
 
   /** Counts the state against a budget, until it is released. */
@@ -75,28 +74,20 @@ final class ActiveMachine<S extends StateMachine> {
   void begin(long endOffset) {
     begun = true;
     writer.begin(endOffset);
-    attempt("loaded", StateMachine::onLoaded);
+    tell(StateMachine::onLoaded);
   }
 
   void end(RefusedException why) {
-    ended = true;
+    tasks.close();
     // Requests may wait in what an uncommitted record has replaced, such as a converted group.
     undoLog.undoAll();
-    attempt("unloaded", StateMachine::onUnloaded);
+    tell(StateMachine::onUnloaded);
     writer.end(why);
     releaseHeap();
   }
 
   void tell(Consumer<? super S> message) {
-    attempt("told the news", message);
-  }
-
-  private void attempt(String what, Consumer<? super S> message) {
-    try {
-      message.accept(machine);
-    } catch (RuntimeException defect) {
-      log.error("The coordinator of {} failed when {}", name, what, defect);
-    }
+    Defects.guard(() -> message.accept(machine));
   }
 
   /**
@@ -120,16 +111,16 @@ final class ActiveMachine<S extends StateMachine> {
   /** A transaction has ended in which decisions may have been written. */
   CompletionStage<Void> end(TransactionMarker marker) {
     confirmations.onEnd(marker);
-    return inTurn(() -> ended ? notCoordinator() : writer.take(marker));
+    return inTurn(() -> tasks.isClosed() ? notCoordinator() : writer.take(marker));
   }
 
   private <T> CompletionStage<T> inTurn(Supplier<CompletionStage<T>> action) {
     if (!deciding) {
       return action.get();
     }
-    CompletableFuture<CompletionStage<T>> later = new CompletableFuture<>();
-    shard.execute(() -> later.complete(action.get()));
-    return later.thenCompose(Function.identity());
+    CompletableFuture<Void> turn = new CompletableFuture<>();
+    shard.execute(() -> turn.complete(null));
+    return turn.thenCompose(_ -> action.get());
   }
 
   private <T> CompletionStage<T> notCoordinator() {
@@ -139,7 +130,7 @@ final class ActiveMachine<S extends StateMachine> {
 
   private <T> CompletionStage<T> askNow(
       Function<? super S, Decision<T>> question, @Nullable ProducerIdentity producer) {
-    if (ended) {
+    if (tasks.isClosed()) {
       return notCoordinator();
     }
     Decision<T> decision;
@@ -169,9 +160,14 @@ final class ActiveMachine<S extends StateMachine> {
     }
 
     private void whileAlive(Runnable task) {
-      if (!ended) {
+      if (!tasks.isClosed()) {
         task.run();
       }
+    }
+
+    @Override
+    public Tasks tasks() {
+      return tasks;
     }
 
     @Override
@@ -205,8 +201,8 @@ final class ActiveMachine<S extends StateMachine> {
     public void decide(Supplier<Decision<Void>> decision) {
       shard.execute(
           () -> {
-            if (begun && !ended) {
-              Stages.watch(askNow(_ -> decision.get(), null).exceptionally(recovery(this::warn)));
+            if (begun && !tasks.isClosed()) {
+              Stages.watch(askNow(_ -> decision.get(), null));
             }
           });
     }
@@ -214,13 +210,6 @@ final class ActiveMachine<S extends StateMachine> {
     @Override
     public <T> CompletionStage<T> ask(Supplier<Decision<T>> question) {
       return ActiveMachine.this.ask(_ -> question.get(), null);
-    }
-
-    private Void warn(Throwable failure) {
-      if (!(failure instanceof RefusedException)) {
-        log.error("A decision of the coordinator of {} failed", name, failure);
-      }
-      return null;
     }
   }
 }

@@ -1,5 +1,6 @@
 package io.barnabas.coordinator.runtime;
 
+import io.barnabas.environment.task.Defects;
 import io.barnabas.protocol.MalformedMessageException;
 import io.barnabas.record.BatchChecker;
 import io.barnabas.record.ControlRecordType;
@@ -146,7 +147,11 @@ final class BatchReplay {
       log.error("{}: the record at offset {} is skipped: {}", logName, offset, why.getMessage());
     } else {
       log.error(
-          "{}: the record at offset {} can't be replayed, and is skipped", logName, offset, why);
+          "{}: the record at offset {} can't be replayed, and is skipped: {}",
+          logName,
+          offset,
+          why.toString());
+      Defects.report(why);
     }
   }
 }

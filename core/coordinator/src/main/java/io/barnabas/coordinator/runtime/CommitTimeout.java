@@ -1,6 +1,8 @@
 package io.barnabas.coordinator.runtime;
 
-import io.barnabas.environment.Shard;
+import io.barnabas.environment.Clock;
+import io.barnabas.environment.task.Task;
+import io.barnabas.environment.task.Tasks;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.RefusedException;
 import java.util.Collection;
@@ -15,35 +17,40 @@ import java.util.function.Supplier;
 final class CommitTimeout {
   private static final int LOOKS = 4;
 
-  private final Shard shard;
+  private final Clock clock;
   private final CoordinatorLog coordinatorLog;
   private final Supplier<Collection<PendingBatch>> uncommitted;
-  private boolean isLooking;
+  private final Task look;
 
   CommitTimeout(
-      Shard shard, CoordinatorLog coordinatorLog, Supplier<Collection<PendingBatch>> uncommitted) {
-    this.shard = shard;
+      Clock clock,
+      Tasks tasks,
+      CoordinatorLog coordinatorLog,
+      Supplier<Collection<PendingBatch>> uncommitted) {
+    this.clock = clock;
     this.coordinatorLog = coordinatorLog;
     this.uncommitted = uncommitted;
+    look = tasks.timer("commit timeout", this::look);
   }
 
   /** Something waits to be committed. */
   void watch() {
-    if (!isLooking) {
-      isLooking = true;
-      long pauseMs = Math.max(1, coordinatorLog.commitTimeoutMs() / LOOKS);
-      shard.timers().schedule(pauseMs, this::look);
+    if (!look.isActive()) {
+      look.runIn(pauseMs());
     }
+  }
+
+  private long pauseMs() {
+    return Math.max(1, coordinatorLog.commitTimeoutMs() / LOOKS);
   }
 
   /** Whether a batch should have been committed by now. */
   boolean isOver(PendingBatch batch) {
     long timeoutNs = TimeUnit.MILLISECONDS.toNanos(coordinatorLog.commitTimeoutMs());
-    return shard.clock().monotonicNs() - batch.begunNs() >= timeoutNs;
+    return clock.monotonicNs() - batch.begunNs() >= timeoutNs;
   }
 
   private void look() {
-    isLooking = false;
     Collection<PendingBatch> batches = uncommitted.get();
     for (PendingBatch batch : batches) {
       if (isOver(batch)) {
@@ -51,7 +58,7 @@ final class CommitTimeout {
       }
     }
     if (!batches.isEmpty()) {
-      watch();
+      look.runIn(pauseMs());
     }
   }
 

@@ -1,8 +1,10 @@
 package io.barnabas.coordinator.runtime;
 
 import io.barnabas.environment.Clock;
+import io.barnabas.environment.Internal;
 import io.barnabas.environment.Randomness;
 import io.barnabas.environment.Timers;
+import io.barnabas.environment.task.Tasks;
 import io.barnabas.protocol.ErrorCode;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
@@ -13,6 +15,12 @@ public interface CoordinatorContext {
 
   /** Tasks run on the shard; one that wants to change the state does it through {@link #decide}. */
   Timers timers();
+
+  /** For the machine's loops and retries. The runtime ends them when it unloads the machine. */
+  @Internal
+  default Tasks tasks() {
+    return new Tasks(new ContextShard(clock(), timers(), randomness()));
+  }
 
   Randomness randomness();
 

@@ -3,7 +3,10 @@ package io.barnabas.coordinator.runtime;
 import io.barnabas.coordinator.ProducerIdentity;
 import io.barnabas.environment.Internal;
 import io.barnabas.environment.Shard;
+import io.barnabas.environment.task.Backoff;
 import io.barnabas.environment.task.Stages;
+import io.barnabas.environment.task.Task;
+import io.barnabas.environment.task.Tasks;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.RefusedException;
 import io.barnabas.record.TransactionMarker;
@@ -36,8 +39,8 @@ import org.slf4j.event.Level;
  */
 public final class CoordinatorRuntime<S extends StateMachine> {
   private static final Logger log = LoggerFactory.getLogger(CoordinatorRuntime.class);
-  private static final long FIRST_RETRY_MS = 1_000;
-  private static final long MAX_RETRY_MS = 30_000;
+  private static final Backoff RETRY = new Backoff(1_000, 30_000);
+  private static final long MAX_LOAD_MS = 1_800_000;
 
   private final Shard shard;
   private final CoordinatorLog coordinatorLog;
@@ -45,8 +48,8 @@ public final class CoordinatorRuntime<S extends StateMachine> {
   private final Function<CoordinatorContext, S> factory;
   private final CoordinatorMetrics metrics;
   private final StateBudget budget;
+  private final Task loading;
   private State<S> state = new Closed<>();
-  private long retryMs = FIRST_RETRY_MS;
 
   /** What the machine is to hear as soon as it is loaded. */
   private final List<Consumer<? super S>> untold = new ArrayList<>();
@@ -94,29 +97,27 @@ public final class CoordinatorRuntime<S extends StateMachine> {
     this.codec = new RecordCodec(types);
     this.factory = factory;
     this.metrics = metrics;
+    loading = new Tasks(shard).loop("coordinator load", RETRY, this::loadOnce).mayTake(MAX_LOAD_MS);
   }
 
   /** Begins to load the log. */
   public void load() {
+    loading.runNow();
+  }
+
+  private CompletionStage<Long> loadOnce() {
     ActiveMachine<S> machine =
         new ActiveMachine<>(shard, coordinatorLog, factory, metrics, this::loadAgain);
     BatchReplay replay = new BatchReplay(coordinatorLog.name(), codec, machine.machine());
     LogLoad load = new LogLoad(shard, coordinatorLog, replay, budget);
     machine.drawOn(budget);
     state = new Loading<>(load, machine);
-    Stages.whenDone(
-        load.run(),
-        (_, failure) -> {
-          if (failure == null) {
-            onLoaded(load, replay, machine);
-          } else {
-            machine.releaseHeap();
-            onLoadFailed(failure);
-          }
-        });
+    CompletionStage<Long> loaded = load.run().thenApply(_ -> onLoaded(load, replay, machine));
+    Stages.onFailure(loaded, cause -> onLoadFailed(machine, cause));
+    return loaded;
   }
 
-  private void onLoaded(LogLoad load, BatchReplay replay, ActiveMachine<S> machine) {
+  private long onLoaded(LogLoad load, BatchReplay replay, ActiveMachine<S> machine) {
     // Most partitions have nothing, and need no line in the log.
     Level level = load.bytes() == 0 ? Level.DEBUG : Level.INFO;
     log.atLevel(level)
@@ -128,13 +129,13 @@ public final class CoordinatorRuntime<S extends StateMachine> {
             load.durationNs() / 1_000_000,
             replay.skipped());
     metrics.onLoaded(replay.replayed(), load.bytes(), load.durationNs());
-    retryMs = FIRST_RETRY_MS;
     state = new Active<>(machine);
     budget.onLoaded();
     machine.begin(replay.nextOffset());
     List<Consumer<? super S>> messages = List.copyOf(untold);
     untold.clear();
     messages.forEach(machine::tell);
+    return Task.IDLE;
   }
 
   /** The machine once it is loaded, for metrics: it may hold what is not committed yet. */
@@ -149,21 +150,13 @@ public final class CoordinatorRuntime<S extends StateMachine> {
     return state instanceof Failed;
   }
 
-  private void onLoadFailed(Throwable failure) {
-    log.error("{} can't be loaded; trying again in {} ms", coordinatorLog.name(), retryMs, failure);
-    metrics.onLoadFailed();
-    State<S> failed = new Failed<>();
-    state = failed;
-    shard
-        .timers()
-        .schedule(
-            retryMs,
-            () -> {
-              if (state == failed) {
-                load();
-              }
-            });
-    retryMs = Math.min(MAX_RETRY_MS, 2 * retryMs);
+  private void onLoadFailed(ActiveMachine<S> machine, Throwable cause) {
+    machine.releaseHeap();
+    if (!(state instanceof Closed)) {
+      state = new Failed<>();
+      log.error("{} can't be loaded; trying again", coordinatorLog.name(), cause);
+      metrics.onLoadFailed();
+    }
   }
 
   /** The machine does not know what is in the log. */
@@ -180,6 +173,7 @@ public final class CoordinatorRuntime<S extends StateMachine> {
     State<S> before = state;
     state = new Closed<>();
     untold.clear();
+    loading.cancel();
     switch (before) {
       case Loading<S>(LogLoad load, ActiveMachine<S> machine) -> {
         load.cancel();

@@ -4,6 +4,7 @@ import io.barnabas.coordinator.ProducerIdentity;
 import io.barnabas.environment.Shard;
 import io.barnabas.environment.task.Defects;
 import io.barnabas.environment.task.Stages;
+import io.barnabas.environment.task.Tasks;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.RefusedException;
 import io.barnabas.record.RecordBatch;
@@ -11,7 +12,6 @@ import io.barnabas.record.TransactionMarker;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -56,13 +56,13 @@ final class DecisionWriter {
   private @Nullable Runnable earlyOutcome;
 
   private boolean turnEndAwaited;
-  private boolean ended;
 
   /**
    * @param onDiverged told when somebody else's records turned up in the log
    */
   DecisionWriter(
       Shard shard,
+      Tasks tasks,
       CoordinatorLog coordinatorLog,
       StateMachine machine,
       UndoLog undoLog,
@@ -74,7 +74,7 @@ final class DecisionWriter {
     this.undoLog = undoLog;
     this.metrics = metrics;
     this.onDiverged = onDiverged;
-    timeout = new CommitTimeout(shard, coordinatorLog, this::uncommitted);
+    timeout = new CommitTimeout(shard.clock(), tasks, coordinatorLog, this::uncommitted);
   }
 
   /** The machine has heard of everything below an offset. */
@@ -188,7 +188,7 @@ final class DecisionWriter {
     } catch (RefusedException refusal) {
       answer.fail(refusal);
     } catch (RuntimeException defect) {
-      log.error("Applying the records of {} failed", coordinatorLog.name(), defect);
+      Defects.report(defect);
       answer.fail(
           new RefusedException(
               ErrorCode.UNKNOWN_SERVER_ERROR, "the coordinator failed; the log says more"));
@@ -294,20 +294,14 @@ final class DecisionWriter {
     while (earlyOutcome == null && underWay.size() < MAX_UNDER_WAY && !waiting.isEmpty()) {
       PendingBatch batch = waiting.removeFirst();
       underWay.add(batch);
-      Stages.whenDone(append(batch), (offset, failure) -> onAppended(batch, offset, failure));
-    }
-  }
-
-  private CompletionStage<Long> append(PendingBatch batch) {
-    try {
-      return batch.appendTo(coordinatorLog);
-    } catch (RuntimeException defect) {
-      return CompletableFuture.failedStage(defect);
+      Stages.whenDone(
+          Stages.attempt(() -> batch.appendTo(coordinatorLog)),
+          (offset, failure) -> onAppended(batch, offset, failure));
     }
   }
 
   private void onAppended(PendingBatch batch, @Nullable Long offset, @Nullable Throwable failure) {
-    if (ended || !underWay.contains(batch)) {
+    if (!underWay.contains(batch)) {
       return; // it has failed already, with one before it
     }
     if (underWay.peekFirst() != batch) {
@@ -345,8 +339,7 @@ final class DecisionWriter {
     }
   }
 
-  private RefusedException refusal(@Nullable Throwable failure) {
-    Throwable cause = failure == null ? null : Defects.check(failure);
+  private RefusedException refusal(@Nullable Throwable cause) {
     if (cause instanceof RefusedException known) {
       log.warn("{} could not be written: {}", coordinatorLog.name(), known.getMessage());
       return known;
@@ -377,7 +370,6 @@ final class DecisionWriter {
 
   /** Fails all that is not committed yet; nothing is taken over any more. */
   void end(RefusedException why) {
-    ended = true;
     takeAll().forEach(batch -> batch.fail(why));
   }
 

@@ -1,5 +1,8 @@
 package io.barnabas.coordinator.runtime;
 
+import static io.barnabas.environment.task.Stages.outcome;
+import static java.util.concurrent.CompletableFuture.completedStage;
+
 import io.barnabas.environment.Shard;
 import io.barnabas.environment.task.Stages;
 import io.barnabas.record.InvalidBatchException;
@@ -20,6 +23,7 @@ final class LogLoad {
   /** A few milliseconds' work; and not large enough to be kept apart by the garbage collector. */
   private static final int SLICE_BYTES = 256 * 1024;
 
+  private static final long DONE = -1;
   private static final long POLL_MS = 5;
   private static final long LOST_START_POLL_MS = 100;
 
@@ -31,7 +35,6 @@ final class LogLoad {
   private final long begunNs;
 
   private long bytes;
-  private boolean cancelled;
   private boolean hasTurn;
 
   LogLoad(Shard shard, CoordinatorLog coordinatorLog, BatchReplay replay, StateBudget budget) {
@@ -49,10 +52,9 @@ final class LogLoad {
     return done;
   }
 
-  /** Stops soon; its stage never completes. */
+  /** Stops soon, and cancels its stage. */
   void cancel() {
-    cancelled = true;
-    endTurn();
+    done.cancel(false);
   }
 
   /** Of the log, read so far. */
@@ -65,31 +67,46 @@ final class LogLoad {
   }
 
   private void readOn() {
-    if (cancelled) {
-      return;
+    if (!done.isDone()) {
+      Stages.whenDone(Stages.attempt(this::step), this::onStep);
     }
+  }
+
+  private void onStep(Long pauseMs, @Nullable Throwable failure) {
+    if (failure != null) {
+      done.completeExceptionally(failure);
+    } else if (pauseMs == 0) {
+      shard.execute(this::readOn);
+    } else if (pauseMs == DONE) {
+      done.complete(null);
+    } else {
+      shard.timers().schedule(pauseMs, this::readOn);
+    }
+  }
+
+  /** Completes with the pause before the next step. */
+  private CompletionStage<Long> step() {
     if (coordinatorLog.awaitsLostStart()) {
       // Without those records, groups would reset their offsets and transactions be forgotten.
       endTurn();
-      shard.timers().schedule(LOST_START_POLL_MS, this::readOn);
-      return;
+      return completedStage(LOST_START_POLL_MS);
     }
     // Retention may remove what was still to be read.
     replay.skipTo(coordinatorLog.startOffset());
     long offset = replay.nextOffset();
+    long committed = coordinatorLog.committedOffset();
     if (offset >= coordinatorLog.endOffset()) {
-      done.complete(null);
-    } else if (offset >= coordinatorLog.committedOffset()) {
-      endTurn();
-      shard.timers().schedule(POLL_MS, this::readOn);
-    } else if (!mayReplay()) {
-      shard.timers().schedule(POLL_MS, this::readOn);
-    } else {
-      long committed = coordinatorLog.committedOffset();
-      Stages.whenDone(
-          coordinatorLog.read(offset, SLICE_BYTES),
-          (slice, failure) -> onSlice(committed, slice, failure));
+      return completedStage(DONE);
     }
+    if (offset >= committed) {
+      endTurn();
+      return completedStage(POLL_MS);
+    }
+    return mayReplay()
+        ? coordinatorLog
+            .read(offset, SLICE_BYTES)
+            .handle(outcome((slice, failure) -> onSlice(committed, slice, failure)))
+        : completedStage(POLL_MS);
   }
 
   private boolean mayReplay() {
@@ -107,24 +124,20 @@ final class LogLoad {
     }
   }
 
-  private void onSlice(long committed, @Nullable ByteBuffer slice, @Nullable Throwable failure) {
-    if (cancelled) {
-      return;
+  private long onSlice(long committed, ByteBuffer slice, @Nullable Throwable failure) {
+    if (done.isDone()) {
+      return DONE;
     }
-    if (slice == null) {
-      onUnreadable(failure);
-      return;
-    }
-    try {
-      if (!slice.hasRemaining()) {
-        replay.skipTo(committed); // compaction has left nothing there
-      } else if (mayReplay()) {
-        replay(slice);
+    if (failure != null) {
+      if (replay.nextOffset() >= coordinatorLog.startOffset()) {
+        done.completeExceptionally(failure);
       }
-      shard.execute(this::readOn);
-    } catch (RuntimeException e) {
-      done.completeExceptionally(e);
+    } else if (!slice.hasRemaining()) {
+      replay.skipTo(committed); // compaction has left nothing there
+    } else if (mayReplay()) {
+      replay(slice);
     }
+    return 0;
   }
 
   private void replay(ByteBuffer slice) {
@@ -136,14 +149,5 @@ final class LogLoad {
           "a batch header at or after offset %d is corrupt".formatted(before));
     }
     bytes += slice.remaining();
-  }
-
-  private void onUnreadable(@Nullable Throwable failure) {
-    if (replay.nextOffset() < coordinatorLog.startOffset()) {
-      readOn();
-    } else {
-      done.completeExceptionally(
-          failure != null ? failure : new IllegalStateException("nothing was read"));
-    }
   }
 }

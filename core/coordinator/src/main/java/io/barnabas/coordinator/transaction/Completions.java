@@ -4,6 +4,7 @@ import io.barnabas.coordinator.runtime.CoordinatorContext;
 import io.barnabas.coordinator.runtime.Decision;
 import io.barnabas.coordinator.transaction.TransactionState.Ending;
 import io.barnabas.environment.Timers.Timer;
+import io.barnabas.environment.task.Backoff;
 import io.barnabas.environment.task.Stages;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.RefusedException;
@@ -16,9 +17,6 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
-import org.slf4j.event.Level;
 
 /**
  * Brings transactions to their end once it is decided: has the markers written, tries again until
@@ -26,27 +24,13 @@ import org.slf4j.event.Level;
  * writes all markers of what it finds unfinished. To be used on the coordinator's shard.
  */
 final class Completions {
-  private static final Logger log = LoggerFactory.getLogger(Completions.class);
-  private static final long RETRY_MS = 100;
-
-  /** A change of leaders takes fewer. */
-  private static final int ATTEMPTS_BEFORE_WARNING = 100;
+  private static final Backoff RETRY = Backoff.fixed(100);
 
   /** Who waits longer is told CONCURRENT_TRANSACTIONS, and asks again. */
   private static final long PATIENCE_MS = 1_000;
 
   /** Who asked first is decided first. */
-  private record Waiting(List<CompletableFuture<Void>> askers, Timer patience) {
-    void release() {
-      patience.cancel();
-      askers.forEach(asker -> asker.complete(null));
-    }
-
-    void refuse(RefusedException why) {
-      patience.cancel();
-      askers.forEach(asker -> asker.completeExceptionally(why));
-    }
-  }
+  private record Waiting(List<CompletableFuture<Void>> askers, Timer patience) {}
 
   private final CoordinatorContext context;
   private final Registrations registrations;
@@ -88,24 +72,12 @@ final class Completions {
    * @param response what the asker is told when the end is certain, whether completed or not
    */
   <T> Decision<T> decide(Registration ending, T response) {
+    // After a failure, who waits is not decided again: one that aborts would fail without end.
     return Decision.of(List.of(RegistrationRecords.of(ending)), response)
         .withOutcome(
-            new Decision.Outcome() {
-              @Override
-              public void committed() {
-                begin(ending);
-              }
-
-              @Override
-              public void failed(ErrorCode error) {
-                // Not decided again: one that aborts would fail again at once, without end.
-                Waiting wait = waiting.remove(ending.transactionalId());
-                if (wait != null) {
-                  wait.refuse(
-                      new RefusedException(error, "The transaction markers could not be written"));
-                }
-              }
-            });
+            Decision.Outcome.of(
+                () -> begin(ending),
+                error -> refuse(ending.transactionalId(), error, "could not be ended")));
   }
 
   private void begin(Registration registration) {
@@ -119,7 +91,7 @@ final class Completions {
               raisesEpoch(registration));
       String transactionalId = registration.transactionalId();
       unmarked.put(transactionalId, new TreeSet<>(ending.participants()));
-      ending.participants().forEach(each -> write(transactionalId, each, marker, 1));
+      ending.participants().forEach(each -> write(transactionalId, each, marker));
       completeIfMarked(transactionalId);
     }
   }
@@ -130,27 +102,12 @@ final class Completions {
         && registration.producer().epoch() < Short.MAX_VALUE;
   }
 
-  private void write(
-      String transactionalId, Participant participant, TransactionMarker marker, int attempt) {
-    Stages.whenDone(
-        markers.write(participant, marker),
-        (_, failure) -> {
-          if (failure == null) {
-            onMarked(transactionalId, participant);
-          } else {
-            log.atLevel(attempt == ATTEMPTS_BEFORE_WARNING ? Level.WARN : Level.DEBUG)
-                .log(
-                    "The transaction marker of {} is not written to {} yet: {}",
-                    transactionalId,
-                    participant,
-                    failure.toString());
-            retry(() -> write(transactionalId, participant, marker, attempt + 1));
-          }
-        });
-  }
-
-  private void retry(Runnable task) {
-    context.timers().schedule(RETRY_MS, task);
+  private void write(String transactionalId, Participant participant, TransactionMarker marker) {
+    Stages.runAfter(
+        context
+            .tasks()
+            .retry("transaction marker", RETRY, () -> markers.write(participant, marker)),
+        () -> onMarked(transactionalId, participant));
   }
 
   private void onMarked(String transactionalId, Participant participant) {
@@ -161,33 +118,37 @@ final class Completions {
   }
 
   private void completeIfMarked(String transactionalId) {
-    Set<Participant> rest = unmarked.get(transactionalId);
-    if (rest != null && rest.isEmpty()) {
-      context.decide(() -> complete(transactionalId));
+    if (isMarked(transactionalId)) {
+      Stages.watch(
+          context
+              .tasks()
+              .retry(
+                  "transaction completion",
+                  RETRY,
+                  () -> context.ask(() -> complete(transactionalId))));
     }
   }
 
-  /** What waited for it is decided behind it, and need not wait for the disk in between. */
+  private boolean isMarked(String transactionalId) {
+    Set<Participant> rest = unmarked.get(transactionalId);
+    return rest != null && rest.isEmpty();
+  }
+
+  /**
+   * What waited for it is decided behind it, and need not wait for the disk in between. An attempt
+   * that timed out may have been committed, so a retry can meet the next transaction.
+   */
   private Decision<Void> complete(String transactionalId) {
     Registration registration = registrations.find(transactionalId);
-    if (registration == null || !(registration.state() instanceof Ending ending)) {
+    if (registration == null
+        || !(registration.state() instanceof Ending ending)
+        || !isMarked(transactionalId)) {
       return Decision.unasked(List.of());
     }
     Registration ended = registration.ended(ending, context.clock().wallMs());
     release(transactionalId);
     return Decision.unasked(List.of(RegistrationRecords.of(ended)))
-        .withOutcome(
-            new Decision.Outcome() {
-              @Override
-              public void committed() {
-                unmarked.remove(transactionalId);
-              }
-
-              @Override
-              public void failed(ErrorCode error) {
-                retry(() -> completeIfMarked(transactionalId));
-              }
-            });
+        .withOutcome(Decision.Outcome.of(() -> unmarked.remove(transactionalId), _ -> {}));
   }
 
   /**
@@ -201,34 +162,32 @@ final class Completions {
   }
 
   private Waiting beginWaiting(String transactionalId) {
-    Timer patience = context.timers().schedule(PATIENCE_MS, () -> giveUp(transactionalId));
-    return new Waiting(new ArrayList<>(), patience);
+    Runnable giveUp =
+        () -> refuse(transactionalId, ErrorCode.CONCURRENT_TRANSACTIONS, "is still ending");
+    return new Waiting(new ArrayList<>(), context.timers().schedule(PATIENCE_MS, giveUp));
   }
 
-  private void giveUp(String transactionalId) {
+  private void refuse(String transactionalId, ErrorCode error, String why) {
     Waiting wait = waiting.remove(transactionalId);
     if (wait != null) {
-      wait.refuse(
-          new RefusedException(
-              ErrorCode.CONCURRENT_TRANSACTIONS,
-              transactionalId + " has a transaction that is still ending"));
+      wait.patience().cancel();
+      var refusal =
+          new RefusedException(error, "The transaction of " + transactionalId + " " + why);
+      wait.askers().forEach(asker -> asker.completeExceptionally(refusal));
     }
   }
 
   private void release(String transactionalId) {
     Waiting wait = waiting.remove(transactionalId);
     if (wait != null) {
-      wait.release();
+      wait.patience().cancel();
+      wait.askers().forEach(asker -> asker.complete(null));
     }
   }
 
   void onUnloaded() {
-    List<Waiting> all = List.copyOf(waiting.values());
-    waiting.clear();
     unmarked.clear();
-    RefusedException why =
-        new RefusedException(
-            ErrorCode.NOT_COORDINATOR, "the transactions are coordinated elsewhere now");
-    all.forEach(wait -> wait.refuse(why));
+    List.copyOf(waiting.keySet())
+        .forEach(id -> refuse(id, ErrorCode.NOT_COORDINATOR, "is coordinated elsewhere now"));
   }
 }

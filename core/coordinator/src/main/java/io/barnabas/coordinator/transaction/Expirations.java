@@ -48,19 +48,10 @@ final class Expirations {
 
   /** Looks from now on, until the coordinator ends. */
   void start() {
-    every(config.timeoutCheckIntervalMs(), this::abortLate);
-    every(config.expirationCheckIntervalMs(), this::forgetUnused);
-  }
-
-  private void every(long intervalMs, Runnable task) {
+    context.tasks().every("transaction timeout", config.timeoutCheckIntervalMs(), this::abortLate);
     context
-        .timers()
-        .schedule(
-            intervalMs,
-            () -> {
-              every(intervalMs, task);
-              task.run();
-            });
+        .tasks()
+        .every("transactional id expiry", config.expirationCheckIntervalMs(), this::forgetUnused);
   }
 
   private void abortLate() {
@@ -108,14 +99,7 @@ final class Expirations {
     boolean hasMore = unused.hasNext();
     return Decision.unasked(tombstones)
         .withOutcome(
-            new Decision.Outcome() {
-              @Override
-              public void committed() {
-                if (hasMore) {
-                  forgetUnused();
-                }
-              }
-            });
+            hasMore ? Decision.Outcome.of(this::forgetUnused, _ -> {}) : Decision.Outcome.NONE);
   }
 
   private boolean isUnused(Registration registration) {

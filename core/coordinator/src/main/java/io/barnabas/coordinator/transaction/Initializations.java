@@ -120,14 +120,13 @@ final class Initializations {
             context.clock().wallMs());
     return Decision.of(List.of(RegistrationRecords.of(idle)), producer)
         .withOutcome(
-            new Decision.Outcome() {
-              @Override
-              public void failed(ErrorCode error) {
-                if (previous == null) {
-                  registrations.noteRaisedFrom(request.transactionalId(), null);
-                }
-              }
-            });
+            Decision.Outcome.of(
+                () -> {},
+                _ -> {
+                  if (previous == null) {
+                    registrations.noteRaisedFrom(request.transactionalId(), null);
+                  }
+                }));
   }
 
   private void noteRaised(InitializationRequest request) {

@@ -2,6 +2,7 @@ package io.barnabas.coordinator.runtime;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.barnabas.environment.task.Defects;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.RefusedException;
 import io.barnabas.record.CompressionType;
@@ -234,6 +235,29 @@ class CoordinatorRuntimeTest {
     assertThat((long) world.await(good)).isEqualTo(1);
     assertThat((long) world.await(better)).isEqualTo(2);
     assertThat(world.machine().counts()).isEqualTo(Map.of("a", 2L)).isEqualTo(world.replayed());
+    assertThat(Defects.drain()).extracting(Throwable::getMessage).containsExactly("as planned");
+  }
+
+  @Test
+  void aMachinesPeriodicWorkSurvivesADefectAndEndsWithTheMachine() {
+    List<String> runs = new ArrayList<>();
+    Runnable work =
+        () -> {
+          runs.add("run");
+          if (runs.size() == 1) {
+            throw new IllegalStateException("as planned");
+          }
+        };
+    world.shard().execute(() -> world.machine().context.tasks().every("test", 10, work));
+    world.settle();
+    assertThat(runs).hasSizeGreaterThan(1);
+    assertThat(Defects.drain()).hasSize(1);
+
+    world.shard().execute(() -> world.runtime().unload());
+    world.settle();
+    runs.clear();
+    world.settle();
+    assertThat(runs).isEmpty();
   }
 
   @Test

@@ -9,6 +9,7 @@ import io.barnabas.coordinator.runtime.Decision;
 import io.barnabas.coordinator.runtime.StateMachine;
 import io.barnabas.environment.Internal;
 import io.barnabas.environment.Shard;
+import io.barnabas.environment.task.Stages;
 import io.barnabas.log.TopicPartition;
 import io.barnabas.metadata.acl.Operation;
 import io.barnabas.metadata.acl.ResourceType;
@@ -140,7 +141,7 @@ public final class HostedCoordinators<S extends StateMachine> {
           ShardQuestion.ask(asker, coordinators.shard(), () -> coordinators.askAll(question))
               .toCompletableFuture());
     }
-    return CompletableFuture.allOf(answers.toArray(CompletableFuture[]::new))
+    return Stages.all(answers)
         .thenApply(_ -> answers.stream().flatMap(answer -> answer.join().stream()).toList());
   }
 
@@ -151,18 +152,10 @@ public final class HostedCoordinators<S extends StateMachine> {
 
   /** Ends all coordinators; completes on the asking shard when all who waited are answered. */
   public CompletionStage<Void> stop(Shard asker) {
-    return CompletableFuture.allOf(
-        shards.stream()
-            .map(
-                coordinators ->
-                    ShardQuestion.askLater(
-                            asker,
-                            coordinators.shard(),
-                            () -> {
-                              coordinators.unload();
-                              return CompletableFuture.<Void>completedStage(null);
-                            })
-                        .toCompletableFuture())
-            .toArray(CompletableFuture[]::new));
+    return Stages.all(
+        shards,
+        coordinators ->
+            ShardQuestion.askLater(
+                asker, coordinators.shard(), () -> Stages.done().thenRun(coordinators::unload)));
   }
 }

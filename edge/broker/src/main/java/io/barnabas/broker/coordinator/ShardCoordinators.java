@@ -109,7 +109,7 @@ public final class ShardCoordinators<S extends StateMachine> implements Partitio
               .exceptionallyCompose(Stages.recovery(this::retryHere))
               .toCompletableFuture());
     }
-    return CompletableFuture.allOf(answers.toArray(CompletableFuture[]::new))
+    return Stages.all(answers)
         .thenApply(_ -> answers.stream().map(CompletableFuture::join).toList());
   }
 

@@ -8,7 +8,9 @@ import io.barnabas.coordinator.share.delivery.ShareWorld;
 import io.barnabas.coordinator.share.state.SharePartitionKey;
 import io.barnabas.coordinator.share.state.ShareState;
 import io.barnabas.coordinator.share.state.StateBatch;
-import io.barnabas.environment.task.Stages;
+import io.barnabas.environment.task.Backoff;
+import io.barnabas.environment.task.Task;
+import io.barnabas.environment.task.Tasks;
 import io.barnabas.log.TopicPartition;
 import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.metadata.image.ConfigResource;
@@ -33,14 +35,15 @@ final class HeldDeadLetters implements PartitionListener {
   private final ShareWorld world;
   private final Supplier<ClusterImage> image;
   private final SequencedMap<TopicPartition, PartitionLeader> pending = new LinkedHashMap<>();
+  private final Task task;
   private List<String> groups = List.of();
   private @Nullable Object groupsFrom;
-  private boolean isRunning;
 
   HeldDeadLetters(ShardShares shares, Supplier<ClusterImage> image) {
     this.shares = shares;
     this.world = shares.world();
     this.image = image;
+    task = new Tasks(world.shard()).loop("held dead letters", Backoff.fixed(PAUSE_MS), this::next);
   }
 
   @Override
@@ -50,10 +53,7 @@ final class HeldDeadLetters implements PartitionListener {
       return;
     }
     pending.put(partition, leader);
-    if (!isRunning) {
-      isRunning = true;
-      world.shard().timers().schedule(PAUSE_MS, this::next);
-    }
+    task.runWithin(PAUSE_MS);
   }
 
   @Override
@@ -61,11 +61,10 @@ final class HeldDeadLetters implements PartitionListener {
     pending.remove(partition);
   }
 
-  private void next() {
+  private CompletionStage<Long> next() {
     if (pending.isEmpty() || groups().isEmpty()) {
       pending.clear();
-      isRunning = false;
-      return;
+      return CompletableFuture.completedStage(Task.IDLE);
     }
     PartitionLeader leader = pending.firstEntry().getValue();
     CompletionStage<Boolean> succeeded = CompletableFuture.completedStage(true);
@@ -76,16 +75,16 @@ final class HeldDeadLetters implements PartitionListener {
                   check(leader, group).handle(outcome((_, failure) -> soFar && failure == null)),
               world.shard());
     }
-    Stages.onSuccess(succeeded, all -> onChecked(leader, all));
+    return succeeded.thenApply(all -> onChecked(leader, all));
   }
 
   /** One whose coordinator is away goes behind the others. */
-  private void onChecked(PartitionLeader leader, boolean succeeded) {
+  private long onChecked(PartitionLeader leader, boolean succeeded) {
     TopicPartition partition = leader.log().topicPartition();
     if (pending.remove(partition, leader) && !succeeded) {
       pending.put(partition, leader);
     }
-    world.shard().timers().schedule(succeeded ? 0 : PAUSE_MS, this::next);
+    return succeeded ? 0 : PAUSE_MS;
   }
 
   /** Those with a dead-letter topic. A call to a coordinator would create the state topic. */

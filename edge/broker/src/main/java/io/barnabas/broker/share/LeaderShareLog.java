@@ -98,12 +98,7 @@ final class LeaderShareLog implements ShareLog {
   /** After a storage error, members fetch again without a pause. */
   private CompletionStage<Void> whenRetryIsDue() {
     long nowNs = shard.clock().monotonicNs();
-    if (nowNs >= retryNs) {
-      return CompletableFuture.completedStage(null);
-    }
-    CompletableFuture<Void> due = new CompletableFuture<>();
-    shard.timers().schedule((retryNs - nowNs) / 1_000_000, () -> due.complete(null));
-    return due;
+    return nowNs >= retryNs ? Stages.done() : Stages.after(shard, (retryNs - nowNs) / 1_000_000);
   }
 
   @Override

@@ -19,6 +19,8 @@ import io.barnabas.coordinator.share.delivery.ShareCounts;
 import io.barnabas.coordinator.share.delivery.SharePartition;
 import io.barnabas.coordinator.share.delivery.ShareWorld;
 import io.barnabas.coordinator.share.state.SharePartitionKey;
+import io.barnabas.environment.task.Task;
+import io.barnabas.environment.task.Tasks;
 import io.barnabas.log.TopicPartition;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.RefusedException;
@@ -40,11 +42,12 @@ final class ShardShares implements PartitionListener {
   private final ReadMemory readMemory;
   private final Map<TopicPartition, Map<String, SharePartition>> open = new LinkedHashMap<>();
   private final Set<SharePartition> used = new HashSet<>();
-  private boolean isSweepScheduled;
+  private final Task sweeper;
 
   ShardShares(ShareWorld world) {
     this.world = world;
     this.readMemory = new ReadMemory(world.shard());
+    sweeper = new Tasks(world.shard()).timer("idle share partitions", this::sweep);
   }
 
   ShareWorld world() {
@@ -78,7 +81,7 @@ final class ShardShares implements PartitionListener {
         new SharePartition(world, key, log, () -> remove(partition, key.groupId()));
     open.computeIfAbsent(partition, _ -> new LinkedHashMap<>()).put(key.groupId(), opened);
     used.add(opened);
-    scheduleSweep();
+    sweeper.runWithin(SWEEP_INTERVAL_MS);
     return opened;
   }
 
@@ -99,15 +102,7 @@ final class ShardShares implements PartitionListener {
     List.copyOf(open.getOrDefault(partition, Map.of()).values()).forEach(it -> it.close(why));
   }
 
-  private void scheduleSweep() {
-    if (!isSweepScheduled && !open.isEmpty()) {
-      isSweepScheduled = true;
-      world.shard().timers().schedule(SWEEP_INTERVAL_MS, this::sweep);
-    }
-  }
-
   private void sweep() {
-    isSweepScheduled = false;
     var why =
         new RefusedException(ErrorCode.NOT_LEADER_OR_FOLLOWER, "The share partition was idle");
     open.values().stream()
@@ -116,7 +111,7 @@ final class ShardShares implements PartitionListener {
         .toList()
         .forEach(it -> it.close(why));
     used.clear();
-    scheduleSweep();
+    sweeper.runIn(open.isEmpty() ? Task.IDLE : SWEEP_INTERVAL_MS);
   }
 
   List<SharePartitionFigures> figures() {

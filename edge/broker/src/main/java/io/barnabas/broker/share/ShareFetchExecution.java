@@ -7,6 +7,7 @@ import io.barnabas.coordinator.share.delivery.Demand;
 import io.barnabas.coordinator.share.delivery.SharePartition;
 import io.barnabas.environment.Shard;
 import io.barnabas.environment.Timers;
+import io.barnabas.environment.task.Defects;
 import io.barnabas.environment.task.Stages;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -106,6 +107,16 @@ public final class ShareFetchExecution {
       return;
     }
     isAdvancing = true;
+    try {
+      takeSteps();
+    } catch (RuntimeException defect) {
+      Defects.report(defect);
+      end();
+    }
+    isAdvancing = false;
+  }
+
+  private void takeSteps() {
     while (!isReading && !done.isDone()) {
       boolean mayAcquire = minBytes <= 1 || hasEnough || isStopped || !result.failures().isEmpty();
       if (mayAcquire && !measured.isEmpty()) {
@@ -124,7 +135,6 @@ public final class ShareFetchExecution {
         break;
       }
     }
-    isAdvancing = false;
   }
 
   private void measure(Target target) {

@@ -16,7 +16,8 @@ import io.barnabas.coordinator.share.state.ShareStateAdmin;
 import io.barnabas.coordinator.share.state.ShareStateStore;
 import io.barnabas.coordinator.share.state.ShareStateSummary;
 import io.barnabas.environment.Shard;
-import io.barnabas.environment.task.Stages;
+import io.barnabas.environment.task.Backoff;
+import io.barnabas.environment.task.Tasks;
 import io.barnabas.log.TopicPartition;
 import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.metadata.image.TopicImage;
@@ -30,16 +31,14 @@ import io.barnabas.protocol.message.ReadShareGroupStateSummaryResponse;
 import io.barnabas.protocol.message.WriteShareGroupStateResponse;
 import java.util.OptionalInt;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
 /** Takes one shard's calls to the share coordinator of their key, on this broker or another. */
 final class ShareStateClient implements ShareStateStore, ShareStateAdmin {
-  private static final long RETRY_MS = 20;
-  private static final long PATIENCE_NS = TimeUnit.SECONDS.toNanos(5);
+  private static final Backoff RETRY = new Backoff(20, 250);
+  private static final long PATIENCE_MS = 5_000;
 
   /** The last is for a coordinator whose metadata is behind ours. */
   private static final Set<ErrorCode> RETRIED =
@@ -51,6 +50,7 @@ final class ShareStateClient implements ShareStateStore, ShareStateAdmin {
           ErrorCode.UNKNOWN_TOPIC_OR_PARTITION);
 
   private final Shard shard;
+  private final Tasks tasks;
   private final HostedCoordinators<ShareCoordinator> own;
   private final OtherBrokers others;
   private final TopicCreation topics;
@@ -63,6 +63,7 @@ final class ShareStateClient implements ShareStateStore, ShareStateAdmin {
       TopicCreation topics,
       Supplier<ClusterImage> image) {
     this.shard = shard;
+    this.tasks = new Tasks(shard);
     this.own = own;
     this.others = others;
     this.topics = topics;
@@ -185,36 +186,15 @@ final class ShareStateClient implements ShareStateStore, ShareStateAdmin {
 
   private <T> CompletionStage<T> patiently(
       SharePartitionKey key, Supplier<CompletionStage<T>> call) {
-    CompletableFuture<T> outcome = new CompletableFuture<>();
-    attempt(key, call, outcome, shard.clock().monotonicNs());
-    return outcome;
-  }
-
-  private <T> void attempt(
-      SharePartitionKey key,
-      Supplier<CompletionStage<T>> call,
-      CompletableFuture<T> outcome,
-      long beganNs) {
-    Stages.whenDone(
-        call.get(),
-        (result, failure) -> {
-          long spentNs = shard.clock().monotonicNs() - beganNs;
-          if (failure == null) {
-            outcome.complete(result);
-          } else if (spentNs < PATIENCE_NS && isRetried(key, failure)) {
-            long delayMs = RETRY_MS + TimeUnit.NANOSECONDS.toMillis(spentNs) / 10;
-            shard.timers().schedule(delayMs, () -> attempt(key, call, outcome, beganNs));
-          } else {
-            outcome.completeExceptionally(failure);
-          }
-        });
+    return tasks.retry(
+        "share state administration", RETRY, PATIENCE_MS, it -> isRetried(key, it), call);
   }
 
   private boolean isRetried(SharePartitionKey key, Throwable failure) {
     TopicImage topic = image.get().topics().find(key.topicId());
     return topic != null
         && topic.partition(key.partition()) != null
-        && Stages.causeOf(failure) instanceof RefusedException refusal
+        && failure instanceof RefusedException refusal
         && RETRIED.contains(refusal.error());
   }
 }

@@ -162,7 +162,9 @@ class ClientsInAccidentsTest {
     assertThat(heartbeat(client, 0).errorCode())
         .isEqualTo(ErrorCode.COORDINATOR_NOT_AVAILABLE.code());
     OffsetFetchResponse read = client.ask(5, new OffsetFetchRequest().groupId(GROUP).topics(null));
-    assertThat(read.errorCode()).as("reads go on").isZero();
+    assertThat(read.errorCode())
+        .as("it may be deposed")
+        .isEqualTo(ErrorCode.NOT_COORDINATOR.code());
   }
 
   private static ConsumerGroupHeartbeatResponse heartbeat(WireClient client, int epoch) {

@@ -106,10 +106,11 @@ class OffsetSyncTest {
     both.settle();
     assertThat(LinkedClusters.error(coordinator.ask(10, copy)))
         .isEqualTo(ErrorCode.UNKNOWN_TOPIC_ID);
+    assertThat(offsets()).containsOnly(5L);
+    // This shuts out the followers too, so the coordinator neither commits nor answers reads.
     both.addAcls(both.destination, "DENY User:* CLUSTER_ACTION CLUSTER kafka-cluster");
     both.settle();
     assertThat(LinkedClusters.error(coordinator.ask(10, copy)))
         .isEqualTo(ErrorCode.CLUSTER_AUTHORIZATION_FAILED);
-    assertThat(offsets()).containsOnly(5L);
   }
 }

@@ -5,6 +5,7 @@ import io.barnabas.coordinator.group.GroupType;
 import io.barnabas.coordinator.group.OffsetCommitter;
 import io.barnabas.coordinator.group.OffsetsUnused;
 import io.barnabas.coordinator.group.PartitionCommitCheck;
+import io.barnabas.coordinator.group.member.Deadline;
 import io.barnabas.coordinator.runtime.CoordinatorContext;
 import io.barnabas.coordinator.runtime.CoordinatorRecord;
 import io.barnabas.coordinator.runtime.HeapAccount;
@@ -44,7 +45,7 @@ public final class ClassicGroup implements Group {
   ClassicGroup(String groupId, CoordinatorContext context) {
     this.groupId = groupId;
     this.context = context;
-    phaseEnd = new Deadline(context);
+    phaseEnd = new Deadline(context.clock(), context.timers());
     stateSinceMs = context.clock().wallMs();
     weigh();
   }

@@ -95,15 +95,7 @@ public final class ClassicGroups {
       records.addAll(former.tombstones());
     }
     records.add(GroupRecords.created(group));
-    return new Decision<>(
-        records,
-        joined.response(),
-        new Decision.Outcome() {
-          @Override
-          public void failed(ErrorCode error) {
-            group.die(error);
-          }
-        });
+    return new Decision<>(records, joined.response(), Decision.Outcome.of(() -> {}, group::die));
   }
 
   /**

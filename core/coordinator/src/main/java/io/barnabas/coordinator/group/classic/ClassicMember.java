@@ -1,5 +1,6 @@
 package io.barnabas.coordinator.group.classic;
 
+import io.barnabas.coordinator.group.member.Deadline;
 import io.barnabas.coordinator.runtime.HeapAccount;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.message.JoinGroupResponse;

@@ -1,5 +1,6 @@
 package io.barnabas.coordinator.group.classic;
 
+import io.barnabas.coordinator.group.member.Deadline;
 import io.barnabas.coordinator.runtime.HeapAccount;
 import java.util.HashMap;
 import java.util.List;

@@ -1,5 +1,6 @@
 package io.barnabas.coordinator.group.classic;
 
+import io.barnabas.coordinator.group.member.Deadline;
 import io.barnabas.coordinator.runtime.CoordinatorContext;
 import io.barnabas.coordinator.runtime.CoordinatorRecord;
 import io.barnabas.protocol.coordinator.GroupMetadataKey;
@@ -92,7 +93,8 @@ final class GroupRecords {
     MemberIdentity identity =
         new MemberIdentity(
             stored.memberId(), stored.groupInstanceId(), stored.clientId(), stored.clientHost());
-    ClassicMember member = new ClassicMember(identity, terms, new Deadline(context));
+    ClassicMember member =
+        new ClassicMember(identity, terms, new Deadline(context.clock(), context.timers()));
     member.assignment(ClassicProtocol.copy(stored.assignment()));
     return member;
   }

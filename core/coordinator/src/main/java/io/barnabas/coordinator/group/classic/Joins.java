@@ -5,6 +5,7 @@ import io.barnabas.coordinator.group.classic.ClassicState.Dead;
 import io.barnabas.coordinator.group.classic.ClassicState.Empty;
 import io.barnabas.coordinator.group.classic.ClassicState.PreparingRebalance;
 import io.barnabas.coordinator.group.classic.ClassicState.Stable;
+import io.barnabas.coordinator.group.member.Deadline;
 import io.barnabas.coordinator.runtime.CoordinatorContext;
 import io.barnabas.coordinator.runtime.CoordinatorRecord;
 import io.barnabas.coordinator.runtime.Decision;
@@ -118,7 +119,9 @@ final class Joins {
   private List<CoordinatorRecord> add(ClassicGroup group, Joining joining, String memberId) {
     ClassicMember member =
         new ClassicMember(
-            joining.identity(memberId), MemberTerms.of(joining.request()), new Deadline(context));
+            joining.identity(memberId),
+            MemberTerms.of(joining.request()),
+            new Deadline(context.clock(), context.timers()));
     member.isNew(true);
     member.awaitJoin(joining.answer());
     group.add(member, joining.request().protocolType());

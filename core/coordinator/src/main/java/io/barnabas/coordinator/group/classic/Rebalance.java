@@ -6,12 +6,13 @@ import io.barnabas.coordinator.group.classic.ClassicState.Dead;
 import io.barnabas.coordinator.group.classic.ClassicState.Empty;
 import io.barnabas.coordinator.group.classic.ClassicState.PreparingRebalance;
 import io.barnabas.coordinator.group.classic.ClassicState.Stable;
+import io.barnabas.coordinator.group.member.Deadline;
 import io.barnabas.coordinator.runtime.CoordinatorContext;
 import io.barnabas.coordinator.runtime.CoordinatorRecord;
-import io.barnabas.coordinator.runtime.Decision;
 import io.barnabas.protocol.ErrorCode;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -154,7 +155,7 @@ final class Rebalance {
   }
 
   void endSessionIn(ClassicGroup group, ClassicMember member, int delayMs) {
-    member.session().set(delayMs, () -> unasked(group, () -> sessionOver(group, member)));
+    member.session().set(delayMs, deciding(group, () -> sessionOver(group, member)));
   }
 
   private List<CoordinatorRecord> sessionOver(ClassicGroup group, ClassicMember member) {
@@ -167,9 +168,9 @@ final class Rebalance {
 
   /** Keeps a place for somebody who was told to join with this id. */
   void expect(ClassicGroup group, String memberId, int sessionTimeoutMs) {
-    Deadline deadline = new Deadline(context);
+    Deadline deadline = new Deadline(context.clock(), context.timers());
     group.expected().add(memberId, deadline);
-    deadline.set(sessionTimeoutMs, () -> unasked(group, () -> expectNoMore(group, memberId)));
+    deadline.set(sessionTimeoutMs, deciding(group, () -> expectNoMore(group, memberId)));
   }
 
   List<CoordinatorRecord> expectNoMore(ClassicGroup group, String memberId) {
@@ -178,7 +179,7 @@ final class Rebalance {
   }
 
   private void endPhaseIn(ClassicGroup group, int delayMs) {
-    group.phaseEnd().set(delayMs, () -> unasked(group, () -> phaseOver(group)));
+    group.phaseEnd().set(delayMs, deciding(group, () -> phaseOver(group)));
   }
 
   private List<CoordinatorRecord> phaseOver(ClassicGroup group) {
@@ -210,12 +211,9 @@ final class Rebalance {
   }
 
   /** What time decides, unless the group is gone: deleted, converted or unloaded. */
-  private Decision<Void> unasked(ClassicGroup group, RecordsOf step) {
-    boolean current = groups.find(group.groupId()) == group;
-    return Unasked.decide(current ? step.records() : List.of());
-  }
-
-  private interface RecordsOf {
-    List<CoordinatorRecord> records();
+  private Runnable deciding(ClassicGroup group, Supplier<List<CoordinatorRecord>> step) {
+    return () ->
+        context.decide(
+            () -> Unasked.decide(groups.find(group.groupId()) == group ? step.get() : List.of()));
   }
 }

@@ -5,6 +5,7 @@ import io.barnabas.coordinator.group.classic.ClassicState.Dead;
 import io.barnabas.coordinator.group.classic.ClassicState.Empty;
 import io.barnabas.coordinator.group.classic.ClassicState.PreparingRebalance;
 import io.barnabas.coordinator.group.classic.ClassicState.Stable;
+import io.barnabas.coordinator.group.member.Deadline;
 import io.barnabas.coordinator.runtime.CoordinatorContext;
 import io.barnabas.coordinator.runtime.Decision;
 import io.barnabas.protocol.ErrorCode;
@@ -51,7 +52,9 @@ final class StaticRejoins {
     former.dismiss(former.memberId(), ErrorCode.FENCED_INSTANCE_ID);
     ClassicMember successor =
         new ClassicMember(
-            joining.identity(memberId), MemberTerms.of(joining.request()), new Deadline(context));
+            joining.identity(memberId),
+            MemberTerms.of(joining.request()),
+            new Deadline(context.clock(), context.timers()));
     successor.assignment(former.assignment());
     successor.awaitJoin(joining.answer());
     group.roster().replace(former, successor);
@@ -65,17 +68,9 @@ final class StaticRejoins {
     return new Decision<>(
         List.of(GroupRecords.of(group, ClassicMember::assignment)),
         joining.answer(),
-        new Decision.Outcome() {
-          @Override
-          public void committed() {
-            succession.successor().answerJoin(succession.answer(joining));
-          }
-
-          @Override
-          public void failed(ErrorCode error) {
-            undo(succession, joining, error);
-          }
-        });
+        Decision.Outcome.of(
+            () -> succession.successor().answerJoin(succession.answer(joining)),
+            error -> undo(succession, joining, error)));
   }
 
   /** The former member is what the log knows of; unless the group has gone on with the new one. */

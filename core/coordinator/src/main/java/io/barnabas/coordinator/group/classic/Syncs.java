@@ -106,24 +106,20 @@ final class Syncs {
     return new Decision<>(
         List.of(GroupRecords.of(group, member -> assignment(assignments, member))),
         answer,
-        new Decision.Outcome() {
-          @Override
-          public void committed() {
-            CompletingRebalance completing = completes(group, generation);
-            if (completing != null) {
-              settle(group, completing, assignments);
-            }
-          }
-
-          @Override
-          public void failed(ErrorCode error) {
-            if (completes(group, generation) != null) {
-              rebalance.forgetAssignments(group, error);
-              context.decide(
-                  () -> Unasked.decide(rebalance.changed(group, "could not write: " + error)));
-            }
-          }
-        });
+        Decision.Outcome.of(
+            () -> {
+              CompletingRebalance completing = completes(group, generation);
+              if (completing != null) {
+                settle(group, completing, assignments);
+              }
+            },
+            error -> {
+              if (completes(group, generation) != null) {
+                rebalance.forgetAssignments(group, error);
+                context.decide(
+                    () -> Unasked.decide(rebalance.changed(group, "could not write: " + error)));
+              }
+            }));
   }
 
   /**

@@ -53,21 +53,11 @@ public final class ClassicMembers {
   public Decision<JoinGroupResponse> join(
       ConsumerGroup group, JoinGroupRequest request, Requester requester) {
     Decision<JoinGroupResponse> decision = joins.join(group, request, requester);
+    Runnable awaitSync =
+        () -> Stages.onSuccess(decision.response(), joined -> expectSync(group, joined));
     return sessions.guarded(
         group.groupId(),
-        decision.withOutcome(
-            new Decision.Outcome() {
-              @Override
-              public void committed() {
-                decision.outcome().committed();
-                Stages.onSuccess(decision.response(), joined -> expectSync(group, joined));
-              }
-
-              @Override
-              public void failed(ErrorCode error) {
-                decision.outcome().failed(error);
-              }
-            }));
+        decision.withOutcome(decision.outcome().and(Decision.Outcome.of(awaitSync, _ -> {}))));
   }
 
   private void expectSync(ConsumerGroup group, JoinGroupResponse joined) {

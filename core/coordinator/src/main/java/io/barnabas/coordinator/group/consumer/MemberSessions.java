@@ -8,7 +8,6 @@ import io.barnabas.coordinator.group.member.MemberTimers.Kind;
 import io.barnabas.coordinator.runtime.CoordinatorContext;
 import io.barnabas.coordinator.runtime.CoordinatorRecord;
 import io.barnabas.coordinator.runtime.Decision;
-import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.coordinator.ConsumerGroupMetadataKey;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -138,26 +137,22 @@ final class MemberSessions {
     if (decision.records().isEmpty()) {
       return decision;
     }
-    boolean rebalances = decision.records().stream().anyMatch(MemberSessions::isNewEpoch);
-    return decision.withOutcome(
-        new Decision.Outcome() {
-          @Override
-          public void committed() {
-            decision.outcome().committed();
-            if (rebalances) {
-              metrics.onRebalanced(GroupType.CONSUMER);
-            }
-          }
+    Decision.Outcome own =
+        Decision.Outcome.of(() -> countRebalance(decision), _ -> watchAgain(groupId));
+    return decision.withOutcome(decision.outcome().and(own));
+  }
 
-          @Override
-          public void failed(ErrorCode error) {
-            decision.outcome().failed(error);
-            if (groups.find(groupId) instanceof ConsumerGroup group) {
-              group.forgetCheck();
-              watch(group);
-            }
-          }
-        });
+  private void countRebalance(Decision<?> decision) {
+    if (decision.records().stream().anyMatch(MemberSessions::isNewEpoch)) {
+      metrics.onRebalanced(GroupType.CONSUMER);
+    }
+  }
+
+  private void watchAgain(String groupId) {
+    if (groups.find(groupId) instanceof ConsumerGroup group) {
+      group.forgetCheck();
+      watch(group);
+    }
   }
 
   private static boolean isNewEpoch(CoordinatorRecord record) {

@@ -4,7 +4,7 @@ import io.barnabas.protocol.primitive.Uuid;
 
 /** Removes what groups committed for a topic that has been deleted. */
 record DeletedTopicRule(CommittedOffsets offsets, String topic, Uuid topicId)
-    implements Sweep.Rule {
+    implements Sweeps.Rule {
 
   @Override
   public void collect(String groupId, TombstoneBatch piece) {

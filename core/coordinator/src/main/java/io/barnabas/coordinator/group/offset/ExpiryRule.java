@@ -10,7 +10,7 @@ import java.util.function.Supplier;
  * Removes offsets that nobody has used for the time of retention (KIP-211), and empty groups that
  * have no offset left.
  */
-final class ExpiryRule implements Sweep.Rule {
+final class ExpiryRule implements Sweeps.Rule {
   private final CommittedOffsets offsets;
   private final PendingOffsets pending;
   private final KnownGroups groups;

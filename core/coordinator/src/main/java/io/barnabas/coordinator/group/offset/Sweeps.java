@@ -2,22 +2,39 @@ package io.barnabas.coordinator.group.offset;
 
 import io.barnabas.coordinator.group.Group;
 import io.barnabas.coordinator.runtime.CoordinatorContext;
-import io.barnabas.environment.Timers.Timer;
+import io.barnabas.coordinator.runtime.Decision;
+import io.barnabas.environment.task.Backoff;
+import io.barnabas.environment.task.Defects;
+import io.barnabas.environment.task.Task;
+import io.barnabas.environment.task.Tasks;
 import io.barnabas.protocol.primitive.Uuid;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Set;
-import org.jspecify.annotations.Nullable;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
 
-/** The removal of offsets that no client asks for: by the clock, and with deleted topics. */
+/**
+ * Removes the offsets that no client asks to remove: by the clock, and with deleted topics. A sweep
+ * decides a piece when the one before is committed, so that neither the shard nor the log is held
+ * up.
+ */
 final class Sweeps {
+  /** What is to be removed. */
+  interface Rule {
+    /**
+     * Adds a group's tombstones until the piece is full. It is asked again for a group with which
+     * that happened, when the first ones are replayed.
+     */
+    void collect(String groupId, TombstoneBatch piece);
+  }
+
+  private static final Backoff RETRY = Backoff.fixed(1_000);
+
   private final CoordinatorContext context;
+  private final Tasks tasks;
   private final CommittedOffsets offsets;
   private final KnownGroups groups;
   private final ExpiryRule expiry;
   private final long checkIntervalMs;
-  private final Set<Sweep> running = new HashSet<>();
-  private @Nullable Timer nextCheck;
 
   Sweeps(
       CoordinatorContext context,
@@ -26,6 +43,7 @@ final class Sweeps {
       ExpiryRule expiry,
       long checkIntervalMs) {
     this.context = context;
+    this.tasks = context.tasks();
     this.offsets = offsets;
     this.groups = groups;
     this.expiry = expiry;
@@ -34,37 +52,56 @@ final class Sweeps {
 
   /** From now on offsets expire. */
   void start() {
-    nextCheck = context.timers().schedule(checkIntervalMs, this::check);
+    Sweep sweep = new Sweep(() -> groups.all().stream().map(Group::groupId).toList(), expiry);
+    tasks.loop("offset expiry", RETRY, () -> sweep.step(checkIntervalMs)).runIn(checkIntervalMs);
   }
 
   void stop() {
-    if (nextCheck != null) {
-      nextCheck.cancel();
-    }
-    running.forEach(Sweep::cancel);
-    running.clear();
+    tasks.close();
   }
 
   /** A topic is gone, and with it what was committed for it. */
   void onTopicDeleted(String topic, Uuid topicId) {
-    List<String> groupIds = List.copyOf(offsets.groupIds());
-    run(groupIds, new DeletedTopicRule(offsets, topic, topicId), () -> {});
+    Rule rule = new DeletedTopicRule(offsets, topic, topicId);
+    Sweep sweep = new Sweep(() -> List.copyOf(offsets.groupIds()), rule);
+    tasks.loop("offsets of deleted topics", RETRY, () -> sweep.step(Task.IDLE)).runNow();
   }
 
-  private void check() {
-    List<String> groupIds = groups.all().stream().map(Group::groupId).toList();
-    run(groupIds, expiry, this::start);
-  }
+  private final class Sweep {
+    private final Supplier<List<String>> groupIds;
+    private final Rule rule;
 
-  private void run(List<String> groupIds, Sweep.Rule rule, Runnable then) {
-    Sweep[] sweep = new Sweep[1];
-    Runnable onEnd =
-        () -> {
-          running.remove(sweep[0]);
-          then.run();
-        };
-    sweep[0] = new Sweep(context, groupIds, rule, onEnd);
-    running.add(sweep[0]);
-    sweep[0].run();
+    /** Not a view: groups come and go meanwhile. */
+    private List<String> left = List.of();
+
+    Sweep(Supplier<List<String>> groupIds, Rule rule) {
+      this.groupIds = groupIds;
+      this.rule = rule;
+    }
+
+    /** Completes with the pause before the next piece, or the one after the last. */
+    CompletionStage<Long> step(long lastPauseMs) {
+      left = left.isEmpty() ? groupIds.get() : left;
+      return context
+          .ask(this::piece)
+          .thenApply(
+              rest -> {
+                left = rest.isEmpty() ? List.of() : rest;
+                return rest.isEmpty() ? lastPauseMs : 0;
+              });
+    }
+
+    private Decision<List<String>> piece() {
+      TombstoneBatch piece = new TombstoneBatch();
+      int place = 0;
+      while (place < left.size() && !piece.isLong()) {
+        String groupId = left.get(place);
+        Defects.guard(() -> rule.collect(groupId, piece));
+        if (!piece.isFull()) {
+          place++;
+        }
+      }
+      return Decision.of(piece.records(), left.subList(place, left.size()));
+    }
   }
 }

@@ -3,6 +3,7 @@ package io.barnabas.coordinator.group.regex;
 import io.barnabas.coordinator.group.TopicCatalog;
 import io.barnabas.coordinator.group.TopicCatalog.Topic;
 import io.barnabas.environment.Timers;
+import io.barnabas.environment.task.Stages;
 import java.util.Collections;
 import java.util.Iterator;
 import java.util.List;
@@ -34,15 +35,19 @@ final class TopicMatching {
   }
 
   CompletionStage<SortedMap<String, SortedSet<String>>> begin() {
-    takeTurn();
+    goOn();
     return result;
+  }
+
+  private void goOn() {
+    Stages.onFailure(Stages.done().thenRun(this::takeTurn), result::completeExceptionally);
   }
 
   private void takeTurn() {
     long steps = 0;
     while (topics.hasNext()) {
       if (steps >= STEPS_PER_TURN) {
-        timers.schedule(0, this::takeTurn);
+        timers.schedule(0, this::goOn);
         return;
       }
       steps += match(topics.next().name());

@@ -8,6 +8,7 @@ import io.barnabas.coordinator.runtime.Decision;
 import io.barnabas.coordinator.runtime.StateBudget;
 import io.barnabas.coordinator.share.state.SharePartitionKey;
 import io.barnabas.coordinator.share.state.ShareStateAdmin;
+import io.barnabas.environment.task.Backoff;
 import io.barnabas.environment.task.Stages;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.RefusedException;
@@ -52,7 +53,7 @@ final class ShareStates {
   private final GroupProtocol.Host host;
   private final ShareStateAdmin admin;
   private final ShareAssignments assignments;
-  private final int maxRetryMs;
+  private final Backoff retry;
   private final Map<String, CompletableFuture<Void>> running = new HashMap<>();
   private final Map<String, CompletableFuture<Void>> joins = new HashMap<>();
 
@@ -64,7 +65,7 @@ final class ShareStates {
     this.host = host;
     this.admin = admin;
     this.assignments = assignments;
-    this.maxRetryMs = maxRetryMs;
+    this.retry = new Backoff(FIRST_RETRY_MS, maxRetryMs);
   }
 
   boolean isBusy(String groupId) {
@@ -119,9 +120,10 @@ final class ShareStates {
     int stateEpoch = change.epoch();
     return Decision.Outcome.of(
         () ->
-            Stages.onSuccess(
-                initialize(starts, stateEpoch),
-                errors -> onInitialized(groupId, partitions, errors, operation)),
+            Stages.onFailure(
+                initialize(starts, stateEpoch)
+                    .thenAccept(errors -> onInitialized(groupId, partitions, errors, operation)),
+                _ -> end(groupId, operation)),
         _ -> end(groupId, operation));
   }
 
@@ -151,7 +153,7 @@ final class ShareStates {
   private long retryMs(String groupId) {
     int failures =
         host.groups().find(groupId) instanceof ShareGroup group ? group.countFailure() : 0;
-    return Math.min(maxRetryMs, FIRST_RETRY_MS << Math.min(failures, 16));
+    return retry.nominalMs(failures + 1);
   }
 
   /** Members get the partitions at once. */
@@ -202,16 +204,15 @@ final class ShareStates {
   private static CompletionStage<Map<SharePartitionKey, RefusedException>> forAll(
       Collection<SharePartitionKey> keys, Function<SharePartitionKey, CompletionStage<Void>> call) {
     Map<SharePartitionKey, RefusedException> errors = new TreeMap<>();
-    List<CompletableFuture<?>> calls = new ArrayList<>();
-    for (SharePartitionKey key : keys) {
-      calls.add(
-          call.apply(key)
-              .handle(
-                  outcome(
-                      (_, failure) -> failure == null ? null : errors.put(key, refusal(failure))))
-              .toCompletableFuture());
-    }
-    return CompletableFuture.allOf(calls.toArray(CompletableFuture[]::new)).thenApply(_ -> errors);
+    return Stages.all(
+            keys,
+            key ->
+                Stages.attempt(() -> call.apply(key))
+                    .handle(
+                        outcome(
+                            (_, failure) ->
+                                failure == null ? null : errors.put(key, refusal(failure)))))
+        .thenApply(_ -> errors);
   }
 
   private static RefusedException refusal(Throwable failure) {

@@ -1,5 +1,6 @@
 package io.barnabas.coordinator.share.delivery;
 
+import io.barnabas.environment.task.Defects;
 import io.barnabas.environment.task.Stages;
 import io.barnabas.protocol.RefusedException;
 import io.barnabas.record.RecordBatch;
@@ -82,11 +83,9 @@ final class Acquisitions {
     boolean isReadCommitted = settings.get().isReadCommitted();
     long end = intake.log().endOffset(isReadCommitted);
     long expectedBytes = Math.max(MIN_READ_BYTES, acquisition.missingRecords() * bytesPerRecord);
+    int maxBytes = (int) Math.min(expectedBytes, acquisition.missingBytes());
     Stages.whenDone(
-        intake
-            .log()
-            .read(
-                offset, (int) Math.min(expectedBytes, acquisition.missingBytes()), isReadCommitted)
+        Stages.attempt(() -> intake.log().read(offset, maxBytes, isReadCommitted))
             .thenAccept(
                 slice -> {
                   if (!turn.result().isDone()) {
@@ -120,7 +119,7 @@ final class Acquisitions {
     Acquired acquired = acquisition.result();
     turns.remove();
     isReading = false;
-    onAcquired.accept(acquired);
+    Defects.guard(() -> onAcquired.accept(acquired));
     if (failure != null && acquisition.isEmpty()) {
       turn.result().completeExceptionally(failure);
     } else {

@@ -4,36 +4,34 @@ import io.barnabas.coordinator.share.state.SharePartitionKey;
 import io.barnabas.coordinator.share.state.ShareProgress;
 import io.barnabas.coordinator.share.state.ShareState;
 import io.barnabas.coordinator.share.state.ShareStateSummary;
+import io.barnabas.environment.task.Backoff;
 import io.barnabas.environment.task.Stages;
+import io.barnabas.environment.task.Tasks;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.RefusedException;
+import java.util.Objects;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
+import org.jspecify.annotations.Nullable;
 
 /** One share partition's calls to its coordinator, each repeated until it succeeds or is fenced. */
 final class CoordinatorCalls {
-  private static final Logger log = LoggerFactory.getLogger(CoordinatorCalls.class);
-  private static final long FIRST_RETRY_MS = 10;
-  private static final long MAX_RETRY_MS = 500;
-
-  /** After about five seconds. */
-  private static final int WARNING_ATTEMPT = 15;
+  private static final Backoff RETRY = new Backoff(10, 500);
 
   private final ShareWorld world;
   private final SharePartitionKey key;
   private final int leaderEpoch;
   private final Consumer<RefusedException> onFenced;
+  private final Tasks tasks;
   private int stateEpoch;
-  private boolean isClosed;
 
   /**
    * @param onFenced hears what clients are told when the share partition can't go on
    */
   CoordinatorCalls(
       ShareWorld world,
+      Tasks tasks,
       SharePartitionKey key,
       int leaderEpoch,
       Consumer<RefusedException> onFenced) {
@@ -41,6 +39,12 @@ final class CoordinatorCalls {
     this.key = key;
     this.leaderEpoch = leaderEpoch;
     this.onFenced = onFenced;
+    this.tasks = tasks;
+  }
+
+  /** Of the share partition, which end with it. */
+  Tasks tasks() {
+    return tasks;
   }
 
   int stateEpoch() {
@@ -53,73 +57,46 @@ final class CoordinatorCalls {
         state -> {
           stateEpoch = state.stateEpoch();
           then.accept(state.progress());
-        },
-        0);
+        });
   }
 
   void write(ShareProgress progress, Runnable then) {
     ShareState write = new ShareState(stateEpoch, leaderEpoch, progress);
-    attempt(() -> world.store().write(key, write), _ -> then.run(), 0);
+    attempt(() -> world.store().write(key, write), _ -> then.run());
   }
 
   void readSummary(Consumer<ShareStateSummary> then) {
-    attempt(() -> world.store().readSummary(key), then, 0);
+    attempt(() -> world.store().readSummary(key), then);
   }
 
-  void close() {
-    isClosed = true;
-  }
-
-  private <T> void attempt(Supplier<CompletionStage<T>> call, Consumer<T> then, int failures) {
-    if (isClosed) {
-      return;
-    }
+  /** Goes on in a turn of its own. After a defect the share partition is loaded again. */
+  private <T> void attempt(Supplier<CompletionStage<T>> call, Consumer<T> then) {
     Stages.whenDone(
-        call.get(),
-        (result, failure) ->
-            inOwnTurn(
-                () -> {
-                  if (failure == null) {
-                    then.accept(result);
-                  } else {
-                    onFailure(failure, failures, () -> attempt(call, then, failures + 1));
-                  }
-                }));
+        tasks.retry("share state", RETRY, Long.MAX_VALUE, cause -> told(cause) == null, call),
+        (result, cause) ->
+            world
+                .shard()
+                .execute(
+                    () -> run(cause == null ? () -> then.accept(result) : () -> fence(cause))));
   }
 
-  /** A stage would swallow a defect, and leave the share partition waiting for ever. */
-  private void inOwnTurn(Runnable task) {
-    world.shard().execute(() -> run(task));
-  }
-
-  private void run(Runnable task) {
-    try {
-      if (!isClosed) {
-        task.run();
-      }
-    } catch (RuntimeException defect) {
-      log.error("Share partition {} failed, and is loaded again", key, defect);
-      fence(ErrorCode.UNKNOWN_SERVER_ERROR, "the broker failed; its log says more");
+  private void run(Runnable action) {
+    if (!tasks.isClosed()) {
+      Stages.onFailure(Stages.done().thenRun(action), this::fence);
     }
   }
 
-  private void onFailure(Throwable failure, int failures, Runnable retry) {
-    Throwable cause = Stages.causeOf(failure);
-    String why = String.valueOf(cause.getMessage());
-    switch (cause instanceof RefusedException it ? it.error() : ErrorCode.UNKNOWN_SERVER_ERROR) {
-      case FENCED_LEADER_EPOCH, FENCED_STATE_EPOCH -> fence(ErrorCode.NOT_LEADER_OR_FOLLOWER, why);
-      case INVALID_REQUEST, GROUP_ID_NOT_FOUND -> fence(ErrorCode.UNKNOWN_SERVER_ERROR, why);
-      default -> {
-        if (failures == WARNING_ATTEMPT) {
-          log.warn("Share partition {} waits for its coordinator: {}", key, cause.toString());
-        }
-        long delayMs = Math.min(MAX_RETRY_MS, FIRST_RETRY_MS << Math.min(failures, 8));
-        world.shard().timers().schedule(delayMs, retry);
-      }
-    }
+  /** What clients are told of a failure; null if the call is retried. */
+  private static @Nullable ErrorCode told(Throwable cause) {
+    return switch (cause instanceof RefusedException it ? it.error() : ErrorCode.NONE) {
+      case FENCED_LEADER_EPOCH, FENCED_STATE_EPOCH -> ErrorCode.NOT_LEADER_OR_FOLLOWER;
+      case INVALID_REQUEST, GROUP_ID_NOT_FOUND -> ErrorCode.UNKNOWN_SERVER_ERROR;
+      default -> null;
+    };
   }
 
-  private void fence(ErrorCode told, String why) {
-    onFenced.accept(new RefusedException(told, why));
+  private void fence(Throwable cause) {
+    ErrorCode error = Objects.requireNonNullElse(told(cause), ErrorCode.UNKNOWN_SERVER_ERROR);
+    onFenced.accept(new RefusedException(error, String.valueOf(cause.getMessage())));
   }
 }

@@ -4,7 +4,10 @@ import io.barnabas.coordinator.share.state.SharePartitionKey;
 import io.barnabas.coordinator.share.state.StateBatch;
 import io.barnabas.environment.ResourceBudget;
 import io.barnabas.environment.Shard;
+import io.barnabas.environment.task.Backoff;
 import io.barnabas.environment.task.Stages;
+import io.barnabas.environment.task.Task;
+import io.barnabas.environment.task.Tasks;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.RefusedException;
 import java.util.ArrayList;
@@ -24,8 +27,7 @@ final class DeadLetterRelay {
   private static final Logger log = LoggerFactory.getLogger(DeadLetterRelay.class);
   private static final int MAX_LETTERS = 500;
   private static final int READ_BYTES = 256 << 10;
-  private static final long FIRST_RETRY_MS = 100;
-  private static final long MAX_RETRY_MS = 5_000;
+  private static final Backoff RETRY = new Backoff(100, 5_000);
   private static final long WARNING_INTERVAL_MS = 60_000;
   private static final Set<ErrorCode> OF_ONE_RECORD =
       Set.of(
@@ -40,8 +42,8 @@ final class DeadLetterRelay {
   private final RecordWindow window;
   private final ShareCounters counters;
   private final Runnable onChange;
-  private boolean isBusy;
-  private boolean isClosed;
+  private final Tasks tasks;
+  private final Task relay;
   private int failures;
   private long failedOffset = -1;
   private long nextWarningMs = Long.MIN_VALUE;
@@ -51,6 +53,7 @@ final class DeadLetterRelay {
 
   DeadLetterRelay(
       ShareWorld world,
+      Tasks tasks,
       SharePartitionKey key,
       Intake intake,
       ShareCounters counters,
@@ -61,6 +64,8 @@ final class DeadLetterRelay {
     this.window = intake.window();
     this.counters = counters;
     this.onChange = onChange;
+    this.tasks = tasks;
+    relay = tasks.loop("dead letters", RETRY, this::sendNext);
   }
 
   /** Whether a letter has failed and is still not written. */
@@ -68,24 +73,23 @@ final class DeadLetterRelay {
     return window.spans().at(failedOffset) != null;
   }
 
-  void close() {
-    isClosed = true;
+  void run() {
+    if (!relay.isActive()) {
+      relay.runNow();
+    }
   }
 
-  void run(ShareSettings settings) {
-    if (isBusy || isClosed) {
-      return;
-    }
+  private CompletionStage<Long> sendNext() {
+    ShareSettings settings = world.settings().apply(key.groupId());
     List<DeadLetterBatch.Letter> letters = lettersFrom(cursor, settings);
     if (letters.isEmpty() && cursor > 0) {
       cursor = 0;
       letters = lettersFrom(0, settings);
     }
-    if (!letters.isEmpty()) {
-      isBusy = true;
-      // After a failure they go one by one, in case it was their size together.
-      send(failures > 0 ? letters.subList(0, 1) : letters, settings);
-    }
+    // After a failure they go one by one, in case it was their size together.
+    return letters.isEmpty()
+        ? CompletableFuture.completedStage(Task.IDLE)
+        : send(failures > 0 ? letters.subList(0, 1) : letters, settings);
   }
 
   private List<DeadLetterBatch.Letter> lettersFrom(long from, ShareSettings settings) {
@@ -104,20 +108,23 @@ final class DeadLetterRelay {
     return letters;
   }
 
-  private void send(List<DeadLetterBatch.Letter> letters, ShareSettings settings) {
+  private CompletionStage<Long> send(List<DeadLetterBatch.Letter> letters, ShareSettings settings) {
     ShareSettings.DeadLetters target = settings.deadLetters();
     CompletionStage<Integer> written =
         target == null
             ? CompletableFuture.completedStage(letters.size())
             : build(letters, target).thenCompose(batch -> append(batch, target));
+    CompletableFuture<Integer> inOwnTurn = new CompletableFuture<>();
     Stages.whenDone(
-        written,
-        (count, failure) -> world.shard().execute(() -> onOutcome(letters, count, failure)));
+        written, (_, _) -> world.shard().execute(() -> Stages.forward(written, inOwnTurn)));
+    return inOwnTurn
+        .whenComplete((count, failure) -> onOutcome(letters, count, failure))
+        .thenApply(_ -> 0L);
   }
 
   private void onOutcome(
       List<DeadLetterBatch.Letter> letters, Integer count, @Nullable Throwable failure) {
-    if (isClosed) {
+    if (tasks.isClosed()) {
       return;
     }
     if (failure == null) {
@@ -170,7 +177,7 @@ final class DeadLetterRelay {
     }
     cursor = letters.getLast().offset() + 1;
     failures = 0;
-    resume();
+    onChange.run();
   }
 
   private void onFailure(long offset, Throwable cause) {
@@ -193,14 +200,6 @@ final class DeadLetterRelay {
     boolean isItsOwnFault =
         failures > 0 && cause instanceof RefusedException it && OF_ONE_RECORD.contains(it.error());
     cursor = isItsOwnFault ? offset + 1 : offset;
-    long delayMs = Math.min(MAX_RETRY_MS, FIRST_RETRY_MS << Math.min(failures++, 8));
-    world.shard().timers().schedule(delayMs, this::resume);
-  }
-
-  private void resume() {
-    isBusy = false;
-    if (!isClosed) {
-      onChange.run();
-    }
+    failures++;
   }
 }

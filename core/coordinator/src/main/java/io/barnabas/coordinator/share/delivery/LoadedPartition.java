@@ -45,7 +45,7 @@ final class LoadedPartition {
     intake = new Intake(window, log, world.memory(), shard.clock());
     acquisitions = new Acquisitions(intake, settings, this::onAcquired);
     writer = new StateWriter(shard, calls, window, this::settle);
-    relay = new DeadLetterRelay(world, key, intake, counters, this::settle);
+    relay = new DeadLetterRelay(world, calls.tasks(), key, intake, counters, this::settle);
     timer = new DeadlineTimer(shard, this::onTime);
   }
 
@@ -119,7 +119,7 @@ final class LoadedPartition {
     }
     watch(window.spans().takeNewDeadlineMs());
     if (window.spans().archiving() > 0) {
-      relay.run(current);
+      relay.run();
     }
     onSettled.run();
   }
@@ -176,7 +176,6 @@ final class LoadedPartition {
   void close(RefusedException why) {
     isClosed = true;
     timer.cancel();
-    relay.close();
     intake.close();
     acquisitions.fail(why);
     writer.fail(why);

@@ -3,6 +3,8 @@ package io.barnabas.coordinator.share.delivery;
 import io.barnabas.coordinator.share.state.SharePartitionKey;
 import io.barnabas.coordinator.share.state.ShareProgress;
 import io.barnabas.environment.task.Stages;
+import io.barnabas.environment.task.Task;
+import io.barnabas.environment.task.Tasks;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.RefusedException;
 import java.util.LinkedHashMap;
@@ -32,10 +34,10 @@ public final class SharePartition {
   private final CoordinatorCalls calls;
   private final ShareCounters counters;
   private final Map<Object, CompletableFuture<Void>> waiters = new LinkedHashMap<>();
+  private final Tasks tasks;
+  private final Task nextWake;
   private @Nullable LoadedPartition loaded;
   private int verifications;
-  private boolean isWakeScheduled;
-  private boolean isClosed;
 
   /**
    * Begins to load.
@@ -49,7 +51,9 @@ public final class SharePartition {
     this.log = log;
     this.onClosed = onClosed;
     this.counters = new ShareCounters(world.counters());
-    this.calls = new CoordinatorCalls(world, key, log.leaderEpoch(), this::close);
+    this.tasks = new Tasks(world.shard());
+    this.nextWake = tasks.timer("share fetch wake-up", this::wake);
+    this.calls = new CoordinatorCalls(world, tasks, key, log.leaderEpoch(), this::close);
     calls.read(this::onRead);
   }
 
@@ -146,7 +150,7 @@ public final class SharePartition {
 
   /** Wakes the fetch that has waited longest, for one batch would not do for all of them. */
   private void wake() {
-    if (isClosed || waiters.isEmpty() || loaded == null || verifications > 0) {
+    if (tasks.isClosed() || waiters.isEmpty() || loaded == null || verifications > 0) {
       return;
     }
     log.watch(this::wake);
@@ -156,15 +160,9 @@ public final class SharePartition {
     Object first = waiters.keySet().iterator().next();
     CompletableFuture<Void> woken = Objects.requireNonNull(waiters.remove(first));
     world.shard().execute(() -> woken.complete(null));
-    if (!waiters.isEmpty() && !isWakeScheduled) {
-      isWakeScheduled = true;
-      world.shard().timers().schedule(WAKE_INTERVAL_MS, this::wakeNext);
+    if (!waiters.isEmpty()) {
+      nextWake.runWithin(WAKE_INTERVAL_MS);
     }
-  }
-
-  private void wakeNext() {
-    isWakeScheduled = false;
-    wake();
   }
 
   /** Applies all or none; completes when they are committed, or fails with the refusal. */
@@ -210,11 +208,10 @@ public final class SharePartition {
 
   /** Acknowledgements that are not committed fail with the reason. */
   public void close(RefusedException why) {
-    if (isClosed) {
+    if (tasks.isClosed()) {
       return;
     }
-    isClosed = true;
-    calls.close();
+    tasks.close();
     log.stopWatching();
     world.memory().removePartition();
     onClosed.run();

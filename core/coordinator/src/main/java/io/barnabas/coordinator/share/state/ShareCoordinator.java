@@ -214,23 +214,12 @@ public final class ShareCoordinator implements StateMachine {
 
   @Override
   public void onLoaded() {
-    repeat(config.coldSnapshotIntervalMs(), this::sweep);
-    repeat(config.pruneIntervalMs(), this::prune);
+    context.tasks().every("share state snapshot", config.coldSnapshotIntervalMs(), this::sweep);
+    context.tasks().every("share state pruning", config.pruneIntervalMs(), this::prune);
   }
 
   @Override
   public void onUnloaded() {}
-
-  private void repeat(int intervalMs, Runnable task) {
-    context
-        .timers()
-        .schedule(
-            intervalMs,
-            () -> {
-              repeat(intervalMs, task);
-              task.run();
-            });
-  }
 
   /** A decision for each, because all snapshots together may exceed a batch. */
   private void sweep() {

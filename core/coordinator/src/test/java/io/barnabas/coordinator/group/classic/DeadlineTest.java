@@ -2,12 +2,11 @@ package io.barnabas.coordinator.group.classic;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.barnabas.coordinator.group.member.Deadline;
 import io.barnabas.coordinator.group.script.Stage;
 import io.barnabas.coordinator.runtime.CoordinatorContext;
-import io.barnabas.coordinator.runtime.Decision;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 
 final class DeadlineTest {
@@ -19,14 +18,19 @@ final class DeadlineTest {
             return new ClassicMachine(context, ClassicConfig.DEFAULT);
           },
           _ -> {});
-  private final Deadline deadline = new Deadline(contexts.getFirst());
+  private final Deadline deadline =
+      new Deadline(contexts.getFirst().clock(), contexts.getFirst().timers());
   private final List<String> decided = new ArrayList<>();
 
-  private Supplier<Decision<Void>> deciding(String what) {
-    return () -> {
-      decided.add(what + " at " + stage.nowMs());
-      return Unasked.decide(List.of());
-    };
+  private Runnable deciding(String what) {
+    return () ->
+        contexts
+            .getFirst()
+            .decide(
+                () -> {
+                  decided.add(what + " at " + stage.nowMs());
+                  return Unasked.decide(List.of());
+                });
   }
 
   @Test

@@ -2,6 +2,7 @@ package io.barnabas.coordinator.group.classic;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.barnabas.coordinator.group.member.Deadline;
 import io.barnabas.coordinator.group.script.Stage;
 import io.barnabas.coordinator.runtime.CoordinatorContext;
 import java.util.ArrayList;
@@ -30,7 +31,7 @@ final class ProtocolVoteTest {
     return new ClassicMember(
         new MemberIdentity("m" + members++, null, "c", "/host"),
         new MemberTerms(1_000, 1_000, named),
-        new Deadline(contexts.getFirst()));
+        new Deadline(contexts.getFirst().clock(), contexts.getFirst().timers()));
   }
 
   @Test
