@@ -59,6 +59,7 @@ import java.util.Map;
 import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Node 1 leads all partitions at first, and node 2 after it. All times are simulated ones. */
@@ -164,6 +165,26 @@ class StaleReadTest {
 
     assertThat(millisOf(cluster, () -> assertThat(committed(client)).isEqualTo(472)))
         .isLessThan(1_000);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"300, 0", "0, 250", "0, 600"})
+  void slowDisksAndLinksRefuseNoRead(int syncMs, int linkMs) {
+    SimulatedCluster cluster = start(Map.of());
+    List<Integer> all = List.of(1, 2, 3, SimulatedCluster.CONTROLLER);
+    for (int node : all) {
+      cluster.volume(node).slowSyncsBy(syncMs * MS_NS);
+      all.stream()
+          .filter(other -> other != node)
+          .forEach(other -> cluster.link(node, other).slowBy(linkMs * MS_NS));
+    }
+    WireClient client = cluster.connect(1);
+
+    for (long offset = 473; offset < 483; offset++) {
+      assertThat(commit(client, offset)).isEqualTo(NONE);
+      assertThat(committed(client)).isEqualTo(offset);
+      cluster.world().runFor(333 * MS_NS);
+    }
   }
 
   @Test
