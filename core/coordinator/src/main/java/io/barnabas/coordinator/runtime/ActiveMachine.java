@@ -24,7 +24,6 @@ import org.jspecify.annotations.Nullable;
  * other's records are not replayed yet.
  */
 final class ActiveMachine<S extends StateMachine> {
-
   private final Shard shard;
   private final String name;
   private final Tasks tasks;

@@ -9,7 +9,6 @@ import org.jspecify.annotations.Nullable;
 
 /** A decision whose asker waits until it, and all before it, is committed. */
 final class PendingAnswer<T> {
-
   private final Decision<T> decision;
   private final CompletableFuture<T> answer = new CompletableFuture<>();
   private @Nullable RefusedException refusal;
