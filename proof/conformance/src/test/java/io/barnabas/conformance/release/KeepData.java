@@ -16,9 +16,6 @@ import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.apache.kafka.clients.admin.Admin;
-import org.apache.kafka.clients.admin.ScramCredentialInfo;
-import org.apache.kafka.clients.admin.ScramMechanism;
-import org.apache.kafka.clients.admin.UserScramCredentialUpsertion;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
@@ -41,7 +38,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  * Has a release write the data for {@link KeptDataTest}; only {@code proof/conformance/keep-data}
  * runs it. The cluster with ZooKeeper shuts down cleanly, the others are killed.
  */
-@Timeout(300)
+@Timeout(900)
 class KeepData {
   static final TopicPartition PARTITION = new TopicPartition("kept", 0);
   static final String GROUP = "readers";
@@ -59,7 +56,13 @@ class KeepData {
   @EnumSource
   void keep(Mode mode, @TempDir(cleanup = CleanupMode.ON_SUCCESS) Path folder) throws Exception {
     Make release = new PreviousRelease(Path.of(System.getProperty("keep.home")));
-    try (KeptCluster cluster = new KeptCluster(folder, mode)) {
+    Files.createDirectories(folder.resolve(KeptBucket.FOLDER));
+    try (KeptSource source = new KeptSource(folder);
+        KeptCluster cluster =
+            new KeptCluster(
+                folder,
+                mode,
+                node -> KeptDrain.held(source.reachedBy(KeptBucket.usedBy(node, folder))))) {
       cluster.format(release);
       cluster.start(release);
       writeMetadata(cluster);
@@ -68,7 +71,21 @@ class KeepData {
         new KeptShareGroup(cluster).write();
       }
       new KeptLargeBatches(cluster).write();
+      KeptBucket bucket = new KeptBucket(cluster, folder);
+      bucket.write();
+      KeptLinks links = new KeptLinks(cluster, source, folder);
+      source.start(release);
+      links.write();
+      if (cluster.hasSpare()) {
+        cluster.startSpare(release);
+        KeptDrain drain = new KeptDrain(cluster);
+        links.placeOnSpare();
+        drain.write();
+        cluster.stopSpare();
+      }
+      links.writePromotions();
       writeTransactions(cluster);
+      bucket.awaitBackup();
       Files.writeString(folder.resolve("first-sample"), awaitHistory(cluster));
       if (mode == Mode.ZOOKEEPER) {
         cluster.shutDownCleanly();
@@ -79,11 +96,8 @@ class KeepData {
 
   private static void writeMetadata(KeptCluster cluster) throws Exception {
     cluster.createTopic(PARTITION.topic());
-    var scram = new ScramCredentialInfo(ScramMechanism.SCRAM_SHA_256, 4096);
-    var user = new UserScramCredentialUpsertion(KeptCluster.USER, scram, KeptCluster.PASSWORD);
+    cluster.createUser();
     try (Admin admin = cluster.admin()) {
-
-      admin.alterUserScramCredentials(List.of(user)).all().get();
       admin.createAcls(List.of(ACL)).all().get();
       admin
           .alterConsumerGroupOffsets(GROUP, Map.of(PARTITION, new OffsetAndMetadata(2)))
@@ -116,10 +130,13 @@ class KeepData {
     return samples.group(1);
   }
 
+  /** The disk reserve is megabytes of noise, which a broker writes again. */
   private static void pack(Path folder, String name) throws IOException {
     Path archive = Files.createDirectories(KeptCluster.ARCHIVES).resolve(name + ".tgz");
     String tar =
-        "cd \"$0\"; tar -czf \"$1\" --sparse --owner=0 --group=0 first-sample */data $(find * -name version-2)";
+        "cd \"$0\"; tar -czf \"$1\" --sparse --owner=0 --group=0 --exclude=disk-reserve"
+            + " first-sample links.json bucket"
+            + " */data source/*/data $(find * -name version-2)";
     Command packed =
         Command.run("", List.of("sh", "-ec", tar, "" + folder, "" + archive.toAbsolutePath()));
     assertThat(packed.exitCode()).as(packed.errors()).isZero();

@@ -9,9 +9,11 @@ import io.barnabas.conformance.broker.BrokerSettings;
 import io.barnabas.conformance.broker.Command;
 import io.barnabas.conformance.broker.Make;
 import io.barnabas.conformance.broker.Ports;
+import io.barnabas.conformance.broker.Tools;
 import io.barnabas.conformance.group.Eventually;
 import io.barnabas.conformance.zookeeper.Ensemble;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -26,15 +28,23 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.ListTopicsOptions;
 import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.clients.admin.ScramCredentialInfo;
+import org.apache.kafka.clients.admin.ScramMechanism;
 import org.apache.kafka.clients.admin.TopicDescription;
+import org.apache.kafka.clients.admin.UserScramCredentialUpsertion;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.KafkaFuture;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.TopicPartitionInfo;
 import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
 
@@ -43,8 +53,9 @@ final class KeptCluster implements AutoCloseable {
   static final Path ARCHIVES = Path.of("src", "test", "resources", "data-by-mode");
   static final String USER = "alice";
   static final String PASSWORD = "wonderland";
-  private static final String SCRAM =
-      "org.apache.kafka.common.security.scram.ScramLoginModule required";
+  static final String JAAS =
+      "org.apache.kafka.common.security.scram.ScramLoginModule required username=%s password=%s;"
+          .formatted(USER, PASSWORD);
 
   enum Mode {
     SINGLE(1),
@@ -68,20 +79,23 @@ final class KeptCluster implements AutoCloseable {
 
   private final Path folder;
   private final Mode mode;
+  private final UnaryOperator<BrokerSettings> adjustment;
   private final int firstPort;
   private final Optional<Ensemble> ensemble;
   private final List<BrokerProcess> processes = new ArrayList<>();
   private final Map<Integer, String> sessions = new HashMap<>();
+  private Make tools = Make.barnabas();
 
-  KeptCluster(Path folder, Mode mode) throws IOException {
+  KeptCluster(Path folder, Mode mode, UnaryOperator<BrokerSettings> adjustment) throws IOException {
+    this.adjustment = adjustment;
     this.folder = folder;
     this.mode = mode;
-    firstPort = Ports.free(Port.values().length * mode.nodes);
+    firstPort = Ports.free(Port.values().length * (mode.nodes + 1));
     ensemble = mode == Mode.ZOOKEEPER ? Optional.of(Ensemble.of(folder, 1)) : Optional.empty();
   }
 
   void format(Make make) throws IOException {
-    for (int id = 1; mode == Mode.KRAFT && id <= mode.nodes; id++) {
+    for (int id = 1; mode == Mode.KRAFT && id <= spare(); id++) {
       Path file = Files.writeString(folder.resolve("format"), settings(id).properties());
       Command format =
           make.storageTool(
@@ -90,7 +104,9 @@ final class KeptCluster implements AutoCloseable {
     }
   }
 
+  /** All nodes but the spare. */
   void start(Make make) throws IOException {
+    tools = make;
     for (int id = 1; id <= mode.nodes; id++) {
       processes.add(BrokerProcess.launch(settings(id).madeBy(make)));
     }
@@ -99,9 +115,62 @@ final class KeptCluster implements AutoCloseable {
     }
   }
 
+  boolean hasSpare() {
+    return mode != Mode.SINGLE;
+  }
+
+  /** The id of one more broker, which is no voter and has only the replicas that it is given. */
+  int spare() {
+    return mode.nodes + 1;
+  }
+
+  void startSpare(Make make) throws IOException {
+    processes.add(BrokerProcess.launch(settings(spare()).madeBy(make)));
+    processes.getLast().awaitReady();
+  }
+
+  void stopSpare() throws IOException {
+    processes.remove(spare() - 1).stop();
+  }
+
+  /** By default the tools are those of the release that was started last. */
+  void useToolsOf(Make make) {
+    tools = make;
+  }
+
+  /** Runs a tool with arguments that are separated by spaces. */
+  Command tool(String mainClass, String arguments) {
+    List<String> words = List.of(arguments.split(" "));
+    try {
+      return tools instanceof PreviousRelease release
+          ? release.tool(mainClass, words)
+          : Tools.ofBarnabas(mainClass, words);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  /** Runs {@code bin/barnabas}. */
+  Command barnabas(String arguments) {
+    return tool("io.barnabas.cli.front.BarnabasCommand", arguments);
+  }
+
+  /** The output of a command that has to succeed. */
+  static String outputOf(Command command) {
+    assertThat(command.exitCode()).as("%s", command).isZero();
+    return command.output();
+  }
+
+  /** The first node's {@code server.properties}. */
+  Path propertiesFile() throws IOException {
+    return Files.writeString(
+        Files.createDirectories(folder).resolve("server.properties"), settings(1).properties());
+  }
+
   /** Restarts one node after the other, each when all replicas are in sync. */
   void rollTo(Make make) throws IOException {
-    for (int id = 1; id <= mode.nodes; id++) {
+    tools = make;
+    for (int id = 1; id <= processes.size(); id++) {
       awaitInSync();
       assertThat(processes.get(id - 1).stop()).as("exit code of node %d", id).isIn(0, 143);
       sessions.remove(id);
@@ -126,7 +195,9 @@ final class KeptCluster implements AutoCloseable {
         .join()
         .values()
         .stream()
-        .filter(topic -> topic.partitions().stream().anyMatch(it -> it.isr().size() < mode.nodes))
+        .filter(
+            topic ->
+                topic.partitions().stream().anyMatch(it -> it.isr().size() < it.replicas().size()))
         .toList();
   }
 
@@ -154,12 +225,18 @@ final class KeptCluster implements AutoCloseable {
             .with("share.coordinator.state.topic.min.isr", "1")
             .with("group.share.min.heartbeat.interval.ms", "100")
             .with("group.share.heartbeat.interval.ms", "100");
+    return adjustment.apply(inMode(id, common, listeners));
+  }
+
+  private BrokerSettings inMode(int id, BrokerSettings common, String listeners) {
     return switch (mode) {
       case SINGLE -> common;
       case KRAFT ->
-          common
-              .with("process.roles", "broker,controller")
-              .with("listeners", listeners + "," + listener(id, Port.CONTROLLER))
+          (id == spare()
+                  ? common.with("process.roles", "broker")
+                  : common
+                      .with("process.roles", "broker,controller")
+                      .with("listeners", listeners + "," + listener(id, Port.CONTROLLER)))
               .with(
                   "listener.security.protocol.map",
                   "PLAINTEXT:PLAINTEXT,SASL_PLAINTEXT:SASL_PLAINTEXT,CONTROLLER:PLAINTEXT")
@@ -195,6 +272,10 @@ final class KeptCluster implements AutoCloseable {
     return mode != Mode.ZOOKEEPER;
   }
 
+  Mode mode() {
+    return mode;
+  }
+
   String bootstrapServers() {
     return address(1, Port.PLAINTEXT);
   }
@@ -205,17 +286,42 @@ final class KeptCluster implements AutoCloseable {
 
   /** One partition on all nodes, whose records never expire. */
   void createTopic(String name) throws Exception {
+    createTopic(name, Map.of());
+  }
+
+  void createTopic(String name, Map<String, String> more) throws Exception {
+    Map<String, String> configs = new HashMap<>(more);
+    configs.put("retention.ms", "-1");
     try (Admin admin = admin()) {
-      var topic = new NewTopic(name, 1, mode.nodes).configs(Map.of("retention.ms", "-1"));
+      var topic = new NewTopic(name, 1, mode.nodes).configs(configs);
       admin.createTopics(List.of(topic)).all().get();
+    }
+  }
+
+  /** Gives the kept SCRAM user its password. */
+  void createUser() throws Exception {
+    var scram = new ScramCredentialInfo(ScramMechanism.SCRAM_SHA_256, 4096);
+    var user = new UserScramCredentialUpsertion(USER, scram, PASSWORD);
+    ask(admin -> admin.alterUserScramCredentials(List.of(user)).all());
+  }
+
+  TopicPartitionInfo partition(String topic) {
+    return ask(admin -> admin.describeTopics(List.of(topic)).allTopicNames())
+        .get(topic)
+        .partitions()
+        .getFirst();
+  }
+
+  /** The result of one call of the admin client. */
+  <T> T ask(Function<Admin, KafkaFuture<T>> call) {
+    try (Admin admin = admin()) {
+      return call.apply(admin).toCompletionStage().toCompletableFuture().join();
     }
   }
 
   /** Each value is a batch of its own, not compressed. */
   void send(String topic, List<String> values) throws Exception {
-    Map<String, Object> settings = Map.of("bootstrap.servers", bootstrapServers());
-    try (var producer =
-        new KafkaProducer<>(settings, new StringSerializer(), new StringSerializer())) {
+    try (var producer = producer(Map.of())) {
       for (String value : values) {
         producer.send(new ProducerRecord<>(topic, value)).get();
       }
@@ -226,32 +332,50 @@ final class KeptCluster implements AutoCloseable {
   KafkaProducer<String, String> producer(String compression) {
     Map<String, Object> settings =
         Map.of(
-            "bootstrap.servers",
-            bootstrapServers(),
             "transactional.id",
             "till",
             "transaction.timeout.ms",
             900_000,
             "compression.type",
             compression);
-    var producer = new KafkaProducer<>(settings, new StringSerializer(), new StringSerializer());
+    var producer = producer(settings);
     producer.initTransactions();
     return producer;
   }
 
+  KafkaProducer<String, String> producer(Map<String, Object> more) {
+    Map<String, Object> settings = new HashMap<>(more);
+    settings.put("bootstrap.servers", bootstrapServers());
+    settings.put("linger.ms", 0);
+    return new KafkaProducer<>(settings, new StringSerializer(), new StringSerializer());
+  }
+
   /** The values from the partition's start up to {@code last}. */
   List<String> read(TopicPartition partition, String isolationLevel, String last) {
-    List<String> read = new ArrayList<>();
+    return records(partition, isolationLevel, last).stream().map(ConsumerRecord::value).toList();
+  }
+
+  List<ConsumerRecord<String, String>> records(
+      TopicPartition partition, String isolationLevel, String last) {
+    List<ConsumerRecord<String, String>> read = new ArrayList<>();
     try (var consumer = consumer(isolationLevel)) {
       consumer.assign(List.of(partition));
       Eventually.holds(
           () -> {
-            consumer.poll(Duration.ofMillis(100)).forEach(record -> read.add(record.value()));
-            return read.contains(last);
+            // A fetch from the bucket brings one segment, and there are hundreds.
+            for (int before = -1; before < read.size() && !has(read, last); ) {
+              before = read.size();
+              consumer.poll(Duration.ofMillis(100)).forEach(read::add);
+            }
+            return has(read, last);
           },
-          () -> read.size() + " records");
+          () -> read.size() + " records of " + partition);
     }
     return read;
+  }
+
+  private static boolean has(List<ConsumerRecord<String, String>> records, String value) {
+    return records.stream().anyMatch(it -> value.equals(it.value()));
   }
 
   /** Authenticates as the kept SCRAM user. */
@@ -265,9 +389,13 @@ final class KeptCluster implements AutoCloseable {
             "sasl.mechanism",
             "SCRAM-SHA-256",
             "sasl.jaas.config",
-            "%s username=%s password=%s;".formatted(SCRAM, USER, PASSWORD),
+            JAAS,
             "auto.offset.reset",
             "earliest",
+            "fetch.max.wait.ms",
+            50,
+            "allow.auto.create.topics",
+            false,
             "isolation.level",
             isolationLevel);
     return new KafkaConsumer<>(settings, new StringDeserializer(), new StringDeserializer());

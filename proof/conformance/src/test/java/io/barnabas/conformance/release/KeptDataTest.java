@@ -3,8 +3,10 @@ package io.barnabas.conformance.release;
 import static io.barnabas.conformance.release.KeepData.CODECS;
 import static io.barnabas.conformance.release.KeepData.GROUP;
 import static io.barnabas.conformance.release.KeepData.PARTITION;
+import static io.barnabas.conformance.release.KeptCluster.outputOf;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.barnabas.conformance.broker.BrokerSettings;
 import io.barnabas.conformance.broker.Command;
 import io.barnabas.conformance.broker.Make;
 import io.barnabas.conformance.release.KeptCluster.Mode;
@@ -17,6 +19,7 @@ import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.TimeUnit;
@@ -26,6 +29,8 @@ import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.acl.AclBindingFilter;
 import org.apache.kafka.common.config.ConfigResource;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.CleanupMode;
@@ -40,11 +45,35 @@ class KeptDataTest {
   Path folder;
 
   private long firstSample;
+  private KeptSource source;
 
+  @BeforeEach
+  void prepareSource() throws IOException {
+    source = new KeptSource(folder);
+  }
+
+  @AfterEach
+  void endSource() throws IOException {
+    source.close();
+  }
+
+  /** {@code -Dkept=TEXT} leaves those whose names have the text. */
   static List<Path> archives() throws IOException {
+    String wanted = System.getProperty("kept", "");
     try (Stream<Path> files = Files.list(KeptCluster.ARCHIVES)) {
-      return files.sorted().toList();
+      return files.filter(it -> it.getFileName().toString().contains(wanted)).sorted().toList();
     }
+  }
+
+  static List<Path> archivesWithABucket() throws IOException {
+    List<Path> found = new ArrayList<>();
+    for (Path archive : archives()) {
+      String names = outputOf(Command.run("", List.of("tar", "-ztf", archive.toString())));
+      if (names.contains(KeptBucket.FOLDER + "/owner/")) {
+        found.add(archive);
+      }
+    }
+    return found;
   }
 
   static List<Path> archivesOfThePreviousRelease() throws IOException {
@@ -56,7 +85,8 @@ class KeptDataTest {
   @MethodSource("archives")
   void opensWhole(Path archive) throws Exception {
     try (KeptCluster cluster = unpack(archive)) {
-      cluster.start(Make.barnabas());
+      start(cluster, Make.barnabas());
+      startSource(cluster);
       writeOnAndCheck(cluster, archive, 1);
     }
   }
@@ -68,23 +98,94 @@ class KeptDataTest {
   void isUpgradedAndRolledBackNodeByNode(Path archive) throws Exception {
     Make previous = PreviousRelease.build();
     try (KeptCluster cluster = unpack(archive)) {
-      cluster.start(previous);
+      start(cluster, previous);
       cluster.rollTo(Make.barnabas());
+      cluster.useToolsOf(previous);
+      startSource(cluster);
       writeOnAndCheck(cluster, archive, 1);
       cluster.rollTo(previous);
       writeOnAndCheck(cluster, archive, 2);
     }
   }
 
+  /** The nodes' folders are not used. A new single node gets what an application would read. */
+  @ParameterizedTest
+  @MethodSource("archivesWithABucket")
+  void isRestoredFromTheBucketAlone(Path archive) throws Exception {
+    extract(archive);
+    Mode writtenIn = modeOf(archive);
+    try (KeptCluster cluster =
+        new KeptCluster(folder.resolve("restored"), Mode.SINGLE, this::withBucketAndSource)) {
+      String config = " " + cluster.propertiesFile();
+      outputOf(cluster.barnabas("verify --bucket" + config));
+      outputOf(cluster.barnabas("restore --cluster-id RestoredRestoredRestoA --config" + config));
+      cluster.start(Make.barnabas());
+
+      assertThat(cluster.read(PARTITION, "read_committed", CODECS.getLast())).isEqualTo(CODECS);
+      new KeptSchemas(cluster).writeOnAndCheck(1);
+      if (writtenIn != Mode.ZOOKEEPER) {
+        new KeptShareGroup(cluster).writeOnAndCheck(1);
+      }
+      new KeptLargeBatches(cluster).writeOnAndCheck(1);
+      new KeptBucket(cluster, folder, writtenIn).writeOnAndCheck(1);
+      KeptLinks links = new KeptLinks(cluster, source, folder, writtenIn);
+      links.checkStates();
+      source.start(Make.barnabas());
+      links.writeOnAndCheck(1);
+      try (Admin admin = cluster.admin()) {
+        assertMetadata(admin);
+      }
+    }
+  }
+
   private KeptCluster unpack(Path archive) throws IOException, SQLException {
-    Command.run("", List.of("tar", "-zxf", archive.toString(), "-C", folder.toString()));
-    firstSample = makeHistoryRecent(folder);
-    String mode = archive.toString().replaceAll(".*-|\\.tgz", "");
-    return new KeptCluster(folder, Mode.valueOf(mode.toUpperCase(Locale.ROOT)));
+    extract(archive);
+    firstSample = makeHistoryRecent(folder, modeOf(archive));
+    return new KeptCluster(
+        folder, modeOf(archive), node -> hasBucket() ? withBucketAndSource(node) : node);
+  }
+
+  private void extract(Path archive) throws IOException {
+    outputOf(Command.run("", List.of("tar", "-zxf", archive.toString(), "-C", folder.toString())));
+  }
+
+  private static Mode modeOf(Path archive) {
+    return Mode.valueOf(archive.toString().replaceAll(".*-|\\.tgz", "").toUpperCase(Locale.ROOT));
+  }
+
+  /** Buckets, links and drains came with the same release. */
+  private boolean hasBucket() {
+    return Files.isDirectory(folder.resolve(KeptBucket.FOLDER));
+  }
+
+  private BrokerSettings withBucketAndSource(BrokerSettings node) {
+    return source.reachedBy(KeptBucket.usedBy(node, folder)).with("balancer.interval.ms", "500");
+  }
+
+  private void start(KeptCluster cluster, Make make) throws IOException {
+    cluster.start(make);
+    if (hasBucket() && cluster.hasSpare()) {
+      cluster.startSpare(make);
+    }
+  }
+
+  /** The links are checked first, for with their source they go on. */
+  private void startSource(KeptCluster cluster) throws IOException {
+    if (hasBucket()) {
+      new KeptLinks(cluster, source, folder).checkStates();
+      source.start(Make.barnabas());
+    }
   }
 
   /** Each round, counted from 1, finds the kept data and what the rounds before it wrote. */
   private void writeOnAndCheck(KeptCluster cluster, Path archive, int round) throws Exception {
+    if (hasBucket()) {
+      new KeptBucket(cluster, folder).writeOnAndCheck(round);
+      new KeptLinks(cluster, source, folder).writeOnAndCheck(round);
+      if (cluster.hasSpare()) {
+        new KeptDrain(cluster).check();
+      }
+    }
     writeOnAndCheckTransactions(cluster, round);
     assertThat(cluster.lagHistory(GROUP)).contains(Long.toString(firstSample));
     try (Admin admin = cluster.admin()) {
@@ -120,11 +221,12 @@ class KeptDataTest {
    *
    * @return the new time of the first, in seconds since the epoch
    */
-  private static long makeHistoryRecent(Path folder) throws IOException, SQLException {
+  private static long makeHistoryRecent(Path folder, Mode mode) throws IOException, SQLException {
     long kept = Long.parseLong(Files.readString(folder.resolve("first-sample")));
     long recent = Instant.now().minus(Duration.ofHours(1)).getEpochSecond();
-    try (Stream<Path> files = Files.walk(folder)) {
-      for (Path file : files.filter(it -> it.endsWith("console.mv.db")).toList()) {
+    for (int id = 1; id <= mode.nodes; id++) {
+      Path file = folder.resolve("node-" + id, "data", "console.mv.db");
+      if (Files.exists(file)) {
         // As in the console: H2's compaction at close would lose rows.
         String url = "jdbc:h2:file:" + file.resolveSibling("console") + ";MAX_COMPACT_TIME=0";
         try (Connection database = DriverManager.getConnection(url);

@@ -55,7 +55,11 @@ public record PreviousRelease(Path home) implements Make {
 
   @Override
   public Command storageTool(List<String> arguments) throws IOException {
-    return Command.java(classPath(), "io.barnabas.cli.storage.StorageCommand", "", arguments);
+    return tool("io.barnabas.cli.storage.StorageCommand", arguments);
+  }
+
+  Command tool(String mainClass, List<String> arguments) throws IOException {
+    return Command.java(classPath(), mainClass, "", arguments);
   }
 
   private String classPath() {

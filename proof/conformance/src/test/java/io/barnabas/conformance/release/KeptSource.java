@@ -1,0 +1,81 @@
+package io.barnabas.conformance.release;
+
+import io.barnabas.conformance.broker.BrokerSettings;
+import io.barnabas.conformance.broker.Make;
+import io.barnabas.conformance.broker.Ports;
+import io.barnabas.conformance.release.KeptCluster.Mode;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * The single node that the kept links copy from. A link stores its source's name and port, so those
+ * are fixed, and each test resolves the name to a loopback address of its own.
+ */
+final class KeptSource implements AutoCloseable {
+  static final String SECURITY_FILE = "source.properties";
+  private static final String HOST = "source.test";
+  private static final int PORT = 9393;
+  static final String SERVERS = HOST + ":" + PORT;
+
+  private final Path hosts;
+  private final Path credentials;
+  private final KeptCluster cluster;
+
+  KeptSource(Path folder) throws IOException {
+    int unique = Ports.free();
+    String address = "127.93.%d.%d".formatted(unique / 256, unique % 256);
+    hosts =
+        Files.write(
+            folder.resolve("hosts"),
+            List.of(
+                address + " " + HOST,
+                "127.0.0.1 localhost " + InetAddress.getLocalHost().getHostName()));
+    credentials = Files.createDirectories(folder.resolve("credentials"));
+    Files.write(
+        credentials.resolve(SECURITY_FILE),
+        List.of(
+            "bootstrap.servers=" + SERVERS,
+            "security.protocol=SASL_PLAINTEXT",
+            "sasl.mechanism=SCRAM-SHA-256",
+            "sasl.jaas.config=" + KeptCluster.JAAS));
+    cluster = new KeptCluster(folder.resolve("source"), Mode.SINGLE, node -> at(address, node));
+  }
+
+  private static BrokerSettings at(String address, BrokerSettings node) {
+    String plain = node.configs().get("listeners").split(",", -1)[0];
+    return node.with("listeners", "%s,SASL_PLAINTEXT://%s:%d".formatted(plain, address, PORT))
+        .with("console.port", "-1")
+        .without("schema.registry.port");
+  }
+
+  /** The settings of a node whose links can reach this source. */
+  BrokerSettings reachedBy(BrokerSettings node) {
+    List<String> options =
+        Stream.concat(node.jvmOptions().stream(), Stream.of("-Djdk.net.hosts.file=" + hosts))
+            .toList();
+    return new BrokerSettings(node.folder(), node.configs(), options, node.make())
+        .with("mirror.config.dir", credentials.toString());
+  }
+
+  /** A client's settings for it, with the password. */
+  Path clientFile() {
+    return credentials.resolve(SECURITY_FILE);
+  }
+
+  KeptCluster cluster() {
+    return cluster;
+  }
+
+  void start(Make make) throws IOException {
+    cluster.start(make);
+  }
+
+  @Override
+  public void close() throws IOException {
+    cluster.close();
+  }
+}
