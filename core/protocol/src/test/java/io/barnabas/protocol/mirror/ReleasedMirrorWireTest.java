@@ -1,0 +1,158 @@
+package io.barnabas.protocol.mirror;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.barnabas.protocol.message.CreateTopicsRequest.CreatableTopic;
+import io.barnabas.protocol.message.DescribeConfigsResponse;
+import io.barnabas.protocol.message.DescribeConfigsResponse.DescribeConfigsResult;
+import io.barnabas.protocol.message.IncrementalAlterConfigsRequest.AlterConfigsResource;
+import io.barnabas.protocol.message.IncrementalAlterConfigsRequest.AlterableConfig;
+import io.barnabas.protocol.message.IncrementalAlterConfigsResponse;
+import io.barnabas.protocol.message.IncrementalAlterConfigsResponse.AlterConfigsResourceResponse;
+import io.barnabas.protocol.mirror.MirrorCommand.Action;
+import io.barnabas.protocol.mirror.MirrorCommand.Seen;
+import io.barnabas.protocol.mirror.MirrorDescription.Part;
+import io.barnabas.protocol.mirror.MirrorProgress.Phase;
+import io.barnabas.protocol.primitive.RawTaggedField;
+import io.barnabas.protocol.primitive.Uuid;
+import java.io.IOException;
+import java.io.InputStreamReader;
+import java.io.Reader;
+import java.nio.ByteBuffer;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.Properties;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/**
+ * What the mirror tool and the brokers of 0.3.0 send and expect. Later tools and brokers talk to
+ * both, so these bytes never change. No two fields have the same value, so that a swap shows.
+ */
+class ReleasedMirrorWireTest {
+  private static final byte LINK = 109;
+  private static final Seen SEEN = new Seen(new Uuid(1, 2), 3);
+  private static final MirrorPartition.End END = new MirrorPartition.End(4, 5, 6);
+  private static final List<MirrorCommand.TopicCut> CUTS =
+      List.of(new MirrorCommand.TopicCut(SEEN, new Uuid(4, 5), 6, Map.of(7, 8L)));
+
+  private static final Map<String, MirrorCommand> COMMANDS =
+      Map.ofEntries(
+          Map.entry("Create", new MirrorCommand.Create(Map.of("a", "é"))),
+          Map.entry("Alter", new MirrorCommand.Alter(Map.of("a", "b"), List.of("c"))),
+          Map.entry("Start", new MirrorCommand.Start(List.of("a.*"))),
+          Map.entry("Delete", new MirrorCommand.Delete()),
+          Map.entry("Change.pause", change(Action.PAUSE)),
+          Map.entry("Change.resume", change(Action.RESUME)),
+          Map.entry("Change.cutover", change(Action.CUTOVER)),
+          Map.entry("Change.cancel", change(Action.CANCEL_CUTOVER)),
+          Map.entry("Change.failover", change(Action.FAILOVER)),
+          Map.entry("Failback", new MirrorCommand.Failback(List.of("a"))),
+          Map.entry("Recover", new MirrorCommand.Recover(List.of("a"))),
+          Map.entry("Rewind", new MirrorCommand.Rewind(CUTS, 9, true)),
+          Map.entry("Pin", new MirrorCommand.Pin(1, "a")),
+          Map.entry("Grow", new MirrorCommand.Grow(SEEN, 4)),
+          Map.entry("Configure", new MirrorCommand.Configure(SEEN, Map.of("a", "b"), List.of("c"))),
+          Map.entry("NoteAcls", new MirrorCommand.NoteAcls(List.of(1L), List.of(2L))),
+          Map.entry(
+              "Begin", new MirrorCommand.Begin(List.of(new MirrorCommand.Begun(SEEN, List.of(4))))),
+          Map.entry("Stop", new MirrorCommand.Stop(List.of(SEEN))),
+          Map.entry(
+              "Seal",
+              new MirrorCommand.Seal(
+                  List.of(new MirrorCommand.Ends(SEEN, List.of(END), List.of(7))))),
+          Map.entry("Promote", new MirrorCommand.Promote(List.of(SEEN))),
+          Map.entry("Cut", new MirrorCommand.Cut(CUTS)));
+
+  private static final MirrorDescription DESCRIPTION =
+      new MirrorDescription(
+          List.of(new LinkDescription("a", 1, Map.of("b", "c"), List.of("d"), "e", List.of("f"))),
+          Stream.of(MirrorState.values()).map(ReleasedMirrorWireTest::topic).toList(),
+          Stream.of(Phase.values())
+              .map(it -> new MirrorProgress("a", 1, 2, it, 3, 4, 5, 6, 7, 8, 9, "b"))
+              .toList(),
+          List.of(new LinkReport("a", 1, 2, "b", List.of("c"), List.of("d"))));
+
+  private final Properties released = new Properties();
+
+  private static MirrorCommand change(Action action) {
+    return new MirrorCommand.Change(action, List.of("a"));
+  }
+
+  private static MirrorTopicDescription topic(MirrorState state) {
+    var partition = new MirrorPartition(true, END, new MirrorPartition.Cut(7, 8));
+    return new MirrorTopicDescription(
+        "a", new Uuid(1, 2), "b", state, 3, "c", new Uuid(9, 10), 11, false, List.of(partition));
+  }
+
+  @BeforeEach
+  void load() throws IOException {
+    try (Reader in =
+        new InputStreamReader(getClass().getResourceAsStream("/mirror-wire-0.3.0.txt"), UTF_8)) {
+      released.load(in);
+    }
+  }
+
+  @Test
+  void everyCommand() {
+    COMMANDS.forEach(
+        (name, command) -> {
+          var value =
+              new AlterableConfig()
+                  .name(name.replaceFirst("\\..*", ""))
+                  .value(released.getProperty(name));
+          var resource =
+              new AlterConfigsResource()
+                  .resourceType(LINK)
+                  .resourceName("east")
+                  .configs(List.of(value));
+          assertThat(MirrorWire.command(resource)).as(name).isEqualTo(command);
+          assertThat(MirrorWire.request("east", command).resources()).containsExactly(resource);
+        });
+  }
+
+  @Test
+  void theRequestForADescription() {
+    var resource = MirrorWire.describe("east", Part.values()).resources().getFirst();
+    assertThat(resource.resourceType()).isEqualTo(LINK);
+    assertThat(resource.resourceName()).isEqualTo("east");
+    assertThat(resource.configurationKeys()).contains("LINKS", "TOPICS", "PROGRESS", "REPORTS");
+    assertThat(MirrorWire.ALL_LINKS).isEmpty();
+  }
+
+  /** The released tool refuses a description with a state or a phase that it does not know. */
+  @Test
+  void aDescriptionWithEveryStateAndPhase() {
+    var entries = MirrorWire.entries(DESCRIPTION);
+    assertThat(entries).map(it -> it.value()).containsExactly(released.getProperty("description"));
+    var result = new DescribeConfigsResult().configs(entries);
+    assertThat(MirrorWire.description(new DescribeConfigsResponse().results(List.of(result))))
+        .isEqualTo(DESCRIPTION);
+  }
+
+  @Test
+  void theOffsetOfACommand() {
+    var response =
+        new IncrementalAlterConfigsResponse()
+            .responses(List.of(new AlterConfigsResourceResponse().resourceType(LINK)));
+    MirrorWire.noteOffset(response, 7);
+    assertThat(response.unknownTaggedFields()).containsExactly(tagged("0000000000000007"));
+    assertThat(MirrorWire.offsetIn(response)).isEqualTo(7);
+  }
+
+  @Test
+  void theOriginOfANewTopic() {
+    var origin = new MirrorOrigin("a", new Uuid(1, 2));
+    CreatableTopic topic = origin.addTo(new CreatableTopic());
+    assertThat(topic.unknownTaggedFields())
+        .containsExactly(tagged("0000001900000001610000001000000000000000010000000000000002"));
+    assertThat(MirrorOrigin.in(topic)).contains(origin);
+  }
+
+  private static RawTaggedField tagged(String hex) {
+    return new RawTaggedField(10_001, ByteBuffer.wrap(HexFormat.of().parseHex(hex)));
+  }
+}
