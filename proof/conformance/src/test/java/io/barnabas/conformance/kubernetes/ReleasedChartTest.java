@@ -1,0 +1,143 @@
+package io.barnabas.conformance.kubernetes;
+
+import static java.nio.file.StandardCopyOption.REPLACE_EXISTING;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.barnabas.conformance.broker.Command;
+import io.barnabas.metadata.config.BrokerConfig;
+import io.barnabas.metadata.config.HostDefaults;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/**
+ * The values of each release mean to this chart what they meant to their own, and this version's
+ * brokers take the settings that the release's chart makes of them.
+ */
+class ReleasedChartTest {
+  private static final Path RELEASED = Programs.RESOURCES.resolve("released");
+  private static final String CHART = "charts/barnabas";
+  private static final String SETTINGS = "(?m)(?<=^ {16})[a-z][\\w.-]*=.*";
+
+  /** What an upgrade has to keep in each object. */
+  private static final List<String> KEPT =
+      List.of(
+          // Names, sizes and numbers from the values.
+          "kept[\\w.-]+|\\b\\d{2,}(m|Mi|Gi)?\\b(?![\\w.])",
+          // The cluster's id, its voters and what else tells a node who it is.
+          "- \\{name: [A-Z_\\d]+, value.*",
+          "declared.json: .*",
+          SETTINGS);
+
+  /** Kubernetes refuses a change of these fields of a StatefulSet. */
+  private static final String IMMUTABLE =
+      "(?m)^  (serviceName|podManagementPolicy|selector|volumeClaimTemplates):.*(\n {3}.*)*";
+
+  @TempDir Path folder;
+
+  /** Each is named COMMIT-CASE.yaml, beside the chart COMMIT.tgz. */
+  static List<String> values() throws IOException {
+    try (Stream<Path> files = Files.list(RELEASED)) {
+      return files
+          .map(it -> it.getFileName().toString())
+          .filter(it -> it.endsWith(".yaml"))
+          .sorted()
+          .toList();
+    }
+  }
+
+  @ParameterizedTest
+  @MethodSource("values")
+  void anUpgradeKeepsWhatTheValuesSay(String values) throws IOException {
+    Path released = unpack(values);
+    Map<String, String> before = render(released, values);
+    assertKept(before, render(Programs.CHECKOUT.resolve(CHART), values));
+
+    // With --reuse-values, Helm takes the defaults of the installed chart for those of the new one.
+    Path reused = folder.resolve("reused");
+    run("cp", "-RL", Programs.CHECKOUT.resolve(CHART).toString(), reused.toString());
+    Files.copy(released.resolve("values.yaml"), reused.resolve("values.yaml"), REPLACE_EXISTING);
+    assertKept(before, render(reused, values));
+  }
+
+  @ParameterizedTest
+  @MethodSource("values")
+  void aLaterImageTakesTheReleasedChartsSettings(String values) throws IOException {
+    Map<String, String> settings = new HashMap<>();
+    String brokers = render(unpack(values), values).get("StatefulSet kafka");
+    String block = brokers.substring(brokers.indexOf("- name: SETTINGS"));
+    for (String line : found(SETTINGS, block)) {
+      settings.put(line.split("=", 2)[0], line.split("=", 2)[1].replace("$$", "$"));
+    }
+    assertThat(settings).containsKey("controller.quorum.bootstrap.servers");
+    // What the pod's script adds.
+    settings.put("node.id", "0");
+    settings.put("process.roles", "broker");
+    settings.put("listeners", "CLIENT://:9092,INTERNAL://:9091,FORWARDED://:9095,EXTERNAL://:9094");
+
+    BrokerConfig config = BrokerConfig.parseUnresolved(settings, HostDefaults.of(1, "/data"));
+
+    assertThat(config.warnings()).isEmpty();
+  }
+
+  private static void assertKept(Map<String, String> before, Map<String, String> after) {
+    assertThat(before).containsKey("StatefulSet kafka");
+    assertThat(after.keySet()).containsAll(before.keySet());
+    before.forEach(
+        (name, object) -> {
+          // Scripts and alert rules are the chart's own.
+          String decided = object.replaceAll("(?s)command:.*?terminationMessagePolicy|groups:.*", "");
+          for (String pattern : KEPT) {
+            assertThat(found(pattern, decided))
+                .as(name)
+                .isSubsetOf(found(pattern, after.get(name)));
+          }
+          if (name.startsWith("StatefulSet")) {
+            assertThat(found(IMMUTABLE, after.get(name)))
+                .as(name)
+                .hasSize(4)
+                .isEqualTo(found(IMMUTABLE, object));
+          }
+        });
+  }
+
+  private Path unpack(String values) throws IOException {
+    Path archive = RELEASED.resolve(values.replaceFirst("-.*", ".tgz"));
+    run("tar", "-zxf", archive.toString(), "-C", folder.toString());
+    return folder.resolve(CHART);
+  }
+
+  /** By kind and name. */
+  private static Map<String, String> render(Path chart, String values) throws IOException {
+    String helm = Programs.helm().resolve("helm").toString();
+    String all =
+        run(helm, "template", "kafka", chart.toString(), "--values=" + RELEASED.resolve(values));
+    Map<String, String> objects = new TreeMap<>();
+    for (String object : all.split("(?m)^---$", -1)) {
+      for (String kind : found("(?m)(?<=^kind: ).*", object)) {
+        objects.put(kind + " " + found("(?m)(?<=^  name: ).*", object).getFirst(), object);
+      }
+    }
+    return objects;
+  }
+
+  private static List<String> found(String pattern, String text) {
+    return Pattern.compile(pattern).matcher(text).results().map(MatchResult::group).toList();
+  }
+
+  private static String run(String... command) throws IOException {
+    Command result = Command.run("", List.of(command));
+    assertThat(result.exitCode()).as("%s", result).isZero();
+    return result.output();
+  }
+}
