@@ -96,7 +96,8 @@ class ReleasedChartTest {
     before.forEach(
         (name, object) -> {
           // Scripts and alert rules are the chart's own.
-          String decided = object.replaceAll("(?s)command:.*?terminationMessagePolicy|groups:.*", "");
+          String decided =
+              object.replaceAll("(?s)command:.*?terminationMessagePolicy|groups:.*", "");
           for (String pattern : KEPT) {
             assertThat(found(pattern, decided))
                 .as(name)
