@@ -65,7 +65,15 @@ class KeptDataTest {
     }
   }
 
-  static List<Path> archivesWithABucket() throws IOException {
+  static Stream<Path> bucketsOfSingleNodes() throws IOException {
+    return archivesWithABucket().stream().filter(it -> modeOf(it) == Mode.SINGLE);
+  }
+
+  static Stream<Path> bucketsOfClusters() throws IOException {
+    return archivesWithABucket().stream().filter(it -> modeOf(it) != Mode.SINGLE);
+  }
+
+  private static List<Path> archivesWithABucket() throws IOException {
     List<Path> found = new ArrayList<>();
     for (Path archive : archives()) {
       String names = outputOf(Command.run("", List.of("tar", "-ztf", archive.toString())));
@@ -108,10 +116,21 @@ class KeptDataTest {
     }
   }
 
-  /** The nodes' folders are not used. A new single node gets what an application would read. */
   @ParameterizedTest
-  @MethodSource("archivesWithABucket")
+  @MethodSource("bucketsOfSingleNodes")
   void isRestoredFromTheBucketAlone(Path archive) throws Exception {
+    restoreAndCheck(archive);
+  }
+
+  @Tag("long")
+  @ParameterizedTest
+  @MethodSource("bucketsOfClusters")
+  void aClusterIsRestoredFromTheBucketAlone(Path archive) throws Exception {
+    restoreAndCheck(archive);
+  }
+
+  /** The nodes' folders are not used. A new single node gets what an application would read. */
+  private void restoreAndCheck(Path archive) throws Exception {
     extract(archive);
     Mode writtenIn = modeOf(archive);
     try (KeptCluster cluster =
