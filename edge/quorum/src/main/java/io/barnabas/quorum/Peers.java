@@ -25,6 +25,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BooleanSupplier;
 import org.apache.kafka.common.message.FetchResponseData;
+import org.apache.kafka.common.message.VoteResponseData;
 import org.apache.kafka.common.network.ListenerName;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
@@ -55,6 +56,7 @@ final class Peers implements NetworkChannel {
   private final List<Outgoing> outgoing = new ArrayList<>();
 
   private volatile long leadersHighWatermark = Long.MAX_VALUE;
+  private volatile int epochLedBySelf = -1;
   private BooleanSupplier withholdsVoteRequests = () -> false;
   private int lastCorrelationId;
   private boolean closed;
@@ -184,14 +186,33 @@ final class Peers implements NetworkChannel {
     if (closed) {
       return;
     }
-    if (response instanceof FetchResponseData fetched && !isRefused(fetched)) {
-      fetched.responses().forEach(topic -> topic.partitions().forEach(this::noteHighWatermark));
+    if (response instanceof VoteResponseData vote) {
+      vote.topics().stream()
+          .flatMap(topic -> topic.partitions().stream())
+          .forEach(it -> noteLeader(it.leaderId(), it.leaderEpoch()));
+    } else if (response instanceof FetchResponseData fetched) {
+      var partitions =
+          fetched.responses().stream().flatMap(it -> it.partitions().stream()).toList();
+      partitions.forEach(
+          it -> noteLeader(it.currentLeader().leaderId(), it.currentLeader().leaderEpoch()));
+      if (fetched.errorCode() != 0 || partitions.stream().anyMatch(it -> it.errorCode() != 0)) {
+        home.timers().schedule(PACE_MS, () -> thread.run(_ -> delivery.run()));
+        return;
+      }
+      partitions.forEach(this::noteHighWatermark);
     }
-    if (response instanceof FetchResponseData fetched && isRefused(fetched)) {
-      home.timers().schedule(PACE_MS, () -> thread.run(_ -> delivery.run()));
-    } else {
-      thread.run(_ -> delivery.run());
+    thread.run(_ -> delivery.run());
+  }
+
+  private void noteLeader(int node, int epoch) {
+    if (node == self.nodeId()) {
+      epochLedBySelf = epoch;
     }
+  }
+
+  /** The last epoch whose leader has this node's id, as others say; else -1. Any thread. */
+  int epochLedBySelf() {
+    return epochLedBySelf;
   }
 
   private void noteHighWatermark(FetchResponseData.PartitionData fetched) {
@@ -204,13 +225,6 @@ final class Peers implements NetworkChannel {
   /** What a leader has told last; beyond all offsets until one has. Any thread. */
   long leadersHighWatermark() {
     return leadersHighWatermark;
-  }
-
-  private static boolean isRefused(FetchResponseData fetched) {
-    return fetched.errorCode() != 0
-        || fetched.responses().stream()
-            .flatMap(topic -> topic.partitions().stream())
-            .anyMatch(partition -> partition.errorCode() != 0);
   }
 
   private RequestChannel channel(Way way) {

@@ -3,6 +3,7 @@ package io.barnabas.quorum;
 import io.barnabas.environment.Volume;
 import io.barnabas.metadata.config.QuorumSettings;
 import io.barnabas.metadata.image.ClusterImage;
+import io.barnabas.metadata.store.MetadataStoreException;
 import io.barnabas.protocol.ApiKey;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.Message;
@@ -207,7 +208,7 @@ final class RaftNode implements RaftThread.Pollable {
   public void poll() {
     long writes = guard().file().writes();
     long startMs = time.milliseconds();
-    client().poll();
+    pollLibrary();
     long nowMs = time.milliseconds();
     int epoch = client().leaderAndEpoch().epoch();
     if (committed.nextOffset() != committedEnd) {
@@ -227,6 +228,21 @@ final class RaftNode implements RaftThread.Pollable {
     Objects.requireNonNull(log).requireReadable();
     RaftAccess.rereadVotersAfterTruncation(client());
     peers.flush();
+  }
+
+  /** The library takes it for a bug of its own to be named as the leader of a later epoch. */
+  private void pollLibrary() {
+    try {
+      client().poll();
+    } catch (IllegalStateException e) {
+      if (peers.epochLedBySelf() <= client().leaderAndEpoch().epoch()) {
+        throw e;
+      }
+      throw new MetadataStoreException(
+          "Other controllers name node %d as their leader, which this process is not: another has the same node.id, or %s has lost data"
+              .formatted(member.nodeId(), member.folder()),
+          e);
+    }
   }
 
   @Override

@@ -118,6 +118,9 @@ public final class EnvelopeHandler implements ApiHandler<EnvelopeRequest> {
 
   /** As Kafka's default {@code principal.builder.class} writes it: a version, then the fields. */
   private static Principal principal(ByteBuffer in) {
+    if (in.remaining() < Short.BYTES) {
+      throw new MalformedMessageException("The principal has no version");
+    }
     DefaultPrincipalData who = DefaultPrincipalData.read(in, in.getShort());
     return new Principal(who.type(), who.name(), who.tokenAuthenticated());
   }

@@ -151,7 +151,8 @@ class DuplicateBrokerTest {
     }
     quorum.world().runFor(10_000 * MS_NS);
 
-    assertThat(second.state()).isNotEqualTo(Future.State.SUCCESS);
+    assertThat(second.state()).isEqualTo(Future.State.FAILED);
+    assertThat(second.exceptionNow()).hasMessageContaining("another has the same node.id");
     assertThat(warnings.with("Broker 3 is fenced")).isEmpty();
   }
 }

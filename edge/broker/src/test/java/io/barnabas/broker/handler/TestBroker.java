@@ -161,7 +161,7 @@ final class TestBroker {
                 shard ->
                     new ShardCoordinators<C>(
                         shard,
-                        topic.name(),
+                        "not " + topic.name(),
                         _ -> {
                           throw new IllegalStateException("the topic is never made");
                         }))

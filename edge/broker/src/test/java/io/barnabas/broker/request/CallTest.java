@@ -9,6 +9,7 @@ import io.barnabas.environment.Exchange;
 import io.barnabas.environment.Outbound;
 import io.barnabas.environment.Shard;
 import io.barnabas.environment.simulated.SimulatedWorld;
+import io.barnabas.environment.task.Defects;
 import io.barnabas.protocol.ApiKey;
 import io.barnabas.protocol.Message;
 import io.barnabas.protocol.Principal;
@@ -61,6 +62,7 @@ class CallTest {
 
     assertThat(exchange.completed).isEqualTo(1);
     assertThat(exchange.closedBecause).contains("METADATA");
+    assertThat(Defects.drain()).hasSize(1);
   }
 
   @Test
