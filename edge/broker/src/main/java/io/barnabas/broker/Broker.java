@@ -1,6 +1,5 @@
 package io.barnabas.broker;
 
-import static io.barnabas.environment.task.Stages.outcome;
 import static io.barnabas.environment.task.Stages.recovery;
 
 import io.barnabas.broker.access.AccessControl;
@@ -43,6 +42,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
@@ -88,22 +88,12 @@ public final class Broker {
   public static CompletionStage<Broker> start(
       BrokerConfig config, List<? extends Shard> shards, Network network, String hostName) {
     CompletableFuture<Broker> started = new CompletableFuture<>();
-    shards
-        .getFirst()
-        .execute(
-            () ->
-                // What is thrown, be it an Error, fails the start too.
-                Stages.whenDone(
-                    CompletableFuture.completedStage(config)
-                        .thenCompose(given -> OwnNode.identify(given, shards.getFirst()))
-                        .thenCompose(own -> startAtHome(own, shards, network, hostName)),
-                    (broker, failure) -> {
-                      if (failure == null) {
-                        started.complete(broker);
-                      } else {
-                        started.completeExceptionally(failure);
-                      }
-                    }));
+    Shard home = shards.getFirst();
+    Supplier<CompletionStage<Broker>> start =
+        () ->
+            OwnNode.identify(config, home)
+                .thenCompose(own -> startAtHome(own, shards, network, hostName));
+    home.execute(() -> Stages.forward(Stages.attempt(start), started));
     return started;
   }
 
@@ -263,10 +253,7 @@ public final class Broker {
 
   /** A start that fails late leaves the directories as a stop does. */
   private static CompletionStage<Broker> giveUp(ClusterMember member, Throwable failure) {
-    return member
-        .stop()
-        .handle(outcome((_, _) -> failure))
-        .thenCompose(CompletableFuture::failedStage);
+    return Stages.settled(member.stop()).thenCompose(_ -> CompletableFuture.failedStage(failure));
   }
 
   private static <T> CompletionStage<T> closeAfter(Throwable failure, OpenListeners listeners) {
@@ -336,28 +323,20 @@ public final class Broker {
   public CompletionStage<Void> stop() {
     CompletableFuture<Void> stopped = new CompletableFuture<>();
     metrics.stop();
-    member
-        .home()
-        .execute(
-            () ->
-                Stages.whenDone(
-                    member
-                        .leave()
-                        .whenComplete((_, _) -> links.close())
-                        // Members that wait for their group are answered before connections close.
-                        .thenCompose(_ -> coordination.stop(member.home()))
-                        .thenCompose(_ -> listeners.close())
-                        .thenRun(coordination::disconnect)
-                        .thenCompose(_ -> member.stop())
-                        // A controller that resigns listens until it has heard of its successor.
-                        .thenCompose(_ -> controller.close()),
-                    (_, failure) -> {
-                      if (failure == null) {
-                        stopped.complete(null);
-                      } else {
-                        stopped.completeExceptionally(failure);
-                      }
-                    }));
+    member.home().execute(() -> Stages.forward(Stages.attempt(this::stopAtHome), stopped));
     return stopped;
+  }
+
+  private CompletionStage<Void> stopAtHome() {
+    return member
+        .leave()
+        .whenComplete((_, _) -> links.close())
+        // Members that wait for their group are answered before connections close.
+        .thenCompose(_ -> coordination.stop(member.home()))
+        .thenCompose(_ -> listeners.close())
+        .thenRun(coordination::disconnect)
+        .thenCompose(_ -> member.stop())
+        // A controller that resigns listens until it has heard of its successor.
+        .thenCompose(_ -> controller.close());
   }
 }

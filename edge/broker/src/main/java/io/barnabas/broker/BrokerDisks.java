@@ -5,18 +5,19 @@ import static io.barnabas.environment.task.Stages.outcome;
 import io.barnabas.broker.cluster.OtherBrokers;
 import io.barnabas.broker.storage.DiskReserve;
 import io.barnabas.environment.Shard;
+import io.barnabas.environment.task.Stages;
 import io.barnabas.log.directory.DiskSpace;
 import io.barnabas.metadata.image.BrokerRegistration;
 import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.metadata.session.Balancer;
 import io.barnabas.metadata.session.Balancer.PartitionName;
 import io.barnabas.protocol.ErrorCode;
+import io.barnabas.protocol.RefusedException;
 import io.barnabas.protocol.message.DescribeLogDirsRequest;
 import io.barnabas.protocol.message.DescribeLogDirsResponse;
 import io.barnabas.protocol.message.DescribeLogDirsResponse.DescribeLogDirsResult;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
@@ -40,11 +41,11 @@ final class BrokerDisks {
   /** Gives no sizes unless all answer: a dedicated controller may have no way to the brokers. */
   CompletionStage<Balancer.Disks> measure() {
     Balancer.Disks disks = new Balancer.Disks(new HashMap<>(), new HashMap<>());
-    return CompletableFuture.allOf(
+    return Stages.all(
             image.get().brokers().values().stream()
                 .filter(BrokerRegistration::isInService)
-                .map(it -> ask(it.id(), disks).toCompletableFuture())
-                .toArray(CompletableFuture[]::new))
+                .toList(),
+            it -> ask(it.id(), disks))
         .handle(
             outcome(
                 (_, failure) -> {
@@ -64,9 +65,9 @@ final class BrokerDisks {
         .ask(home, broker, new DescribeLogDirsRequest().topics(null), DescribeLogDirsResponse.class)
         .thenAccept(
             response -> {
-              if (response.errorCode() != ErrorCode.NONE.code()) {
-                throw new IllegalStateException(
-                    "Broker " + broker + " answers " + ErrorCode.forCode(response.errorCode()));
+              ErrorCode error = ErrorCode.forCode(response.errorCode());
+              if (error != ErrorCode.NONE) {
+                throw new RefusedException(error, "Broker " + broker + " answers " + error);
               }
               response.results().forEach(directory -> add(broker, directory, disks));
             });

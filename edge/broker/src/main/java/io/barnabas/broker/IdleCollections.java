@@ -3,7 +3,12 @@ package io.barnabas.broker;
 import com.sun.management.HotSpotDiagnosticMXBean;
 import io.barnabas.environment.Shard;
 import io.barnabas.environment.StateMemory;
+import io.barnabas.environment.task.Backoff;
+import io.barnabas.environment.task.Task;
+import io.barnabas.environment.task.Tasks;
 import java.lang.management.ManagementFactory;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 
 /**
  * Spaces out the collections by which G1 gives an idle broker's memory back: each marks all
@@ -22,14 +27,17 @@ final class IdleCollections {
     this.home = home;
   }
 
-  /** Now, and from now on. On the home shard. */
-  void adjust() {
+  /** On the home shard. */
+  void start() {
+    new Tasks(home).loop("idle GC interval", Backoff.fixed(CHECK_MS), this::adjust).runNow();
+  }
+
+  private CompletionStage<Long> adjust() {
     long bytes = home.stateMemory().of(StateMemory.Kind.PARTITIONS).usedBytes();
     long wantedMs = Math.max(SCRIPT_INTERVAL_MS, bytes / BYTES_PER_MS);
-    if (wantedMs == intervalMs || changeTo(wantedMs)) {
-      intervalMs = wantedMs;
-      home.timers().schedule(CHECK_MS, this::adjust);
-    }
+    boolean isOurs = wantedMs == intervalMs || changeTo(wantedMs);
+    intervalMs = wantedMs;
+    return CompletableFuture.completedStage(isOurs ? CHECK_MS : Task.IDLE);
   }
 
   private boolean changeTo(long wantedMs) {

@@ -7,6 +7,7 @@ import io.barnabas.broker.security.Network;
 import io.barnabas.environment.Connection;
 import io.barnabas.environment.Transport.ConnectionAcceptor;
 import io.barnabas.environment.Transport.Listening;
+import io.barnabas.environment.task.Stages;
 import io.barnabas.metadata.config.BrokerConfig;
 import io.barnabas.metadata.config.Listener;
 import java.net.InetSocketAddress;
@@ -97,9 +98,6 @@ final class OpenListeners implements ListenerNames {
 
   /** Lets answers that are ready out first. */
   CompletionStage<Void> close() {
-    return CompletableFuture.allOf(
-        opened.stream()
-            .map(listening -> listening.close().toCompletableFuture())
-            .toArray(CompletableFuture[]::new));
+    return Stages.all(opened, Listening::close);
   }
 }

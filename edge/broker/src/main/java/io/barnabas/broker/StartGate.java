@@ -1,10 +1,8 @@
 package io.barnabas.broker;
 
-import io.barnabas.environment.Exchange;
+import io.barnabas.broker.security.PendingHandler;
 import io.barnabas.environment.Transport.ConnectionAcceptor;
 import io.barnabas.environment.Transport.FrameHandler;
-import io.barnabas.environment.task.Stages;
-import java.util.ArrayDeque;
 import java.util.concurrent.CompletableFuture;
 
 /**
@@ -23,46 +21,9 @@ final class StartGate {
   ConnectionAcceptor before(ConnectionAcceptor next) {
     return connection -> {
       FrameHandler handler = next.accept(connection);
-      if (opened.isDone()) {
-        return handler;
-      }
-      EarlyConnection early = new EarlyConnection(handler);
-      Stages.runAfter(opened, () -> connection.shard().execute(early::admit));
-      return early;
+      return opened.isDone()
+          ? handler
+          : new PendingHandler(connection, opened.thenApplyAsync(_ -> handler, connection.shard()));
     };
-  }
-
-  private static final class EarlyConnection implements FrameHandler {
-    private final FrameHandler next;
-    private final ArrayDeque<Exchange> held = new ArrayDeque<>();
-    private boolean isAdmitted;
-
-    EarlyConnection(FrameHandler next) {
-      this.next = next;
-    }
-
-    void admit() {
-      while (!held.isEmpty()) {
-        next.onFrame(held.remove());
-      }
-      isAdmitted = true;
-    }
-
-    @Override
-    public void onFrame(Exchange exchange) {
-      if (isAdmitted) {
-        next.onFrame(exchange);
-      } else {
-        held.add(exchange);
-      }
-    }
-
-    @Override
-    public void onClosed() {
-      while (!held.isEmpty()) {
-        held.remove().complete();
-      }
-      next.onClosed();
-    }
   }
 }

@@ -25,7 +25,7 @@ class IdleCollectionsTest {
     String before = jvm.getVMOption(OPTION).getValue();
     try {
       jvm.setVMOption(OPTION, given);
-      new IdleCollections(home).adjust();
+      new IdleCollections(home).start();
       assertThat(jvm.getVMOption(OPTION).getValue()).isEqualTo(expected);
     } finally {
       jvm.setVMOption(OPTION, before);

@@ -1,5 +1,7 @@
 package io.barnabas.network;
 
+import static io.barnabas.network.GuardedListener.whenDone;
+
 import io.barnabas.environment.FileSlice;
 import io.barnabas.environment.MemoryFile;
 import io.barnabas.environment.Outbound;
@@ -90,7 +92,7 @@ final class FrameWriter {
       memory.close();
     } else {
       sendGathered();
-      channel.write(Unpooled.wrappedBuffer(range.length, range)).addListener(_ -> memory.close());
+      whenDone(channel.write(Unpooled.wrappedBuffer(range.length, range)), _ -> memory.close());
     }
   }
 

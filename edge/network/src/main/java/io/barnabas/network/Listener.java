@@ -1,8 +1,12 @@
 package io.barnabas.network;
 
+import static io.barnabas.network.GuardedListener.whenDone;
+
 import io.barnabas.environment.Timers;
 import io.barnabas.environment.Transport.ConnectionAcceptor;
 import io.barnabas.environment.Transport.Listening;
+import io.barnabas.environment.task.Defects;
+import io.barnabas.environment.task.Stages;
 import io.netty.buffer.ByteBufAllocator;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
@@ -89,18 +93,15 @@ final class Listener extends ChannelInboundHandlerAdapter implements Listening {
     NettyConnection connection = new NettyConnection(slot);
     configure(accepted);
     layer.accept(accepted, connection);
-    accepted.closeFuture().addListener(_ -> transport.onConnectionClosed(slot));
-    slot.connections
-        .shard()
-        .loop()
-        .register(accepted)
-        .addListener(
-            registered -> {
-              if (!registered.isSuccess()) {
-                LOG.warn("Can't accept {}", accepted.remoteAddress(), registered.cause());
-                accepted.unsafe().closeForcibly();
-              }
-            });
+    whenDone(accepted.closeFuture(), _ -> transport.onConnectionClosed(slot));
+    whenDone(
+        slot.connections.shard().loop().register(accepted),
+        registered -> {
+          if (!registered.isSuccess()) {
+            LOG.warn("Can't accept {}", accepted.remoteAddress(), registered.cause());
+            accepted.unsafe().closeForcibly();
+          }
+        });
   }
 
   private void configure(Channel accepted) {
@@ -127,7 +128,7 @@ final class Listener extends ChannelInboundHandlerAdapter implements Listening {
   /** Out of file descriptors, most likely: accepting at once again would only spin. */
   @Override
   public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
-    LOG.error("Can't accept a connection on {}", address(), cause);
+    LOG.error("Can't accept a connection on {}", address(), Defects.check(cause));
     setAccepting(false);
     transport
         .acceptingShard()
@@ -143,22 +144,18 @@ final class Listener extends ChannelInboundHandlerAdapter implements Listening {
   public CompletionStage<Void> close() {
     closed = true;
     CompletableFuture<Void> stopped = new CompletableFuture<>();
-    channel.close().addListener(_ -> stopped.complete(null));
+    whenDone(channel.close(), _ -> stopped.complete(null));
     return stopped.thenCompose(_ -> drainAll());
   }
 
-  private CompletableFuture<Void> drainAll() {
+  private CompletionStage<Void> drainAll() {
     transport.admission().remove(this);
-    return CompletableFuture.allOf(
-        transport.connections().stream().map(this::drain).toArray(CompletableFuture<?>[]::new));
+    return Stages.all(transport.connections(), this::drain);
   }
 
   private CompletableFuture<Void> drain(ShardConnections connections) {
     return CompletableFuture.supplyAsync(() -> connections.of(this), connections.shard())
-        .thenCompose(
-            found ->
-                CompletableFuture.allOf(
-                    found.stream().map(Listener::drain).toArray(CompletableFuture<?>[]::new)));
+        .thenCompose(found -> Stages.all(found, Listener::drain));
   }
 
   private static CompletableFuture<Void> drain(NettyConnection connection) {
@@ -169,7 +166,8 @@ final class Listener extends ChannelInboundHandlerAdapter implements Listening {
             .shard()
             .timers()
             .schedule(DRAIN_WITHIN_MS, () -> connection.close("it does not read its responses"));
-    closing.addListener(
+    whenDone(
+        closing,
         _ -> {
           deadline.cancel();
           gone.complete(null);

@@ -2,6 +2,7 @@ package io.barnabas.network;
 
 import io.barnabas.environment.Connection;
 import io.barnabas.environment.Transport.FrameHandler;
+import io.barnabas.environment.task.Defects;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
@@ -201,8 +202,8 @@ final class NettyConnection extends ChannelInboundHandlerAdapter
       LOG.warn("Closing connection {} of {}: {}", id, channel.remoteAddress(), e.getMessage());
       closeChannel();
     } catch (RuntimeException e) {
-      LOG.error("Closing connection {} of {}: a request failed", id, channel.remoteAddress(), e);
-      closeChannel();
+      Defects.report(e);
+      close("a request failed");
     } finally {
       dispatching = false;
     }
@@ -376,11 +377,15 @@ final class NettyConnection extends ChannelInboundHandlerAdapter
 
   @Override
   public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
-    if (cause instanceof IOException) {
-      LOG.debug("Closing connection {} of {}: {}", id, channel.remoteAddress(), cause.toString());
-    } else {
-      LOG.error("Closing connection {} of {}", id, channel.remoteAddress(), cause);
+    if (!isOfTheWire(cause)) {
+      Defects.report(cause);
     }
+    LOG.debug("Closing connection {} of {}: {}", id, channel.remoteAddress(), cause.toString());
     closeChannel();
+  }
+
+  /** A broken connection, or bytes that TLS can't decode. */
+  static boolean isOfTheWire(Throwable cause) {
+    return cause instanceof IOException || cause.getCause() instanceof IOException;
   }
 }

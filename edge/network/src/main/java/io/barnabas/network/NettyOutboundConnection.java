@@ -1,9 +1,12 @@
 package io.barnabas.network;
 
+import static io.barnabas.network.GuardedListener.whenDone;
+
 import io.barnabas.environment.Outbound;
 import io.barnabas.environment.OutboundConnection;
 import io.barnabas.environment.OutboundConnection.AnswerHandler;
 import io.barnabas.environment.OutboundConnection.LentFrame;
+import io.barnabas.environment.task.Defects;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelHandlerContext;
@@ -22,13 +25,10 @@ import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** A connection that this process opened. It is the only handler of its channel. One shard. */
 final class NettyOutboundConnection extends ChannelInboundHandlerAdapter
     implements OutboundConnection, TurnEnd.Member {
-  private static final Logger LOG = LoggerFactory.getLogger(NettyOutboundConnection.class);
 
   /**
    * More than any answer; less than the first letters of a peer that speaks HTTP or TLS come to.
@@ -67,7 +67,9 @@ final class NettyOutboundConnection extends ChannelInboundHandlerAdapter
   /** Connects, after a look-up of the host's name where there is one. */
   void open(InetSocketAddress address) {
     if (address.isUnresolved()) {
-      Thread.ofVirtual().name("look-up of " + address.getHostString()).start(() -> lookUp(address));
+      Thread.ofVirtual()
+          .name("look-up of " + address.getHostString())
+          .start(() -> Defects.guard(() -> lookUp(address)));
     } else {
       siblings.shard().execute(() -> register(address));
     }
@@ -107,13 +109,13 @@ final class NettyOutboundConnection extends ChannelInboundHandlerAdapter
 
   private void register(InetSocketAddress address) {
     if (!closed) {
-      siblings.shard().loop().register(channel).addListener(done -> connect(done, address));
+      whenDone(siblings.shard().loop().register(channel), done -> connect(done, address));
     }
   }
 
   private void connect(Future<? super Void> registered, InetSocketAddress address) {
     if (registered.isSuccess()) {
-      channel.connect(address).addListener(this::onConnected);
+      whenDone(channel.connect(address), this::onConnected);
     } else {
       end(asIo(registered.cause()));
     }
@@ -228,9 +230,8 @@ final class NettyOutboundConnection extends ChannelInboundHandlerAdapter
 
   @Override
   public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
-    if (!(cause instanceof IOException)) {
-      LOG.error(
-          "Closing a connection to {}: handling a response failed", channel.remoteAddress(), cause);
+    if (!NettyConnection.isOfTheWire(cause)) {
+      Defects.report(cause);
     }
     if (reason == null) {
       reason = asIo(cause);

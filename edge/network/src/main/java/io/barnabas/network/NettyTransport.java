@@ -1,12 +1,16 @@
 package io.barnabas.network;
 
+import static io.barnabas.network.GuardedListener.whenDone;
+
 import io.barnabas.environment.Internal;
 import io.barnabas.environment.OutboundConnection;
 import io.barnabas.environment.ResourceBudget;
 import io.barnabas.environment.ResourceBudget.Share;
 import io.barnabas.environment.Shard;
 import io.barnabas.environment.Transport;
+import io.barnabas.environment.task.Defects;
 import io.barnabas.environment.task.Stages;
+import io.barnabas.environment.task.Tasks;
 import io.barnabas.network.tls.TlsCapableTransport;
 import io.barnabas.network.tls.TlsContext;
 import io.barnabas.network.tls.TlsSettings;
@@ -80,19 +84,12 @@ public final class NettyTransport implements TlsCapableTransport {
   @Override
   public Transport withTls(Supplier<TlsSettings> settings) {
     TlsContext context = new TlsContext(settings);
-    refreshLater(context);
-    return new TlsTransport(this, context);
-  }
-
-  private void refreshLater(TlsContext context) {
+    Runnable refresh =
+        () -> Thread.ofVirtual().name("certificates").start(() -> Defects.guard(context::refresh));
+    Tasks tasks = new Tasks(acceptingShard());
     acceptingShard()
-        .timers()
-        .schedule(
-            REFRESH_CERTIFICATES_EVERY_MS,
-            () -> {
-              Thread.ofVirtual().name("certificates").start(context::refresh);
-              refreshLater(context);
-            });
+        .execute(() -> tasks.every("TLS reload", REFRESH_CERTIFICATES_EVERY_MS, refresh));
+    return new TlsTransport(this, context);
   }
 
   @Override
@@ -118,19 +115,15 @@ public final class NettyTransport implements TlsCapableTransport {
     ServerChannel channel = listener.channel();
     configure(channel);
     channel.pipeline().addLast(listener);
-    acceptingShard()
-        .loop()
-        .register(channel)
-        .addListener(
-            registered -> {
-              if (registered.isSuccess()) {
-                channel
-                    .bind(address)
-                    .addListener(bound -> onBound(bound, address, listener, opened));
-              } else {
-                opened.completeExceptionally(registered.cause());
-              }
-            });
+    whenDone(
+        acceptingShard().loop().register(channel),
+        registered -> {
+          if (registered.isSuccess()) {
+            whenDone(channel.bind(address), bound -> onBound(bound, address, listener, opened));
+          } else {
+            opened.completeExceptionally(registered.cause());
+          }
+        });
   }
 
   private void configure(ServerChannel channel) {

@@ -1,5 +1,7 @@
 package io.barnabas.network;
 
+import static io.barnabas.network.GuardedListener.whenDone;
+
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelOutboundBuffer;
@@ -19,13 +21,12 @@ final class ResponseBacklog {
   void onFlushed(long bytes) {
     if (bytes > 0 && pendingBytes() > 0) {
       copiedBytes += bytes;
-      channel
-          .writeAndFlush(Unpooled.EMPTY_BUFFER)
-          .addListener(
-              _ -> {
-                copiedBytes -= bytes;
-                onShrunk.run();
-              });
+      whenDone(
+          channel.writeAndFlush(Unpooled.EMPTY_BUFFER),
+          _ -> {
+            copiedBytes -= bytes;
+            onShrunk.run();
+          });
     }
   }
 

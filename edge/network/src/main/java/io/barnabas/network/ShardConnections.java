@@ -1,9 +1,14 @@
 package io.barnabas.network;
 
-import java.util.ArrayList;
+import io.barnabas.environment.task.Backoff;
+import io.barnabas.environment.task.Defects;
+import io.barnabas.environment.task.Task;
+import io.barnabas.environment.task.Tasks;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 
 /** The open connections of one shard and what they share. One shard. */
 final class ShardConnections {
@@ -15,7 +20,7 @@ final class ShardConnections {
   private final SlowReaders slowReaders;
   private final TurnEnd turnEnd;
   private final Set<NettyConnection> connections = new HashSet<>();
-  private boolean sweeping;
+  private final Task sweeps;
   private long seenWakeUps;
 
   ShardConnections(
@@ -25,6 +30,7 @@ final class ShardConnections {
     this.memory = memory;
     this.strangers = strangers;
     turnEnd = new TurnEnd(shard.loop());
+    sweeps = new Tasks(shard).loop("connection sweep", Backoff.fixed(SWEEP_EVERY_MS), this::sweep);
   }
 
   NettyShard shard() {
@@ -49,10 +55,7 @@ final class ShardConnections {
 
   void add(NettyConnection connection) {
     connections.add(connection);
-    if (!sweeping) {
-      sweeping = true;
-      sweepLater();
-    }
+    sweeps.runWithin(SWEEP_EVERY_MS);
   }
 
   void remove(NettyConnection connection) {
@@ -63,29 +66,16 @@ final class ShardConnections {
 
   /** Those that one listener accepted. */
   List<NettyConnection> of(Listener listener) {
-    List<NettyConnection> found = new ArrayList<>();
-    for (NettyConnection connection : connections) {
-      if (connection.listener() == listener) {
-        found.add(connection);
-      }
-    }
-    return found;
-  }
-
-  private void sweepLater() {
-    shard.timers().schedule(SWEEP_EVERY_MS, this::sweep);
+    return connections.stream().filter(it -> it.listener() == listener).toList();
   }
 
   /** A shard without connections sleeps undisturbed. */
-  private void sweep() {
-    sweeping = !connections.isEmpty();
-    if (sweeping) {
-      long nowNs = shard.clock().monotonicNs();
-      boolean areRequestsWaiting = memory.hasWaiters() || memory.wakeUps() != seenWakeUps;
-      seenWakeUps = memory.wakeUps();
-      connections.forEach(connection -> connection.sweep(nowNs, areRequestsWaiting));
-      memory.wakeIfFree();
-      sweepLater();
-    }
+  private CompletionStage<Long> sweep() {
+    long nowNs = shard.clock().monotonicNs();
+    boolean areRequestsWaiting = memory.hasWaiters() || memory.wakeUps() != seenWakeUps;
+    seenWakeUps = memory.wakeUps();
+    Defects.guardEach(connections, connection -> connection.sweep(nowNs, areRequestsWaiting));
+    memory.wakeIfFree();
+    return CompletableFuture.completedStage(connections.isEmpty() ? Task.IDLE : SWEEP_EVERY_MS);
   }
 }

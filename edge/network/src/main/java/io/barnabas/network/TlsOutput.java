@@ -1,5 +1,7 @@
 package io.barnabas.network;
 
+import static io.barnabas.network.GuardedListener.whenDone;
+
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.ChannelDuplexHandler;
 import io.netty.channel.ChannelFuture;
@@ -126,7 +128,7 @@ final class TlsOutput extends ChannelDuplexHandler {
   /** The close future is told at once; channelInactive only in a later task. */
   @Override
   public void handlerAdded(ChannelHandlerContext context) {
-    context.channel().closeFuture().addListener(_ -> failAll());
+    whenDone(context.channel().closeFuture(), _ -> failAll());
   }
 
   private void failAll() {

@@ -1,5 +1,6 @@
 package io.barnabas.network;
 
+import io.barnabas.environment.task.Defects;
 import io.netty.channel.SingleThreadEventLoop;
 import java.util.ArrayDeque;
 
@@ -31,10 +32,13 @@ final class TurnEnd {
   private void run() {
     // Those that are added meanwhile have a run of their own coming when they find the queue empty,
     // and are done in this one when they do not.
-    Member connection = connections.poll();
-    while (connection != null) {
-      connection.endTurn();
-      connection = connections.poll();
+    for (Member next = connections.poll(); next != null; next = connections.poll()) {
+      try {
+        next.endTurn();
+      } catch (Throwable e) {
+        // A member left in the queue would keep every later run from being scheduled.
+        Defects.report(e);
+      }
     }
   }
 }

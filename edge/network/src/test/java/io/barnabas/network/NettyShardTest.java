@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.barnabas.environment.Timers.Timer;
 import io.barnabas.environment.task.Defects;
+import io.netty.channel.embedded.EmbeddedChannel;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -124,6 +126,31 @@ class NettyShardTest {
         });
     ran.await();
     assertThat(Defects.drain()).hasSize(1);
+  }
+
+  @Test
+  void aConnectionThatThrowsAtTheEndOfATurnKeepsNoOtherFromSending() {
+    TurnEnd turnEnd = new TurnEnd(shard.loop());
+    CompletableFuture<Void> sameTurn = new CompletableFuture<>();
+    CompletableFuture<Void> laterTurn = new CompletableFuture<>();
+    onShard(
+        () -> {
+          turnEnd.add(NettyShardTest::plantFault);
+          turnEnd.add(() -> sameTurn.complete(null));
+        });
+    onShard(() -> turnEnd.add(() -> laterTurn.complete(null)));
+    assertThat(CompletableFuture.allOf(sameTurn, laterTurn)).succeedsWithin(Duration.ofMinutes(1));
+    assertThat(Defects.drain()).hasSize(1);
+  }
+
+  @Test
+  void whatAChannelListenerThrowsIsReported() {
+    GuardedListener.whenDone(new EmbeddedChannel().close(), _ -> plantFault());
+    assertThat(Defects.drain()).hasSize(1);
+  }
+
+  private static void plantFault() {
+    throw new IllegalStateException("a planted fault");
   }
 
   @Test

@@ -1,10 +1,9 @@
 package io.barnabas.quorum;
 
-import static io.barnabas.environment.task.Stages.recovery;
-
 import io.barnabas.environment.Shard;
 import io.barnabas.environment.Transport;
 import io.barnabas.environment.task.Stages;
+import io.barnabas.environment.task.Tasks;
 import io.barnabas.protocol.ApiKey;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.Message;
@@ -24,6 +23,8 @@ import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.apache.kafka.common.message.FetchResponseData;
 import org.apache.kafka.common.message.VoteResponseData;
 import org.apache.kafka.common.network.ListenerName;
@@ -34,6 +35,7 @@ import org.apache.kafka.raft.NetworkChannel;
 import org.apache.kafka.raft.RaftRequest;
 import org.apache.kafka.raft.RaftResponse;
 import org.apache.kafka.raft.RaftUtil;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Takes the Raft library's requests to the other nodes. Each has two connections: a fetch waits for
@@ -46,6 +48,7 @@ final class Peers implements NetworkChannel {
   private static final long PACE_MS = 20;
 
   private final Shard home;
+  private final Tasks tasks;
   private final Transport transport;
   private final RaftThread thread;
   private final QuorumMember self;
@@ -59,7 +62,6 @@ final class Peers implements NetworkChannel {
   private volatile int epochLedBySelf = -1;
   private BooleanSupplier withholdsVoteRequests = () -> false;
   private int lastCorrelationId;
-  private boolean closed;
 
   /** What can be told of another node by how it answers. Told on the home shard. */
   interface Signs {
@@ -86,6 +88,7 @@ final class Peers implements NetworkChannel {
   Peers(Shard home, Transport transport, RaftThread thread, QuorumMember self, Signs signs) {
     this.signs = signs;
     this.home = home;
+    this.tasks = new Tasks(home);
     this.transport = transport;
     this.thread = thread;
     this.self = self;
@@ -118,45 +121,43 @@ final class Peers implements NetworkChannel {
     InetSocketAddress address =
         InetSocketAddress.createUnresolved(
             request.destination().host(), request.destination().port());
+    int node = request.destination().id();
+    Consumer<ApiMessage> delivery =
+        it ->
+            answer.complete(
+                new RaftResponse.Inbound(request.correlationId(), it, request.destination()));
+    Supplier<CompletionStage<ApiMessage>> asking = () -> ask(node, address, api, message);
     Runnable sending =
         () ->
-            Stages.onSuccess(
-                ask(request.destination().id(), new Way(address, api == ApiKey.FETCH), message)
-                    .thenApply(
-                        response -> {
-                          if (errorOf(response) == ErrorCode.INCONSISTENT_CLUSTER_ID.code()) {
-                            signs.onForeign(address);
-                          }
-                          return signs.isRival(address)
-                              ? noAnswer(api)
-                              : KafkaMessages.kafkaResponse(api, response);
-                        })
-                    .exceptionally(
-                        recovery(
-                            failure -> {
-                              if (!closed && failure instanceof ConnectException) {
-                                signs.onGone(address);
-                              }
-                              return noAnswer(api);
-                            })),
-                response ->
-                    deliver(
-                        response,
-                        () ->
-                            answer.complete(
-                                new RaftResponse.Inbound(
-                                    request.correlationId(), response, request.destination()))));
-    outgoing.add(new Outgoing(request.destination().id(), sending));
+            Stages.whenDone(
+                Stages.attempt(asking),
+                (it, failure) -> deliver(failure == null ? it : noAnswer(api), delivery));
+    outgoing.add(new Outgoing(node, sending));
     return answer;
   }
 
-  private CompletionStage<Message> ask(int node, Way way, Message request) {
+  private CompletionStage<ApiMessage> ask(
+      int node, InetSocketAddress address, ApiKey api, Message request) {
+    Way way = new Way(address, api == ApiKey.FETCH);
     CompletionStage<Message> response =
         channel(way).ask(request, Message.class, self.settings().requestTimeoutMs());
     if (way.isForNews()) {
       signs.onFetch(node, response);
     }
-    return response;
+    return response
+        .whenComplete((answer, failure) -> readSigns(address, answer, failure))
+        .thenApply(
+            it -> signs.isRival(address) ? noAnswer(api) : KafkaMessages.kafkaResponse(api, it));
+  }
+
+  private void readSigns(InetSocketAddress address, Message response, @Nullable Throwable failure) {
+    if (failure == null) {
+      if (errorOf(response) == ErrorCode.INCONSISTENT_CLUSTER_ID.code()) {
+        signs.onForeign(address);
+      }
+    } else if (!tasks.isClosed() && Stages.causeOf(failure) instanceof ConnectException) {
+      signs.onGone(address);
+    }
   }
 
   /**
@@ -182,8 +183,8 @@ final class Peers implements NetworkChannel {
     return RaftUtil.errorResponse(ApiKeys.forId(api.id()), Errors.BROKER_NOT_AVAILABLE);
   }
 
-  private void deliver(ApiMessage response, Runnable delivery) {
-    if (closed) {
+  private void deliver(ApiMessage response, Consumer<ApiMessage> delivery) {
+    if (tasks.isClosed()) {
       return;
     }
     if (response instanceof VoteResponseData vote) {
@@ -196,12 +197,14 @@ final class Peers implements NetworkChannel {
       partitions.forEach(
           it -> noteLeader(it.currentLeader().leaderId(), it.currentLeader().leaderEpoch()));
       if (fetched.errorCode() != 0 || partitions.stream().anyMatch(it -> it.errorCode() != 0)) {
-        home.timers().schedule(PACE_MS, () -> thread.run(_ -> delivery.run()));
+        tasks
+            .timer("quorum fetch pause", () -> thread.run(_ -> delivery.accept(response)))
+            .runIn(PACE_MS);
         return;
       }
       partitions.forEach(this::noteHighWatermark);
     }
-    thread.run(_ -> delivery.run());
+    thread.run(_ -> delivery.accept(response));
   }
 
   private void noteLeader(int node, int epoch) {
@@ -244,7 +247,7 @@ final class Peers implements NetworkChannel {
 
   /** To be called on the home shard. */
   void disconnect() {
-    closed = true;
+    tasks.close();
     channels.values().forEach(RequestChannel::close);
   }
 

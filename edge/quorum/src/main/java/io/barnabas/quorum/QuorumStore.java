@@ -3,6 +3,7 @@ package io.barnabas.quorum;
 import io.barnabas.environment.Shard;
 import io.barnabas.environment.Transport;
 import io.barnabas.environment.task.Stages;
+import io.barnabas.environment.task.Tasks;
 import io.barnabas.metadata.config.Listener;
 import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.metadata.store.MetadataStoreException;
@@ -44,6 +45,7 @@ public final class QuorumStore implements SharedStore {
   private static final long REOPEN_MS = 1_000;
 
   private final Shard home;
+  private final Tasks tasks;
   private final QuorumMember member;
   private final Transport transport;
   private final QuorumSurvey survey;
@@ -65,7 +67,6 @@ public final class QuorumStore implements SharedStore {
   private int epoch;
   private int lastEpoch;
   private long bytesSinceSnapshot;
-  private boolean isClosing;
 
   /** Behind the last record that the listener has heard of. */
   private long nextOffset;
@@ -81,6 +82,7 @@ public final class QuorumStore implements SharedStore {
   /** A store that takes part from {@link #open} on. */
   public QuorumStore(Shard home, Transport transport, QuorumMember member) {
     this.home = home;
+    this.tasks = new Tasks(home);
     this.member = member;
     this.transport = transport;
     this.survey = new QuorumSurvey(home, transport, member);
@@ -185,18 +187,12 @@ public final class QuorumStore implements SharedStore {
   public CompletionStage<Message> answer(ApiKey api, Message request, short version) {
     CompletableFuture<Message> answer = expected();
     thread.run(
-        _ ->
-            Stages.whenDone(
-                node.handle(request, version),
-                (response, failure) ->
-                    home.execute(
-                        () -> {
-                          if (failure == null) {
-                            answer.complete(KafkaMessages.response(api, response, version));
-                          } else {
-                            answer.completeExceptionally(failure);
-                          }
-                        })));
+        _ -> {
+          CompletionStage<Message> handled =
+              node.handle(request, version)
+                  .thenApply(it -> KafkaMessages.response(api, it, version));
+          Stages.whenDone(handled, (_, _) -> home.execute(() -> Stages.forward(handled, answer)));
+        });
     return answer;
   }
 
@@ -260,7 +256,7 @@ public final class QuorumStore implements SharedStore {
   /** Hands leadership over, if this node has it, and ends. */
   @Override
   public CompletionStage<Void> close() {
-    isClosing = true;
+    tasks.close();
     if (listener == null || hasFailed) {
       end();
       return closed;
@@ -348,8 +344,8 @@ public final class QuorumStore implements SharedStore {
     onOtherLeader.run();
     Objects.requireNonNull(listener).onLeaderChanged(NO_LEADER, epoch);
     // A repair that breaks off begins anew.
-    boolean isFinal = isClosing || !node.wasRepairing();
-    if ((isFinal && opened.completeExceptionally(told(failure))) || isClosing) {
+    boolean isFinal = tasks.isClosed() || !node.wasRepairing();
+    if ((isFinal && opened.completeExceptionally(told(failure))) || tasks.isClosed()) {
       end();
       return;
     }
@@ -360,24 +356,22 @@ public final class QuorumStore implements SharedStore {
           "{}; this node gets no metadata updates until that is fixed", told(failure).getMessage());
     }
     log.debug("The Raft library has ended", failure);
-    home.timers().schedule(REOPEN_MS, this::reopen);
+    tasks.timer("metadata log reopening", this::reopen).runIn(REOPEN_MS);
   }
 
   private MetadataStoreException told(Throwable failure) {
-    Throwable cause = Stages.causeOf(failure);
     return failure instanceof MetadataStoreException known
         ? known
         : new MetadataStoreException(
-            "The metadata log in %s can't be used: %s".formatted(member.folder(), cause), cause);
+            "The metadata log in %s can't be used: %s".formatted(member.folder(), failure),
+            failure);
   }
 
   private void reopen() {
-    if (!isClosing) {
-      hasFailed = false;
-      appended.clear();
-      prepareLibrary();
-      startLibrary();
-    }
+    hasFailed = false;
+    appended.clear();
+    prepareLibrary();
+    startLibrary();
   }
 
   /** Whoever waits for a commit can't know whether another leader completes it. */

@@ -3,9 +3,9 @@ package io.barnabas.quorum;
 import static io.barnabas.environment.task.Stages.outcome;
 
 import io.barnabas.environment.Shard;
-import io.barnabas.environment.Timers.Timer;
 import io.barnabas.environment.Transport;
 import io.barnabas.environment.task.Stages;
+import io.barnabas.environment.task.Tasks;
 import io.barnabas.metadata.store.MetadataStoreException;
 import io.barnabas.protocol.channel.ChannelSettings;
 import io.barnabas.protocol.channel.RequestChannel;
@@ -27,7 +27,6 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -45,14 +44,13 @@ final class QuorumSurvey {
   private static final int FAILURES_TO_TELL = 3;
 
   private final Shard home;
+  private final Tasks tasks;
   private final Transport transport;
   private final QuorumMember member;
   private final Map<InetSocketAddress, RequestChannel> channels = new LinkedHashMap<>();
   private final Map<InetSocketAddress, Integer> failures = new HashMap<>();
   private Set<InetSocketAddress> rivals = Set.of();
-  private @Nullable Timer next;
   private boolean hasToldOfRivals;
-  private boolean closed;
 
   /**
    * What a leader says.
@@ -65,6 +63,7 @@ final class QuorumSurvey {
 
   QuorumSurvey(Shard home, Transport transport, QuorumMember member) {
     this.home = home;
+    this.tasks = new Tasks(home);
     this.transport = transport;
     this.member = member;
   }
@@ -89,19 +88,10 @@ final class QuorumSurvey {
    * @param followed where the leader is that this node follows
    */
   void repeat(Supplier<Optional<InetSocketAddress>> followed) {
-    if (!closed) {
-      next =
-          home.timers()
-              .schedule(
-                  INTERVAL_MS,
-                  () ->
-                      Stages.onSuccess(
-                          askAll(),
-                          quorums -> {
-                            conclude(quorums, followed.get());
-                            repeat(followed);
-                          }));
-    }
+    tasks.repeat(
+        "quorum survey",
+        INTERVAL_MS,
+        () -> askAll().thenAccept(it -> conclude(it, followed.get())));
   }
 
   /** Whether a controller belongs to another quorum than the one that this node follows. */
@@ -149,11 +139,7 @@ final class QuorumSurvey {
       controllers.add(member.address());
     }
     List<Quorum> quorums = new ArrayList<>();
-    return CompletableFuture.allOf(
-            controllers.stream()
-                .map(controller -> ask(controller).thenAccept(led -> led.ifPresent(quorums::add)))
-                .map(CompletionStage::toCompletableFuture)
-                .toArray(CompletableFuture[]::new))
+    return Stages.all(controllers, it -> ask(it).thenAccept(led -> led.ifPresent(quorums::add)))
         .thenApply(_ -> quorums);
   }
 
@@ -203,11 +189,11 @@ final class QuorumSurvey {
   }
 
   private void noteFailure(InetSocketAddress controller, Throwable failure) {
-    if (failures.merge(controller, 1, Integer::sum) == FAILURES_TO_TELL && !closed) {
+    if (failures.merge(controller, 1, Integer::sum) == FAILURES_TO_TELL && !tasks.isClosed()) {
       log.warn(
           "The controller at {} does not respond ({}): start it, or check its listeners and the network",
           text(controller),
-          Stages.causeOf(failure).getMessage());
+          failure.getMessage());
     }
   }
 
@@ -232,10 +218,7 @@ final class QuorumSurvey {
   }
 
   void close() {
-    closed = true;
-    if (next != null) {
-      next.cancel();
-    }
+    tasks.close();
     channels.values().forEach(RequestChannel::close);
   }
 }

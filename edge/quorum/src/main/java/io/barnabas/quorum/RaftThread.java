@@ -2,9 +2,10 @@ package io.barnabas.quorum;
 
 import io.barnabas.environment.CommitLane;
 import io.barnabas.environment.Shard;
-import io.barnabas.environment.Timers.Timer;
 import io.barnabas.environment.Volume;
 import io.barnabas.environment.task.Stages;
+import io.barnabas.environment.task.Task;
+import io.barnabas.environment.task.Tasks;
 import io.barnabas.metadata.store.MetadataStoreException;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -19,24 +20,20 @@ import org.jspecify.annotations.Nullable;
  * wakes it when the library wants to be polled again.
  */
 final class RaftThread {
-  private static final long NEVER_MS = Long.MAX_VALUE;
-
   private final Shard home;
   private final Inbox inbox;
   private final Expirations expirations;
   private final Consumer<Throwable> onFailure;
   private final CommitLane<Work, Long> lane;
+  private final Task nextPoll;
+
+  /** Closed by the first failure too: later ones only follow from that. */
+  private final Tasks tasks;
 
   /** Of the lane's thread. */
   private @Nullable Pollable client;
 
   private @Nullable MetadataStoreException broken;
-
-  /** Of the home shard. */
-  private @Nullable Timer nextPoll;
-
-  /** It has failed or was closed: later failures only follow from that. */
-  private boolean hasEnded;
 
   /** Something to do on the thread, before the library is polled. */
   interface Work {
@@ -65,6 +62,8 @@ final class RaftThread {
     this.inbox = inbox;
     this.expirations = expirations;
     this.onFailure = onFailure;
+    this.tasks = new Tasks(home);
+    this.nextPoll = tasks.timer("quorum poll", () -> run(_ -> {}));
     this.lane = home.disk().commitLane(this::work);
   }
 
@@ -74,19 +73,12 @@ final class RaftThread {
         lane.submit(home, work),
         (waitMs, failure) -> {
           if (failure == null) {
-            pollAgainIn(waitMs);
-          } else if (!hasEnded) {
-            hasEnded = true;
+            nextPoll.runIn(waitMs);
+          } else if (!tasks.isClosed()) {
+            tasks.close();
             onFailure.accept(failure);
           }
         });
-  }
-
-  private void pollAgainIn(long waitMs) {
-    if (nextPoll != null) {
-      nextPoll.cancel();
-    }
-    nextPoll = waitMs == NEVER_MS ? null : home.timers().schedule(waitMs, () -> run(_ -> {}));
   }
 
   /** Polls this from now on. To be called by work of this thread. */
@@ -103,7 +95,7 @@ final class RaftThread {
         work.run(volume);
       }
       return new ArrayList<>(Collections.nCopies(works.size(), pollUntilIdle()));
-    } catch (IOException | RuntimeException e) {
+    } catch (IOException | RuntimeException | Error e) {
       broken = new MetadataStoreException("The quorum's log can't go on: " + e.getMessage(), e);
       if (client != null) {
         client.abandon();
@@ -117,7 +109,7 @@ final class RaftThread {
     expirations.expire();
     Pollable polled = client;
     if (polled == null) {
-      return NEVER_MS;
+      return Task.IDLE;
     }
     do {
       polled.poll();
@@ -125,15 +117,12 @@ final class RaftThread {
     polled.afterPolls();
     return polled.isRunning()
         ? Math.max(1, Math.min(inbox.waitMs(), expirations.nextMs()))
-        : NEVER_MS;
+        : Task.IDLE;
   }
 
   /** Ends the thread when what was given to it is done. */
   void close() {
-    hasEnded = true;
-    if (nextPoll != null) {
-      nextPoll.cancel();
-    }
+    tasks.close();
     lane.close();
   }
 }

@@ -4,6 +4,7 @@ import io.barnabas.environment.CommitLane;
 import io.barnabas.environment.CommitWork;
 import io.barnabas.environment.Shard;
 import io.barnabas.environment.Volume;
+import io.barnabas.environment.task.Defects;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -35,7 +36,12 @@ final class CommitThread<E, R> implements CommitLane<E, R>, Runnable {
     this.clock = clock;
     this.work = work;
     priority = volume instanceof NioVolume real ? real.priority() : new CommitPriority();
-    thread = Thread.ofPlatform().name(name).daemon().unstarted(this);
+    thread =
+        Thread.ofPlatform()
+            .name(name)
+            .daemon()
+            .uncaughtExceptionHandler((ended, e) -> Defects.report(e))
+            .unstarted(this);
     inbox.takenBy(thread);
   }
 
@@ -110,7 +116,7 @@ final class CommitThread<E, R> implements CommitLane<E, R>, Runnable {
     try {
       work.prepare(volume);
     } catch (Throwable e) {
-      LOG.error("Preparing the next commit failed", e);
+      LOG.error("Preparing the next commit failed: {}", Defects.check(e).toString());
     }
     clock.stop();
   }
@@ -127,6 +133,7 @@ final class CommitThread<E, R> implements CommitLane<E, R>, Runnable {
         add(completions, waiting.caller(), () -> waiting.stage().complete(result));
       }
     } catch (Throwable e) {
+      Defects.check(e);
       completions.clear();
       for (Waiting<E, R> waiting : group) {
         add(completions, waiting.caller(), () -> waiting.stage().completeExceptionally(e));

@@ -2,6 +2,7 @@ package io.barnabas.environment.real;
 
 import io.barnabas.environment.DiskWork;
 import io.barnabas.environment.Volume;
+import io.barnabas.environment.task.Defects;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
@@ -27,6 +28,7 @@ final class DiskTask<T> extends CompletableFuture<T> {
       result = work.run(volume);
     } catch (Throwable e) {
       failure = e;
+      Defects.check(e);
     }
   }
 

@@ -1,6 +1,7 @@
 package io.barnabas.environment.real;
 
 import io.barnabas.environment.Volume;
+import io.barnabas.environment.task.Defects;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -26,7 +27,12 @@ final class DiskThread implements Runnable {
   DiskThread(String name, Volume volume, CallClock clock) {
     this.volume = volume;
     this.clock = clock;
-    thread = Thread.ofPlatform().name(name).daemon().unstarted(this);
+    thread =
+        Thread.ofPlatform()
+            .name(name)
+            .daemon()
+            .uncaughtExceptionHandler((ended, e) -> Defects.report(e))
+            .unstarted(this);
     inbox.takenBy(thread);
   }
 

@@ -1,5 +1,6 @@
 package io.barnabas.environment.real;
 
+import io.barnabas.environment.task.Defects;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -67,7 +68,11 @@ final class PacedDeletion {
                 1,
                 TimeUnit.SECONDS,
                 new LinkedBlockingQueue<>(),
-                Thread.ofPlatform().name("deletion").daemon().factory()));
+                Thread.ofPlatform()
+                    .name("deletion")
+                    .daemon()
+                    .uncaughtExceptionHandler((ended, e) -> Defects.report(e))
+                    .factory()));
   }
 
   static boolean isMountedWithDiscard(Path mountInfo, long device) {

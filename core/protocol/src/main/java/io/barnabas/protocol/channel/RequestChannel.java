@@ -3,9 +3,11 @@ package io.barnabas.protocol.channel;
 import io.barnabas.environment.DeadlineTimer;
 import io.barnabas.environment.Internal;
 import io.barnabas.environment.Shard;
-import io.barnabas.environment.Timers.Timer;
 import io.barnabas.environment.Transport;
+import io.barnabas.environment.task.Backoff;
 import io.barnabas.environment.task.Stages;
+import io.barnabas.environment.task.Task;
+import io.barnabas.environment.task.Tasks;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.Message;
 import io.barnabas.protocol.message.ApiVersionsRequest;
@@ -39,12 +41,12 @@ public final class RequestChannel {
   private final ChannelSettings settings;
   private final ArrayDeque<PendingRequest<?>> waiting = new ArrayDeque<>();
   private final DeadlineTimer deadlines;
+  private final Tasks tasks;
+  private final Task reconnect;
   private @Nullable Conversation conversation;
   private @Nullable ServedVersions versions;
-  private @Nullable Timer reconnect;
-  private long backoffMs;
+  private int failures;
   private long notBeforeNs;
-  private boolean closed;
 
   /** A channel to the node that listens at an address. */
   public RequestChannel(
@@ -54,6 +56,8 @@ public final class RequestChannel {
     this.address = address;
     this.settings = settings;
     this.deadlines = new DeadlineTimer(shard, this::expire);
+    this.tasks = new Tasks(shard);
+    this.reconnect = tasks.timer("reconnect", this::open);
     notBeforeNs = shard.clock().monotonicNs();
   }
 
@@ -108,7 +112,7 @@ public final class RequestChannel {
   }
 
   private <R extends Message> CompletionStage<LentAnswer<R>> send(PendingRequest<R> request) {
-    if (closed) {
+    if (tasks.isClosed()) {
       request.fail(new ConnectException("The channel is closed"));
     } else if (conversation != null && versions != null) {
       deadlines.watch(request.deadlineNs());
@@ -131,19 +135,16 @@ public final class RequestChannel {
   }
 
   private void connect() {
-    if (conversation == null && reconnect == null) {
-      long waitNs = notBeforeNs - shard.clock().monotonicNs();
-      if (waitNs > 0) {
-        reconnect = shard.timers().schedule(Math.ceilDiv(waitNs, NS_PER_MS), this::open);
-      } else {
-        open();
-      }
+    long waitNs = notBeforeNs - shard.clock().monotonicNs();
+    if (waitNs > 0) {
+      reconnect.runWithin(Math.ceilDiv(waitNs, NS_PER_MS));
+    } else {
+      open();
     }
   }
 
   private void open() {
-    reconnect = null;
-    if (waiting.isEmpty()) {
+    if (conversation != null || waiting.isEmpty()) {
       return;
     }
     Conversation opened =
@@ -167,7 +168,7 @@ public final class RequestChannel {
     }
     ServedVersions served = ServedVersions.of(response);
     versions = served;
-    backoffMs = 0;
+    failures = 0;
     takeWaiting().forEach(request -> converse(request, opened, served));
   }
 
@@ -181,9 +182,8 @@ public final class RequestChannel {
   private void onEnd(IOException reason) {
     conversation = null;
     versions = null;
-    backoffMs = Math.clamp(2 * backoffMs, settings.backoffMs(), settings.maxBackoffMs());
-    long jitterMs = shard.randomness().nextInt((int) backoffMs / 4 + 1);
-    notBeforeNs = deadlines.after(backoffMs + jitterMs);
+    Backoff backoff = new Backoff(settings.backoffMs(), settings.maxBackoffMs());
+    notBeforeNs = deadlines.after(backoff.pauseMs(++failures, shard.randomness()));
     takeWaiting().forEach(request -> request.fail(reason));
   }
 
@@ -209,7 +209,7 @@ public final class RequestChannel {
 
   /** Closes the connection; what has no answer fails, and so does all that is asked later. */
   public void close() {
-    closed = true;
+    tasks.close();
     ConnectException reason = new ConnectException("The channel is closed");
     if (conversation != null) {
       conversation.end(reason);

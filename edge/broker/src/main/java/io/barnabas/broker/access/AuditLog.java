@@ -74,9 +74,7 @@ public final class AuditLog {
 
   /** The latest events, the newest first; completes on the home shard. */
   public CompletableFuture<List<AuditEvent>> latest() {
-    CompletableFuture<List<AuditEvent>> latest = new CompletableFuture<>();
-    home.execute(() -> latest.complete(events()));
-    return latest;
+    return CompletableFuture.supplyAsync(this::events, home);
   }
 
   private List<AuditEvent> events() {

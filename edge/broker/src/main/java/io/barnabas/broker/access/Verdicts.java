@@ -125,8 +125,7 @@ public final class Verdicts {
         decided.handle(
             outcome(
                 (_, failure) -> {
-                  if (failure != null
-                      && failure instanceof RefusedException e
+                  if (failure instanceof RefusedException e
                       && e.error() == ErrorCode.REQUEST_TIMED_OUT) {
                     throw e;
                   }

@@ -1,10 +1,13 @@
 package io.barnabas.broker.cluster;
 
+import static io.barnabas.environment.task.Stages.recovery;
+
 import io.barnabas.broker.storage.LogDirs;
 import io.barnabas.environment.Shard;
-import io.barnabas.environment.Timers.Timer;
 import io.barnabas.environment.Transport;
-import io.barnabas.environment.task.Stages;
+import io.barnabas.environment.task.Backoff;
+import io.barnabas.environment.task.Task;
+import io.barnabas.environment.task.Tasks;
 import io.barnabas.metadata.config.BrokerConfig;
 import io.barnabas.metadata.controller.Command;
 import io.barnabas.metadata.controller.Controller;
@@ -34,6 +37,7 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
@@ -57,10 +61,10 @@ public final class ActiveController implements ControllerLink {
   /** An election takes less. */
   private static final long FIRST_WORD_MS = 5_000;
 
-  private static final long RETRY_MS = 20;
-  private static final long MS_NS = 1_000_000;
+  private static final Backoff RETRY = Backoff.fixed(20);
 
   private final Shard home;
+  private final Tasks tasks;
   private final Transport transport;
   private final Plugins plugins;
   private final BrokerConfig config;
@@ -75,7 +79,6 @@ public final class ActiveController implements ControllerLink {
   private final Map<Traffic, RequestChannel> channels = new EnumMap<>(Traffic.class);
 
   private @Nullable Followed followed;
-  private boolean closed;
 
   /** The last other node that was the active controller. */
   private record Followed(int node, InetSocketAddress address) {}
@@ -145,6 +148,7 @@ public final class ActiveController implements ControllerLink {
       BrokerSessions sessions,
       SharedStore store) {
     this.home = home;
+    this.tasks = new Tasks(home);
     this.transport = network.toControllers();
     this.plugins = network.plugins();
     this.config = config;
@@ -198,7 +202,7 @@ public final class ActiveController implements ControllerLink {
     if (new FailureDetection(config).shortensFetchTimeout()) {
       store.giveUpEarlyOn(node -> FailureDetection.isFast(own.image().brokers().get(node)));
     }
-    Timer impatience = home.timers().schedule(FIRST_WORD_MS, this::tellThatItWaits);
+    Task impatience = tasks.timer("controller wait", this::tellThatItWaits).runIn(FIRST_WORD_MS);
     return own.open()
         .whenComplete(
             (image, _) -> {
@@ -284,30 +288,18 @@ public final class ActiveController implements ControllerLink {
                 : ask(request, version));
   }
 
-  private <R> CompletionStage<R> untilAnswered(Supplier<CompletionStage<R>> question) {
-    CompletableFuture<R> answer = new CompletableFuture<>();
-    attempt(question, home.clock().monotonicNs() + PATIENCE_MS * MS_NS, answer);
-    return answer;
-  }
-
   /** As Kafka's brokers do, it asks again where an answer was lost. */
-  private <R> void attempt(
-      Supplier<CompletionStage<R>> question, long endNs, CompletableFuture<R> answer) {
-    Stages.whenDone(
-        question.get(),
-        (response, failure) -> {
-          if (failure == null) {
-            answer.complete(response);
-          } else if (mayPass(failure) && home.clock().monotonicNs() < endNs && !closed) {
-            home.timers().schedule(RETRY_MS, () -> attempt(question, endNs, answer));
-          } else {
-            answer.completeExceptionally(failure);
-          }
-        });
+  private <R> CompletionStage<R> untilAnswered(Supplier<CompletionStage<R>> question) {
+    return tasks
+        .retry("controller request", RETRY, PATIENCE_MS, ActiveController::isUnreachable, question)
+        .exceptionallyCompose(recovery(last -> CompletableFuture.failedStage(told(last))));
   }
 
-  private static boolean mayPass(Throwable failure) {
-    Throwable cause = Stages.causeOf(failure);
+  private static Throwable told(Throwable last) {
+    return last instanceof CancellationException ? new IOException("This node shuts down") : last;
+  }
+
+  static boolean isUnreachable(Throwable cause) {
     return cause instanceof NotLeaderException || cause instanceof IOException;
   }
 
@@ -346,7 +338,7 @@ public final class ActiveController implements ControllerLink {
 
   @Override
   public CompletionStage<Void> close() {
-    closed = true;
+    tasks.close();
     sessions.end();
     disconnect();
     return own.close();

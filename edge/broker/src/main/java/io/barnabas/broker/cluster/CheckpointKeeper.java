@@ -7,8 +7,9 @@ import io.barnabas.broker.partition.ShardQuestion;
 import io.barnabas.broker.storage.GivenPartitions;
 import io.barnabas.broker.storage.OffsetCheckpoints;
 import io.barnabas.environment.Shard;
-import io.barnabas.environment.Timers.Timer;
-import io.barnabas.environment.task.Stages;
+import io.barnabas.environment.task.Backoff;
+import io.barnabas.environment.task.Task;
+import io.barnabas.environment.task.Tasks;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -18,15 +19,12 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Writes the checkpoint files from time to time, when something must be remembered, and a last time
  * at the end. To be used on the home shard.
  */
 final class CheckpointKeeper {
-  private static final Logger log = LoggerFactory.getLogger(CheckpointKeeper.class);
 
   private static final long RETRY_MS = 1_000;
 
@@ -35,11 +33,9 @@ final class CheckpointKeeper {
   private final OffsetCheckpoints files;
   private final Supplier<GivenPartitions> given;
   private final List<Wait> waiting = new ArrayList<>();
-  private @Nullable Timer timer;
-  private boolean isWriting;
-  private boolean isOutdated;
+  private final Tasks tasks;
+  private final Task writes;
   private boolean isShuttingDown;
-  private boolean ended;
 
   /**
    * Each shard's count of changes before the last write, if that was periodic and has not failed.
@@ -52,6 +48,8 @@ final class CheckpointKeeper {
     this.partitions = partitions;
     this.files = files;
     this.given = given;
+    this.tasks = new Tasks(home);
+    this.writes = tasks.loop("checkpoint write", Backoff.fixed(RETRY_MS), this::write);
   }
 
   OffsetCheckpoints files() {
@@ -60,15 +58,10 @@ final class CheckpointKeeper {
 
   /** Begins to write every so often. */
   void every(long intervalMs) {
-    timer =
-        home.timers()
-            .schedule(
-                intervalMs,
-                () -> {
-                  Stages.onSuccess(
-                      partitions.askAll(home, CheckpointKeeper::changes), this::writeIfChanged);
-                  every(intervalMs);
-                });
+    tasks.repeat(
+        "checkpoint interval",
+        intervalMs,
+        () -> partitions.askAll(home, CheckpointKeeper::changes).thenAccept(this::writeIfChanged));
   }
 
   private static CompletionStage<Long> changes(ShardPartitions shard) {
@@ -78,30 +71,24 @@ final class CheckpointKeeper {
   private void writeIfChanged(List<Long> changes) {
     if (!changes.equals(writtenChanges)) {
       writtenChanges = changes;
-      write();
+      writes.runNow();
     }
   }
 
   /** Writes what has changed, once for all that is asked for meanwhile. */
   void writeNow() {
     writtenChanges = List.of();
-    write();
+    writes.runNow();
   }
 
-  private void write() {
-    isOutdated = true;
-    if (isWriting || ended) {
-      return;
-    }
-    isWriting = true;
-    isOutdated = false;
+  private CompletionStage<Long> write() {
     List<Wait> served = List.copyOf(waiting);
     waiting.clear();
-    Stages.whenDone(
-        partitions
-            .askAll(home, shard -> CompletableFuture.completedStage(shard.offsets()))
-            .thenCompose(this::writeAll),
-        (notWritten, failure) -> onWritten(served, notWritten, failure));
+    return partitions
+        .askAll(home, shard -> CompletableFuture.completedStage(shard.offsets()))
+        .thenCompose(this::writeAll)
+        .whenComplete((notWritten, _) -> onWritten(served, notWritten))
+        .thenApply(_ -> waiting.isEmpty() ? Task.IDLE : RETRY_MS);
   }
 
   /** One who waits until what is to be said of a directory's logs is in its files. */
@@ -128,9 +115,7 @@ final class CheckpointKeeper {
     isShuttingDown = true;
   }
 
-  private void onWritten(
-      List<Wait> served, @Nullable Set<Path> notWritten, @Nullable Throwable failure) {
-    isWriting = false;
+  private void onWritten(List<Wait> served, @Nullable Set<Path> notWritten) {
     if (notWritten == null || !notWritten.isEmpty()) {
       writtenChanges = List.of();
     }
@@ -145,18 +130,10 @@ final class CheckpointKeeper {
         waiting.add(wait);
       }
     }
-    if (failure != null) {
-      log.warn("The checkpoint files could not be written: {}", String.valueOf(failure));
-    } else if (isOutdated) {
-      write();
-    }
-    if (!waiting.isEmpty() && !isWriting) {
-      home.timers().schedule(RETRY_MS, this::writeNow);
-    }
   }
 
   private CompletionStage<Set<Path>> writeAll(List<List<CheckpointedOffsets>> byShard) {
-    return ended
+    return tasks.isClosed()
         ? CompletableFuture.completedStage(Set.of())
         : writeCurrent(byShard.stream().flatMap(List::stream).toList());
   }
@@ -166,10 +143,7 @@ final class CheckpointKeeper {
    * failed.
    */
   CompletionStage<Set<Path>> writeLast(List<CheckpointedOffsets> all) {
-    ended = true;
-    if (timer != null) {
-      timer.cancel();
-    }
+    tasks.close();
     return writeCurrent(all);
   }
 

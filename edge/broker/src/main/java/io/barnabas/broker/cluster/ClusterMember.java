@@ -361,6 +361,7 @@ public final class ClusterMember {
    * else from being closed.
    */
   public CompletionStage<Void> stop() {
+    heartbeats.end();
     directories.close();
     return local
         .close()

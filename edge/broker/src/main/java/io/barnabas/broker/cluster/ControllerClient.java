@@ -1,5 +1,7 @@
 package io.barnabas.broker.cluster;
 
+import static io.barnabas.environment.task.Stages.recovery;
+
 import io.barnabas.broker.partition.ShardQuestion;
 import io.barnabas.environment.Shard;
 import io.barnabas.environment.task.Stages;
@@ -13,7 +15,6 @@ import io.barnabas.protocol.RefusedException;
 import java.io.IOException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import org.jspecify.annotations.Nullable;
 
 /** The way to the controller from any shard. */
 public final class ControllerClient {
@@ -34,13 +35,8 @@ public final class ControllerClient {
    * answers, and KAFKA_STORAGE_ERROR where the metadata can't be written.
    */
   public <R> CompletionStage<R> submit(Shard asker, Command<R> command) {
-    CompletableFuture<R> answer = new CompletableFuture<>();
-    shard.execute(
-        () ->
-            Stages.whenDone(
-                controller.submit(command),
-                (response, failure) -> asker.execute(() -> complete(answer, response, failure))));
-    return answer;
+    return ShardQuestion.askLater(asker, shard, () -> controller.submit(command))
+        .exceptionallyCompose(recovery(cause -> CompletableFuture.failedStage(told(cause))));
   }
 
   /** The leader epoch of a node that is a cluster by itself, else -1; on the asking shard. */
@@ -51,15 +47,6 @@ public final class ControllerClient {
         () ->
             CompletableFuture.completedStage(
                 controller instanceof Controller own ? own.epoch() : -1));
-  }
-
-  private static <R> void complete(
-      CompletableFuture<R> answer, R response, @Nullable Throwable failure) {
-    if (failure == null) {
-      answer.complete(response);
-    } else {
-      answer.completeExceptionally(told(failure));
-    }
   }
 
   /** A failure of the controller, as those hear it who have asked. */

@@ -1,6 +1,8 @@
 package io.barnabas.broker.cluster;
 
-import io.barnabas.environment.task.Stages;
+import io.barnabas.environment.task.Backoff;
+import io.barnabas.environment.task.Task;
+import io.barnabas.environment.task.Tasks;
 import io.barnabas.metadata.config.BrokerConfig;
 import io.barnabas.metadata.config.Listener;
 import io.barnabas.metadata.controller.Command;
@@ -21,14 +23,22 @@ import java.util.stream.Stream;
 public final class ControllerIdentity {
   private static final long RETRY_MS = 1_000;
 
-  private final ActiveController quorum;
-  private final ControllerRegistrationRequest request;
+  private final Tasks tasks;
+  private final Task registration;
   private boolean isDue = true;
-  private boolean closed;
 
   private ControllerIdentity(ActiveController quorum, ControllerRegistrationRequest request) {
-    this.quorum = quorum;
-    this.request = request;
+    tasks = new Tasks(quorum.home());
+    // A refusal is no failure: clusters on an old metadata.version refuse until they are upgraded.
+    registration =
+        tasks.loop(
+            "controller registration",
+            Backoff.fixed(RETRY_MS),
+            () ->
+                quorum
+                    .submit(new Command.RegisterController(request))
+                    .thenApply(
+                        it -> it.errorCode() == ErrorCode.NONE.code() ? Task.IDLE : RETRY_MS));
   }
 
   /**
@@ -63,21 +73,8 @@ public final class ControllerIdentity {
   private void begin() {
     if (isDue) {
       isDue = false;
-      register();
+      registration.runNow();
     }
-  }
-
-  private void register() {
-    if (closed) {
-      return;
-    }
-    Stages.whenDone(
-        quorum.submit(new Command.RegisterController(request)),
-        (answer, failure) -> {
-          if (failure != null || answer.errorCode() != ErrorCode.NONE.code()) {
-            quorum.home().timers().schedule(RETRY_MS, this::register);
-          }
-        });
   }
 
   private static ControllerRegistrationRequest.Listener endpoint(Listener listener, String host) {
@@ -97,6 +94,6 @@ public final class ControllerIdentity {
 
   /** Tries no more. */
   public void close() {
-    closed = true;
+    tasks.close();
   }
 }

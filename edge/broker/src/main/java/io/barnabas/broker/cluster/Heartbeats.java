@@ -1,14 +1,17 @@
 package io.barnabas.broker.cluster;
 
 import io.barnabas.environment.Shard;
-import io.barnabas.environment.Timers.Timer;
+import io.barnabas.environment.task.Backoff;
 import io.barnabas.environment.task.Stages;
+import io.barnabas.environment.task.Task;
+import io.barnabas.environment.task.Tasks;
 import io.barnabas.metadata.config.BrokerConfig;
 import io.barnabas.metadata.controller.Command;
 import io.barnabas.metadata.controller.ControllerLink;
 import io.barnabas.metadata.image.BrokerRegistration;
 import io.barnabas.metadata.session.FailureDetection;
 import io.barnabas.protocol.ErrorCode;
+import io.barnabas.protocol.RefusedException;
 import io.barnabas.protocol.message.BrokerHeartbeatRequest;
 import io.barnabas.protocol.message.BrokerHeartbeatResponse;
 import io.barnabas.protocol.primitive.Uuid;
@@ -35,6 +38,8 @@ final class Heartbeats {
   private static final long MAX_LEAVE_MS = 5_000;
 
   private final Shard home;
+  private final Tasks tasks;
+  private final Task beats;
   private final ControllerLink controller;
   private final int nodeId;
   private final long intervalMs;
@@ -52,8 +57,6 @@ final class Heartbeats {
   private boolean isLeaving;
   private boolean isFailing;
   private boolean isReplaced;
-  private boolean ended;
-  private @Nullable Timer next;
 
   Heartbeats(Shard home, ControllerLink controller, BrokerConfig config) {
     this.home = home;
@@ -63,6 +66,9 @@ final class Heartbeats {
     this.intervalMs = detection.heartbeatIntervalMs();
     this.sessionNs = TimeUnit.MILLISECONDS.toNanos(detection.ownSessionMs());
     this.isLocal = config.cluster().isAlone();
+    this.tasks = new Tasks(home);
+    this.beats =
+        tasks.loop("broker heartbeat", Backoff.fixed(Math.min(intervalMs, 500)), this::beat);
   }
 
   /**
@@ -75,7 +81,7 @@ final class Heartbeats {
     failedDirectories = failed;
     epoch = brokerEpoch;
     takenNs = home.clock().monotonicNs();
-    beat();
+    beats.runNow();
     return inService;
   }
 
@@ -83,8 +89,8 @@ final class Heartbeats {
   void reportCordoned(List<Uuid> directories) {
     if (!directories.equals(cordoned == null ? List.of() : cordoned)) {
       cordoned = directories;
-      if (epoch >= 0 && !ended) {
-        beat();
+      if (epoch >= 0) {
+        beats.runNow();
       }
     }
   }
@@ -111,21 +117,18 @@ final class Heartbeats {
       end();
     } else {
       isLeaving = true;
-      home.timers().schedule(MAX_LEAVE_MS, this::end);
-      beat();
+      tasks.timer("controlled shutdown", this::end).runIn(MAX_LEAVE_MS);
+      beats.runNow();
     }
     return left;
   }
 
-  private void end() {
-    ended = true;
-    if (next != null) {
-      next.cancel();
-    }
+  void end() {
+    tasks.close();
     left.complete(null);
   }
 
-  private void beat() {
+  private CompletionStage<Long> beat() {
     BrokerHeartbeatRequest request =
         new BrokerHeartbeatRequest()
             .brokerId(nodeId)
@@ -134,25 +137,21 @@ final class Heartbeats {
             .offlineLogDirs(failedDirectories.get())
             .cordonedLogDirs(cordoned)
             .wantShutDown(isLeaving);
-    boolean wasLeaving = isLeaving;
-    Stages.whenDone(
-        controller.submit(new Command.BrokerHeartbeat(request)),
-        (answer, failure) -> onAnswer(wasLeaving, answer, failure));
+    return controller
+        .submit(new Command.BrokerHeartbeat(request))
+        .thenApply(answer -> onAnswer(request, answer))
+        .whenComplete((_, failure) -> complain(failure));
   }
 
-  private void onAnswer(
-      boolean wasLeaving, @Nullable BrokerHeartbeatResponse answer, @Nullable Throwable failure) {
-    if (ended || (isLeaving && !wasLeaving)) {
-      return;
+  /** Returns the pause before the next heartbeat. */
+  private long onAnswer(BrokerHeartbeatRequest request, BrokerHeartbeatResponse answer) {
+    if (tasks.isClosed() || (isLeaving && !request.wantShutDown())) {
+      return 0;
     }
-    if (answer == null || answer.errorCode() != ErrorCode.NONE.code()) {
-      tellIfReplaced();
-      complain(
-          answer == null ? String.valueOf(failure) : "" + ErrorCode.forCode(answer.errorCode()));
-      again(Math.min(intervalMs, 500));
-      return;
+    ErrorCode error = ErrorCode.forCode(answer.errorCode());
+    if (error != ErrorCode.NONE) {
+      throw new RefusedException(error, error.toString());
     }
-    isFailing = false;
     takenNs =
         controller instanceof ActiveController active
             ? active.contactNs()
@@ -160,25 +159,16 @@ final class Heartbeats {
     if (answer.shouldShutDown()) {
       end();
     } else if (isLeaving || !isSeenInService()) {
-      again(SOON_MS);
+      return SOON_MS;
     } else {
       inService.complete(null);
-      if (!isLocal) {
-        again(intervalMs);
-      }
     }
+    return isLocal ? Task.IDLE : intervalMs;
   }
 
   private boolean isSeenInService() {
     BrokerRegistration self = controller.image().brokers().get(nodeId);
     return self != null && self.epoch() == epoch && self.isInService();
-  }
-
-  private void again(long delayMs) {
-    if (next != null) {
-      next.cancel();
-    }
-    next = home.timers().schedule(delayMs, this::beat);
   }
 
   private void tellIfReplaced() {
@@ -193,10 +183,14 @@ final class Heartbeats {
   }
 
   /** One line for an outage, however long it is. */
-  private void complain(String why) {
-    if (!isFailing) {
-      isFailing = true;
-      log.warn("Broker heartbeat to the controller failed: {}", why);
+  private void complain(@Nullable Throwable failure) {
+    if (failure != null && !tasks.isClosed()) {
+      tellIfReplaced();
+      if (!isFailing) {
+        log.warn(
+            "Broker heartbeat to the controller failed: {}", Stages.causeOf(failure).getMessage());
+      }
     }
+    isFailing = failure != null;
   }
 }

@@ -12,6 +12,7 @@ import io.barnabas.broker.storage.LogDirs;
 import io.barnabas.broker.storage.OffsetCheckpoints;
 import io.barnabas.environment.Shard;
 import io.barnabas.environment.Transport;
+import io.barnabas.environment.task.Tasks;
 import io.barnabas.log.TopicPartition;
 import io.barnabas.log.directory.LogDirectory;
 import io.barnabas.log.integrity.Scrubber;
@@ -51,6 +52,7 @@ public final class LocalPartitions {
 
   private final BrokerConfig config;
   private final Shard home;
+  private final Tasks tasks;
   private final LogDirs logDirs;
   private final PublishedImage image;
   private final Partitions partitions;
@@ -90,6 +92,7 @@ public final class LocalPartitions {
     this.mirrors = new HostedMirrors(shards, toSource);
     this.config = config;
     this.home = shards.getFirst();
+    this.tasks = new Tasks(home);
     this.logDirs = logDirs;
     this.image = new PublishedImage(ClusterImage.empty(logDirs.clusterId()));
     Brokers brokers = new ImageBrokers(config.nodeId(), config.interBrokerListener(), image);
@@ -148,7 +151,7 @@ public final class LocalPartitions {
             shard.checkpointCutsBy(directory -> checkpoints.written(shard.shard(), directory)));
     PartitionUpdates updates =
         new PartitionUpdates(
-            home,
+            tasks,
             config.nodeId(),
             new TopicSettings(config, remote),
             logDirs,
@@ -159,7 +162,7 @@ public final class LocalPartitions {
     mirrors.onImage(loaded, partitions);
     updates.hostAll(loaded);
     logDirs.losses().clearWhenSettled(partitions);
-    new OpeningReport(home, partitions).start();
+    new OpeningReport(home, partitions).start(tasks);
     opened.keepOnly(directory -> keysIn(directory, loaded));
     logDirMoves.start();
     beginHousekeeping();
@@ -206,7 +209,7 @@ public final class LocalPartitions {
     // So a follower is out of sync after one and a half times the limit at most, as in Kafka.
     long lagCheckMs = Math.max(1, config.replication().lagTimeMaxMs() / 2);
     partitions.orderAll(shard -> shard.dropLateReplicasEvery(lagCheckMs));
-    new LogHeapLimits(config, home, partitions).start();
+    new LogHeapLimits(config, home, partitions).start(tasks);
     // Deleted records must not come back after a crash, so their end is written down at once.
     partitions.orderAll(
         shard -> shard.tellOfLogStartOffsets(() -> home.execute(checkpoints::writeNow)));
@@ -261,6 +264,7 @@ public final class LocalPartitions {
    * logs in them were closed in order.
    */
   public CompletionStage<Predicate<LogDirectory>> close() {
+    tasks.close();
     logDirWatch.stop();
     checkpoints.stopRetrying();
     logDirs.losses().close();

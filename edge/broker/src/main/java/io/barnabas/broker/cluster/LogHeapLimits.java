@@ -7,7 +7,8 @@ import io.barnabas.broker.partition.ShardPartitions;
 import io.barnabas.environment.ResourceBudget.Share;
 import io.barnabas.environment.Shard;
 import io.barnabas.environment.StateMemory;
-import io.barnabas.environment.task.Stages;
+import io.barnabas.environment.task.Backoff;
+import io.barnabas.environment.task.Tasks;
 import io.barnabas.metadata.config.BrokerConfig;
 import io.barnabas.metadata.controller.PartitionLimit;
 import java.util.List;
@@ -36,7 +37,6 @@ final class LogHeapLimits {
   private final StateMemory.Account replicas;
   private final Limit producers;
   private final Limit segments;
-  private CheckPeriod period = CheckPeriod.of(0);
 
   LogHeapLimits(BrokerConfig config, Shard home, Partitions partitions) {
     this.home = home;
@@ -78,13 +78,13 @@ final class LogHeapLimits {
     }
   }
 
-  void start() {
-    home.timers().schedule(period.ms(), this::check);
+  void start(Tasks tasks) {
+    long firstMs = CheckPeriod.of(0).ms();
+    tasks.loop("log heap limits", Backoff.fixed(firstMs), this::check).runIn(firstMs);
   }
 
-  private void check() {
-    Stages.whenDone(
-        partitions.askAll(home, LogHeapLimits::usage).thenAccept(this::limit), (_, _) -> start());
+  private CompletionStage<Long> check() {
+    return partitions.askAll(home, LogHeapLimits::usage).thenApply(this::limit);
   }
 
   private static CompletionStage<Usage> usage(ShardPartitions shard) {
@@ -93,9 +93,9 @@ final class LogHeapLimits {
         new Usage(totals.partitions(), totals.producerBytes(), totals.segmentBytes()));
   }
 
-  private void limit(List<Usage> byShard) {
+  /** Returns the pause before the next check. */
+  private long limit(List<Usage> byShard) {
     Usage used = byShard.stream().reduce(Usage.NONE, Usage::plus);
-    period = CheckPeriod.of(byShard.stream().mapToLong(Usage::logs).max().orElse(0));
     replicas.set(used.logs() * PartitionLimit.REPLICA_BYTES);
     Allowance ofProducers = producers.allowance(used.logs(), used.producerBytes());
     Allowance ofSegments = segments.allowance(used.logs(), used.segmentBytes());
@@ -108,6 +108,7 @@ final class LogHeapLimits {
                       log.producers().limitTo(ofProducers.from(log.producers().heapBytes()));
                       log.segments().limitTo(ofSegments.from(log.segments().heapBytes()));
                     }));
+    return CheckPeriod.of(byShard.stream().mapToLong(Usage::logs).max().orElse(0)).ms();
   }
 
   /** One kind of state; warns when it becomes full. */

@@ -3,9 +3,12 @@ package io.barnabas.broker.cluster;
 import io.barnabas.broker.partition.OpeningProgress;
 import io.barnabas.broker.partition.Partitions;
 import io.barnabas.environment.Shard;
-import io.barnabas.environment.task.Stages;
+import io.barnabas.environment.task.Backoff;
+import io.barnabas.environment.task.Task;
+import io.barnabas.environment.task.Tasks;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -30,30 +33,30 @@ final class OpeningReport {
     startNs = home.clock().monotonicNs();
   }
 
-  void start() {
-    home.timers().schedule(INTERVAL_MS, this::look);
+  void start(Tasks tasks) {
+    tasks.loop("log loading report", Backoff.fixed(INTERVAL_MS), this::look).runIn(INTERVAL_MS);
   }
 
-  private void look() {
-    Stages.onSuccess(
-        partitions.askAll(home, shard -> CompletableFuture.completedStage(shard.openingProgress())),
-        this::report);
+  private CompletionStage<Long> look() {
+    return partitions
+        .askAll(home, shard -> CompletableFuture.completedStage(shard.openingProgress()))
+        .thenApply(this::report);
   }
 
-  private void report(List<OpeningProgress> byShard) {
+  private long report(List<OpeningProgress> byShard) {
     OpeningProgress progress =
         byShard.stream().reduce(new OpeningProgress(0, 0), OpeningProgress::plus);
     long elapsedMs = (home.clock().monotonicNs() - startNs) / MS_NS;
     if (!progress.isComplete()) {
       told = true;
       LOG.info(message(progress, elapsedMs));
-      start();
     } else if (told) {
       LOG.info(
           "Loaded the logs of all {} partitions, or reported them offline, in {} ms",
           progress.all(),
           elapsedMs);
     }
+    return progress.isComplete() ? Task.IDLE : INTERVAL_MS;
   }
 
   private static String message(OpeningProgress progress, long elapsedMs) {

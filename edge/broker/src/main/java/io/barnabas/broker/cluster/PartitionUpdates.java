@@ -4,8 +4,10 @@ import io.barnabas.broker.partition.PartitionPlace;
 import io.barnabas.broker.partition.Partitions;
 import io.barnabas.broker.storage.LogDirs;
 import io.barnabas.broker.storage.OffsetCheckpoints;
-import io.barnabas.environment.Shard;
+import io.barnabas.environment.task.Backoff;
+import io.barnabas.environment.task.Defects;
 import io.barnabas.environment.task.Stages;
+import io.barnabas.environment.task.Tasks;
 import io.barnabas.log.DataLoss;
 import io.barnabas.log.LogIdentity;
 import io.barnabas.log.TopicPartition;
@@ -25,6 +27,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletionStage;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -37,9 +40,9 @@ import org.slf4j.LoggerFactory;
  */
 final class PartitionUpdates implements ImageListener {
   private static final Logger log = LoggerFactory.getLogger(PartitionUpdates.class);
-  private static final long RETRY_MS = 1_000;
+  private static final Backoff RETRY = Backoff.fixed(1_000);
 
-  private final Shard home;
+  private final Tasks tasks;
   private final int nodeId;
   private final TopicSettings settings;
   private final LogDirs logDirs;
@@ -53,18 +56,15 @@ final class PartitionUpdates implements ImageListener {
   private @Nullable BrokerRegistration previousRun;
   private boolean hasEnteredService;
 
-  /**
-   * @param home the controller's shard
-   */
   PartitionUpdates(
-      Shard home,
+      Tasks tasks,
       int nodeId,
       TopicSettings settings,
       LogDirs logDirs,
       OffsetCheckpoints checkpoints,
       Partitions partitions,
       PublishedImage published) {
-    this.home = home;
+    this.tasks = tasks;
     this.nodeId = nodeId;
     this.settings = settings;
     this.logDirs = logDirs;
@@ -76,8 +76,8 @@ final class PartitionUpdates implements ImageListener {
   @Override
   public void onImage(ClusterImage before, ClusterImage after, ImageDelta delta) {
     hasEnteredService = hasEnteredService || isThisRunInService(after);
-    delta.topics().deleted().forEach(this::delete);
-    delta.topics().changed().forEach(changed -> update(before, after, changed));
+    Defects.guardEach(delta.topics().deleted(), this::delete);
+    Defects.guardEach(delta.topics().changed(), changed -> update(before, after, changed));
     reconfigure(after, BucketClaim.reconfigured(before, after, delta.configs().changed()));
     if (hasEnteredService) {
       for (TopicPartition name : List.copyOf(inherited)) {
@@ -193,16 +193,21 @@ final class PartitionUpdates implements ImageListener {
   /** Tries until it works: the disk that keeps it from working keeps the partition from working. */
   private void openWhenPurged(LogIdentity identity) {
     TopicPartition name = identity.topicPartition();
-    Stages.whenDone(
-        checkpoints.purge(identity),
-        (_, failure) -> {
-          if (failure == null) {
-            partitions.order(name, shard -> shard.open(identity));
-          } else {
-            log.warn("Partition {} waits for its checkpoints: {}", name, failure.toString());
-            home.timers().schedule(RETRY_MS, () -> openWhenPurged(identity));
-          }
-        });
+    Stages.runAfter(
+        tasks.retry("checkpoint purge", RETRY, () -> purge(identity)),
+        () -> partitions.order(name, shard -> shard.open(identity)));
+  }
+
+  private CompletionStage<?> purge(LogIdentity identity) {
+    CompletionStage<?> purged = checkpoints.purge(identity);
+    Stages.onFailure(
+        purged,
+        cause ->
+            log.warn(
+                "Partition {} waits for its checkpoints: {}",
+                identity.topicPartition(),
+                cause.toString()));
+    return purged;
   }
 
   /**

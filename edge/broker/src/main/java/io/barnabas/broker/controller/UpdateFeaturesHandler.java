@@ -1,7 +1,5 @@
 package io.barnabas.broker.controller;
 
-import static io.barnabas.environment.task.Stages.recovery;
-
 import io.barnabas.broker.cluster.ControllerClient;
 import io.barnabas.broker.partition.Failure;
 import io.barnabas.broker.request.ApiHandler;
@@ -32,7 +30,10 @@ public record UpdateFeaturesHandler(ControllerClient controller)
                     answer.errorCode() == ErrorCode.NONE.code()
                         ? answer.results(successes(request))
                         : answer)
-            .exceptionally(recovery(UpdateFeaturesHandler::refusal)));
+            .exceptionally(
+                Failure.explained(
+                    (code, why) ->
+                        new UpdateFeaturesResponse().errorCode(code).errorMessage(why))));
   }
 
   /** Clients of the versions 0 and 1 look for each feature. */
@@ -44,10 +45,5 @@ public record UpdateFeaturesHandler(ControllerClient controller)
                     .feature(it.feature())
                     .errorMessage(ErrorCode.NONE.name()))
         .toList();
-  }
-
-  private static UpdateFeaturesResponse refusal(Throwable failure) {
-    Failure told = Failure.of(failure);
-    return new UpdateFeaturesResponse().errorCode(told.error().code()).errorMessage(told.message());
   }
 }

@@ -1,6 +1,5 @@
 package io.barnabas.broker.fetch;
 
-import static io.barnabas.environment.task.Stages.recovery;
 import static io.barnabas.metadata.acl.Operation.CLUSTER_ACTION;
 import static io.barnabas.metadata.acl.Operation.READ;
 import static io.barnabas.metadata.acl.ResourceType.CLUSTER;
@@ -93,11 +92,11 @@ public final class Fetch {
       read(context, format, queue, conversions);
     } else {
       // The session has topics that this request does not name.
-      Stages.watch(
+      Stages.onFailure(
           call.rights()
               .prepareTopics(READ, () -> context.partitions().stream().map(it -> nameOf(it.key())))
-              .thenRun(() -> read(context, format, queue, conversions))
-              .exceptionally(recovery(call::failed)));
+              .thenRun(() -> read(context, format, queue, conversions)),
+          call::fail);
     }
   }
 

@@ -185,14 +185,8 @@ final class FetchTarget {
         .verify(isWarm ? shard.disk().lane(key) : shard.disk().coldLane(key), slice)
         .handle(
             outcome(
-                (intact, failure) -> {
-                  if (failure == null) {
-                    data = new Outbound.FileBytes(intact);
-                  } else {
-                    fail(Failure.of(failure));
-                  }
-                  return null;
-                }));
+                (intact, failure) ->
+                    take(failure == null ? new Outbound.FileBytes(intact) : null, failure)));
   }
 
   /** Brings the data into memory; what can't be read fails the partition. */
@@ -205,14 +199,16 @@ final class FetchTarget {
     return lane.submit(_ -> slice.load())
         .handle(
             outcome(
-                (bytes, failure) -> {
-                  if (failure == null) {
-                    data = new Outbound.Bytes(bytes);
-                  } else {
-                    fail(Failure.of(failure));
-                  }
-                  return null;
-                }));
+                (bytes, failure) ->
+                    take(failure == null ? new Outbound.Bytes(bytes) : null, failure)));
+  }
+
+  private @Nullable Void take(Outbound.@Nullable Piece loaded, @Nullable Throwable cause) {
+    data = loaded;
+    if (cause != null) {
+      fail(Failure.of(cause));
+    }
+    return null;
   }
 
   void fail(Failure newFailure) {

@@ -1,6 +1,5 @@
 package io.barnabas.broker.handler;
 
-import static io.barnabas.environment.task.Stages.recovery;
 import static io.barnabas.metadata.acl.Operation.ALTER;
 
 import io.barnabas.broker.partition.Failure;
@@ -54,9 +53,9 @@ public final class AlterReplicaLogDirsHandler implements ApiHandler<AlterReplica
         call.rights()
             .ifAllowed(ALTER, () -> change.alter(call.shard(), wanted))
             .exceptionally(
-                recovery(
-                    failure -> {
-                      ErrorCode error = Failure.of(failure).error();
+                Failure.told(
+                    why -> {
+                      ErrorCode error = why.error();
                       return wanted.keySet().stream()
                           .collect(Collectors.toMap(Function.identity(), _ -> error));
                     }))

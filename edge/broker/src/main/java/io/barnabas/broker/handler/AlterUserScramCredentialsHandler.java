@@ -1,6 +1,5 @@
 package io.barnabas.broker.handler;
 
-import static io.barnabas.environment.task.Stages.recovery;
 import static io.barnabas.metadata.acl.Operation.ALTER;
 
 import io.barnabas.broker.cluster.ControllerClient;
@@ -33,7 +32,7 @@ public final class AlterUserScramCredentialsHandler
                 ALTER,
                 () ->
                     controller.submit(call.shard(), new Command.AlterUserScramCredentials(request)))
-            .exceptionally(recovery(failure -> refusal(request, Failure.of(failure)))));
+            .exceptionally(Failure.told(why -> refusal(request, why))));
   }
 
   private static AlterUserScramCredentialsResponse refusal(

@@ -69,8 +69,6 @@ public final class ControllerRequestHandler<Q extends Message, R extends Message
         call.rights()
             .ifAllowed(operation, () -> decision.apply(call.shard(), call.request()))
             .exceptionally(
-                recovery(
-                    failure ->
-                        refusal.apply(Failure.of(ControllerClient.told(failure)).error().code()))));
+                recovery(cause -> Failure.coded(refusal).apply(ControllerClient.told(cause)))));
   }
 }

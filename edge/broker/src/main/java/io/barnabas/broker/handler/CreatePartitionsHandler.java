@@ -1,6 +1,5 @@
 package io.barnabas.broker.handler;
 
-import static io.barnabas.environment.task.Stages.recovery;
 import static io.barnabas.metadata.acl.Operation.ALTER;
 import static io.barnabas.metadata.acl.ResourceType.TOPIC;
 
@@ -56,7 +55,9 @@ public final class CreatePartitionsHandler implements ApiHandler<CreatePartition
     CreatePartitionsRequest request = call.request().topics(topics.allowed());
     return controller
         .submit(call.shard(), new Command.CreatePartitions(request))
-        .exceptionally(recovery(failure -> refusal(request, Failure.of(failure))))
+        .exceptionally(
+            Failure.told(
+                why -> withRefusals(new CreatePartitionsResponse(), request.topics(), why)))
         .thenApply(answer -> withRefusals(answer, topics.refused(), Failure.ABOVE_QUOTA))
         .thenApply(answer -> answer.throttleTimeMs(topics.throttleTimeMs()));
   }
@@ -66,12 +67,6 @@ public final class CreatePartitionsHandler implements ApiHandler<CreatePartition
     return answer.results(
         Sifted.together(
             answer.results(), topics.stream().map(topic -> refusal(topic, failure)).toList()));
-  }
-
-  private static CreatePartitionsResponse refusal(
-      CreatePartitionsRequest request, Failure failure) {
-    return new CreatePartitionsResponse()
-        .results(request.topics().stream().map(topic -> refusal(topic, failure)).toList());
   }
 
   private static CreatePartitionsTopicResult refusal(CreatePartitionsTopic topic, Failure failure) {

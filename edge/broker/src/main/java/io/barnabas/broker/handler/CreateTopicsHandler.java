@@ -1,6 +1,5 @@
 package io.barnabas.broker.handler;
 
-import static io.barnabas.environment.task.Stages.recovery;
 import static io.barnabas.metadata.acl.Operation.CREATE;
 import static io.barnabas.metadata.acl.Operation.DESCRIBE_CONFIGS;
 import static io.barnabas.metadata.acl.ResourceType.TOPIC;
@@ -71,7 +70,8 @@ public final class CreateTopicsHandler implements ApiHandler<CreateTopicsRequest
     CreateTopicsRequest request = call.request().topics(topics.allowed());
     return controller
         .submit(call.shard(), new Command.CreateTopics(request))
-        .exceptionally(recovery(failure -> refusal(request, Failure.of(failure))))
+        .exceptionally(
+            Failure.told(why -> withRefusals(new CreateTopicsResponse(), request.topics(), why)))
         .thenApply(answer -> withRefusals(answer, topics.refused(), Failure.ABOVE_QUOTA))
         .thenApply(answer -> answer.throttleTimeMs(topics.throttleTimeMs()));
   }
@@ -97,11 +97,6 @@ public final class CreateTopicsHandler implements ApiHandler<CreateTopicsRequest
       }
     }
     return answer;
-  }
-
-  private static CreateTopicsResponse refusal(CreateTopicsRequest request, Failure failure) {
-    return new CreateTopicsResponse()
-        .topics(request.topics().stream().map(topic -> refusal(topic, failure)).toList());
   }
 
   private static CreatableTopicResult refusal(CreatableTopic topic, Failure failure) {

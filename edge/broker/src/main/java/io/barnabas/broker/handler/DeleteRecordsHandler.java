@@ -1,6 +1,5 @@
 package io.barnabas.broker.handler;
 
-import static io.barnabas.environment.task.Stages.recovery;
 import static io.barnabas.metadata.acl.Operation.DELETE;
 import static io.barnabas.metadata.acl.ResourceType.TOPIC;
 
@@ -51,18 +50,15 @@ public final class DeleteRecordsHandler implements ApiHandler<DeleteRecordsReque
   @Override
   public void handle(Call<DeleteRecordsRequest> call) {
     call.answer(
-        TopicLeaders.all(
-                call.request().topics().stream().map(topic -> topicAnswer(call, topic)).toList())
+        TopicLeaders.each(call.request().topics(), topic -> topicAnswer(call, topic))
             .thenApply(topics -> new DeleteRecordsResponse().topics(topics)));
   }
 
   private CompletionStage<DeleteRecordsTopicResult> topicAnswer(
       Call<DeleteRecordsRequest> call, DeleteRecordsTopic topic) {
     ErrorCode refusal = refusal(topic.name());
-    return TopicLeaders.all(
-            topic.partitions().stream()
-                .map(asked -> partitionAnswer(call, topic.name(), asked, refusal))
-                .toList())
+    return TopicLeaders.each(
+            topic.partitions(), asked -> partitionAnswer(call, topic.name(), asked, refusal))
         .thenApply(
             partitions -> new DeleteRecordsTopicResult().name(topic.name()).partitions(partitions));
   }
@@ -99,7 +95,7 @@ public final class DeleteRecordsHandler implements ApiHandler<DeleteRecordsReque
                                 new RefusedException(
                                     refusal, "records of this topic can't be deleted"))))
         .thenApply(start -> new DeleteRecordsPartitionResult().lowWatermark(start))
-        .exceptionally(recovery(DeleteRecordsHandler::refused))
+        .exceptionally(Failure.coded(DeleteRecordsHandler::refused))
         .thenApply(answer -> answer.partitionIndex(asked.partitionIndex()));
   }
 
@@ -115,9 +111,7 @@ public final class DeleteRecordsHandler implements ApiHandler<DeleteRecordsReque
     return leader.deleteRecordsBefore(offset, timeoutMs);
   }
 
-  private static DeleteRecordsPartitionResult refused(Throwable failure) {
-    return new DeleteRecordsPartitionResult()
-        .lowWatermark(UNKNOWN_OFFSET)
-        .errorCode(Failure.of(failure).error().code());
+  private static DeleteRecordsPartitionResult refused(short error) {
+    return new DeleteRecordsPartitionResult().lowWatermark(UNKNOWN_OFFSET).errorCode(error);
   }
 }

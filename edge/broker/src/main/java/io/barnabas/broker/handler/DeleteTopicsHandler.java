@@ -1,6 +1,5 @@
 package io.barnabas.broker.handler;
 
-import static io.barnabas.environment.task.Stages.recovery;
 import static io.barnabas.metadata.acl.Operation.DELETE;
 import static io.barnabas.metadata.acl.Operation.DESCRIBE;
 import static io.barnabas.metadata.acl.ResourceType.TOPIC;
@@ -64,7 +63,8 @@ public final class DeleteTopicsHandler implements ApiHandler<DeleteTopicsRequest
     DeleteTopicsRequest request = call.request().topicNames(List.of()).topics(topics.allowed());
     return controller
         .submit(call.shard(), new Command.DeleteTopics(request))
-        .exceptionally(recovery(failure -> refusal(request, Failure.of(failure))))
+        .exceptionally(
+            Failure.told(why -> withRefusals(new DeleteTopicsResponse(), request.topics(), why)))
         .thenApply(answer -> withRefusals(answer, topics.refused(), Failure.ABOVE_QUOTA))
         .thenApply(answer -> answer.throttleTimeMs(topics.throttleTimeMs()));
   }
@@ -83,11 +83,6 @@ public final class DeleteTopicsHandler implements ApiHandler<DeleteTopicsRequest
           .forEach(result -> result.errorCode(ErrorCode.INVALID_REQUEST.code()));
     }
     return answer;
-  }
-
-  private static DeleteTopicsResponse refusal(DeleteTopicsRequest request, Failure failure) {
-    return new DeleteTopicsResponse()
-        .responses(request.topics().stream().map(topic -> refusal(topic, failure)).toList());
   }
 
   /** The topics of either list; older versions have only names. */

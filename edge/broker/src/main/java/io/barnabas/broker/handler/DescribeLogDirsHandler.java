@@ -1,6 +1,5 @@
 package io.barnabas.broker.handler;
 
-import static io.barnabas.environment.task.Stages.recovery;
 import static io.barnabas.metadata.acl.Operation.DESCRIBE;
 
 import io.barnabas.broker.handler.LogDirReport.LogDir;
@@ -44,11 +43,7 @@ public final class DescribeLogDirsHandler implements ApiHandler<DescribeLogDirsR
             .thenApply(all -> all.stream().map(dir -> result(dir, asked)).toList())
             .thenApply(results -> new DescribeLogDirsResponse().results(results))
             .thenCompose(response -> withRemote(call, asked, response))
-            .exceptionally(
-                recovery(
-                    failure ->
-                        new DescribeLogDirsResponse()
-                            .errorCode(Failure.of(failure).error().code()))));
+            .exceptionally(Failure.coded(code -> new DescribeLogDirsResponse().errorCode(code))));
   }
 
   private CompletionStage<DescribeLogDirsResponse> withRemote(

@@ -1,6 +1,5 @@
 package io.barnabas.broker.handler;
 
-import static io.barnabas.environment.task.Stages.recovery;
 import static io.barnabas.metadata.acl.Operation.READ;
 import static io.barnabas.metadata.acl.ResourceType.TOPIC;
 
@@ -46,19 +45,15 @@ public final class DescribeProducersHandler implements ApiHandler<DescribeProduc
         new AtomicLong(
             call.shard().budget().of(ResourceBudget.Share.PRODUCER_STATE) / DESCRIBED_BYTES);
     call.answer(
-        TopicLeaders.all(
-                call.request().topics().stream()
-                    .map(topic -> topicAnswer(call, topic, room))
-                    .toList())
+        TopicLeaders.each(call.request().topics(), topic -> topicAnswer(call, topic, room))
             .thenApply(topics -> new DescribeProducersResponse().topics(topics)));
   }
 
   private CompletionStage<TopicResponse> topicAnswer(
       Call<DescribeProducersRequest> call, TopicRequest topic, AtomicLong room) {
-    return TopicLeaders.all(
-            topic.partitionIndexes().stream()
-                .map(index -> partitionAnswer(call, new TopicPartition(topic.name(), index), room))
-                .toList())
+    return TopicLeaders.each(
+            topic.partitionIndexes(),
+            index -> partitionAnswer(call, new TopicPartition(topic.name(), index), room))
         .thenApply(partitions -> new TopicResponse().name(topic.name()).partitions(partitions));
   }
 
@@ -83,7 +78,7 @@ public final class DescribeProducersHandler implements ApiHandler<DescribeProduc
                     partition,
                     PartitionQuestion.toAny(role -> activeProducers(role, room))))
         .thenApply(DescribeProducersHandler::producers)
-        .exceptionally(recovery(failure -> refusal(Failure.of(failure))))
+        .exceptionally(Failure.told(why -> refusal(why)))
         .thenApply(answer -> answer.partitionIndex(partition.partition()));
   }
 

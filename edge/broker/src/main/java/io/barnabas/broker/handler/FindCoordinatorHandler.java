@@ -1,6 +1,5 @@
 package io.barnabas.broker.handler;
 
-import static io.barnabas.environment.task.Stages.outcome;
 import static io.barnabas.metadata.acl.Operation.DESCRIBE;
 
 import io.barnabas.broker.access.Rights;
@@ -11,6 +10,7 @@ import io.barnabas.broker.coordinator.HostedCoordinators;
 import io.barnabas.broker.request.ApiHandler;
 import io.barnabas.broker.request.Call;
 import io.barnabas.coordinator.share.state.SharePartitionKey;
+import io.barnabas.environment.task.Stages;
 import io.barnabas.metadata.acl.Operation;
 import io.barnabas.metadata.acl.ResourceType;
 import io.barnabas.metadata.controller.Command;
@@ -109,20 +109,14 @@ public final class FindCoordinatorHandler implements ApiHandler<FindCoordinatorR
   private CompletionStage<Void> createTopic(
       Call<FindCoordinatorRequest> call, CoordinatorTopic wanted) {
     var topic = wanted.creatable(image.get());
-    return controller
-        .submit(
-            call.shard(),
-            new Command.CreateTopics(new CreateTopicsRequest().topics(List.of(topic))))
-        .handle(
-            outcome(
-                (created, failure) -> {
-                  if (failure != null) {
-                    log.warn("{} can't be created: {}", topic.name(), failure.toString());
-                  } else {
-                    created.topics().forEach(FindCoordinatorHandler::logRefusal);
-                  }
-                  return null;
-                }));
+    var command = new Command.CreateTopics(new CreateTopicsRequest().topics(List.of(topic)));
+    CompletionStage<Void> created =
+        controller
+            .submit(call.shard(), command)
+            .thenAccept(answer -> answer.topics().forEach(FindCoordinatorHandler::logRefusal));
+    Stages.onFailure(
+        created, why -> log.warn("{} can't be created: {}", topic.name(), why.toString()));
+    return Stages.settled(created);
   }
 
   private static void logRefusal(CreatableTopicResult result) {

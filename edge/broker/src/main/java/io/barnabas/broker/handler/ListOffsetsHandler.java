@@ -1,6 +1,5 @@
 package io.barnabas.broker.handler;
 
-import static io.barnabas.environment.task.Stages.recovery;
 import static io.barnabas.metadata.acl.Operation.DESCRIBE;
 import static io.barnabas.metadata.acl.ResourceType.TOPIC;
 
@@ -41,8 +40,7 @@ public final class ListOffsetsHandler implements ApiHandler<ListOffsetsRequest> 
   @Override
   public void handle(Call<ListOffsetsRequest> call) {
     call.answer(
-        TopicLeaders.all(
-                call.request().topics().stream().map(topic -> topicAnswer(call, topic)).toList())
+        TopicLeaders.each(call.request().topics(), topic -> topicAnswer(call, topic))
             .thenApply(topics -> new ListOffsetsResponse().topics(topics)));
   }
 
@@ -54,14 +52,12 @@ public final class ListOffsetsHandler implements ApiHandler<ListOffsetsRequest> 
             .collect(
                 Collectors.groupingBy(
                     ListOffsetsPartition::partitionIndex, LinkedHashMap::new, Collectors.toList()));
-    return TopicLeaders.all(
-            byIndex.values().stream()
-                .map(
-                    asked ->
-                        asked.size() == 1
-                            ? partitionAnswer(call, topic.name(), asked.getFirst())
-                            : repeated(asked.getFirst()))
-                .toList())
+    return TopicLeaders.each(
+            byIndex.values(),
+            asked ->
+                asked.size() == 1
+                    ? partitionAnswer(call, topic.name(), asked.getFirst())
+                    : repeated(asked.getFirst()))
         .thenApply(
             partitions -> new ListOffsetsTopicResponse().name(topic.name()).partitions(partitions));
   }
@@ -70,7 +66,7 @@ public final class ListOffsetsHandler implements ApiHandler<ListOffsetsRequest> 
       Call<ListOffsetsRequest> call, String topic, ListOffsetsPartition asked) {
     return offsets(call, topic, asked)
         .thenApply(found -> found(call.version(), found))
-        .exceptionally(recovery(ListOffsetsHandler::refusal))
+        .exceptionally(Failure.coded(code -> new ListOffsetsPartitionResponse().errorCode(code)))
         .thenApply(answer -> answer.partitionIndex(asked.partitionIndex()));
   }
 
@@ -186,9 +182,5 @@ public final class ListOffsetsHandler implements ApiHandler<ListOffsetsRequest> 
         .timestamp(only.timestampMs())
         .offset(only.offset())
         .leaderEpoch(version < FIRST_VERSION_WITH_EPOCH ? -1 : only.leaderEpoch());
-  }
-
-  private static ListOffsetsPartitionResponse refusal(Throwable failure) {
-    return new ListOffsetsPartitionResponse().errorCode(Failure.of(failure).error().code());
   }
 }

@@ -77,7 +77,7 @@ public final class MetadataHandler implements ApiHandler<MetadataRequest> {
       return;
     }
     Rights rights = call.rights();
-    Stages.watch(
+    Stages.onFailure(
         rights
             .decide(
                 () ->
@@ -86,8 +86,8 @@ public final class MetadataHandler implements ApiHandler<MetadataRequest> {
                             .filter(name -> rights.cover(DESCRIBE, TOPIC, name))
                             .toList(),
                         name -> rights.allowOnTopicOrCluster(CREATE, name)))
-            .thenAccept(sifted -> createAllowed(call, sifted))
-            .exceptionally(recovery(call::failed)));
+            .thenAccept(sifted -> createAllowed(call, sifted)),
+        call::fail);
   }
 
   private void createAllowed(Call<MetadataRequest> call, Sifted<String> missing) {
@@ -129,7 +129,7 @@ public final class MetadataHandler implements ApiHandler<MetadataRequest> {
   private void create(
       Call<MetadataRequest> call, List<String> names, Map<String, ErrorCode> errors) {
     List<CreatableTopic> topics = names.stream().map(this::creatable).toList();
-    Stages.watch(
+    Stages.onFailure(
         controller
             .submit(
                 call.shard(), new Command.CreateTopics(new CreateTopicsRequest().topics(topics)))
@@ -144,8 +144,8 @@ public final class MetadataHandler implements ApiHandler<MetadataRequest> {
                 others -> {
                   errors.putAll(others);
                   answer(call, errors);
-                })
-            .exceptionally(recovery(call::failed)));
+                }),
+        call::fail);
   }
 
   private CreatableTopic creatable(String name) {

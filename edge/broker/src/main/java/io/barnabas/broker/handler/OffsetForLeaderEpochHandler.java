@@ -1,6 +1,5 @@
 package io.barnabas.broker.handler;
 
-import static io.barnabas.environment.task.Stages.recovery;
 import static io.barnabas.metadata.acl.Operation.CLUSTER_ACTION;
 import static io.barnabas.metadata.acl.Operation.DESCRIBE;
 import static io.barnabas.metadata.acl.ResourceType.TOPIC;
@@ -31,15 +30,13 @@ public final class OffsetForLeaderEpochHandler implements ApiHandler<OffsetForLe
   @Override
   public void handle(Call<OffsetForLeaderEpochRequest> call) {
     call.answer(
-        TopicLeaders.all(
-                call.request().topics().stream().map(topic -> topicAnswer(call, topic)).toList())
+        TopicLeaders.each(call.request().topics(), topic -> topicAnswer(call, topic))
             .thenApply(topics -> new OffsetForLeaderEpochResponse().topics(topics)));
   }
 
   private CompletionStage<OffsetForLeaderTopicResult> topicAnswer(
       Call<OffsetForLeaderEpochRequest> call, OffsetForLeaderTopic topic) {
-    return TopicLeaders.all(
-            topic.partitions().stream().map(asked -> epochEnd(call, topic.topic(), asked)).toList())
+    return TopicLeaders.each(topic.partitions(), asked -> epochEnd(call, topic.topic(), asked))
         .thenApply(ends -> new OffsetForLeaderTopicResult().topic(topic.topic()).partitions(ends));
   }
 
@@ -47,8 +44,7 @@ public final class OffsetForLeaderEpochHandler implements ApiHandler<OffsetForLe
       Call<OffsetForLeaderEpochRequest> call, String topic, OffsetForLeaderPartition asked) {
     return end(call, new TopicPartition(topic, asked.partition()), asked)
         .thenApply(end -> new EpochEndOffset().leaderEpoch(end.epoch()).endOffset(end.endOffset()))
-        .exceptionally(
-            recovery(failure -> new EpochEndOffset().errorCode(Failure.of(failure).error().code())))
+        .exceptionally(Failure.coded(code -> new EpochEndOffset().errorCode(code)))
         .thenApply(answer -> answer.partition(asked.partition()));
   }
 

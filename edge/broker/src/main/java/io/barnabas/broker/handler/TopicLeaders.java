@@ -2,6 +2,7 @@ package io.barnabas.broker.handler;
 
 import io.barnabas.broker.partition.PartitionQuestion;
 import io.barnabas.broker.partition.Partitions;
+import io.barnabas.environment.Internal;
 import io.barnabas.environment.Shard;
 import io.barnabas.log.TopicPartition;
 import io.barnabas.metadata.image.ClusterImage;
@@ -9,9 +10,11 @@ import io.barnabas.metadata.image.TopicImage;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.RefusedException;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /** Asks the leaders of partitions that the cluster knows. */
@@ -53,5 +56,12 @@ public final class TopicLeaders {
               });
     }
     return gathered;
+  }
+
+  /** Asks about all items at once, and completes as {@link #all}. */
+  @Internal
+  public static <Q, R> CompletionStage<List<R>> each(
+      Collection<Q> items, Function<Q, CompletionStage<R>> question) {
+    return all(items.stream().map(question).toList());
   }
 }

@@ -1,6 +1,5 @@
 package io.barnabas.broker.handler;
 
-import static io.barnabas.environment.task.Stages.recovery;
 import static io.barnabas.metadata.acl.Operation.ALTER;
 import static io.barnabas.metadata.acl.Operation.CLUSTER_ACTION;
 import static io.barnabas.metadata.acl.ResourceType.CLUSTER;
@@ -42,7 +41,7 @@ public final class WriteTxnMarkersHandler implements ApiHandler<WriteTxnMarkersR
   @Override
   public void handle(Call<WriteTxnMarkersRequest> call) {
     call.answer(
-        TopicLeaders.all(call.request().markers().stream().map(one -> write(call, one)).toList())
+        TopicLeaders.each(call.request().markers(), one -> write(call, one))
             .thenApply(results -> new WriteTxnMarkersResponse().markers(results)));
   }
 
@@ -55,8 +54,7 @@ public final class WriteTxnMarkersHandler implements ApiHandler<WriteTxnMarkersR
             wanted.transactionResult(),
             wanted.coordinatorEpoch(),
             raisesEpoch(wanted));
-    return TopicLeaders.all(
-            wanted.topics().stream().map(topic -> write(call, topic, marker)).toList())
+    return TopicLeaders.each(wanted.topics(), topic -> write(call, topic, marker))
         .thenApply(
             topics -> new WritableTxnMarkerResult().producerId(wanted.producerId()).topics(topics));
   }
@@ -87,7 +85,7 @@ public final class WriteTxnMarkersHandler implements ApiHandler<WriteTxnMarkersR
                 ? markers
                     .write(call.shard(), partition, marker)
                     .thenApply(_ -> ErrorCode.NONE)
-                    .exceptionally(recovery(WriteTxnMarkersHandler::errorOf))
+                    .exceptionally(Failure.told(WriteTxnMarkersHandler::errorOf))
                 : CompletableFuture.completedStage(ErrorCode.UNKNOWN_TOPIC_OR_PARTITION);
     return written.thenApply(
         error ->
@@ -101,12 +99,11 @@ public final class WriteTxnMarkersHandler implements ApiHandler<WriteTxnMarkersR
   }
 
   /** Who writes markers does not know the errors of the coordinators that take some of them. */
-  private static ErrorCode errorOf(Throwable failure) {
-    ErrorCode error = Failure.of(failure).error();
-    return switch (error) {
+  private static ErrorCode errorOf(Failure failure) {
+    return switch (failure.error()) {
       case COORDINATOR_NOT_AVAILABLE, COORDINATOR_LOAD_IN_PROGRESS, NOT_COORDINATOR ->
           ErrorCode.NOT_LEADER_OR_FOLLOWER;
-      default -> error;
+      default -> failure.error();
     };
   }
 }

@@ -1,10 +1,10 @@
 package io.barnabas.broker.partition;
 
-import static io.barnabas.environment.task.Stages.recovery;
-
 import io.barnabas.environment.Shard;
 import io.barnabas.environment.Volume;
+import io.barnabas.environment.task.Backoff;
 import io.barnabas.environment.task.Stages;
+import io.barnabas.environment.task.Tasks;
 import io.barnabas.log.LogIdentity;
 import io.barnabas.log.StartPoint;
 import io.barnabas.log.directory.LogReplacement;
@@ -12,9 +12,9 @@ import io.barnabas.replication.FutureReplica;
 import io.barnabas.replication.Replica;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  * while nothing is asked of the partition.
  */
 final class LogSwitch {
-  private static final long RETRY_MS = 1_000;
+  private static final Backoff RETRY = Backoff.fixed(1_000);
 
   private final Shard shard;
   private final Replica replica;
@@ -35,7 +35,6 @@ final class LogSwitch {
   private final LogIdentity old;
   private final LogReplacement replacement;
   private @Nullable StartPoint startPoint;
-  private Consumer<Throwable> onStuck = _ -> {};
   private boolean givenUp;
 
   LogSwitch(
@@ -62,17 +61,18 @@ final class LogSwitch {
    * @param stuck told each time when it can be opened in neither
    */
   CompletionStage<PartitionPlace> run(Consumer<Throwable> stuck) {
-    onStuck = stuck;
-    return future
-        .finish()
-        .thenCompose(this::replace)
-        .exceptionally(
-            recovery(
-                failure -> {
-                  onStuck.accept(failure);
-                  return false;
-                }))
-        .thenCompose(_ -> settle());
+    CompletionStage<?> replaced = future.finish().thenCompose(this::replace);
+    Stages.onFailure(replaced, stuck);
+    Predicate<Throwable> goesOn =
+        cause -> {
+          stuck.accept(cause);
+          return !givenUp;
+        };
+    return Stages.settled(replaced)
+        .thenCompose(
+            _ ->
+                new Tasks(shard)
+                    .retry("log directory move", RETRY, Long.MAX_VALUE, goesOn, this::settle));
   }
 
   private CompletionStage<Boolean> replace(StartPoint start) {
@@ -99,8 +99,7 @@ final class LogSwitch {
         .disk()
         .lane(target.directory().hashCode())
         .submit(this::isInNewPlace)
-        .thenCompose(this::open)
-        .exceptionallyCompose(recovery(this::settleLater));
+        .thenCompose(this::open);
   }
 
   /**
@@ -136,16 +135,6 @@ final class LogSwitch {
         replica.log().recoveryPoint(),
         replica.log().cleanedOffset(),
         false);
-  }
-
-  private CompletionStage<PartitionPlace> settleLater(Throwable failure) {
-    onStuck.accept(failure);
-    if (givenUp) {
-      return CompletableFuture.failedStage(failure);
-    }
-    CompletableFuture<Void> pause = new CompletableFuture<>();
-    shard.timers().schedule(RETRY_MS, () -> pause.complete(null));
-    return pause.thenCompose(_ -> settle());
   }
 
   /** Deletes what is left of the log where it is not any more. */

@@ -1,8 +1,7 @@
 package io.barnabas.broker.partition;
 
-import static io.barnabas.environment.task.Stages.recovery;
-
 import io.barnabas.environment.Shard;
+import io.barnabas.environment.task.Defects;
 import io.barnabas.environment.task.Stages;
 import io.barnabas.log.write.ShardJournal;
 import io.barnabas.replication.FutureReplica;
@@ -117,9 +116,7 @@ final class PartitionMover implements FutureReplica.Mover {
     if (cancelled != null) {
       move = null;
       host.resume();
-      cleared =
-          cleared.thenCombine(
-              cancelled.future().discard().exceptionally(recovery(_ -> null)), (_, _) -> null);
+      cleared = cleared.thenCombine(Stages.settled(cancelled.future().discard()), (_, _) -> null);
       queue.remove(cancelled.future());
       listener.onGivenUp(replica.log().topicPartition());
     }
@@ -154,7 +151,7 @@ final class PartitionMover implements FutureReplica.Mover {
           switching = null;
           move = null;
           if (place != null) {
-            onSettled(started, complete, place);
+            Defects.guard(() -> onSettled(started, complete, place));
           }
           queue.remove(complete.future());
           done.complete(null);
@@ -196,7 +193,7 @@ final class PartitionMover implements FutureReplica.Mover {
       return settle();
     }
     move = null;
-    return abandoned.future().abandon().exceptionally(recovery(_ -> null));
+    return Stages.settled(abandoned.future().abandon());
   }
 
   private CompletionStage<Void> settle() {

@@ -1,10 +1,16 @@
 package io.barnabas.broker.partition;
 
 import io.barnabas.environment.Shard;
+import io.barnabas.environment.task.Backoff;
+import io.barnabas.environment.task.Defects;
+import io.barnabas.environment.task.Tasks;
 import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -29,16 +35,16 @@ final class ShardHealth {
     this.diskTimeoutMs = diskTimeoutMs;
   }
 
-  void start() {
-    shard.timers().schedule(CheckPeriod.of(partitions.hostedCount()).ms(), this::check);
+  void start(Tasks tasks) {
+    long firstMs = CheckPeriod.of(partitions.hostedCount()).ms();
+    tasks.loop("replica health check", Backoff.fixed(firstMs), this::check).runIn(firstMs);
   }
 
   /**
    * The logs of a directory share its journal, so one hung write speaks for all. A slow opening
    * does not.
    */
-  private void check() {
-    start();
+  private CompletionStage<Long> check() {
     CheckPeriod period = CheckPeriod.of(partitions.hostedCount());
     long maxStalledChecks = period.checksFor(diskTimeoutMs);
     // Work that only waits in our queues says nothing about the device.
@@ -60,15 +66,12 @@ final class ShardHealth {
       sinceFullCheckMs = 0;
       partitions.activateAll();
     }
-    for (HostedPartition partition : partitions.list()) {
-      partition
-          .life()
-          .check(
-              !stalled.isEmpty()
-                  && (stalled.contains(partition)
-                      || hung.contains(partition.identity().directory())));
-    }
+    Predicate<HostedPartition> isHung =
+        it -> stalled.contains(it) || hung.contains(it.identity().directory());
+    Defects.guardEach(
+        partitions.list(), it -> it.life().check(!stalled.isEmpty() && isHung.test(it)));
     partitions.deactivateIdle();
+    return CompletableFuture.completedStage(period.ms());
   }
 
   private void report(Set<Path> directories) {

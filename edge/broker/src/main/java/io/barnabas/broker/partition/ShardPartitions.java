@@ -1,8 +1,11 @@
 package io.barnabas.broker.partition;
 
+import static io.barnabas.environment.task.Defects.guardEach;
+
 import io.barnabas.environment.Internal;
 import io.barnabas.environment.Shard;
 import io.barnabas.environment.task.Stages;
+import io.barnabas.environment.task.Tasks;
 import io.barnabas.log.LogIdentity;
 import io.barnabas.log.PartitionLog;
 import io.barnabas.log.TopicPartition;
@@ -42,6 +45,7 @@ public final class ShardPartitions {
 
   private final Shard shard;
   private final ReplicaWorld world;
+  private final Tasks tasks;
   private final Map<TopicPartition, HostedPartition> partitions = new HashMap<>();
   private final ActivePartitions active = new ActivePartitions(partitions.values());
 
@@ -65,7 +69,6 @@ public final class ShardPartitions {
   private final Map<Path, ShardJournal> journals = new HashMap<>();
 
   private Runnable onLogStartOffset = () -> {};
-  private boolean isClosed;
   private @Nullable RemoteShard remote;
 
   /** Those that were here at the close: a checkpoint that is written meanwhile must have them. */
@@ -79,6 +82,7 @@ public final class ShardPartitions {
   public ShardPartitions(ReplicaWorld world) {
     this.shard = world.shard();
     this.world = world;
+    this.tasks = new Tasks(shard);
   }
 
   public Shard shard() {
@@ -114,7 +118,7 @@ public final class ShardPartitions {
 
   /** What is to be remembered of the logs here, those too that are being opened or closed. */
   public List<CheckpointedOffsets> offsets() {
-    return (isClosed ? closed : partitions.values())
+    return (tasks.isClosed() ? closed : partitions.values())
         .stream().map(HostedPartition::offsets).toList();
   }
 
@@ -145,36 +149,26 @@ public final class ShardPartitions {
 
   /** From time to time lets each log forget producers that have been idle for too long. */
   public void expireProducersEvery(long intervalMs) {
-    shard
-        .timers()
-        .schedule(
-            intervalMs,
-            () -> {
-              logs().forEach(PartitionLog::expireProducers);
-              expireProducersEvery(intervalMs);
-            });
+    tasks.every(
+        "producer expiry", intervalMs, () -> guardEach(logs(), PartitionLog::expireProducers));
   }
 
   /** From time to time deletes what the logs need not keep any longer. */
   public void deleteOldSegmentsEvery(long intervalMs) {
-    shard
-        .timers()
-        .schedule(
-            intervalMs,
-            () -> {
-              replicas().forEach(it -> deleteOldSegments(it.whole()));
-              deleteOldSegmentsEvery(intervalMs);
-            });
+    tasks.every(
+        "log retention",
+        intervalMs,
+        () -> guardEach(replicas(), ShardPartitions::deleteOldSegments));
   }
 
   /** From now on has replicas step back whose disks are full or hang. */
   public void watchDisks(long timeoutMs) {
-    new ShardHealth(shard, active, timeoutMs).start();
+    new ShardHealth(shard, active, timeoutMs).start(tasks);
   }
 
   /** A log directory has become full, or has room again. */
   public void checkRoom() {
-    partitions.values().forEach(it -> it.life().checkRoom());
+    guardEach(partitions.values(), it -> it.life().checkRoom());
   }
 
   /** Whether a log here has yet to be compared with its replicas. */
@@ -188,12 +182,12 @@ public final class ShardPartitions {
   }
 
   /** A log whose disk fails is told of elsewhere, and tried again the next time. */
-  private static void deleteOldSegments(WholeLog log) {
+  private static void deleteOldSegments(ReplicaStatus replica) {
+    WholeLog log = replica.whole();
     Stages.onFailure(
         log.deleteOldSegments(),
-        failure -> {
-          LOG.debug("The retention check of {} failed", log.local().topicPartition(), failure);
-        });
+        cause ->
+            LOG.debug("The retention check of {} failed", log.local().topicPartition(), cause));
   }
 
   /** The open logs here, of leaders and followers. */
@@ -211,18 +205,13 @@ public final class ShardPartitions {
 
   /** From time to time has leaders look for followers that lack something for too long. */
   public void dropLateReplicasEvery(long intervalMs) {
-    shard
-        .timers()
-        .schedule(
-            intervalMs,
-            () -> {
-              partitions.values().stream()
-                  .filter(HostedPartition::hasPeers)
-                  .flatMap(hosted -> hosted.leader().stream())
-                  .toList()
-                  .forEach(PartitionLeader::dropLateReplicas);
-              dropLateReplicasEvery(intervalMs);
-            });
+    tasks.every("ISR shrink", intervalMs, this::dropLateReplicas);
+  }
+
+  private void dropLateReplicas() {
+    guardEach(
+        partitions.values().stream().filter(HostedPartition::hasPeers).toList(),
+        hosted -> hosted.leader().ifPresent(PartitionLeader::dropLateReplicas));
   }
 
   /**
@@ -261,7 +250,7 @@ public final class ShardPartitions {
 
   /** Takes in a partition that is to be opened later; questions wait for that. */
   public void expect(PartitionPlace place, ReplicaTerms terms) {
-    if (isClosed) {
+    if (tasks.isClosed()) {
       return; // nobody would close its log, and the shutdown would pass for a clean one
     }
     HostedPartition hosted = new HostedPartition(world, place, terms, new Listening());
@@ -447,17 +436,14 @@ public final class ShardPartitions {
    * of the logs.
    */
   public CompletionStage<List<ClosedPartition>> close() {
-    isClosed = true;
+    tasks.close();
     closed = List.copyOf(partitions.values());
     partitions.keySet().forEach(listeners::onEnded);
     List<CompletableFuture<ClosedPartition>> closing =
         partitions.values().stream().map(hosted -> hosted.close().toCompletableFuture()).toList();
     closed.forEach(hosted -> hosted.activity().remove());
     partitions.clear();
-    Stream<CompletableFuture<Boolean>> deleting =
-        deletions.values().stream().map(CompletionStage::toCompletableFuture);
-    return CompletableFuture.allOf(
-            Stream.concat(closing.stream(), deleting).toArray(CompletableFuture[]::new))
+    return Stages.all(Stream.concat(closing.stream(), deletions.values().stream()).toList())
         .thenApply(_ -> closing.stream().map(CompletableFuture::join).toList());
   }
 }

@@ -91,23 +91,14 @@ final class RecompressionQueue {
 
     /** The leader may have changed while it waited. */
     void ask() {
-      Stages.whenDone(
-          partitions.ask(
-              shard,
-              partition,
-              leader -> {
-                CompletionStage<AppendResult> appended = appendTo(leader);
-                leaveQueue();
-                return appended;
-              }),
-          (appended, failure) -> {
+      PartitionQuestion<AppendResult> question =
+          leader -> {
+            CompletionStage<AppendResult> appended = appendTo(leader);
             leaveQueue();
-            if (failure == null) {
-              result.complete(appended);
-            } else {
-              result.completeExceptionally(failure);
-            }
-          });
+            return appended;
+          };
+      Stages.forward(
+          partitions.ask(shard, partition, question).whenComplete((_, _) -> leaveQueue()), result);
     }
 
     private void leaveQueue() {

@@ -1,6 +1,7 @@
 package io.barnabas.broker.request;
 
 import io.barnabas.environment.Shard;
+import io.barnabas.environment.task.Defects;
 import io.barnabas.environment.task.Stages;
 import io.barnabas.plugin.ExternalAuthorizer;
 import io.barnabas.protocol.ErrorCode;
@@ -86,7 +87,7 @@ final class AuthorizerGate {
     held.call().metrics().onQueued(-1);
     held.call().onAdmitted();
     if (refusal == null) {
-      held.handling().run();
+      Defects.guard(held.handling());
     } else {
       held.call().fail(refusal);
     }

@@ -1,7 +1,5 @@
 package io.barnabas.broker.request;
 
-import static io.barnabas.environment.task.Stages.recovery;
-
 import io.barnabas.broker.access.AccessControl;
 import io.barnabas.broker.access.Rights;
 import io.barnabas.broker.access.Verdicts;
@@ -15,6 +13,7 @@ import io.barnabas.environment.Exchange;
 import io.barnabas.environment.Internal;
 import io.barnabas.environment.Outbound;
 import io.barnabas.environment.Shard;
+import io.barnabas.environment.task.Defects;
 import io.barnabas.environment.task.Stages;
 import io.barnabas.metadata.acl.Operation;
 import io.barnabas.metadata.acl.Requester;
@@ -39,6 +38,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -130,16 +130,13 @@ public final class Call<Q extends Message> {
     if (inner.rights.verdicts() == null) {
       api.handler().handle(inner);
     } else {
-      Stages.watch(
-          inner
-              .rights
-              .decide(
-                  () -> {
-                    inner.prepareRights();
-                    return inner;
-                  })
-              .thenAccept(api.handler()::handle)
-              .exceptionally(recovery(inner::failed)));
+      Supplier<Call<Message>> prepared =
+          () -> {
+            inner.prepareRights();
+            return inner;
+          };
+      Stages.onFailure(
+          inner.rights.decide(prepared).thenAccept(api.handler()::handle), inner::fail);
     }
     return true;
   }
@@ -365,6 +362,7 @@ public final class Call<Q extends Message> {
       abandon();
       return;
     } catch (RuntimeException e) {
+      Defects.report(e);
       fail(e);
       return;
     }
@@ -443,9 +441,8 @@ public final class Call<Q extends Message> {
    * and tries again, which is better than one that waits for ever.
    */
   public void fail(@Nullable Throwable failure) {
-    if (rights.verdicts() != null
-        && failure != null
-        && Stages.causeOf(failure) instanceof RefusedException ofPlugin) {
+    Throwable cause = failure == null ? null : Defects.check(failure);
+    if (rights.verdicts() != null && cause instanceof RefusedException ofPlugin) {
       refuse(ofPlugin);
       return;
     }
@@ -455,15 +452,8 @@ public final class Call<Q extends Message> {
         version(),
         principal(),
         connection().remoteAddress(),
-        failure);
+        cause == null || Defects.isDefect(cause) ? null : cause);
     abandon();
-  }
-
-  /** {@link #fail} as a step of {@code exceptionally}. */
-  @Internal
-  public @Nullable Void failed(Throwable failure) {
-    fail(failure);
-    return null;
   }
 
   /** A plugin has thrown, or missed its deadline; that is logged already. */

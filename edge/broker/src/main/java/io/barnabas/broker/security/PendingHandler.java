@@ -11,7 +11,7 @@ import java.util.Queue;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
-/** Keeps a connection's frames, in order, until a plugin has decided who serves them. One shard. */
+/** Keeps a connection's frames, in order, until it is known who serves them. One shard. */
 @Internal
 public final class PendingHandler implements FrameHandler {
   private final Queue<Exchange> held = new ArrayDeque<>();

@@ -3,6 +3,7 @@ package io.barnabas.broker.security;
 import io.barnabas.broker.security.token.JsonWebTokens;
 import io.barnabas.environment.Internal;
 import io.barnabas.environment.Transport;
+import io.barnabas.environment.task.Defects;
 import io.barnabas.metadata.config.BrokerConfig;
 import io.barnabas.metadata.config.Listener;
 import io.barnabas.metadata.config.Listener.SecurityProtocol;
@@ -102,7 +103,7 @@ public final class SecuredNetwork implements Network, AutoCloseable {
       BrokerConfig before = current;
       current = EffectiveConfig.of(started, image);
       if (!encrypted.isEmpty() && !before.layers().equals(current.layers())) {
-        Thread.ofVirtual().name("certificates").start(this::reloadTls);
+        Thread.ofVirtual().name("certificates").start(() -> Defects.guard(this::reloadTls));
       }
     }
   }

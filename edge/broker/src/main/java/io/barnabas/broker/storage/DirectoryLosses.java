@@ -7,7 +7,10 @@ import io.barnabas.broker.partition.Partitions;
 import io.barnabas.environment.Internal;
 import io.barnabas.environment.Lane;
 import io.barnabas.environment.Shard;
+import io.barnabas.environment.task.Backoff;
 import io.barnabas.environment.task.Stages;
+import io.barnabas.environment.task.Task;
+import io.barnabas.environment.task.Tasks;
 import io.barnabas.log.DataLoss;
 import io.barnabas.log.FileChange;
 import io.barnabas.log.directory.DataLossMarker;
@@ -38,12 +41,13 @@ public final class DirectoryLosses {
 
   private final Shard home;
   private final LogDirs logDirs;
+  private final Tasks tasks;
   private final Map<Path, DataLoss> losses = new TreeMap<>();
   private @Nullable BrokerRegistration assessedRun;
-  private boolean isClosed;
 
   DirectoryLosses(Shard home, LogDirs logDirs) {
     this.home = home;
+    this.tasks = new Tasks(home);
     this.logDirs = logDirs;
   }
 
@@ -127,26 +131,28 @@ public final class DirectoryLosses {
 
   /** Removes the markers as soon as every log has been compared with its replicas. */
   public void clearWhenSettled(Partitions partitions) {
-    if (!losses.isEmpty() && !isClosed) {
-      Stages.onSuccess(
-          partitions.askAll(
-              home, shard -> CompletableFuture.completedStage(shard.hasLogsInDoubt())),
-          doubts -> {
-            if (doubts.contains(true)) {
-              home.timers().schedule(LOOK_EVERY_MS, () -> clearWhenSettled(partitions));
-            } else {
-              losses
-                  .keySet()
-                  .forEach(
-                      path -> Stages.watch(lane(path).submit(new DataLossMarker(path)::clear)));
-            }
-          });
+    if (!losses.isEmpty()) {
+      tasks
+          .loop("data loss markers", Backoff.fixed(LOOK_EVERY_MS), () -> look(partitions))
+          .runNow();
     }
+  }
+
+  private CompletionStage<Long> look(Partitions partitions) {
+    return partitions
+        .askAll(home, shard -> CompletableFuture.completedStage(shard.hasLogsInDoubt()))
+        .thenApply(doubts -> doubts.contains(true) ? LOOK_EVERY_MS : clear());
+  }
+
+  /** A marker that stays only costs the next start a comparison. */
+  private long clear() {
+    losses.keySet().forEach(it -> Stages.watch(lane(it).submit(new DataLossMarker(it)::clear)));
+    return Task.IDLE;
   }
 
   /** To be called before the logs are closed: a shard without logs has none in doubt. */
   public void close() {
-    isClosed = true;
+    tasks.close();
   }
 
   private Lane lane(Path path) {

@@ -2,8 +2,9 @@ package io.barnabas.broker.storage;
 
 import io.barnabas.broker.partition.ReplicaFaults;
 import io.barnabas.environment.Shard;
-import io.barnabas.environment.Timers.Timer;
-import io.barnabas.environment.task.Stages;
+import io.barnabas.environment.task.Backoff;
+import io.barnabas.environment.task.Task;
+import io.barnabas.environment.task.Tasks;
 import io.barnabas.log.TopicPartition;
 import io.barnabas.log.directory.LogDirectory;
 import io.barnabas.metadata.config.BrokerConfig;
@@ -45,6 +46,7 @@ public final class DirectoryReports {
   private static final int MAX_REPLICAS = 2_000;
 
   private final Shard home;
+  private final Tasks tasks;
   private final int nodeId;
   private final ControllerLink controller;
   private final LogDirs logDirs;
@@ -54,9 +56,7 @@ public final class DirectoryReports {
   /** When the metadata were last found right. */
   private @Nullable Version agreedAt;
 
-  private @Nullable Timer next;
   private boolean isOn;
-  private boolean isHurried;
 
   /**
    * @param imageOffset counts once there was a fault: a report may take effect after its reason has
@@ -92,6 +92,7 @@ public final class DirectoryReports {
       ReplicaFaults faults) {
     this.faults = faults;
     this.home = home;
+    this.tasks = new Tasks(home);
     this.nodeId = config.nodeId();
     this.controller = controller;
     this.logDirs = logDirs;
@@ -105,17 +106,14 @@ public final class DirectoryReports {
    */
   public void start(long brokerEpoch, Supplier<BrokerRegistrationRequest> registration) {
     isOn = true;
-    faults.tell(() -> home.execute(() -> hurry(brokerEpoch, registration)));
-    look(brokerEpoch, registration);
-  }
-
-  /** A disk takes many partitions with it; they go into one report. */
-  private void hurry(long epoch, Supplier<BrokerRegistrationRequest> registration) {
-    if (!isHurried && next != null) {
-      next.cancel();
-      next = home.timers().schedule(SOON_MS, () -> look(epoch, registration));
-    }
-    isHurried = true;
+    Task reports =
+        tasks.loop(
+            "directory assignment",
+            new Backoff(SOON_MS, LOOK_EVERY_MS),
+            () -> report(brokerEpoch, registration).thenApply(_ -> LOOK_EVERY_MS));
+    // A disk takes many partitions with it; they go into one report.
+    faults.tell(() -> home.execute(() -> reports.runWithin(SOON_MS)));
+    reports.runNow();
   }
 
   /** The directories that have failed, for heartbeats. The protocol can't say that all have. */
@@ -128,20 +126,6 @@ public final class DirectoryReports {
         .filter(it -> watch.isUsable(it.path()) == usable)
         .map(it -> logDirs.directoryId(it.path()))
         .toList();
-  }
-
-  private void look(long epoch, Supplier<BrokerRegistrationRequest> registration) {
-    next = null;
-    isHurried = false;
-    Stages.whenDone(
-        report(epoch, registration),
-        (_, _) -> {
-          if (isOn) {
-            next =
-                home.timers()
-                    .schedule(isHurried ? SOON_MS : LOOK_EVERY_MS, () -> look(epoch, registration));
-          }
-        });
   }
 
   private CompletionStage<?> report(long epoch, Supplier<BrokerRegistrationRequest> registration) {
@@ -233,9 +217,6 @@ public final class DirectoryReports {
   /** Reports no more. */
   public void close() {
     isOn = false;
-    isHurried = true;
-    if (next != null) {
-      next.cancel();
-    }
+    tasks.close();
   }
 }

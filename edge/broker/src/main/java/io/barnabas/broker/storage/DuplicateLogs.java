@@ -4,6 +4,7 @@ import static io.barnabas.environment.task.Stages.recovery;
 
 import io.barnabas.environment.Shard;
 import io.barnabas.environment.Volume;
+import io.barnabas.environment.task.Stages;
 import io.barnabas.log.TopicPartition;
 import io.barnabas.log.directory.FolderEnd;
 import io.barnabas.log.directory.LogDirectory;
@@ -36,10 +37,7 @@ final class DuplicateLogs {
 
   /** Completes when every partition has one log, or is known to have none that can be told. */
   CompletionStage<Void> resolve() {
-    return CompletableFuture.allOf(
-        logDirs.placement().duplicated().stream()
-            .map(partition -> resolve(partition).toCompletableFuture())
-            .toArray(CompletableFuture[]::new));
+    return Stages.all(logDirs.placement().duplicated(), this::resolve);
   }
 
   private record Found(LogDirectory directory, FolderEnd end) {}
@@ -70,11 +68,9 @@ final class DuplicateLogs {
         partition,
         found.stream().map(other -> other.directory().path()).toList(),
         longest.directory().path());
-    return CompletableFuture.allOf(
-        found.stream()
-            .filter(other -> !other.equals(longest))
-            .map(other -> putAside(partition, other.directory()).toCompletableFuture())
-            .toArray(CompletableFuture[]::new));
+    return Stages.all(
+        found.stream().filter(other -> !other.equals(longest)).toList(),
+        other -> putAside(partition, other.directory()));
   }
 
   /** Of two that are equal the one in the directory that is named first. */

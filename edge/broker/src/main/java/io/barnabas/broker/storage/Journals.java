@@ -46,8 +46,7 @@ public final class Journals {
             recovery(failure -> CompletableFuture.failedStage(failure(path, failure))));
   }
 
-  private static LogException failure(Path path, Throwable failure) {
-    Throwable cause = Stages.causeOf(failure);
+  private static LogException failure(Path path, Throwable cause) {
     return new LogException.StorageFailure(
         "The journal of the log directory %s can't be read: %s"
             .formatted(path, cause instanceof MalformedFileException ? cause.getMessage() : cause),
@@ -75,8 +74,7 @@ public final class Journals {
     byDirectory.forEach(
         (path, journal) -> {
           if (journal.foundSequence() > 0) {
-            Stages.watch(
-                journal.releaseAllBut(shard, keys.apply(path)).exceptionally(recovery(_ -> 0L)));
+            Stages.watch(journal.releaseAllBut(shard, keys.apply(path)));
           }
         });
   }
@@ -94,10 +92,7 @@ public final class Journals {
    * can't be ended in order is logged, and keeps no other from it.
    */
   public CompletionStage<Void> close() {
-    return CompletableFuture.allOf(
-        byDirectory.entrySet().stream()
-            .map(entry -> close(entry.getKey(), entry.getValue()).toCompletableFuture())
-            .toArray(CompletableFuture[]::new));
+    return Stages.all(byDirectory.entrySet(), it -> close(it.getKey(), it.getValue()));
   }
 
   private CompletionStage<Void> close(Path path, Journal journal) {

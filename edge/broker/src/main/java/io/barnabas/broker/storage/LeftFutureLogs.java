@@ -38,15 +38,15 @@ final class LeftFutureLogs {
   }
 
   CompletionStage<Void> settle() {
-    List<CompletableFuture<Void>> settled = new ArrayList<>();
+    List<CompletionStage<Void>> settled = new ArrayList<>();
     for (LogDirectory directory : logDirs.directories()) {
       for (PartitionFolder folder : directory.partitionFolders()) {
         if (folder.kind() == PartitionFolder.Kind.FUTURE) {
-          settled.add(settle(directory, folder).toCompletableFuture());
+          settled.add(settle(directory, folder));
         }
       }
     }
-    return CompletableFuture.allOf(settled.toArray(CompletableFuture[]::new));
+    return Stages.all(settled);
   }
 
   private CompletionStage<Void> settle(LogDirectory directory, PartitionFolder folder) {

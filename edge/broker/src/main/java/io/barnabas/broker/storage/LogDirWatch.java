@@ -1,11 +1,14 @@
 package io.barnabas.broker.storage;
 
+import static io.barnabas.environment.task.Stages.outcome;
+
 import io.barnabas.broker.partition.Partitions;
 import io.barnabas.broker.partition.ShardPartitions;
 import io.barnabas.environment.Internal;
 import io.barnabas.environment.Shard;
-import io.barnabas.environment.Timers.Timer;
-import io.barnabas.environment.task.Stages;
+import io.barnabas.environment.task.Backoff;
+import io.barnabas.environment.task.Task;
+import io.barnabas.environment.task.Tasks;
 import io.barnabas.log.directory.DirectoryLook;
 import io.barnabas.log.directory.DiskSpace;
 import java.nio.file.Path;
@@ -14,8 +17,10 @@ import java.util.Collections;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -39,16 +44,16 @@ public final class LogDirWatch {
   private final DiskReserve reserve;
   private final Set<Path> full = ConcurrentHashMap.newKeySet();
   private final Set<Path> suspects = new HashSet<>();
-  private final Set<Path> beingLookedAt = new HashSet<>();
+  private final Tasks tasks;
+  private final Map<Path, Task> looks = new LinkedHashMap<>();
   private volatile Map<Path, DirectoryState> states;
-  private @Nullable Timer timer;
-  private boolean ended;
 
   public LogDirWatch(Shard home, LogDirs logDirs, Partitions partitions, DiskReserve reserve) {
     this.home = home;
     this.logDirs = logDirs;
     this.partitions = partitions;
     this.reserve = reserve;
+    this.tasks = new Tasks(home);
     Map<Path, DirectoryState> first = new LinkedHashMap<>();
     logDirs.owned().forEach(dir -> first.put(dir.path(), DirectoryState.unknown(dir.path())));
     for (OfflineDirectory dir : logDirs.offline()) {
@@ -92,50 +97,38 @@ public final class LogDirWatch {
   public void start() {
     partitions.orderAll(
         shard -> shard.tellOfStorageFailures(dir -> home.execute(() -> suspect(dir))));
-    lookAtAll();
-  }
-
-  private void lookAtAll() {
-    if (!ended) {
-      logDirs.owned().forEach(this::lookAt);
-      timer = home.timers().schedule(LOOK_EVERY_MS, this::lookAtAll);
+    for (OwnedDirectory dir : logDirs.owned()) {
+      Task look =
+          tasks.loop("log directory check", Backoff.fixed(LOOK_EVERY_MS), () -> lookAt(dir));
+      looks.put(dir.path(), look);
+      look.runNow();
     }
   }
 
   /** Looks no more. */
   public void stop() {
-    ended = true;
-    if (timer != null) {
-      timer.cancel();
-    }
+    tasks.close();
   }
 
   /** Something in a directory has failed: looks closer, and soon. */
   private void suspect(Path path) {
     suspects.add(path);
-    logDirs.owned().stream().filter(dir -> dir.path().equals(path)).forEach(this::lookAt);
+    Optional.ofNullable(looks.get(path)).ifPresent(Task::runNow);
   }
 
-  private void lookAt(OwnedDirectory directory) {
+  private CompletionStage<Long> lookAt(OwnedDirectory directory) {
     Path path = directory.path();
-    if (ended || !beingLookedAt.add(path)) {
-      return;
-    }
     DirectoryState before = states.getOrDefault(path, DirectoryState.unknown(path));
     boolean writes = suspects.remove(path) || before.hasFailed();
-    Stages.whenDone(
-        home.disk()
-            .lane(path.hashCode())
-            .submit(new DirectoryLook(path, directory.owner(), writes)),
-        (room, failure) -> {
-          beingLookedAt.remove(path);
-          if (!ended) {
-            onLooked(before, room, failure);
-          }
-        });
+    return home.disk()
+        .lane(path.hashCode())
+        .submit(new DirectoryLook(path, directory.owner(), writes))
+        .handle(
+            outcome(
+                (room, failure) -> tasks.isClosed() ? Task.IDLE : onLooked(before, room, failure)));
   }
 
-  private void onLooked(
+  private long onLooked(
       DirectoryState before, @Nullable DiskSpace room, @Nullable Throwable failure) {
     Path path = before.path();
     if (room == null) {
@@ -144,7 +137,7 @@ public final class LogDirWatch {
       if (!before.hasFailed()) {
         onFailed(path, cause);
       }
-      return;
+      return LOOK_EVERY_MS;
     }
     note(DirectoryState.usable(path, room));
     partitions.rooms().allow(path, reserve.allowed(room));
@@ -153,6 +146,7 @@ public final class LogDirWatch {
       log.info("The log directory {} works again; its partitions are opened again", path);
       partitions.offline().recover(path);
     }
+    return LOOK_EVERY_MS;
   }
 
   private void noteRoom(Path path, DiskSpace room) {

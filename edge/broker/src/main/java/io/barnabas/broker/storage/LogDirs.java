@@ -1,12 +1,12 @@
 package io.barnabas.broker.storage;
 
-import static io.barnabas.environment.task.Stages.outcome;
 import static io.barnabas.environment.task.Stages.recovery;
 
 import io.barnabas.broker.partition.PartitionPlace;
 import io.barnabas.environment.Internal;
 import io.barnabas.environment.Lane;
 import io.barnabas.environment.Shard;
+import io.barnabas.environment.task.Stages;
 import io.barnabas.log.FileChange;
 import io.barnabas.log.TopicPartition;
 import io.barnabas.log.directory.LogDirectory;
@@ -114,17 +114,8 @@ public final class LogDirs {
 
   /** Keeps a second copy of each {@code meta.properties}, where there is room for it. */
   public CompletionStage<Void> backUpOwners() {
-    return CompletableFuture.allOf(
-            owned.stream()
-                .map(
-                    it ->
-                        it.directory()
-                            .backUpOwner(it.owner())
-                            .exceptionally(recovery(_ -> null))
-                            .toCompletableFuture())
-                .toArray(CompletableFuture[]::new))
-        .thenCompose(_ -> metadataDirBackup.get())
-        .handle(outcome((_, _) -> null));
+    CompletionStage<Void> copies = Stages.all(owned, it -> it.directory().backUpOwner(it.owner()));
+    return Stages.settled(Stages.settled(copies).thenCompose(_ -> metadataDirBackup.get()));
   }
 
   public String clusterId() {
@@ -191,7 +182,8 @@ public final class LogDirs {
   }
 
   static CompletionStage<Void> giveBack(List<LogDirectory> directories) {
-    return allOf(directories, directory -> close(directory, directory.restoreCleanShutdownMark()));
+    return Stages.all(
+        directories, directory -> close(directory, directory.restoreCleanShutdownMark()));
   }
 
   /**
@@ -205,7 +197,7 @@ public final class LogDirs {
         .close()
         .thenCompose(
             _ ->
-                allOf(
+                Stages.all(
                     directories(),
                     directory ->
                         close(
@@ -213,14 +205,6 @@ public final class LogDirs {
                             inOrder.test(directory)
                                 ? directory.markCleanShutdown()
                                 : CompletableFuture.completedStage(null))));
-  }
-
-  private static CompletionStage<Void> allOf(
-      List<LogDirectory> directories, Function<LogDirectory, CompletionStage<Void>> ending) {
-    return CompletableFuture.allOf(
-        directories.stream()
-            .map(directory -> ending.apply(directory).toCompletableFuture())
-            .toArray(CompletableFuture[]::new));
   }
 
   private static CompletionStage<Void> close(

@@ -4,6 +4,7 @@ import static io.barnabas.environment.task.Stages.recovery;
 
 import io.barnabas.environment.FileLockedException;
 import io.barnabas.environment.Shard;
+import io.barnabas.environment.task.Stages;
 import io.barnabas.log.LogException;
 import io.barnabas.log.directory.LogDirectory;
 import io.barnabas.log.directory.MetaProperties;
@@ -102,18 +103,17 @@ final class LogDirsOpening {
     DirectoryOwner.checkCluster(known, cluster);
     String clusterId = known.or(() -> cluster).orElseGet(() -> uuid().toString());
     List<OwnedDirectory> owned = new ArrayList<>();
-    List<CompletableFuture<Void>> writes = new ArrayList<>();
+    List<CompletionStage<Void>> writes = new ArrayList<>();
     for (LogDirectory directory : opened) {
       Optional<MetaProperties> found = directory.metaProperties();
       Optional<Uuid> id = found.flatMap(MetaProperties::directoryId).or(() -> Optional.of(uuid()));
       MetaProperties own = new MetaProperties(version, Optional.of(clusterId), nodeId, id);
       owned.add(new OwnedDirectory(directory, own));
       if (!found.equals(Optional.of(own))) {
-        writes.add(directory.write(own).toCompletableFuture());
+        writes.add(directory.write(own));
       }
     }
-    return CompletableFuture.allOf(writes.toArray(CompletableFuture[]::new))
-        .thenApply(_ -> new LogDirs(owned, offline, clusterId, journals));
+    return Stages.all(writes).thenApply(_ -> new LogDirs(owned, offline, clusterId, journals));
   }
 
   private Uuid uuid() {

@@ -3,6 +3,7 @@ package io.barnabas.broker.storage;
 import static io.barnabas.environment.task.Stages.recovery;
 
 import io.barnabas.broker.partition.CheckpointedOffsets;
+import io.barnabas.environment.task.Stages;
 import io.barnabas.log.LogIdentity;
 import io.barnabas.log.TopicPartition;
 import io.barnabas.log.directory.CheckpointFile;
@@ -22,6 +23,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -65,23 +67,19 @@ public final class OffsetCheckpoints {
     Map<Path, List<CheckpointedOffsets>> byDirectory =
         offsets.stream().collect(Collectors.groupingBy(known -> known.identity().directory()));
     Set<Path> failed = new HashSet<>();
-    List<CompletableFuture<Void>> writes = new ArrayList<>();
+    List<CompletionStage<Void>> writes = new ArrayList<>();
     for (Path directory : kept.keySet()) {
       writes.add(
           write(directory, byDirectory.getOrDefault(directory, List.of()))
-              .exceptionally(
-                  recovery(
-                      failure -> {
-                        log.warn(
-                            "The checkpoints in {} can't be written: {}",
-                            directory,
-                            failure.toString());
-                        failed.add(directory);
-                        return null;
-                      }))
-              .toCompletableFuture());
+              .exceptionally(recovery(cause -> noteFailure(directory, cause, failed))));
     }
-    return CompletableFuture.allOf(writes.toArray(CompletableFuture[]::new)).thenApply(_ -> failed);
+    return Stages.all(writes).thenApply(_ -> failed);
+  }
+
+  private static @Nullable Void noteFailure(Path directory, Throwable cause, Set<Path> failed) {
+    log.warn("The checkpoints in {} can't be written: {}", directory, cause.toString());
+    failed.add(directory);
+    return null;
   }
 
   private CompletionStage<Void> write(Path directory, List<CheckpointedOffsets> offsets) {

@@ -52,10 +52,7 @@ public final class StrayLogs {
 
   /** Completes when all are put aside; what is to be deleted goes after that. */
   public CompletionStage<Void> clear() {
-    return CompletableFuture.allOf(
-            logDirs.directories().stream()
-                .map(directory -> clear(directory).toCompletableFuture())
-                .toArray(CompletableFuture[]::new))
+    return Stages.all(logDirs.directories(), this::clear)
         .thenCompose(_ -> new DuplicateLogs(shard, logDirs).resolve())
         .thenCompose(_ -> new LeftFutureLogs(shard, logDirs, given).settle());
   }

@@ -50,6 +50,7 @@ class CallTest {
 
     assertThat(exchange.completed).isEqualTo(1);
     assertThat(exchange.closedBecause).contains("METADATA");
+    assertThat(Defects.drain()).hasSize(1);
   }
 
   @Test
@@ -74,6 +75,7 @@ class CallTest {
 
     assertThat(exchange.completed).isEqualTo(1);
     assertThat(exchange.closedBecause).contains("METADATA");
+    assertThat(Defects.drain()).hasSize(1);
   }
 
   @Test

@@ -103,14 +103,14 @@ final class HiddenFailures {
         && call.name().stringValue().matches("(handle|exceptionally).*");
   }
 
-  /** The handler is the last argument, or the last before an executor. */
+  /** The handler is the last argument, or the last before an executor. Failure wraps recovery. */
   private static boolean isCheckedHandler(List<Instruction> steps, int at) {
     boolean hasExecutor = ((InvokeInstruction) steps.get(at)).typeSymbol().parameterCount() == 2;
     return steps.subList(Math.max(0, at - (hasExecutor ? 4 : 1)), at).stream()
         .anyMatch(
             step ->
                 step instanceof InvokeInstruction call
-                    && call.owner().asInternalName().endsWith("/task/Stages"));
+                    && call.owner().asInternalName().matches(".*/(task/Stages|partition/Failure)"));
   }
 
   private static boolean isStage(ClassDesc type) {

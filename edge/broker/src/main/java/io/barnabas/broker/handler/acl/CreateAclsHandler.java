@@ -1,6 +1,5 @@
 package io.barnabas.broker.handler.acl;
 
-import static io.barnabas.environment.task.Stages.recovery;
 import static io.barnabas.metadata.acl.Operation.ALTER;
 
 import io.barnabas.broker.access.AccessControl;
@@ -12,6 +11,7 @@ import io.barnabas.metadata.controller.Command;
 import io.barnabas.protocol.message.CreateAclsRequest;
 import io.barnabas.protocol.message.CreateAclsResponse;
 import io.barnabas.protocol.message.CreateAclsResponse.AclCreationResult;
+import java.util.Collections;
 
 /** Has the controller make ACLs. */
 public final class CreateAclsHandler implements ApiHandler<CreateAclsRequest> {
@@ -33,18 +33,12 @@ public final class CreateAclsHandler implements ApiHandler<CreateAclsRequest> {
                   access.requireAuthorizer();
                   return controller.submit(call.shard(), new Command.CreateAcls(call.request()));
                 })
-            .exceptionally(recovery(failure -> refusal(call.request(), Failure.of(failure)))));
+            .exceptionally(Failure.told(why -> refusal(call.request(), why))));
   }
 
   private static CreateAclsResponse refusal(CreateAclsRequest request, Failure failure) {
-    return new CreateAclsResponse()
-        .results(
-            request.creations().stream()
-                .map(
-                    _ ->
-                        new AclCreationResult()
-                            .errorCode(failure.error().code())
-                            .errorMessage(failure.message()))
-                .toList());
+    var each =
+        new AclCreationResult().errorCode(failure.error().code()).errorMessage(failure.message());
+    return new CreateAclsResponse().results(Collections.nCopies(request.creations().size(), each));
   }
 }

@@ -1,6 +1,5 @@
 package io.barnabas.broker.handler.acl;
 
-import static io.barnabas.environment.task.Stages.recovery;
 import static io.barnabas.metadata.acl.Operation.ALTER;
 
 import io.barnabas.broker.access.AccessControl;
@@ -12,6 +11,7 @@ import io.barnabas.metadata.controller.Command;
 import io.barnabas.protocol.message.DeleteAclsRequest;
 import io.barnabas.protocol.message.DeleteAclsResponse;
 import io.barnabas.protocol.message.DeleteAclsResponse.DeleteAclsFilterResult;
+import java.util.Collections;
 
 /** Has the controller take ACLs away. */
 public final class DeleteAclsHandler implements ApiHandler<DeleteAclsRequest> {
@@ -33,18 +33,15 @@ public final class DeleteAclsHandler implements ApiHandler<DeleteAclsRequest> {
                   access.requireAuthorizer();
                   return controller.submit(call.shard(), new Command.DeleteAcls(call.request()));
                 })
-            .exceptionally(recovery(failure -> refusal(call.request(), Failure.of(failure)))));
+            .exceptionally(Failure.told(why -> refusal(call.request(), why))));
   }
 
   private static DeleteAclsResponse refusal(DeleteAclsRequest request, Failure failure) {
+    var each =
+        new DeleteAclsFilterResult()
+            .errorCode(failure.error().code())
+            .errorMessage(failure.message());
     return new DeleteAclsResponse()
-        .filterResults(
-            request.filters().stream()
-                .map(
-                    _ ->
-                        new DeleteAclsFilterResult()
-                            .errorCode(failure.error().code())
-                            .errorMessage(failure.message()))
-                .toList());
+        .filterResults(Collections.nCopies(request.filters().size(), each));
   }
 }

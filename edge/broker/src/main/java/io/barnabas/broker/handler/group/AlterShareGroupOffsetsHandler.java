@@ -1,12 +1,12 @@
 package io.barnabas.broker.handler.group;
 
-import static io.barnabas.environment.task.Stages.recovery;
 import static io.barnabas.metadata.acl.Operation.READ;
 import static io.barnabas.metadata.acl.ResourceType.TOPIC;
 
 import io.barnabas.broker.access.Sifted;
 import io.barnabas.broker.coordinator.HostedCoordinators;
 import io.barnabas.broker.group.ProtocolGate;
+import io.barnabas.broker.partition.Failure;
 import io.barnabas.broker.request.ApiHandler;
 import io.barnabas.broker.request.Call;
 import io.barnabas.coordinator.group.GroupCoordinator;
@@ -29,12 +29,11 @@ public record AlterShareGroupOffsetsHandler(
     call.answer(
         gate.ifAllowed(call, READ, call.request().groupId(), () -> alter(call))
             .exceptionally(
-                recovery(
-                    GroupChecks.refusal(
-                        (code, message) ->
-                            new AlterShareGroupOffsetsResponse()
-                                .errorCode(code)
-                                .errorMessage(message)))));
+                Failure.explained(
+                    (code, message) ->
+                        new AlterShareGroupOffsetsResponse()
+                            .errorCode(code)
+                            .errorMessage(message))));
   }
 
   private CompletionStage<AlterShareGroupOffsetsResponse> alter(

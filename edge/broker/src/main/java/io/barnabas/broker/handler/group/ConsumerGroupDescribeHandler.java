@@ -1,9 +1,7 @@
 package io.barnabas.broker.handler.group;
 
-import static io.barnabas.environment.task.Stages.recovery;
 import static io.barnabas.metadata.acl.Operation.DESCRIBE;
 import static io.barnabas.metadata.acl.ResourceType.GROUP;
-import static io.barnabas.metadata.acl.ResourceType.TOPIC;
 
 import io.barnabas.broker.access.Rights;
 import io.barnabas.broker.coordinator.HostedCoordinators;
@@ -42,8 +40,7 @@ public final class ConsumerGroupDescribeHandler
   public void handle(Call<ConsumerGroupDescribeRequest> call) {
     ConsumerGroupDescribeRequest request = call.request();
     call.answer(
-        TopicLeaders.all(
-                request.groupIds().stream().map(groupId -> describe(call, groupId)).toList())
+        TopicLeaders.each(request.groupIds(), groupId -> describe(call, groupId))
             .thenCompose(
                 call.rights()
                     .deciding(
@@ -73,25 +70,17 @@ public final class ConsumerGroupDescribeHandler
             groupId,
             coordinator -> Decision.answer(coordinator.consumer().describe(groupId)))
         .thenCompose(call.rights().deciding(group -> checked(call.rights(), group)))
-        .exceptionally(recovery(failure -> refusal(groupId, Failure.of(failure))));
+        .exceptionally(Failure.told(why -> refusal(groupId, why)));
   }
 
-  /** A group is no way to learn of topics that the client may not see. */
   private static DescribedGroup checked(Rights rights, DescribedGroup group) {
-    boolean isSeen =
+    GroupChecks.requireSeen(
+        rights,
         group.members().stream()
             .flatMap(member -> Stream.of(member.assignment(), member.targetAssignment()))
             .flatMap(assignment -> assignment.topicPartitions().stream())
-            .map(TopicPartitions::topicName)
-            .distinct()
-            .allMatch(topic -> rights.cover(DESCRIBE, TOPIC, topic));
-    return isSeen
-        ? group
-        : refusal(
-            group.groupId(),
-            new Failure(
-                ErrorCode.TOPIC_AUTHORIZATION_FAILED,
-                "The group has topics that the client is not allowed to describe."));
+            .map(TopicPartitions::topicName));
+    return group;
   }
 
   private static DescribedGroup refusal(String groupId, Failure told) {

@@ -1,6 +1,5 @@
 package io.barnabas.broker.handler.group;
 
-import static io.barnabas.environment.task.Stages.recovery;
 import static io.barnabas.metadata.acl.Operation.DESCRIBE;
 import static io.barnabas.metadata.acl.Operation.READ;
 import static io.barnabas.metadata.acl.ResourceType.GROUP;
@@ -55,7 +54,10 @@ public final class ConsumerGroupHeartbeatHandler
                       request.groupId(),
                       coordinator -> coordinator.consumer().heartbeat(request, sender));
                 })
-            .exceptionally(recovery(ConsumerGroupHeartbeatHandler::refusal)));
+            .exceptionally(
+                Failure.explained(
+                    (code, why) ->
+                        new ConsumerGroupHeartbeatResponse().errorCode(code).errorMessage(why))));
   }
 
   /** Nobody learns by a subscription of topics that it may not see. */
@@ -64,12 +66,5 @@ public final class ConsumerGroupHeartbeatHandler
     if (topics != null) {
       topics.forEach(topic -> call.rights().require(DESCRIBE, TOPIC, topic));
     }
-  }
-
-  private static ConsumerGroupHeartbeatResponse refusal(Throwable failure) {
-    Failure told = Failure.of(failure);
-    return new ConsumerGroupHeartbeatResponse()
-        .errorCode(told.error().code())
-        .errorMessage(told.message());
   }
 }

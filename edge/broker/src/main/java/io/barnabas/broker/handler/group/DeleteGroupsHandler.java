@@ -1,6 +1,5 @@
 package io.barnabas.broker.handler.group;
 
-import static io.barnabas.environment.task.Stages.recovery;
 import static io.barnabas.metadata.acl.Operation.DELETE;
 import static io.barnabas.metadata.acl.ResourceType.GROUP;
 
@@ -48,7 +47,9 @@ public final class DeleteGroupsHandler implements ApiHandler<DeleteGroupsRequest
                 deleteShareState(call.shard(), groupId)
                     .thenCompose(_ -> deleteWhole(call.shard(), groupId)))
         .thenApply(complete -> new DeletableGroupResult())
-        .exceptionally(recovery(DeleteGroupsHandler::refusal))
+        .exceptionally(
+            Failure.explained(
+                (code, why) -> new DeletableGroupResult().errorCode(code).errorMessage(why)))
         .thenApply(result -> result.groupId(groupId));
   }
 
@@ -63,10 +64,5 @@ public final class DeleteGroupsHandler implements ApiHandler<DeleteGroupsRequest
         .thenCompose(
             complete ->
                 complete ? CompletableFuture.completedStage(true) : deleteWhole(asker, groupId));
-  }
-
-  private static DeletableGroupResult refusal(Throwable failure) {
-    Failure told = Failure.of(failure);
-    return new DeletableGroupResult().errorCode(told.error().code()).errorMessage(told.message());
   }
 }

@@ -1,6 +1,5 @@
 package io.barnabas.broker.handler.group;
 
-import static io.barnabas.environment.task.Stages.recovery;
 import static io.barnabas.metadata.acl.Operation.DELETE;
 import static io.barnabas.metadata.acl.Operation.READ;
 import static io.barnabas.metadata.acl.ResourceType.TOPIC;
@@ -8,6 +7,7 @@ import static io.barnabas.metadata.acl.ResourceType.TOPIC;
 import io.barnabas.broker.access.Sifted;
 import io.barnabas.broker.coordinator.HostedCoordinators;
 import io.barnabas.broker.group.ProtocolGate;
+import io.barnabas.broker.partition.Failure;
 import io.barnabas.broker.request.ApiHandler;
 import io.barnabas.broker.request.Call;
 import io.barnabas.coordinator.group.GroupCoordinator;
@@ -28,12 +28,11 @@ public record DeleteShareGroupOffsetsHandler(
     call.answer(
         gate.ifAllowed(call, DELETE, call.request().groupId(), () -> delete(call))
             .exceptionally(
-                recovery(
-                    GroupChecks.refusal(
-                        (code, message) ->
-                            new DeleteShareGroupOffsetsResponse()
-                                .errorCode(code)
-                                .errorMessage(message)))));
+                Failure.explained(
+                    (code, message) ->
+                        new DeleteShareGroupOffsetsResponse()
+                            .errorCode(code)
+                            .errorMessage(message))));
   }
 
   private CompletionStage<DeleteShareGroupOffsetsResponse> delete(

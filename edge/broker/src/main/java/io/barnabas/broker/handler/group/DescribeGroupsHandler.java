@@ -1,10 +1,10 @@
 package io.barnabas.broker.handler.group;
 
-import static io.barnabas.environment.task.Stages.recovery;
 import static io.barnabas.metadata.acl.Operation.DESCRIBE;
 import static io.barnabas.metadata.acl.ResourceType.GROUP;
 
 import io.barnabas.broker.coordinator.HostedCoordinators;
+import io.barnabas.broker.handler.TopicLeaders;
 import io.barnabas.broker.partition.Failure;
 import io.barnabas.broker.request.ApiHandler;
 import io.barnabas.broker.request.Call;
@@ -15,8 +15,6 @@ import io.barnabas.protocol.RefusedException;
 import io.barnabas.protocol.message.DescribeGroupsRequest;
 import io.barnabas.protocol.message.DescribeGroupsResponse;
 import io.barnabas.protocol.message.DescribeGroupsResponse.DescribedGroup;
-import java.util.List;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 /** Tells of classic groups; of others, it says that there is no such group. */
@@ -34,16 +32,9 @@ public final class DescribeGroupsHandler implements ApiHandler<DescribeGroupsReq
 
   @Override
   public void handle(Call<DescribeGroupsRequest> call) {
-    List<CompletableFuture<DescribedGroup>> groups =
-        call.request().groups().stream()
-            .map(groupId -> describe(call, groupId).toCompletableFuture())
-            .toList();
     call.answer(
-        CompletableFuture.allOf(groups.toArray(CompletableFuture[]::new))
-            .thenApply(
-                _ ->
-                    new DescribeGroupsResponse()
-                        .groups(groups.stream().map(CompletableFuture::join).toList())));
+        TopicLeaders.each(call.request().groups(), groupId -> describe(call, groupId))
+            .thenApply(new DescribeGroupsResponse()::groups));
   }
 
   private CompletionStage<DescribedGroup> describe(
@@ -57,11 +48,7 @@ public final class DescribeGroupsHandler implements ApiHandler<DescribeGroupsReq
             coordinator -> describe(coordinator, groupId, call.version()))
         .thenCompose(call.rights().deciding(group -> withOperations(call, group)))
         .exceptionally(
-            recovery(
-                failure ->
-                    new DescribedGroup()
-                        .groupId(groupId)
-                        .errorCode(Failure.of(failure).error().code())));
+            Failure.coded(code -> new DescribedGroup().groupId(groupId).errorCode(code)));
   }
 
   private static Decision<DescribedGroup> describe(

@@ -9,6 +9,7 @@ import io.barnabas.broker.coordinator.HostedCoordinators;
 import io.barnabas.broker.group.EndOffsets;
 import io.barnabas.broker.group.ProtocolGate;
 import io.barnabas.broker.handler.TopicLeaders;
+import io.barnabas.broker.partition.Failure;
 import io.barnabas.broker.request.ApiHandler;
 import io.barnabas.broker.request.Call;
 import io.barnabas.broker.share.SharePartitions;
@@ -57,7 +58,7 @@ public record DescribeShareGroupOffsetsHandler(
   @Override
   public void handle(Call<DescribeShareGroupOffsetsRequest> call) {
     call.answer(
-        TopicLeaders.all(call.request().groups().stream().map(group -> group(call, group)).toList())
+        TopicLeaders.each(call.request().groups(), group -> group(call, group))
             .thenApply(groups -> new DescribeShareGroupOffsetsResponse().groups(groups)));
   }
 
@@ -65,18 +66,14 @@ public record DescribeShareGroupOffsetsHandler(
       Call<DescribeShareGroupOffsetsRequest> call, DescribeShareGroupOffsetsRequestGroup asked) {
     String groupId = asked.groupId();
     return gate.ifAllowed(call, DESCRIBE, groupId, () -> topicsOf(call, asked))
-        .thenCompose(
-            topics ->
-                TopicLeaders.all(
-                    topics.stream().map(topic -> topic(call, groupId, topic)).toList()))
+        .thenCompose(topics -> TopicLeaders.each(topics, topic -> topic(call, groupId, topic)))
         .thenApply(topics -> new DescribeShareGroupOffsetsResponseGroup().topics(topics))
         .exceptionally(
-            recovery(
-                GroupChecks.refusal(
-                    (code, message) ->
-                        new DescribeShareGroupOffsetsResponseGroup()
-                            .errorCode(code)
-                            .errorMessage(message))))
+            Failure.explained(
+                (code, message) ->
+                    new DescribeShareGroupOffsetsResponseGroup()
+                        .errorCode(code)
+                        .errorMessage(message)))
         .thenApply(group -> group.groupId(groupId));
   }
 
@@ -130,9 +127,8 @@ public record DescribeShareGroupOffsetsHandler(
       partitions.add(
           found
               .exceptionally(
-                  recovery(
-                      GroupChecks.refusal(
-                          (code, message) -> none().errorCode(code).errorMessage(message))))
+                  Failure.explained(
+                      (code, message) -> none().errorCode(code).errorMessage(message)))
               .thenApply(it -> it.partitionIndex(index)));
     }
     return TopicLeaders.all(partitions)

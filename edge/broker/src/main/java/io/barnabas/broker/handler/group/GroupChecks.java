@@ -4,12 +4,9 @@ import static io.barnabas.metadata.acl.Operation.DESCRIBE;
 import static io.barnabas.metadata.acl.ResourceType.TOPIC;
 
 import io.barnabas.broker.access.Rights;
-import io.barnabas.broker.partition.Failure;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.RefusedException;
-import java.util.function.Function;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /** What the handlers of share and streams groups check alike. */
 final class GroupChecks {
@@ -28,17 +25,5 @@ final class GroupChecks {
           ErrorCode.TOPIC_AUTHORIZATION_FAILED,
           "The group has topics that the client is not allowed to describe.");
     }
-  }
-
-  /** Turns a failure into a response with its error code and message. */
-  static <T> Function<Throwable, T> refusal(Refusal<T> response) {
-    return failure -> {
-      Failure told = Failure.of(failure);
-      return response.of(told.error().code(), told.message());
-    };
-  }
-
-  interface Refusal<T> {
-    T of(short errorCode, @Nullable String message);
   }
 }

@@ -1,6 +1,5 @@
 package io.barnabas.broker.handler.group;
 
-import static io.barnabas.environment.task.Stages.recovery;
 import static io.barnabas.metadata.acl.Operation.READ;
 import static io.barnabas.metadata.acl.ResourceType.GROUP;
 
@@ -33,7 +32,7 @@ public final class HeartbeatHandler implements ApiHandler<HeartbeatRequest> {
                 () ->
                     coordinators.askAsMember(
                         call.shard(), request.groupId(), it -> it.heartbeat(request)))
-            .exceptionally(recovery(failure -> refusal(Failure.of(failure).error()))));
+            .exceptionally(Failure.told(why -> refusal(why.error()))));
   }
 
   /** A session does not run while its coordinator is loading: to that, every member is alive. */

@@ -1,6 +1,5 @@
 package io.barnabas.broker.handler.group;
 
-import static io.barnabas.environment.task.Stages.recovery;
 import static io.barnabas.metadata.acl.Operation.READ;
 import static io.barnabas.metadata.acl.ResourceType.GROUP;
 
@@ -42,15 +41,12 @@ public final class JoinGroupHandler implements ApiHandler<JoinGroupRequest> {
                 () ->
                     coordinators.askAsMember(
                         call.shard(), request.groupId(), it -> it.joinGroup(requester, request)))
-            .exceptionally(recovery(failure -> refusal(request, failure)))
+            .exceptionally(Failure.coded(code -> refusal(request, code)))
             .thenApply(response -> told(response, call.version())));
   }
 
-  private static JoinGroupResponse refusal(JoinGroupRequest request, Throwable failure) {
-    return new JoinGroupResponse()
-        .memberId(request.memberId())
-        .protocolName(null)
-        .errorCode(Failure.of(failure).error().code());
+  private static JoinGroupResponse refusal(JoinGroupRequest request, short error) {
+    return new JoinGroupResponse().memberId(request.memberId()).protocolName(null).errorCode(error);
   }
 
   private static JoinGroupResponse told(JoinGroupResponse response, short version) {

@@ -1,6 +1,5 @@
 package io.barnabas.broker.handler.group;
 
-import static io.barnabas.environment.task.Stages.recovery;
 import static io.barnabas.metadata.acl.Operation.READ;
 import static io.barnabas.metadata.acl.ResourceType.GROUP;
 
@@ -40,10 +39,7 @@ public final class LeaveGroupHandler implements ApiHandler<LeaveGroupRequest> {
                 request.groupId(),
                 coordinator -> coordinator.leaveGroup(request))
             .thenApply(response -> batched ? response : single(response))
-            .exceptionally(
-                recovery(
-                    failure ->
-                        new LeaveGroupResponse().errorCode(Failure.of(failure).error().code()))));
+            .exceptionally(Failure.coded(code -> new LeaveGroupResponse().errorCode(code))));
   }
 
   private static LeaveGroupResponse single(LeaveGroupResponse response) {

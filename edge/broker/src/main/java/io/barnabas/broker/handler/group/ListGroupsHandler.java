@@ -1,6 +1,5 @@
 package io.barnabas.broker.handler.group;
 
-import static io.barnabas.environment.task.Stages.recovery;
 import static io.barnabas.metadata.acl.Operation.DESCRIBE;
 import static io.barnabas.metadata.acl.ResourceType.GROUP;
 
@@ -31,10 +30,7 @@ public final class ListGroupsHandler implements ApiHandler<ListGroupsRequest> {
         coordinators
             .askAll(call.shard(), coordinator -> coordinator.administration().list(request))
             .thenCompose(call.rights().deciding(groups -> answer(groups, seen(call.rights()))))
-            .exceptionally(
-                recovery(
-                    failure ->
-                        new ListGroupsResponse().errorCode(Failure.of(failure).error().code()))));
+            .exceptionally(Failure.coded(code -> new ListGroupsResponse().errorCode(code))));
   }
 
   private static ListGroupsResponse answer(

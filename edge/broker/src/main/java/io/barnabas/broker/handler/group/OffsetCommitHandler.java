@@ -1,6 +1,5 @@
 package io.barnabas.broker.handler.group;
 
-import static io.barnabas.environment.task.Stages.recovery;
 import static io.barnabas.metadata.acl.Operation.READ;
 import static io.barnabas.metadata.acl.ResourceType.GROUP;
 
@@ -40,8 +39,7 @@ public final class OffsetCommitHandler implements ApiHandler<OffsetCommitRequest
         (link.isPresent()
                 ? copy(call, link.get())
                 : call.rights().ifAllowed(READ, GROUP, request.groupId(), () -> commit(call)))
-            .exceptionally(
-                recovery(failure -> refusal(request.topics(), Failure.of(failure).error()))));
+            .exceptionally(Failure.told(why -> refusal(request.topics(), why.error()))));
   }
 
   /** Refuses all offsets of a request alike. */
@@ -77,7 +75,7 @@ public final class OffsetCommitHandler implements ApiHandler<OffsetCommitRequest
             call.shard(),
             request.groupId(),
             coordinator -> coordinator.offsets().commit(request, call.version()))
-        .exceptionally(recovery(failure -> refusal(topics.allowed(), Failure.of(failure).error())))
+        .exceptionally(Failure.told(why -> refusal(topics.allowed(), why.error())))
         .thenApply(answer -> answer.topics(Sifted.together(answer.topics(), refused.topics())));
   }
 

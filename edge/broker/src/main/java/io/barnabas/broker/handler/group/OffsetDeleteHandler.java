@@ -1,6 +1,5 @@
 package io.barnabas.broker.handler.group;
 
-import static io.barnabas.environment.task.Stages.recovery;
 import static io.barnabas.metadata.acl.Operation.DELETE;
 import static io.barnabas.metadata.acl.Operation.READ;
 import static io.barnabas.metadata.acl.ResourceType.GROUP;
@@ -34,10 +33,7 @@ public final class OffsetDeleteHandler implements ApiHandler<OffsetDeleteRequest
     call.answer(
         call.rights()
             .ifAllowed(DELETE, GROUP, request.groupId(), () -> delete(call))
-            .exceptionally(
-                recovery(
-                    failure ->
-                        new OffsetDeleteResponse().errorCode(Failure.of(failure).error().code()))));
+            .exceptionally(Failure.coded(code -> new OffsetDeleteResponse().errorCode(code))));
   }
 
   private CompletionStage<OffsetDeleteResponse> delete(Call<OffsetDeleteRequest> call) {

@@ -1,6 +1,5 @@
 package io.barnabas.broker.handler.group;
 
-import static io.barnabas.environment.task.Stages.recovery;
 import static io.barnabas.metadata.acl.Operation.DESCRIBE;
 import static io.barnabas.metadata.acl.ResourceType.GROUP;
 
@@ -40,8 +39,7 @@ public final class OffsetFetchHandler implements ApiHandler<OffsetFetchRequest> 
   }
 
   private CompletionStage<OffsetFetchResponse> severalGroups(Call<OffsetFetchRequest> call) {
-    return TopicLeaders.all(
-            call.request().groups().stream().map(group -> fetch(call, group)).toList())
+    return TopicLeaders.each(call.request().groups(), group -> fetch(call, group))
         .thenApply(groups -> new OffsetFetchResponse().groups(groups));
   }
 
@@ -55,11 +53,8 @@ public final class OffsetFetchHandler implements ApiHandler<OffsetFetchRequest> 
     return call.rights()
         .ifAllowed(DESCRIBE, GROUP, group.groupId(), () -> fetchAllowed(call, group))
         .exceptionally(
-            recovery(
-                failure ->
-                    new OffsetFetchResponseGroup()
-                        .groupId(group.groupId())
-                        .errorCode(Failure.of(failure).error().code())));
+            Failure.coded(
+                code -> new OffsetFetchResponseGroup().groupId(group.groupId()).errorCode(code)));
   }
 
   /** Of all topics, those that the client may see; of named ones it hears that it may not. */

@@ -1,12 +1,12 @@
 package io.barnabas.broker.handler.group;
 
-import static io.barnabas.environment.task.Stages.recovery;
 import static io.barnabas.metadata.acl.Operation.DESCRIBE;
 import static io.barnabas.metadata.acl.Operation.READ;
 import static io.barnabas.metadata.acl.ResourceType.TOPIC;
 
 import io.barnabas.broker.coordinator.HostedCoordinators;
 import io.barnabas.broker.group.ProtocolGate;
+import io.barnabas.broker.partition.Failure;
 import io.barnabas.broker.request.ApiHandler;
 import io.barnabas.broker.request.Call;
 import io.barnabas.coordinator.group.GroupCoordinator;
@@ -26,12 +26,9 @@ public record ShareGroupHeartbeatHandler(
     call.answer(
         gate.ifAllowed(call, READ, call.request().groupId(), () -> heartbeat(call))
             .exceptionally(
-                recovery(
-                    GroupChecks.refusal(
-                        (code, message) ->
-                            new ShareGroupHeartbeatResponse()
-                                .errorCode(code)
-                                .errorMessage(message)))));
+                Failure.explained(
+                    (code, message) ->
+                        new ShareGroupHeartbeatResponse().errorCode(code).errorMessage(message))));
   }
 
   private CompletionStage<ShareGroupHeartbeatResponse> heartbeat(

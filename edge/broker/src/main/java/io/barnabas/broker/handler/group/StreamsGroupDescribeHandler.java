@@ -1,12 +1,12 @@
 package io.barnabas.broker.handler.group;
 
-import static io.barnabas.environment.task.Stages.recovery;
 import static io.barnabas.metadata.acl.Operation.DESCRIBE;
 import static io.barnabas.metadata.acl.ResourceType.GROUP;
 
 import io.barnabas.broker.coordinator.HostedCoordinators;
 import io.barnabas.broker.group.ProtocolGate;
 import io.barnabas.broker.handler.TopicLeaders;
+import io.barnabas.broker.partition.Failure;
 import io.barnabas.broker.request.ApiHandler;
 import io.barnabas.broker.request.Call;
 import io.barnabas.coordinator.group.GroupCoordinator;
@@ -55,13 +55,9 @@ public record StreamsGroupDescribeHandler(
             })
         .thenCompose(call.rights().deciding(group -> checked(call, group)))
         .exceptionally(
-            recovery(
-                GroupChecks.refusal(
-                    (code, message) ->
-                        new DescribedGroup()
-                            .groupId(groupId)
-                            .errorCode(code)
-                            .errorMessage(message))));
+            Failure.explained(
+                (code, message) ->
+                    new DescribedGroup().groupId(groupId).errorCode(code).errorMessage(message)));
   }
 
   private static DescribedGroup checked(

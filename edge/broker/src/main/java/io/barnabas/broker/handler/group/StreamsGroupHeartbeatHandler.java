@@ -1,6 +1,5 @@
 package io.barnabas.broker.handler.group;
 
-import static io.barnabas.environment.task.Stages.recovery;
 import static io.barnabas.metadata.acl.Operation.CREATE;
 import static io.barnabas.metadata.acl.Operation.DESCRIBE;
 import static io.barnabas.metadata.acl.Operation.READ;
@@ -55,12 +54,11 @@ public record StreamsGroupHeartbeatHandler(
     call.answer(
         gate.ifAllowed(call, READ, call.request().groupId(), () -> heartbeat(call))
             .exceptionally(
-                recovery(
-                    GroupChecks.refusal(
-                        (code, message) ->
-                            new StreamsGroupHeartbeatResponse()
-                                .errorCode(code)
-                                .errorMessage(message)))));
+                Failure.explained(
+                    (code, message) ->
+                        new StreamsGroupHeartbeatResponse()
+                            .errorCode(code)
+                            .errorMessage(message))));
   }
 
   private CompletionStage<StreamsGroupHeartbeatResponse> heartbeat(
@@ -156,10 +154,9 @@ public record StreamsGroupHeartbeatHandler(
                                 && it.errorCode() != ErrorCode.TOPIC_ALREADY_EXISTS.code())
                     .forEach(it -> failures.put(it.name(), String.valueOf(it.errorMessage()))))
         .exceptionally(
-            recovery(
-                failure -> {
-                  String why = String.valueOf(Failure.of(failure).message());
-                  topics.forEach(it -> failures.put(it.name(), why));
+            Failure.told(
+                why -> {
+                  topics.forEach(it -> failures.put(it.name(), String.valueOf(why.message())));
                   return null;
                 }));
   }

@@ -1,6 +1,5 @@
 package io.barnabas.broker.handler.group;
 
-import static io.barnabas.environment.task.Stages.recovery;
 import static io.barnabas.metadata.acl.Operation.READ;
 import static io.barnabas.metadata.acl.ResourceType.GROUP;
 
@@ -40,7 +39,7 @@ public final class SyncGroupHandler implements ApiHandler<SyncGroupRequest> {
                 () ->
                     coordinators.askAsMember(
                         call.shard(), request.groupId(), it -> it.syncGroup(request)))
-            .exceptionally(recovery(failure -> refusal(Failure.of(failure).error()))));
+            .exceptionally(Failure.told(why -> refusal(why.error()))));
   }
 
   private static boolean saysProtocol(SyncGroupRequest request) {

@@ -1,9 +1,9 @@
 package io.barnabas.broker.handler.group;
 
-import static io.barnabas.environment.task.Stages.recovery;
 import static io.barnabas.metadata.acl.Operation.READ;
 
 import io.barnabas.broker.group.ProtocolGate;
+import io.barnabas.broker.partition.Failure;
 import io.barnabas.broker.request.ApiHandler;
 import io.barnabas.broker.request.Call;
 import io.barnabas.protocol.ErrorCode;
@@ -30,7 +30,7 @@ public record TopologyDescriptionHandler(ProtocolGate gate)
                         refusal(
                             ErrorCode.UNSUPPORTED_VERSION.code(),
                             "Descriptions of topologies are not stored.")))
-            .exceptionally(recovery(GroupChecks.refusal(TopologyDescriptionHandler::refusal))));
+            .exceptionally(Failure.explained(TopologyDescriptionHandler::refusal)));
   }
 
   private static StreamsGroupTopologyDescriptionUpdateResponse refusal(

@@ -1,6 +1,5 @@
 package io.barnabas.broker.handler.quota;
 
-import static io.barnabas.environment.task.Stages.recovery;
 import static io.barnabas.metadata.acl.Operation.ALTER_CONFIGS;
 
 import io.barnabas.broker.cluster.ControllerClient;
@@ -29,7 +28,7 @@ public final class AlterClientQuotasHandler implements ApiHandler<AlterClientQuo
                 ALTER_CONFIGS,
                 () ->
                     controller.submit(call.shard(), new Command.AlterClientQuotas(call.request())))
-            .exceptionally(recovery(failure -> refusal(call.request(), Failure.of(failure)))));
+            .exceptionally(Failure.told(why -> refusal(call.request(), why))));
   }
 
   private static AlterClientQuotasResponse refusal(

@@ -1,7 +1,6 @@
 package io.barnabas.broker.handler.share;
 
 import static io.barnabas.environment.task.Stages.outcome;
-import static io.barnabas.environment.task.Stages.recovery;
 
 import io.barnabas.broker.group.ProtocolGate;
 import io.barnabas.broker.handler.ListenerNames;
@@ -40,7 +39,10 @@ public record ShareAcknowledgeHandler(
                 request.groupId(),
                 request.memberId(),
                 it -> acknowledge(it, request))
-            .exceptionally(recovery(ShareAcknowledgeHandler::refusal)));
+            .exceptionally(
+                Failure.explained(
+                    (code, why) ->
+                        new ShareAcknowledgeResponse().errorCode(code).errorMessage(why))));
   }
 
   private CompletionStage<ShareAcknowledgeResponse> acknowledge(
@@ -111,12 +113,5 @@ public record ShareAcknowledgeHandler(
         .host(node.endpoint().host())
         .port(node.endpoint().port())
         .rack(node.broker().rack());
-  }
-
-  private static ShareAcknowledgeResponse refusal(Throwable thrown) {
-    Failure failure = Failure.of(thrown);
-    return new ShareAcknowledgeResponse()
-        .errorCode(failure.error().code())
-        .errorMessage(failure.message());
   }
 }

@@ -11,6 +11,7 @@ import io.barnabas.broker.share.SharePartitions.Target;
 import io.barnabas.coordinator.share.delivery.AckRange;
 import io.barnabas.coordinator.share.session.ShareSessions;
 import io.barnabas.coordinator.share.session.ShareSessions.Partition;
+import io.barnabas.environment.task.Stages;
 import io.barnabas.metadata.acl.Operation;
 import io.barnabas.metadata.acl.ResourceType;
 import io.barnabas.protocol.ErrorCode;
@@ -87,22 +88,17 @@ record ShareCall(Call<?> call, SharePartitions partitions, ShareSessions.Member 
   CompletionStage<Map<Partition, Failure>> acknowledge(
       Map<Partition, List<AckRange.Batch>> batches, boolean mayRenew) {
     Map<Partition, Failure> outcomes = new LinkedHashMap<>();
-    List<CompletableFuture<?>> pending = new ArrayList<>();
-    batches.forEach(
-        (partition, own) -> {
-          outcomes.put(partition, NO_ERROR);
-          pending.add(
-              CompletableFuture.completedFuture(partition)
-                  .thenApply(this::resolve)
-                  .thenCompose(target -> acknowledge(target, AckRange.of(own, mayRenew)))
-                  .handle(
-                      outcome(
-                          (_, failure) ->
-                              failure == null
-                                  ? null
-                                  : outcomes.put(partition, Failure.of(failure)))));
-        });
-    return CompletableFuture.allOf(pending.toArray(CompletableFuture[]::new))
+    batches.keySet().forEach(partition -> outcomes.put(partition, NO_ERROR));
+    return Stages.all(
+            batches.entrySet(),
+            own ->
+                CompletableFuture.completedFuture(own.getKey())
+                    .thenApply(this::resolve)
+                    .thenCompose(
+                        target -> acknowledge(target, AckRange.of(own.getValue(), mayRenew)))
+                    .thenApply(_ -> NO_ERROR)
+                    .exceptionally(Failure.told(why -> why))
+                    .thenAccept(outcome -> outcomes.put(own.getKey(), outcome)))
         .thenApply(_ -> outcomes);
   }
 

@@ -1,7 +1,5 @@
 package io.barnabas.broker.handler.share;
 
-import static io.barnabas.environment.task.Stages.recovery;
-
 import io.barnabas.broker.group.ProtocolGate;
 import io.barnabas.broker.handler.ListenerNames;
 import io.barnabas.broker.handler.ListenerView;
@@ -54,7 +52,9 @@ public record ShareFetchHandler(
                 request.groupId(),
                 request.memberId(),
                 it -> serve(it, request))
-            .exceptionally(recovery(ShareFetchHandler::refusal)));
+            .exceptionally(
+                Failure.explained(
+                    (code, why) -> new ShareFetchResponse().errorCode(code).errorMessage(why))));
   }
 
   private CompletionStage<ShareFetchResponse> serve(ShareCall share, ShareFetchRequest request) {
@@ -174,12 +174,5 @@ public record ShareFetchHandler(
             topic ->
                 topic.partitions().stream().map(index -> new Partition(topic.topicId(), index)))
         .toList();
-  }
-
-  private static ShareFetchResponse refusal(Throwable thrown) {
-    Failure failure = Failure.of(thrown);
-    return new ShareFetchResponse()
-        .errorCode(failure.error().code())
-        .errorMessage(failure.message());
   }
 }

@@ -1,8 +1,7 @@
 package io.barnabas.broker.handler.share;
 
-import static io.barnabas.environment.task.Stages.recovery;
-
 import io.barnabas.broker.coordinator.HostedCoordinators;
+import io.barnabas.broker.handler.TopicLeaders;
 import io.barnabas.broker.partition.Failure;
 import io.barnabas.broker.request.Call;
 import io.barnabas.coordinator.runtime.Decision;
@@ -11,7 +10,6 @@ import io.barnabas.coordinator.share.state.SharePartitionKey;
 import io.barnabas.metadata.acl.Operation;
 import io.barnabas.protocol.primitive.Uuid;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiFunction;
 import java.util.function.Function;
@@ -23,12 +21,7 @@ record ShareStateCall(
 
   /** The results of a list, in its order. Kafka has none for a request that names nothing. */
   <Q, R> CompletionStage<List<R>> each(List<Q> parts, Function<Q, CompletionStage<R>> ask) {
-    List<CompletableFuture<R>> results =
-        groupId.isEmpty()
-            ? List.of()
-            : parts.stream().map(it -> ask.apply(it).toCompletableFuture()).toList();
-    return CompletableFuture.allOf(results.toArray(CompletableFuture[]::new))
-        .thenApply(_ -> results.stream().map(CompletableFuture::join).toList());
+    return TopicLeaders.each(groupId.isEmpty() ? List.of() : parts, ask);
   }
 
   /**
@@ -46,11 +39,6 @@ record ShareStateCall(
         .ifAllowed(
             Operation.CLUSTER_ACTION,
             () -> coordinators.ask(call.shard(), key.toString(), it -> question.apply(it, key)))
-        .exceptionally(
-            recovery(
-                thrown -> {
-                  Failure failure = Failure.of(thrown);
-                  return refused.apply(failure.error().code(), failure.message());
-                }));
+        .exceptionally(Failure.explained(refused));
   }
 }

@@ -1,7 +1,5 @@
 package io.barnabas.broker.handler.token;
 
-import static io.barnabas.environment.task.Stages.recovery;
-
 import io.barnabas.broker.cluster.ControllerClient;
 import io.barnabas.broker.partition.Failure;
 import io.barnabas.broker.request.ApiHandler;
@@ -32,7 +30,7 @@ public record CreateTokenHandler(ControllerClient controller)
             : CompletableFuture.completedStage(refusal(call, obstacle));
     call.answer(
         decided
-            .exceptionally(recovery(failure -> refusal(call, Failure.of(failure).error())))
+            .exceptionally(Failure.told(why -> refusal(call, why.error())))
             .thenApply(answer -> told(call, answer)));
   }
 

@@ -1,7 +1,5 @@
 package io.barnabas.broker.handler.token;
 
-import static io.barnabas.environment.task.Stages.recovery;
-
 import io.barnabas.broker.cluster.ControllerClient;
 import io.barnabas.broker.partition.Failure;
 import io.barnabas.broker.request.ApiHandler;
@@ -54,7 +52,7 @@ public record TokenEndHandler<Q extends Message, R extends Message>(
         controller
             .submit(call.shard(), command.apply(call.request(), call.info().requester()))
             .thenApply(answer -> noted(call, answer))
-            .exceptionally(recovery(failure -> refusal.apply(Failure.of(failure).error().code()))));
+            .exceptionally(Failure.coded(refusal)));
   }
 
   private R noted(Call<Q> call, R answer) {

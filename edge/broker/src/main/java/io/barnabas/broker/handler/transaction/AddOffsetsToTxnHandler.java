@@ -1,6 +1,5 @@
 package io.barnabas.broker.handler.transaction;
 
-import static io.barnabas.environment.task.Stages.recovery;
 import static io.barnabas.metadata.acl.Operation.READ;
 import static io.barnabas.metadata.acl.Operation.WRITE;
 import static io.barnabas.metadata.acl.ResourceType.GROUP;
@@ -8,6 +7,7 @@ import static io.barnabas.metadata.acl.ResourceType.TRANSACTIONAL_ID;
 
 import io.barnabas.broker.cluster.InternalTopics;
 import io.barnabas.broker.coordinator.HostedCoordinators;
+import io.barnabas.broker.partition.Failure;
 import io.barnabas.broker.request.ApiHandler;
 import io.barnabas.broker.request.Call;
 import io.barnabas.coordinator.ProducerIdentity;
@@ -54,12 +54,11 @@ public final class AddOffsetsToTxnHandler implements ApiHandler<AddOffsetsToTxnR
                               request.transactionalId(), producer, Set.of(offsets)));
                 })
             .thenApply(_ -> new AddOffsetsToTxnResponse())
-            .exceptionally(
-                recovery(
-                    failure ->
-                        new AddOffsetsToTxnResponse()
-                            .errorCode(
-                                Refusal.of(failure, call.version(), FIRST_VERSION_WITH_FENCED)
-                                    .code()))));
+            .exceptionally(Failure.told(why -> refusal(why, call.version()))));
+  }
+
+  private static AddOffsetsToTxnResponse refusal(Failure why, short version) {
+    return new AddOffsetsToTxnResponse()
+        .errorCode(Refusal.of(why, version, FIRST_VERSION_WITH_FENCED).code());
   }
 }

@@ -1,6 +1,5 @@
 package io.barnabas.broker.handler.transaction;
 
-import static io.barnabas.environment.task.Stages.recovery;
 import static io.barnabas.metadata.acl.Operation.CLUSTER_ACTION;
 import static io.barnabas.metadata.acl.Operation.WRITE;
 import static io.barnabas.metadata.acl.ResourceType.TOPIC;
@@ -62,18 +61,13 @@ public final class AddPartitionsToTxnHandler implements ApiHandler<AddPartitions
             : call.rights()
                 .ifAllowed(CLUSTER_ACTION, () -> forBroker(call))
                 .exceptionally(
-                    recovery(
-                        failure ->
-                            new AddPartitionsToTxnResponse()
-                                .errorCode(Failure.of(failure).error().code()))));
+                    Failure.coded(code -> new AddPartitionsToTxnResponse().errorCode(code))));
   }
 
   private CompletionStage<AddPartitionsToTxnResponse> forBroker(
       Call<AddPartitionsToTxnRequest> call) {
-    return TopicLeaders.all(
-            call.request().transactions().stream()
-                .map(transaction -> results(call.shard(), transaction))
-                .toList())
+    return TopicLeaders.each(
+            call.request().transactions(), transaction -> results(call.shard(), transaction))
         .thenApply(results -> new AddPartitionsToTxnResponse().resultsByTransaction(results));
   }
 
@@ -94,9 +88,9 @@ public final class AddPartitionsToTxnHandler implements ApiHandler<AddPartitions
         .<Function<Participant, ErrorCode>>thenApply(
             found -> one -> found.contains(one) ? ErrorCode.NONE : ErrorCode.TRANSACTION_ABORTABLE)
         .exceptionally(
-            recovery(
-                failure -> {
-                  ErrorCode error = Refusal.of(failure, Short.MAX_VALUE, FIRST_VERSION_WITH_FENCED);
+            Failure.told(
+                why -> {
+                  ErrorCode error = Refusal.of(why, Short.MAX_VALUE, FIRST_VERSION_WITH_FENCED);
                   return _ -> error;
                 }))
         .thenApply(
@@ -128,7 +122,7 @@ public final class AddPartitionsToTxnHandler implements ApiHandler<AddPartitions
         .ask(call.shard(), id, coordinator -> coordinator.addForClient(id, producer, asked))
         .thenApply(_ -> ErrorCode.NONE)
         .exceptionally(
-            recovery(failure -> Refusal.of(failure, call.version(), FIRST_VERSION_WITH_FENCED)))
+            Failure.told(why -> Refusal.of(why, call.version(), FIRST_VERSION_WITH_FENCED)))
         .thenApply(error -> answer(topics, _ -> error));
   }
 

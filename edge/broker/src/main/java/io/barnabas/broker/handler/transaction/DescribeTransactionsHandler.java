@@ -1,6 +1,5 @@
 package io.barnabas.broker.handler.transaction;
 
-import static io.barnabas.environment.task.Stages.recovery;
 import static io.barnabas.metadata.acl.Operation.DESCRIBE;
 import static io.barnabas.metadata.acl.ResourceType.TOPIC;
 import static io.barnabas.metadata.acl.ResourceType.TRANSACTIONAL_ID;
@@ -30,8 +29,7 @@ public final class DescribeTransactionsHandler implements ApiHandler<DescribeTra
   @Override
   public void handle(Call<DescribeTransactionsRequest> call) {
     call.answer(
-        TopicLeaders.all(
-                call.request().transactionalIds().stream().map(id -> describe(call, id)).toList())
+        TopicLeaders.each(call.request().transactionalIds(), id -> describe(call, id))
             .thenApply(states -> new DescribeTransactionsResponse().transactionStates(states)));
   }
 
@@ -43,11 +41,7 @@ public final class DescribeTransactionsHandler implements ApiHandler<DescribeTra
         .thenCompose(
             call.rights().deciding(state -> state.topics(seen(call.rights(), state.topics()))))
         .exceptionally(
-            recovery(
-                failure ->
-                    new TransactionState()
-                        .transactionalId(id)
-                        .errorCode(Failure.of(failure).error().code())));
+            Failure.coded(code -> new TransactionState().transactionalId(id).errorCode(code)));
   }
 
   private static List<TopicData> seen(Rights rights, List<TopicData> topics) {

@@ -1,10 +1,10 @@
 package io.barnabas.broker.handler.transaction;
 
-import static io.barnabas.environment.task.Stages.recovery;
 import static io.barnabas.metadata.acl.Operation.WRITE;
 import static io.barnabas.metadata.acl.ResourceType.TRANSACTIONAL_ID;
 
 import io.barnabas.broker.coordinator.HostedCoordinators;
+import io.barnabas.broker.partition.Failure;
 import io.barnabas.broker.request.ApiHandler;
 import io.barnabas.broker.request.Call;
 import io.barnabas.coordinator.ProducerIdentity;
@@ -45,12 +45,11 @@ public final class EndTxnHandler implements ApiHandler<EndTxnRequest> {
                 coordinator -> coordinator.end(end))
             .thenApply(
                 next -> new EndTxnResponse().producerId(next.id()).producerEpoch(next.epoch()))
-            .exceptionally(
-                recovery(
-                    failure ->
-                        new EndTxnResponse()
-                            .errorCode(
-                                Refusal.of(failure, call.version(), FIRST_VERSION_WITH_FENCED)
-                                    .code()))));
+            .exceptionally(Failure.told(why -> refusal(why, call.version()))));
+  }
+
+  private static EndTxnResponse refusal(Failure why, short version) {
+    return new EndTxnResponse()
+        .errorCode(Refusal.of(why, version, FIRST_VERSION_WITH_FENCED).code());
   }
 }

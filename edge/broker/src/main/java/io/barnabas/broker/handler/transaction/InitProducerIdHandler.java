@@ -1,6 +1,5 @@
 package io.barnabas.broker.handler.transaction;
 
-import static io.barnabas.environment.task.Stages.recovery;
 import static io.barnabas.metadata.acl.Operation.IDEMPOTENT_WRITE;
 import static io.barnabas.metadata.acl.Operation.WRITE;
 import static io.barnabas.metadata.acl.ResourceType.CLUSTER;
@@ -10,6 +9,7 @@ import static io.barnabas.metadata.acl.ResourceType.TRANSACTIONAL_ID;
 
 import io.barnabas.broker.access.Rights;
 import io.barnabas.broker.coordinator.HostedCoordinators;
+import io.barnabas.broker.partition.Failure;
 import io.barnabas.broker.request.ApiHandler;
 import io.barnabas.broker.request.Call;
 import io.barnabas.broker.transaction.ProducerIds;
@@ -58,9 +58,8 @@ public final class InitProducerIdHandler implements ApiHandler<InitProducerIdReq
                         .producerId(producer.id())
                         .producerEpoch(producer.epoch()))
             .exceptionally(
-                recovery(
-                    failure ->
-                        refusal(Refusal.of(failure, call.version(), FIRST_VERSION_WITH_FENCED)))));
+                Failure.told(
+                    why -> refusal(Refusal.of(why, call.version(), FIRST_VERSION_WITH_FENCED)))));
   }
 
   private CompletionStage<ProducerIdentity> identity(Call<InitProducerIdRequest> call) {

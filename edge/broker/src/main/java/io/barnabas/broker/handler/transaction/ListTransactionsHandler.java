@@ -1,6 +1,5 @@
 package io.barnabas.broker.handler.transaction;
 
-import static io.barnabas.environment.task.Stages.recovery;
 import static io.barnabas.metadata.acl.Operation.DESCRIBE;
 import static io.barnabas.metadata.acl.ResourceType.TRANSACTIONAL_ID;
 
@@ -42,11 +41,7 @@ public final class ListTransactionsHandler implements ApiHandler<ListTransaction
                                         .flatMap(List::stream)
                                         .filter(state -> isSeen(call.rights(), state))
                                         .toList())))
-            .exceptionally(
-                recovery(
-                    failure ->
-                        new ListTransactionsResponse()
-                            .errorCode(Failure.of(failure).error().code()))));
+            .exceptionally(Failure.coded(code -> new ListTransactionsResponse().errorCode(code))));
   }
 
   private static boolean isSeen(Rights rights, TransactionState state) {

@@ -11,8 +11,8 @@ final class Refusal {
    * @param firstVersionWithFenced the first version whose clients know PRODUCER_FENCED; those of
    *     old understand INVALID_PRODUCER_EPOCH
    */
-  static ErrorCode of(Throwable failure, short version, int firstVersionWithFenced) {
-    ErrorCode error = Failure.of(failure).error();
+  static ErrorCode of(Failure failure, short version, int firstVersionWithFenced) {
+    ErrorCode error = failure.error();
     return error == ErrorCode.PRODUCER_FENCED && version < firstVersionWithFenced
         ? ErrorCode.INVALID_PRODUCER_EPOCH
         : error;

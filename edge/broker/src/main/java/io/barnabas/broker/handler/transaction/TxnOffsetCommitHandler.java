@@ -1,6 +1,5 @@
 package io.barnabas.broker.handler.transaction;
 
-import static io.barnabas.environment.task.Stages.recovery;
 import static io.barnabas.metadata.acl.Operation.READ;
 import static io.barnabas.metadata.acl.Operation.WRITE;
 import static io.barnabas.metadata.acl.ResourceType.GROUP;
@@ -63,9 +62,7 @@ public final class TxnOffsetCommitHandler implements ApiHandler<TxnOffsetCommitR
                   call.rights().require(READ, GROUP, request.groupId());
                   return commit(call);
                 })
-            .exceptionally(
-                recovery(
-                    failure -> refusal(request, call.version(), told(failure, call.version()))))
+            .exceptionally(Failure.told(why -> refusal(call, told(why, call.version()))))
             .thenApply(
                 answer ->
                     call.version() < FIRST_VERSION_WITH_LOADING ? withoutLoading(answer) : answer));
@@ -85,15 +82,13 @@ public final class TxnOffsetCommitHandler implements ApiHandler<TxnOffsetCommitR
         Sifted.of(
             request.topics(),
             topic -> call.rights().allowTopic(READ, topic.name(), topic.topicId()));
-    TxnOffsetCommitResponse refused =
-        refusal(
-            request.topics(topics.refused()), call.version(), ErrorCode.TOPIC_AUTHORIZATION_FAILED);
+    request.topics(topics.refused());
+    TxnOffsetCommitResponse refused = refusal(call, ErrorCode.TOPIC_AUTHORIZATION_FAILED);
     request.topics(topics.allowed());
     return (topics.allowed().isEmpty()
             ? CompletableFuture.completedStage(new TxnOffsetCommitResponse())
             : commitAllowed(call))
-        .exceptionally(
-            recovery(failure -> refusal(request, call.version(), told(failure, call.version()))))
+        .exceptionally(Failure.told(why -> refusal(call, told(why, call.version()))))
         .thenApply(answer -> answer.topics(Sifted.together(answer.topics(), refused.topics())));
   }
 
@@ -127,8 +122,8 @@ public final class TxnOffsetCommitHandler implements ApiHandler<TxnOffsetCommitR
   }
 
   /** Clients try again on COORDINATOR_LOAD_IN_PROGRESS, and with the same coordinator. */
-  private static ErrorCode told(Throwable failure, short version) {
-    ErrorCode error = Failure.of(failure).error();
+  private static ErrorCode told(Failure failure, short version) {
+    ErrorCode error = failure.error();
     return switch (error) {
       case PRODUCER_FENCED -> ErrorCode.INVALID_PRODUCER_EPOCH;
       case CONCURRENT_TRANSACTIONS, NETWORK_EXCEPTION -> ErrorCode.COORDINATOR_LOAD_IN_PROGRESS;
@@ -139,8 +134,8 @@ public final class TxnOffsetCommitHandler implements ApiHandler<TxnOffsetCommitR
   }
 
   private static TxnOffsetCommitResponse refusal(
-      TxnOffsetCommitRequest request, short version, ErrorCode error) {
-    TransactionalCommit commit = new TransactionalCommit(request, version);
+      Call<TxnOffsetCommitRequest> call, ErrorCode error) {
+    TransactionalCommit commit = new TransactionalCommit(call.request(), call.version());
     return commit.answer(OffsetCommitHandler.refusal(commit.ordinary(), error));
   }
 }

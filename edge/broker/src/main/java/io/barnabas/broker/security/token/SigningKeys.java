@@ -1,5 +1,6 @@
 package io.barnabas.broker.security.token;
 
+import io.barnabas.environment.task.Defects;
 import io.barnabas.network.login.OAuthEndpoint;
 import java.io.IOException;
 import java.security.interfaces.RSAPublicKey;
@@ -77,7 +78,9 @@ final class SigningKeys implements AutoCloseable {
       fetch();
     } catch (IOException | RuntimeException e) {
       log.warn(
-          "JWKS refresh from {} failed, keeping the previous keys: {}", endpoint, e.toString());
+          "JWKS refresh from {} failed, keeping the previous keys: {}",
+          endpoint,
+          Defects.check(e).toString());
       refreshSoon();
     }
   }
