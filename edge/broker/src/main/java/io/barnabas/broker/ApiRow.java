@@ -40,25 +40,14 @@ public record ApiRow<P extends NodeParts>(
 
   /** An API of the listeners that clients use, where there is a quorum of controllers. */
   static ApiRow<BrokerParts> quorum(ApiKey key, Function<ActiveController, ApiHandler<?>> handler) {
-    return new ApiRow<>(
-        BrokerParts.class,
-        key,
-        key.lowestVersion(),
-        it -> handler.apply(it.leader().orElseThrow()),
-        it -> it.leader().isPresent(),
-        List.of());
+    return broker(key, it -> handler.apply(it.leader().orElseThrow()))
+        .when(it -> it.leader().isPresent());
   }
 
   /** An API of the controllers' listeners, where they are a quorum. */
   static ApiRow<ControllerParts> voter(
       ApiKey key, Function<ControllerParts, ApiHandler<?>> handler) {
-    return new ApiRow<>(
-        ControllerParts.class,
-        key,
-        key.lowestVersion(),
-        handler,
-        it -> it.quorum().isPresent(),
-        List.of());
+    return controller(key, handler).when(it -> it.quorum().isPresent());
   }
 
   /** An API of all listeners. */

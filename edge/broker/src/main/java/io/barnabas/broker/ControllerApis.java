@@ -13,8 +13,10 @@ import io.barnabas.broker.controller.DescribeControllerHandler;
 import io.barnabas.broker.controller.EnvelopeHandler;
 import io.barnabas.broker.controller.QuorumHandler;
 import io.barnabas.broker.request.ApiHandler;
+import io.barnabas.metadata.acl.Operation;
 import io.barnabas.metadata.controller.Command;
 import io.barnabas.protocol.ApiKey;
+import io.barnabas.protocol.Message;
 import io.barnabas.protocol.message.AddRaftVoterResponse;
 import io.barnabas.protocol.message.AllocateProducerIdsResponse;
 import io.barnabas.protocol.message.AlterPartitionResponse;
@@ -31,6 +33,7 @@ import io.barnabas.protocol.message.RemoveRaftVoterResponse;
 import io.barnabas.protocol.message.UpdateRaftVoterResponse;
 import io.barnabas.protocol.message.VoteResponse;
 import java.util.List;
+import java.util.function.Function;
 
 /** Lists the APIs that only the listeners of controllers serve; a part of {@link ServedApis}. */
 final class ControllerApis {
@@ -56,43 +59,24 @@ final class ControllerApis {
                           e -> new BrokerRegistrationResponse().errorCode(e)))
               .needs(CLUSTER_ACTION, CLUSTER),
           controller(ApiKey.BROKER_HEARTBEAT, it -> heartbeats(it)).needs(CLUSTER_ACTION, CLUSTER),
-          controller(
-                  ApiKey.ALTER_PARTITION,
-                  it ->
-                      submitting(
-                          CLUSTER_ACTION,
-                          Command.AlterPartition::new,
-                          it.controller(),
-                          e -> new AlterPartitionResponse().errorCode(e)))
-              .needs(CLUSTER_ACTION, CLUSTER),
-          controller(
-                  ApiKey.ASSIGN_REPLICAS_TO_DIRS,
-                  it ->
-                      submitting(
-                          CLUSTER_ACTION,
-                          Command.AssignReplicasToDirs::new,
-                          it.controller(),
-                          e -> new AssignReplicasToDirsResponse().errorCode(e)))
-              .needs(CLUSTER_ACTION, CLUSTER),
-          voter(
+          command(
+              ApiKey.ALTER_PARTITION,
+              Command.AlterPartition::new,
+              e -> new AlterPartitionResponse().errorCode(e)),
+          command(
+              ApiKey.ASSIGN_REPLICAS_TO_DIRS,
+              Command.AssignReplicasToDirs::new,
+              e -> new AssignReplicasToDirsResponse().errorCode(e)),
+          command(
                   ApiKey.CONTROLLER_REGISTRATION,
-                  it ->
-                      submitting(
-                          CLUSTER_ACTION,
-                          Command.RegisterController::new,
-                          it.controller(),
-                          e -> new ControllerRegistrationResponse().errorCode(e)))
-              .needs(CLUSTER_ACTION, CLUSTER),
+                  Command.RegisterController::new,
+                  e -> new ControllerRegistrationResponse().errorCode(e))
+              .when(it -> it.quorum().isPresent()),
           voter(ApiKey.ENVELOPE, _ -> new EnvelopeHandler()).needs(CLUSTER_ACTION, CLUSTER),
-          controller(
-                  ApiKey.ALLOCATE_PRODUCER_IDS,
-                  it ->
-                      submitting(
-                          CLUSTER_ACTION,
-                          Command.AllocateProducerIds::new,
-                          it.controller(),
-                          e -> new AllocateProducerIdsResponse().errorCode(e)))
-              .needs(CLUSTER_ACTION, CLUSTER),
+          command(
+              ApiKey.ALLOCATE_PRODUCER_IDS,
+              Command.AllocateProducerIds::new,
+              e -> new AllocateProducerIdsResponse().errorCode(e)),
 
           // What the nodes of a quorum ask each other
           controller(
@@ -107,71 +91,38 @@ final class ControllerApis {
                           CLUSTER_ACTION,
                           e -> new FetchSnapshotResponse().errorCode(e)))
               .needs(CLUSTER_ACTION, CLUSTER),
-          voter(
-                  ApiKey.VOTE,
-                  it ->
-                      new QuorumHandler<>(
-                          it.home(),
-                          it.store(),
-                          CLUSTER_ACTION,
-                          e -> new VoteResponse().errorCode(e)))
-              .needs(CLUSTER_ACTION, CLUSTER),
-          voter(
-                  ApiKey.BEGIN_QUORUM_EPOCH,
-                  it ->
-                      new QuorumHandler<>(
-                          it.home(),
-                          it.store(),
-                          CLUSTER_ACTION,
-                          e -> new BeginQuorumEpochResponse().errorCode(e)))
-              .needs(CLUSTER_ACTION, CLUSTER),
-          voter(
-                  ApiKey.END_QUORUM_EPOCH,
-                  it ->
-                      new QuorumHandler<>(
-                          it.home(),
-                          it.store(),
-                          CLUSTER_ACTION,
-                          e -> new EndQuorumEpochResponse().errorCode(e)))
-              .needs(CLUSTER_ACTION, CLUSTER),
-          voter(
-                  ApiKey.DESCRIBE_QUORUM,
-                  it ->
-                      new QuorumHandler<>(
-                          it.home(),
-                          it.store(),
-                          DESCRIBE,
-                          e -> new DescribeQuorumResponse().errorCode(e)))
-              .needs(DESCRIBE, CLUSTER),
-          voter(
-                  ApiKey.ADD_RAFT_VOTER,
-                  it ->
-                      new QuorumHandler<>(
-                          it.home(),
-                          it.store(),
-                          ALTER,
-                          e -> new AddRaftVoterResponse().errorCode(e)))
-              .needs(ALTER, CLUSTER),
-          voter(
-                  ApiKey.REMOVE_RAFT_VOTER,
-                  it ->
-                      new QuorumHandler<>(
-                          it.home(),
-                          it.store(),
-                          ALTER,
-                          e -> new RemoveRaftVoterResponse().errorCode(e)))
-              .needs(ALTER, CLUSTER),
-          voter(
-                  ApiKey.UPDATE_RAFT_VOTER,
-                  it ->
-                      new QuorumHandler<>(
-                          it.home(),
-                          it.store(),
-                          CLUSTER_ACTION,
-                          e -> new UpdateRaftVoterResponse().errorCode(e)))
-              .needs(CLUSTER_ACTION, CLUSTER));
+          raft(ApiKey.VOTE, CLUSTER_ACTION, e -> new VoteResponse().errorCode(e)),
+          raft(
+              ApiKey.BEGIN_QUORUM_EPOCH,
+              CLUSTER_ACTION,
+              e -> new BeginQuorumEpochResponse().errorCode(e)),
+          raft(
+              ApiKey.END_QUORUM_EPOCH,
+              CLUSTER_ACTION,
+              e -> new EndQuorumEpochResponse().errorCode(e)),
+          raft(ApiKey.DESCRIBE_QUORUM, DESCRIBE, e -> new DescribeQuorumResponse().errorCode(e)),
+          raft(ApiKey.ADD_RAFT_VOTER, ALTER, e -> new AddRaftVoterResponse().errorCode(e)),
+          raft(ApiKey.REMOVE_RAFT_VOTER, ALTER, e -> new RemoveRaftVoterResponse().errorCode(e)),
+          raft(
+              ApiKey.UPDATE_RAFT_VOTER,
+              CLUSTER_ACTION,
+              e -> new UpdateRaftVoterResponse().errorCode(e)));
 
   private ControllerApis() {}
+
+  /** What a broker has the controller decide. */
+  private static <Q extends Message, R extends Message> ApiRow<ControllerParts> command(
+      ApiKey key, Function<Q, Command<R>> command, Function<Short, R> refusal) {
+    return controller(key, it -> submitting(CLUSTER_ACTION, command, it.controller(), refusal))
+        .needs(CLUSTER_ACTION, CLUSTER);
+  }
+
+  /** What the Raft library answers. */
+  private static ApiRow<ControllerParts> raft(
+      ApiKey key, Operation operation, Function<Short, Message> refusal) {
+    return voter(key, it -> new QuorumHandler<>(it.home(), it.store(), operation, refusal))
+        .needs(operation, CLUSTER);
+  }
 
   private static ApiHandler<BrokerHeartbeatRequest> heartbeats(ControllerParts parts) {
     return call -> {

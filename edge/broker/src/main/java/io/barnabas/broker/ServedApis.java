@@ -81,9 +81,11 @@ import io.barnabas.broker.produce.Produce;
 import io.barnabas.broker.request.ApiHandler;
 import io.barnabas.broker.request.ApiTable;
 import io.barnabas.broker.security.LoggedInAlready;
+import io.barnabas.metadata.acl.Operation;
 import io.barnabas.metadata.controller.Command;
 import io.barnabas.plugin.Telemetry;
 import io.barnabas.protocol.ApiKey;
+import io.barnabas.protocol.Message;
 import io.barnabas.protocol.message.AddRaftVoterResponse;
 import io.barnabas.protocol.message.AlterPartitionReassignmentsResponse;
 import io.barnabas.protocol.message.DescribeQuorumResponse;
@@ -93,6 +95,7 @@ import io.barnabas.protocol.message.RemoveRaftVoterResponse;
 import io.barnabas.protocol.message.UnregisterBrokerResponse;
 import io.barnabas.protocol.message.UnregisterControllerResponse;
 import java.util.List;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** Lists all APIs: who serves them, in which versions, and with which handler. */
@@ -182,73 +185,43 @@ public final class ServedApis {
               .needs(ALTER_CONFIGS, TOPIC)
               .needs(ALTER_CONFIGS, GROUP)
               .needs(ALTER_CONFIGS, CLUSTER),
-          both(
-                  ApiKey.ELECT_LEADERS,
-                  it ->
-                      submitting(
-                          ALTER,
-                          Command.ElectLeaders::new,
-                          it.controller(),
-                          e -> new ElectLeadersResponse().errorCode(e)))
-              .needs(ALTER, CLUSTER),
-          both(
-                  ApiKey.ALTER_PARTITION_REASSIGNMENTS,
-                  it ->
-                      submitting(
-                          ALTER,
-                          Command.AlterReassignments::new,
-                          it.controller(),
-                          e -> new AlterPartitionReassignmentsResponse().errorCode(e)))
-              .needs(ALTER, CLUSTER),
-          both(
-                  ApiKey.LIST_PARTITION_REASSIGNMENTS,
-                  it ->
-                      submitting(
-                          DESCRIBE,
-                          Command.ListReassignments::new,
-                          it.controller(),
-                          e -> new ListPartitionReassignmentsResponse().errorCode(e)))
-              .needs(DESCRIBE, CLUSTER),
+          command(
+              ApiKey.ELECT_LEADERS,
+              ALTER,
+              Command.ElectLeaders::new,
+              e -> new ElectLeadersResponse().errorCode(e)),
+          command(
+              ApiKey.ALTER_PARTITION_REASSIGNMENTS,
+              ALTER,
+              Command.AlterReassignments::new,
+              e -> new AlterPartitionReassignmentsResponse().errorCode(e)),
+          command(
+              ApiKey.LIST_PARTITION_REASSIGNMENTS,
+              DESCRIBE,
+              Command.ListReassignments::new,
+              e -> new ListPartitionReassignmentsResponse().errorCode(e)),
           both(ApiKey.UPDATE_FEATURES, it -> new UpdateFeaturesHandler(it.controller()))
               .needs(ALTER, CLUSTER),
-          both(
-                  ApiKey.UNREGISTER_CONTROLLER,
-                  it ->
-                      submitting(
-                          ALTER,
-                          Command.UnregisterController::new,
-                          it.controller(),
-                          e -> new UnregisterControllerResponse().errorCode(e)))
-              .needs(ALTER, CLUSTER),
-          both(
-                  ApiKey.UNREGISTER_BROKER,
-                  it ->
-                      submitting(
-                          ALTER,
-                          Command.UnregisterBroker::new,
-                          it.controller(),
-                          e -> new UnregisterBrokerResponse().errorCode(e)))
-              .needs(ALTER, CLUSTER),
+          command(
+              ApiKey.UNREGISTER_CONTROLLER,
+              ALTER,
+              Command.UnregisterController::new,
+              e -> new UnregisterControllerResponse().errorCode(e)),
+          command(
+              ApiKey.UNREGISTER_BROKER,
+              ALTER,
+              Command.UnregisterBroker::new,
+              e -> new UnregisterBrokerResponse().errorCode(e)),
 
           // ACLs
-          both(
-                  ApiKey.CREATE_ACLS,
-                  it ->
-                      new PluginAclHandler<>(
-                          it.access(), ALTER, new CreateAclsHandler(it.access(), it.controller())))
-              .needs(ALTER, CLUSTER),
-          both(
-                  ApiKey.DELETE_ACLS,
-                  it ->
-                      new PluginAclHandler<>(
-                          it.access(), ALTER, new DeleteAclsHandler(it.access(), it.controller())))
-              .needs(ALTER, CLUSTER),
-          both(
-                  ApiKey.DESCRIBE_ACLS,
-                  it ->
-                      new PluginAclHandler<>(
-                          it.access(), DESCRIBE, new DescribeAclsHandler(it.access(), it.image())))
-              .needs(DESCRIBE, CLUSTER),
+          acls(
+              ApiKey.CREATE_ACLS, ALTER, it -> new CreateAclsHandler(it.access(), it.controller())),
+          acls(
+              ApiKey.DELETE_ACLS, ALTER, it -> new DeleteAclsHandler(it.access(), it.controller())),
+          acls(
+              ApiKey.DESCRIBE_ACLS,
+              DESCRIBE,
+              it -> new DescribeAclsHandler(it.access(), it.image())),
 
           // Quotas
           both(ApiKey.ALTER_CLIENT_QUOTAS, it -> new AlterClientQuotasHandler(it.controller()))
@@ -380,6 +353,22 @@ public final class ServedApis {
               .needs(ALTER, CLUSTER));
 
   private ServedApis() {}
+
+  /** What the controller decides as it came. */
+  private static <Q extends Message, R extends Message> ApiRow<NodeParts> command(
+      ApiKey key,
+      Operation operation,
+      Function<Q, Command<R>> command,
+      Function<Short, R> refusal) {
+    return both(key, it -> submitting(operation, command, it.controller(), refusal))
+        .needs(operation, CLUSTER);
+  }
+
+  private static <Q extends Message> ApiRow<NodeParts> acls(
+      ApiKey key, Operation operation, Function<NodeParts, ApiHandler<Q>> own) {
+    return both(key, it -> new PluginAclHandler<>(it.access(), operation, own.apply(it)))
+        .needs(operation, CLUSTER);
+  }
 
   private static ApiRow<BrokerParts> telemetry(ApiKey key) {
     return broker(

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
 import io.barnabas.environment.Exchange;
 import io.barnabas.environment.Outbound;
+import io.barnabas.environment.task.Defects;
 import io.barnabas.property.Draw;
 import io.barnabas.property.Property;
 import java.io.IOException;
@@ -141,6 +142,7 @@ class AnswerOrderTest {
       good.send(TestClient.numberFrame(1));
       assertThat(good.receiveNumber()).isEqualTo(1);
       TestNetwork.await(() -> network.transport().requestMemoryBytes() == 0);
+      assertThat(Defects.drain()).hasSize(1);
     }
   }
 }

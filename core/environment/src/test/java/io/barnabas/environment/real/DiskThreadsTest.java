@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.barnabas.environment.CommitLane;
 import io.barnabas.environment.Lane;
+import io.barnabas.environment.task.Defects;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -164,6 +165,7 @@ class DiskThreadsTest {
         .isInstanceOf(IOException.class)
         .hasMessage("no disk");
     assertThat(worse.toCompletableFuture()).isCompletedExceptionally();
+    assertThat(Defects.drain()).singleElement().isInstanceOf(StackOverflowError.class);
   }
 
   @Test

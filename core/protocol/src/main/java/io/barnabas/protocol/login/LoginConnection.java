@@ -5,8 +5,8 @@ import io.barnabas.environment.OutboundConnection;
 import io.barnabas.environment.OutboundConnection.AnswerHandler;
 import io.barnabas.environment.OutboundConnection.LentFrame;
 import io.barnabas.environment.Shard;
-import io.barnabas.environment.Timers.Timer;
 import io.barnabas.environment.task.Stages;
+import io.barnabas.environment.task.Tasks;
 import io.barnabas.protocol.ApiKey;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.MalformedMessageException;
@@ -43,6 +43,7 @@ final class LoginConnection implements OutboundConnection, AnswerHandler {
   private static final double RENEW_AFTER = 0.8;
 
   private final Shard shard;
+  private final Tasks tasks;
   private final LoginTransport terms;
   private final InetSocketAddress address;
   private final AnswerHandler handler;
@@ -53,13 +54,12 @@ final class LoginConnection implements OutboundConnection, AnswerHandler {
 
   private @Nullable OutboundConnection connection;
   private @Nullable ClientExchange login;
-  private @Nullable Timer renewal;
   private boolean isLoggedIn;
-  private boolean isClosed;
 
   LoginConnection(
       Shard shard, LoginTransport terms, InetSocketAddress address, AnswerHandler handler) {
     this.shard = shard;
+    this.tasks = new Tasks(shard);
     this.terms = terms;
     this.address = address;
     this.handler = handler;
@@ -78,7 +78,7 @@ final class LoginConnection implements OutboundConnection, AnswerHandler {
   }
 
   private void onBegun(ClientExchange begun, @Nullable Throwable failure) {
-    if (isClosed) {
+    if (tasks.isClosed()) {
       return;
     }
     if (failure == null) {
@@ -181,7 +181,7 @@ final class LoginConnection implements OutboundConnection, AnswerHandler {
     login = null;
     isLoggedIn = true;
     if (lifetimeMs > 0) {
-      renewal = shard.timers().schedule((long) (lifetimeMs * RENEW_AFTER), this::logIn);
+      tasks.timer("SASL re-authentication", this::logIn).runIn((long) (lifetimeMs * RENEW_AFTER));
     }
     List<Outbound> waiting = List.copyOf(held);
     held.clear();
@@ -194,10 +194,7 @@ final class LoginConnection implements OutboundConnection, AnswerHandler {
 
   @Override
   public void close() {
-    isClosed = true;
-    if (renewal != null) {
-      renewal.cancel();
-    }
+    tasks.close();
     if (connection != null) {
       connection.close();
     }

@@ -56,13 +56,9 @@ public final class DirectoryLosses {
     assessedRun = lastRun;
     logDirs.journals().byDirectory().forEach((path, journal) -> losses.put(path, journal.loss()));
     losses.values().removeIf(DataLoss::isNone);
-    CompletionStage<?> marked = CompletableFuture.completedStage(null);
-    if (lastRun != null) {
-      for (LogDirectory directory : logDirs.directories()) {
-        marked = marked.thenCompose(_ -> assess(directory, lastRun));
-      }
-    }
-    return marked;
+    return lastRun == null
+        ? Stages.done()
+        : Stages.each(home, logDirs.directories(), 1, it -> assess(it, lastRun));
   }
 
   private CompletionStage<Void> assess(LogDirectory directory, BrokerRegistration lastRun) {

@@ -3,6 +3,7 @@ package io.barnabas.broker.storage;
 import io.barnabas.broker.partition.ReplicaFaults;
 import io.barnabas.environment.Shard;
 import io.barnabas.environment.task.Backoff;
+import io.barnabas.environment.task.Stages;
 import io.barnabas.environment.task.Task;
 import io.barnabas.environment.task.Tasks;
 import io.barnabas.log.TopicPartition;
@@ -26,7 +27,6 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 import java.util.stream.Gatherers;
@@ -154,14 +154,11 @@ public final class DirectoryReports {
     if (misplaced.isEmpty()) {
       agreedAt = version;
     }
-    CompletionStage<?> sent = CompletableFuture.completedStage(null);
-    for (List<Replica> some :
-        misplaced.stream().gather(Gatherers.windowFixed(MAX_REPLICAS)).toList()) {
-      sent =
-          sent.thenCompose(
-              _ -> controller.submit(new Command.AssignReplicasToDirs(request(epoch, some))));
-    }
-    return sent;
+    return Stages.each(
+        home,
+        misplaced.stream().gather(Gatherers.windowFixed(MAX_REPLICAS)).toList(),
+        1,
+        some -> controller.submit(new Command.AssignReplicasToDirs(request(epoch, some))));
   }
 
   private List<Replica> misplaced() {

@@ -47,11 +47,8 @@ final class LogDirsOpening {
   }
 
   CompletionStage<LogDirs> open(List<Path> paths) {
-    CompletionStage<Void> all = CompletableFuture.completedStage(null);
-    for (Path path : paths) {
-      all = all.thenCompose(_ -> open(path));
-    }
-    return all.thenCompose(_ -> identify())
+    return Stages.each(shard, paths, 1, this::open)
+        .thenCompose(_ -> identify())
         .exceptionallyCompose(
             recovery(
                 failure ->

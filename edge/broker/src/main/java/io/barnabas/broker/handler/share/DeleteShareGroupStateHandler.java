@@ -10,7 +10,6 @@ import io.barnabas.protocol.message.DeleteShareGroupStateResponse;
 import io.barnabas.protocol.message.DeleteShareGroupStateResponse.DeleteStateResult;
 import io.barnabas.protocol.message.DeleteShareGroupStateResponse.PartitionResult;
 import io.barnabas.protocol.primitive.Uuid;
-import java.util.List;
 import java.util.concurrent.CompletionStage;
 
 /** Deletes share state for a group coordinator on another broker. */
@@ -19,18 +18,14 @@ public record DeleteShareGroupStateHandler(HostedCoordinators<ShareCoordinator> 
   @Override
   public void handle(Call<DeleteShareGroupStateRequest> call) {
     var state = new ShareStateCall(call, coordinators, call.request().groupId());
-    var topics = call.request().topics().stream().filter(it -> !it.partitions().isEmpty()).toList();
     call.answer(
         state
-            .each(topics, topic -> ask(state, topic.topicId(), topic.partitions()))
+            .each(
+                call.request().topics(),
+                topic -> topic.partitions(),
+                (topic, it) -> ask(state, topic.topicId(), it),
+                topic -> new DeleteStateResult().topicId(topic.topicId())::partitions)
             .thenApply(new DeleteShareGroupStateResponse()::results));
-  }
-
-  private static CompletionStage<DeleteStateResult> ask(
-      ShareStateCall state, Uuid topicId, List<PartitionData> partitions) {
-    return state
-        .each(partitions, it -> ask(state, topicId, it))
-        .thenApply(new DeleteStateResult().topicId(topicId)::partitions);
   }
 
   private static CompletionStage<PartitionResult> ask(

@@ -10,7 +10,6 @@ import io.barnabas.protocol.message.InitializeShareGroupStateResponse;
 import io.barnabas.protocol.message.InitializeShareGroupStateResponse.InitializeStateResult;
 import io.barnabas.protocol.message.InitializeShareGroupStateResponse.PartitionResult;
 import io.barnabas.protocol.primitive.Uuid;
-import java.util.List;
 import java.util.concurrent.CompletionStage;
 
 /** Creates or resets share state for a group coordinator on another broker. */
@@ -19,18 +18,14 @@ public record InitializeShareGroupStateHandler(HostedCoordinators<ShareCoordinat
   @Override
   public void handle(Call<InitializeShareGroupStateRequest> call) {
     var state = new ShareStateCall(call, coordinators, call.request().groupId());
-    var topics = call.request().topics().stream().filter(it -> !it.partitions().isEmpty()).toList();
     call.answer(
         state
-            .each(topics, topic -> ask(state, topic.topicId(), topic.partitions()))
+            .each(
+                call.request().topics(),
+                topic -> topic.partitions(),
+                (topic, it) -> ask(state, topic.topicId(), it),
+                topic -> new InitializeStateResult().topicId(topic.topicId())::partitions)
             .thenApply(new InitializeShareGroupStateResponse()::results));
-  }
-
-  private static CompletionStage<InitializeStateResult> ask(
-      ShareStateCall state, Uuid topicId, List<PartitionData> partitions) {
-    return state
-        .each(partitions, it -> ask(state, topicId, it))
-        .thenApply(new InitializeStateResult().topicId(topicId)::partitions);
   }
 
   private static CompletionStage<PartitionResult> ask(

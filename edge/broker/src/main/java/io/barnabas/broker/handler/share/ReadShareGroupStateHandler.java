@@ -11,7 +11,6 @@ import io.barnabas.protocol.message.ReadShareGroupStateResponse;
 import io.barnabas.protocol.message.ReadShareGroupStateResponse.PartitionResult;
 import io.barnabas.protocol.message.ReadShareGroupStateResponse.ReadStateResult;
 import io.barnabas.protocol.primitive.Uuid;
-import java.util.List;
 import java.util.concurrent.CompletionStage;
 
 /** Gives share state to a partition's leader on another broker. */
@@ -20,18 +19,14 @@ public record ReadShareGroupStateHandler(HostedCoordinators<ShareCoordinator> co
   @Override
   public void handle(Call<ReadShareGroupStateRequest> call) {
     var state = new ShareStateCall(call, coordinators, call.request().groupId());
-    var topics = call.request().topics().stream().filter(it -> !it.partitions().isEmpty()).toList();
     call.answer(
         state
-            .each(topics, topic -> ask(state, topic.topicId(), topic.partitions()))
+            .each(
+                call.request().topics(),
+                topic -> topic.partitions(),
+                (topic, it) -> ask(state, topic.topicId(), it),
+                topic -> new ReadStateResult().topicId(topic.topicId())::partitions)
             .thenApply(new ReadShareGroupStateResponse()::results));
-  }
-
-  private static CompletionStage<ReadStateResult> ask(
-      ShareStateCall state, Uuid topicId, List<PartitionData> partitions) {
-    return state
-        .each(partitions, it -> ask(state, topicId, it))
-        .thenApply(new ReadStateResult().topicId(topicId)::partitions);
   }
 
   private static CompletionStage<PartitionResult> ask(

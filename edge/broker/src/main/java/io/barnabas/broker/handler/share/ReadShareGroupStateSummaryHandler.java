@@ -11,7 +11,6 @@ import io.barnabas.protocol.message.ReadShareGroupStateSummaryResponse;
 import io.barnabas.protocol.message.ReadShareGroupStateSummaryResponse.PartitionResult;
 import io.barnabas.protocol.message.ReadShareGroupStateSummaryResponse.ReadStateSummaryResult;
 import io.barnabas.protocol.primitive.Uuid;
-import java.util.List;
 import java.util.concurrent.CompletionStage;
 
 /** Tells another broker how far share partitions have come. */
@@ -20,18 +19,14 @@ public record ReadShareGroupStateSummaryHandler(HostedCoordinators<ShareCoordina
   @Override
   public void handle(Call<ReadShareGroupStateSummaryRequest> call) {
     var state = new ShareStateCall(call, coordinators, call.request().groupId());
-    var topics = call.request().topics().stream().filter(it -> !it.partitions().isEmpty()).toList();
     call.answer(
         state
-            .each(topics, topic -> ask(state, topic.topicId(), topic.partitions()))
+            .each(
+                call.request().topics(),
+                topic -> topic.partitions(),
+                (topic, it) -> ask(state, topic.topicId(), it),
+                topic -> new ReadStateSummaryResult().topicId(topic.topicId())::partitions)
             .thenApply(new ReadShareGroupStateSummaryResponse()::results));
-  }
-
-  private static CompletionStage<ReadStateSummaryResult> ask(
-      ShareStateCall state, Uuid topicId, List<PartitionData> partitions) {
-    return state
-        .each(partitions, it -> ask(state, topicId, it))
-        .thenApply(new ReadStateSummaryResult().topicId(topicId)::partitions);
   }
 
   private static CompletionStage<PartitionResult> ask(

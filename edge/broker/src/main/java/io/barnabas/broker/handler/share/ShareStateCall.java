@@ -19,9 +19,19 @@ import org.jspecify.annotations.Nullable;
 record ShareStateCall(
     Call<?> call, HostedCoordinators<ShareCoordinator> coordinators, String groupId) {
 
-  /** The results of a list, in its order. Kafka has none for a request that names nothing. */
-  <Q, R> CompletionStage<List<R>> each(List<Q> parts, Function<Q, CompletionStage<R>> ask) {
-    return TopicLeaders.each(groupId.isEmpty() ? List.of() : parts, ask);
+  /** The results of all topics, in order. Kafka has none for one that names nothing. */
+  <T, P, A, R> CompletionStage<List<R>> each(
+      List<T> topics,
+      Function<T, List<P>> partitions,
+      BiFunction<T, P, CompletionStage<A>> ask,
+      Function<T, Function<List<A>, R>> result) {
+    return TopicLeaders.each(
+        topics.stream()
+            .filter(it -> !groupId.isEmpty() && !partitions.apply(it).isEmpty())
+            .toList(),
+        topic ->
+            TopicLeaders.each(partitions.apply(topic), it -> ask.apply(topic, it))
+                .thenApply(result.apply(topic)));
   }
 
   /**

@@ -11,7 +11,6 @@ import io.barnabas.protocol.message.WriteShareGroupStateResponse;
 import io.barnabas.protocol.message.WriteShareGroupStateResponse.PartitionResult;
 import io.barnabas.protocol.message.WriteShareGroupStateResponse.WriteStateResult;
 import io.barnabas.protocol.primitive.Uuid;
-import java.util.List;
 import java.util.concurrent.CompletionStage;
 
 /** Stores share state for a partition's leader on another broker. */
@@ -20,18 +19,14 @@ public record WriteShareGroupStateHandler(HostedCoordinators<ShareCoordinator> c
   @Override
   public void handle(Call<WriteShareGroupStateRequest> call) {
     var state = new ShareStateCall(call, coordinators, call.request().groupId());
-    var topics = call.request().topics().stream().filter(it -> !it.partitions().isEmpty()).toList();
     call.answer(
         state
-            .each(topics, topic -> ask(state, topic.topicId(), topic.partitions()))
+            .each(
+                call.request().topics(),
+                topic -> topic.partitions(),
+                (topic, it) -> ask(state, topic.topicId(), it),
+                topic -> new WriteStateResult().topicId(topic.topicId())::partitions)
             .thenApply(new WriteShareGroupStateResponse()::results));
-  }
-
-  private static CompletionStage<WriteStateResult> ask(
-      ShareStateCall state, Uuid topicId, List<PartitionData> partitions) {
-    return state
-        .each(partitions, it -> ask(state, topicId, it))
-        .thenApply(new WriteStateResult().topicId(topicId)::partitions);
   }
 
   private static CompletionStage<PartitionResult> ask(
