@@ -67,7 +67,8 @@ final class BrokerDisks {
             response -> {
               ErrorCode error = ErrorCode.forCode(response.errorCode());
               if (error != ErrorCode.NONE) {
-                throw new RefusedException(error, "Broker " + broker + " answers " + error);
+                throw new RefusedException(
+                    ErrorCode.BROKER_NOT_AVAILABLE, "Broker " + broker + " answers " + error);
               }
               response.results().forEach(directory -> add(broker, directory, disks));
             });

@@ -16,6 +16,7 @@ import io.barnabas.protocol.message.BrokerHeartbeatRequest;
 import io.barnabas.protocol.message.BrokerHeartbeatResponse;
 import io.barnabas.protocol.primitive.Uuid;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
@@ -150,7 +151,8 @@ final class Heartbeats {
     }
     ErrorCode error = ErrorCode.forCode(answer.errorCode());
     if (error != ErrorCode.NONE) {
-      throw new RefusedException(error, error.toString());
+      throw new RefusedException(
+          Objects.requireNonNullElse(error, ErrorCode.UNKNOWN_SERVER_ERROR), String.valueOf(error));
     }
     takenNs =
         controller instanceof ActiveController active
