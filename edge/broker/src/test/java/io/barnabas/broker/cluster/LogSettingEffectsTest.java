@@ -70,6 +70,8 @@ past records | less | message.timestamp.before.max.ms=0 message.timestamp.differ
   @Test
   void theOlderNameOfTheLogDirectoryIsUsed() {
     SettingTrial trial = SettingTrial.with("log.dir=/disk/other");
+    // A new topic's logs are opened after the response.
+    trial.broker().runForMs(1_000);
 
     assertThat(trial.broker().volume().exists(Path.of("/disk/other/t-0"))).isTrue();
     assertThat(trial.broker().volume().exists(SimulatedBroker.LOG_DIR)).isFalse();
