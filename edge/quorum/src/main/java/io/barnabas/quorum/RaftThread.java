@@ -95,7 +95,7 @@ final class RaftThread {
         work.run(volume);
       }
       return new ArrayList<>(Collections.nCopies(works.size(), pollUntilIdle()));
-    } catch (IOException | RuntimeException | Error e) {
+    } catch (IOException | RuntimeException e) {
       broken = new MetadataStoreException("The quorum's log can't go on: " + e.getMessage(), e);
       if (client != null) {
         client.abandon();
