@@ -90,7 +90,8 @@ final class SimulatedConnection implements Connection {
   private void send(Outbound answer) {
     try {
       client.answered(OutboundBytes.take(answer));
-    } catch (IOException e) {
+    } catch (IOException | CrashedException e) {
+      // A callback would report a power cut as a defect. The process hears of it from its volume.
       close("An answer can't be read: " + e);
     }
   }
