@@ -41,7 +41,12 @@ public final class Task {
   private volatile long limitMs = STOPPED_AFTER_MS;
   private volatile @Nullable Streak streak;
 
-  private record Streak(int failures, long sinceNs, String error) {}
+  /** Failures in a row, from the first to the last. */
+  private record Streak(int failures, long sinceNs, long untilNs, String error) {
+    boolean isLong() {
+      return failures >= FAILING_AFTER_RUNS && untilNs - sinceNs >= nanos(FAILING_AFTER_MS);
+    }
+  }
 
   Task(Tasks owner, String name, Backoff backoff, Supplier<? extends CompletionStage<Long>> work) {
     this.owner = owner;
@@ -132,10 +137,13 @@ public final class Task {
   private long failed(Throwable cause) {
     Streak before = streak;
     int failures = before == null ? 1 : before.failures() + 1;
-    streak = new Streak(failures, before == null ? nowNs() : before.sinceNs(), cause.toString());
+    long nowNs = nowNs();
+    Streak now =
+        new Streak(failures, before == null ? nowNs : before.sinceNs(), nowNs, cause.toString());
+    streak = now;
     if (Defects.isDefect(cause)) {
       Defects.report(name, cause);
-    } else if (failures >= 8 && Integer.bitCount(failures) == 1 && !owner.isClosed()) {
+    } else if (now.isLong() && before != null && !before.isLong() && !owner.isClosed()) {
       LoggerFactory.getLogger(Task.class)
           .warn("Task '{}' has failed {} times in a row: {}", name, failures, cause.toString());
     }
@@ -150,9 +158,9 @@ public final class Task {
     if (lateMs > limitMs) {
       return Optional.of(new Trouble(name, true, failures, lateMs, error));
     }
-    long failingMs = now == null ? 0 : NANOSECONDS.toMillis(nowNs - now.sinceNs());
-    return failures >= FAILING_AFTER_RUNS && failingMs >= FAILING_AFTER_MS
-        ? Optional.of(new Trouble(name, false, failures, failingMs, error))
+    return now != null && now.isLong()
+        ? Optional.of(
+            new Trouble(name, false, failures, NANOSECONDS.toMillis(nowNs - now.sinceNs()), error))
         : Optional.empty();
   }
 
