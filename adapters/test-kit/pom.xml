@@ -37,6 +37,7 @@
             <configuration>
               <!-- Tests and the logger. Not by scope: the BOM of Netty overrides that. -->
               <excludeGroupIds>org.junit,org.opentest4j,org.apiguardian,org.assertj,net.bytebuddy,org.tinylog</excludeGroupIds>
+              <excludeArtifactIds>barnabas-property</excludeArtifactIds>
               <outputDirectory>${server.folder}</outputDirectory>
               <outputFile>${server.folder}/class-path</outputFile>
               <prefix>server</prefix>

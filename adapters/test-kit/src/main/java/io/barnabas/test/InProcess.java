@@ -1,6 +1,5 @@
 package io.barnabas.test;
 
-import io.barnabas.environment.task.Stages;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
@@ -17,7 +16,7 @@ final class InProcess implements Launcher {
         started,
         () -> {
           if (!started.isDone()) {
-            Stages.onSuccess(started, Runnable::run);
+            var ignored = started.thenAccept(Runnable::run);
           } else if (!started.isCompletedExceptionally()) {
             started.join().run();
           }

@@ -1,5 +1,6 @@
 package io.barnabas.conformance.archive;
 
+import io.barnabas.property.ProcessLogs;
 import io.barnabas.conformance.broker.Command;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -55,6 +56,7 @@ record Archive(Path home, List<String> environment, List<String> user) {
 
   /** The checkout, whose scripts are the same. */
   static Archive checkout() {
+    ProcessLogs.watch(CHECKOUT.resolve("logs/server.log"));
     return new Archive(CHECKOUT, List.of("PATH=" + System.getenv("PATH")), List.of());
   }
 

@@ -1,5 +1,6 @@
 package io.barnabas.conformance.archive;
 
+import io.barnabas.property.ProcessLogs;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -63,6 +64,8 @@ public record Job(String line, Process process, Path file) implements AutoClosea
 
   @Override
   public void close() {
+    // Some commands delete the logs of their brokers when they end.
+    ProcessLogs.collect(file.getParent());
     process.destroy();
     awaitEnd();
   }

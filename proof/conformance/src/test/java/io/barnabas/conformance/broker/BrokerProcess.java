@@ -1,5 +1,6 @@
 package io.barnabas.conformance.broker;
 
+import java.util.concurrent.atomic.AtomicInteger;
 import java.io.Closeable;
 import java.io.IOException;
 import java.net.Socket;
@@ -17,6 +18,7 @@ public final class BrokerProcess implements AutoCloseable {
   private static final long STOP_SECONDS = 30;
   private static final long OUTPUT_SECONDS = 120;
   private static final long RETRY_MS = 20;
+  private static final AtomicInteger EARLIER_RUNS = new AtomicInteger();
 
   private final BrokerSettings settings;
   private final Process process;
@@ -50,12 +52,21 @@ public final class BrokerProcess implements AutoCloseable {
   public static BrokerProcess launch(List<String> through, BrokerSettings settings)
       throws IOException {
     Path folder = Files.createDirectories(settings.folder());
+    keep(folder.resolve("stdout"));
+    keep(folder.resolve("stderr"));
     Process process =
         new ProcessBuilder(Stream.concat(through.stream(), settings.command().stream()).toList())
             .redirectOutput(folder.resolve("stdout").toFile())
             .redirectError(folder.resolve("stderr").toFile())
             .start();
     return new BrokerProcess(settings, process);
+  }
+
+  /** The output of the run before, which is searched for defects when the test ends. */
+  private static void keep(Path output) throws IOException {
+    if (Files.exists(output)) {
+      Files.move(output, Path.of(output + "." + EARLIER_RUNS.incrementAndGet()));
+    }
   }
 
   public Broker broker() {

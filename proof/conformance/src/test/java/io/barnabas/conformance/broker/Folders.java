@@ -1,5 +1,6 @@
 package io.barnabas.conformance.broker;
 
+import io.barnabas.property.ProcessLogs;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -13,6 +14,7 @@ public final class Folders {
 
   /** Deletes a folder with all that is in it. */
   public static void delete(Path folder) throws IOException {
+    ProcessLogs.collect(folder);
     List<Path> deepestFirst;
     try (Stream<Path> paths = Files.walk(folder)) {
       deepestFirst = paths.sorted(Comparator.reverseOrder()).toList();

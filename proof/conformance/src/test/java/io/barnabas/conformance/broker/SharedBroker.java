@@ -1,5 +1,8 @@
 package io.barnabas.conformance.broker;
 
+import static org.assertj.core.api.Assertions.assertThat;
+import java.util.List;
+import io.barnabas.property.ProcessLogs;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -40,6 +43,8 @@ public final class SharedBroker implements ParameterResolver {
     static Running start() {
       try {
         Path folder = Files.createTempDirectory("conformance");
+        ProcessLogs.watch(folder.resolve("stdout"));
+        ProcessLogs.watch(folder.resolve("stderr"));
         // Tests write records with old timestamps, which a retention check would delete.
         BrokerSettings settings =
             BrokerSettings.in(folder)
@@ -54,7 +59,9 @@ public final class SharedBroker implements ParameterResolver {
     @Override
     public void close() throws IOException {
       process.close();
+      List<String> defects = ProcessLogs.drain(folder);
       Folders.delete(folder);
+      assertThat(defects).as("defects of the shared broker").isEmpty();
     }
   }
 }
