@@ -137,3 +137,14 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: '{{ $labels.instance }} has used {{ $value }}% of its limit on {{ $labels.limit }}'
+      - alert: BarnabasUnexpectedFailure
+        expr: barnabas_tasks_recentlyfailedcount > 0
+        labels: {severity: warning}
+        annotations:
+          summary: '{{ $labels.instance }} has had an unexpected failure; its log has the stack'
+      - alert: BarnabasTaskFailing
+        expr: barnabas_tasks_failingcount + barnabas_tasks_stoppedcount > 0
+        for: 1m
+        labels: {severity: warning}
+        annotations:
+          summary: 'A background task of {{ $labels.instance }} keeps failing or has stopped; barnabas doctor names it'

@@ -9,6 +9,7 @@ import io.barnabas.environment.Shard;
 import io.barnabas.environment.StateMemory;
 import io.barnabas.environment.real.DiskThreads;
 import io.barnabas.environment.real.NioVolume;
+import io.barnabas.environment.real.ProcessTasks;
 import io.barnabas.environment.real.SystemClock;
 import io.barnabas.environment.real.SystemRandomness;
 import io.barnabas.metadata.config.BrokerConfig;
@@ -54,6 +55,8 @@ public final class BrokerProcess {
     NettyShards shards =
         NettyShards.start(
             budget, new SystemClock(), _ -> new SystemRandomness(), diskThreads::diskOf);
+    ProcessTasks.forgetDefects();
+    shards.all().forEach(ProcessTasks::add);
     applyZooKeeperNameCheck(config);
     SecuredNetwork network = null;
     try {
@@ -81,6 +84,7 @@ public final class BrokerProcess {
         network.close();
         network.plugins().close();
       }
+      shards.all().forEach(ProcessTasks::remove);
       diskThreads.close();
       shards.close();
       throw e;
@@ -108,6 +112,7 @@ public final class BrokerProcess {
 
   /** Stops it in order: a clean shutdown. */
   public void stop() {
+    shards.all().forEach(ProcessTasks::remove);
     network.close();
     broker.stop().toCompletableFuture().join();
     network.plugins().close();

@@ -12,6 +12,7 @@ import static io.barnabas.metadata.acl.ResourceType.CLUSTER;
 import io.barnabas.broker.controller.DescribeControllerHandler;
 import io.barnabas.broker.controller.EnvelopeHandler;
 import io.barnabas.broker.controller.QuorumHandler;
+import io.barnabas.broker.handler.TaskStatusHandler;
 import io.barnabas.broker.request.ApiHandler;
 import io.barnabas.metadata.acl.Operation;
 import io.barnabas.metadata.controller.Command;
@@ -34,6 +35,7 @@ import io.barnabas.protocol.message.UpdateRaftVoterResponse;
 import io.barnabas.protocol.message.VoteResponse;
 import java.util.List;
 import java.util.function.Function;
+import java.util.Optional;
 
 /** Lists the APIs that only the listeners of controllers serve; a part of {@link ServedApis}. */
 final class ControllerApis {
@@ -43,11 +45,15 @@ final class ControllerApis {
           voter(
                   ApiKey.DESCRIBE_CLUSTER,
                   it ->
-                      new DescribeControllerHandler(
+                      new TaskStatusHandler(
                           it.nodeId(),
-                          it.quorum().orElseThrow().listenerName(),
-                          it.quorum().orElseThrow()::leaderId,
-                          it.image()))
+                          CLUSTER_ACTION,
+                          Optional.empty(),
+                          new DescribeControllerHandler(
+                              it.nodeId(),
+                              it.quorum().orElseThrow().listenerName(),
+                              it.quorum().orElseThrow()::leaderId,
+                              it.image())))
               .needs(ALTER, CLUSTER),
           controller(
                   ApiKey.BROKER_REGISTRATION,

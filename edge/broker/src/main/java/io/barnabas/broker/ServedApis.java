@@ -47,6 +47,7 @@ import io.barnabas.broker.handler.ListConfigResourcesHandler;
 import io.barnabas.broker.handler.ListOffsetsHandler;
 import io.barnabas.broker.handler.MetadataHandler;
 import io.barnabas.broker.handler.OffsetForLeaderEpochHandler;
+import io.barnabas.broker.handler.TaskStatusHandler;
 import io.barnabas.broker.handler.WriteTxnMarkersHandler;
 import io.barnabas.broker.handler.acl.CreateAclsHandler;
 import io.barnabas.broker.handler.acl.DeleteAclsHandler;
@@ -150,7 +151,12 @@ public final class ServedApis {
               .needs(CREATE, TOPIC),
           broker(
                   ApiKey.DESCRIBE_CLUSTER,
-                  it -> new DescribeClusterHandler(it.image(), it.listeners()))
+                  it ->
+                      new TaskStatusHandler(
+                          it.config().nodeId(),
+                          DESCRIBE,
+                          it.leader(),
+                          new DescribeClusterHandler(it.image(), it.listeners())))
               .needs(DESCRIBE, CLUSTER),
           broker(
                   ApiKey.DESCRIBE_TOPIC_PARTITIONS,

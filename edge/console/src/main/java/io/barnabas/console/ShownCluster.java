@@ -13,25 +13,17 @@ import io.barnabas.console.registry.RegistrySource;
 import io.barnabas.console.registry.ShownRegistry;
 import io.barnabas.console.schema.Schemas;
 import io.barnabas.console.web.Routes;
+import io.barnabas.environment.real.BlockingTask;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.ScheduledFuture;
-import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Takes samples of one cluster, and has its pages. */
 final class ShownCluster implements AutoCloseable {
-  private static final Logger log = LoggerFactory.getLogger(ShownCluster.class);
   private static final int CLUSTER_SECONDS = 5;
   private static final int GROUP_SECONDS = 10;
-
-  /** One for each kind of sample: any of them may hang on a broker, a disk or a database. */
-  private static final int THREADS = 4;
 
   private final ObservedCluster observed;
   private final ConsoleHost host;
@@ -42,9 +34,10 @@ final class ShownCluster implements AutoCloseable {
   private final TrafficHistory traffic = new TrafficHistory();
   private final Clients clients;
   private final Watch watch;
-  private final ScheduledExecutorService sampler =
-      Executors.newScheduledThreadPool(
-          THREADS, Thread.ofPlatform().daemon().name("console-samples").factory());
+
+  /** A thread for each kind of sample: any of them may hang on a broker, a disk or a database. */
+  private final List<BlockingTask> samplers = new ArrayList<>();
+
   private @Nullable Routes routes;
   private volatile Optional<ShownRegistry> registry = Optional.empty();
 
@@ -82,26 +75,16 @@ final class ShownCluster implements AutoCloseable {
             isOwn ? config.logDirs() : List.of(),
             sender,
             isOwn ? config.alertChannels() : List.of());
-    every(0, TrafficHistory.STEP_SECONDS, new TrafficSampler(observed, clients, traffic)::sample);
-    every(0, CLUSTER_SECONDS, watch::checkCluster);
-    every(GROUP_SECONDS, GROUP_SECONDS, watch::checkBroker);
-    every(GROUP_SECONDS, GROUP_SECONDS, watch::checkGroups);
+    TrafficSampler sampler = new TrafficSampler(observed, clients, traffic);
+    every("traffic sample", 0, TrafficHistory.STEP_SECONDS, sampler::sample);
+    every("cluster check", 0, CLUSTER_SECONDS, watch::checkCluster);
+    every("broker check", GROUP_SECONDS, GROUP_SECONDS, watch::checkBroker);
+    every("consumer lag check", GROUP_SECONDS, GROUP_SECONDS, watch::checkGroups);
   }
 
-  /** An executor never runs a task again that has thrown. */
-  private void every(int firstSeconds, int seconds, Runnable sample) {
-    Runnable guarded =
-        () -> {
-          try {
-            sample.run();
-          } catch (RuntimeException | OutOfMemoryError e) {
-            if (!sampler.isShutdown()) {
-              log.warn("{}A sample of the cluster failed", label, e);
-            }
-          }
-        };
-    ScheduledFuture<?> _ =
-        sampler.scheduleWithFixedDelay(guarded, firstSeconds, seconds, TimeUnit.SECONDS);
+  private void every(String task, int firstSeconds, int seconds, Runnable sample) {
+    Thread.Builder threads = Thread.ofPlatform().daemon().name("console-samples");
+    samplers.add(new BlockingTask(threads, task, firstSeconds * 1000L, seconds * 1000L, sample));
   }
 
   Watch watch() {
@@ -122,7 +105,7 @@ final class ShownCluster implements AutoCloseable {
 
   @Override
   public void close() {
-    sampler.shutdownNow();
+    samplers.forEach(BlockingTask::close);
     watch.close();
     clients.close();
     registry.ifPresent(ShownRegistry::close);

@@ -3,6 +3,7 @@ package io.barnabas.http;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.barnabas.observability.http.BrowserGuard;
+import io.barnabas.environment.task.Defects;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelFuture;
 import io.netty.handler.codec.http.DefaultFullHttpResponse;
@@ -87,14 +88,21 @@ public final class Exchange {
       handler.handle(this);
     } catch (IOException gone) {
       log.debug("{} {} broke off", head.method(), head.path(), gone);
-    } catch (RuntimeException | StackOverflowError defect) {
-      log.warn("{} {} failed", head.method(), head.path(), defect);
+    } catch (RuntimeException | Error defect) {
+      logFailure(head, defect);
       if (!hasBegun) {
         keepsAlive = false;
         last = refusal(500, "Internal error; the broker's log has the cause");
       }
     } finally {
       connection.finish(last, keepsAlive);
+    }
+  }
+
+  /** Logs why a request gets the status 500, and counts it if it is a defect. */
+  public static void logFailure(RequestHead head, Throwable failure) {
+    if (!Defects.isDefect(Defects.check(failure))) {
+      log.warn("{} {} failed", head.method(), head.path(), failure);
     }
   }
 

@@ -1,5 +1,6 @@
 package io.barnabas.http;
 
+import io.barnabas.environment.real.BlockingTask;
 import io.barnabas.network.tls.TlsContext;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.buffer.ByteBufAllocator;
@@ -42,6 +43,7 @@ public final class HttpServer implements AutoCloseable {
   private final ExecutorService threads =
       Executors.newThreadPerTaskExecutor(Thread.ofVirtual().name("http-", 0).factory());
   private volatile @Nullable EventLoopGroup loop;
+  private volatile Optional<BlockingTask> reloads = Optional.empty();
 
   /** Responds to requests, each on a virtual thread. */
   public interface Handler {
@@ -121,18 +123,16 @@ public final class HttpServer implements AutoCloseable {
             })
         .register()
         .syncUninterruptibly();
-    tls.ifPresent(it -> threads.execute(() -> followFiles(it.context())));
-  }
-
-  private static void followFiles(TlsContext context) {
-    try {
-      while (true) {
-        Thread.sleep(CERTIFICATE_CHECK);
-        context.refresh();
-      }
-    } catch (InterruptedException closed) {
-      Thread.currentThread().interrupt();
-    }
+    long checkMs = CERTIFICATE_CHECK.toMillis();
+    reloads =
+        tls.map(
+            it ->
+                new BlockingTask(
+                    Thread.ofVirtual(),
+                    "HTTPS certificate reload",
+                    checkMs,
+                    checkMs,
+                    it.context()::refresh));
   }
 
   public boolean isServing() {
@@ -156,6 +156,7 @@ public final class HttpServer implements AutoCloseable {
 
   @Override
   public void close() {
+    reloads.ifPresent(BlockingTask::close);
     EventLoopGroup group = loop;
     if (group != null) {
       group.shutdownGracefully(0, 1, TimeUnit.SECONDS).awaitUninterruptibly(5, TimeUnit.SECONDS);

@@ -4,6 +4,7 @@ import io.barnabas.environment.ObjectKeys;
 import io.barnabas.environment.ObjectStore;
 import io.barnabas.environment.ObjectStoreException;
 import io.barnabas.environment.ObjectStoreException.Reason;
+import io.barnabas.environment.task.Defects;
 import io.barnabas.environment.task.Stages;
 import io.barnabas.metadata.config.ObjectStoreConfig;
 import java.io.IOException;
@@ -222,6 +223,7 @@ final class ThreadedStore implements ObjectStore {
       } catch (AccessDeniedException e) {
         fail(Reason.DENIED, "this user has no permission for " + e.getFile());
       } catch (IOException | RuntimeException | LinkageError e) {
+        Defects.check(e);
         fail(Reason.UNAVAILABLE, e.toString());
       }
     }

@@ -1,8 +1,7 @@
 package io.barnabas.plugin;
 
-import static io.barnabas.environment.task.Stages.outcome;
+import static io.barnabas.environment.task.Stages.recovery;
 
-import io.barnabas.environment.task.Stages;
 import io.barnabas.network.login.ClientCredentials;
 import io.barnabas.protocol.login.BearerClient;
 import io.barnabas.protocol.login.ClientExchange;
@@ -62,19 +61,13 @@ final class JaasLogins extends Configuration implements ClientLogins {
     if (known != null && nowMs < known.expiresAtMs()) {
       return known.logins().begin(host);
     }
-    CompletableFuture<ClientExchange> begun = new CompletableFuture<>();
-    Stages.watch(
-        latest
-            .thenCompose(it -> it.logins().begin(host))
-            .handle(
-                outcome(
-                    (exchange, failure) ->
-                        failure == null
-                            ? begun.complete(exchange)
-                            : begun.completeExceptionally(
-                                new LoginRefusedException(
-                                    "The login callback handler failed", failure)))));
-    return begun;
+    return latest
+        .thenCompose(it -> it.logins().begin(host))
+        .exceptionallyCompose(
+            recovery(
+                cause ->
+                    CompletableFuture.failedStage(
+                        new LoginRefusedException("The login callback handler failed", cause))));
   }
 
   private Account logIn() throws LoginException {

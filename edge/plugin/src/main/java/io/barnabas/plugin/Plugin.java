@@ -2,12 +2,14 @@ package io.barnabas.plugin;
 
 import static io.barnabas.environment.task.Stages.recovery;
 
+import io.barnabas.environment.task.Defects;
 import io.barnabas.environment.task.Stages;
 import io.barnabas.metadata.config.InvalidConfigException;
 import io.barnabas.metadata.config.PluginSettings;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.RefusedException;
 import java.io.IOException;
+import java.lang.reflect.InvocationTargetException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -136,7 +138,10 @@ final class Plugin implements AutoCloseable {
       }
     }
 
-    void expire() {
+    void expireIfDue() {
+      if (System.nanoTime() - deadlineNs <= 0 || !open.remove(this)) {
+        return;
+      }
       Worker stuck = worker;
       Plugin blamed = stuck == null ? Plugin.this : stuck.running;
       TimeoutException where = new TimeoutException("no answer within plugin.timeout.ms");
@@ -152,11 +157,7 @@ final class Plugin implements AutoCloseable {
   private void watch() {
     while (!threads.isShutdown() || !open.isEmpty()) {
       LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(WATCH_INTERVAL_MS));
-      for (Task<?> task : List.copyOf(open)) {
-        if (System.nanoTime() - task.deadlineNs > 0 && open.remove(task)) {
-          task.expire();
-        }
-      }
+      Defects.guardEach(List.copyOf(open), Task::expireIfDue);
     }
   }
 
@@ -167,16 +168,8 @@ final class Plugin implements AutoCloseable {
   /** Runs work on one of the plugin's threads, and completes by {@code back}. */
   <T> CompletableFuture<T> call(Executor back, Callable<T> work) {
     CompletableFuture<T> answer = new CompletableFuture<>();
-    Stages.whenDone(
-        submit(() -> run(work), timeoutMs),
-        (value, failure) ->
-            back.execute(
-                () -> {
-                  var _ =
-                      failure == null
-                          ? answer.complete(value)
-                          : answer.completeExceptionally(failure);
-                }));
+    CompletableFuture<T> result = submit(() -> run(work), timeoutMs);
+    Stages.whenDone(result, (_, _) -> back.execute(() -> Stages.forward(result, answer)));
     return answer;
   }
 
@@ -216,12 +209,25 @@ final class Plugin implements AutoCloseable {
 
   /** A step of the start. It has more time, and fails with {@link InvalidConfigException}. */
   <T> CompletableFuture<T> starting(Callable<T> work) {
-    return submit(work, Math.max(timeoutMs, MIN_START_MS))
+    // Wrapped at once: whatever the plugin throws is no defect of ours.
+    Callable<T> wrapped =
+        () -> {
+          try {
+            return work.call();
+          } catch (Throwable e) {
+            throw new InvocationTargetException(e);
+          }
+        };
+    return submit(wrapped, Math.max(timeoutMs, MIN_START_MS))
         .exceptionally(
             recovery(
                 failure -> {
+                  Throwable cause =
+                      failure instanceof InvocationTargetException it
+                          ? it.getTargetException()
+                          : failure;
                   throw new InvalidConfigException(
-                      "The plugin " + name + " " + obstacle(failure), failure);
+                      "The plugin " + name + " " + obstacle(cause), cause);
                 }));
   }
 

@@ -182,4 +182,9 @@ public final class Plugins implements AutoCloseable {
   public void close() {
     byClass.values().forEach(Plugin::close);
   }
+
+  /** Whether a plugin has started this thread, which then has inherited its class loader. */
+  public static boolean owns(Thread thread) {
+    return thread.getContextClassLoader() instanceof PluginLoader;
+  }
 }

@@ -4,6 +4,7 @@ import io.barnabas.client.ClientException;
 import io.barnabas.client.Cluster;
 import io.barnabas.environment.Internal;
 import io.barnabas.environment.StateMemory;
+import io.barnabas.environment.real.BlockingTask;
 import io.barnabas.registry.store.Deletions;
 import io.barnabas.registry.store.ParsedSchemas;
 import io.barnabas.registry.store.Registrations;
@@ -25,8 +26,6 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
-import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.ToLongFunction;
 import org.slf4j.Logger;
@@ -38,12 +37,14 @@ import org.slf4j.LoggerFactory;
  */
 public final class Registry implements SchemaCatalog, AutoCloseable {
   private static final Logger logger = LoggerFactory.getLogger(Registry.class);
-  private static final int MAINTENANCE_SECONDS = 2;
+  private static final long MAINTENANCE_MS = 2_000;
 
   private final Cluster cluster;
   private final SchemaLog log;
   private final ParsedSchemas schemas;
-  private final CountDownLatch closing = new CountDownLatch(1);
+  private final BlockingTask maintenance;
+  private volatile boolean isClosed;
+  private String reported = "";
 
   private Registry(
       Cluster cluster,
@@ -53,6 +54,8 @@ public final class Registry implements SchemaCatalog, AutoCloseable {
     this.cluster = cluster;
     this.log = new SchemaLog(cluster, config, memory, mirroredEnds);
     this.schemas = new ParsedSchemas(config);
+    Thread.Builder threads = Thread.ofPlatform().daemon().name("schema-registry");
+    maintenance = new BlockingTask(threads, "schema registry", 0, MAINTENANCE_MS, this::maintain);
   }
 
   /**
@@ -71,33 +74,19 @@ public final class Registry implements SchemaCatalog, AutoCloseable {
       StoreConfig config,
       StateMemory.Account memory,
       ToLongFunction<String> mirroredEnds) {
-    Registry registry = new Registry(cluster, config, memory, mirroredEnds);
-    Thread.ofPlatform().daemon().name("schema-registry").start(registry::maintain);
-    return registry;
+    return new Registry(cluster, config, memory, mirroredEnds);
   }
 
   private void maintain() {
-    String reported = "";
-    do {
-      try {
-        log.maintain();
-        reported = "";
-      } catch (RegistryException | ClientException e) {
-        if (closing.getCount() > 0 && !Objects.equals(e.getMessage(), reported)) {
-          reported = String.valueOf(e.getMessage());
-          logger.warn("Schema registry: {}", reported);
-        }
-      } catch (RuntimeException e) {
-        logger.error("Schema registry maintenance failed", e);
-      }
-    } while (!awaitClosing());
-  }
-
-  private boolean awaitClosing() {
     try {
-      return closing.await(MAINTENANCE_SECONDS, TimeUnit.SECONDS);
-    } catch (InterruptedException _) {
-      return true;
+      log.maintain();
+      reported = "";
+    } catch (RegistryException | ClientException e) {
+      if (!isClosed && !reported.equals(e.getMessage())) {
+        reported = String.valueOf(e.getMessage());
+        logger.warn("Schema registry: {}", reported);
+      }
+      throw e;
     }
   }
 
@@ -293,7 +282,8 @@ public final class Registry implements SchemaCatalog, AutoCloseable {
 
   @Override
   public void close() {
-    closing.countDown();
+    isClosed = true;
+    maintenance.close();
     log.close();
     cluster.close();
   }

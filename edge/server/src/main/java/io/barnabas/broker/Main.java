@@ -7,6 +7,7 @@ import io.barnabas.broker.takeover.TakeoverRefusedException;
 import io.barnabas.console.Console;
 import io.barnabas.console.Probes;
 import io.barnabas.console.metrics.KafkaBeans;
+import io.barnabas.environment.task.Defects;
 import io.barnabas.http.Site;
 import io.barnabas.log.LogException;
 import io.barnabas.metadata.config.BrokerConfig;
@@ -19,6 +20,7 @@ import io.barnabas.network.login.InvalidLoginException;
 import io.barnabas.network.tls.InvalidTlsException;
 import io.barnabas.observability.BuildInfo;
 import io.barnabas.observability.logging.LogLevel;
+import io.barnabas.plugin.Plugins;
 import io.barnabas.protocol.RefusedException;
 import io.barnabas.server.logging.BrokerLogging;
 import java.net.BindException;
@@ -29,6 +31,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.stream.Stream;
+import org.slf4j.LoggerFactory;
 
 /**
  * Starts a broker as a process. What keeps it from starting is told in one line, and the exit
@@ -44,6 +47,7 @@ public final class Main {
   public static void main(String[] arguments) {
     AddressCache.shorten();
     BrokerLogging logging = BrokerLogging.install();
+    Thread.setDefaultUncaughtExceptionHandler(Main::report);
     try {
       CommandLine commandLine = CommandLine.parse(List.of(arguments));
       BrokerConfig config = commandLine.config(hostDefaults());
@@ -95,6 +99,16 @@ public final class Main {
       logging.close();
       // Shards and disk threads may be running already.
       Runtime.getRuntime().halt(1);
+    }
+  }
+
+  /** A thread that a plugin has started runs nothing of ours, and its failure is no defect. */
+  static void report(Thread thread, Throwable failure) {
+    if (Plugins.owns(thread)) {
+      LoggerFactory.getLogger(Main.class)
+          .error("A plugin's thread {} failed", thread.getName(), failure);
+    } else {
+      Defects.report(failure);
     }
   }
 

@@ -19,6 +19,7 @@ import static io.barnabas.metadata.acl.ResourceType.TRANSACTIONAL_ID;
 import static io.barnabas.metadata.acl.ResourceType.USER;
 
 import io.barnabas.broker.handler.CoordinatorType;
+import io.barnabas.console.figures.TaskStatus;
 import io.barnabas.metadata.acl.Operation;
 import io.barnabas.metadata.controller.RestoredTopic;
 import io.barnabas.metadata.image.ConfigResource;
@@ -303,6 +304,9 @@ record Questions(
   }
 
   private boolean describeCluster(DescribeClusterRequest request) {
+    if (TaskStatus.nodeAskedIn(request).isPresent()) {
+      return cluster(control.trustsBrokers() ? CLUSTER_ACTION : DESCRIBE);
+    }
     boolean isAllowed = !control.trustsBrokers() || cluster(ALTER);
     if (isAllowed && request.includeClusterAuthorizedOperations() && cluster(DESCRIBE)) {
       verdicts.askAllOperations(CLUSTER, CLUSTER_NAME);

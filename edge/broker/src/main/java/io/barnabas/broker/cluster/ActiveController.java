@@ -3,6 +3,7 @@ package io.barnabas.broker.cluster;
 import static io.barnabas.environment.task.Stages.recovery;
 
 import io.barnabas.broker.storage.LogDirs;
+import io.barnabas.environment.Internal;
 import io.barnabas.environment.Shard;
 import io.barnabas.environment.Transport;
 import io.barnabas.environment.task.Backoff;
@@ -178,6 +179,12 @@ public final class ActiveController implements ControllerLink {
     return own.isLeading() && own.image().controllers().size() > 1
         ? sessions.followedNs()
         : home.clock().monotonicNs();
+  }
+
+  /** To the listeners of controllers. Any shard. */
+  @Internal
+  public Transport transport() {
+    return transport;
   }
 
   public SharedStore store() {

@@ -21,6 +21,8 @@ import io.barnabas.coordinator.group.GroupKind;
 import io.barnabas.environment.Internal;
 import io.barnabas.environment.Shard;
 import io.barnabas.environment.Transport;
+import io.barnabas.environment.real.ProcessTasks;
+import io.barnabas.environment.task.Tasks;
 import io.barnabas.log.TopicPartition;
 import io.barnabas.metadata.config.BrokerConfig;
 import io.barnabas.metadata.controller.Controller;
@@ -56,6 +58,8 @@ public final class BrokerMetrics {
   /** As in Kafka: what an open transaction may exceed transaction.max.timeout.ms by. */
   private static final long LATE_TRANSACTION_MS = 300_000;
 
+  private static final long DATING_MS = 10_000;
+
   private final BrokerConfig config;
   private final int nodeId;
   private volatile boolean isController;
@@ -66,6 +70,7 @@ public final class BrokerMetrics {
   private final ClusterEvents events;
   private final QuorumContact contact;
   private final LimitUsage limits;
+  private final Tasks tasks;
   private final LastResult<ClusterFigures> lastCount = new LastResult<>();
   private volatile @Nullable Function<Shard, ShardMetrics> ofController;
   private volatile MetricSource process = _ -> {};
@@ -104,7 +109,9 @@ public final class BrokerMetrics {
                         shard, topic -> member.image().get().topics().find(topic) != null))
             .toList();
     this.limits = new LimitUsage(config, member.home(), member.image());
+    this.tasks = new Tasks(member.home());
     limits.sample();
+    tasks.every("limit usage", LimitUsage.PERIOD_MS, limits::sample);
   }
 
   /** Adds the used fraction of the limit on connections, which is asked for on the home shard. */
@@ -178,12 +185,18 @@ public final class BrokerMetrics {
    */
   public void monitor(Transport toBrokers, MetricSource ofProcess) {
     process = ofProcess;
-    member.home().execute(() -> contact.start(toBrokers));
+    member
+        .home()
+        .execute(
+            () -> {
+              contact.start(tasks, toBrokers);
+              tasks.every("defect dating", DATING_MS, ProcessTasks::defects);
+            });
   }
 
   /** A node that shuts down does not miss the controller. Any thread. */
   public void stop() {
-    contact.stop();
+    member.home().execute(tasks::close);
   }
 
   /**

@@ -27,7 +27,7 @@ import org.slf4j.LoggerFactory;
  */
 final class LimitUsage implements MetricSource {
   private static final Logger log = LoggerFactory.getLogger(LimitUsage.class);
-  private static final long PERIOD_MS = 5_000;
+  static final long PERIOD_MS = 5_000;
 
   /** Lower than the warning's, so that a use that hovers there does not fill the log. */
   private static final int RECOVERED_PERCENT = 75;
@@ -58,9 +58,7 @@ final class LimitUsage implements MetricSource {
     return percents;
   }
 
-  /** Now, and from now on. */
   void sample() {
-    home.timers().schedule(PERIOD_MS, this::sample);
     Map<String, Long> sampled = new TreeMap<>();
     fractions().forEach((name, fraction) -> sampled.put(name, (long) (100 * fraction)));
     sampled.forEach(this::report);

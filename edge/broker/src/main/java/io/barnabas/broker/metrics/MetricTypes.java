@@ -27,6 +27,7 @@ final class MetricTypes {
       new MetricType("kafka.controller", "ControllerEventManager");
   static final MetricType QUORUM = new MetricType("barnabas", "Quorum");
   static final MetricType PLUGIN = new MetricType("barnabas", "Plugin");
+  static final MetricType TASKS = new MetricType("barnabas", "Tasks");
   static final MetricType LIMIT = new MetricType("barnabas", "Limit");
   static final MetricType MIRROR = new MetricType("barnabas", "Mirror");
   static final MetricType LOG_DIRECTORY = new MetricType("barnabas", "LogDirectory");

@@ -1,6 +1,8 @@
 package io.barnabas.broker.metrics;
 
 import io.barnabas.environment.Shard;
+import io.barnabas.environment.real.ProcessTasks;
+import io.barnabas.environment.task.Supervisor.Trouble;
 import io.barnabas.observability.BuildInfo;
 import io.barnabas.observability.metrics.MetricSource;
 import io.barnabas.observability.metrics.MetricWriter;
@@ -43,6 +45,7 @@ public final class ProcessMetrics implements MetricSource {
     out.gauge(MetricTypes.SOCKETS, "MemoryPoolUsed", used);
     out.gauge(MetricTypes.SOCKETS, "MemoryPoolAvailable", Math.max(0, maxRequestBytes - used));
     writeIdle(out);
+    writeTasks(out);
     for (String line : diskCounters()) {
       String[] field = line.split(": ", 2);
       if (field[0].equals("read_bytes") || field[0].equals("write_bytes")) {
@@ -52,6 +55,17 @@ public final class ProcessMetrics implements MetricSource {
             Long.parseLong(field[1].strip()));
       }
     }
+  }
+
+  private static void writeTasks(MetricWriter out) {
+    long defects = ProcessTasks.defects().stream().mapToLong(ProcessTasks.Seen::count).sum();
+    long recent = ProcessTasks.defects().stream().filter(ProcessTasks.Seen::isRecent).count();
+    List<Trouble> troubles = ProcessTasks.troubles();
+    long stopped = troubles.stream().filter(Trouble::hasStopped).count();
+    out.meter(MetricTypes.TASKS, "UnexpectedFailuresPerSec", defects, "failures");
+    out.gauge(MetricTypes.TASKS, "RecentlyFailedCount", recent);
+    out.gauge(MetricTypes.TASKS, "FailingCount", troubles.size() - stopped);
+    out.gauge(MetricTypes.TASKS, "StoppedCount", stopped);
   }
 
   /** The event loops are Kafka's network threads and its request handlers in one. */

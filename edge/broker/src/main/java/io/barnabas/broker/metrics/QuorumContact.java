@@ -5,13 +5,15 @@ import io.barnabas.broker.cluster.ClusterMember;
 import io.barnabas.environment.Shard;
 import io.barnabas.environment.Transport;
 import io.barnabas.environment.task.Stages;
+import io.barnabas.environment.task.Tasks;
 import io.barnabas.metadata.config.BrokerConfig;
+import io.barnabas.metadata.image.BrokerRegistration;
 import io.barnabas.metadata.session.BrokerProbe;
 import io.barnabas.quorum.QuorumStore;
 import java.util.Collections;
+import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
@@ -29,7 +31,6 @@ final class QuorumContact {
   private final ClusterMember member;
   private final Shard home;
   private long leadingNs;
-  private volatile boolean isStopped;
   private volatile Status status = Status.IN_CONTACT;
 
   /**
@@ -53,15 +54,11 @@ final class QuorumContact {
     return status;
   }
 
-  void start(Transport toBrokers) {
+  void start(Tasks tasks, Transport toBrokers) {
     if (!config.cluster().isAlone()) {
-      check(new BrokerProbe(home, toBrokers, config.interBrokerListener()));
+      BrokerProbe probe = new BrokerProbe(home, toBrokers, config.interBrokerListener());
+      tasks.repeat("controller contact check", CHECK_MS, () -> check(tasks, probe)).runNow();
     }
-  }
-
-  /** Any thread. */
-  void stop() {
-    isStopped = true;
   }
 
   /** Since this node was last sure of an active controller; 0 without a quorum. */
@@ -85,37 +82,26 @@ final class QuorumContact {
         : silentMs() > ClusterMember.MAX_SILENCE_MS;
   }
 
-  private void check(BrokerProbe probe) {
-    if (isStopped) {
-      return;
-    }
-    CompletionStage<Set<Integer>> unreachable =
-        isLost() ? unreachable(probe) : CompletableFuture.completedStage(Set.of());
-    Stages.onSuccess(
-        unreachable,
-        brokers -> {
-          publish(isLost() ? new Status(false, brokers) : Status.IN_CONTACT);
-          home.timers().schedule(CHECK_MS, () -> check(probe));
-        });
-  }
-
-  private CompletionStage<Set<Integer>> unreachable(BrokerProbe probe) {
+  private CompletionStage<Void> check(Tasks tasks, BrokerProbe probe) {
     Set<Integer> silent = new TreeSet<>();
-    CompletableFuture<?>[] probes =
+    List<BrokerRegistration> probed =
         member.controller().image().brokers().values().stream()
-            .filter(broker -> !broker.isFenced() && broker.id() != config.nodeId())
-            .map(
-                broker ->
-                    probe
-                        .responds(broker)
-                        .thenApply(responds -> responds || silent.add(broker.id()))
-                        .toCompletableFuture())
-            .toArray(CompletableFuture<?>[]::new);
-    return CompletableFuture.allOf(probes).thenApply(_ -> Collections.unmodifiableSet(silent));
+            .filter(it -> !it.isFenced() && it.id() != config.nodeId() && isLost())
+            .toList();
+    return Stages.all(probed, it -> probe.responds(it).thenApply(is -> is || silent.add(it.id())))
+        .thenRun(
+            () -> {
+              if (!tasks.isClosed()) {
+                publish(
+                    isLost()
+                        ? new Status(false, Collections.unmodifiableSet(silent))
+                        : Status.IN_CONTACT);
+              }
+            });
   }
 
   private void publish(Status next) {
-    if (isStopped || next.equals(status)) {
+    if (next.equals(status)) {
       return;
     }
     status = next;

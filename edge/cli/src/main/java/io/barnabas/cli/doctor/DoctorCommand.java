@@ -17,6 +17,7 @@ import picocli.CommandLine.Mixin;
     description = {
       "Finds a lost quorum, brokers that are down, and offline or under-replicated partitions.",
       "Says why clients can't connect: goes to each broker's advertised address as a client does.",
+      "Names each node's unexpected failures, and its tasks that keep failing or have stopped.",
       "Looks at disks, settings, limits and the clock too. Run it where the clients are.",
       "The exit status is 1 if there is a fault."
     },
@@ -39,6 +40,7 @@ public final class DoctorCommand implements Callable<Integer> {
                   new AdvertisedAddresses(cluster, faults).findings(),
                   Settings.findings(cluster, faults),
                   new DiskSpace(cluster, faults).findings(),
+                  new BackgroundTasks(cluster, faults).findings(),
                   ThisMachine.findings())
               .flatMap(List::stream)
               .toList();

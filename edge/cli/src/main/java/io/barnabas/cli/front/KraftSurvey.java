@@ -8,6 +8,7 @@ import io.barnabas.client.admin.ConfigSource;
 import io.barnabas.client.metadata.ClusterView;
 import io.barnabas.client.metadata.TopicView;
 import io.barnabas.console.cluster.HealthReading;
+import io.barnabas.console.cluster.QuorumProbe;
 import io.barnabas.console.figures.ClusterHealth;
 import io.barnabas.console.figures.PartitionFaults.Affected;
 import io.barnabas.metadata.config.BrokerConfig;
@@ -22,7 +23,6 @@ import io.barnabas.metadata.image.KnownFeature;
 import io.barnabas.metadata.image.MetadataVersion;
 import io.barnabas.protocol.message.ApiVersionsRequest;
 import io.barnabas.protocol.message.ApiVersionsResponse;
-import io.barnabas.protocol.message.DescribeQuorumRequest;
 import io.barnabas.protocol.message.DescribeQuorumResponse;
 import io.barnabas.protocol.metadata.ConfigRecord;
 import io.barnabas.protocol.metadata.FeatureLevelRecord;
@@ -246,14 +246,7 @@ final class KraftSurvey {
   }
 
   private void readVoters() {
-    DescribeQuorumRequest.TopicData log =
-        new DescribeQuorumRequest.TopicData()
-            .topicName("__cluster_metadata")
-            .partitions(List.of(new DescribeQuorumRequest.PartitionData().partitionIndex(0)));
-    cluster
-        .askAny(new DescribeQuorumRequest().topics(List.of(log)), DescribeQuorumResponse.class)
-        .topics()
-        .stream()
+    cluster.askAny(QuorumProbe.request(), DescribeQuorumResponse.class).topics().stream()
         .flatMap(topic -> topic.partitions().stream())
         .flatMap(partition -> partition.currentVoters().stream())
         .forEach(voter -> voters.add(voter.replicaId()));

@@ -4,12 +4,11 @@ import io.barnabas.cli.Console;
 import io.barnabas.cli.TabTable;
 import io.barnabas.cli.ToolVersion;
 import io.barnabas.cli.UsageException;
+import io.barnabas.console.cluster.QuorumProbe;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.message.DescribeClusterRequest;
 import io.barnabas.protocol.message.DescribeClusterResponse;
 import io.barnabas.protocol.message.DescribeQuorumRequest;
-import io.barnabas.protocol.message.DescribeQuorumRequest.PartitionData;
-import io.barnabas.protocol.message.DescribeQuorumRequest.TopicData;
 import io.barnabas.protocol.message.DescribeQuorumResponse;
 import io.barnabas.protocol.message.DescribeQuorumResponse.ReplicaState;
 import io.barnabas.protocol.primitive.Uuid;
@@ -70,12 +69,7 @@ public final class DescribeAction implements Runnable {
 
   /** Asks for the state of the quorum. */
   public static DescribeQuorumRequest question() {
-    return new DescribeQuorumRequest()
-        .topics(
-            List.of(
-                new TopicData()
-                    .topicName("__cluster_metadata")
-                    .partitions(List.of(new PartitionData().partitionIndex(0)))));
+    return QuorumProbe.request();
   }
 
   private static boolean isOfLeader(DescribeQuorumResponse answer) {

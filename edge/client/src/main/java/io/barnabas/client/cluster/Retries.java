@@ -2,6 +2,7 @@ package io.barnabas.client.cluster;
 
 import io.barnabas.client.ClientException;
 import io.barnabas.environment.Shard;
+import io.barnabas.environment.task.Backoff;
 import io.barnabas.environment.task.Stages;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -19,13 +20,9 @@ import java.util.function.Supplier;
  * @param maxBackoffMs the longest pause ({@code retry.backoff.max.ms})
  */
 public record Retries(Shard shard, long backoffMs, long maxBackoffMs) {
-  private static final int JITTER_PERCENT = 20;
-
   /** The pause after so many failures in a row, a little different each time. */
   public long pauseMs(int failures) {
-    long pauseMs = Math.min(maxBackoffMs, backoffMs << Math.min(16, Math.max(0, failures - 1)));
-    int spread = (int) (pauseMs * JITTER_PERCENT / 100);
-    return pauseMs + shard.randomness().nextInt(2 * spread + 1) - spread;
+    return new Backoff(backoffMs, maxBackoffMs).pauseMs(failures, shard.randomness());
   }
 
   /**
@@ -49,7 +46,7 @@ public record Retries(Shard shard, long backoffMs, long maxBackoffMs) {
       int number,
       CompletableFuture<R> result) {
     Stages.whenDone(
-        work.get(),
+        Stages.attempt(work),
         (value, failure) -> {
           if (failure == null) {
             result.complete(value);

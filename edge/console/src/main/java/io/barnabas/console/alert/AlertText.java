@@ -34,6 +34,9 @@ final class AlertText {
       case CONTROLLER_DOWN -> "Controller %1$s is down: it does not fetch from the active one.";
       case DISK_FILLS -> "Low disk space: log directory %1$s has %2$d%% free.";
       case NEAR_LIMIT -> "The limit on %1$s is %2$d%% used. At 100%% this node refuses new ones.";
+      case TASK_FAILING -> "Task '%1$s' keeps failing or has stopped. barnabas doctor says more.";
+      case UNEXPECTED_FAILURE ->
+          "Unexpected failures in '%1$s': %2$,d. This node's log has the stack.";
       case REMOTE_STORAGE -> "Remote storage fails on this broker: %4$s";
       case MIRROR_FAILED -> "Failed partitions of mirror link %1$s on this broker: %2$,d. %4$s";
       case MIRROR_LINK -> "Mirror link %1$s has a problem, and retries: %4$s";
@@ -71,6 +74,8 @@ final class AlertText {
               finding.about().isEmpty()
                   ? "this broker can use the bucket."
                   : "topic %1$s has no remote storage failure of its own.";
+          case TASK_FAILING -> "task '%1$s' no longer fails or hangs.";
+          case UNEXPECTED_FAILURE -> "no unexpected failure in '%1$s' lately.";
           case MIRROR_FAILED -> "this broker leads no failed partition of mirror link %1$s.";
           case MIRROR_LINK -> "mirror link %1$s has no problem on this broker.";
           case MIRROR_LAG -> "mirror link %1$s no longer lags on this broker.";

@@ -24,6 +24,8 @@ final class ChineseAlertText {
       case CONTROLLER_DOWN -> "Controller %1$s 已宕机：未从活跃的 Controller 拉取元数据。";
       case DISK_FILLS -> "磁盘空间不足：日志目录 %1$s 仅剩 %2$d%%。";
       case REMOTE_STORAGE -> "此 Broker 的远程存储出错：%4$s";
+      case TASK_FAILING -> "后台任务“%1$s”持续失败或已停止，详情见 barnabas doctor。";
+      case UNEXPECTED_FAILURE -> "“%1$s”发生意外错误：%2$,d 次，堆栈见此节点的日志。";
       case NEAR_LIMIT -> "%1$s 已用到上限的 %2$d%%，达到 100%% 时此节点将拒绝新增。";
       case MIRROR_FAILED -> "镜像链路 %1$s 在此 Broker 上有 %2$,d 个分区失败。%4$s";
       case MIRROR_LINK -> "镜像链路 %1$s 出错，正在重试：%4$s";
@@ -55,6 +57,8 @@ final class ChineseAlertText {
           case DISK_FILLS -> "日志目录 %1$s 空间充足。";
           case REMOTE_STORAGE ->
               finding.about().isEmpty() ? "此 Broker 可以使用存储桶。" : "%1$s 自身已没有远程存储错误。";
+          case TASK_FAILING -> "后台任务“%1$s”不再失败或停滞。";
+          case UNEXPECTED_FAILURE -> "“%1$s”近期没有意外错误。";
           case NEAR_LIMIT -> "%1$s 的用量已低于上限的 80%%。";
           case MIRROR_FAILED -> "镜像链路 %1$s 在此 Broker 上没有失败的分区。";
           case MIRROR_LINK -> "镜像链路 %1$s 在此 Broker 上不再出错。";

@@ -23,6 +23,8 @@ record Finding(Kind kind, String about, long count, long seconds, String detail)
     REPLICA_UNWRITABLE(2, true),
     MIRROR_FAILED(1, true),
     CONTROLLER_DOWN(2, false),
+    TASK_FAILING(2, false),
+    UNEXPECTED_FAILURE(1, false),
     DISK_FILLS(2, false),
     REMOTE_STORAGE(2, false),
     MIRROR_LINK(3, false),

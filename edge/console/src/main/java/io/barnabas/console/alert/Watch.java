@@ -18,6 +18,7 @@ import io.barnabas.console.post.Notice;
 import io.barnabas.console.post.Post;
 import io.barnabas.console.web.BadRequestException;
 import io.barnabas.environment.Internal;
+import io.barnabas.environment.real.ProcessTasks;
 import java.io.IOException;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
@@ -170,6 +171,10 @@ public final class Watch implements AutoCloseable {
 
   /** To be called every five seconds. Waits for no disk and no database. */
   public void checkCluster() {
+    if (cluster instanceof ObservedNode) {
+      alerting.report(
+          TaskCheck.findings(ProcessTasks.defects(), ProcessTasks.troubles()), TaskCheck::checks);
+    }
     try {
       ClusterHealth health = new ClusterCheck(cluster, clients).read();
       alerting.report(ClusterCheck.findings(health), it -> ClusterCheck.checks(health, it));

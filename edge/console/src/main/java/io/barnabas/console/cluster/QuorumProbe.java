@@ -3,6 +3,7 @@ package io.barnabas.console.cluster;
 import static io.barnabas.console.figures.ClusterHealth.NO_CONTROLLER;
 
 import io.barnabas.console.figures.ClusterHealth.Quorum;
+import io.barnabas.environment.Internal;
 import io.barnabas.protocol.ApiKey;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.message.DescribeQuorumRequest;
@@ -35,14 +36,19 @@ public record QuorumProbe(Quorum state, int leaderId, List<Integer> votersDown) 
     return new QuorumProbe(state, NO_CONTROLLER, List.of());
   }
 
-  private static QuorumProbe ofKraft(BrokerProbe brokers) {
+  /** Asks for the state of the metadata log. */
+  @Internal
+  public static DescribeQuorumRequest request() {
     DescribeQuorumRequest.TopicData log =
         new DescribeQuorumRequest.TopicData()
             .topicName("__cluster_metadata")
             .partitions(List.of(new DescribeQuorumRequest.PartitionData().partitionIndex(0)));
+    return new DescribeQuorumRequest().topics(List.of(log));
+  }
+
+  private static QuorumProbe ofKraft(BrokerProbe brokers) {
     List<DescribeQuorumResponse> responses =
-        brokers.askSome(
-            new DescribeQuorumRequest().topics(List.of(log)), DescribeQuorumResponse.class);
+        brokers.askSome(request(), DescribeQuorumResponse.class);
     return responses.stream()
         .flatMap(response -> response.topics().stream())
         .flatMap(topic -> topic.partitions().stream())

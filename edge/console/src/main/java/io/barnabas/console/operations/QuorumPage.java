@@ -4,8 +4,8 @@ import io.barnabas.client.ClientException;
 import io.barnabas.client.Cluster;
 import io.barnabas.client.ServerErrorException;
 import io.barnabas.client.network.BrokerConnection;
+import io.barnabas.console.cluster.QuorumProbe;
 import io.barnabas.protocol.ApiKey;
-import io.barnabas.protocol.message.DescribeQuorumRequest;
 import io.barnabas.protocol.message.DescribeQuorumResponse;
 import io.barnabas.protocol.message.DescribeQuorumResponse.PartitionData;
 import io.barnabas.protocol.message.DescribeQuorumResponse.ReplicaState;
@@ -59,12 +59,8 @@ record QuorumPage(
   }
 
   private static PartitionData describe(BrokerConnection broker) {
-    var log =
-        new DescribeQuorumRequest.TopicData()
-            .topicName("__cluster_metadata")
-            .partitions(List.of(new DescribeQuorumRequest.PartitionData().partitionIndex(0)));
     DescribeQuorumResponse response =
-        broker.ask(new DescribeQuorumRequest().topics(List.of(log)), DescribeQuorumResponse.class);
+        broker.ask(QuorumProbe.request(), DescribeQuorumResponse.class);
     ServerErrorException.check(response.errorCode(), null);
     PartitionData quorum = response.topics().getFirst().partitions().getFirst();
     ServerErrorException.check(quorum.errorCode(), null);

@@ -1,5 +1,7 @@
 package io.barnabas.console.post;
 
+import io.barnabas.environment.task.Backoff;
+import io.barnabas.environment.task.Defects;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -18,8 +20,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class Courier implements AutoCloseable {
   private static final Logger log = LoggerFactory.getLogger(Courier.class);
-  private static final long FIRST_RETRY_MS = 1_000;
-  private static final long MAX_RETRY_MS = 30_000;
+  private static final Backoff RETRY = new Backoff(1_000, 30_000);
 
   /** A robot takes 20 messages a minute, and three nodes may share it. */
   private static final long ROBOT_PACE_MS = 10_000;
@@ -81,18 +82,19 @@ public final class Courier implements AutoCloseable {
   }
 
   private void serve(Channel channel) {
-    long retryMs = FIRST_RETRY_MS;
+    int failed = 0;
     try {
       for (Optional<Bundle> next = next(channel); next.isPresent(); next = next(channel)) {
         long waitMs;
         try {
           deliver(next.get());
-          retryMs = FIRST_RETRY_MS;
+          failed = 0;
           waitMs = paceMs(channel.kind());
         } catch (IOException | RuntimeException e) {
           note(channel, e);
-          waitMs = e instanceof RateLimitedException limited ? limited.retryAfterMs() : retryMs;
-          retryMs = Math.min(2 * retryMs, MAX_RETRY_MS);
+          failed++;
+          waitMs =
+              e instanceof RateLimitedException it ? it.retryAfterMs() : RETRY.nominalMs(failed);
         }
         pause.await(closed, waitMs);
       }
@@ -139,7 +141,7 @@ public final class Courier implements AutoCloseable {
     List<String> left = deferred;
     try {
       for (int attempt = 0; attempt < DEFERRED_ATTEMPTS && !left.isEmpty(); attempt++) {
-        pause.await(closed, MAX_RETRY_MS);
+        pause.await(closed, RETRY.maxMs());
         if (closed.getCount() == 0 || !outbox.channels().contains(bundle.channel())) {
           return;
         }
@@ -168,6 +170,12 @@ public final class Courier implements AutoCloseable {
         failure instanceof IOException
             ? String.valueOf(failure.getMessage())
             : failure.getClass().getName();
+    if (Defects.isDefect(failure)) {
+      // Its message may quote the channel's address, which is a secret.
+      RuntimeException masked = new RuntimeException(reason);
+      masked.setStackTrace(failure.getStackTrace());
+      Defects.report("alert delivery", masked);
+    }
     if (failures.put(channel, reason) == null) {
       log.warn("Alert delivery to {} failed, retrying: {}", channel, reason);
     }

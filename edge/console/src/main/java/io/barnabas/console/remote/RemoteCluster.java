@@ -13,6 +13,7 @@ import io.barnabas.console.figures.ClusterFigures;
 import io.barnabas.console.figures.ConsoleMemory;
 import io.barnabas.console.figures.ObservedCluster;
 import io.barnabas.environment.Internal;
+import io.barnabas.environment.task.Defects;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -78,6 +79,7 @@ public final class RemoteCluster implements ObservedCluster, AutoCloseable {
       view = growth.sample(clients);
       trouble = "";
     } catch (RuntimeException e) {
+      Defects.check(e);
       trouble = Objects.requireNonNullElse(e.getMessage(), e.toString());
     }
     return growth.last();

@@ -1,17 +1,15 @@
 package io.barnabas.console.web;
 
 import io.barnabas.client.ClientException;
+import io.barnabas.environment.task.Defects;
 import io.barnabas.http.EventWriter;
 import io.barnabas.http.Exchange;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.ByteBuffer;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Sends each kind of {@link Answer}. */
 final class AnswerWriter {
-  private static final Logger log = LoggerFactory.getLogger(WebServer.class);
 
   private AnswerWriter() {}
 
@@ -56,7 +54,7 @@ final class AnswerWriter {
     } catch (ClientException | BadRequestException e) {
       events.tell("failed", String.valueOf(e.getMessage()));
     } catch (RuntimeException defect) {
-      log.warn("A stream of events failed", defect);
+      Defects.report(defect);
       events.tell("failed", defect.toString());
     }
   }

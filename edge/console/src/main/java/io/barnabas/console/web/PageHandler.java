@@ -14,15 +14,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Takes a visitor's request through the guard, the login and the limits to its route. A path that
  * no route knows and that is no file gets the pages' document, which knows what to show.
  */
 final class PageHandler implements HttpServer.Handler {
-  private static final Logger log = LoggerFactory.getLogger(WebServer.class);
 
   private final Routes first;
   private final Supplier<Routes> maker;
@@ -124,9 +121,9 @@ final class PageHandler implements HttpServer.Handler {
       return Answer.refusal(400, String.valueOf(e.getMessage()));
     } catch (ClientException e) {
       return Answer.refusal(422, String.valueOf(e.getMessage()));
-    } catch (IOException | RuntimeException defect) {
-      log.warn("{} {} failed", head.method(), head.path(), defect);
-      return Answer.refusal(500, "this failed, and the broker's log says more: " + defect);
+    } catch (IOException | RuntimeException failure) {
+      Exchange.logFailure(head, failure);
+      return Answer.refusal(500, "this failed, and the broker's log says more: " + failure);
     }
   }
 

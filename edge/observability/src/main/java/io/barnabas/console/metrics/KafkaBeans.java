@@ -4,6 +4,8 @@ import io.barnabas.console.figures.ObservedBroker;
 import io.barnabas.console.figures.PartitionFigures;
 import io.barnabas.console.figures.RequestFigures;
 import io.barnabas.console.figures.ShareFigures;
+import io.barnabas.environment.real.BlockingTask;
+import io.barnabas.environment.task.Defects;
 import io.barnabas.observability.metrics.MetricType;
 import io.barnabas.observability.metrics.Samples;
 import java.lang.management.ManagementFactory;
@@ -11,10 +13,6 @@ import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.ScheduledFuture;
-import java.util.concurrent.TimeUnit;
 import java.util.function.ToLongFunction;
 import java.util.regex.Pattern;
 import javax.management.JMException;
@@ -36,36 +34,33 @@ public final class KafkaBeans implements AutoCloseable {
   private final ObservedBroker broker;
   private final MBeanServer server = ManagementFactory.getPlatformMBeanServer();
   private final Map<String, MetricBean> beans = new HashMap<>();
-  private final ScheduledExecutorService thread =
-      Executors.newSingleThreadScheduledExecutor(
-          Thread.ofPlatform().daemon().name("mbeans").factory());
+  private final BlockingTask renewals;
+  private boolean isClosed;
 
   private KafkaBeans(ObservedBroker broker) {
     this.broker = broker;
+    Defects.guard(this::renew);
+    long stepMs = MovingRate.STEP_SECONDS * 1000L;
+    Thread.Builder threads = Thread.ofPlatform().daemon().name("mbeans");
+    renewals = new BlockingTask(threads, "MBean renewal", stepMs, stepMs, this::renew);
   }
 
   /** Registers the MBeans of a broker, and renews them from now on. */
   public static KafkaBeans start(ObservedBroker broker) {
-    KafkaBeans beans = new KafkaBeans(broker);
-    beans.renew();
-    ScheduledFuture<?> _ =
-        beans.thread.scheduleWithFixedDelay(
-            beans::renew, MovingRate.STEP_SECONDS, MovingRate.STEP_SECONDS, TimeUnit.SECONDS);
-    return beans;
+    return new KafkaBeans(broker);
   }
 
-  private void renew() {
-    try {
-      Renewal renewal = new Renewal();
-      KafkaMetrics.tell(broker.figures(), renewal);
-      ShareFigures shares = broker.shares();
-      if (!shares.equals(ShareFigures.NONE)) {
-        new ShareMetrics(shares, renewal).tell();
-      }
-      renewal.removeOthers();
-    } catch (RuntimeException e) {
-      log.warn("The MBeans could not be renewed", e);
+  private synchronized void renew() {
+    if (isClosed) {
+      return;
     }
+    Renewal renewal = new Renewal();
+    KafkaMetrics.tell(broker.figures(), renewal);
+    ShareFigures shares = broker.shares();
+    if (!shares.equals(ShareFigures.NONE)) {
+      new ShareMetrics(shares, renewal).tell();
+    }
+    renewal.removeOthers();
   }
 
   /** One round: what is told is there afterwards, and nothing else. */
@@ -194,9 +189,9 @@ public final class KafkaBeans implements AutoCloseable {
   }
 
   @Override
-  public void close() {
-    // After a renewal that is under way, or that would register its MBeans again.
-    thread.close();
+  public synchronized void close() {
+    isClosed = true;
+    renewals.close();
     beans.keySet().forEach(this::unregister);
     beans.clear();
   }

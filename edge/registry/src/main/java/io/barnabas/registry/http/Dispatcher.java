@@ -22,15 +22,12 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Semaphore;
 import java.util.regex.Pattern;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Takes a request through the guard, authentication and the limits to its route. Slow senders can
  * delay other large bodies, but no small one.
  */
 final class Dispatcher implements HttpServer.Handler {
-  private static final Logger log = LoggerFactory.getLogger(Dispatcher.class);
 
   /** A body of this size needs no turn: the number of connections bounds them. */
   private static final int SMALL_BYTES = 16 << 10;
@@ -228,7 +225,7 @@ final class Dispatcher implements HttpServer.Handler {
   }
 
   private static HttpError internal(Exchange exchange, Throwable failure) {
-    log.warn("{} failed", exchange.head().path(), failure);
+    Exchange.logFailure(exchange.head(), failure);
     return new HttpError(500, "Internal error; the broker's log has the cause");
   }
 

@@ -29,7 +29,7 @@ final class RecordStream {
   private final ReadOptions options;
   private final StreamPosition position;
   private final EventWriter events;
-  private final Backoff backoff = new Backoff();
+  private final Pauses pauses = new Pauses();
   private Set<Integer> unavailable = Set.of();
   private boolean isBehind;
 
@@ -51,10 +51,10 @@ final class RecordStream {
     try {
       while (true) {
         if (round()) {
-          backoff.reset();
+          pauses.reset();
         } else {
           events.heartbeatIfDue();
-          backoff.pause();
+          pauses.pause();
         }
       }
     } catch (HttpError e) {
@@ -136,7 +136,7 @@ final class RecordStream {
     while (route.quotas().charge(request.caller(), QuotaKey.FETCHED_BYTES, 0) > 0) {
       authorize();
       events.heartbeatIfDue();
-      backoff.pause();
+      pauses.pause();
     }
   }
 

@@ -7,6 +7,7 @@ import io.barnabas.client.Cluster;
 import io.barnabas.client.ServerErrorException;
 import io.barnabas.environment.Internal;
 import io.barnabas.environment.StateMemory;
+import io.barnabas.environment.task.Backoff;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.registry.store.LogFollower.View;
 import io.barnabas.registry.store.SchemaRecord.Noop;
@@ -195,7 +196,7 @@ public final class SchemaLog {
       if (deadline.hasPassed()) {
         throw outcomeUnknown(failure);
       }
-      Deadline.pauseMs(Math.min(RETRY_MS, 1L << Math.min(attempt, 6)));
+      Deadline.pauseMs(new Backoff(1, RETRY_MS).nominalMs(attempt + 1));
       route = view.route();
       if (attempt % 10 == 0) {
         revealSequence(route, proposal.reader());

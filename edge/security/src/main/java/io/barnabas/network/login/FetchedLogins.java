@@ -20,7 +20,7 @@ interface FetchedLogins extends ClientLogins {
             () -> {
               try {
                 begun.complete(fetch(host));
-              } catch (LoginRefusedException | RuntimeException e) {
+              } catch (Throwable e) {
                 begun.completeExceptionally(e);
               }
             });

@@ -2,6 +2,7 @@ package io.barnabas.network.login;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.barnabas.environment.task.Backoff;
 import io.barnabas.environment.text.UserText;
 import io.barnabas.network.tls.JdkTls;
 import io.barnabas.network.tls.TlsSettings;
@@ -37,8 +38,7 @@ public final class OAuthEndpoint {
   private final @Nullable SSLSocketFactory tls;
   private final int connectTimeoutMs;
   private final int readTimeoutMs;
-  private final int backoffMs;
-  private final int maxBackoffMs;
+  private final Backoff backoff;
 
   /**
    * @param urlSetting the name of the setting that has the address
@@ -56,8 +56,10 @@ public final class OAuthEndpoint {
     tls = hasOwnTls ? JdkTls.load(TlsSettings.from(options::get)).socketFactory() : null;
     connectTimeoutMs = millis(settings, "sasl.login.connect.timeout.ms", TIMEOUT_MS);
     readTimeoutMs = millis(settings, "sasl.login.read.timeout.ms", TIMEOUT_MS);
-    backoffMs = Math.max(1, millis(settings, retryPrefix + "retry.backoff.ms", 100));
-    maxBackoffMs = millis(settings, retryPrefix + "retry.backoff.max.ms", 10_000);
+    backoff =
+        new Backoff(
+            Math.max(1, millis(settings, retryPrefix + "retry.backoff.ms", 100)),
+            millis(settings, retryPrefix + "retry.backoff.max.ms", 10_000));
   }
 
   private static URL url(String setting, String text) {
@@ -124,7 +126,7 @@ public final class OAuthEndpoint {
   /** The pause doubles, and the maximum bounds all attempts together, as in Kafka. */
   private String withRetries(Request request) throws IOException {
     long startNs = System.nanoTime();
-    for (long pauseMs = backoffMs; ; pauseMs *= 2) {
+    for (int attempt = 1; ; attempt++) {
       HttpURLConnection http = open();
       int status = 0;
       try {
@@ -135,14 +137,14 @@ public final class OAuthEndpoint {
         }
         return read(http.getInputStream());
       } catch (IOException e) {
-        long leftMs = maxBackoffMs - TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNs);
+        long leftMs = backoff.maxMs() - TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNs);
         if (!isTransient(status) || e.getCause() instanceof CertificateException) {
           throw new RefusalException(e);
         }
         if (leftMs <= 0) {
           throw e;
         }
-        pause(Math.min(pauseMs, leftMs));
+        pause(Math.min(backoff.nominalMs(attempt), leftMs));
       } finally {
         http.disconnect();
       }

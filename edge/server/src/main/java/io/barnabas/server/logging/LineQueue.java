@@ -1,5 +1,6 @@
 package io.barnabas.server.logging;
 
+import io.barnabas.environment.task.Defects;
 import io.barnabas.observability.logging.LogFormat;
 import io.barnabas.observability.logging.LogLevel;
 import java.util.ArrayDeque;
@@ -65,17 +66,25 @@ final class LineQueue {
   private void writeAll() {
     try {
       for (byte[] line = take(); line != null; line = take()) {
-        if (destination.write(line)) {
-          reportDropped();
-        } else {
-          dropped.incrementAndGet();
-        }
+        write(line);
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     } finally {
       destination.close();
     }
+  }
+
+  private void write(byte[] line) {
+    try {
+      if (destination.write(line)) {
+        reportDropped();
+        return;
+      }
+    } catch (RuntimeException defect) {
+      Defects.report("log writer", defect);
+    }
+    dropped.incrementAndGet();
   }
 
   private void reportDropped() {

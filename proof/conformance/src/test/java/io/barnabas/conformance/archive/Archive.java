@@ -1,7 +1,7 @@
 package io.barnabas.conformance.archive;
 
-import io.barnabas.property.ProcessLogs;
 import io.barnabas.conformance.broker.Command;
+import io.barnabas.property.ProcessLogs;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

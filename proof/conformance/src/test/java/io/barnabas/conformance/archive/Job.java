@@ -1,8 +1,8 @@
 package io.barnabas.conformance.archive;
 
-import io.barnabas.property.ProcessLogs;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.barnabas.property.ProcessLogs;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

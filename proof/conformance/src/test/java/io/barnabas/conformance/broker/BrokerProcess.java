@@ -1,6 +1,5 @@
 package io.barnabas.conformance.broker;
 
-import java.util.concurrent.atomic.AtomicInteger;
 import java.io.Closeable;
 import java.io.IOException;
 import java.net.Socket;
@@ -8,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;

@@ -1,12 +1,13 @@
 package io.barnabas.conformance.broker;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import java.util.List;
+
 import io.barnabas.property.ProcessLogs;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.ExtensionContext.Namespace;
 import org.junit.jupiter.api.extension.ParameterContext;

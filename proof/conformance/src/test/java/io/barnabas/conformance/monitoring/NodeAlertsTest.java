@@ -208,6 +208,24 @@ class NodeAlertsTest {
         """);
   }
 
+  @Test
+  void failuresOfBackgroundTasksFireTheirRulesUntilTheyAreOver() throws Exception {
+    play(
+        """
+        rule_files: ['%s']
+        tests:
+          - interval: 1m
+            input_series:
+              - {series: barnabas_tasks_recentlyfailedcount, values: '0 1x3 0x9'}
+              - {series: barnabas_tasks_failingcount, values: '0x14'}
+              - {series: barnabas_tasks_stoppedcount, values: '0x5 1x3 0x4'}
+            promql_expr_test:
+              - {expr: 'count(ALERTS{alertstate="firing",alertname="BarnabasUnexpectedFailure"})', eval_time: 2m, exp_samples: [{value: 1}]}
+              - {expr: 'count(ALERTS{alertstate="firing",alertname="BarnabasTaskFailing"})', eval_time: 8m, exp_samples: [{value: 1}]}
+              - {expr: 'count(ALERTS)', eval_time: 12m, exp_samples: []}
+        """);
+  }
+
   /** {@code ShareConsumerTest} shows that a broker reports this series. */
   @Test
   void blockedDeadLettersFireTheirRuleAfterFiveMinutesAndUntilTheyAreWritten() throws Exception {

@@ -17,6 +17,8 @@ const places = {
   MORE_GROUPS_BEHIND: '/groups',
   HISTORY_FAILED: '/alerts',
   REMOTE_STORAGE: '/alerts',
+  TASK_FAILING: '/alerts',
+  UNEXPECTED_FAILURE: '/alerts',
   MIRROR_FAILED: '/mirrors',
   MIRROR_LINK: '/mirrors',
   MIRROR_LAG: '/mirrors',

@@ -1,23 +1,23 @@
 package io.barnabas.registry.proxy;
 
 import io.barnabas.client.ClientException;
+import io.barnabas.environment.task.Backoff;
 import io.barnabas.registry.http.HttpError;
 import java.time.Duration;
 import java.util.function.Supplier;
 
 /** Waits between attempts, a little longer each time. One thread. */
-final class Backoff {
+final class Pauses {
   /** Long enough for a new leader after a node has died. */
   static final Duration PATIENCE = Duration.ofSeconds(20);
 
-  private static final int FIRST_MS = 10;
-  private static final int LONGEST_MS = 500;
+  private static final Backoff BACKOFF = new Backoff(10, 500);
 
-  private int pauseMs = FIRST_MS;
+  private int count;
 
   /** The result of the first attempt that has no retriable failure. */
   static <T> T retry(Supplier<T> attempt) {
-    Backoff backoff = new Backoff();
+    Pauses pauses = new Pauses();
     long endNs = System.nanoTime() + PATIENCE.toNanos();
     while (true) {
       try {
@@ -26,15 +26,14 @@ final class Backoff {
         if (!e.isRetriable() || System.nanoTime() - endNs > 0) {
           throw e;
         }
-        backoff.pause();
+        pauses.pause();
       }
     }
   }
 
   void pause() {
     try {
-      Thread.sleep(pauseMs);
-      pauseMs = Math.min(LONGEST_MS, 2 * pauseMs);
+      Thread.sleep(BACKOFF.nominalMs(++count));
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new HttpError(503, "The server is shutting down");
@@ -42,6 +41,6 @@ final class Backoff {
   }
 
   void reset() {
-    pauseMs = FIRST_MS;
+    count = 0;
   }
 }

@@ -1,0 +1,95 @@
+package io.barnabas.broker.handler;
+
+import static io.barnabas.metadata.acl.ResourceType.CLUSTER;
+import static io.barnabas.metadata.acl.ResourceType.CLUSTER_NAME;
+
+import io.barnabas.broker.cluster.ActiveController;
+import io.barnabas.broker.request.ApiHandler;
+import io.barnabas.broker.request.Call;
+import io.barnabas.console.figures.TaskStatus;
+import io.barnabas.environment.Internal;
+import io.barnabas.environment.task.Stages;
+import io.barnabas.metadata.acl.Operation;
+import io.barnabas.protocol.ErrorCode;
+import io.barnabas.protocol.channel.ChannelSettings;
+import io.barnabas.protocol.channel.RequestChannel;
+import io.barnabas.protocol.message.DescribeClusterRequest;
+import io.barnabas.protocol.message.DescribeClusterResponse;
+import io.barnabas.quorum.QuorumStore;
+import java.net.InetSocketAddress;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.stream.Stream;
+
+/**
+ * Answers requests for a {@link TaskStatus}. Clients seldom reach the listener of a dedicated
+ * controller, so a broker asks it for them.
+ *
+ * @param needed on the cluster
+ * @param controllers empty where requests are not passed on
+ * @param others serves every other DescribeCluster
+ */
+@Internal
+public record TaskStatusHandler(
+    int nodeId,
+    Operation needed,
+    Optional<ActiveController> controllers,
+    ApiHandler<DescribeClusterRequest> others)
+    implements ApiHandler<DescribeClusterRequest> {
+  private static final int TIMEOUT_MS = 5_000;
+
+  @Override
+  public void handle(Call<DescribeClusterRequest> call) {
+    OptionalInt asked = TaskStatus.nodeAskedIn(call.request());
+    if (asked.isEmpty()) {
+      others.handle(call);
+    } else if (!call.rights().allow(needed, CLUSTER, CLUSTER_NAME)) {
+      call.answer(
+          refusal(
+              ErrorCode.CLUSTER_AUTHORIZATION_FAILED, "it needs " + needed + " on the cluster"));
+    } else if (asked.getAsInt() == nodeId) {
+      call.answer(TaskStatus.ofThisProcess().response());
+    } else {
+      passOn(call, asked.getAsInt());
+    }
+  }
+
+  private void passOn(Call<DescribeClusterRequest> call, int controller) {
+    Optional<InetSocketAddress> address = controllers.flatMap(it -> addressOf(it, controller));
+    if (address.isEmpty()) {
+      call.answer(refusal(ErrorCode.UNKNOWN_CONTROLLER_ID, "it is no registered controller"));
+      return;
+    }
+    RequestChannel channel =
+        new RequestChannel(
+            call.shard(),
+            controllers.orElseThrow().transport(),
+            address.get(),
+            ChannelSettings.of("doctor"));
+    // A controller that does not know the tag answers as to any request for controllers.
+    DescribeClusterRequest request = TaskStatus.request(controller).endpointType((byte) 2);
+    Stages.whenDone(
+        channel.ask(request, request.highestVersion(), DescribeClusterResponse.class, TIMEOUT_MS),
+        (response, failure) -> {
+          call.answer(
+              failure != null
+                  ? refusal(ErrorCode.NETWORK_EXCEPTION, "broker " + nodeId + " does not reach it")
+                  : new DescribeClusterResponse()
+                      .errorCode(response.errorCode())
+                      .unknownTaggedFields(response.unknownTaggedFields()));
+          channel.close();
+        });
+  }
+
+  private static Optional<InetSocketAddress> addressOf(ActiveController controllers, int id) {
+    return Stream.ofNullable(controllers.image().controllers().get(id))
+        .flatMap(it -> it.endPoints().stream())
+        .filter(it -> it.name().equals(((QuorumStore) controllers.store()).listenerName()))
+        .map(it -> InetSocketAddress.createUnresolved(it.host(), it.port()))
+        .findFirst();
+  }
+
+  private static DescribeClusterResponse refusal(ErrorCode error, String message) {
+    return new DescribeClusterResponse().errorCode(error.code()).errorMessage(message);
+  }
+}

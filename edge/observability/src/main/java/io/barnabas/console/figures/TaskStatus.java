@@ -1,0 +1,78 @@
+package io.barnabas.console.figures;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.barnabas.environment.Internal;
+import io.barnabas.environment.real.ProcessTasks;
+import io.barnabas.environment.task.Supervisor.Trouble;
+import io.barnabas.protocol.message.DescribeClusterRequest;
+import io.barnabas.protocol.message.DescribeClusterResponse;
+import io.barnabas.protocol.primitive.RawTaggedField;
+import java.nio.ByteBuffer;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.stream.Stream;
+
+/**
+ * What a node tells of its background work. As {@link RemoteStatus}, it is a tagged field: of
+ * DescribeCluster, which controllers serve too. The request's field has the node's id.
+ *
+ * @param lines a sentence each, after {@link #PAST} if it is over
+ */
+@Internal
+public record TaskStatus(List<String> lines) {
+  public static final String PAST = "past ";
+  private static final int TAG = 10_000;
+
+  public static TaskStatus ofThisProcess() {
+    return new TaskStatus(
+        Stream.concat(
+                ProcessTasks.troubles().stream().map(TaskStatus::line),
+                ProcessTasks.defects().stream().map(TaskStatus::line))
+            .toList());
+  }
+
+  private static String line(Trouble it) {
+    return it.hasStopped()
+        ? "task '%s' has stopped: it is overdue by %d s.".formatted(it.task(), it.forMs() / 1000)
+        : "task '%s' keeps failing, %d times in %d s: %.300s"
+            .formatted(it.task(), it.failures(), it.forMs() / 1000, it.error())
+            .replaceAll("\\p{Cc}", " ");
+  }
+
+  private static String line(ProcessTasks.Seen it) {
+    return "%sunexpected failures in '%s': %d, the last about %d s ago. Its log has the stack."
+        .formatted(it.isRecent() ? "" : PAST, it.task(), it.count(), it.secondsAgo());
+  }
+
+  public static DescribeClusterRequest request(int node) {
+    return new DescribeClusterRequest()
+        .unknownTaggedFields(
+            List.of(new RawTaggedField(TAG, ByteBuffer.allocate(Integer.BYTES).putInt(0, node))));
+  }
+
+  /** Empty for an ordinary DescribeCluster. */
+  public static OptionalInt nodeAskedIn(DescribeClusterRequest request) {
+    return fieldIn(request.unknownTaggedFields())
+        .filter(it -> it.remaining() == Integer.BYTES)
+        .map(it -> OptionalInt.of(it.getInt()))
+        .orElse(OptionalInt.empty());
+  }
+
+  public DescribeClusterResponse response() {
+    return new DescribeClusterResponse()
+        .unknownTaggedFields(
+            List.of(new RawTaggedField(TAG, UTF_8.encode(String.join("\n", lines)))));
+  }
+
+  /** Empty from Kafka, and from Barnabas before 0.4. */
+  public static Optional<TaskStatus> in(DescribeClusterResponse response) {
+    return fieldIn(response.unknownTaggedFields())
+        .map(it -> new TaskStatus(UTF_8.decode(it).toString().lines().toList()));
+  }
+
+  private static Optional<ByteBuffer> fieldIn(List<RawTaggedField> fields) {
+    return fields.stream().filter(it -> it.tag() == TAG).findFirst().map(it -> it.bytes().slice());
+  }
+}
