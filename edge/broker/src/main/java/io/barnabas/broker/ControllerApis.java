@@ -54,7 +54,8 @@ final class ControllerApis {
                               it.quorum().orElseThrow().listenerName(),
                               it.quorum().orElseThrow()::leaderId,
                               it.image())))
-              .needs(ALTER, CLUSTER),
+              .needs(ALTER, CLUSTER)
+              .needs(CLUSTER_ACTION, CLUSTER),
           controller(
                   ApiKey.BROKER_REGISTRATION,
                   it ->

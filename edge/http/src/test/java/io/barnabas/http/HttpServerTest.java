@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.barnabas.environment.task.Defects;
 import io.barnabas.network.tls.TlsContext;
 import io.barnabas.network.tls.TlsSettings;
 import io.barnabas.network.tls.issue.Authority;
@@ -292,6 +293,9 @@ class HttpServerTest {
     assertThat(rest(send(request("GET /defect"))))
         .startsWith("HTTP/1.1 500")
         .doesNotContain("a defect");
+    assertThat(Defects.drain())
+        .singleElement()
+        .hasToString("java.lang.IllegalStateException: a defect");
   }
 
   @Test

@@ -45,8 +45,15 @@ public record Retries(Shard shard, long backoffMs, long maxBackoffMs) {
       long deadlineNs,
       int number,
       CompletableFuture<R> result) {
+    CompletionStage<R> attempt;
+    try {
+      attempt = work.get();
+    } catch (RuntimeException e) {
+      result.completeExceptionally(ClientException.of(e));
+      return;
+    }
     Stages.whenDone(
-        Stages.attempt(work),
+        attempt,
         (value, failure) -> {
           if (failure == null) {
             result.complete(value);

@@ -181,10 +181,10 @@ public final class Topics {
 
   private void renewNow() {
     renewing = false;
-    Stages.whenDone(
+    Stages.onFailure(
         refresh(),
-        (ignored, failure) -> {
-          if (failure != null && ClientException.of(failure).isRetriable()) {
+        failure -> {
+          if (ClientException.of(failure).isRetriable()) {
             renew();
           }
         });

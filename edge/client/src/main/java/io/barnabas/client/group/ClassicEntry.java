@@ -8,7 +8,6 @@ import io.barnabas.client.group.ClientSubscription.Former;
 import io.barnabas.client.group.assignor.Assignor;
 import io.barnabas.client.group.assignor.StandardAssignor;
 import io.barnabas.client.group.assignor.WireAssignor;
-import io.barnabas.environment.task.Stages;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.message.JoinGroupRequest;
 import io.barnabas.protocol.message.JoinGroupRequest.JoinGroupRequestProtocol;
@@ -21,6 +20,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executors;
 import java.util.function.Consumer;
 
 /** Gets a member into the next generation of a classic group: JoinGroup, then SyncGroup. */
@@ -76,30 +76,16 @@ final class ClassicEntry {
         config.assignors().stream()
             .map(assignor -> protocol(assignor, topics, former, owned))
             .toList();
-    CompletableFuture<JoinGroupResponse> joined = new CompletableFuture<>();
-    Stages.whenDone(
-        join(memberId, protocols),
-        (response, failure) -> {
-          if (failure != null) {
-            joined.completeExceptionally(ClientException.of(failure));
-          } else if (response.errorCode() == ErrorCode.MEMBER_ID_REQUIRED.code()) {
-            onName.accept(response.memberId());
-            Stages.whenDone(
-                join(response.memberId(), protocols), (second, why) -> settle(joined, second, why));
-          } else {
-            joined.complete(response);
-          }
-        });
-    return joined.thenCompose(this::sync);
-  }
-
-  private static <R> void settle(
-      CompletableFuture<R> result, R value, @org.jspecify.annotations.Nullable Throwable failure) {
-    if (failure == null) {
-      result.complete(value);
-    } else {
-      result.completeExceptionally(ClientException.of(failure));
-    }
+    return join(memberId, protocols)
+        .thenCompose(
+            response -> {
+              if (response.errorCode() != ErrorCode.MEMBER_ID_REQUIRED.code()) {
+                return CompletableFuture.completedStage(response);
+              }
+              onName.accept(response.memberId());
+              return join(response.memberId(), protocols);
+            })
+        .thenCompose(this::sync);
   }
 
   /** The answer comes when all members have joined, so it may take as long as they may. */
@@ -132,7 +118,7 @@ final class ClassicEntry {
     boolean sticky = assignor == StandardAssignor.STICKY;
     ByteBuffer userData = sticky ? StickyUserData.write(former) : null;
     if (assignor instanceof WireAssignor encoding) {
-      userData = encoding.userData(topics);
+      userData = ClassicShares.ask(() -> encoding.userData(topics));
     }
     Former told = new Former(assignor.isCooperative() ? owned : List.of(), former.generation());
     return new JoinGroupRequestProtocol()
@@ -161,9 +147,11 @@ final class ClassicEntry {
         .thenApply(
             synced -> {
               if (assignor instanceof WireAssignor encoding && synced.assignment().hasRemaining()) {
-                encoding.onAssignment(
-                    synced.assignment().duplicate(),
-                    new Committer(joined.memberId(), joined.generationId(), config.instanceId()));
+                Committer self =
+                    new Committer(joined.memberId(), joined.generationId(), config.instanceId());
+                ClassicShares.ask(
+                    Executors.callable(
+                        () -> encoding.onAssignment(synced.assignment().duplicate(), self)));
               }
               return new Entered(
                   joined.memberId(),

@@ -1,5 +1,6 @@
 package io.barnabas.client.group;
 
+import io.barnabas.client.ClientException;
 import io.barnabas.client.TopicPartition;
 import io.barnabas.client.group.assignor.Assignor;
 import io.barnabas.client.group.assignor.MemberSubscription;
@@ -13,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.Callable;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.Collectors;
 
@@ -50,12 +52,22 @@ final class ClassicShares {
         .thenApply(
             counts -> {
               countsAssigned = counts;
-              Map<String, List<TopicPartition>> shares = assignor.assign(counts, subscriptions);
+              Map<String, List<TopicPartition>> shares =
+                  ask(() -> assignor.assign(counts, subscriptions));
               return subscriptions.stream()
                   .map(MemberSubscription::memberId)
                   .map(member -> assignment(member, shares.getOrDefault(member, List.of())))
                   .toList();
             });
+  }
+
+  /** Calls an assignor. It may be the application's, so what it throws is no defect of ours. */
+  static <R> R ask(Callable<R> assignor) {
+    try {
+      return assignor.call();
+    } catch (Exception | AssertionError | LinkageError e) {
+      throw ClientException.of(e);
+    }
   }
 
   private CompletionStage<List<SyncGroupRequestAssignment>> assignEncoded(
@@ -69,7 +81,7 @@ final class ClassicShares {
                       .filter(topic -> topic.error() == ErrorCode.NONE)
                       .collect(
                           Collectors.toMap(TopicView::name, topic -> topic.partitions().size()));
-              return assignor.assignEncoded(cluster, members).entrySet().stream()
+              return ask(() -> assignor.assignEncoded(cluster, members)).entrySet().stream()
                   .map(
                       share ->
                           new SyncGroupRequestAssignment()

@@ -2,6 +2,7 @@ package io.barnabas.client.network;
 
 import io.barnabas.client.ClientConfig;
 import io.barnabas.client.ClientException;
+import io.barnabas.environment.Internal;
 import io.barnabas.environment.Shard;
 import io.barnabas.environment.Transport;
 import io.barnabas.environment.real.SelectorShard;
@@ -14,6 +15,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
@@ -73,15 +75,7 @@ public final class ClientLoop implements AutoCloseable {
         tell(
             () -> {
               try {
-                Stages.whenDone(
-                    work.get(),
-                    (value, failure) -> {
-                      if (failure == null) {
-                        result.complete(value);
-                      } else {
-                        result.completeExceptionally(ClientException.of(failure));
-                      }
-                    });
+                forward(work.get(), result, ClientException::of);
               } catch (RuntimeException e) {
                 result.completeExceptionally(ClientException.of(e));
               }
@@ -97,8 +91,27 @@ public final class ClientLoop implements AutoCloseable {
     CompletableFuture<R> result = new LoopFuture<>(shard);
     Runnable fail = () -> result.completeExceptionally(closed());
     atEnd.add(fail);
-    Stages.whenDone(result, (ignored2, ignored3) -> atEnd.remove(fail));
+    // Its holder may fail it with anything, which is no defect.
+    Stages.runAfter(result.handle((value, failure) -> null), () -> atEnd.remove(fail));
     return result;
+  }
+
+  /** Completes the target as the stage completes, but with the failure explained. */
+  @Internal
+  public static <R> CompletableFuture<R> forward(
+      CompletionStage<R> stage,
+      CompletableFuture<R> target,
+      Function<Throwable, ClientException> explain) {
+    Stages.whenDone(
+        stage,
+        (value, failure) -> {
+          if (failure == null) {
+            target.complete(value);
+          } else {
+            target.completeExceptionally(explain.apply(failure));
+          }
+        });
+    return target;
   }
 
   /** Gives the loop a task; false if the loop has ended. */

@@ -3,7 +3,6 @@ package io.barnabas.client.network;
 import io.barnabas.client.ClientException;
 import io.barnabas.environment.Shard;
 import io.barnabas.environment.Transport;
-import io.barnabas.environment.task.Stages;
 import io.barnabas.protocol.ApiKey;
 import io.barnabas.protocol.Message;
 import io.barnabas.protocol.channel.ChannelSettings;
@@ -66,17 +65,8 @@ public final class Connections {
   /** The same, but failures say what is wrong. */
   private static <R> CompletionStage<R> explained(
       ApiKey api, BrokerAddress broker, CompletionStage<R> answer) {
-    CompletableFuture<R> explained = new CompletableFuture<>();
-    Stages.whenDone(
-        answer,
-        (message, failure) -> {
-          if (failure == null) {
-            explained.complete(message);
-          } else {
-            explained.completeExceptionally(ConnectionException.explain(api, broker, failure));
-          }
-        });
-    return explained;
+    return ClientLoop.forward(
+        answer, new CompletableFuture<>(), it -> ConnectionException.explain(api, broker, it));
   }
 
   /** Sends a request that is not answered; the stage completes when it has left. */

@@ -8,7 +8,7 @@ import io.barnabas.client.cluster.Coordinator;
 import io.barnabas.client.cluster.Retries;
 import io.barnabas.client.group.CommittedOffset;
 import io.barnabas.client.group.Committer;
-import io.barnabas.environment.task.Stages;
+import io.barnabas.client.network.ClientLoop;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.message.AddOffsetsToTxnRequest;
 import io.barnabas.protocol.message.AddOffsetsToTxnResponse;
@@ -74,17 +74,10 @@ final class Transactions {
   }
 
   private <R> CompletionStage<R> repeat(Supplier<? extends CompletionStage<R>> work) {
-    CompletableFuture<R> result = new CompletableFuture<>();
-    Stages.whenDone(
+    return ClientLoop.forward(
         retries.repeat(brokers.config().patienceMs(), work),
-        (value, why) -> {
-          if (why == null) {
-            result.complete(value);
-          } else {
-            result.completeExceptionally(explained(ClientException.of(why)));
-          }
-        });
-    return result;
+        new CompletableFuture<>(),
+        why -> explained(ClientException.of(why)));
   }
 
   private ClientException explained(ClientException cause) {
