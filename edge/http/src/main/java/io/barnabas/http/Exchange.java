@@ -2,8 +2,8 @@ package io.barnabas.http;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.barnabas.observability.http.BrowserGuard;
 import io.barnabas.environment.task.Defects;
+import io.barnabas.observability.http.BrowserGuard;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelFuture;
 import io.netty.handler.codec.http.DefaultFullHttpResponse;

@@ -60,6 +60,8 @@ public final class OffsetReset {
    * Works out the new offsets, none outside of what is there, and commits them if that is asked.
    */
   public List<Change> of(String group, Wish wish) {
+    BadRequestException.require(wish.topic(), "topic");
+    BadRequestException.require(wish.to(), "to");
     TopicView topic = cluster.topic(wish.topic());
     List<TopicPartition> partitions =
         (wish.partition() == null ? topic.partitions() : List.of(topic.partition(wish.partition())))

@@ -15,6 +15,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.Base64;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
@@ -51,6 +52,11 @@ public final class Schemas {
   public record TopicSchema(String file, String message, String base64) {
     private static final int MAX_BYTES = 1 << 20;
 
+    public TopicSchema {
+      BadRequestException.require(base64, "base64");
+      message = Objects.requireNonNullElse(message, "");
+    }
+
     private ValueDecoder decoder() throws IOException {
       byte[] schema = bytes();
       // A Protobuf descriptor set is binary; it passes the lenient reader and is no JSON.
@@ -59,7 +65,12 @@ public final class Schemas {
     }
 
     private byte[] bytes() throws IOException {
-      byte[] schema = Base64.getDecoder().decode(base64);
+      byte[] schema;
+      try {
+        schema = Base64.getDecoder().decode(base64);
+      } catch (IllegalArgumentException e) {
+        throw new IOException("the schema is not in Base64", e);
+      }
       if (schema.length > MAX_BYTES) {
         throw new IOException("a schema has at most " + MAX_BYTES + " bytes");
       }

@@ -37,6 +37,7 @@ public final class TopicChanges {
       @Nullable Map<String, String> settings) {}
 
   public static void create(Cluster cluster, Wish wish) {
+    BadRequestException.require(wish.name(), "name");
     Integer partitions = wish.partitions();
     Integer replicas = wish.replicas();
     Map<String, String> settings = wish.settings();
@@ -65,6 +66,7 @@ public final class TopicChanges {
    */
   public static void configure(
       Cluster cluster, String topic, Map<String, @Nullable String> values) {
+    BadRequestException.require(values, "values");
     List<ConfigChange> changes =
         values.entrySet().stream().map(entry -> change(entry.getKey(), entry.getValue())).toList();
     new ConfigAdmin(cluster).alter(ConfigResource.topic(topic), changes);

@@ -331,6 +331,32 @@ abstract class LibraryContract {
     }
   }
 
+  /** An assignor with a bug. */
+  public static final class Broken implements Assignor {
+    @Override
+    public String wireName() {
+      return "broken";
+    }
+
+    @Override
+    public Map<String, List<TopicPartition>> assign(
+        Map<String, Integer> counts, Collection<MemberSubscription> members) {
+      throw new IllegalStateException("the application's bug");
+    }
+  }
+
+  @Test
+  void whatAnAssignorOfOnesOwnThrowsReachesPollAndIsNoDefectOfTheLibrary() {
+    try (Barnabas barnabas = connect("partition.assignment.strategy=" + Broken.class.getName());
+        Consumer<String, String> consumer = consumer(barnabas, "broken-assignor")) {
+      new TopicAdmin(barnabas.cluster()).create(NewTopic.of("library-unassigned", 1, 1));
+      consumer.subscribe(List.of("library-unassigned"));
+
+      assertThatThrownBy(() -> consumer.poll(Duration.ofMinutes(1)))
+          .hasRootCauseMessage("the application's bug");
+    }
+  }
+
   @Test
   void theNextProducerOfAnIdShutsOutTheOneBefore() {
     try (Barnabas barnabas = connect("transactional.id=library-fenced");
