@@ -1,5 +1,6 @@
 package io.barnabas.console;
 
+import io.barnabas.client.Cluster;
 import io.barnabas.client.admin.ConfigAdmin;
 import io.barnabas.client.admin.ConfigResource;
 import io.barnabas.client.admin.GroupAdmin;
@@ -46,6 +47,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** Answers what the pages ask for. */
@@ -264,14 +266,10 @@ final class Pages {
     return Answer.json(changes);
   }
 
-  private interface Change {
-    void make(io.barnabas.client.Cluster client);
-  }
-
-  private Answer change(Change change) {
+  private Answer change(Consumer<Cluster> change) {
     clients.ask(
         client -> {
-          change.make(client);
+          change.accept(client);
           return true;
         });
     cluster.forget();

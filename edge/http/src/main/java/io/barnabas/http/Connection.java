@@ -1,5 +1,6 @@
 package io.barnabas.http;
 
+import io.barnabas.environment.task.Defects;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelFuture;
@@ -91,7 +92,9 @@ final class Connection extends ChannelInboundHandlerAdapter {
     deadline =
         time == null || !channel.isOpen()
             ? null
-            : channel.eventLoop().schedule(this::expire, time.toNanos(), TimeUnit.NANOSECONDS);
+            : channel
+                .eventLoop()
+                .schedule(() -> Defects.guard(this::expire), time.toNanos(), TimeUnit.NANOSECONDS);
   }
 
   private void expire() {
@@ -345,7 +348,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
 
   @Override
   public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
-    log.debug("Closing the HTTP connection of {}", peer, cause);
+    log.debug("Closing the HTTP connection of {}", peer, Defects.check(cause));
     var _ = channel.close();
   }
 

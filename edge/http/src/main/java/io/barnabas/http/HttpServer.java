@@ -1,6 +1,7 @@
 package io.barnabas.http;
 
 import io.barnabas.environment.real.BlockingTask;
+import io.barnabas.network.GuardedLoop;
 import io.barnabas.network.tls.TlsContext;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.buffer.ByteBufAllocator;
@@ -9,7 +10,6 @@ import io.netty.channel.AdaptiveRecvByteBufAllocator;
 import io.netty.channel.ChannelInitializer;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoopGroup;
-import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.nio.NioIoHandler;
 import io.netty.channel.socket.SocketChannel;
 import io.netty.channel.socket.nio.NioServerSocketChannel;
@@ -100,8 +100,8 @@ public final class HttpServer implements AutoCloseable {
     Service service =
         new Service(handler, site, limits, new ConnectionTable(limits, site, probes), threads);
     EventLoopGroup group =
-        new MultiThreadIoEventLoopGroup(
-            1, new DefaultThreadFactory("http-" + address.getPort()), NioIoHandler.newFactory());
+        new GuardedLoop(
+            new DefaultThreadFactory("http-" + address.getPort()), NioIoHandler.newFactory());
     loop = group;
     // Small chunks, and no cache for each thread: an idle server holds next to nothing.
     ByteBufAllocator allocator = new PooledByteBufAllocator(true, 1, 1, 8192, 4, 0, 0, false);

@@ -1,17 +1,20 @@
 package io.barnabas.network;
 
+import io.barnabas.environment.Internal;
 import io.barnabas.environment.task.Defects;
+import io.netty.channel.IoHandlerFactory;
 import io.netty.channel.SingleThreadIoEventLoop;
 import java.util.concurrent.ThreadFactory;
 import org.jspecify.annotations.Nullable;
 
 /** An event loop that reports what its tasks throw, without a wrapper for each of them. */
-final class GuardedLoop extends SingleThreadIoEventLoop {
+@Internal
+public final class GuardedLoop extends SingleThreadIoEventLoop {
   private final Runnable guard = this::runPolled;
   private @Nullable Runnable polled;
 
-  GuardedLoop(ThreadFactory threads) {
-    super(null, threads, SocketIo.best().handlers());
+  public GuardedLoop(ThreadFactory threads, IoHandlerFactory handlers) {
+    super(null, threads, handlers);
   }
 
   /** The loop runs each task before it polls the next. */

@@ -88,7 +88,7 @@ public final class NettyShards implements AutoCloseable {
           thread.setDaemon(isDaemon);
           return thread;
         };
-    return new GuardedLoop(threads);
+    return new GuardedLoop(threads, SocketIo.best().handlers());
   }
 
   /** All shards, each at the place of its index. */

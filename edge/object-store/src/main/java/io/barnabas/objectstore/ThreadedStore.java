@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
@@ -223,7 +224,11 @@ final class ThreadedStore implements ObjectStore {
       } catch (AccessDeniedException e) {
         fail(Reason.DENIED, "this user has no permission for " + e.getFile());
       } catch (IOException | RuntimeException | LinkageError e) {
-        Defects.check(e);
+        // The SDK throws the JDK's exceptions for bad settings, and after it is closed.
+        if (Arrays.stream(e.getStackTrace())
+            .noneMatch(it -> it.getClassName().startsWith("software.amazon."))) {
+          Defects.check(e);
+        }
         fail(Reason.UNAVAILABLE, e.toString());
       }
     }

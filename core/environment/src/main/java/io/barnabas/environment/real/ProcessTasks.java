@@ -4,7 +4,6 @@ import io.barnabas.environment.Internal;
 import io.barnabas.environment.Shard;
 import io.barnabas.environment.task.Defects;
 import io.barnabas.environment.task.Supervisor.Trouble;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -58,7 +57,7 @@ public final class ProcessTasks {
         DEFECTS.put(task, new Seen(task, count, System.nanoTime()));
       }
     }
-    return new ArrayList<>(DEFECTS.values());
+    return List.copyOf(DEFECTS.values());
   }
 
   /** One for each name, which the tasks of many partitions may share: a stopped one, if any. */

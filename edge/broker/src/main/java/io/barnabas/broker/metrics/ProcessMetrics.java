@@ -58,8 +58,9 @@ public final class ProcessMetrics implements MetricSource {
   }
 
   private static void writeTasks(MetricWriter out) {
-    long defects = ProcessTasks.defects().stream().mapToLong(ProcessTasks.Seen::count).sum();
-    long recent = ProcessTasks.defects().stream().filter(ProcessTasks.Seen::isRecent).count();
+    List<ProcessTasks.Seen> seen = ProcessTasks.defects();
+    long defects = seen.stream().mapToLong(ProcessTasks.Seen::count).sum();
+    long recent = seen.stream().filter(ProcessTasks.Seen::isRecent).count();
     List<Trouble> troubles = ProcessTasks.troubles();
     long stopped = troubles.stream().filter(Trouble::hasStopped).count();
     out.meter(MetricTypes.TASKS, "UnexpectedFailuresPerSec", defects, "failures");

@@ -14,6 +14,7 @@ import io.barnabas.console.web.Routes;
 import io.barnabas.metadata.acl.Operation;
 import io.barnabas.metadata.acl.ResourceType;
 import java.io.IOException;
+import java.util.function.Consumer;
 
 /** Answers what the pages ask about the messages of a topic. */
 public final class MessageRoutes {
@@ -147,14 +148,10 @@ public final class MessageRoutes {
         : client.topic(topic).name();
   }
 
-  private interface Change {
-    void make(Cluster client);
-  }
-
-  private Answer done(Change change) {
+  private Answer done(Consumer<Cluster> change) {
     return clients.ask(
         client -> {
-          change.make(client);
+          change.accept(client);
           return Answer.done();
         });
   }

@@ -4,7 +4,6 @@ import io.barnabas.client.ClientException;
 import io.barnabas.client.Cluster;
 import io.barnabas.client.consume.ConsumerRecord;
 import io.barnabas.client.produce.Producer;
-import io.barnabas.client.produce.ProducerRecord;
 import io.barnabas.client.produce.RecordMetadata;
 import io.barnabas.client.produce.Sent;
 import io.barnabas.console.figures.ConsoleMemory;
@@ -135,13 +134,7 @@ public final class Transfer {
     return count.get();
   }
 
-  static void forEachMessage(
-      byte[] file, String topic, Consumer<ProducerRecord<ByteBuffer, ByteBuffer>> sink)
-      throws IOException {
-    forEachLine(file, line -> sink.accept(line.to(topic, System.currentTimeMillis())));
-  }
-
-  private static void forEachLine(byte[] file, Consumer<MessageLine> sink) throws IOException {
+  static void forEachLine(byte[] file, Consumer<MessageLine> sink) throws IOException {
     requireShortLines(file);
     UserLines lines = new UserLines(new ByteArrayInputStream(file), "the file");
     try {

@@ -100,6 +100,11 @@ public final class Courier implements AutoCloseable {
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
+    } catch (RuntimeException | Error defect) {
+      Defects.report("alert delivery", defect);
+      synchronized (this) {
+        served.remove(channel); // so that the next wake starts it again
+      }
     }
   }
 

@@ -48,7 +48,9 @@ class TransferTest {
 
   private static List<ProducerRecord<ByteBuffer, ByteBuffer>> read(String file) throws IOException {
     List<ProducerRecord<ByteBuffer, ByteBuffer>> messages = new ArrayList<>();
-    Transfer.forEachMessage(file.getBytes(StandardCharsets.UTF_8), "copy", messages::add);
+    Transfer.forEachLine(
+        file.getBytes(StandardCharsets.UTF_8),
+        line -> messages.add(line.to("copy", System.currentTimeMillis())));
     return messages;
   }
 

@@ -31,10 +31,6 @@ public record StoredVersion(
 
   private static final int OTHER_GUIDS_BYTES = 250;
 
-  static StoredVersion of(String subject, int version, int id, SchemaContent content) {
-    return new StoredVersion(subject, version, id, content.guid(), content, false, true, "");
-  }
-
   /** All that records may name it by. */
   List<UUID> guids() {
     return content.hasContract()

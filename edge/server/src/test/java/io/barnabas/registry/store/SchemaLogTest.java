@@ -74,8 +74,9 @@ class SchemaLogTest {
   private static Change<Integer> nextId(RegistryState state, String subject) {
     SchemaText text = new SchemaText(SchemaType.AVRO, "\"int\"", List.of());
     int id = state.highestId() + 1;
+    SchemaContent content = new SchemaContent(text, "", "");
     return new Change<>(
-        List.of(StoredVersion.of(subject, 1, id, new SchemaContent(text, "", ""))), id);
+        List.of(new StoredVersion(subject, 1, id, content.guid(), content, false, true, "")), id);
   }
 
   private static int add(SchemaLog log, String subject) {
