@@ -75,7 +75,7 @@ public final class ClientLoop implements AutoCloseable {
         tell(
             () -> {
               try {
-                forward(work.get(), result, ClientException::of);
+                Stages.forward(explained(work.get(), ClientException::of), result);
               } catch (RuntimeException e) {
                 result.completeExceptionally(ClientException.of(e));
               }
@@ -96,12 +96,11 @@ public final class ClientLoop implements AutoCloseable {
     return result;
   }
 
-  /** Completes the target as the stage completes, but with the failure explained. */
+  /** Completes as the stage does, but with the failure explained. */
   @Internal
-  public static <R> CompletableFuture<R> forward(
-      CompletionStage<R> stage,
-      CompletableFuture<R> target,
-      Function<Throwable, ClientException> explain) {
+  public static <R> CompletionStage<R> explained(
+      CompletionStage<R> stage, Function<Throwable, ClientException> explain) {
+    CompletableFuture<R> target = new CompletableFuture<>();
     Stages.whenDone(
         stage,
         (value, failure) -> {

@@ -14,7 +14,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 /**
@@ -65,8 +64,7 @@ public final class Connections {
   /** The same, but failures say what is wrong. */
   private static <R> CompletionStage<R> explained(
       ApiKey api, BrokerAddress broker, CompletionStage<R> answer) {
-    return ClientLoop.forward(
-        answer, new CompletableFuture<>(), it -> ConnectionException.explain(api, broker, it));
+    return ClientLoop.explained(answer, it -> ConnectionException.explain(api, broker, it));
   }
 
   /** Sends a request that is not answered; the stage completes when it has left. */

@@ -74,9 +74,8 @@ final class Transactions {
   }
 
   private <R> CompletionStage<R> repeat(Supplier<? extends CompletionStage<R>> work) {
-    return ClientLoop.forward(
+    return ClientLoop.explained(
         retries.repeat(brokers.config().patienceMs(), work),
-        new CompletableFuture<>(),
         why -> explained(ClientException.of(why)));
   }
 
