@@ -11,14 +11,15 @@ final class InProcess implements Launcher {
   public Launch launch(NodeSettings node) {
     CompletableFuture<Runnable> started =
         CompletableFuture.supplyAsync(() -> start(node), TestNode::inBackground);
+    Runnable stop = () -> started.exceptionally(failure -> () -> {}).join().run();
     // A node that still waits for its quorum stops as soon as its start ends.
     return new Launch(
         started,
         () -> {
-          if (!started.isDone()) {
-            var ignored = started.thenAccept(Runnable::run);
-          } else if (!started.isCompletedExceptionally()) {
-            started.join().run();
+          if (started.isDone()) {
+            stop.run();
+          } else {
+            TestNode.inBackground(stop);
           }
         });
   }
