@@ -5,6 +5,7 @@ import static io.barnabas.environment.task.Stages.recovery;
 import static java.util.concurrent.CompletableFuture.failedStage;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.barnabas.property.ProcessLogs;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
@@ -71,5 +72,10 @@ class StagesTest {
     Defects.guardEach(List.of(1, 2, 3), it -> visited.add(it == 1 ? fail(defect) : "" + it));
     assertThat(visited).containsExactly("2", "3");
     assertThat(Defects.drain()).containsExactly(defect);
+  }
+
+  @Test
+  void theLogsOfOtherProcessesAreSearchedForTheLineThatADefectWrites() {
+    assertThat(ProcessLogs.PREFIX).isEqualTo(Defects.LOG_PREFIX);
   }
 }
