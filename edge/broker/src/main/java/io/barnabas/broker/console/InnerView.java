@@ -5,6 +5,7 @@ import io.barnabas.broker.cluster.LastResult;
 import io.barnabas.broker.metrics.BrokerMetrics;
 import io.barnabas.broker.security.BootstrapUsers;
 import io.barnabas.broker.security.ConsoleAccounts;
+import io.barnabas.client.ClientException;
 import io.barnabas.client.Cluster;
 import io.barnabas.console.figures.AuditEvent;
 import io.barnabas.console.figures.BrokerFigures;
@@ -228,6 +229,9 @@ public final class InnerView implements ObservedBroker, ObservedNode {
 
   @Override
   public Cluster connect() {
+    if (!isBroker()) {
+      throw new ClientException("this node is only a controller: open the console of a broker");
+    }
     Reach limited = new Reach(new GroupListingLimit(reach.own()), reach.address(), reach.others());
     return new InnerClients(config.nodeId(), image, shard, limited)
         .connect("console", PATIENCE_MS, ConsoleMemory.RESPONSE_BYTES);
