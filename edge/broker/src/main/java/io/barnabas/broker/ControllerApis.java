@@ -34,8 +34,8 @@ import io.barnabas.protocol.message.RemoveRaftVoterResponse;
 import io.barnabas.protocol.message.UpdateRaftVoterResponse;
 import io.barnabas.protocol.message.VoteResponse;
 import java.util.List;
-import java.util.function.Function;
 import java.util.Optional;
+import java.util.function.Function;
 
 /** Lists the APIs that only the listeners of controllers serve; a part of {@link ServedApis}. */
 final class ControllerApis {
