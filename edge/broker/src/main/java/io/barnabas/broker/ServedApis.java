@@ -187,7 +187,8 @@ public final class ServedApis {
               .needs(ALTER, TOPIC),
           both(
                   ApiKey.ALTER_CONFIGS,
-                  it -> new AlterConfigsHandler(it.controller(), it.securityValidator()))
+                  it ->
+                      new AlterConfigsHandler(it.controller(), it.securityValidator(), it.image()))
               .needs(ALTER_CONFIGS, TOPIC)
               .needs(ALTER_CONFIGS, GROUP)
               .needs(ALTER_CONFIGS, CLUSTER),

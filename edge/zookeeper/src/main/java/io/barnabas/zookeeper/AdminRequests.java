@@ -2,6 +2,7 @@ package io.barnabas.zookeeper;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.barnabas.metadata.config.BrokerConfig;
+import io.barnabas.metadata.controller.node.Drains;
 import io.barnabas.metadata.election.Elections;
 import io.barnabas.metadata.election.ReplicaPlan;
 import io.barnabas.metadata.image.ClusterImage;
@@ -19,6 +20,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -85,19 +87,20 @@ final class AdminRequests {
 
   private static boolean isPossible(Wish wish, ClusterImage image) {
     List<Integer> replicas = wish.replicas();
+    Set<Integer> able = new TreeSet<>(image.brokers().keySet());
+    able.removeAll(Drains.of(image).brokers());
     boolean isPossible =
         !replicas.isEmpty()
             && Set.copyOf(replicas).size() == replicas.size()
             && replicas.stream()
-                .allMatch(
-                    id -> image.brokers().containsKey(id) || wish.plan().replicas().contains(id));
+                .allMatch(id -> able.contains(id) || wish.plan().replicas().contains(id));
     if (!isPossible) {
       log.warn(
           "Partition {}-{} is not reassigned to {}: name brokers of {}, each once",
           wish.topic().name(),
           wish.number(),
           replicas,
-          image.brokers().keySet());
+          able);
     }
     return isPossible;
   }

@@ -3,6 +3,7 @@ package io.barnabas.zookeeper;
 import io.barnabas.metadata.store.MetadataStoreException;
 import io.barnabas.zookeeper.layout.Json;
 import io.barnabas.zookeeper.layout.LiveBroker;
+import io.barnabas.zookeeper.layout.StateZnodes;
 import io.barnabas.zookeeper.session.Change;
 import io.barnabas.zookeeper.session.Znode;
 import io.barnabas.zookeeper.session.ZnodeException;
@@ -73,6 +74,11 @@ record Election(Znodes znodes, Znode counter, Optional<Znode> seat) {
             .toString();
     List<Change> changes =
         new ArrayList<>(List.of(new Change.Update(COUNTER, epoch, counter.version())));
+    // The state's znodes stay current only if no controller that ignores them came between.
+    znodes
+        .read(StateZnodes.ROOT)
+        .filter(it -> it.text().equals(counter.text()))
+        .ifPresent(it -> changes.add(new Change.Update(StateZnodes.ROOT, epoch, it.version())));
     seat.ifPresent(own -> changes.add(new Change.Delete(SEAT, own.version())));
     changes.add(new Change.Create(SEAT, text, true));
     znodes.write(changes);

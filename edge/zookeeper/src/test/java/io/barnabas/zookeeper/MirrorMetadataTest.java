@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.barnabas.metadata.controller.Command;
+import io.barnabas.metadata.image.BucketClaim;
 import io.barnabas.metadata.image.ClusterImage;
+import io.barnabas.metadata.image.ClusterState;
 import io.barnabas.metadata.image.ConfigResource;
 import io.barnabas.metadata.image.FeatureRange;
 import io.barnabas.metadata.image.ImageDelta;
@@ -29,9 +31,14 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
-/** Links and mirror topics in ZooKeeper. */
+/** Links, mirror topics and the rest of the cluster's state in ZooKeeper. */
 class MirrorMetadataTest {
+  private static final String DEFAULTS = "/config/brokers/<default>";
+  private static final String ORDERS = "/config/topics/orders";
+
   private final MemoryEnsemble ensemble = new MemoryEnsemble();
   private final SteppedBroker first = new SteppedBroker(ensemble, 0, 1);
 
@@ -91,14 +98,95 @@ class MirrorMetadataTest {
         Wishes.configure(ConfigResource.ofTopic("orders"), "retention.ms", "6"),
         Wishes.configure(ConfigResource.ALL_BROKERS, "log.retention.ms", "7"));
     ClusterImage moved = moveOut();
-    assertThat(moved.mirroring()).hasSize(2).isEqualTo(image().mirroring());
+    assertThat(moved.state()).hasSize(2).isEqualTo(image().state());
     assertThat(moved.nextProducerId()).isGreaterThanOrEqualTo(1L << 40);
+  }
+
+  private String text(String path) {
+    return ensemble.connect().read(path).orElseThrow().text();
+  }
+
+  private ClusterImage ofNextController() {
+    first.session().close();
+    SteppedBroker second = new SteppedBroker(ensemble, 1, 1);
+    assertThat(second.review()).isTrue();
+    return second.controller().image();
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void aToolThatRewritesConfigZnodesNeitherErasesNorForgesState(boolean isControllerUp) {
+    first.submit(failbackOfNewTopic(2));
+    first.submit(
+        Wishes.create("plain", 1, 1),
+        new Command.IncrementalAlterConfigs(ClusterState.OWNER_ID.request("owner")));
+    var tool = ensemble.connect();
+    tool.put(DEFAULTS, "{'version':1,'config':{'balancer.drain.brokers':'7'}}");
+    first.review();
+    var state = image().state();
+    assertThat(ClusterState.DRAINING.get(image())).containsExactly(7);
+    assertThat(MirrorLink.all(image())).hasSize(1);
+
+    tool.put(
+        DEFAULTS,
+        "{'version':1,'config':{'log.retention.ms':'7','remote.storage.owner.id':'forged',"
+            + "'barnabas.state.version':'9','balancer.known.brokers':'forged'}}");
+    tool.deleteAll(ORDERS);
+    tool.put("/config/topics/plain", "{'version':1,'config':{'barnabas.mirror.state':'forged'}}");
+    ClusterImage after = isControllerUp && first.review() ? image() : ofNextController();
+
+    assertThat(after.state()).isEqualTo(state);
+    assertThat(after.configs(ConfigResource.ALL_BROKERS))
+        .isEqualTo(Map.of("log.retention.ms", "7"));
+    assertThat(text(DEFAULTS))
+        .contains("balancer.drain.brokers", "old/@revision")
+        .doesNotContain("forged", "state.version");
+    assertThat(text(ORDERS)).contains("old MIRRORING");
+    assertThat(text("/config/topics/plain")).doesNotContain("forged");
+  }
+
+  @Test
+  void whatAControllerOfAnEarlierReleaseHasWrittenCounts() {
+    first.submit(failbackOfNewTopic(2));
+    var earlier = ensemble.connect();
+    earlier.put("/controller_epoch", "2");
+    earlier.put(DEFAULTS, "{'version':1,'config':{'remote.storage.owner.id':'theirs'}}");
+    earlier.put(ORDERS, "{'version':1,'config':{}}");
+
+    ClusterImage after = ofNextController();
+
+    assertThat(after.state())
+        .isEqualTo(Map.of(ConfigResource.ALL_BROKERS, Map.of(BucketClaim.OWNER_ID, "theirs")));
+    assertThat(text("/barnabas/state")).isEqualTo("3");
+    assertThat(ensemble.connect().children(List.of("/barnabas/state"), _ -> false).values())
+        .containsExactly(List.of("cluster"));
+  }
+
+  @Test
+  void aControllerThatEndsBeforeItHasWrittenLeavesTheStateProtected() {
+    var state = image().state();
+    first.session().close();
+    var brief = ensemble.connect();
+    Election.read(brief).win(5, "brief", 0);
+    brief.deleteAll(DEFAULTS);
+    brief.close();
+
+    assertThat(ofNextController().state()).isEqualTo(state);
+  }
+
+  @Test
+  void aNewerVersionOfTheStateIsRefusedAndLeftAsItIs() {
+    String newer = "{\"version\":1,\"config\":{\"barnabas.state.version\":\"2\"}}";
+    ensemble.connect().put("/barnabas/state/cluster", newer);
+
+    assertThatThrownBy(this::ofNextController).hasMessageContaining("written by a newer version");
+    assertThat(text("/barnabas/state/cluster")).isEqualTo(newer);
   }
 
   @Test
   void aDeletedLinkLeavesNothing() {
     first.submit(command(new Delete()));
-    assertThat(moveOut().mirroring()).isEmpty();
+    assertThat(moveOut().state()).isEmpty();
   }
 
   @Test

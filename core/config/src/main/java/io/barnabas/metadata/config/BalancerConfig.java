@@ -3,10 +3,6 @@ package io.barnabas.metadata.config;
 import io.barnabas.environment.Internal;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
-import java.util.TreeSet;
-import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
 
 /** The settings of the controller's balancer. */
 @Internal
@@ -19,20 +15,6 @@ public record BalancerConfig(boolean isEnabled, int intervalMs, int maxMoves) {
         values.booleanOf("balancer.enable"),
         values.intOf("balancer.interval.ms"),
         values.intOf("balancer.max.concurrent.moves"));
-  }
-
-  /** The ids in one of the two lists. None for a bad value, which a Kafka controller may commit. */
-  public static Set<Integer> parseIds(@Nullable String list) {
-    ConfigKey key = ConfigTable.BROKER.require(DRAIN);
-    Set<Integer> ids = new TreeSet<>();
-    if (list != null && key.allows(list)) {
-      key.elementsOf(list).forEach(id -> ids.add(Integer.valueOf(id)));
-    }
-    return ids;
-  }
-
-  public static String formatIds(Set<Integer> ids) {
-    return ids.stream().sorted().map(String::valueOf).collect(Collectors.joining(","));
   }
 
   /** The lists are the cluster's state, so every controller has to see the same. */

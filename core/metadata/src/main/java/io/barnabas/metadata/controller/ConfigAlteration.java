@@ -7,6 +7,7 @@ import io.barnabas.metadata.config.InvalidConfigException;
 import io.barnabas.metadata.controller.node.Drains;
 import io.barnabas.metadata.election.Elections;
 import io.barnabas.metadata.image.ClusterImage;
+import io.barnabas.metadata.image.ClusterState;
 import io.barnabas.metadata.image.ConfigResource;
 import io.barnabas.metadata.image.ImageDelta;
 import io.barnabas.metadata.image.MetadataVersion;
@@ -83,12 +84,13 @@ final class ConfigAlteration {
         }
         ConfigResource known = resource(image, asked.type(), asked.name());
         Map<String, String> wanted = asked.wanted().apply(known);
-        List<Message> changes = change(image, known, wanted);
+        Map<String, String> before = ClusterState.withConfigs(image, known);
+        List<Message> changes = change(image, known, before, wanted);
         if (!known.equals(ConfigResource.ALL_BROKERS)
             || !TieringRules.isUpkeep(image, asked.named(), wanted)) {
-          review.check(proposal(known, asked.named(), image.configs(known), wanted));
+          review.check(proposal(known, asked.named(), before, wanted));
         }
-        count(known, image.configs(known), wanted, limit);
+        count(known, before, wanted, limit);
         records.addAll(changes);
       } catch (RefusedException e) {
         code = e.error();
@@ -218,8 +220,10 @@ final class ConfigAlteration {
    * @param wanted all that will be set
    */
   private List<Message> change(
-      ClusterImage image, ConfigResource resource, Map<String, String> wanted) {
-    Map<String, String> before = image.configs(resource);
+      ClusterImage image,
+      ConfigResource resource,
+      Map<String, String> before,
+      Map<String, String> wanted) {
     try {
       if (resource.type() == ConfigResource.Type.TOPIC) {
         TieringRules.checkTopic(image, broker, resource.name(), wanted);
@@ -247,6 +251,11 @@ final class ConfigAlteration {
               ? ErrorCode.INVALID_REQUEST
               : ErrorCode.INVALID_CONFIG,
           String.valueOf(e.getMessage()));
+    }
+    for (String name : wanted.keySet()) {
+      if (ClusterState.isReserved(name)) {
+        throw invalid(name + " is part of the cluster's state, and no config.");
+      }
     }
     return resource.changes(before, wanted);
   }

@@ -5,6 +5,7 @@ import io.barnabas.metadata.config.ConfigKey;
 import io.barnabas.metadata.config.ConfigTable;
 import io.barnabas.metadata.config.ConfigType;
 import io.barnabas.metadata.image.ClusterImage;
+import io.barnabas.metadata.image.ClusterState;
 import io.barnabas.metadata.image.ConfigResource;
 import io.barnabas.metadata.image.ImageDelta;
 import io.barnabas.metadata.policy.PolicyReview;
@@ -126,7 +127,7 @@ final class ConfigIncrement {
     if (!Repetition.in(changes.stream().map(AlterableConfig::name).toList()).isEmpty()) {
       throw new RefusedException(ErrorCode.INVALID_REQUEST, "Error due to duplicate config keys");
     }
-    Map<String, String> wanted = new TreeMap<>(image.configs(resource));
+    Map<String, String> wanted = ClusterState.withConfigs(image, resource);
     for (AlterableConfig change : changes) {
       apply(resource, change, wanted);
     }

@@ -1,7 +1,10 @@
 package io.barnabas.metadata.controller;
 
 import io.barnabas.metadata.config.BrokerConfig;
+import io.barnabas.metadata.image.BucketClaim;
 import io.barnabas.metadata.image.ClusterImage;
+import io.barnabas.metadata.image.ClusterState;
+import io.barnabas.metadata.image.ConfigResource;
 import io.barnabas.metadata.policy.PolicyReview;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.RefusedException;
@@ -14,7 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Decides AlterConfigs: what is not named is taken away. */
+/** Decides AlterConfigs: a config that is not named is removed, the cluster's state is not. */
 final class ConfigReplacement {
   private final ConfigAlteration alteration;
 
@@ -34,8 +37,7 @@ final class ConfigReplacement {
                             resource.resourceType(),
                             resource.resourceName(),
                             resource.configs().stream().map(AlterableConfig::name).toList(),
-                            known ->
-                                TieringRules.keepingClaim(image.configs(known), wanted(resource))))
+                            known -> keepingState(image, known, wanted(resource))))
                 .toList(),
             request.validateOnly(),
             limit,
@@ -44,6 +46,17 @@ final class ConfigReplacement {
         decided.records(),
         new AlterConfigsResponse()
             .responses(decided.response().stream().map(ConfigReplacement::response).toList()));
+  }
+
+  private static Map<String, String> keepingState(
+      ClusterImage image, ConfigResource resource, Map<String, String> named) {
+    if (resource.equals(ConfigResource.ALL_BROKERS)) {
+      // A tool sends back what it has read a while ago.
+      named.remove(BucketClaim.SEQUENCE);
+    }
+    Map<String, String> state = ClusterState.settings(image, resource);
+    state.putAll(named);
+    return state;
   }
 
   private static AlterConfigsResourceResponse response(ConfigOutcome outcome) {

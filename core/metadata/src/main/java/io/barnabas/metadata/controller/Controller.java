@@ -65,6 +65,9 @@ public final class Controller implements ControllerLink {
   private boolean opened;
   private boolean committing;
 
+  /** Why no more records are replayed: the image would lack those that were refused. */
+  private @Nullable MetadataStoreException unreadable;
+
   /** No change overtakes one that waits for the policy. Heartbeats and elections do. */
   private CompletionStage<?> lastChange = CompletableFuture.completedStage(true);
 
@@ -118,6 +121,9 @@ public final class Controller implements ControllerLink {
   }
 
   private void requireKnownFeatures() {
+    if (unreadable != null) {
+      throw unreadable;
+    }
     short metadataLevel = KnownFeature.METADATA_VERSION.levelIn(image);
     if (metadataLevel > 0 && !MetadataVersion.OLDEST.isReachedBy(image)) {
       throw new MetadataStoreException(
@@ -363,9 +369,25 @@ public final class Controller implements ControllerLink {
     @Override
     public void onSnapshot(long lastOffset, List<Message> records) {
       ImageDelta whole = new ImageDelta(ClusterImage.empty(image.clusterId()));
-      records.forEach(whole::replay);
-      transactions = new RecordTransactions();
-      publish(ImageDifference.between(image, whole.applyUpTo(lastOffset)), lastOffset);
+      if (replay(records, whole)) {
+        transactions = new RecordTransactions();
+        publish(ImageDifference.between(image, whole.applyUpTo(lastOffset)), lastOffset);
+      }
+    }
+
+    private boolean replay(List<Message> records, ImageDelta delta) {
+      if (unreadable == null) {
+        try {
+          records.forEach(delta::replay);
+        } catch (MetadataStoreException e) {
+          unreadable = e;
+          if (opened) {
+            LOG.error("This node gets no more metadata updates. {}", e.getMessage());
+            onLeaderChanged(NOT_LEADING, epoch);
+          }
+        }
+      }
+      return unreadable == null;
     }
 
     @Override
@@ -376,9 +398,10 @@ public final class Controller implements ControllerLink {
     @Override
     public void onCommitted(long baseOffset, List<Message> records) {
       ImageDelta delta = new ImageDelta(image);
-      transactions.replayable(records).forEach(delta::replay);
-      publish(delta, baseOffset + records.size() - 1);
-      snapshotWhenDue();
+      if (replay(transactions.replayable(records), delta)) {
+        publish(delta, baseOffset + records.size() - 1);
+        snapshotWhenDue();
+      }
     }
 
     @Override
@@ -387,7 +410,7 @@ public final class Controller implements ControllerLink {
         observer.onActiveController(newEpoch);
       }
       boolean wasLeading = epoch != NOT_LEADING;
-      epoch = leaderId == nodeId ? newEpoch : NOT_LEADING;
+      epoch = leaderId == nodeId && unreadable == null ? newEpoch : NOT_LEADING;
       boolean isLeading = epoch != NOT_LEADING;
       if (opened && isLeading) {
         Stages.watch(beginLeading());

@@ -1,7 +1,6 @@
 package io.barnabas.metadata.controller;
 
 import io.barnabas.metadata.config.BrokerConfig;
-import io.barnabas.metadata.image.BucketClaim;
 import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.metadata.image.ConfigResource;
 import java.util.Map;
@@ -17,8 +16,7 @@ public final class EffectiveConfig {
    */
   public static BrokerConfig of(BrokerConfig statics, ClusterImage image) {
     Map<String, String> own = image.configs(ConfigResource.ofBroker(statics.nodeId()));
-    Map<String, String> all =
-        BucketClaim.withoutSequence(image.configs(ConfigResource.ALL_BROKERS));
+    Map<String, String> all = image.configs(ConfigResource.ALL_BROKERS);
     return own.isEmpty() && all.isEmpty() ? statics : statics.withDynamic(own, all);
   }
 }

@@ -5,13 +5,13 @@ import io.barnabas.metadata.config.InvalidConfigException;
 import io.barnabas.metadata.controller.node.ControllerRegistry;
 import io.barnabas.metadata.image.BucketClaim;
 import io.barnabas.metadata.image.ClusterImage;
+import io.barnabas.metadata.image.ClusterState;
 import io.barnabas.metadata.image.ConfigResource;
 import io.barnabas.metadata.image.Tiering;
 import io.barnabas.protocol.message.BrokerRegistrationRequest;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
 
 /** Keeps tiered topics and brokers that can't read the bucket out of one cluster. */
 final class TieringRules {
@@ -52,17 +52,9 @@ final class TieringRules {
                 && "1".equals(wanted.get(BucketClaim.GENERATION)));
     return (named.equals(List.of(BucketClaim.SEQUENCE))
             || (isStep && BucketClaim.of(image).generation() <= 1))
-        && wanted.keySet().containsAll(image.configs(ConfigResource.ALL_BROKERS).keySet());
-  }
-
-  /** AlterConfigs replaces what users have set, not what the cluster has. */
-  static Map<String, String> keepingClaim(Map<String, String> before, Map<String, String> wanted) {
-    Map<String, String> kept = new TreeMap<>(before);
-    kept.keySet().retainAll(Set.of(BucketClaim.OWNER_ID, BucketClaim.GENERATION));
-    kept.putAll(wanted);
-    // A tool sends back what it has read a while ago.
-    kept.compute(BucketClaim.SEQUENCE, (name, _) -> before.get(name));
-    return kept;
+        && wanted
+            .keySet()
+            .containsAll(ClusterState.withConfigs(image, ConfigResource.ALL_BROKERS).keySet());
   }
 
   /** Judged by registrations, as a dedicated controller has no bucket of its own. */

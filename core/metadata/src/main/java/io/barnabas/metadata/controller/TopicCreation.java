@@ -142,7 +142,7 @@ final class TopicCreation {
         .map(
             it ->
                 new TopicTransitions(image, it.link(), clock.wallMs())
-                    .create(topic.name(), id, it.sourceTopicId()))
+                    .create(topic.name(), it.sourceTopicId()))
         .ifPresent(stored::putAll);
     records.addAll(ConfigResource.ofTopic(topic.name()).changes(Map.of(), stored));
     for (Message partition : NewPartitions.records(image, id, 0, replicas)) {

@@ -5,7 +5,6 @@ import io.barnabas.metadata.acl.Acls;
 import io.barnabas.metadata.quota.Quotas;
 import io.barnabas.metadata.token.DelegationToken;
 import io.barnabas.protocol.Message;
-import io.barnabas.protocol.metadata.ConfigRecord;
 import io.barnabas.protocol.metadata.FeatureLevelRecord;
 import io.barnabas.protocol.metadata.ProducerIdsRecord;
 import io.barnabas.protocol.metadata.RegisterControllerRecord;
@@ -33,7 +32,7 @@ public final class ClusterImage {
   private final PSortedMap<Integer, RegisterControllerRecord> controllers;
   private final TopicsImage topics;
   private final PMap<ConfigResource, PSortedMap<String, String>> configs;
-  private final PMap<ConfigResource, PSortedMap<String, String>> mirroring;
+  private final PMap<ConfigResource, PSortedMap<String, String>> state;
   private final Acls acls;
   private final ScramUsers users;
   private final PSortedMap<String, DelegationToken> tokens;
@@ -50,7 +49,7 @@ public final class ClusterImage {
     this.controllers = TreePMap.empty();
     this.topics = TopicsImage.EMPTY;
     this.configs = HashTreePMap.empty();
-    this.mirroring = HashTreePMap.empty();
+    this.state = HashTreePMap.empty();
     this.acls = Acls.NONE;
     this.users = ScramUsers.NONE;
     this.tokens = TreePMap.empty();
@@ -68,7 +67,7 @@ public final class ClusterImage {
     this.controllers = delta.controllers();
     this.topics = delta.topics().apply();
     this.configs = delta.configs().apply();
-    this.mirroring = delta.configs().mirroring();
+    this.state = delta.configs().state();
     this.acls = delta.acls();
     this.users = delta.users();
     this.tokens = delta.tokens();
@@ -130,21 +129,23 @@ public final class ClusterImage {
     return configs;
   }
 
-  /** The state of mirroring. It stays the same object while that does not change. */
+  /**
+   * The entries of the {@link ClusterState}. It stays the same object while that does not change.
+   */
   @Internal
-  public PMap<ConfigResource, PSortedMap<String, String>> mirroring() {
-    return mirroring;
+  public PMap<ConfigResource, PSortedMap<String, String>> state() {
+    return state;
   }
 
   @Internal
-  public Map<String, String> mirroring(ConfigResource resource) {
-    return mirroring.getOrDefault(resource, TreePMap.empty());
+  public Map<String, String> state(ConfigResource resource) {
+    return state.getOrDefault(resource, TreePMap.empty());
   }
 
-  /** All that a resource's config records hold: its settings, and the state of mirroring. */
+  /** All that a resource's config records hold: its settings, and its state. */
   @Internal
   public Map<String, String> storedConfigs(ConfigResource resource) {
-    return configs.getOrDefault(resource, TreePMap.empty()).plusAll(mirroring(resource));
+    return configs.getOrDefault(resource, TreePMap.empty()).plusAll(state(resource));
   }
 
   /** Who may do what. */
@@ -199,9 +200,9 @@ public final class ClusterImage {
         sink.accept(topic.partitions().get(partition).toRecord(topic.id(), partition));
       }
     }
-    for (var stored : List.of(configs, mirroring)) {
+    for (var stored : List.of(configs, state)) {
       stored.forEach(
-          (resource, values) -> values.forEach((n, v) -> sink.accept(of(resource, n, v))));
+          (resource, values) -> values.forEach((n, v) -> sink.accept(resource.record(n, v))));
     }
     acls.byId().forEach((id, acl) -> sink.accept(acl.toRecord(id)));
     users.forEachRecord(sink);
@@ -211,14 +212,6 @@ public final class ClusterImage {
       sink.accept(new ProducerIdsRecord().brokerId(-1).nextProducerId(nextProducerId));
     }
     others.forEach(sink);
-  }
-
-  private static ConfigRecord of(ConfigResource resource, String name, String value) {
-    return new ConfigRecord()
-        .resourceType(resource.type().id())
-        .resourceName(resource.name())
-        .name(name)
-        .value(value);
   }
 
   @Override
@@ -231,7 +224,7 @@ public final class ClusterImage {
         && controllers.equals(that.controllers)
         && topics.equals(that.topics)
         && configs.equals(that.configs)
-        && mirroring.equals(that.mirroring)
+        && state.equals(that.state)
         && acls.equals(that.acls)
         && users.equals(that.users)
         && tokens.equals(that.tokens)

@@ -40,15 +40,16 @@ public record ConfigResource(Type type, String name) implements Comparable<Confi
     List<Message> records = new ArrayList<>();
     for (String key : names) {
       if (!Objects.equals(current.get(key), wanted.get(key))) {
-        records.add(
-            new ConfigRecord()
-                .resourceType(type.id())
-                .resourceName(name)
-                .name(key)
-                .value(wanted.get(key)));
+        records.add(record(key, wanted.get(key)));
       }
     }
     return records;
+  }
+
+  /** The record that sets a config, or removes it for null. */
+  @Internal
+  public ConfigRecord record(String key, @Nullable String value) {
+    return new ConfigRecord().resourceType(type.id()).resourceName(name).name(key).value(value);
   }
 
   @Override

@@ -1,7 +1,6 @@
 package io.barnabas.metadata.image;
 
 import io.barnabas.protocol.metadata.ConfigRecord;
-import io.barnabas.protocol.mirror.LinkSettings;
 import java.util.Collections;
 import java.util.Set;
 import java.util.TreeSet;
@@ -12,14 +11,14 @@ import org.pcollections.TreePMap;
 /** The configs that are being changed. */
 public final class ConfigsDelta {
   private PMap<ConfigResource, PSortedMap<String, String>> after;
-  private PMap<ConfigResource, PSortedMap<String, String>> mirroring;
+  private PMap<ConfigResource, PSortedMap<String, String>> state;
   private final Set<ConfigResource> changed = new TreeSet<>();
   private final TextSizes sizes;
 
   ConfigsDelta(ClusterImage before, TextSizes sizes) {
     this.sizes = sizes;
     this.after = before.configs();
-    this.mirroring = before.mirroring();
+    this.state = before.state();
   }
 
   /** The resources of which a config was set or taken away. */
@@ -34,10 +33,16 @@ public final class ConfigsDelta {
           "A config record names the unknown resource type " + record.resourceType());
     }
     ConfigResource resource = new ConfigResource(type, record.resourceName());
-    if (record.name().startsWith(LinkSettings.STORED)) {
-      mirroring = set(mirroring, resource, record);
-    } else {
+    if (!ClusterState.holds(resource, record.name())) {
       after = set(after, resource, record);
+      changed.add(resource);
+      return;
+    }
+    state = set(state, resource, record);
+    ClusterState.requireKnownVersion(state.getOrDefault(resource, TreePMap.empty()));
+    // Of the whole cluster's state, only the bucket's owner bears on how topics are configured.
+    if (type == ConfigResource.Type.TOPIC || record.name().equals(BucketClaim.OWNER_ID)) {
+      changed.add(resource);
     }
   }
 
@@ -52,7 +57,6 @@ public final class ConfigsDelta {
         TextSizes.ofConfig(resource, record.name(), value)
             - TextSizes.ofConfig(resource, record.name(), current.get(record.name())));
     current = value == null ? current.minus(record.name()) : current.plus(record.name(), value);
-    changed.add(resource);
     return current.isEmpty() ? all.minus(resource) : all.plus(resource, current);
   }
 
@@ -60,7 +64,7 @@ public final class ConfigsDelta {
   void removeTopic(String topic) {
     ConfigResource resource = ConfigResource.ofTopic(topic);
     after = remove(after, resource);
-    mirroring = remove(mirroring, resource);
+    state = remove(state, resource);
   }
 
   private PMap<ConfigResource, PSortedMap<String, String>> remove(
@@ -74,8 +78,8 @@ public final class ConfigsDelta {
     return all.minus(topic);
   }
 
-  PMap<ConfigResource, PSortedMap<String, String>> mirroring() {
-    return mirroring;
+  PMap<ConfigResource, PSortedMap<String, String>> state() {
+    return state;
   }
 
   PMap<ConfigResource, PSortedMap<String, String>> apply() {

@@ -4,7 +4,6 @@ import io.barnabas.metadata.quota.QuotaEntity;
 import io.barnabas.metadata.quota.Quotas;
 import io.barnabas.metadata.token.DelegationToken;
 import io.barnabas.protocol.Message;
-import io.barnabas.protocol.metadata.ConfigRecord;
 import io.barnabas.protocol.metadata.FeatureLevelRecord;
 import io.barnabas.protocol.metadata.ProducerIdsRecord;
 import io.barnabas.protocol.metadata.RemoveAccessControlEntryRecord;
@@ -119,18 +118,13 @@ public final class ImageDifference {
     for (ConfigResource resource :
         union(
             union(before.configs().keySet(), after.configs().keySet()),
-            union(before.mirroring().keySet(), after.mirroring().keySet()))) {
+            union(before.state().keySet(), after.state().keySet()))) {
       Map<String, String> old = isForgotten(resource) ? Map.of() : before.storedConfigs(resource);
       Map<String, String> current = after.storedConfigs(resource);
       for (String name : new TreeSet<>(union(old.keySet(), current.keySet()))) {
         String value = current.get(name);
         if (value == null || !value.equals(old.get(name))) {
-          records.add(
-              new ConfigRecord()
-                  .resourceType(resource.type().id())
-                  .resourceName(resource.name())
-                  .name(name)
-                  .value(value));
+          records.add(resource.record(name, value));
         }
       }
     }

@@ -19,7 +19,7 @@ public final class DeletedMirrors {
 
   public DeletedMirrors(ClusterImage image) {
     this.image = image;
-    bytes = LinkChange.bytesOf(image.mirroring(ConfigResource.ALL_BROKERS));
+    bytes = LinkChange.bytesOf(image.state(ConfigResource.ALL_BROKERS));
   }
 
   /** The records that go with a topic's deletion. */
@@ -33,7 +33,8 @@ public final class DeletedMirrors {
             .test(topic)) {
       return List.of();
     }
-    Map<String, String> note = Map.of(MirrorLink.prefix(link) + MirrorLink.DELETED + topic, "");
+    Map<String, String> note = new HashMap<>();
+    MirrorSchema.DELETED.at(topic).below(MirrorLink.prefix(link)).write(note, true);
     bytes += LinkChange.bytesOf(note);
     LinkChange.allow(
         bytes <= LinkChange.MAX_BYTES,

@@ -1,5 +1,12 @@
 package io.barnabas.metadata.mirror;
 
+import static io.barnabas.metadata.mirror.MirrorSchema.ACLS;
+import static io.barnabas.metadata.mirror.MirrorSchema.DELETED;
+import static io.barnabas.metadata.mirror.MirrorSchema.IGNORED;
+import static io.barnabas.metadata.mirror.MirrorSchema.REVISION;
+import static io.barnabas.metadata.mirror.MirrorSchema.SHARES_IDS;
+import static io.barnabas.metadata.mirror.MirrorSchema.SOURCE;
+
 import io.barnabas.environment.Randomness;
 import io.barnabas.metadata.config.ClusterConfig;
 import io.barnabas.metadata.image.ClusterImage;
@@ -84,7 +91,7 @@ public final class LinkChange {
     allow(
         MirrorLink.all(image).size() < MAX_LINKS,
         "A cluster has at most " + MAX_LINKS + " mirrors.");
-    wanted.put(MirrorLink.SHARES_IDS, Boolean.toString(image.nextProducerId() != 0));
+    SHARES_IDS.write(wanted, image.nextProducerId() != 0);
     List<Message> records = revised();
     // Both clusters count from 0, and an id that both give makes records look like duplicates.
     if (image.nextProducerId() < Long.MAX_VALUE / 2) {
@@ -106,7 +113,7 @@ public final class LinkChange {
   public List<Message> alter(MirrorCommand.Alter command) {
     MirrorLink old = existing();
     for (String key : command.remove()) {
-      wanted.remove(LinkChecks.checkSetting(key, "") ? key : MirrorLink.IGNORED + key);
+      wanted.remove(LinkChecks.checkSetting(key, "") ? key : IGNORED.at(key).name());
     }
     command.set().forEach(this::set);
     MirrorLink next = new MirrorLink(name, wanted);
@@ -122,7 +129,7 @@ public final class LinkChange {
               + " again when you change bootstrap.servers or security settings.");
     }
     if (isMoved && MirrorTopic.all(image, name).isEmpty()) {
-      wanted.remove(MirrorLink.SOURCE);
+      SOURCE.write(wanted, "");
     }
     forgetDeleted(next.chosenTopics().negate());
     return revised();
@@ -149,7 +156,7 @@ public final class LinkChange {
   private void forgetDeleted(Predicate<String> which) {
     existing().deletedTopics().stream()
         .filter(which)
-        .forEach(it -> wanted.remove(MirrorLink.DELETED + it));
+        .forEach(it -> DELETED.at(it).write(wanted, false));
   }
 
   public List<Message> delete() {
@@ -190,7 +197,7 @@ public final class LinkChange {
             "The mirror %s copies the cluster %s, not %s."
                 .formatted(name, link.sourceClusterId(), id));
       }
-      wanted.put(MirrorLink.SOURCE, id);
+      SOURCE.write(wanted, id);
     }
     return records();
   }
@@ -200,14 +207,10 @@ public final class LinkChange {
     command.remove().forEach(hashes::remove);
     hashes.addAll(command.add());
     allow(hashes.size() <= MAX_ACLS, "A mirror copies at most " + MAX_ACLS + " ACLs.");
-    wanted.keySet().removeIf(it -> it.startsWith(MirrorLink.ACLS));
-    wanted.putAll(
-        hashes.stream()
-            .collect(
-                Collectors.groupingBy(
-                    it -> MirrorLink.ACLS + Math.floorMod(it, ACL_VALUES),
-                    Collectors.mapping(
-                        it -> Long.toString(it, Character.MAX_RADIX), Collectors.joining(" ")))));
+    wanted.keySet().removeIf(it -> it.startsWith(ACLS.name()));
+    hashes.stream()
+        .collect(Collectors.groupingBy(it -> Math.floorMod(it, ACL_VALUES)))
+        .forEach((number, some) -> ACLS.at(number).write(wanted, some));
     allow(
         wanted.values().stream().allMatch(MessageWriter::canWrite),
         "Too many hashes of ACLs are alike.");
@@ -225,7 +228,7 @@ public final class LinkChange {
     if (LinkChecks.checkSetting(key, value)) {
       wanted.put(key, value.strip());
     } else {
-      wanted.put(MirrorLink.IGNORED + key, "");
+      IGNORED.at(key).write(wanted, true);
     }
   }
 
@@ -234,7 +237,7 @@ public final class LinkChange {
     MirrorLink link = new MirrorLink(name, wanted);
     LinkChecks.check(link, cluster.zooKeeper().isPresent());
     if (!wanted.equals(before)) {
-      wanted.put(MirrorLink.REVISION, Long.toString(Math.max(link.revision() + 1, nowMs)));
+      REVISION.write(wanted, Math.max(link.revision() + 1, nowMs));
     }
     return records();
   }
@@ -244,7 +247,7 @@ public final class LinkChange {
     Map<String, String> to = prefixed(wanted);
     long growth = bytesOf(to) - bytesOf(from);
     allow(
-        growth <= 0 || bytesOf(image.mirroring(ConfigResource.ALL_BROKERS)) + growth <= MAX_BYTES,
+        growth <= 0 || bytesOf(image.state(ConfigResource.ALL_BROKERS)) + growth <= MAX_BYTES,
         "The settings of all mirrors may take " + MAX_BYTES + " bytes.");
     return ConfigResource.ALL_BROKERS.changes(from, to);
   }

@@ -1,10 +1,19 @@
 package io.barnabas.metadata.mirror;
 
+import static io.barnabas.metadata.mirror.MirrorSchema.ACLS;
+import static io.barnabas.metadata.mirror.MirrorSchema.DELETED;
+import static io.barnabas.metadata.mirror.MirrorSchema.IGNORED;
+import static io.barnabas.metadata.mirror.MirrorSchema.REVISION;
+import static io.barnabas.metadata.mirror.MirrorSchema.SHARES_IDS;
+import static io.barnabas.metadata.mirror.MirrorSchema.SOURCE;
+
 import io.barnabas.metadata.config.ConfigKey;
 import io.barnabas.metadata.config.ConfigTable;
 import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.metadata.image.ConfigResource;
 import io.barnabas.metadata.image.FeatureRange;
+import io.barnabas.metadata.image.StateFormat;
+import io.barnabas.metadata.image.StateKey;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.RefusedException;
 import io.barnabas.protocol.mirror.LinkDescription;
@@ -22,20 +31,13 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * A link to a source cluster. Each of its values is a config of all brokers, named {@code
+ * A link to a source cluster. Its entries of the cluster's state are named {@code
  * barnabas.mirror.<link>/<key>}.
  *
- * @param stored by key: settings, and what the controller notes, which begins with {@code @}
+ * @param stored by key: settings, and the entries of {@link MirrorSchema}
  */
 public record MirrorLink(String name, Map<String, String> stored) {
   public static final FeatureRange FEATURE = FeatureRange.mirroring();
-
-  static final String REVISION = "@revision";
-  static final String SOURCE = "@source.cluster.id";
-  static final String SHARES_IDS = "@shares.producer.ids";
-  static final String DELETED = "@deleted/";
-  static final String ACLS = "@acls/";
-  static final String IGNORED = "@ignored/";
 
   /** The security settings that a broker does not have. */
   static final List<String> CLIENTS_ONLY =
@@ -43,8 +45,8 @@ public record MirrorLink(String name, Map<String, String> stored) {
 
   /** In the order of their names. */
   public static List<MirrorLink> all(ClusterImage image) {
-    String suffix = "/" + REVISION;
-    return image.mirroring(ConfigResource.ALL_BROKERS).keySet().stream()
+    String suffix = "/" + REVISION.name();
+    return image.state(ConfigResource.ALL_BROKERS).keySet().stream()
         .filter(it -> it.endsWith(suffix))
         .map(it -> it.substring(LinkSettings.STORED.length(), it.indexOf('/')))
         .distinct()
@@ -54,9 +56,11 @@ public record MirrorLink(String name, Map<String, String> stored) {
   }
 
   public static Optional<MirrorLink> of(ClusterImage image, String name) {
-    Map<String, String> stored = below(prefix(name), image.mirroring(ConfigResource.ALL_BROKERS));
-    return stored.containsKey(REVISION)
-        ? Optional.of(new MirrorLink(name, stored))
+    Map<String, String> stored =
+        new StateKey<>(prefix(name), StateFormat.TEXT)
+            .readAll(image.state(ConfigResource.ALL_BROKERS));
+    return REVISION.read(stored) > 0
+        ? Optional.of(new MirrorLink(name, Collections.unmodifiableMap(stored)))
         : Optional.empty();
   }
 
@@ -68,30 +72,19 @@ public record MirrorLink(String name, Map<String, String> stored) {
     return LinkSettings.STORED + name + "/";
   }
 
-  private static Map<String, String> below(String prefix, Map<String, String> all) {
-    Map<String, String> found = new TreeMap<>();
-    all.forEach(
-        (key, value) -> {
-          if (key.startsWith(prefix)) {
-            found.put(key.substring(prefix.length()), value);
-          }
-        });
-    return Collections.unmodifiableMap(found);
-  }
-
   /** Rises with each change of the settings. */
   public long revision() {
-    return Long.parseLong(stored.getOrDefault(REVISION, "0"));
+    return REVISION.read(stored);
   }
 
   /** Empty before the first contact. */
   public String sourceClusterId() {
-    return text(SOURCE);
+    return SOURCE.read(stored);
   }
 
   /** Whether this cluster had given out producer ids before the link was created. */
   public boolean sharesProducerIds() {
-    return Boolean.parseBoolean(text(SHARES_IDS));
+    return SHARES_IDS.read(stored);
   }
 
   /** Unresolved. */
@@ -158,7 +151,7 @@ public record MirrorLink(String name, Map<String, String> stored) {
   }
 
   public List<String> deletedTopics() {
-    return List.copyOf(below(DELETED, stored).keySet());
+    return List.copyOf(DELETED.readAll(stored).keySet());
   }
 
   public NameFilter groups() {
@@ -171,9 +164,8 @@ public record MirrorLink(String name, Map<String, String> stored) {
 
   /** The hashes of the ACLs that it has copied. */
   public Set<Long> copiedAcls() {
-    return below(ACLS, stored).values().stream()
-        .flatMap(it -> Stream.of(it.split(" ")))
-        .map(it -> Long.parseLong(it, Character.MAX_RADIX))
+    return ACLS.readAll(stored).values().stream()
+        .flatMap(List::stream)
         .collect(Collectors.toCollection(TreeSet::new));
   }
 
@@ -210,7 +202,7 @@ public record MirrorLink(String name, Map<String, String> stored) {
         name,
         revision(),
         shown,
-        List.copyOf(below(IGNORED, stored).keySet()),
+        List.copyOf(IGNORED.readAll(stored).keySet()),
         sourceClusterId(),
         deletedTopics());
   }

@@ -10,6 +10,7 @@ import static io.barnabas.protocol.mirror.MirrorState.STOPPING;
 import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.metadata.image.ConfigResource;
 import io.barnabas.metadata.image.PartitionImage;
+import io.barnabas.metadata.image.StateKey;
 import io.barnabas.metadata.image.TopicImage;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.Message;
@@ -19,7 +20,6 @@ import io.barnabas.protocol.mirror.MirrorCommand;
 import io.barnabas.protocol.mirror.MirrorCommand.Seen;
 import io.barnabas.protocol.mirror.MirrorPartition;
 import io.barnabas.protocol.mirror.MirrorState;
-import io.barnabas.protocol.mirror.MirrorTopicDescription;
 import io.barnabas.protocol.primitive.Uuid;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -29,7 +29,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.IntStream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Decides commands on the topics of one link. Each method gives its records, or throws {@link
@@ -40,36 +39,36 @@ public record TopicTransitions(ClusterImage image, String link, long nowMs) {
   private static final Set<String> INTERNAL =
       Set.of("__consumer_offsets", "__transaction_state", "__share_group_state");
 
-  /** The configs that make a new topic a mirror. */
-  public Map<String, String> create(String name, Uuid id, Uuid sourceTopicId) {
+  /** The entries that make a new topic a mirror. */
+  public Map<String, String> create(String name, Uuid sourceTopicId) {
     LinkChange.allow(
-        ofLink(MirrorLink.DELETED + name) == null,
+        !ofLink(MirrorSchema.DELETED.at(name)),
         name + " was deleted here. Start it again to mirror it.");
-    return mirroring(name, id, sourceTopicId, 1, List.of());
+    return mirroring(name, sourceTopicId, 1, List.of());
   }
 
   private Map<String, String> mirroring(
-      String name, Uuid id, Uuid sourceTopicId, long revision, List<MirrorPartition> partitions) {
+      String name, Uuid sourceTopicId, long revision, List<MirrorPartition> partitions) {
     requireLink();
     LinkChange.allow(
         !INTERNAL.contains(name), "The internal topic " + name + " can't be mirrored.");
-    String source = ofLink(MirrorLink.SOURCE);
-    if (source == null) {
+    String source = ofLink(MirrorSchema.SOURCE);
+    if (source.isEmpty()) {
       throw new RefusedException(
           ErrorCode.INVALID_UPDATE_VERSION,
           "The mirror " + link + " has not reached its source yet.");
     }
     return MirrorTopic.store(
-        new MirrorTopicDescription(
-            name, id, link, MIRRORING, revision, source, sourceTopicId, nowMs, false, partitions));
+        new MirrorSchema.Topic(link, MIRRORING, revision, sourceTopicId, nowMs, false, source),
+        partitions);
   }
 
-  private @Nullable String ofLink(String key) {
-    return image.mirroring(ConfigResource.ALL_BROKERS).get(MirrorLink.prefix(link) + key);
+  private <T> T ofLink(StateKey<T> key) {
+    return key.below(MirrorLink.prefix(link)).get(image);
   }
 
   private void requireLink() {
-    if (ofLink(MirrorLink.REVISION) == null) {
+    if (ofLink(MirrorSchema.REVISION) == 0) {
       throw MirrorLink.unknown(link);
     }
   }
@@ -240,8 +239,7 @@ public record TopicTransitions(ClusterImage image, String link, long nowMs) {
     ConfigResource resource = ConfigResource.ofTopic(topic.name());
     List<Message> records =
         resource.changes(
-            image.mirroring(resource),
-            mirroring(topic.name(), topic.id(), cut.sourceTopicId(), revision, all));
+            image.state(resource), mirroring(topic.name(), cut.sourceTopicId(), revision, all));
     records.addAll(epochsUpTo(topic, all));
     return records;
   }
@@ -290,20 +288,17 @@ public record TopicTransitions(ClusterImage image, String link, long nowMs) {
       MirrorTopic old, MirrorState state, boolean isFailover, List<MirrorPartition> partitions) {
     long revision = old.revision() + (state == old.state() ? 0 : 1);
     var next =
-        new MirrorTopicDescription(
-            old.name(),
-            old.topic().id(),
+        new MirrorSchema.Topic(
             link,
             state,
             revision,
-            old.sourceClusterId(),
             old.sourceTopicId(),
             old.sinceMs(),
             isFailover,
-            partitions);
-    Map<String, String> stored = MirrorTopic.store(next);
+            old.sourceClusterId());
+    Map<String, String> stored = MirrorTopic.store(next, partitions);
     if (state == PROMOTED) {
-      stored.put(MirrorTopic.PROMOTED_MS, Long.toString(nowMs));
+      MirrorSchema.PROMOTED_MS.write(stored, nowMs);
     }
     return ConfigResource.ofTopic(old.name()).changes(old.stored(), stored);
   }

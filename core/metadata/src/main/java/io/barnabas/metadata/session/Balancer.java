@@ -9,12 +9,12 @@ import io.barnabas.metadata.controller.Command;
 import io.barnabas.metadata.controller.Controller;
 import io.barnabas.metadata.controller.EffectiveConfig;
 import io.barnabas.metadata.image.ClusterImage;
+import io.barnabas.metadata.image.ClusterState;
 import io.barnabas.metadata.image.ConfigResource;
 import io.barnabas.protocol.message.AlterPartitionReassignmentsRequest;
 import io.barnabas.protocol.message.AlterPartitionReassignmentsRequest.ReassignablePartition;
 import io.barnabas.protocol.message.AlterPartitionReassignmentsRequest.ReassignableTopic;
 import io.barnabas.protocol.message.ElectLeadersRequest;
-import io.barnabas.protocol.message.IncrementalAlterConfigsRequest;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -220,18 +220,8 @@ public final class Balancer {
 
   private CompletionStage<Boolean> remember(Set<Integer> known) {
     log.info("Brokers {} have their share of the replicas", known);
-    var list =
-        new IncrementalAlterConfigsRequest.AlterableConfig()
-            .name(BalancerConfig.KNOWN)
-            .value(BalancerConfig.formatIds(known));
-    var cluster =
-        new IncrementalAlterConfigsRequest.AlterConfigsResource()
-            .resourceType(ConfigResource.Type.BROKER.id())
-            .resourceName("")
-            .configs(List.of(list));
-    var request = new IncrementalAlterConfigsRequest().resources(List.of(cluster));
     return controller
-        .submitUnreviewed(new Command.IncrementalAlterConfigs(request))
+        .submitUnreviewed(new Command.IncrementalAlterConfigs(ClusterState.BALANCED.request(known)))
         .thenApply(response -> isAccepted(response.responses().getFirst().errorMessage()));
   }
 

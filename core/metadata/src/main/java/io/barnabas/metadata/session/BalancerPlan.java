@@ -1,10 +1,10 @@
 package io.barnabas.metadata.session;
 
-import io.barnabas.metadata.config.BalancerConfig;
 import io.barnabas.metadata.controller.node.Drains;
 import io.barnabas.metadata.election.ReplicaPlan;
 import io.barnabas.metadata.image.BrokerRegistration;
 import io.barnabas.metadata.image.ClusterImage;
+import io.barnabas.metadata.image.ClusterState;
 import io.barnabas.metadata.image.PartitionImage;
 import io.barnabas.metadata.image.TopicImage;
 import io.barnabas.metadata.placement.Balance;
@@ -71,7 +71,7 @@ final class BalancerPlan {
 
   static Step next(ClusterImage image, int maxMoves) {
     Drains drains = Drains.of(image);
-    Set<Integer> known = Drains.listed(image, BalancerConfig.KNOWN);
+    Set<Integer> known = new TreeSet<>(ClusterState.BALANCED.get(image));
     return drains.brokers().isEmpty() && known.containsAll(drains.receivers(image))
         ? new Rest()
         : new BalancerPlan(image, drains, known).next(maxMoves);

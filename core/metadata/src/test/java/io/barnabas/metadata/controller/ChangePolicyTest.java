@@ -79,7 +79,7 @@ class ChangePolicyTest {
     fixture.run(
         new Command.AlterConfigs(new AlterConfigsRequest().resources(List.of(dropsTheRest))));
     assertThat(reviews).isEqualTo(3);
-    assertThat(fixture.controller.image().configs(ConfigResource.ALL_BROKERS))
+    assertThat(fixture.controller.image().storedConfigs(ConfigResource.ALL_BROKERS))
         .isEqualTo(
             Map.of(
                 KNOWN,

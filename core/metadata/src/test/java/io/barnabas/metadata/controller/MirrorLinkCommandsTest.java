@@ -130,7 +130,7 @@ class MirrorLinkCommandsTest extends MirrorFixture {
     refused(new Delete(), "[orders]");
     deleteOrders();
     run(new Delete());
-    assertThat(image().mirroring()).isEmpty();
+    assertThat(image().state()).isEmpty();
     assertThat(image().features()).doesNotContainKey("barnabas.mirroring");
     refused(set("acks=1"), "No mirror is named old");
     cluster.registerBrokers(2);
@@ -158,7 +158,7 @@ class MirrorLinkCommandsTest extends MirrorFixture {
 
   @Test
   void ordinaryRequestsNeitherSetNorDropTheState() {
-    var before = image().mirroring();
+    var before = image().state();
     assertThat(before).hasSize(2);
     before.forEach(
         (resource, stored) -> {
@@ -191,7 +191,7 @@ class MirrorLinkCommandsTest extends MirrorFixture {
     cluster.run(
         new Command.IncrementalAlterConfigs(
             MirrorWire.request("dry", new Create(SETTINGS)).validateOnly(true)));
-    assertThat(image().mirroring()).isEqualTo(before);
+    assertThat(image().state()).isEqualTo(before);
     assertThat(image().configs()).isEmpty();
   }
 }

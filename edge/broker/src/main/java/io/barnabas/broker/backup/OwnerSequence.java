@@ -4,7 +4,6 @@ import io.barnabas.environment.Internal;
 import io.barnabas.environment.ObjectStoreException;
 import io.barnabas.environment.task.Stages;
 import io.barnabas.metadata.image.BucketClaim;
-import io.barnabas.metadata.image.ConfigResource;
 import io.barnabas.replication.remote.Attempt;
 import io.barnabas.replication.remote.ShardStore;
 import java.nio.ByteBuffer;
@@ -50,12 +49,13 @@ public final class OwnerSequence {
   }
 
   /** From now on another broker's renewal counts for this one. */
+  @SuppressWarnings("ReferenceEquality") // images share what has not changed
   public void start() {
     current
         .controller()
         .addListener(
-            (before, after, delta) -> {
-              if (delta.configs().changed().contains(ConfigResource.ALL_BROKERS)
+            (before, after, _) -> {
+              if (before.state() != after.state()
                   && BucketClaim.of(after).sequence() > BucketClaim.of(before).sequence()) {
                 renewedNs = nowNs();
               }

@@ -1,10 +1,10 @@
 package io.barnabas.broker.backup;
 
-import io.barnabas.metadata.config.BalancerConfig;
 import io.barnabas.metadata.config.BrokerConfig;
 import io.barnabas.metadata.controller.RestoredTopic;
 import io.barnabas.metadata.image.BucketClaim;
 import io.barnabas.metadata.image.ClusterImage;
+import io.barnabas.metadata.image.ClusterState;
 import io.barnabas.metadata.image.ConfigResource;
 import io.barnabas.metadata.image.ImageDelta;
 import io.barnabas.metadata.image.ReplicaSet;
@@ -81,7 +81,8 @@ final class RestoredImage {
         return false;
       }
       return config.resourceType() != ConfigResource.Type.TOPIC.id()
-          && !List.of(BalancerConfig.DRAIN, BalancerConfig.KNOWN).contains(config.name());
+          && !List.of(ClusterState.DRAINING.name(), ClusterState.BALANCED.name())
+              .contains(config.name());
     }
     return !(record instanceof RegisterBrokerRecord
         || record instanceof RegisterControllerRecord
@@ -94,14 +95,7 @@ final class RestoredImage {
     Map<String, String> configs = new TreeMap<>(lostDefaults);
     configs.putAll(topic.configs());
 
-    configs.forEach(
-        (name, value) ->
-            delta.replay(
-                new ConfigRecord()
-                    .resourceType(ConfigResource.Type.TOPIC.id())
-                    .resourceName(topic.name())
-                    .name(name)
-                    .value(value)));
+    ConfigResource.ofTopic(topic.name()).changes(Map.of(), configs).forEach(delta::replay);
     int factor = topic.replicasOn(brokers.size(), out);
     int number = 0;
     for (List<Integer> replicas :

@@ -31,7 +31,7 @@ record SavedTopic(
     Map<String, String> configs =
         new TreeMap<>(image.configs(ConfigResource.ofTopic(topic.name())));
     configs.keySet().removeIf(it -> it.endsWith(".replication.throttled.replicas"));
-    configs.putAll(image.mirroring(ConfigResource.ofTopic(topic.name())));
+    configs.putAll(image.state(ConfigResource.ofTopic(topic.name())));
     List<PartitionImage> all = topic.partitions();
     return new SavedTopic(
         topic.name(),

@@ -7,9 +7,9 @@ import io.barnabas.environment.Internal;
 import io.barnabas.environment.ObjectStore;
 import io.barnabas.environment.Shard;
 import io.barnabas.metadata.controller.RestoredTopic;
+import io.barnabas.metadata.image.ClusterState;
 import io.barnabas.protocol.message.CreateTopicsRequest.CreatableTopic;
 import io.barnabas.protocol.message.CreateTopicsRequest.CreatableTopicConfig;
-import io.barnabas.protocol.mirror.LinkSettings;
 import io.barnabas.replication.remote.BucketOwner;
 import io.barnabas.replication.remote.ShardStore;
 import java.time.Instant;
@@ -153,7 +153,7 @@ public final class TopicRestore {
                 .replicationFactor((short) topic.replicasOn(brokers, out))
                 .configs(
                     topic.configs().entrySet().stream()
-                        .filter(it -> !it.getKey().startsWith(LinkSettings.STORED))
+                        .filter(it -> !ClusterState.isReserved(it.getKey()))
                         .map(
                             it -> new CreatableTopicConfig().name(it.getKey()).value(it.getValue()))
                         .toList()));

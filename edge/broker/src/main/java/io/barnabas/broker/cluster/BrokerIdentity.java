@@ -9,6 +9,7 @@ import io.barnabas.metadata.controller.Command;
 import io.barnabas.metadata.controller.ControllerLink;
 import io.barnabas.metadata.image.BrokerRegistration;
 import io.barnabas.metadata.image.ClusterImage;
+import io.barnabas.metadata.image.ClusterState;
 import io.barnabas.metadata.image.FeatureRange;
 import io.barnabas.metadata.image.PartitionImage;
 import io.barnabas.metadata.image.Tiering;
@@ -138,7 +139,7 @@ final class BrokerIdentity {
     return Stream.of(
             FeatureRange.ofThisRelease(),
             config.canTier() ? List.of(JOURNAL, Tiering.FEATURE) : List.of(JOURNAL),
-            List.of(MirrorLink.FEATURE),
+            List.of(MirrorLink.FEATURE, ClusterState.FEATURE),
             diskFeatures,
             new FailureDetection(config).features())
         .flatMap(List::stream)

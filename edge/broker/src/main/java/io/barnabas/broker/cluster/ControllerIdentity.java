@@ -6,6 +6,7 @@ import io.barnabas.environment.task.Tasks;
 import io.barnabas.metadata.config.BrokerConfig;
 import io.barnabas.metadata.config.Listener;
 import io.barnabas.metadata.controller.Command;
+import io.barnabas.metadata.image.ClusterState;
 import io.barnabas.metadata.image.FeatureRange;
 import io.barnabas.metadata.image.Tiering;
 import io.barnabas.metadata.mirror.MirrorLink;
@@ -63,7 +64,7 @@ public final class ControllerIdentity {
                 .features(
                     Stream.concat(
                             FeatureRange.ofThisRelease().stream(),
-                            Stream.of(Tiering.FEATURE, MirrorLink.FEATURE))
+                            Stream.of(Tiering.FEATURE, MirrorLink.FEATURE, ClusterState.FEATURE))
                         .map(ControllerIdentity::feature)
                         .toList()));
     quorum.addListener((_, _, _) -> identity.begin());

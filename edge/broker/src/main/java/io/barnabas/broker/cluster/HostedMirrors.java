@@ -52,10 +52,10 @@ public final class HostedMirrors {
 
   /** On the home shard, before the replicas hear of the image. */
   void onImage(ClusterImage image, Partitions partitions) {
-    if (image.mirroring() == followed || (followed == null && image.mirroring().isEmpty())) {
+    if (image.state() == followed || (followed == null && image.state().isEmpty())) {
       return;
     }
-    followed = image.mirroring();
+    followed = image.state();
     Map<String, Reach> current = new HashMap<>();
     Map<String, SourceLink> sources = new HashMap<>();
     for (MirrorLink link : MirrorLink.all(image)) {

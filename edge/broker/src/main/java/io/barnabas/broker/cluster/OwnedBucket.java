@@ -13,15 +13,14 @@ import io.barnabas.metadata.config.BrokerConfig;
 import io.barnabas.metadata.controller.Command;
 import io.barnabas.metadata.controller.ControllerLink;
 import io.barnabas.metadata.image.BucketClaim;
-import io.barnabas.metadata.image.ConfigResource;
+import io.barnabas.metadata.image.ClusterState;
+import io.barnabas.metadata.image.StateKey;
 import io.barnabas.protocol.ErrorCode;
-import io.barnabas.protocol.message.IncrementalAlterConfigsRequest;
 import io.barnabas.protocol.primitive.Uuid;
 import io.barnabas.replication.remote.Bucket;
 import io.barnabas.replication.remote.BucketOwner;
 import io.barnabas.replication.remote.RemotePartition;
 import io.barnabas.replication.remote.ShardStore;
-import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -60,9 +59,7 @@ final class OwnedBucket implements Bucket {
     this.controller = controller;
     recheckMs = config.remoteLog().taskIntervalMs();
     current = new CurrentImage(home, controller, this, config.nodeId());
-    sequence =
-        new OwnerSequence(
-            current, recheckMs, it -> remember(BucketClaim.SEQUENCE, Long.toString(it)));
+    sequence = new OwnerSequence(current, recheckMs, it -> remember(ClusterState.SEQUENCE, it));
   }
 
   @Override
@@ -132,8 +129,7 @@ final class OwnedBucket implements Bucket {
                   found ->
                       remembered().generation() > 0
                           ? CompletableFuture.completedStage(found)
-                          : remember(BucketClaim.GENERATION, found.toString())
-                              .thenApply(_ -> found))
+                          : remember(ClusterState.GENERATION, found).thenApply(_ -> found))
               .whenComplete(
                   (_, failure) -> {
                     validUntilNs =
@@ -244,7 +240,7 @@ final class OwnedBucket implements Bucket {
       return CompletableFuture.completedStage(known);
     }
     String proposed = Uuid.random(home.randomness()::nextUuid).toString();
-    return remember(BucketClaim.OWNER_ID, proposed)
+    return remember(ClusterState.OWNER_ID, proposed)
         .thenApply(_ -> proposed)
         .exceptionallyCompose(
             recovery(
@@ -256,19 +252,9 @@ final class OwnedBucket implements Bucket {
                 }));
   }
 
-  private CompletionStage<Void> remember(String name, String value) {
-    var change =
-        new IncrementalAlterConfigsRequest.AlterConfigsResource()
-            .resourceType(ConfigResource.Type.BROKER.id())
-            .resourceName("")
-            .configs(
-                List.of(
-                    new IncrementalAlterConfigsRequest.AlterableConfig().name(name).value(value)));
+  private <T> CompletionStage<Void> remember(StateKey<T> key, T value) {
     return new ControllerClient(home, controller)
-        .submit(
-            home,
-            new Command.IncrementalAlterConfigs(
-                new IncrementalAlterConfigsRequest().resources(List.of(change))))
+        .submit(home, new Command.IncrementalAlterConfigs(key.request(value)))
         .thenApply(answer -> answer.responses().getFirst())
         .thenAccept(
             outcome -> {
@@ -276,7 +262,9 @@ final class OwnedBucket implements Bucket {
                 throw refusal(
                     "the controller does not store %s: %s, %s"
                         .formatted(
-                            name, ErrorCode.forCode(outcome.errorCode()), outcome.errorMessage()));
+                            key.name(),
+                            ErrorCode.forCode(outcome.errorCode()),
+                            outcome.errorMessage()));
               }
             });
   }

@@ -13,7 +13,6 @@ import io.barnabas.log.LogIdentity;
 import io.barnabas.log.TopicPartition;
 import io.barnabas.metadata.controller.ImageListener;
 import io.barnabas.metadata.image.BrokerRegistration;
-import io.barnabas.metadata.image.BucketClaim;
 import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.metadata.image.ConfigResource;
 import io.barnabas.metadata.image.ImageDelta;
@@ -78,7 +77,7 @@ final class PartitionUpdates implements ImageListener {
     hasEnteredService = hasEnteredService || isThisRunInService(after);
     Defects.guardEach(delta.topics().deleted(), this::delete);
     Defects.guardEach(delta.topics().changed(), changed -> update(before, after, changed));
-    reconfigure(after, BucketClaim.reconfigured(before, after, delta.configs().changed()));
+    reconfigure(after, delta.configs().changed());
     if (hasEnteredService) {
       for (TopicPartition name : List.copyOf(inherited)) {
         apply(

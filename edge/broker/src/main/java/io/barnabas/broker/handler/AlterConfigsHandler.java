@@ -9,20 +9,28 @@ import io.barnabas.broker.partition.Failure;
 import io.barnabas.broker.request.ApiHandler;
 import io.barnabas.broker.request.Call;
 import io.barnabas.broker.security.SecurityValidator;
+import io.barnabas.environment.Internal;
 import io.barnabas.environment.Shard;
 import io.barnabas.metadata.controller.Command;
+import io.barnabas.metadata.image.ClusterImage;
+import io.barnabas.metadata.image.ClusterState;
+import io.barnabas.metadata.image.ConfigResource;
 import io.barnabas.protocol.message.AlterConfigsRequest;
 import io.barnabas.protocol.message.AlterConfigsRequest.AlterConfigsResource;
+import io.barnabas.protocol.message.AlterConfigsRequest.AlterableConfig;
 import io.barnabas.protocol.message.AlterConfigsResponse;
 import io.barnabas.protocol.message.AlterConfigsResponse.AlterConfigsResourceResponse;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
 
 /** Has the controller replace all configs of topics and brokers. */
 public final class AlterConfigsHandler implements ApiHandler<AlterConfigsRequest> {
   private final ControllerClient controller;
   private final SecurityValidator security;
+  private final Supplier<ClusterImage> image;
 
   /**
    * @deprecated use {@link #AlterConfigsHandler(ControllerClient, SecurityValidator)}
@@ -34,6 +42,13 @@ public final class AlterConfigsHandler implements ApiHandler<AlterConfigsRequest
   }
 
   public AlterConfigsHandler(ControllerClient controller, SecurityValidator security) {
+    this(controller, security, () -> ClusterImage.empty(""));
+  }
+
+  @Internal
+  public AlterConfigsHandler(
+      ControllerClient controller, SecurityValidator security, Supplier<ClusterImage> image) {
+    this.image = image;
     this.controller = controller;
     this.security = security;
   }
@@ -71,8 +86,22 @@ public final class AlterConfigsHandler implements ApiHandler<AlterConfigsRequest
                 }));
   }
 
+  /** Kafka's controllers and those of 0.3.0 would erase the state that a request does not name. */
+  static void nameState(AlterConfigsResource resource, ClusterImage current) {
+    if (resource.resourceType() == ConfigResource.Type.BROKER.id()
+        && resource.resourceName().isEmpty()
+        && !ClusterState.isKnownToControllers(current)) {
+      Map<String, String> unnamed = ClusterState.settings(current, ConfigResource.ALL_BROKERS);
+      resource.configs().forEach(it -> unnamed.remove(it.name()));
+      List<AlterableConfig> all = new ArrayList<>(resource.configs());
+      unnamed.forEach((name, value) -> all.add(new AlterableConfig().name(name).value(value)));
+      resource.configs(all);
+    }
+  }
+
   private CompletionStage<AlterConfigsResponse> submit(
       Shard shard, AlterConfigsRequest request, List<AlterConfigsResourceResponse> refused) {
+    request.resources().forEach(it -> nameState(it, image.get()));
     return controller
         .submit(shard, new Command.AlterConfigs(request))
         .exceptionally(recovery(failure -> refusal(request, Failure.of(failure))))

@@ -12,6 +12,7 @@ import io.barnabas.metadata.config.ConfigDescription;
 import io.barnabas.metadata.config.ConfigEntry;
 import io.barnabas.metadata.controller.TopicNameRules;
 import io.barnabas.metadata.image.ClusterImage;
+import io.barnabas.metadata.image.ClusterState;
 import io.barnabas.metadata.image.ConfigResource;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.RefusedException;
@@ -60,7 +61,7 @@ public final class DescribeConfigsHandler implements ApiHandler<DescribeConfigsR
         new ConfigDescription(
             new CurrentConfig(config, current).broker(),
             current.configs(ConfigResource.ofBroker(config.nodeId())),
-            current.configs(ConfigResource.ALL_BROKERS));
+            ClusterState.withConfigs(current, ConfigResource.ALL_BROKERS));
     DescribedConfigs form = new DescribedConfigs(call);
     List<DescribeConfigsResult> results =
         call.request().resources().stream()

@@ -105,7 +105,7 @@ final class Destination {
 
   @SuppressWarnings("ReferenceEquality") // images share what has not changed
   void onImage(ClusterImage before, ClusterImage after) {
-    if (before.mirroring() != after.mirroring() || before.topics() != after.topics()) {
+    if (before.state() != after.state() || before.topics() != after.topics()) {
       mirrors.clear();
     }
     leaders.onImage(before, after);

@@ -59,7 +59,7 @@ public final class LinkCoordinators {
     if (destination != null) {
       destination.onImage(before, after);
     }
-    if (before.mirroring() != after.mirroring()
+    if (before.state() != after.state()
         || before.brokers() != after.brokers()
         || before.topics().partitionCount() != after.topics().partitionCount()) {
       follow(after);
@@ -67,7 +67,7 @@ public final class LinkCoordinators {
   }
 
   private void follow(ClusterImage image) {
-    if (links.isEmpty() && image.mirroring().isEmpty()) {
+    if (links.isEmpty() && image.state().isEmpty()) {
       return;
     }
     List<MirrorLink> wanted =

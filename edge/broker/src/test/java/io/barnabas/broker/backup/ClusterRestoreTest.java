@@ -185,7 +185,7 @@ class ClusterRestoreTest {
                         .name("balancer.known.brokers")
                         .value("1")));
     node.client.ask(1, new AlterConfigsRequest().resources(List.of(own, ofAll)));
-    assertThat(node.image.configs(ConfigResource.ALL_BROKERS))
+    assertThat(node.image.storedConfigs(ConfigResource.ALL_BROKERS))
         .containsKey("balancer.known.brokers");
     node.topics.create("t", 1);
     node.awaitBackup();
@@ -199,7 +199,7 @@ class ClusterRestoreTest {
     assertThat(node.bucket.content().values())
         .noneMatch(it -> StandardCharsets.ISO_8859_1.decode(it).toString().contains(salt));
     assertThat(node.image.configs(ConfigResource.ofBroker(1))).isEmpty();
-    assertThat(node.image.configs(ConfigResource.ALL_BROKERS))
+    assertThat(node.image.storedConfigs(ConfigResource.ALL_BROKERS))
         .doesNotContainKey("balancer.known.brokers");
     assertThat(node.report).contains("Not restored: log.cleaner.backoff.ms of broker 1");
     assertThat(node.image.configs(ConfigResource.ofTopic("t")))

@@ -3,6 +3,7 @@ package io.barnabas.broker.backup;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.barnabas.broker.simulated.Topics;
+import io.barnabas.metadata.image.ConfigResource;
 import io.barnabas.metadata.mirror.MirrorLink;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.message.CreateTopicsRequest;
@@ -31,13 +32,15 @@ class MirrorRestoreTest {
                     .numPartitions(1)
                     .replicationFactor((short) 1)));
     node.awaitBackup();
-    var before = node.image.mirroring();
+    var links = MirrorLink.all(node.image);
+    var orders = node.image.state(ConfigResource.ofTopic("orders"));
     assertThat(node.bucket.content().values())
         .isNotEmpty()
         .noneMatch(
             it -> StandardCharsets.ISO_8859_1.decode(it.duplicate()).toString().contains("s3cr3t"));
     node.restore().start();
-    assertThat(node.image.mirroring()).hasSize(2).isEqualTo(before);
+    assertThat(MirrorLink.all(node.image)).hasSize(1).isEqualTo(links);
+    assertThat(node.image.state(ConfigResource.ofTopic("orders"))).isNotEmpty().isEqualTo(orders);
     assertThat(Topics.error(node.topics.produce("orders", 0, Topics.batch(1))))
         .isEqualTo(ErrorCode.POLICY_VIOLATION);
   }

@@ -5,11 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.barnabas.broker.Broker;
 import io.barnabas.broker.simulated.SimulatedQuorum;
 import io.barnabas.broker.simulated.Topics;
-import io.barnabas.metadata.controller.node.Drains;
 import io.barnabas.metadata.election.ReplicaPlan;
 import io.barnabas.metadata.image.ClusterImage;
+import io.barnabas.metadata.image.ClusterState;
 import io.barnabas.metadata.image.ConfigResource;
 import io.barnabas.metadata.image.PartitionImage;
+import io.barnabas.protocol.message.AlterConfigsRequest;
+import io.barnabas.protocol.message.AlterConfigsResponse;
 import io.barnabas.protocol.message.AlterPartitionReassignmentsRequest;
 import io.barnabas.protocol.message.AlterPartitionReassignmentsRequest.ReassignablePartition;
 import io.barnabas.protocol.message.AlterPartitionReassignmentsRequest.ReassignableTopic;
@@ -164,6 +166,34 @@ class BalancerTest {
     assertThat(partitions()).allMatch(it -> it.isr().size() == 3);
   }
 
+  @Test
+  void aDrainedBrokerStaysEmptyWhenAlterConfigsReplacesTheDefaults() {
+    join();
+    awaitShare();
+    set(DRAIN, "4");
+    cluster.await(() -> replicasOn(4) == 0);
+
+    var defaults =
+        new AlterConfigsRequest.AlterConfigsResource()
+            .resourceType((byte) 4)
+            .resourceName("")
+            .configs(
+                Map.of("log.retention.ms", "7", "balancer.enable", "true").entrySet().stream()
+                    .map(
+                        it ->
+                            new AlterConfigsRequest.AlterableConfig()
+                                .name(it.getKey())
+                                .value(it.getValue()))
+                    .toList());
+    AlterConfigsResponse response =
+        cluster.connect(1).ask(1, new AlterConfigsRequest().resources(List.of(defaults)));
+    assertThat(response.responses().getFirst().errorMessage()).isNull();
+    pass(12);
+
+    assertThat(reassign(0, 1, 2, 4)).contains("Broker 4 takes no new replicas");
+    assertThat(replicasOn(4)).isZero();
+  }
+
   private Broker join() {
     return cluster.await(
         cluster.begin(
@@ -171,7 +201,7 @@ class BalancerTest {
   }
 
   private void awaitShare() {
-    cluster.await(() -> Drains.listed(image(), "balancer.known.brokers").contains(4));
+    cluster.await(() -> ClusterState.BALANCED.get(image()).contains(4));
   }
 
   private void write(int partition, int batches) {

@@ -2,14 +2,19 @@ package io.barnabas.broker.handler;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.barnabas.metadata.image.ClusterImage;
+import io.barnabas.metadata.image.ClusterState;
 import io.barnabas.metadata.image.ConfigResource;
+import io.barnabas.metadata.image.ImageDelta;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.message.AlterConfigsRequest;
 import io.barnabas.protocol.message.AlterConfigsResponse;
 import io.barnabas.protocol.message.IncrementalAlterConfigsRequest;
 import io.barnabas.protocol.message.IncrementalAlterConfigsResponse;
+import io.barnabas.protocol.metadata.RegisterControllerRecord;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -74,6 +79,32 @@ class AlterConfigsHandlersTest {
                                         .name("retention.ms")
                                         .value(value))))));
     return answer.responses().getFirst();
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void aControllerOfKafkaOrAnEarlierReleaseIsToldToKeepTheDrain(boolean isOurs) {
+    var feature =
+        new RegisterControllerRecord.ControllerFeature()
+            .name(isOurs ? ClusterState.FEATURE.name() : "metadata.version");
+    ImageDelta delta = new ImageDelta(ClusterImage.empty("c"));
+    delta.replay(new RegisterControllerRecord().features(List.of(feature)));
+    delta.replay(ClusterState.DRAINING.record(Set.of(4)));
+    delta.replay(ClusterState.BALANCED.record(Set.of(1)));
+    var named = new AlterConfigsRequest.AlterableConfig().name("balancer.known.brokers").value("2");
+    var resource =
+        new AlterConfigsRequest.AlterConfigsResource()
+            .resourceType(ConfigResource.Type.BROKER.id())
+            .resourceName("")
+            .configs(List.of(named));
+
+    AlterConfigsHandler.nameState(resource, delta.apply());
+
+    assertThat(resource.configs().stream().map(it -> it.name() + "=" + it.value()))
+        .isEqualTo(
+            isOurs
+                ? List.of("balancer.known.brokers=2")
+                : List.of("balancer.known.brokers=2", "balancer.drain.brokers=4"));
   }
 
   @ParameterizedTest

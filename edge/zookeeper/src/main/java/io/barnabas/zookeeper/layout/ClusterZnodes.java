@@ -8,6 +8,7 @@ import io.barnabas.metadata.image.ImageDelta;
 import io.barnabas.metadata.image.ImageDifference;
 import io.barnabas.metadata.image.KnownFeature;
 import io.barnabas.metadata.image.MetadataVersion;
+import io.barnabas.metadata.image.TopicsImage;
 import io.barnabas.metadata.store.MetadataRecordCodec;
 import io.barnabas.metadata.store.MetadataStoreException;
 import io.barnabas.protocol.Message;
@@ -52,6 +53,7 @@ public final class ClusterZnodes {
           AclZnodes.EXTENDED,
           PRODUCER_IDS,
           REGISTRATIONS,
+          StateZnodes.ROOT,
           TokenZnodes.TOKENS,
           "/kafka-acl-changes",
           "/kafka-acl-extended-changes",
@@ -75,12 +77,14 @@ public final class ClusterZnodes {
   private final Mirror mirror;
   private final TopicZnodes topics;
   private final ConfigZnodes configs;
+  private final StateZnodes state;
   private final AclZnodes acls;
 
   public ClusterZnodes(Mirror mirror) {
     this.mirror = mirror;
     this.topics = new TopicZnodes(mirror);
     this.configs = new ConfigZnodes(mirror);
+    this.state = new StateZnodes(mirror, configs);
     this.acls = new AclZnodes(mirror);
   }
 
@@ -95,8 +99,8 @@ public final class ClusterZnodes {
    * The cluster as the znodes have it. Topics and partitions that a tool has only named get their
    * ids and first leaders.
    *
-   * @param known its partitions count more than their znodes, for only the controller may change
-   *     them
+   * @param known its partitions and its state count more than their znodes, for only the controller
+   *     may change them
    */
   public ClusterImage read(ClusterImage known) {
     ImageDelta delta = new ImageDelta(ClusterImage.empty(known.clusterId()));
@@ -106,7 +110,9 @@ public final class ClusterZnodes {
       delta.replay(mirror.json(REGISTRATIONS + "/" + id).value("record", ClusterZnodes::decode));
     }
     topics.read(known.topics(), delta.apply(), delta::replay);
-    configs.read(delta.apply().topics(), delta::replay);
+    TopicsImage found = delta.apply().topics();
+    configs.read(found, delta::replay);
+    state.read(known, found, delta::replay);
     acls.read(delta::replay);
     TokenZnodes.read(mirror, delta::replay);
     delta.replay(new ProducerIdsRecord().nextProducerId(nextProducerId()));
@@ -122,7 +128,9 @@ public final class ClusterZnodes {
   /** The edits that give the znodes what they lack of an image. */
   public Edits complete(ClusterImage image) {
     ClusterImage empty = ClusterImage.empty(image.clusterId());
-    return edits(empty, image, ImageDifference.between(empty, image));
+    Edits edits = edits(empty, image, ImageDifference.between(empty, image));
+    state.complete(image, edits);
+    return edits;
   }
 
   /**
@@ -144,8 +152,10 @@ public final class ClusterZnodes {
               .put("block_end", Long.toString(next - 1))
               .toString());
     }
+    state.write(before, after, delta, edits);
     configs.writeOthers(before, after, delta, edits);
     delta.topics().deleted().forEach(topic -> TopicZnodes.delete(topic.name(), edits));
+    delta.topics().deleted().forEach(topic -> StateZnodes.delete(topic, edits));
     configs.writeTopics(before, after, delta, edits);
     topics.write(before, after, delta.topics(), edits);
     acls.write(before.acls(), after.acls(), edits);

@@ -1,7 +1,10 @@
 package io.barnabas.zookeeper.layout;
 
+import static io.barnabas.metadata.image.ConfigResource.ALL_BROKERS;
+
 import io.barnabas.metadata.config.ConfigTable;
 import io.barnabas.metadata.image.ClusterImage;
+import io.barnabas.metadata.image.ClusterState;
 import io.barnabas.metadata.image.ConfigResource;
 import io.barnabas.metadata.image.ImageDelta;
 import io.barnabas.metadata.image.TopicDelta;
@@ -9,7 +12,6 @@ import io.barnabas.metadata.image.TopicsImage;
 import io.barnabas.metadata.mirror.MirrorLink;
 import io.barnabas.metadata.store.MetadataStoreException;
 import io.barnabas.protocol.Message;
-import io.barnabas.protocol.metadata.ConfigRecord;
 import io.barnabas.protocol.mirror.LinkSettings;
 import java.util.List;
 import java.util.Map;
@@ -17,6 +19,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 
 /** Reads and writes {@code /config}: what is set for topics, brokers, groups and clients. */
 public final class ConfigZnodes {
@@ -42,8 +45,21 @@ public final class ConfigZnodes {
     };
   }
 
-  private Json valuesAt(String path) {
+  private Json jsonAt(String path) {
     return mirror.json(path).at(FIELD);
+  }
+
+  Map<String, String> valuesAt(String path) {
+    Json json = jsonAt(path);
+    Map<String, String> values = new TreeMap<>();
+    json.names().forEach(name -> values.put(name, json.text(name)));
+    return values;
+  }
+
+  Map<String, String> stateOf(ConfigResource resource) {
+    Map<String, String> state = valuesAt(pathOf(resource));
+    state.keySet().removeIf(name -> !ClusterState.holds(resource, name));
+    return state;
   }
 
   /** Tools write a topic's configs before the topic; they count from then on. */
@@ -51,23 +67,19 @@ public final class ConfigZnodes {
     for (ConfigResource.Type type : ConfigResource.Type.values()) {
       for (String child : mirror.children(folder(type))) {
         if (type != ConfigResource.Type.TOPIC || topics.find(child) != null) {
-          Json values = valuesAt(folder(type) + "/" + child);
-          values.names().stream()
-              .filter(name -> !isEncrypted(values.text(name)))
-              .forEach(
-                  name ->
-                      sink.accept(
-                          new ConfigRecord()
-                              .resourceType(type.id())
-                              .resourceName(EntityName.decode(child))
-                              .name(name)
-                              .value(values.text(name))));
+          var resource = new ConfigResource(type, EntityName.decode(child));
+          Map<String, String> values = valuesAt(folder(type) + "/" + child);
+          values
+              .entrySet()
+              .removeIf(
+                  it -> isEncrypted(it.getValue()) || ClusterState.holds(resource, it.getKey()));
+          resource.changes(Map.of(), values).forEach(sink);
         }
       }
     }
     for (String path : mirror.descendants("/config")) {
       ClientConfigs.entityAt(path)
-          .ifPresent(entity -> ClientConfigs.read(entity, valuesAt("/config/" + path), sink));
+          .ifPresent(entity -> ClientConfigs.read(entity, jsonAt("/config/" + path), sink));
     }
   }
 
@@ -78,7 +90,7 @@ public final class ConfigZnodes {
 
   List<String> encrypted() {
     return mirror.children(BROKERS).stream()
-        .map(broker -> valuesAt(BROKERS + "/" + broker))
+        .map(broker -> jsonAt(BROKERS + "/" + broker))
         .flatMap(
             values ->
                 values.names().stream()
@@ -87,14 +99,24 @@ public final class ConfigZnodes {
         .toList();
   }
 
-  void writeTopics(ClusterImage before, ClusterImage after, ImageDelta delta, Edits edits) {
-    Set<ConfigResource> resources = new TreeSet<>(delta.configs().changed());
+  /** Those that are new, or have other configs or state. */
+  static Set<ConfigResource> changedTopics(ImageDelta delta) {
+    Set<ConfigResource> topics = new TreeSet<>(delta.configs().changed());
+    topics.removeIf(it -> it.type() != ConfigResource.Type.TOPIC);
     delta.topics().changed().stream()
         .filter(TopicDelta::isNew)
-        .forEach(it -> resources.add(ConfigResource.ofTopic(it.name())));
-    for (ConfigResource resource : resources) {
-      if (resource.type() == ConfigResource.Type.TOPIC
-          && after.topics().find(resource.name()) != null) {
+        .forEach(it -> topics.add(ConfigResource.ofTopic(it.name())));
+    return topics;
+  }
+
+  /** From an empty image, all is written anew. */
+  static boolean isClusterStateChanged(ClusterImage before, ClusterImage after) {
+    return before.offset() < 0 || !before.state(ALL_BROKERS).equals(after.state(ALL_BROKERS));
+  }
+
+  void writeTopics(ClusterImage before, ClusterImage after, ImageDelta delta, Edits edits) {
+    for (ConfigResource resource : changedTopics(delta)) {
+      if (after.topics().find(resource.name()) != null) {
         String text = text(after.storedConfigs(resource));
         // The znode of a topic that is replaced has just been deleted.
         if (before.topics().find(resource.name()) != null
@@ -105,19 +127,25 @@ public final class ConfigZnodes {
     }
   }
 
-  private static String pathOf(ConfigResource resource) {
+  static String pathOf(ConfigResource resource) {
     return folder(resource.type()) + "/" + EntityName.encode(resource.name());
   }
 
   void writeOthers(ClusterImage before, ClusterImage after, ImageDelta delta, Edits edits) {
-    if (delta.configs().changed().contains(ConfigResource.ALL_BROKERS)) {
+    Set<ConfigResource> resources = new TreeSet<>(delta.configs().changed());
+    if (isClusterStateChanged(before, after)) {
       MirrorLink.all(after).forEach(ConfigZnodes::requireNoCredentials);
+      resources.add(ALL_BROKERS);
     }
-    for (ConfigResource resource : delta.configs().changed()) {
+    for (ConfigResource resource : resources) {
       if (resource.type() != ConfigResource.Type.TOPIC) {
         requireNoPassword(after.configs(resource));
         change(
-            pathOf(resource), before.storedConfigs(resource), after.storedConfigs(resource), edits);
+            pathOf(resource),
+            name ->
+                before.configs(resource).containsKey(name) || ClusterState.holds(resource, name),
+            after.storedConfigs(resource),
+            edits);
       }
     }
     if (!before.quotas().equals(after.quotas()) || !before.users().equals(after.users())) {
@@ -148,27 +176,26 @@ public final class ConfigZnodes {
       Edits edits) {
     Set<String> paths = new TreeSet<>(before.keySet());
     paths.addAll(after.keySet());
-    paths.forEach(
-        path ->
-            change(
-                "/config/" + path,
-                before.getOrDefault(path, Map.of()),
-                after.getOrDefault(path, Map.of()),
-                edits));
+    for (String path : paths) {
+      Map<String, String> old = before.getOrDefault(path, Map.of());
+      Map<String, String> values = after.getOrDefault(path, Map.of());
+      if (!old.equals(values)) {
+        change("/config/" + path, old::containsKey, values, edits);
+      }
+    }
   }
 
   /** What the image does not know stays in the znode, for the way back to Kafka. */
   private void change(
-      String path, Map<String, String> before, Map<String, String> after, Edits edits) {
-    if (before.equals(after)) {
-      return;
-    }
-    Json present = valuesAt(path);
-    Map<String, String> values = new TreeMap<>(after);
-    present.names().stream()
-        .filter(name -> !before.containsKey(name))
-        .forEach(name -> values.putIfAbsent(name, present.text(name)));
-    if (!text(values).equals(mirror.text(path))) {
+      String path, Predicate<String> isKnown, Map<String, String> after, Edits edits) {
+    Map<String, String> values = valuesAt(path);
+    values.keySet().removeIf(isKnown);
+    values.putAll(after);
+    putIfOther(path, values, edits);
+  }
+
+  void putIfOther(String path, Map<String, String> values, Edits edits) {
+    if (!values.equals(valuesAt(path))) {
       edits.put(path, text(values));
     }
   }

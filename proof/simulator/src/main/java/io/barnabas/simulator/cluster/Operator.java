@@ -2,9 +2,9 @@ package io.barnabas.simulator.cluster;
 
 import io.barnabas.environment.simulated.SeededRandomness;
 import io.barnabas.metadata.config.BalancerConfig;
-import io.barnabas.metadata.controller.node.Drains;
 import io.barnabas.metadata.election.ReplicaPlan;
 import io.barnabas.metadata.image.BrokerRegistration;
+import io.barnabas.metadata.image.ClusterState;
 import io.barnabas.metadata.image.ConfigResource;
 import io.barnabas.metadata.placement.Balance;
 import io.barnabas.metadata.placement.Move;
@@ -139,7 +139,7 @@ final class Operator {
     setForAll(BalancerConfig.DRAIN, "");
     run.require(
         () ->
-            Drains.listed(cluster.image(), BalancerConfig.KNOWN).size() == cluster.shape().brokers()
+            ClusterState.BALANCED.get(cluster.image()).size() == cluster.shape().brokers()
                 && partitions.stream().allMatch(it -> it.image().replicas().size() == 3),
         () -> "The balancer does not end: " + cluster.image().configs());
   }
@@ -154,7 +154,7 @@ final class Operator {
                     new IncrementalAlterConfigsRequest.AlterableConfig().name(name).value(value)));
     insist(
         () -> ask(anyBroker(), 1, new IncrementalAlterConfigsRequest().resources(List.of(all))),
-        () -> value.equals(cluster.image().configs(ConfigResource.ALL_BROKERS).get(name)),
+        () -> value.equals(cluster.image().storedConfigs(ConfigResource.ALL_BROKERS).get(name)),
         name + " is never set");
   }
 

@@ -6,13 +6,12 @@ import io.barnabas.metadata.config.BrokerConfig;
 import io.barnabas.metadata.election.ReplicaPlan;
 import io.barnabas.metadata.image.BrokerRegistration;
 import io.barnabas.metadata.image.ClusterImage;
-import io.barnabas.metadata.image.ConfigResource;
+import io.barnabas.metadata.image.ClusterState;
 import io.barnabas.metadata.image.PartitionImage;
 import io.barnabas.metadata.image.TopicImage;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.Message;
 import io.barnabas.protocol.RefusedException;
-import io.barnabas.protocol.metadata.ConfigRecord;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -23,12 +22,7 @@ import java.util.TreeSet;
 @Internal
 public record Drains(Set<Integer> brokers) {
   public static Drains of(ClusterImage image) {
-    return new Drains(listed(image, BalancerConfig.DRAIN));
-  }
-
-  /** A copy of one of the balancer's lists. */
-  public static Set<Integer> listed(ClusterImage image, String name) {
-    return BalancerConfig.parseIds(image.configs(ConfigResource.ALL_BROKERS).get(name));
+    return new Drains(ClusterState.DRAINING.get(image));
   }
 
   /** The brokers that may be given replicas now, in the order of their ids. */
@@ -55,7 +49,7 @@ public record Drains(Set<Integer> brokers) {
   /** Refuses new cluster-wide settings with a drain that could not keep every replica. */
   public static void checkChange(
       ClusterImage image, Map<String, String> wanted, BrokerConfig controller) {
-    Drains after = new Drains(BalancerConfig.parseIds(wanted.get(BalancerConfig.DRAIN)));
+    Drains after = new Drains(ClusterState.DRAINING.read(wanted));
     Set<Integer> added = new TreeSet<>(after.brokers);
     added.removeAll(of(image).brokers);
     if (added.isEmpty()) {
@@ -112,15 +106,10 @@ public record Drains(Set<Integer> brokers) {
   /** The records by which an unregistered id counts as new if it returns. */
   public static List<Message> forget(ClusterImage image, int broker) {
     List<Message> records = new ArrayList<>();
-    for (String name : List.of(BalancerConfig.DRAIN, BalancerConfig.KNOWN)) {
-      Set<Integer> ids = listed(image, name);
+    for (var key : List.of(ClusterState.DRAINING, ClusterState.BALANCED)) {
+      Set<Integer> ids = new TreeSet<>(key.get(image));
       if (ids.remove(broker)) {
-        records.add(
-            new ConfigRecord()
-                .resourceType(ConfigResource.Type.BROKER.id())
-                .resourceName("")
-                .name(name)
-                .value(ids.isEmpty() ? null : BalancerConfig.formatIds(ids)));
+        records.add(key.record(ids));
       }
     }
     return records;

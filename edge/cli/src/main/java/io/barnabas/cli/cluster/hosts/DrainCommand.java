@@ -12,8 +12,10 @@ import io.barnabas.client.admin.ConfigChange;
 import io.barnabas.client.admin.ConfigResource;
 import io.barnabas.environment.Internal;
 import io.barnabas.metadata.config.BalancerConfig;
+import io.barnabas.metadata.image.ClusterState;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.Callable;
@@ -81,12 +83,13 @@ public final class DrainCommand implements Callable<Integer> {
       cluster.refresh();
       Set<Integer> before = patiently(cluster, () -> draining(cluster));
       Set<Integer> wanted = patiently(cluster, () -> wanted(cluster, before));
-      if (!wanted.equals(before)) {
+      if (brokers != null || !wanted.equals(before)) {
         store(cluster, wanted);
       }
       List<Departure> departures =
           wanted.stream().map(id -> new Departure(cluster, id, console.out())).toList();
       await(cluster, departures);
+      requireDraining(cluster, brokers != null ? Set.copyOf(brokers) : wanted);
       for (Departure it : departures) {
         boolean isGone = kept != null && before.contains(it.broker()) && !it.isInService();
         console
@@ -105,8 +108,19 @@ public final class DrainCommand implements Callable<Integer> {
         .describe(ALL_BROKERS).stream()
             .filter(it -> it.name().equals(BalancerConfig.DRAIN))
             .findFirst()
-            .map(it -> BalancerConfig.parseIds(it.value()))
+            .map(it -> ClusterState.DRAINING.read(Map.of(it.name(), String.valueOf(it.value()))))
             .orElse(Set.of());
+  }
+
+  /** Only a broker that is still draining stays empty. The one that is asked may lag. */
+  private static void requireDraining(Cluster cluster, Set<Integer> ids)
+      throws InterruptedException {
+    for (int looks = 10; !patiently(cluster, () -> draining(cluster)).containsAll(ids); looks--) {
+      if (looks == 0) {
+        throw new ClientException("the drain of " + ids + " was cancelled meanwhile");
+      }
+      Thread.sleep(LOOK);
+    }
   }
 
   private Set<Integer> wanted(Cluster cluster, Set<Integer> before) {
@@ -135,11 +149,16 @@ public final class DrainCommand implements Callable<Integer> {
     }
   }
 
-  private static void store(Cluster cluster, Set<Integer> wanted) {
+  /** Appending leaves alone a drain that somebody else has just begun. */
+  private void store(Cluster cluster, Set<Integer> wanted) {
+    var ids = ClusterState.DRAINING.format().writer();
     ConfigChange change =
-        wanted.isEmpty()
-            ? ConfigChange.delete(BalancerConfig.DRAIN)
-            : ConfigChange.set(BalancerConfig.DRAIN, BalancerConfig.formatIds(wanted));
+        brokers != null
+            ? new ConfigChange(
+                BalancerConfig.DRAIN, ConfigChange.Operation.APPEND, ids.apply(Set.copyOf(brokers)))
+            : wanted.isEmpty()
+                ? ConfigChange.delete(BalancerConfig.DRAIN)
+                : ConfigChange.set(BalancerConfig.DRAIN, ids.apply(wanted));
     new ConfigAdmin(cluster).alter(ALL_BROKERS, List.of(change));
   }
 

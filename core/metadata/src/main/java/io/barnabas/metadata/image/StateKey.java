@@ -1,0 +1,71 @@
+package io.barnabas.metadata.image;
+
+import io.barnabas.environment.Internal;
+import io.barnabas.protocol.message.IncrementalAlterConfigsRequest;
+import io.barnabas.protocol.message.IncrementalAlterConfigsRequest.AlterConfigsResource;
+import io.barnabas.protocol.message.IncrementalAlterConfigsRequest.AlterableConfig;
+import io.barnabas.protocol.metadata.ConfigRecord;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * Reads and writes one entry of the {@link ClusterState}, or a family that begins with its name.
+ */
+@Internal
+public record StateKey<T>(String name, StateFormat<T> format) {
+
+  /** For an entry of the whole cluster. */
+  public T get(ClusterImage image) {
+    return read(image.state(ConfigResource.ALL_BROKERS));
+  }
+
+  /** A setting with a bad value, which a Kafka controller may commit, has its default. */
+  public T read(Map<String, String> entries) {
+    String text = entries.get(name);
+    boolean isBad =
+        text != null && ClusterState.isSetting(name) && !ClusterState.isValid(name, text);
+    return format.parse(isBad ? null : text);
+  }
+
+  /** The members of the family, by the rest of their names. */
+  public SortedMap<String, T> readAll(Map<String, String> entries) {
+    SortedMap<String, T> found = new TreeMap<>();
+    entries.forEach(
+        (key, text) -> {
+          if (key.startsWith(name)) {
+            found.put(key.substring(name.length()), format.parse(text));
+          }
+        });
+    return found;
+  }
+
+  public void write(Map<String, String> entries, T value) {
+    entries.compute(name, (_, _) -> format.print(value));
+  }
+
+  /** The record that sets an entry of the whole cluster. */
+  public ConfigRecord record(T value) {
+    return ConfigResource.ALL_BROKERS.record(name, format.print(value));
+  }
+
+  /** The request that sets an entry that is a setting too. Earlier controllers take it as well. */
+  public IncrementalAlterConfigsRequest request(T value) {
+    var cluster =
+        new AlterConfigsResource()
+            .resourceType(ConfigResource.Type.BROKER.id())
+            .resourceName("")
+            .configs(List.of(new AlterableConfig().name(name).value(format.writer().apply(value))));
+    return new IncrementalAlterConfigsRequest().resources(List.of(cluster));
+  }
+
+  /** A member of the family. */
+  public StateKey<T> at(Object member) {
+    return new StateKey<>(name + member, format);
+  }
+
+  public StateKey<T> below(String prefix) {
+    return new StateKey<>(prefix + name, format);
+  }
+}
