@@ -85,7 +85,7 @@ final class CommandHandler {
     this.topicDeletion = new TopicDeletion(broker.deleteTopicEnable());
     this.partitionGrowth = new PartitionGrowth(randomness);
     this.aclCreation = new AclCreation(randomness);
-    this.configReplacement = new ConfigReplacement(broker);
+    this.configReplacement = new ConfigReplacement(new ConfigAlteration(broker));
     this.configIncrement = new ConfigIncrement(broker);
   }
 

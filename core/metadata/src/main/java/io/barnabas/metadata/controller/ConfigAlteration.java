@@ -17,6 +17,9 @@ import io.barnabas.metadata.policy.Proposal;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.Message;
 import io.barnabas.protocol.RefusedException;
+import io.barnabas.protocol.message.IncrementalAlterConfigsRequest.AlterConfigsResource;
+import io.barnabas.protocol.message.IncrementalAlterConfigsRequest.AlterableConfig;
+import io.barnabas.protocol.message.IncrementalAlterConfigsResponse.AlterConfigsResourceResponse;
 import io.barnabas.protocol.metadata.ConfigRecord;
 import java.util.ArrayList;
 import java.util.List;
@@ -25,7 +28,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.function.Function;
+import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -45,61 +48,61 @@ final class ConfigAlteration {
     this.broker = broker;
   }
 
-  /**
-   * A resource of a request.
-   *
-   * @param named the configs that the request names
-   * @param wanted all that will be set for it; may throw {@link RefusedException}
-   */
-  record Asked(
-      byte type,
-      String name,
-      List<String> named,
-      Function<ConfigResource, Map<String, String>> wanted) {
-    private String key() {
-      return type + " " + name;
-    }
+  private static String key(AlterConfigsResource resource) {
+    return resource.resourceType() + " " + resource.resourceName();
+  }
+
+  static AlterConfigsResourceResponse outcome(
+      AlterConfigsResource resource, @Nullable RefusedException refusal) {
+    return new AlterConfigsResourceResponse()
+        .resourceType(resource.resourceType())
+        .resourceName(resource.resourceName())
+        .errorCode(refusal == null ? ErrorCode.NONE.code() : refusal.error().code())
+        .errorMessage(refusal == null ? null : refusal.getMessage());
   }
 
   /**
    * Decides about each resource of a request; one that is refused does not keep the others from
    * being changed.
+   *
+   * @param base gives a copy of what the changes are applied to
    */
-  ControllerResult<List<ConfigOutcome>> decide(
+  ControllerResult<List<AlterConfigsResourceResponse>> decide(
       ClusterImage image,
-      List<Asked> resources,
-      boolean validateOnly,
+      List<AlterConfigsResource> resources,
+      BiFunction<ClusterImage, ConfigResource, Map<String, String>> base,
       MetadataLimit limit,
       PolicyReview review) {
     List<Message> records = new ArrayList<>();
-    List<ConfigOutcome> outcomes = new ArrayList<>();
-    List<String> repeated = Repetition.in(resources.stream().map(Asked::key).toList());
-    for (Asked asked : resources) {
-      ErrorCode code = ErrorCode.NONE;
-      @Nullable String message = null;
+    List<AlterConfigsResourceResponse> outcomes = new ArrayList<>();
+    List<String> repeated = Repetition.in(resources.stream().map(ConfigAlteration::key).toList());
+    for (AlterConfigsResource asked : resources) {
       try {
-        if (repeated.contains(asked.key())) {
-          throw new RefusedException(
-              ErrorCode.INVALID_REQUEST, "Each resource must appear at most once.");
+        if (repeated.contains(key(asked))) {
+          throw invalid("Each resource must appear at most once.");
         }
-        ConfigResource known = resource(image, asked.type(), asked.name());
-        Map<String, String> wanted = asked.wanted().apply(known);
+        ConfigResource known = resource(image, asked.resourceType(), asked.resourceName());
+        List<String> named = asked.configs().stream().map(AlterableConfig::name).toList();
+        if (!Repetition.in(named).isEmpty()) {
+          throw invalid("Error due to duplicate config keys");
+        }
         Map<String, String> before = ClusterState.withConfigs(image, known);
+        Map<String, String> wanted = base.apply(image, known);
+        asked.configs().forEach(it -> ConfigIncrement.apply(known, it, wanted));
         List<Message> changes = change(image, known, before, wanted);
         if (!known.equals(ConfigResource.ALL_BROKERS)
-            || !TieringRules.isUpkeep(image, asked.named(), wanted)) {
-          review.check(proposal(known, asked.named(), before, wanted));
+            || !TieringRules.isUpkeep(image, named, wanted)) {
+          review.check(proposal(known, named, before, wanted));
         }
         count(known, before, wanted, limit);
         records.addAll(changes);
+        outcomes.add(outcome(asked, null));
       } catch (RefusedException e) {
-        code = e.error();
-        message = e.getMessage();
+        outcomes.add(outcome(asked, e));
       }
-      outcomes.add(new ConfigOutcome(asked.type(), asked.name(), code, message));
     }
     records.addAll(elections(image, records));
-    return new ControllerResult<>(validateOnly ? List.of() : records, outcomes);
+    return new ControllerResult<>(records, outcomes);
   }
 
   /** As in Kafka, a policy sees the named configs that change, and all named ones of a broker. */
@@ -155,43 +158,28 @@ final class ConfigAlteration {
    */
   private static ConfigResource resource(ClusterImage image, byte type, String name) {
     ConfigResource.Type known = ConfigResource.Type.forId(type);
-    if (known == ConfigResource.Type.TOPIC) {
-      checkTopic(image, name);
-    } else if (known == ConfigResource.Type.BROKER) {
-      checkBroker(image, name);
-    } else if (known == ConfigResource.Type.GROUP) {
-      checkGroup(name);
-    } else if (known == ConfigResource.Type.CLIENT_METRICS) {
-      checkSubscription(name);
-    } else {
-      throw new RefusedException(
-          ErrorCode.INVALID_REQUEST,
-          "Unexpected resource type " + (known == null ? type : known) + ".");
+    switch (known) {
+      case TOPIC -> checkTopic(image, name);
+      case BROKER -> checkBroker(image, name);
+      case GROUP -> requireName(name, "Default group resources are not allowed.");
+      case CLIENT_METRICS -> requireName(name, "A client metrics subscription needs a name.");
+      case BROKER_LOGGER -> throw invalid("Unexpected resource type " + known + ".");
+      case null -> throw invalid("Unexpected resource type " + type + ".");
     }
     return new ConfigResource(known, name);
   }
 
   private static void checkTopic(ClusterImage image, String name) {
-    if (name.isEmpty()) {
-      throw new RefusedException(
-          ErrorCode.INVALID_REQUEST, "Default topic resources are not allowed.");
-    }
+    requireName(name, "Default topic resources are not allowed.");
     if (image.topics().find(name) == null) {
       throw new RefusedException(
           ErrorCode.UNKNOWN_TOPIC_OR_PARTITION, "The topic '" + name + "' does not exist.");
     }
   }
 
-  private static void checkGroup(String name) {
+  private static void requireName(String name, String otherwise) {
     if (name.isEmpty()) {
-      throw new RefusedException(
-          ErrorCode.INVALID_REQUEST, "Default group resources are not allowed.");
-    }
-  }
-
-  private static void checkSubscription(String name) {
-    if (name.isEmpty()) {
-      throw invalid("A client metrics subscription needs a name.");
+      throw invalid(otherwise);
     }
   }
 

@@ -26,7 +26,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.BiFunction;
-import java.util.stream.Stream;
 
 /** Decides IncrementalAlterConfigs (KIP-339). */
 final class ConfigIncrement {
@@ -47,24 +46,17 @@ final class ConfigIncrement {
       MetadataLimit limit,
       PolicyReview review,
       BiFunction<ClusterImage, AlterConfigsResource, List<Message>> mirrorCommands) {
-    ControllerResult<List<ConfigOutcome>> decided =
+    var decided =
         alteration.decide(
             image,
             request.resources().stream()
                 .filter(it -> it.resourceType() != MirrorWire.RESOURCE_TYPE)
-                .map(
-                    resource ->
-                        new ConfigAlteration.Asked(
-                            resource.resourceType(),
-                            resource.resourceName(),
-                            resource.configs().stream().map(AlterableConfig::name).toList(),
-                            known -> wanted(image, known, resource.configs())))
                 .toList(),
-            request.validateOnly(),
+            ClusterState::withConfigs,
             limit,
             review);
     List<Message> records = new ArrayList<>(decided.records());
-    List<ConfigOutcome> outcomes = new ArrayList<>(decided.response());
+    List<AlterConfigsResourceResponse> outcomes = new ArrayList<>(decided.response());
     ClusterImage seen = image;
     int replayed = 0;
     for (AlterConfigsResource it : request.resources()) {
@@ -75,18 +67,15 @@ final class ConfigIncrement {
         seen = delta.apply();
         try {
           records.addAll(mirrorCommands.apply(seen, it));
-          outcomes.add(
-              new ConfigOutcome(it.resourceType(), it.resourceName(), ErrorCode.NONE, null));
+          outcomes.add(ConfigAlteration.outcome(it, null));
         } catch (RefusedException e) {
-          outcomes.add(
-              new ConfigOutcome(it.resourceType(), it.resourceName(), e.error(), e.getMessage()));
+          outcomes.add(ConfigAlteration.outcome(it, e));
         }
       }
     }
     return new ControllerResult<>(
         request.validateOnly() ? List.of() : records,
-        new IncrementalAlterConfigsResponse()
-            .responses(outcomes.stream().map(ConfigIncrement::response).toList()));
+        new IncrementalAlterConfigsResponse().responses(outcomes));
   }
 
   /** Changes a mirror topic's settings under the rules and the policy that hold for a client. */
@@ -99,43 +88,25 @@ final class ConfigIncrement {
     if (!command.set().values().stream().allMatch(MessageWriter::canWrite)) {
       throw new RefusedException(ErrorCode.INVALID_CONFIG, "A value is too long.");
     }
-    Map<String, String> wanted = new TreeMap<>(image.configs(ConfigResource.ofTopic(topic)));
-    command.remove().forEach(wanted::remove);
-    wanted.putAll(command.set());
-    List<String> named =
-        Stream.concat(command.set().keySet().stream(), command.remove().stream()).toList();
+    Map<String, AlterableConfig> changes = new TreeMap<>();
+    command
+        .remove()
+        .forEach(it -> changes.put(it, new AlterableConfig().name(it).configOperation(DELETE)));
+    command
+        .set()
+        .forEach((it, value) -> changes.put(it, new AlterableConfig().name(it).value(value)));
     var asked =
-        new ConfigAlteration.Asked(ConfigResource.Type.TOPIC.id(), topic, named, _ -> wanted);
-    var decided = alteration.decide(image, List.of(asked), false, limit, review);
-    ConfigOutcome outcome = decided.response().getFirst();
-    if (outcome.code() != ErrorCode.NONE) {
-      throw new RefusedException(outcome.code(), String.valueOf(outcome.message()));
-    }
+        new AlterConfigsResource()
+            .resourceType(ConfigResource.Type.TOPIC.id())
+            .resourceName(topic)
+            .configs(List.copyOf(changes.values()));
+    var decided =
+        alteration.decide(image, List.of(asked), ClusterState::withConfigs, limit, review);
+    MirrorWire.check(new IncrementalAlterConfigsResponse().responses(decided.response()));
     return decided.records();
   }
 
-  private static AlterConfigsResourceResponse response(ConfigOutcome outcome) {
-    return new AlterConfigsResourceResponse()
-        .resourceType(outcome.type())
-        .resourceName(outcome.name())
-        .errorCode(outcome.code().code())
-        .errorMessage(outcome.message());
-  }
-
-  private Map<String, String> wanted(
-      ClusterImage image, ConfigResource resource, List<AlterableConfig> changes) {
-    if (!Repetition.in(changes.stream().map(AlterableConfig::name).toList()).isEmpty()) {
-      throw new RefusedException(ErrorCode.INVALID_REQUEST, "Error due to duplicate config keys");
-    }
-    Map<String, String> wanted = ClusterState.withConfigs(image, resource);
-    for (AlterableConfig change : changes) {
-      apply(resource, change, wanted);
-    }
-    return wanted;
-  }
-
-  private static void apply(
-      ConfigResource resource, AlterableConfig change, Map<String, String> wanted) {
+  static void apply(ConfigResource resource, AlterableConfig change, Map<String, String> wanted) {
     if (change.configOperation() == DELETE) {
       wanted.remove(change.name());
       return;
