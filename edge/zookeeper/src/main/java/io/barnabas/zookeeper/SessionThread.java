@@ -1,5 +1,6 @@
 package io.barnabas.zookeeper;
 
+import io.barnabas.environment.task.Defects;
 import io.barnabas.zookeeper.session.ZnodeException;
 import io.barnabas.zookeeper.session.Znodes;
 import java.util.List;
@@ -59,13 +60,18 @@ final class SessionThread {
   }
 
   void run(Consumer<Participant> task) {
-    thread.execute(() -> task.accept(participant));
+    execute(() -> task.accept(participant));
+  }
+
+  /** The executor would keep what the work throws to itself. */
+  private void execute(Runnable work) {
+    thread.execute(() -> Defects.guard(work));
   }
 
   /** One review serves all who ask before it begins. */
   void reviewSoon() {
     if (!isReviewDue.getAndSet(true)) {
-      thread.execute(this::review);
+      execute(this::review);
     }
   }
 
@@ -102,6 +108,7 @@ final class SessionThread {
       }
       pause(RETRY_MS);
     } catch (RuntimeException e) {
+      Defects.check(e);
       if (isNews(e)) {
         onFailure.accept(e);
       }
@@ -122,7 +129,7 @@ final class SessionThread {
         thread.schedule(
             () -> {
               isPausing = false;
-              review();
+              Defects.guard(this::review);
             },
             delayMs,
             TimeUnit.MILLISECONDS);
@@ -132,7 +139,7 @@ final class SessionThread {
   void close(Runnable then) {
     thread.execute(
         () -> {
-          participant.close();
+          Defects.guard(participant::close);
           then.run();
           thread.shutdownNow();
         });

@@ -2,6 +2,7 @@ package io.barnabas.zookeeper;
 
 import io.barnabas.environment.Shard;
 import io.barnabas.environment.Transport;
+import io.barnabas.environment.task.Defects;
 import io.barnabas.environment.task.Stages;
 import io.barnabas.metadata.config.Listener;
 import io.barnabas.metadata.image.BrokerRegistration;
@@ -218,7 +219,7 @@ public final class ZooKeeperStore implements SharedStore {
     if (failure instanceof MetadataStoreException) {
       log.error("{}", failure.getMessage());
     } else {
-      log.error("The metadata in ZooKeeper can't be used", failure);
+      Defects.report("ZooKeeper session", failure);
     }
   }
 

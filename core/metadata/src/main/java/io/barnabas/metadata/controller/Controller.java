@@ -114,8 +114,7 @@ public final class Controller implements ControllerLink {
 
   /** A node that loses the lead while it starts goes on as a follower. */
   private CompletionStage<Long> unlessDeposed(Throwable failure) {
-    Throwable cause = Stages.causeOf(failure);
-    return cause instanceof NotLeaderException
+    return failure instanceof NotLeaderException
         ? CompletableFuture.completedStage(image.offset())
         : CompletableFuture.failedStage(failure);
   }
@@ -340,21 +339,16 @@ public final class Controller implements ControllerLink {
     if (!opened || transactions.isOpen() || store.bytesSinceSnapshot() < snapshotBytes) {
       return;
     }
-    Stages.whenDone(
+    Stages.onFailure(
         store.writeSnapshot(image),
-        (done, failure) -> {
-          if (failure != null) {
-            LOG.warn("Writing a metadata snapshot failed: {}", failure.getMessage());
-          }
-        });
+        it -> LOG.warn("Writing a metadata snapshot failed: {}", it.getMessage()));
   }
 
   private void publish(ImageDelta delta, long lastOffset) {
     ClusterImage before = image;
     image = delta.applyUpTo(lastOffset);
-    for (ImageListener listener : listeners) {
-      listener.onImage(before, image, delta);
-    }
+    // A listener that fails must not keep the change from the others.
+    Defects.guardEach(listeners, it -> it.onImage(before, image, delta));
   }
 
   /** Takes no more commands; completes when those under way are answered and the store is shut. */

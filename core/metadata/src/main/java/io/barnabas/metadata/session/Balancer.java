@@ -1,8 +1,12 @@
 package io.barnabas.metadata.session;
 
+import static io.barnabas.environment.task.Stages.outcome;
+
 import io.barnabas.environment.Internal;
 import io.barnabas.environment.Shard;
-import io.barnabas.environment.task.Stages;
+import io.barnabas.environment.task.Backoff;
+import io.barnabas.environment.task.Task;
+import io.barnabas.environment.task.Tasks;
 import io.barnabas.metadata.config.BalancerConfig;
 import io.barnabas.metadata.config.BrokerConfig;
 import io.barnabas.metadata.controller.Command;
@@ -41,17 +45,13 @@ public final class Balancer {
   /** A step reads all partitions on the controller's shard, so the pause grows with them. */
   private static final int PARTITIONS_PER_PAUSE_MS = 10;
 
-  private final Shard shard;
+  private final Tasks tasks;
+  private final Task steps;
   private final Controller controller;
   private final BrokerConfig statics;
   private final Supplier<CompletionStage<Disks>> disks;
   private BalancerConfig config;
   private String lastObstacle = "";
-
-  /** Whether a step is scheduled or under way; there is never more than one. */
-  private boolean isRunning;
-
-  private boolean closed;
 
   /** A partition of a topic. */
   public record PartitionName(String topic, int partition) {
@@ -69,7 +69,8 @@ public final class Balancer {
       Controller controller,
       BrokerConfig statics,
       Supplier<CompletionStage<Disks>> disks) {
-    this.shard = shard;
+    this.tasks = new Tasks(shard);
+    this.steps = tasks.loop("balancer", new Backoff(1_000, 30_000), this::run);
     this.controller = controller;
     this.statics = statics;
     this.disks = disks;
@@ -86,7 +87,7 @@ public final class Balancer {
       Supplier<CompletionStage<Disks>> disks) {
     Balancer balancer = new Balancer(shard, controller, statics, disks);
     controller.addListener((before, after, _) -> balancer.onImage(before, after));
-    balancer.schedule(false);
+    balancer.steps.runIn(balancer.pauseMs(false));
     return balancer;
   }
 
@@ -94,15 +95,12 @@ public final class Balancer {
     if (Stream.of(ConfigResource.ALL_BROKERS, ConfigResource.ofBroker(statics.nodeId()))
         .anyMatch(it -> !before.configs(it).equals(after.configs(it)))) {
       config = EffectiveConfig.of(statics, after).replication().balancer();
-      schedule(false);
+      steps.runWithin(pauseMs(false));
     }
   }
 
-  private void schedule(boolean isBusy) {
-    if (!isRunning && !closed && config.isEnabled()) {
-      isRunning = true;
-      shard.timers().schedule(isBusy ? busyPauseMs() : config.intervalMs(), this::run);
-    }
+  private long pauseMs(boolean isBusy) {
+    return !config.isEnabled() ? Task.IDLE : isBusy ? busyPauseMs() : config.intervalMs();
   }
 
   private long busyPauseMs() {
@@ -111,21 +109,21 @@ public final class Balancer {
             / PARTITIONS_PER_PAUSE_MS;
   }
 
-  private void run() {
-    Stages.whenDone(
-        CompletableFuture.completedStage(Optional.<Disks>empty()).thenCompose(this::step),
-        (isBusy, failure) -> {
-          if (failure != null && controller.isLeading()) {
-            report(failure.toString());
-          }
-          isRunning = false;
-          schedule(failure == null && isBusy);
-        });
+  private CompletionStage<Long> run() {
+    return step(Optional.empty())
+        .handle(
+            outcome(
+                (isBusy, failure) -> {
+                  if (failure != null && controller.isLeading()) {
+                    report(failure.toString());
+                  }
+                  return pauseMs(failure == null && isBusy);
+                }));
   }
 
   /** Completes with whether the next step is due soon. */
   private CompletionStage<Boolean> step(Optional<Disks> measured) {
-    if (closed || !config.isEnabled() || !controller.isLeading()) {
+    if (tasks.isClosed() || !config.isEnabled() || !controller.isLeading()) {
       return CompletableFuture.completedStage(false);
     }
     // An operator's reassignment that is not yet committed would be overwritten.
@@ -242,6 +240,6 @@ public final class Balancer {
   }
 
   public void close() {
-    closed = true;
+    tasks.close();
   }
 }

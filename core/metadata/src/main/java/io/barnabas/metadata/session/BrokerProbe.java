@@ -1,5 +1,7 @@
 package io.barnabas.metadata.session;
 
+import static io.barnabas.environment.task.Stages.outcome;
+
 import io.barnabas.environment.Shard;
 import io.barnabas.environment.Transport;
 import io.barnabas.environment.task.Stages;
@@ -90,35 +92,26 @@ public final class BrokerProbe {
   }
 
   private CompletionStage<Result> probe(InetSocketAddress address, int tries) {
-    CompletableFuture<Result> answer = new CompletableFuture<>();
-    look(address, tries, answer);
-    return answer;
-  }
-
-  private void look(InetSocketAddress address, int tries, CompletableFuture<Result> answer) {
     RequestChannel channel =
         new RequestChannel(shard, transport, address, ChannelSettings.of("controller"));
-    Stages.whenDone(
-        channel.ask(new ApiVersionsRequest(), ApiVersionsResponse.class, PATIENCE_MS),
-        (_, failure) -> {
-          channel.close();
-          conclude(address, tries, answer, failure);
-        });
+    return channel
+        .ask(new ApiVersionsRequest(), ApiVersionsResponse.class, PATIENCE_MS)
+        .handle(
+            outcome(
+                (_, failure) -> {
+                  channel.close();
+                  return conclude(address, tries, failure);
+                }))
+        .thenCompose(it -> it);
   }
 
-  private void conclude(
-      InetSocketAddress address,
-      int tries,
-      CompletableFuture<Result> answer,
-      @Nullable Throwable failure) {
-    if (failure == null) {
-      answer.complete(Result.ALIVE);
-    } else if (failure instanceof ConnectException) {
-      answer.complete(Result.GONE);
-    } else if (failure instanceof RequestTimeoutException || tries == 1) {
-      answer.complete(Result.UNKNOWN);
-    } else {
-      shard.timers().schedule(RETRY_MS, () -> look(address, tries - 1, answer));
+  private CompletionStage<Result> conclude(
+      InetSocketAddress address, int tries, @Nullable Throwable failure) {
+    if (failure == null || failure instanceof ConnectException) {
+      return CompletableFuture.completedStage(failure == null ? Result.ALIVE : Result.GONE);
     }
+    return failure instanceof RequestTimeoutException || tries == 1
+        ? CompletableFuture.completedStage(Result.UNKNOWN)
+        : Stages.after(shard, RETRY_MS).thenCompose(_ -> probe(address, tries - 1));
   }
 }

@@ -1,8 +1,8 @@
 package io.barnabas.metadata.session;
 
 import io.barnabas.environment.Shard;
-import io.barnabas.environment.Timers.Timer;
 import io.barnabas.environment.task.Stages;
+import io.barnabas.environment.task.Tasks;
 import io.barnabas.metadata.config.ClusterConfig;
 import io.barnabas.metadata.controller.Command;
 import io.barnabas.metadata.controller.Controller;
@@ -11,7 +11,7 @@ import io.barnabas.metadata.image.TopicImage;
 import io.barnabas.protocol.message.ElectLeadersRequest;
 import java.util.Map;
 import java.util.TreeMap;
-import org.jspecify.annotations.Nullable;
+import java.util.concurrent.CompletionStage;
 
 /**
  * Gives leadership back to the preferred replicas from time to time, so that a broker that was away
@@ -20,42 +20,32 @@ import org.jspecify.annotations.Nullable;
 public final class LeaderBalance {
   private static final byte PREFERRED = 0;
 
-  private final Shard shard;
+  private final Tasks tasks;
   private final Controller controller;
-  private final long intervalMs;
   private final int bornePercentage;
-  private @Nullable Timer next;
-  private boolean closed;
 
   private LeaderBalance(Shard shard, Controller controller, ClusterConfig config) {
-    this.shard = shard;
+    this.tasks = new Tasks(shard);
     this.controller = controller;
-    this.intervalMs = config.leaderBalanceIntervalMs();
     this.bornePercentage = config.leaderImbalancePercentage();
   }
 
   /** Begins, if the configuration wants it; the first look is after one interval. */
   public static LeaderBalance start(Shard shard, Controller controller, ClusterConfig config) {
     LeaderBalance balance = new LeaderBalance(shard, controller, config);
-    balance.lookLater();
+    if (config.leaderBalanceIntervalMs() > 0) {
+      balance.tasks.repeat(
+          "preferred leader election", config.leaderBalanceIntervalMs(), balance::restore);
+    }
     return balance;
   }
 
-  private void lookLater() {
-    if (!closed && intervalMs > 0) {
-      next = shard.timers().schedule(intervalMs, this::restore);
-    }
-  }
-
   /** What can't be done now is tried again next time. */
-  private void restore() {
-    if (!isUneven()) {
-      lookLater();
-      return;
-    }
-    ElectLeadersRequest all =
-        new ElectLeadersRequest().electionType(PREFERRED).topicPartitions(null);
-    Stages.whenDone(controller.submit(new Command.ElectLeaders(all)), (_, _) -> lookLater());
+  private CompletionStage<?> restore() {
+    var all = new ElectLeadersRequest().electionType(PREFERRED).topicPartitions(null);
+    return controller.isLeading() && isUneven()
+        ? controller.submit(new Command.ElectLeaders(all))
+        : Stages.done();
   }
 
   /** An election costs clients a moment, so a few partitions in the wrong place are borne. */
@@ -72,9 +62,6 @@ public final class LeaderBalance {
   }
 
   public void close() {
-    closed = true;
-    if (next != null) {
-      next.cancel();
-    }
+    tasks.close();
   }
 }

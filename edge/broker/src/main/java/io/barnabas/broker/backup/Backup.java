@@ -8,6 +8,7 @@ import io.barnabas.broker.partition.ShardPartitions;
 import io.barnabas.environment.Internal;
 import io.barnabas.environment.Shard;
 import io.barnabas.environment.task.Stages;
+import io.barnabas.environment.task.Tasks;
 import io.barnabas.metadata.config.BackupConfig;
 import io.barnabas.metadata.config.BrokerConfig;
 import io.barnabas.metadata.controller.EffectiveConfig;
@@ -26,6 +27,7 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -46,6 +48,7 @@ public final class Backup {
   private final Partitions partitions;
   private final DeletedTopics deleted;
   private final MetadataCopies copies;
+  private final Tasks tasks;
   private final long intervalMs;
   private final Map<Integer, Lag> shardLags = new ConcurrentHashMap<>();
 
@@ -57,7 +60,6 @@ public final class Backup {
   private ClusterImage copied = ClusterImage.empty("");
   private long copiedMs;
   private volatile Lag metadataLag;
-  private volatile boolean isClosed;
 
   /**
    * The bucket has all that was committed before this monotonic time.
@@ -72,6 +74,7 @@ public final class Backup {
     this.partitions = partitions;
     config = broker.backup();
     home = current.home();
+    tasks = new Tasks(home);
     metadataLag = new Lag(nowMs(home), "", "this broker, which is starting");
     deleted = new DeletedTopics(current, config);
     copies = new MetadataCopies(current.store(), config);
@@ -95,13 +98,13 @@ public final class Backup {
                     .deleted()
                     .forEach(it -> deleted.onDeleted(SavedTopic.of(before, it))));
     if (config.isEnabled()) {
-      partitions.orderAll(hosted -> measure(hosted, new BackupLag(nowMs(hosted.shard()))));
+      partitions.orderAll(this::measure);
     }
-    tick();
+    tasks.every("metadata backup", intervalMs, this::tick).runNow();
   }
 
   public void close() {
-    isClosed = true;
+    tasks.close();
   }
 
   /** Any thread. */
@@ -133,28 +136,29 @@ public final class Backup {
         .filter(_ -> config.isEnabled());
   }
 
-  private void measure(ShardPartitions hosted, BackupLag lag) {
+  /** Ends with the shard. */
+  private void measure(ShardPartitions hosted) {
     Shard shard = hosted.shard();
-    shardLags.put(shard.index(), lag.measure(hosted.remote().orElseThrow().logs(), nowMs(shard)));
-    shard.timers().schedule(intervalMs, () -> measure(hosted, lag));
+    BackupLag lag = new BackupLag(nowMs(shard));
+    Runnable sample =
+        () ->
+            shardLags.put(
+                shard.index(), lag.measure(hosted.remote().orElseThrow().logs(), nowMs(shard)));
+    new Tasks(shard).every("backup lag", intervalMs, sample).runNow();
   }
 
   private void tick() {
-    if (isClosed) {
-      return;
-    }
-    home.timers().schedule(intervalMs, this::tick);
     if (!isInCharge(current.controller().image())) {
       deleted.invalidate();
       copiedMs = nowMs(home);
     } else if (round.isDone()) {
       round =
-          noted("Noting deleted topics", deleted.scan())
-              .thenCompose(_ -> noted("The backup of the metadata", copyIfChanged()))
+          noted("Noting deleted topics", deleted::scan)
+              .thenCompose(_ -> noted("The backup of the metadata", this::copyIfChanged))
               .thenRun(
                   () -> {
                     if (purge.isDone()) {
-                      purge = noted("Removing deleted topics", deleted.purge());
+                      purge = noted("Removing deleted topics", deleted::purge);
                     }
                   });
     }
@@ -170,13 +174,13 @@ public final class Backup {
         && image.isFirstInService(current.nodeId());
   }
 
-  private CompletableFuture<?> noted(String what, CompletionStage<?> work) {
-    return work.thenRun(() -> troubles.remove(what))
+  private CompletableFuture<?> noted(String what, Supplier<CompletionStage<?>> work) {
+    return Stages.attempt(() -> work.get().thenRun(() -> troubles.remove(what)))
         .exceptionally(
             recovery(
                 failure -> {
                   String cause = String.valueOf(failure.getMessage());
-                  if (troubles.put(what, cause) == null && !isClosed) {
+                  if (troubles.put(what, cause) == null && !tasks.isClosed()) {
                     LOG.warn("{} failed, and is tried again: {}", what, cause);
                   }
                   return null;

@@ -1,8 +1,8 @@
 package io.barnabas.broker.backup;
 
+import io.barnabas.broker.cluster.ImageWait;
 import io.barnabas.environment.Internal;
 import io.barnabas.environment.Shard;
-import io.barnabas.environment.task.Stages;
 import io.barnabas.metadata.controller.Command;
 import io.barnabas.metadata.controller.ControllerLink;
 import io.barnabas.metadata.image.BrokerRegistration;
@@ -12,7 +12,6 @@ import io.barnabas.protocol.RefusedException;
 import io.barnabas.protocol.message.AllocateProducerIdsRequest;
 import io.barnabas.replication.remote.Bucket;
 import io.barnabas.replication.remote.ShardStore;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 /**
@@ -20,8 +19,7 @@ import java.util.concurrent.CompletionStage;
  */
 @Internal
 public record CurrentImage(Shard home, ControllerLink controller, Bucket bucket, int nodeId) {
-  private static final long POLL_MS = 20;
-  private static final long TIMEOUT_NS = 30_000_000_000L;
+  private static final long TIMEOUT_MS = 30_000;
 
   CompletionStage<ClusterImage> get() {
     return generation().thenCompose(_ -> catchUp());
@@ -46,18 +44,12 @@ public record CurrentImage(Shard home, ControllerLink controller, Bucket bucket,
                 throw new RefusedException(
                     ErrorCode.BROKER_NOT_AVAILABLE, "the controller answers " + error);
               }
-              return await(block.producerIdStart(), home.clock().monotonicNs() + TIMEOUT_NS);
-            });
-  }
-
-  private CompletionStage<ClusterImage> await(long producerId, long deadlineNs) {
-    if (controller.image().nextProducerId() > producerId) {
-      return CompletableFuture.completedStage(controller.image());
-    }
-    if (home.clock().monotonicNs() > deadlineNs) {
-      throw new RefusedException(ErrorCode.REQUEST_TIMED_OUT, "this node's metadata is behind");
-    }
-    return Stages.after(home, POLL_MS).thenCompose(_ -> await(producerId, deadlineNs));
+              return ImageWait.until(
+                  home,
+                  TIMEOUT_MS,
+                  () -> controller.image().nextProducerId() > block.producerIdStart());
+            })
+        .thenApply(_ -> controller.image());
   }
 
   CompletionStage<Long> generation() {

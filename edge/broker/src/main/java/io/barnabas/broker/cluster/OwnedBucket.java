@@ -9,6 +9,8 @@ import io.barnabas.broker.partition.ShardQuestion;
 import io.barnabas.environment.ObjectStore;
 import io.barnabas.environment.ObjectStoreException;
 import io.barnabas.environment.Shard;
+import io.barnabas.environment.task.Stages;
+import io.barnabas.environment.task.Tasks;
 import io.barnabas.metadata.config.BrokerConfig;
 import io.barnabas.metadata.controller.Command;
 import io.barnabas.metadata.controller.ControllerLink;
@@ -42,6 +44,7 @@ final class OwnedBucket implements Bucket {
   private final Shard home;
   private final ShardStore store;
   private final ControllerLink controller;
+  private final Tasks tasks;
   private final long recheckMs;
   private final CurrentImage current;
   private final OwnerSequence sequence;
@@ -50,13 +53,13 @@ final class OwnedBucket implements Bucket {
   private long validUntilNs = Long.MIN_VALUE;
   private boolean isProbed;
 
-  private volatile boolean isClosed;
   private volatile @Nullable String trouble;
 
   OwnedBucket(Shard home, ObjectStore store, ControllerLink controller, BrokerConfig config) {
     this.home = home;
     this.store = new ShardStore(store, home);
     this.controller = controller;
+    tasks = new Tasks(home);
     recheckMs = config.remoteLog().taskIntervalMs();
     current = new CurrentImage(home, controller, this, config.nodeId());
     sequence = new OwnerSequence(current, recheckMs, it -> remember(ClusterState.SEQUENCE, it));
@@ -75,15 +78,12 @@ final class OwnedBucket implements Bucket {
   void start() {
     sequence.start();
     inspect();
-    tick();
+    tasks.every("bucket check", recheckMs, this::tick);
   }
 
   private void tick() {
-    if (!isClosed) {
-      home.timers().schedule(recheckMs, this::tick);
-      if (trouble != null || isRenewalDue(true)) {
-        inspect();
-      }
+    if (trouble != null || isRenewalDue(true)) {
+      inspect();
     }
   }
 
@@ -104,13 +104,13 @@ final class OwnedBucket implements Bucket {
   /** Checks the bucket without claiming an empty one. */
   private void inspect() {
     if (inspection.isDone()) {
-      inspection =
-          ownGeneration().whenComplete((_, failure) -> note(failure)).toCompletableFuture();
+      inspection = ownGeneration().toCompletableFuture();
+      Stages.whenDone(inspection, (_, failure) -> note(failure));
     }
   }
 
   void close() {
-    isClosed = true;
+    tasks.close();
     store().close();
   }
 
@@ -244,12 +244,14 @@ final class OwnedBucket implements Bucket {
         .thenApply(_ -> proposed)
         .exceptionallyCompose(
             recovery(
-                failure -> {
-                  CompletableFuture<String> winner = new CompletableFuture<>();
-                  home.timers().schedule(RETRY_MS, () -> winner.complete(remembered().ownerId()));
-                  return winner.thenCompose(
-                      id -> id.isEmpty() ? CompletableFuture.failedStage(failure) : winner);
-                }));
+                failure ->
+                    Stages.after(home, RETRY_MS)
+                        .thenApply(_ -> remembered().ownerId())
+                        .thenCompose(
+                            id ->
+                                id.isEmpty()
+                                    ? CompletableFuture.failedStage(failure)
+                                    : CompletableFuture.completedStage(id))));
   }
 
   private <T> CompletionStage<Void> remember(StateKey<T> key, T value) {
@@ -270,7 +272,7 @@ final class OwnedBucket implements Bucket {
   }
 
   private void note(@Nullable Throwable failure) {
-    if (failure == null || isClosed) {
+    if (failure == null || tasks.isClosed()) {
       trouble = null;
       return;
     }

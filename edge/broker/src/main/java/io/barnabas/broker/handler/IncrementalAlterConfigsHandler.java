@@ -5,13 +5,13 @@ import static io.barnabas.metadata.acl.Operation.ALTER_CONFIGS;
 
 import io.barnabas.broker.access.Sifted;
 import io.barnabas.broker.cluster.ControllerClient;
+import io.barnabas.broker.cluster.ImageWait;
 import io.barnabas.broker.handler.mirror.MirrorRequests;
 import io.barnabas.broker.partition.Failure;
 import io.barnabas.broker.request.ApiHandler;
 import io.barnabas.broker.request.Call;
 import io.barnabas.broker.security.SecurityValidator;
 import io.barnabas.environment.Internal;
-import io.barnabas.environment.task.Stages;
 import io.barnabas.metadata.controller.Command;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.RefusedException;
@@ -31,8 +31,7 @@ import java.util.stream.Collectors;
 /** Has the controller change single configs (KIP-339); log levels are changed here. */
 public final class IncrementalAlterConfigsHandler
     implements ApiHandler<IncrementalAlterConfigsRequest> {
-  private static final int POLL_MS = 5;
-  private static final int MAX_POLLS = 2_000;
+  private static final long IMAGE_TIMEOUT_MS = 10_000;
 
   private final ControllerClient controller;
   private final LongSupplier imageOffset;
@@ -167,25 +166,19 @@ public final class IncrementalAlterConfigsHandler
                             .responses(List.of(success(request.resources().getFirst())))))
         .orElseGet(
             () -> controller.submit(call.shard(), new Command.IncrementalAlterConfigs(request)))
-        .thenCompose(answer -> onceVisible(call, answer, MAX_POLLS))
+        .thenCompose(answer -> onceVisible(call, answer))
         .exceptionally(recovery(failure -> refusal(request, Failure.of(failure))))
         .thenApply(answer -> answer.responses(Sifted.together(answer.responses(), refused)));
   }
 
   /** Whoever changes a mirror describes it next, so the response waits for this node's image. */
   private CompletionStage<IncrementalAlterConfigsResponse> onceVisible(
-      Call<?> call, IncrementalAlterConfigsResponse answer, int polls) {
-    if (imageOffset.getAsLong() >= MirrorWire.offsetIn(answer)) {
-      return CompletableFuture.completedStage(
-          call.version() == 0 ? answer.unknownTaggedFields(List.of()) : answer);
-    }
-    if (polls == 0) {
-      throw new RefusedException(
-          ErrorCode.REQUEST_TIMED_OUT,
-          "The controller has decided, but this broker's metadata is behind. Try again.");
-    }
-    return Stages.after(call.shard(), POLL_MS)
-        .thenCompose(_ -> onceVisible(call, answer, polls - 1));
+      Call<?> call, IncrementalAlterConfigsResponse answer) {
+    return ImageWait.until(
+            call.shard(),
+            IMAGE_TIMEOUT_MS,
+            () -> imageOffset.getAsLong() >= MirrorWire.offsetIn(answer))
+        .thenApply(_ -> call.version() == 0 ? answer.unknownTaggedFields(List.of()) : answer);
   }
 
   private static IncrementalAlterConfigsResponse refusal(

@@ -4,6 +4,7 @@ import static io.barnabas.environment.task.Stages.recovery;
 
 import io.barnabas.broker.cluster.ClusterMember;
 import io.barnabas.broker.cluster.ControllerClient;
+import io.barnabas.broker.cluster.ImageWait;
 import io.barnabas.broker.cluster.InternalTopics;
 import io.barnabas.broker.cluster.NodeTransports;
 import io.barnabas.broker.cluster.OtherBrokers;
@@ -52,7 +53,6 @@ import java.util.function.Predicate;
 /** This cluster, as the coordinators of links read and change it. Home shard. */
 final class Destination {
   private static final long IMAGE_TIMEOUT_MS = 10_000;
-  private static final long IMAGE_POLL_MS = 10;
 
   private final BrokerConfig config;
   private final ClusterMember member;
@@ -142,22 +142,8 @@ final class Destination {
             });
   }
 
-  /** The controller may respond before this broker has the change. */
   CompletionStage<Void> awaitImage(Predicate<ClusterImage> hasChange) {
-    long deadlineMs = nowMs() + IMAGE_TIMEOUT_MS;
-    return Stages.repeat(
-        home(),
-        () -> {
-          if (hasChange.test(image())) {
-            return CompletableFuture.completedStage(false);
-          }
-          if (nowMs() > deadlineMs) {
-            throw new RefusedException(
-                ErrorCode.REQUEST_TIMED_OUT,
-                "the metadata of broker " + config.nodeId() + " is behind");
-          }
-          return Stages.after(home(), IMAGE_POLL_MS).thenApply(_ -> true);
-        });
+    return ImageWait.until(home(), IMAGE_TIMEOUT_MS, () -> hasChange.test(image()));
   }
 
   /** Without the partitions whose current leader did not respond. */

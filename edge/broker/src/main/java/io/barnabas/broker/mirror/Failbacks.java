@@ -68,7 +68,7 @@ public final class Failbacks implements MirrorRequests.Cuts {
   @Override
   public CompletionStage<?> run(Shard asker, String link, MirrorCommand command) {
     return ShardQuestion.ask(
-        asker, member.home(), () -> Stages.done().thenCompose(_ -> serve(link, command)));
+        asker, member.home(), () -> Stages.attempt(() -> serve(link, command)));
   }
 
   private CompletionStage<Void> serve(String name, MirrorCommand command) {
@@ -86,8 +86,7 @@ public final class Failbacks implements MirrorRequests.Cuts {
     }
     Run run = new Run(link);
     isRunning = true;
-    return Stages.done()
-        .thenCompose(_ -> run.start(command))
+    return Stages.attempt(() -> run.start(command))
         .whenComplete(
             (_, _) -> {
               isRunning = false;

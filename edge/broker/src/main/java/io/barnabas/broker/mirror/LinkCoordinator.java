@@ -3,7 +3,10 @@ package io.barnabas.broker.mirror;
 import static io.barnabas.environment.task.Stages.outcome;
 import static io.barnabas.environment.task.Stages.recovery;
 
+import io.barnabas.environment.task.Backoff;
 import io.barnabas.environment.task.Stages;
+import io.barnabas.environment.task.Task;
+import io.barnabas.environment.task.Tasks;
 import io.barnabas.metadata.mirror.MirrorLink;
 import io.barnabas.metadata.mirror.MirrorTopic;
 import io.barnabas.protocol.ErrorCode;
@@ -32,7 +35,13 @@ final class LinkCoordinator {
   private static final long FIRST_POLL_MS = 25;
   private static final long RETRY_MS = 500;
   private static final long ACCOUNTS_INTERVAL_MS = 60_000;
-  private static final long IDLE_MS = 3_600_000;
+  private static final Backoff AFTER_DEFECT = new Backoff(1_000, 30_000);
+
+  /** Changes that come together wake it once. */
+  private static final long WAKE_MS = 20;
+
+  /** A round makes many requests, one after the other. */
+  private static final int TIMEOUTS_PER_ROUND = 20;
 
   private final MirrorLink link;
   private final SourceCluster cluster;
@@ -40,8 +49,9 @@ final class LinkCoordinator {
   private final TopicSync topics;
   private final OffsetSync offsets;
   private final AclSync acls;
-  private final Rounds syncs;
-  private final Rounds promotions;
+  private final Tasks tasks;
+  private final Task syncs;
+  private final Task promotions;
 
   private List<String> accounts = List.of();
   private List<String> notCopied = List.of();
@@ -51,8 +61,7 @@ final class LinkCoordinator {
   private long syncedAtMs = -1;
   private long accountsDueMs = Long.MIN_VALUE;
   private long pollMs = FIRST_POLL_MS;
-  private long retryMs = RETRY_MS;
-  private boolean isClosed;
+  private int troubledSyncs;
   private volatile @Nullable LinkReport report;
 
   LinkCoordinator(MirrorLink link, SourceCluster cluster, Destination local) {
@@ -62,8 +71,12 @@ final class LinkCoordinator {
     topics = new TopicSync(link, local);
     offsets = new OffsetSync(link, local);
     acls = new AclSync(link, local);
-    syncs = new Rounds(local.home(), this::sync);
-    promotions = new Rounds(local.home(), this::promote);
+    tasks = new Tasks(local.home());
+    syncs =
+        tasks
+            .loop("mirror link sync", AFTER_DEFECT, this::sync)
+            .mayTake(TIMEOUTS_PER_ROUND * Math.max(30_000L, link.requestTimeoutMs()));
+    promotions = tasks.loop("mirror promotion", AFTER_DEFECT, this::promote);
   }
 
   boolean serves(MirrorLink current) {
@@ -77,14 +90,12 @@ final class LinkCoordinator {
 
   void wake() {
     pollMs = FIRST_POLL_MS;
-    syncs.wake();
-    promotions.wake();
+    syncs.runWithin(WAKE_MS);
+    promotions.runWithin(WAKE_MS);
   }
 
   void close() {
-    isClosed = true;
-    syncs.close();
-    promotions.close();
+    tasks.close();
     cluster.close();
   }
 
@@ -99,7 +110,7 @@ final class LinkCoordinator {
               finishing = Note.lines(waiting.stream());
               publish();
               pollMs = Math.min(2 * pollMs, waiting.isEmpty() ? link.syncIntervalMs() : RETRY_MS);
-              return pending.isEmpty() ? IDLE_MS : pollMs;
+              return pending.isEmpty() ? Task.IDLE : pollMs;
             });
   }
 
@@ -123,10 +134,18 @@ final class LinkCoordinator {
                     draining = List.of(Responses.messageOf(failure));
                     conclude(draining.getFirst());
                   }
-                  boolean isWell = problem.isEmpty() && !offsets.isBehind();
-                  retryMs = isWell ? RETRY_MS : Math.min(2 * retryMs, link.syncIntervalMs());
-                  return isDraining() ? RETRY_MS : isWell ? link.syncIntervalMs() : retryMs;
+                  return syncPauseMs();
                 }));
+  }
+
+  private long syncPauseMs() {
+    troubledSyncs = problem.isEmpty() && !offsets.isBehind() ? 0 : troubledSyncs + 1;
+    return isDraining()
+        ? RETRY_MS
+        : troubledSyncs == 0
+            ? link.syncIntervalMs()
+            : new Backoff(2 * RETRY_MS, link.syncIntervalMs())
+                .pauseMs(troubledSyncs, local.home().randomness());
   }
 
   private CompletionStage<Void> pin(Source source) {
@@ -204,7 +223,7 @@ final class LinkCoordinator {
   }
 
   private void conclude(String found) {
-    if (isClosed) {
+    if (tasks.isClosed()) {
       return;
     }
     if (problem.isEmpty() && !found.isEmpty()) {

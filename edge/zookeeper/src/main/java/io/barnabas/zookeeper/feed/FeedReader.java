@@ -1,10 +1,13 @@
 package io.barnabas.zookeeper.feed;
 
+import static io.barnabas.environment.task.Stages.outcome;
+
 import io.barnabas.environment.Outbound;
 import io.barnabas.environment.Shard;
-import io.barnabas.environment.Timers.Timer;
 import io.barnabas.environment.Transport;
-import io.barnabas.environment.task.Stages;
+import io.barnabas.environment.task.Backoff;
+import io.barnabas.environment.task.Task;
+import io.barnabas.environment.task.Tasks;
 import io.barnabas.metadata.store.CommittedBatch;
 import io.barnabas.metadata.store.MetadataStoreException;
 import io.barnabas.metadata.store.SharedStore;
@@ -37,14 +40,14 @@ public final class FeedReader {
   /** A new leader has read its znodes sooner. */
   private static final long COMPLAINT_MS = 5_000;
 
-  private final Shard shard;
+  private final Tasks tasks;
   private final RequestChannel channel;
   private final int nodeId;
   private final Leader leader;
   private final Sink sink;
-  private @Nullable Timer complaint;
+  private final Task complaint;
+  private @Nullable Throwable trouble;
   private boolean wasReached;
-  private boolean isClosed;
 
   /** Takes what the leader has. */
   public interface Sink {
@@ -64,7 +67,8 @@ public final class FeedReader {
   }
 
   private FeedReader(Shard shard, Transport transport, int nodeId, Leader leader, Sink sink) {
-    this.shard = shard;
+    this.tasks = new Tasks(shard);
+    this.complaint = tasks.timer("metadata feed warning", this::complain);
     this.channel =
         new RequestChannel(
             shard, transport, leader.address(), ChannelSettings.of(SharedStore.CLIENT_ID));
@@ -77,7 +81,7 @@ public final class FeedReader {
   public static FeedReader start(
       Shard shard, Transport transport, int nodeId, Leader leader, Sink sink) {
     FeedReader reader = new FeedReader(shard, transport, nodeId, leader, sink);
-    shard.execute(reader::fetch);
+    reader.tasks.loop("metadata feed", Backoff.fixed(RETRY_MS), reader::fetch).runIn(0);
     return reader;
   }
 
@@ -85,7 +89,7 @@ public final class FeedReader {
     return leader;
   }
 
-  private void fetch() {
+  private CompletionStage<Long> fetch() {
     FetchRequest.FetchPartition from =
         new FetchRequest.FetchPartition()
             .currentLeaderEpoch(leader.epoch())
@@ -99,9 +103,10 @@ public final class FeedReader {
                     new FetchRequest.FetchTopic()
                         .topicId(Feed.TOPIC_ID)
                         .partitions(List.of(from))));
-    Stages.whenDone(
-        channel.ask(request, FetchResponse.class, ANSWER_TIMEOUT_MS).thenCompose(this::take),
-        (_, failure) -> goOn(failure));
+    return channel
+        .ask(request, FetchResponse.class, ANSWER_TIMEOUT_MS)
+        .thenCompose(this::take)
+        .handle(outcome((_, failure) -> pauseMs(failure)));
   }
 
   private CompletionStage<Void> take(FetchResponse answer) {
@@ -170,46 +175,30 @@ public final class FeedReader {
   }
 
   /** An address that never worked is a mistake in the configuration, and no sign of death. */
-  private void goOn(@Nullable Throwable failure) {
-    if (isClosed) {
-      return;
-    }
+  private long pauseMs(@Nullable Throwable failure) {
     if (failure == null) {
-      dropComplaint();
-      fetch();
-      return;
+      complaint.cancel();
+    } else if (trouble == null) {
+      complaint.runIn(COMPLAINT_MS);
     }
-    Throwable cause = Stages.causeOf(failure);
-    if (cause instanceof ConnectException && wasReached) {
+    trouble = failure;
+    if (failure instanceof ConnectException && wasReached && !tasks.isClosed()) {
       sink.onDead(leader);
     }
-    if (complaint == null) {
-      complaint =
-          shard
-              .timers()
-              .schedule(
-                  COMPLAINT_MS,
-                  () ->
-                      log.warn(
-                          "The controller, broker {} at {}:{}, gives no metadata: {}",
-                          leader.id(),
-                          leader.address().getHostString(),
-                          leader.address().getPort(),
-                          cause.getMessage()));
-    }
-    shard.timers().schedule(RETRY_MS, this::fetch);
+    return failure == null ? 0 : RETRY_MS;
   }
 
-  private void dropComplaint() {
-    if (complaint != null) {
-      complaint.cancel();
-      complaint = null;
-    }
+  private void complain() {
+    log.warn(
+        "The controller, broker {} at {}:{}, gives no metadata: {}",
+        leader.id(),
+        leader.address().getHostString(),
+        leader.address().getPort(),
+        Objects.requireNonNull(trouble).getMessage());
   }
 
   public void close() {
-    isClosed = true;
-    dropComplaint();
+    tasks.close();
     channel.close();
   }
 }

@@ -1,0 +1,37 @@
+package io.barnabas.broker.cluster;
+
+import io.barnabas.environment.Internal;
+import io.barnabas.environment.Shard;
+import io.barnabas.environment.task.Stages;
+import io.barnabas.protocol.ErrorCode;
+import io.barnabas.protocol.RefusedException;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.BooleanSupplier;
+
+/** Waits for this node's image, for the controller may respond before that has the change. */
+@Internal
+public final class ImageWait {
+  private static final long POLL_MS = 5;
+
+  private ImageWait() {}
+
+  /** Completes on the shard, or fails with REQUEST_TIMED_OUT. */
+  public static CompletionStage<Void> until(
+      Shard shard, long timeoutMs, BooleanSupplier hasChange) {
+    long deadlineNs = shard.clock().monotonicNs() + timeoutMs * 1_000_000;
+    return Stages.repeat(
+        shard,
+        () -> {
+          if (hasChange.getAsBoolean()) {
+            return CompletableFuture.completedStage(false);
+          }
+          if (shard.clock().monotonicNs() > deadlineNs) {
+            throw new RefusedException(
+                ErrorCode.REQUEST_TIMED_OUT,
+                "The controller has decided, but this broker's metadata is behind. Try again.");
+          }
+          return Stages.after(shard, POLL_MS).thenApply(_ -> true);
+        });
+  }
+}
