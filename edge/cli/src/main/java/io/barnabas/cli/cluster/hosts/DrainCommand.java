@@ -88,8 +88,8 @@ public final class DrainCommand implements Callable<Integer> {
       }
       List<Departure> departures =
           wanted.stream().map(id -> new Departure(cluster, id, console.out())).toList();
-      await(cluster, departures);
-      requireDraining(cluster, brokers != null ? Set.copyOf(brokers) : wanted);
+      await(cluster, departures, brokers != null ? Set.copyOf(brokers) : wanted);
+
       for (Departure it : departures) {
         boolean isGone = kept != null && before.contains(it.broker()) && !it.isInService();
         console
@@ -162,7 +162,8 @@ public final class DrainCommand implements Callable<Integer> {
     new ConfigAdmin(cluster).alter(ALL_BROKERS, List.of(change));
   }
 
-  private void await(Cluster cluster, List<Departure> departures) throws InterruptedException {
+  private void await(Cluster cluster, List<Departure> departures, Set<Integer> own)
+      throws InterruptedException {
     if (departures.isEmpty()) {
       console.out().println("No broker is draining.");
       return;
@@ -172,6 +173,7 @@ public final class DrainCommand implements Callable<Integer> {
       Thread.sleep(LOOK);
       long left =
           patiently(cluster, () -> departures.stream().mapToLong(Departure::replicasLeft).sum());
+      requireDraining(cluster, own);
       if (left != told) {
         console.out().println("Replicas left to move: " + left);
         console.out().flush();
