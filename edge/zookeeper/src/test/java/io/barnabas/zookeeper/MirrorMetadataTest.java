@@ -42,10 +42,12 @@ class MirrorMetadataTest {
   private final MemoryEnsemble ensemble = new MemoryEnsemble();
   private final SteppedBroker first = new SteppedBroker(ensemble, 0, 1);
 
+  private List<BrokerRegistrationRequest.Feature> features;
+
   @BeforeEach
   void link() {
     first.review();
-    var features =
+    features =
         Stream.concat(FeatureRange.ofThisRelease().stream(), Stream.of(MirrorLink.FEATURE))
             .map(
                 it ->
@@ -143,6 +145,27 @@ class MirrorMetadataTest {
         .doesNotContain("forged", "state.version");
     assertThat(text(ORDERS)).contains("old MIRRORING");
     assertThat(text("/config/topics/plain")).doesNotContain("forged");
+  }
+
+  @Test
+  void aToolReassignsNothingToADrainingBroker() {
+    first.submit(
+        Wishes.create("t", 1, 1),
+        new Command.RegisterBroker(
+            new BrokerRegistrationRequest()
+                .brokerId(7)
+                .clusterId(SteppedBroker.CLUSTER)
+                .features(features)));
+    var tool = ensemble.connect();
+    for (String draining : List.of("7", "")) {
+      tool.put(DEFAULTS, "{'version':1,'config':{'balancer.drain.brokers':'" + draining + "'}}");
+      tool.put(
+          "/admin/reassign_partitions",
+          "{'partitions':[{'topic':'t','partition':0,'replicas':[7]}]}");
+      first.review();
+      assertThat(image().topics().find("t").partitions().getFirst().replicas().contains(7))
+          .isEqualTo(draining.isEmpty());
+    }
   }
 
   @Test

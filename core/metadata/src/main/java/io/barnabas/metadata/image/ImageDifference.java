@@ -120,13 +120,7 @@ public final class ImageDifference {
             union(before.configs().keySet(), after.configs().keySet()),
             union(before.state().keySet(), after.state().keySet()))) {
       Map<String, String> old = isForgotten(resource) ? Map.of() : before.storedConfigs(resource);
-      Map<String, String> current = after.storedConfigs(resource);
-      for (String name : new TreeSet<>(union(old.keySet(), current.keySet()))) {
-        String value = current.get(name);
-        if (value == null || !value.equals(old.get(name))) {
-          records.add(resource.record(name, value));
-        }
-      }
+      records.addAll(resource.changes(old, after.storedConfigs(resource)));
     }
   }
 

@@ -7,7 +7,6 @@ import static io.barnabas.metadata.image.StateFormat.TEXT;
 import static io.barnabas.metadata.image.StateFormat.WORD;
 import static io.barnabas.metadata.image.StateFormat.flag;
 import static io.barnabas.metadata.image.StateFormat.list;
-import static io.barnabas.metadata.image.StateFormat.of;
 import static io.barnabas.metadata.image.StateFormat.record;
 import static io.barnabas.protocol.mirror.LinkSettings.STORED;
 
@@ -48,9 +47,9 @@ final class MirrorSchema {
           record(
               Topic.class,
               WORD,
-              of(MirrorState::valueOf),
+              StateFormat.of(MirrorState::valueOf),
               LONG,
-              of(Uuid::parse),
+              StateFormat.of(Uuid::parse),
               LONG,
               BOOLEAN,
               WORD));
