@@ -26,16 +26,8 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Adds, removes and lists ACLs, and prints what Kafka's tool prints. */
-final class AclActions {
+record AclActions(Console console, AclAdmin admin) {
   private static final String NEW_LINE = System.lineSeparator();
-
-  private final Console console;
-  private final AclAdmin admin;
-
-  AclActions(Console console, AclAdmin admin) {
-    this.console = console;
-    this.admin = admin;
-  }
 
   void add(Map<Target, Set<Entry>> wanted) {
     wanted.forEach(

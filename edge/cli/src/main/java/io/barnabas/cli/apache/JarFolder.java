@@ -25,25 +25,13 @@ import org.jspecify.annotations.Nullable;
 /**
  * Keeps jars in a folder, and fetches those that are missing. A jar gets its name only after its
  * checksum was found right, so one that is there is whole.
+ *
+ * @param repositories Maven repositories, each ending in a slash; the first that has a jar gives it
+ * @param certificates a PEM file of authorities to trust beside the JVM's own
  */
-final class JarFolder {
+record JarFolder(Path folder, List<URI> repositories, @Nullable Path certificates) {
   private static final int DOWNLOADS_AT_ONCE = 8;
   private static final Duration TIME_OUT = Duration.ofMinutes(2);
-
-  private final Path folder;
-  private final List<URI> repositories;
-  private final @Nullable Path certificates;
-
-  /**
-   * @param repositories Maven repositories, each ending in a slash; the first that has a jar gives
-   *     it
-   * @param certificates a PEM file of authorities to trust beside the JVM's own
-   */
-  JarFolder(Path folder, List<URI> repositories, @Nullable Path certificates) {
-    this.folder = folder;
-    this.repositories = repositories;
-    this.certificates = certificates;
-  }
 
   /** Fetches what is missing, and tells of it. */
   void complete(List<Jar> jars, PrintStream progress) throws IOException, InterruptedException {

@@ -15,21 +15,12 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** Shows configurations in the layout of Kafka's tool, which scripts parse. */
-final class ConfigListing {
-  private final Cluster cluster;
-  private final PrintStream out;
-  private final boolean all;
-
-  /**
-   * @param all whether configurations are shown that were not set for the entity itself
-   */
-  ConfigListing(Cluster cluster, PrintStream out, boolean all) {
-    this.cluster = cluster;
-    this.out = out;
-    this.all = all;
-  }
-
+/**
+ * Shows configurations in the layout of Kafka's tool, which scripts parse.
+ *
+ * @param all whether configurations are shown that were not set for the entity itself
+ */
+record ConfigListing(Cluster cluster, PrintStream out, boolean all) {
   void print(Entity entity) {
     if (entity.name() != null) {
       printOne(entity);

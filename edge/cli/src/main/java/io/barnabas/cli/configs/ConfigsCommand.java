@@ -10,6 +10,8 @@ import io.barnabas.client.ClientException;
 import io.barnabas.client.Cluster;
 import io.barnabas.client.admin.ConfigAdmin;
 import io.barnabas.client.admin.ConfigChange;
+import io.barnabas.client.admin.QuotaAdmin;
+import io.barnabas.client.admin.ScramAdmin;
 import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -91,15 +93,17 @@ public final class ConfigsCommand implements Callable<Integer> {
 
   /** Users have passwords and quotas, and others only quotas. */
   private void treatClients(Cluster cluster, List<Entity> chosen) {
+    QuotaConfigs quotas = new QuotaConfigs(new QuotaAdmin(cluster));
+    UserCredentials credentials = new UserCredentials(new ScramAdmin(cluster));
     Entity first = chosen.getFirst();
     boolean isUser = chosen.size() == 1 && first.type() == EntityType.USERS;
     if (describe) {
       if (cluster.isOfControllers()) {
         throw new UsageException("controllers describe no quotas: use --bootstrap-server");
       }
-      new QuotaConfigs(cluster).print(chosen, console.out());
+      quotas.print(chosen, console.out());
       if (isUser) {
-        new UserCredentials(cluster).print(first.name(), console.out());
+        credentials.print(first.name(), console.out());
       }
       return;
     }
@@ -109,9 +113,9 @@ public final class ConfigsCommand implements Callable<Integer> {
       if (name == null || name.isEmpty()) {
         throw new UsageException("say which user: --entity-name NAME");
       }
-      new UserCredentials(cluster).alter(name, changes);
+      credentials.alter(name, changes);
     } else {
-      new QuotaConfigs(cluster).alter(chosen, changes);
+      quotas.alter(chosen, changes);
     }
     printDone(first);
   }

@@ -1,7 +1,6 @@
 package io.barnabas.cli.configs;
 
 import io.barnabas.cli.UsageException;
-import io.barnabas.client.Cluster;
 import io.barnabas.client.admin.ConfigChange;
 import io.barnabas.client.admin.QuotaAdmin;
 import io.barnabas.protocol.message.AlterClientQuotasRequest;
@@ -16,16 +15,10 @@ import java.util.Objects;
 import java.util.stream.Collectors;
 
 /** Treats the quotas of users, clients and addresses as Kafka's tool does, as settings. */
-final class QuotaConfigs {
+record QuotaConfigs(QuotaAdmin admin) {
   private static final byte EXACT = 0;
   private static final byte DEFAULT = 1;
   private static final byte ANY = 2;
-
-  private final QuotaAdmin admin;
-
-  QuotaConfigs(Cluster cluster) {
-    this.admin = new QuotaAdmin(cluster);
-  }
 
   void alter(List<Entity> entities, List<ConfigChange> changes) {
     admin.alter(

@@ -1,7 +1,6 @@
 package io.barnabas.cli.configs;
 
 import io.barnabas.cli.UsageException;
-import io.barnabas.client.Cluster;
 import io.barnabas.client.admin.ConfigChange;
 import io.barnabas.client.admin.ScramAdmin;
 import io.barnabas.protocol.login.ScramMechanism;
@@ -15,18 +14,12 @@ import org.jspecify.annotations.Nullable;
  * Treats the passwords of users as Kafka's tool does, as if they were settings: {@code
  * SCRAM-SHA-256=[iterations=8192,password=secret]}.
  */
-final class UserCredentials {
+record UserCredentials(ScramAdmin admin) {
   /** A password may have commas. Unlike Kafka's tool, this one takes iterations after it too. */
   private static final Pattern CREDENTIAL =
       Pattern.compile(
           "(?s)(?:\\s*iterations\\s*=(?<before>[^,]*),)?\\s*password\\s*=(?<password>.*?)"
               + "(?:,\\s*iterations\\s*=(?<after>[^,]*))?");
-
-  private final ScramAdmin admin;
-
-  UserCredentials(Cluster cluster) {
-    this.admin = new ScramAdmin(cluster);
-  }
 
   /** Makes and takes away passwords of one user. */
   void alter(String user, List<ConfigChange> changes) {

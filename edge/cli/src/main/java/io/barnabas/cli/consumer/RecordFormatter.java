@@ -13,15 +13,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Prints records in the layout of Kafka's console consumer. */
-final class RecordFormatter implements MessageFormatter {
-  private final FormatConfig config;
-  private final PrintStream out;
-
-  RecordFormatter(FormatConfig config, PrintStream out) {
-    this.config = config;
-    this.out = out;
-  }
-
+record RecordFormatter(FormatConfig config, PrintStream out) implements MessageFormatter {
   @Override
   public void print(ConsumerRecord<ByteBuffer, ByteBuffer> record) {
     ByteArrayOutputStream line = new ByteArrayOutputStream();

@@ -80,15 +80,15 @@ public final class DumpLogCommand implements Callable<Integer> {
       }
       case ".index" -> new IndexDump(options, console).print(new OffsetEntry.Kind(), file);
       case ".timeindex" -> new IndexDump(options, console).print(new TimeEntry.Kind(), file);
-      case ".snapshot" -> new StateDump(console).printProducers(path);
-      case ".txnindex" -> new StateDump(console).printAbortedTransactions(path);
+      case ".snapshot" -> new StateDump(console.out()).printProducers(path);
+      case ".txnindex" -> new StateDump(console.out()).printAbortedTransactions(path);
       case ".journal" -> new JournalDump(options, console).print(path);
       default -> printText(path);
     }
   }
 
   private void printText(Path path) throws IOException {
-    if (!new TextFileDump(console).print(path)) {
+    if (!new TextFileDump(console.out()).print(path)) {
       console.err().println("Ignoring unknown file " + path);
     }
   }

@@ -13,15 +13,7 @@ import org.jspecify.annotations.Nullable;
  * Shows the entries of a segment's index, and checks each against the log. The file of an active
  * segment is longer than its entries; what follows them is zeros.
  */
-final class IndexDump {
-  private final DumpOptions options;
-  private final Console console;
-
-  IndexDump(DumpOptions options, Console console) {
-    this.options = options;
-    this.console = console;
-  }
-
+record IndexDump(DumpOptions options, Console console) {
   /** What kind of index it is: how its entries are read, shown and checked. */
   interface Kind {
     int entryBytes();

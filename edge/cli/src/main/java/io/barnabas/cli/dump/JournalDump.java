@@ -11,15 +11,7 @@ import java.nio.file.Path;
 import java.util.Optional;
 
 /** Shows the entries of a journal file, where it ends, and where it is corrupt. */
-final class JournalDump {
-  private final DumpOptions options;
-  private final Console console;
-
-  JournalDump(DumpOptions options, Console console) {
-    this.options = options;
-    this.console = console;
-  }
-
+record JournalDump(DumpOptions options, Console console) {
   void print(Path file) throws IOException {
     Optional<Report> inspected = new JournalInspection(new NioVolume()).inspect(file);
     if (inspected.isEmpty()) {

@@ -1,10 +1,10 @@
 package io.barnabas.cli.dump;
 
-import io.barnabas.cli.Console;
 import io.barnabas.client.ClientException;
 import io.barnabas.protocol.MalformedMessageException;
 import io.barnabas.protocol.storage.ProducerSnapshot;
 import java.io.IOException;
+import java.io.PrintStream;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -12,32 +12,24 @@ import java.util.OptionalLong;
 import java.util.zip.CRC32C;
 
 /** Shows what a partition knows of producers and their transactions. */
-final class StateDump {
+record StateDump(PrintStream out) {
   private static final int CRC_END = 6;
   private static final int TRANSACTION_ENTRY_BYTES = 34;
-
-  private final Console console;
-
-  StateDump(Console console) {
-    this.console = console;
-  }
 
   /** The producers as of an offset. */
   void printProducers(Path file) throws IOException {
     ByteBuffer bytes = ByteBuffer.wrap(Files.readAllBytes(file));
     for (ProducerSnapshot.ProducerEntry producer : read(file, bytes).producerEntries()) {
-      console
-          .out()
-          .println(
-              ("producerId: %d producerEpoch: %d coordinatorEpoch: %d currentTxnFirstOffset: %s"
-                      + " lastTimestamp: %d %s")
-                  .formatted(
-                      producer.producerId(),
-                      producer.epoch(),
-                      producer.coordinatorEpoch(),
-                      transactionStart(producer),
-                      producer.timestamp(),
-                      lastBatch(producer)));
+      out.println(
+          ("producerId: %d producerEpoch: %d coordinatorEpoch: %d currentTxnFirstOffset: %s"
+                  + " lastTimestamp: %d %s")
+              .formatted(
+                  producer.producerId(),
+                  producer.epoch(),
+                  producer.coordinatorEpoch(),
+                  transactionStart(producer),
+                  producer.timestamp(),
+                  lastBatch(producer)));
     }
   }
 
@@ -78,16 +70,14 @@ final class StateDump {
   void printAbortedTransactions(Path file) throws IOException {
     ByteBuffer entries = IndexEntries.read(file, TRANSACTION_ENTRY_BYTES);
     while (entries.hasRemaining()) {
-      console
-          .out()
-          .println(
-              "version: %d producerId: %d firstOffset: %d lastOffset: %d lastStableOffset: %d"
-                  .formatted(
-                      entries.getShort(),
-                      entries.getLong(),
-                      entries.getLong(),
-                      entries.getLong(),
-                      entries.getLong()));
+      out.println(
+          "version: %d producerId: %d firstOffset: %d lastOffset: %d lastStableOffset: %d"
+              .formatted(
+                  entries.getShort(),
+                  entries.getLong(),
+                  entries.getLong(),
+                  entries.getLong(),
+                  entries.getLong()));
     }
   }
 }

@@ -1,6 +1,5 @@
 package io.barnabas.cli.dump;
 
-import io.barnabas.cli.Console;
 import io.barnabas.client.ClientException;
 import io.barnabas.log.MalformedFileException;
 import io.barnabas.log.directory.CheckpointFile;
@@ -9,6 +8,7 @@ import io.barnabas.log.directory.MetaProperties;
 import io.barnabas.log.directory.PartitionMetadata;
 import io.barnabas.protocol.primitive.Uuid;
 import java.io.IOException;
+import java.io.PrintStream;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,14 +18,8 @@ import java.util.Arrays;
  * Shows the small files of text beside segments and in a log directory. That one is corrupt is a
  * {@link ClientException}.
  */
-final class TextFileDump {
+record TextFileDump(PrintStream out) {
   private static final String LEADER_EPOCHS = "leader-epoch-checkpoint";
-
-  private final Console console;
-
-  TextFileDump(Console console) {
-    this.console = console;
-  }
 
   /** Shows a file; false if its name is not one of those known. */
   boolean print(Path file) throws IOException {
@@ -47,7 +41,7 @@ final class TextFileDump {
   /** Which leader epoch began at which offset. */
   private void printLeaderEpochs(Path file) throws IOException {
     for (String[] entry : CheckpointFormat.decode(file, content(file), 2)) {
-      console.out().println("epoch: " + entry[0] + " startOffset: " + entry[1]);
+      out.println("epoch: " + entry[0] + " startOffset: " + entry[1]);
     }
   }
 
@@ -56,9 +50,7 @@ final class TextFileDump {
         Arrays.stream(CheckpointFile.values()).anyMatch(known -> known.fileName().equals(name));
     if (isKnown) {
       for (String[] entry : CheckpointFormat.decode(file, content(file), 3)) {
-        console
-            .out()
-            .println("topic: " + entry[0] + " partition: " + entry[1] + " offset: " + entry[2]);
+        out.println("topic: " + entry[0] + " partition: " + entry[1] + " offset: " + entry[2]);
       }
     }
     return isKnown;
@@ -66,19 +58,17 @@ final class TextFileDump {
 
   private void printPartitionMetadata(Path file) throws IOException {
     PartitionMetadata metadata = PartitionMetadata.decode(file, content(file));
-    console.out().println("topicId: " + metadata.topicId());
+    out.println("topicId: " + metadata.topicId());
   }
 
   private void printMetaProperties(Path file) throws IOException {
     MetaProperties owner = MetaProperties.decode(file, content(file));
-    console
-        .out()
-        .println(
-            "clusterId: %s nodeId: %d directoryId: %s"
-                .formatted(
-                    owner.clusterId().orElse("none"),
-                    owner.nodeId(),
-                    owner.directoryId().map(Uuid::toString).orElse("none")));
+    out.println(
+        "clusterId: %s nodeId: %d directoryId: %s"
+            .formatted(
+                owner.clusterId().orElse("none"),
+                owner.nodeId(),
+                owner.directoryId().map(Uuid::toString).orElse("none")));
   }
 
   private static ByteBuffer content(Path file) throws IOException {

@@ -10,13 +10,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /** Tells what a take-over would come to. */
-final class PlanReport {
-  private final PrintStream out;
-
-  PlanReport(PrintStream out) {
-    this.out = out;
-  }
-
+record PlanReport(PrintStream out) {
   void print(TakeoverPlan plan, List<Path> logDirs) {
     out.printf(
         "Cluster %s, node %d, metadata.version %s, %s.%n",

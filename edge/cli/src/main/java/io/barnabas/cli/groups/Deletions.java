@@ -18,19 +18,7 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /** Deletes groups, or their offsets of some topics, and says what became of each. */
-final class Deletions {
-  private final GroupAdmin admin;
-  private final GroupOffsets offsets;
-  private final ExistingPartitions existing;
-  private final PrintStream out;
-
-  Deletions(Cluster cluster, PrintStream out) {
-    this.admin = new GroupAdmin(cluster);
-    this.offsets = new GroupOffsets(cluster);
-    this.existing = new ExistingPartitions(cluster);
-    this.out = out;
-  }
-
+record Deletions(Cluster cluster, PrintStream out) {
   /**
    * Deletes groups.
    *
@@ -40,7 +28,7 @@ final class Deletions {
     Map<String, String> failures = new LinkedHashMap<>();
     for (String group : groups) {
       try {
-        admin.delete(group);
+        new GroupAdmin(cluster).delete(group);
       } catch (ServerErrorException e) {
         failures.put(group, e.getMessage());
       }
@@ -74,7 +62,7 @@ final class Deletions {
     SortedSet<TopicPartition> chosen = partitions(topics);
     ErrorCode refusal = ErrorCode.NONE;
     try {
-      results.putAll(offsets.delete(group, chosen));
+      results.putAll(new GroupOffsets(cluster).delete(group, chosen));
     } catch (ServerErrorException e) {
       refusal = e.code();
       chosen.forEach(partition -> results.put(partition, e.code()));
@@ -92,7 +80,7 @@ final class Deletions {
     SortedSet<TopicPartition> chosen = new TreeSet<>();
     for (TopicScope.Scope scope : topics.scopes()) {
       if (scope.partitions().isEmpty()) {
-        List<TopicPartition> all = existing.of(scope.topic());
+        List<TopicPartition> all = new ExistingPartitions(cluster).of(scope.topic());
         chosen.addAll(all.isEmpty() ? List.of(new TopicPartition(scope.topic(), 0)) : all);
       } else {
         scope

@@ -15,15 +15,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Finds the partitions there are, and their offsets; what is not there is left out. */
-final class ExistingPartitions {
-  private final Cluster cluster;
-  private final OffsetLookup lookup;
-
-  ExistingPartitions(Cluster cluster) {
-    this.cluster = cluster;
-    this.lookup = new OffsetLookup(cluster);
-  }
-
+record ExistingPartitions(Cluster cluster) {
   /** All partitions of a topic; none if it is not there. */
   List<TopicPartition> of(String topic) {
     TopicView view = cluster.describeTopics(List.of(topic), false).topic(topic);
@@ -42,9 +34,11 @@ final class ExistingPartitions {
     List<TopicPartition> readable = readable(partitions);
     return readable.isEmpty()
         ? Map.of()
-        : lookup.find(
-            readable.stream().collect(Collectors.toMap(Function.identity(), _ -> specification)),
-            false);
+        : new OffsetLookup(cluster)
+            .find(
+                readable.stream()
+                    .collect(Collectors.toMap(Function.identity(), _ -> specification)),
+                false);
   }
 
   private List<TopicPartition> readable(Collection<TopicPartition> partitions) {

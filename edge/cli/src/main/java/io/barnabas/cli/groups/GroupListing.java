@@ -9,17 +9,7 @@ import java.util.List;
 import java.util.Locale;
 
 /** Prints the ids of groups, or a table with their types and states. */
-final class GroupListing {
-  private final GroupAdmin admin;
-  private final ViewOptions options;
-  private final PrintStream out;
-
-  GroupListing(GroupAdmin admin, ViewOptions options, PrintStream out) {
-    this.admin = admin;
-    this.options = options;
-    this.out = out;
-  }
-
+record GroupListing(GroupAdmin admin, ViewOptions options, PrintStream out) {
   void print() {
     List<ListedGroup> groups =
         admin.list(options.states(), options.types()).stream()

@@ -5,7 +5,6 @@ import io.barnabas.client.Cluster;
 import io.barnabas.client.TopicPartition;
 import io.barnabas.client.admin.GroupDescriber;
 import io.barnabas.client.admin.GroupDescription;
-import io.barnabas.client.group.GroupOffsets;
 import io.barnabas.client.group.UnreadAges;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -14,23 +13,9 @@ import java.util.List;
 import java.util.Map;
 
 /** Prints what --describe shows of groups. */
-final class GroupReport {
-  private final GroupDescriber describer;
-  private final PartitionLags lags;
-  private final UnreadAges ages;
-  private final ViewOptions options;
-  private final Console console;
-
-  GroupReport(Cluster cluster, ViewOptions options, Console console) {
-    this.describer = new GroupDescriber(cluster);
-    this.lags = new PartitionLags(cluster, new GroupOffsets(cluster));
-    this.ages = new UnreadAges(cluster, InstantSource.system());
-    this.options = options;
-    this.console = console;
-  }
-
+record GroupReport(Cluster cluster, ViewOptions options, Console console) {
   void print(List<String> groupIds) {
-    groupIds.stream().map(describer::describe).forEach(this::print);
+    groupIds.stream().map(new GroupDescriber(cluster)::describe).forEach(this::print);
   }
 
   private void print(GroupDescription group) {
@@ -48,7 +33,8 @@ final class GroupReport {
   }
 
   private TextTable offsets(GroupDescription group) {
-    List<PartitionLag> found = lags.of(group);
+    List<PartitionLag> found = new PartitionLags(cluster).of(group);
+    UnreadAges ages = new UnreadAges(cluster, InstantSource.system());
     Map<TopicPartition, Duration> unread =
         options.withLagTime() ? ages.of(unread(found)) : Map.of();
     return new OffsetsView(options.isVerbose(), options.withLagTime())

@@ -13,14 +13,8 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Prints what --members and --state show of a group, in the layout of Kafka's tool. */
-final class GroupViews {
+record GroupViews(boolean verbose) {
   private static final String NOTHING = "-";
-
-  private final boolean verbose;
-
-  GroupViews(boolean verbose) {
-    this.verbose = verbose;
-  }
 
   TextTable state(GroupDescription group) {
     List<Column> columns =

@@ -13,15 +13,7 @@ import java.util.TreeMap;
 import java.util.function.ToLongFunction;
 
 /** Works out the offsets that a rule means for partitions, none outside of what is there. */
-final class NewOffsets {
-  private final ExistingPartitions existing;
-  private final PrintStream warnings;
-
-  NewOffsets(ExistingPartitions existing, PrintStream warnings) {
-    this.existing = existing;
-    this.warnings = warnings;
-  }
-
+record NewOffsets(ExistingPartitions existing, PrintStream warnings) {
   /**
    * The new offsets.
    *

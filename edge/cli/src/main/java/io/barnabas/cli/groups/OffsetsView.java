@@ -15,16 +15,8 @@ import org.jspecify.annotations.Nullable;
  * Prints what --offsets shows of a group: Kafka's columns, and after them the lag in time if it is
  * asked for, so that scripts find the others where they were.
  */
-final class OffsetsView {
+record OffsetsView(boolean verbose, boolean withLagTime) {
   private static final String NOTHING = "-";
-
-  private final boolean verbose;
-  private final boolean withLagTime;
-
-  OffsetsView(boolean verbose, boolean withLagTime) {
-    this.verbose = verbose;
-    this.withLagTime = withLagTime;
-  }
 
   /**
    * The table.

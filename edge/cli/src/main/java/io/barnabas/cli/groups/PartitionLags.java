@@ -16,23 +16,16 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 
 /** Finds out how far groups have read the partitions they are assigned or have offsets of. */
-final class PartitionLags {
-  private final GroupOffsets groupOffsets;
-  private final ExistingPartitions partitions;
-
-  PartitionLags(Cluster cluster, GroupOffsets groupOffsets) {
-    this.groupOffsets = groupOffsets;
-    this.partitions = new ExistingPartitions(cluster);
-  }
-
+record PartitionLags(Cluster cluster) {
   /** A row for each partition, in order, and then one for each member without partitions. */
   List<PartitionLag> of(GroupDescription group) {
-    Map<TopicPartition, CommittedOffset> committed = groupOffsets.fetchAll(group.id());
+    Map<TopicPartition, CommittedOffset> committed = new GroupOffsets(cluster).fetchAll(group.id());
     Map<TopicPartition, GroupMember> readers = new HashMap<>();
     group.members().forEach(member -> member.assigned().forEach(one -> readers.put(one, member)));
     SortedSet<TopicPartition> all = new TreeSet<>(committed.keySet());
     all.addAll(readers.keySet());
-    Map<TopicPartition, ListedOffset> ends = partitions.find(all, OffsetSpec.LATEST);
+    Map<TopicPartition, ListedOffset> ends =
+        new ExistingPartitions(cluster).find(all, OffsetSpec.LATEST);
     List<PartitionLag> lags = new ArrayList<>();
     for (TopicPartition one : all) {
       ListedOffset end = ends.get(one);

@@ -9,18 +9,13 @@ import io.barnabas.protocol.ErrorCode;
 import java.util.List;
 import java.util.SortedMap;
 
-/** Log directories as the JSON of Kafka's tool, with its names in its order. Scripts parse it. */
-final class LogDirsJson {
+/**
+ * Log directories as the JSON of Kafka's tool, with its names in its order. Scripts parse it.
+ *
+ * @param topics those shown; all if it is empty
+ */
+record LogDirsJson(List<String> topics) {
   private static final int VERSION = 1;
-
-  private final List<String> topics;
-
-  /**
-   * @param topics those shown; all if it is empty
-   */
-  LogDirsJson(List<String> topics) {
-    this.topics = topics;
-  }
 
   String of(SortedMap<Integer, List<LogDir>> dirsByBroker) {
     ObjectNode root = JsonNodeFactory.instance.objectNode();

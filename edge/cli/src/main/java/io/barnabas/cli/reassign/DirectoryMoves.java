@@ -1,7 +1,6 @@
 package io.barnabas.cli.reassign;
 
 import io.barnabas.client.ClientException;
-import io.barnabas.client.Cluster;
 import io.barnabas.client.admin.LogDir;
 import io.barnabas.client.admin.LogDirAdmin;
 import io.barnabas.protocol.ErrorCode;
@@ -17,16 +16,8 @@ import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
 /** Moves replicas to other log directories of their brokers, and tells how far that is. */
-final class DirectoryMoves {
+record DirectoryMoves(LogDirAdmin admin, PrintStream out) {
   private static final Duration PAUSE = Duration.ofMillis(100);
-
-  private final LogDirAdmin admin;
-  private final PrintStream out;
-
-  DirectoryMoves(Cluster cluster, PrintStream out) {
-    this.admin = new LogDirAdmin(cluster);
-    this.out = out;
-  }
 
   /** Where a replica is, and where it is being copied to. */
   private record Place(@Nullable String current, @Nullable String future) {}

@@ -3,6 +3,7 @@ package io.barnabas.cli.reassign;
 import io.barnabas.client.ClientException;
 import io.barnabas.client.Cluster;
 import io.barnabas.client.TopicPartition;
+import io.barnabas.client.admin.LogDirAdmin;
 import io.barnabas.client.admin.PartitionMove;
 import io.barnabas.client.admin.ReassignmentAdmin;
 import io.barnabas.client.metadata.PartitionView;
@@ -30,7 +31,7 @@ final class Moves {
     this.cluster = cluster;
     this.admin = new ReassignmentAdmin(cluster);
     this.throttles = new Throttles(cluster);
-    this.directories = new DirectoryMoves(cluster, out);
+    this.directories = new DirectoryMoves(new LogDirAdmin(cluster), out);
     this.out = out;
   }
 

@@ -6,21 +6,13 @@ import io.barnabas.protocol.message.FetchRequest;
 import io.barnabas.protocol.message.FetchResponse;
 
 /** Consumers that are behind and read what is there, in small pieces and in large ones. */
-final class FetchScene {
+record FetchScene(BrokerConnection connection, int times) {
   private static final int SMALL_BYTES = 20_000;
   private static final int LARGE_BYTES = 1 << 20;
   private static final int IN_FLIGHT = 3;
 
   /** Fetches begin as far apart, in records. */
   private static final int STRIDE = 997;
-
-  private final BrokerConnection connection;
-  private final int times;
-
-  FetchScene(BrokerConnection connection, int times) {
-    this.connection = connection;
-    this.times = times;
-  }
 
   void play(TopicView topic) {
     read(topic, times / 4, SMALL_BYTES);

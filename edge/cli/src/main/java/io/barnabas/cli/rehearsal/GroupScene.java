@@ -26,7 +26,7 @@ import java.util.Map;
 import java.util.UUID;
 
 /** Groups: offsets are committed and fetched, members of both protocols send heartbeats. */
-final class GroupScene {
+record GroupScene(Cluster cluster, int times) {
   private static final String GROUP = "rehearsal-offsets";
   private static final int TIMEOUT_MS = 30_000;
   private static final int IN_FLIGHT = 10;
@@ -35,14 +35,6 @@ final class GroupScene {
   private static final short COMMIT_CEILING = 9;
 
   private static final short FETCH_CEILING = 7;
-
-  private final Cluster cluster;
-  private final int times;
-
-  GroupScene(Cluster cluster, int times) {
-    this.cluster = cluster;
-    this.times = times;
-  }
 
   void play(TopicView topic) {
     awaitCoordinator(topic);

@@ -12,8 +12,12 @@ import io.barnabas.client.metadata.TopicView;
 import io.barnabas.client.network.BrokerConnection;
 import java.util.List;
 
-/** Plays all scenes against a broker. */
-final class Scenes {
+/**
+ * Plays all scenes against a broker.
+ *
+ * @param times how many requests of the frequent kinds are sent
+ */
+record Scenes(Cluster cluster, int times) {
   /**
    * So many requests have the second compiler compile what they pass through in the rehearsal
    * already: a cache then tells it to do so early. With a fifth of them fetches and pipelined
@@ -22,17 +26,6 @@ final class Scenes {
   static final int ENOUGH = 100_000;
 
   private static final int PARTITIONS = 4;
-
-  private final Cluster cluster;
-  private final int times;
-
-  /**
-   * @param times how many requests of the frequent kinds are sent
-   */
-  Scenes(Cluster cluster, int times) {
-    this.cluster = cluster;
-    this.times = times;
-  }
 
   /**
    * Plays.

@@ -7,23 +7,12 @@ import io.barnabas.client.admin.ConfigEntry;
 import io.barnabas.client.admin.TopicDescriber;
 import io.barnabas.client.metadata.PartitionView;
 import io.barnabas.client.metadata.TopicView;
-import java.io.PrintStream;
 import java.util.List;
 import java.util.Map;
 
 /** Describes topics: all their partitions, or those that need attention. */
-final class TopicDescription {
+record TopicDescription(Cluster cluster, DescribeOptions options, TopicTable table) {
   private static final String MIN_ISR = "min.insync.replicas";
-
-  private final Cluster cluster;
-  private final DescribeOptions options;
-  private final TopicTable table;
-
-  TopicDescription(Cluster cluster, DescribeOptions options, PrintStream out) {
-    this.cluster = cluster;
-    this.options = options;
-    this.table = new TopicTable(out);
-  }
 
   void print(List<String> names) {
     List<TopicView> topics =

@@ -15,13 +15,7 @@ import org.jspecify.annotations.Nullable;
  * Prints descriptions of topics, in the layout of Kafka's tool: a line for the topic, then a line
  * for each partition, with tabs between the fields. Scripts parse it.
  */
-final class TopicTable {
-  private final PrintStream out;
-
-  TopicTable(PrintStream out) {
-    this.out = out;
-  }
-
+record TopicTable(PrintStream out) {
   void printTopic(TopicView topic, List<ConfigEntry> configs) {
     out.println(
         "Topic: "

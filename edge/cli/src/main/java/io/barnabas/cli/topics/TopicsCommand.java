@@ -117,7 +117,7 @@ public final class TopicsCommand implements Callable<Integer> {
   private void describe(Cluster cluster) {
     List<String> topics = chosenTopics(cluster);
     requireSome(topics);
-    new TopicDescription(cluster, describing, console.out()).print(topics);
+    new TopicDescription(cluster, describing, new TopicTable(console.out())).print(topics);
   }
 
   private void alter(Cluster cluster) {
