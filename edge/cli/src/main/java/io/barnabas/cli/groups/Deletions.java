@@ -1,6 +1,5 @@
 package io.barnabas.cli.groups;
 
-import io.barnabas.cli.groups.TextTable.Column;
 import io.barnabas.client.Cluster;
 import io.barnabas.client.ServerErrorException;
 import io.barnabas.client.TopicPartition;
@@ -92,18 +91,15 @@ record Deletions(Cluster cluster, PrintStream out) {
   }
 
   private void print(SortedMap<TopicPartition, ErrorCode> results) {
-    TextTable table =
-        new TextTable(
-            List.of(
-                new Column("TOPIC", 15), new Column("PARTITION", 10), new Column("STATUS", 15)));
-    results.forEach(
-        (partition, error) ->
-            table.add(
-                List.of(
-                    partition.topic(),
-                    Integer.toString(partition.partition()),
-                    error == ErrorCode.NONE ? "Successful" : "Error: " + error.message())));
     out.println();
-    table.print(out);
+    new TextTable<>(results.entrySet())
+        .column("TOPIC", 15, it -> it.getKey().topic())
+        .column("PARTITION", 10, it -> it.getKey().partition())
+        .column("STATUS", 15, it -> status(it.getValue()))
+        .print(out);
+  }
+
+  private static String status(ErrorCode error) {
+    return error == ErrorCode.NONE ? "Successful" : "Error: " + error.message();
   }
 }

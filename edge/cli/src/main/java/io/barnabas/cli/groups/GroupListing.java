@@ -1,10 +1,8 @@
 package io.barnabas.cli.groups;
 
-import io.barnabas.cli.groups.TextTable.Column;
 import io.barnabas.client.admin.GroupAdmin;
 import io.barnabas.client.admin.ListedGroup;
 import java.io.PrintStream;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 
@@ -22,28 +20,15 @@ record GroupListing(GroupAdmin admin, ViewOptions options, PrintStream out) {
     }
   }
 
-  private TextTable table(List<ListedGroup> groups) {
-    List<Column> columns = new ArrayList<>(List.of(new Column("GROUP", 25)));
+  private TextTable<ListedGroup> table(List<ListedGroup> groups) {
+    TextTable<ListedGroup> table = new TextTable<>(groups).column("GROUP", 25, ListedGroup::id);
     if (options.withTypes()) {
-      columns.add(new Column("TYPE", 20));
+      table.column("TYPE", 20, group -> capitalized(group.type()));
     }
     if (options.withStates()) {
-      columns.add(new Column("STATE", 20));
+      table.column("STATE", 20, ListedGroup::state);
     }
-    TextTable table = new TextTable(columns);
-    groups.forEach(group -> table.add(row(group)));
     return table;
-  }
-
-  private List<String> row(ListedGroup group) {
-    List<String> row = new ArrayList<>(List.of(group.id()));
-    if (options.withTypes()) {
-      row.add(capitalized(group.type()));
-    }
-    if (options.withStates()) {
-      row.add(group.state());
-    }
-    return row;
   }
 
   /** Brokers write types small, Kafka's tool writes them like names. */

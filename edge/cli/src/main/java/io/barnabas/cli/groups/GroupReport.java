@@ -20,7 +20,7 @@ record GroupReport(Cluster cluster, ViewOptions options, Console console) {
 
   private void print(GroupDescription group) {
     GroupViews views = new GroupViews(options.isVerbose());
-    TextTable table =
+    TextTable<?> table =
         switch (options.view()) {
           case OFFSETS -> offsets(group);
           case MEMBERS -> views.members(group);
@@ -32,7 +32,7 @@ record GroupReport(Cluster cluster, ViewOptions options, Console console) {
     warn(group);
   }
 
-  private TextTable offsets(GroupDescription group) {
+  private TextTable<PartitionLag> offsets(GroupDescription group) {
     List<PartitionLag> found = new PartitionLags(cluster).of(group);
     UnreadAges ages = new UnreadAges(cluster, InstantSource.system());
     Map<TopicPartition, Duration> unread =

@@ -1,7 +1,6 @@
 package io.barnabas.cli.groups;
 
 import io.barnabas.cli.Console;
-import io.barnabas.cli.groups.TextTable.Column;
 import io.barnabas.client.ClientException;
 import io.barnabas.client.Cluster;
 import io.barnabas.client.ServerErrorException;
@@ -13,6 +12,7 @@ import io.barnabas.client.group.Committer;
 import io.barnabas.client.group.GroupOffsets;
 import io.barnabas.protocol.ErrorCode;
 import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -144,24 +144,15 @@ final class OffsetReset {
   }
 
   private void print(SortedMap<String, SortedMap<TopicPartition, Long>> plans) {
-    TextTable table =
-        new TextTable(
-            List.of(
-                new Column("GROUP", 15),
-                new Column("TOPIC", 15),
-                new Column("PARTITION", 10),
-                new Column("NEW-OFFSET", 0)));
-    plans.forEach(
-        (group, plan) ->
-            plan.forEach(
-                (partition, offset) ->
-                    table.add(
-                        List.of(
-                            group,
-                            partition.topic(),
-                            Integer.toString(partition.partition()),
-                            Long.toString(offset)))));
+    record Row(String group, TopicPartition partition, long offset) {}
+    List<Row> rows = new ArrayList<>();
+    plans.forEach((group, plan) -> plan.forEach((at, to) -> rows.add(new Row(group, at, to))));
     console.out().println();
-    table.print(console.out());
+    new TextTable<>(rows)
+        .column("GROUP", 15, Row::group)
+        .column("TOPIC", 15, row -> row.partition().topic())
+        .column("PARTITION", 10, row -> row.partition().partition())
+        .column("NEW-OFFSET", 0, Row::offset)
+        .print(console.out());
   }
 }

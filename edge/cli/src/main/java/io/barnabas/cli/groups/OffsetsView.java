@@ -1,11 +1,8 @@
 package io.barnabas.cli.groups;
 
-import io.barnabas.cli.groups.TextTable.Column;
 import io.barnabas.client.TopicPartition;
-import io.barnabas.client.admin.GroupMember;
 import io.barnabas.client.group.CommittedOffset;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -16,69 +13,46 @@ import org.jspecify.annotations.Nullable;
  * asked for, so that scripts find the others where they were.
  */
 record OffsetsView(boolean verbose, boolean withLagTime) {
-  private static final String NOTHING = "-";
 
   /**
    * The table.
    *
    * @param ages of the oldest unread record of each partition that has one
    */
-  TextTable table(String groupId, List<PartitionLag> lags, Map<TopicPartition, Duration> ages) {
-    TextTable table = new TextTable(columns());
-    lags.forEach(lag -> table.add(row(groupId, lag, ages)));
-    return table;
-  }
-
-  private List<Column> columns() {
-    List<Column> columns =
-        new ArrayList<>(
-            List.of(new Column("GROUP", 15), new Column("TOPIC", 15), new Column("PARTITION", 10)));
+  TextTable<PartitionLag> table(
+      String groupId, List<PartitionLag> lags, Map<TopicPartition, Duration> ages) {
+    TextTable<PartitionLag> table =
+        new TextTable<>(lags)
+            .column("GROUP", 15, _ -> groupId)
+            .column("TOPIC", 15, it -> it.partition() == null ? null : it.partition().topic())
+            .column(
+                "PARTITION", 10, it -> it.partition() == null ? null : it.partition().partition());
     if (verbose) {
-      columns.add(new Column("LEADER-EPOCH", 15));
+      table.column("LEADER-EPOCH", 15, it -> leaderEpoch(it.committed()));
     }
-    columns.add(new Column("CURRENT-OFFSET", 15));
-    columns.add(new Column("LOG-END-OFFSET", 15));
-    columns.add(new Column("LAG", 15));
-    columns.add(new Column("CONSUMER-ID", 15));
-    columns.add(new Column("HOST", 15));
-    columns.add(new Column("CLIENT-ID", withLagTime ? 15 : 0));
-    if (withLagTime) {
-      columns.add(new Column("LAG-TIME", 0));
-    }
-    return columns;
+    table
+        .column("CURRENT-OFFSET", 15, it -> it.committed() == null ? null : it.committed().offset())
+        .column("LOG-END-OFFSET", 15, PartitionLag::endOffset)
+        .column("LAG", 15, PartitionLag::lag)
+        .column("CONSUMER-ID", 15, it -> it.member() == null ? null : it.member().id())
+        .column("HOST", 15, it -> it.member() == null ? null : it.member().host())
+        .column(
+            "CLIENT-ID",
+            withLagTime ? 15 : 0,
+            it -> it.member() == null ? null : it.member().clientId());
+    return withLagTime ? table.column("LAG-TIME", 0, it -> lagTime(it, ages)) : table;
   }
 
-  private List<String> row(String groupId, PartitionLag lag, Map<TopicPartition, Duration> ages) {
-    TopicPartition partition = lag.partition();
-    List<String> row = new ArrayList<>(List.of(groupId));
-    row.add(partition == null ? NOTHING : partition.topic());
-    row.add(partition == null ? NOTHING : Integer.toString(partition.partition()));
-    CommittedOffset committed = lag.committed();
-    if (verbose) {
-      row.add(
-          committed == null || committed.leaderEpoch() < 0
-              ? NOTHING
-              : Integer.toString(committed.leaderEpoch()));
-    }
-    row.add(committed == null ? NOTHING : Long.toString(committed.offset()));
-    row.add(orNothing(lag.endOffset()));
-    row.add(orNothing(lag.lag()));
-    GroupMember member = lag.member();
-    row.add(member == null ? NOTHING : member.id());
-    row.add(member == null ? NOTHING : member.host());
-    row.add(member == null ? NOTHING : member.clientId());
-    if (withLagTime) {
-      row.add(lagTime(lag, ages));
-    }
-    return row;
+  private static @Nullable Integer leaderEpoch(@Nullable CommittedOffset committed) {
+    return committed == null || committed.leaderEpoch() < 0 ? null : committed.leaderEpoch();
   }
 
-  private static String lagTime(PartitionLag lag, Map<TopicPartition, Duration> ages) {
+  private static @Nullable String lagTime(PartitionLag lag, Map<TopicPartition, Duration> ages) {
     Duration age = lag.partition() == null ? null : ages.get(lag.partition());
     if (age != null) {
       return text(age);
     }
-    return Objects.equals(lag.lag(), 0L) ? text(Duration.ZERO) : NOTHING;
+    return Objects.equals(lag.lag(), 0L) ? text(Duration.ZERO) : null;
   }
 
   /** The two largest units: {@code 3d4h}, {@code 5m12s}, {@code 1.250s}. */
@@ -92,9 +66,5 @@ record OffsetsView(boolean verbose, boolean withLagTime) {
     return age.toMinutes() > 0
         ? age.toMinutes() + "m" + age.toSecondsPart() + "s"
         : "%d.%03ds".formatted(age.toSeconds(), age.toMillisPart());
-  }
-
-  private static String orNothing(@Nullable Long number) {
-    return number == null ? NOTHING : Long.toString(number);
   }
 }
