@@ -1,5 +1,7 @@
 package io.barnabas.cli.acls;
 
+import static io.barnabas.cli.OptionChecks.count;
+import static io.barnabas.cli.OptionChecks.require;
 import static io.barnabas.metadata.acl.Operation.CREATE;
 import static io.barnabas.metadata.acl.Operation.DESCRIBE;
 import static io.barnabas.metadata.acl.Operation.IDEMPOTENT_WRITE;
@@ -11,7 +13,6 @@ import io.barnabas.cli.Console;
 import io.barnabas.cli.ControllerOption;
 import io.barnabas.cli.Tool;
 import io.barnabas.cli.ToolVersion;
-import io.barnabas.cli.UsageException;
 import io.barnabas.client.Cluster;
 import io.barnabas.client.admin.AclAdmin;
 import io.barnabas.metadata.acl.Operation;
@@ -23,7 +24,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.Callable;
-import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -109,9 +109,7 @@ public final class AclsCommand implements Callable<Integer> {
   }
 
   private void check() {
-    if (Stream.of(add, remove, list).filter(action -> action).count() != 1) {
-      throw new UsageException("say one of --list, --add and --remove");
-    }
+    require(count(add, remove, list) == 1, "say one of --list, --add and --remove");
     require(list || principals.isEmpty(), "--principal goes only with --list");
     require(
         !list || (!producer && !consumer && entries.isEmpty()),
@@ -130,12 +128,6 @@ public final class AclsCommand implements Callable<Integer> {
     require(
         !add || targets.kind().isSpecific(),
         "to add ACLs, --resource-pattern-type is literal or prefixed");
-  }
-
-  private static void require(boolean condition, String message) {
-    if (!condition) {
-      throw new UsageException(message);
-    }
   }
 
   /** The entries of each target. */

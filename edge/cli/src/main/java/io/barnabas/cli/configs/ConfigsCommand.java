@@ -1,5 +1,7 @@
 package io.barnabas.cli.configs;
 
+import static io.barnabas.cli.OptionChecks.refuse;
+
 import io.barnabas.cli.ConnectionOptions;
 import io.barnabas.cli.Console;
 import io.barnabas.cli.ControllerOption;
@@ -68,12 +70,8 @@ public final class ConfigsCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    if (describe == alter) {
-      throw new UsageException("say what to do with one of --describe and --alter");
-    }
-    if (describe && !edits.isEmpty()) {
-      throw new UsageException("settings are made and undone with --alter");
-    }
+    refuse(describe == alter, "say what to do with one of --describe and --alter");
+    refuse(describe && !edits.isEmpty(), "settings are made and undone with --alter");
     List<Entity> chosen = entities.chosen();
     Entity entity = chosen.getFirst();
     try (Cluster cluster = controllers.cluster(connection)) {
@@ -98,9 +96,7 @@ public final class ConfigsCommand implements Callable<Integer> {
     Entity first = chosen.getFirst();
     boolean isUser = chosen.size() == 1 && first.type() == EntityType.USERS;
     if (describe) {
-      if (cluster.isOfControllers()) {
-        throw new UsageException("controllers describe no quotas: use --bootstrap-server");
-      }
+      refuse(cluster.isOfControllers(), "controllers describe no quotas: use --bootstrap-server");
       quotas.print(chosen, console.out());
       if (isUser) {
         credentials.print(first.name(), console.out());

@@ -1,5 +1,7 @@
 package io.barnabas.cli.configs;
 
+import static io.barnabas.cli.OptionChecks.refuse;
+
 import io.barnabas.cli.UsageException;
 import java.util.ArrayList;
 import java.util.Iterator;
@@ -85,10 +87,9 @@ final class EntityOptions {
       chosen.add(new Entity(EntityType.of(types.get(i)), i < named.size() ? named.get(i) : null));
     }
     boolean isTogether = chosen.stream().allMatch(entity -> entity.type().hasQuotas());
-    if (chosen.isEmpty() || (chosen.size() > 1 && !isTogether)) {
-      throw new UsageException(
-          "say whose configurations, as --topic NAME or --entity-type brokers");
-    }
+    refuse(
+        chosen.isEmpty() || (chosen.size() > 1 && !isTogether),
+        "say whose configurations, as --topic NAME or --entity-type brokers");
     chosen.forEach(EntityOptions::check);
     return chosen;
   }
@@ -120,11 +121,11 @@ final class EntityOptions {
     String name = entity.name();
     boolean ofBrokers =
         entity.type() == EntityType.BROKERS || entity.type() == EntityType.BROKER_LOGGERS;
-    if (entity.isDefault() && entity.type() != EntityType.BROKERS && !entity.type().hasQuotas()) {
-      throw new UsageException("only brokers and quotas have a default");
-    }
-    if (ofBrokers && name != null && !name.matches("[0-9]*")) {
-      throw new UsageException("'" + name + "' is not a broker's id, which is a number");
-    }
+    refuse(
+        entity.isDefault() && entity.type() != EntityType.BROKERS && !entity.type().hasQuotas(),
+        "only brokers and quotas have a default");
+    refuse(
+        ofBrokers && name != null && !name.matches("[0-9]*"),
+        "'" + name + "' is not a broker's id, which is a number");
   }
 }

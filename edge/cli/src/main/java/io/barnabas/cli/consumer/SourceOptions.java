@@ -1,5 +1,7 @@
 package io.barnabas.cli.consumer;
 
+import static io.barnabas.cli.OptionChecks.refuse;
+
 import io.barnabas.cli.UsageException;
 import io.barnabas.cli.topics.TopicFilter;
 import io.barnabas.client.consume.StartPosition;
@@ -49,22 +51,14 @@ final class SourceOptions {
 
   /** Refuses what does not go together. */
   void check() {
-    if ((topic == null) == (include == null)) {
-      throw new UsageException("say what to read with one of --topic and --include");
-    }
-    if (partition != null && topic == null) {
-      throw new UsageException("--partition needs --topic");
-    }
-    if (offset != null && partition == null) {
-      throw new UsageException("--offset needs --partition");
-    }
-    if (offset != null && fromBeginning) {
-      throw new UsageException("--from-beginning and --offset do not go together");
-    }
-    if (group != null && partition != null) {
-      throw new UsageException(
-          "--group and --partition do not go together: which partitions are read, the group says");
-    }
+    refuse(
+        (topic == null) == (include == null), "say what to read with one of --topic and --include");
+    refuse(partition != null && topic == null, "--partition needs --topic");
+    refuse(offset != null && partition == null, "--offset needs --partition");
+    refuse(offset != null && fromBeginning, "--from-beginning and --offset do not go together");
+    refuse(
+        group != null && partition != null,
+        "--group and --partition do not go together: which partitions are read, the group says");
   }
 
   /** The topics to read in a group, which {@link #check} has made sure of. */

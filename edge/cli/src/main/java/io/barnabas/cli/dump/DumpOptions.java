@@ -1,10 +1,12 @@
 package io.barnabas.cli.dump;
 
+import static io.barnabas.cli.OptionChecks.count;
+import static io.barnabas.cli.OptionChecks.refuse;
+
 import io.barnabas.cli.UsageException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
@@ -100,13 +102,10 @@ final class DumpOptions {
    * @throws UsageException before anything is printed
    */
   void check() {
-    if (remoteLogs) {
-      throw new UsageException("the records of remote logs can't be decoded yet");
-    }
-    if (Stream.of(clusterMetadata, offsets, transactions, shareGroups).filter(on -> on).count()
-        > 1) {
-      throw new UsageException("give one decoder only; a log has records of one kind");
-    }
+    refuse(remoteLogs, "the records of remote logs can't be decoded yet");
+    refuse(
+        count(clusterMetadata, offsets, transactions, shareGroups) > 1,
+        "give one decoder only; a log has records of one kind");
     keys();
     values();
   }

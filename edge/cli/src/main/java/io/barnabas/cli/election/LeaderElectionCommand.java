@@ -1,12 +1,15 @@
 package io.barnabas.cli.election;
 
+import static io.barnabas.cli.OptionChecks.count;
+import static io.barnabas.cli.OptionChecks.refuse;
+import static io.barnabas.cli.OptionChecks.require;
+
 import io.barnabas.cli.ConnectionOptions;
 import io.barnabas.cli.Console;
 import io.barnabas.cli.ExceptionName;
 import io.barnabas.cli.JsonFile;
 import io.barnabas.cli.Tool;
 import io.barnabas.cli.ToolVersion;
-import io.barnabas.cli.UsageException;
 import io.barnabas.client.ClientException;
 import io.barnabas.client.Cluster;
 import io.barnabas.client.ServerErrorException;
@@ -25,7 +28,6 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -91,14 +93,11 @@ public final class LeaderElectionCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    if (Stream.of(all, topic != null, file != null).filter(it -> it).count() != 1) {
-      throw new UsageException(
-          "One and only one of the following options is required: --topic, --all-topic-partitions,"
-              + " --path-to-json-file");
-    }
-    if ((topic == null) != (partition == null)) {
-      throw new UsageException("--topic and --partition go together");
-    }
+    require(
+        count(all, topic != null, file != null) == 1,
+        "One and only one of the following options is required: --topic, --all-topic-partitions,"
+            + " --path-to-json-file");
+    refuse((topic == null) != (partition == null), "--topic and --partition go together");
     try (Cluster cluster = connection.cluster()) {
       report(new LeaderElectionAdmin(cluster).elect(kind, all ? null : chosen()));
     }

@@ -1,5 +1,8 @@
 package io.barnabas.cli.front;
 
+import static io.barnabas.cli.OptionChecks.refuse;
+import static io.barnabas.cli.OptionChecks.require;
+
 import io.barnabas.broker.storage.ForeignDirectoryException;
 import io.barnabas.broker.takeover.TakeoverPlan;
 import io.barnabas.broker.takeover.TakeoverRefusedException;
@@ -100,10 +103,9 @@ final class ImportKafkaCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    if (!check) {
-      throw new UsageException(
-          "say --check; to take the directories over, start the broker on them: kafka-server-start.sh --override log.dirs=...");
-    }
+    require(
+        check,
+        "say --check; to take the directories over, start the broker on them: kafka-server-start.sh --override log.dirs=...");
     return isPossible() ? POSSIBLE : IMPOSSIBLE;
   }
 
@@ -114,17 +116,14 @@ final class ImportKafkaCommand implements Callable<Integer> {
     if (logDirs.size() == 1 && Files.isRegularFile(logDirs.getFirst())) {
       return checkFile(logDirs.getFirst());
     }
-    if (logDirs.isEmpty() == (bootstrapServer == null)) {
-      throw new UsageException(
-          "name Kafka's server.properties, or its log directories, or give --bootstrap-server");
-    }
+    refuse(
+        logDirs.isEmpty() == (bootstrapServer == null),
+        "name Kafka's server.properties, or its log directories, or give --bootstrap-server");
     return bootstrapServer == null ? checkDirectories() : checkRunning(bootstrapServer, null);
   }
 
   private boolean checkDirectories() {
-    if (commandConfig != null) {
-      throw new UsageException("--command-config is for a running KRaft cluster");
-    }
+    refuse(commandConfig != null, "--command-config is for a running KRaft cluster");
     List<Path> paths = logDirs.stream().map(ImportKafkaCommand::existing).toList();
     Path metadata = metadataDir == null ? paths.getFirst() : existing(metadataDir);
     try {
@@ -150,10 +149,9 @@ final class ImportKafkaCommand implements Callable<Integer> {
         BrokerConfig.checkStart(config);
         return checkRunning(bootstrapServer == null ? addressIn(config) : bootstrapServer, config);
       }
-      if (bootstrapServer != null || commandConfig != null) {
-        throw new UsageException(
-            file + " has zookeeper.connect: leave out --bootstrap-server and --command-config");
-      }
+      refuse(
+          bootstrapServer != null || commandConfig != null,
+          file + " has zookeeper.connect: leave out --bootstrap-server and --command-config");
       return new ZooKeeperCheck(console.out(), file, config).run();
     } catch (InvalidConfigException | MetadataStoreException | ForeignDirectoryException e) {
       throw new ClientException(String.valueOf(e.getMessage()), e);

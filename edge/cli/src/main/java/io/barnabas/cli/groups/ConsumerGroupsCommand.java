@@ -1,12 +1,13 @@
 package io.barnabas.cli.groups;
 
+import static io.barnabas.cli.OptionChecks.refuse;
+
 import com.google.re2j.Pattern;
 import com.google.re2j.PatternSyntaxException;
 import io.barnabas.cli.ConnectionOptions;
 import io.barnabas.cli.Console;
 import io.barnabas.cli.Tool;
 import io.barnabas.cli.ToolVersion;
-import io.barnabas.cli.UsageException;
 import io.barnabas.cli.groups.GroupActions.Action;
 import io.barnabas.client.ClientException;
 import io.barnabas.client.Cluster;
@@ -84,12 +85,10 @@ public final class ConsumerGroupsCommand implements Callable<Integer> {
     views.check(action);
     resetting.check(action == Action.RESET_OFFSETS, topics);
     boolean aboutTopics = action == Action.RESET_OFFSETS || action == Action.DELETE_OFFSETS;
-    if (!topics.isEmpty() && !aboutTopics) {
-      throw new UsageException("--topic and --all-topics do not go with " + action.option());
-    }
-    if (action == Action.DELETE_OFFSETS && (topics.isEmpty() || topics.isAll())) {
-      throw new UsageException("--delete-offsets needs --topic");
-    }
+    refuse(!topics.isEmpty() && !aboutTopics, "--topic and --all-topics do not go with " + action);
+    refuse(
+        action == Action.DELETE_OFFSETS && (topics.isEmpty() || topics.isAll()),
+        "--delete-offsets needs --topic");
   }
 
   private boolean validate(String regex) {

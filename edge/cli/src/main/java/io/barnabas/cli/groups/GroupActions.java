@@ -1,7 +1,10 @@
 package io.barnabas.cli.groups;
 
+import static io.barnabas.cli.OptionChecks.oneOf;
+
 import io.barnabas.cli.UsageException;
-import java.util.EnumSet;
+import java.util.Locale;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
@@ -9,21 +12,16 @@ import picocli.CommandLine.Option;
 final class GroupActions {
   /** The actions. */
   enum Action {
-    LIST("--list"),
-    DESCRIBE("--describe"),
-    DELETE("--delete"),
-    RESET_OFFSETS("--reset-offsets"),
-    DELETE_OFFSETS("--delete-offsets"),
-    VALIDATE_REGEX("--validate-regex");
+    LIST,
+    DESCRIBE,
+    DELETE,
+    RESET_OFFSETS,
+    DELETE_OFFSETS,
+    VALIDATE_REGEX;
 
-    private final String option;
-
-    Action(String option) {
-      this.option = option;
-    }
-
-    String option() {
-      return option;
+    @Override
+    public String toString() {
+      return "--" + name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
   }
 
@@ -61,24 +59,15 @@ final class GroupActions {
    * @throws UsageException if it is not exactly one
    */
   Action chosen() {
-    EnumSet<Action> chosen = EnumSet.noneOf(Action.class);
-    choose(chosen, list, Action.LIST);
-    choose(chosen, describe, Action.DESCRIBE);
-    choose(chosen, delete, Action.DELETE);
-    choose(chosen, resetOffsets, Action.RESET_OFFSETS);
-    choose(chosen, deleteOffsets, Action.DELETE_OFFSETS);
-    choose(chosen, regex != null, Action.VALIDATE_REGEX);
-    if (chosen.size() != 1) {
-      throw new UsageException(
-          "say what to do with one of --list, --describe, --delete, --reset-offsets,"
-              + " --delete-offsets and --validate-regex");
-    }
-    return chosen.iterator().next();
-  }
-
-  private static void choose(EnumSet<Action> chosen, boolean flag, Action action) {
-    if (flag) {
-      chosen.add(action);
-    }
+    return oneOf(
+        Map.of(
+            Action.LIST, list,
+            Action.DESCRIBE, describe,
+            Action.DELETE, delete,
+            Action.RESET_OFFSETS, resetOffsets,
+            Action.DELETE_OFFSETS, deleteOffsets,
+            Action.VALIDATE_REGEX, regex != null),
+        "say what to do with one of --list, --describe, --delete, --reset-offsets,"
+            + " --delete-offsets and --validate-regex");
   }
 }

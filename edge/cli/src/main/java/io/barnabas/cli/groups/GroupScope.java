@@ -1,6 +1,7 @@
 package io.barnabas.cli.groups;
 
-import io.barnabas.cli.UsageException;
+import static io.barnabas.cli.OptionChecks.refuse;
+
 import io.barnabas.cli.groups.GroupActions.Action;
 import io.barnabas.client.admin.GroupAdmin;
 import io.barnabas.client.admin.ListedGroup;
@@ -24,18 +25,11 @@ final class GroupScope {
     boolean none = groups.isEmpty() && !all;
     switch (action) {
       case LIST, VALIDATE_REGEX ->
-          refuse(!none, action.option() + " is not about some groups; leave out --group");
+          refuse(!none, action + " is not about some groups; leave out --group");
       case DELETE_OFFSETS ->
           refuse(groups.size() != 1 || all, "--delete-offsets needs --group, just one");
       case DESCRIBE, DELETE, RESET_OFFSETS ->
-          refuse(
-              groups.isEmpty() != all, action.option() + " needs one of --group and --all-groups");
-    }
-  }
-
-  private static void refuse(boolean wrong, String message) {
-    if (wrong) {
-      throw new UsageException(message);
+          refuse(groups.isEmpty() != all, action + " needs one of --group and --all-groups");
     }
   }
 

@@ -1,5 +1,9 @@
 package io.barnabas.cli.groups;
 
+import static io.barnabas.cli.OptionChecks.count;
+import static io.barnabas.cli.OptionChecks.refuse;
+import static io.barnabas.cli.OptionChecks.require;
+
 import io.barnabas.cli.UsageException;
 import io.barnabas.client.ClientException;
 import io.barnabas.environment.text.UserText;
@@ -9,7 +13,6 @@ import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
-import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
@@ -69,44 +72,31 @@ final class ResetOptions {
 
   /** Refuses what makes no sense. */
   void check(boolean resets, TopicScope topics) {
-    int rules = rules().size();
+    long rules =
+        count(
+            toEarliest,
+            toLatest,
+            toCurrent,
+            toOffset != null,
+            shiftBy != null,
+            toDatetime != null,
+            byDuration != null,
+            fromFile != null);
     if (!resets) {
-      if (rules > 0 || dryRun || execute || export) {
-        throw new UsageException("where and how to reset goes with --reset-offsets only");
-      }
+      refuse(
+          rules > 0 || dryRun || execute || export,
+          "where and how to reset goes with --reset-offsets only");
       return;
     }
-    if (rules != 1) {
-      throw new UsageException(
-          "--reset-offsets needs one of --to-earliest, --to-latest, --to-current, --to-offset,"
-              + " --shift-by, --to-datetime, --by-duration and --from-file");
-    }
-    if (dryRun && execute) {
-      throw new UsageException("--dry-run and --execute do not go together");
-    }
-    if (topics.isEmpty() && fromFile == null) {
-      throw new UsageException("--reset-offsets needs one of --topic and --all-topics");
-    }
+    require(
+        rules == 1,
+        "--reset-offsets needs one of --to-earliest, --to-latest, --to-current, --to-offset,"
+            + " --shift-by, --to-datetime, --by-duration and --from-file");
+    refuse(dryRun && execute, "--dry-run and --execute do not go together");
+    refuse(
+        topics.isEmpty() && fromFile == null,
+        "--reset-offsets needs one of --topic and --all-topics");
     topics.checkOne();
-  }
-
-  private List<String> rules() {
-    List<String> rules = new ArrayList<>();
-    add(rules, toEarliest, "--to-earliest");
-    add(rules, toLatest, "--to-latest");
-    add(rules, toCurrent, "--to-current");
-    add(rules, toOffset != null, "--to-offset");
-    add(rules, shiftBy != null, "--shift-by");
-    add(rules, toDatetime != null, "--to-datetime");
-    add(rules, byDuration != null, "--by-duration");
-    add(rules, fromFile != null, "--from-file");
-    return rules;
-  }
-
-  private static void add(List<String> rules, boolean given, String option) {
-    if (given) {
-      rules.add(option);
-    }
   }
 
   /**

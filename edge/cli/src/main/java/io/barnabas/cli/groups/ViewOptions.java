@@ -1,13 +1,17 @@
 package io.barnabas.cli.groups;
 
+import static io.barnabas.cli.OptionChecks.allow;
+import static io.barnabas.cli.OptionChecks.count;
+import static io.barnabas.cli.OptionChecks.refuse;
+
 import io.barnabas.cli.UsageException;
 import io.barnabas.cli.groups.GroupActions.Action;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
@@ -77,27 +81,19 @@ final class ViewOptions {
 
   /** Refuses what makes no sense with the action. */
   void check(Action action) {
-    boolean describes = action == Action.DESCRIBE;
-    boolean lists = action == Action.LIST;
-    allow(offsets, "--offsets", action, describes);
-    allow(members, "--members", action, describes);
-    allow(verbose, "--verbose", action, describes);
-    allow(lagTime, "--lag-time", action, describes);
-    allow(state != null, "--state", action, describes || lists);
-    allow(type != null, "--type", action, lists);
-    if (Stream.of(offsets, members, state != null).filter(chosen -> chosen).count() > 1
-        && describes) {
-      throw new UsageException("--describe takes one of --offsets, --members and --state");
-    }
-    if (lagTime && view() != View.OFFSETS) {
-      throw new UsageException("--lag-time is about offsets; leave out --members and --state");
-    }
-  }
-
-  private static void allow(boolean given, String option, Action action, boolean allowed) {
-    if (given && !allowed) {
-      throw new UsageException(option + " does not go with " + action.option());
-    }
+    Set<Action> describing = Set.of(Action.DESCRIBE);
+    allow(offsets, "--offsets", action, describing);
+    allow(members, "--members", action, describing);
+    allow(verbose, "--verbose", action, describing);
+    allow(lagTime, "--lag-time", action, describing);
+    allow(state != null, "--state", action, Set.of(Action.DESCRIBE, Action.LIST));
+    allow(type != null, "--type", action, Set.of(Action.LIST));
+    refuse(
+        count(offsets, members, state != null) > 1 && action == Action.DESCRIBE,
+        "--describe takes one of --offsets, --members and --state");
+    refuse(
+        lagTime && view() != View.OFFSETS,
+        "--lag-time is about offsets; leave out --members and --state");
   }
 
   View view() {

@@ -1,5 +1,7 @@
 package io.barnabas.cli.metadata;
 
+import static io.barnabas.cli.OptionChecks.refuse;
+
 import io.barnabas.broker.backup.ClusterRestore;
 import io.barnabas.broker.backup.TopicRestore;
 import io.barnabas.cli.ConnectionOptions;
@@ -130,10 +132,9 @@ public final class RestoreCommand implements Runnable {
         topic == null
             ? List.of("--bootstrap-server", "--command-config")
             : List.of("--cluster-id", "--brokers", "--standalone", "--without")) {
-      if (Objects.requireNonNull(spec).commandLine().getParseResult().hasMatchedOption(name)) {
-        throw new UsageException(
-            name + (topic == null ? " needs --topic" : " does not go with --topic"));
-      }
+      refuse(
+          Objects.requireNonNull(spec).commandLine().getParseResult().hasMatchedOption(name),
+          name + (topic == null ? " needs --topic" : " does not go with --topic"));
     }
     BrokerConfig server = ServerConfigFile.read(config);
     try (DiskThreads disks = new DiskThreads(new NioVolume(), 1);
@@ -224,12 +225,11 @@ public final class RestoreCommand implements Runnable {
       int id = Integer.parseInt(parts[0]);
       places.put(id, new ReplicaSpread.Place(id, parts.length == 2 ? parts[1] : null));
     }
-    if (places.isEmpty()
-        || places.containsKey(server.nodeId()) != server.cluster().isBroker()
-        || (server.cluster().isAlone() && places.size() > 1)) {
-      throw new UsageException(
-          "--brokers must name exactly the brokers of the cluster of node " + server.nodeId());
-    }
+    refuse(
+        places.isEmpty()
+            || places.containsKey(server.nodeId()) != server.cluster().isBroker()
+            || (server.cluster().isAlone() && places.size() > 1),
+        "--brokers must name exactly the brokers of the cluster of node " + server.nodeId());
     return List.copyOf(places.values());
   }
 

@@ -1,5 +1,7 @@
 package io.barnabas.cli.mirrors;
 
+import static io.barnabas.cli.OptionChecks.refuse;
+
 import io.barnabas.cli.ConnectionOptions;
 import io.barnabas.cli.Console;
 import io.barnabas.cli.Tool;
@@ -157,12 +159,10 @@ public final class ClusterMirrorsCommand implements Callable<Integer> {
   @Override
   public Integer call() {
     Verb verb = verb();
-    if (link.isEmpty() && verb != Verb.LIST && verb != Verb.DESCRIBE) {
-      throw new UsageException(verb + " needs --mirror NAME");
-    }
-    if (timeout != null && timeout < 0) {
-      throw new UsageException("--timeout must be 0 or more");
-    }
+    refuse(
+        link.isEmpty() && verb != Verb.LIST && verb != Verb.DESCRIBE,
+        verb + " needs --mirror NAME");
+    refuse(timeout != null && timeout < 0, "--timeout must be 0 or more");
     int seconds =
         Objects.requireNonNullElse(
             timeout, verb == Verb.CUTOVER ? Integer.MAX_VALUE : DEFAULT_TIMEOUT_SECONDS);
@@ -185,9 +185,7 @@ public final class ClusterMirrorsCommand implements Callable<Integer> {
             .findFirst()
             .orElseThrow(() -> new UsageException("name one action of " + List.of(Verb.values())));
     for (String option : given) {
-      if (!verb.takes(option)) {
-        throw new UsageException(option + " does not go with " + verb);
-      }
+      refuse(!verb.takes(option), option + " does not go with " + verb);
     }
     return verb;
   }

@@ -1,5 +1,7 @@
 package io.barnabas.cli.mirrors;
 
+import static io.barnabas.cli.OptionChecks.refuse;
+
 import io.barnabas.cli.ClientSettings;
 import io.barnabas.cli.UsageException;
 import io.barnabas.client.ClientException;
@@ -56,9 +58,7 @@ final class LinkOptions {
 
   /** Placeholders and key stores are read here, from the operator's files and environment. */
   Map<String, String> settings() {
-    if (configs.stream().anyMatch(it -> it.indexOf('=') < 1)) {
-      throw new UsageException("--config takes NAME=VALUE");
-    }
+    refuse(configs.stream().anyMatch(it -> it.indexOf('=') < 1), "--config takes NAME=VALUE");
     Map<String, String> settings =
         new TreeMap<>(ClientSettings.merged(file, configs).resolvedValues());
     settings.keySet().removeIf(it -> it.startsWith("config.providers"));
@@ -90,10 +90,7 @@ final class LinkOptions {
               value.matches("\".*\"|'.*'|.*\\s#.*");
           default -> false;
         };
-    if (isWrong) {
-      throw new UsageException(
-          name + "=" + value + ": separate names by commas, without quotes or a comment");
-    }
+    refuse(isWrong, name + "=" + value + ": separate names by commas, without quotes or a comment");
   }
 
   List<String> deleted() {

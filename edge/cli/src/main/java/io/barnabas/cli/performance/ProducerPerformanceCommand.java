@@ -1,10 +1,13 @@
 package io.barnabas.cli.performance;
 
+import static io.barnabas.cli.OptionChecks.count;
+import static io.barnabas.cli.OptionChecks.refuse;
+import static io.barnabas.cli.OptionChecks.require;
+
 import io.barnabas.cli.ClientSettings;
 import io.barnabas.cli.Console;
 import io.barnabas.cli.Tool;
 import io.barnabas.cli.ToolVersion;
-import io.barnabas.cli.UsageException;
 import io.barnabas.client.ClientConfig;
 import io.barnabas.client.ClientProperties;
 import io.barnabas.client.Cluster;
@@ -190,11 +193,9 @@ public final class ProducerPerformanceCommand implements Callable<Integer> {
   }
 
   private Payloads payloads() {
-    int ways = (recordBytes == null ? 0 : 1) + (payloadFile == null ? 0 : 1) + (counts ? 1 : 0);
-    if (ways != 1) {
-      throw new UsageException(
-          "say what to send with one of --record-size, --payload-file and --payload-monotonic");
-    }
+    require(
+        count(recordBytes != null, payloadFile != null, counts) == 1,
+        "say what to send with one of --record-size, --payload-file and --payload-monotonic");
     if (recordBytes != null) {
       return Payloads.random(recordBytes);
     }
@@ -208,10 +209,9 @@ public final class ProducerPerformanceCommand implements Callable<Integer> {
     if (server != null) {
       merged = merged.overriddenBy(Map.of("bootstrap.servers", server));
     }
-    if (merged.text("bootstrap.servers", "").isEmpty()) {
-      throw new UsageException(
-          "--bootstrap-server is missing, as --bootstrap-server localhost:9092");
-    }
+    refuse(
+        merged.text("bootstrap.servers", "").isEmpty(),
+        "--bootstrap-server is missing, as --bootstrap-server localhost:9092");
     String id = transactionalId;
     if (id == null && transactionMs != null && merged.text("transactional.id", "").isEmpty()) {
       id = "performance-producer-" + UUID.randomUUID();

@@ -1,5 +1,7 @@
 package io.barnabas.cli.quorum;
 
+import static io.barnabas.cli.OptionChecks.refuse;
+
 import io.barnabas.cli.UsageException;
 import io.barnabas.metadata.image.FeatureRange;
 import io.barnabas.metadata.image.KnownFeature;
@@ -53,9 +55,7 @@ public final class LevelOptions {
 
   private static void check(String name, short level) {
     FeatureRange range = FeatureRange.find(FeatureRange.ofThisRelease(), name);
-    if (range.highest() == 0) {
-      throw new UsageException("there is no feature " + name);
-    }
+    refuse(range.highest() == 0, "there is no feature " + name);
     if (!range.contains(level)) {
       throw new UsageException(
           "%s has the levels %d to %d, not %d"
@@ -68,9 +68,7 @@ public final class LevelOptions {
     defaults.forEach(it -> levels.put(it.name(), it.featureLevel()));
     for (String feature : features) {
       Matcher parts = LEVEL.matcher(feature);
-      if (!parts.matches()) {
-        throw new UsageException("--feature has the form name=level, not " + feature);
-      }
+      refuse(!parts.matches(), "--feature has the form name=level, not " + feature);
       levels.put(parts.group(1), Short.valueOf(parts.group(2)));
     }
     return levels;

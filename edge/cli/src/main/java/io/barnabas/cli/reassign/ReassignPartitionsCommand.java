@@ -1,5 +1,9 @@
 package io.barnabas.cli.reassign;
 
+import static io.barnabas.cli.OptionChecks.count;
+import static io.barnabas.cli.OptionChecks.refuse;
+import static io.barnabas.cli.OptionChecks.require;
+
 import io.barnabas.cli.ConnectionOptions;
 import io.barnabas.cli.Console;
 import io.barnabas.cli.ControllerOption;
@@ -10,7 +14,6 @@ import io.barnabas.client.Cluster;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.Callable;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -116,16 +119,14 @@ public final class ReassignPartitionsCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    if (Stream.of(generate, execute, verify, cancel, list).filter(it -> it).count() != 1) {
-      throw new UsageException(
-          "Command must include exactly one action: --generate, --execute, --verify, --cancel,"
-              + " --list");
-    }
-    if (controllers.isSet() && !list && !(cancel && preservesThrottles)) {
-      throw new UsageException(
-          "--bootstrap-controller is for --list, and for --cancel with --preserve-throttles; use"
-              + " --bootstrap-server");
-    }
+    require(
+        count(generate, execute, verify, cancel, list) == 1,
+        "Command must include exactly one action: --generate, --execute, --verify, --cancel,"
+            + " --list");
+    refuse(
+        controllers.isSet() && !list && !(cancel && preservesThrottles),
+        "--bootstrap-controller is for --list, and for --cancel with --preserve-throttles; use"
+            + " --bootstrap-server");
     try (Cluster cluster = controllers.cluster(connection)) {
       Moves moves = new Moves(cluster, console.out());
       if (generate) {
@@ -155,9 +156,7 @@ public final class ReassignPartitionsCommand implements Callable<Integer> {
   }
 
   private List<Integer> requiredBrokers() {
-    if (brokers.isEmpty()) {
-      throw new UsageException("--broker-list is missing, as --broker-list 1,2,3");
-    }
+    refuse(brokers.isEmpty(), "--broker-list is missing, as --broker-list 1,2,3");
     return brokers;
   }
 

@@ -1,7 +1,9 @@
 package io.barnabas.cli.storage;
 
+import static io.barnabas.cli.OptionChecks.count;
+import static io.barnabas.cli.OptionChecks.refuse;
+
 import io.barnabas.cli.Console;
-import io.barnabas.cli.UsageException;
 import io.barnabas.cli.quorum.LevelOptions;
 import io.barnabas.client.ClientException;
 import io.barnabas.metadata.config.BrokerConfig;
@@ -85,10 +87,9 @@ final class FormatCommand implements Callable<Integer> {
       throw new ClientException(
           "'" + clusterId + "' is not a cluster id; kafka-storage.sh random-uuid prints one");
     }
-    if ((standalone ? 1 : 0) + (initialControllers != null ? 1 : 0) + (joins ? 1 : 0) > 1) {
-      throw new UsageException(
-          "choose one of --standalone, --initial-controllers and --no-initial-controllers");
-    }
+    refuse(
+        count(standalone, initialControllers != null, joins) > 1,
+        "choose one of --standalone, --initial-controllers and --no-initial-controllers");
     BrokerConfig server = ServerConfigFile.read(config);
     LogDirectories directories = new LogDirectories(server);
     List<Path> unformatted = unformatted(directories);

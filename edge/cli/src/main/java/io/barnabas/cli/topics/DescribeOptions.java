@@ -1,5 +1,7 @@
 package io.barnabas.cli.topics;
 
+import static io.barnabas.cli.OptionChecks.allow;
+
 import io.barnabas.cli.topics.TopicActions.Action;
 import java.util.Set;
 import picocli.CommandLine.Option;
@@ -38,11 +40,11 @@ final class DescribeOptions {
 
   void check(Action action) {
     Set<Action> allowed = Set.of(Action.DESCRIBE);
-    TopicOptions.allow(underReplicated, "--under-replicated-partitions", action, allowed);
-    TopicOptions.allow(unavailable, "--unavailable-partitions", action, allowed);
-    TopicOptions.allow(underMinIsr, "--under-min-isr-partitions", action, allowed);
-    TopicOptions.allow(atMinIsr, "--at-min-isr-partitions", action, allowed);
-    TopicOptions.allow(withOverrides, "--topics-with-overrides", action, allowed);
+    allow(underReplicated, "--under-replicated-partitions", action, allowed);
+    allow(unavailable, "--unavailable-partitions", action, allowed);
+    allow(underMinIsr, "--under-min-isr-partitions", action, allowed);
+    allow(atMinIsr, "--at-min-isr-partitions", action, allowed);
+    allow(withOverrides, "--topics-with-overrides", action, allowed);
   }
 
   boolean asksForSomePartitionsOnly() {

@@ -1,27 +1,25 @@
 package io.barnabas.cli.topics;
 
+import static io.barnabas.cli.OptionChecks.oneOf;
+
 import io.barnabas.cli.UsageException;
-import java.util.EnumSet;
+import java.util.Locale;
+import java.util.Map;
 import picocli.CommandLine.Option;
 
 /** Parses the action of the topics tool, exactly one. */
 final class TopicActions {
   /** The actions. */
   enum Action {
-    CREATE("--create"),
-    LIST("--list"),
-    DESCRIBE("--describe"),
-    ALTER("--alter"),
-    DELETE("--delete");
+    CREATE,
+    LIST,
+    DESCRIBE,
+    ALTER,
+    DELETE;
 
-    private final String option;
-
-    Action(String option) {
-      this.option = option;
-    }
-
-    String option() {
-      return option;
+    @Override
+    public String toString() {
+      return "--" + name().toLowerCase(Locale.ROOT);
     }
   }
 
@@ -46,22 +44,13 @@ final class TopicActions {
    * @throws UsageException if it is not exactly one
    */
   Action chosen() {
-    EnumSet<Action> chosen = EnumSet.noneOf(Action.class);
-    choose(chosen, create, Action.CREATE);
-    choose(chosen, list, Action.LIST);
-    choose(chosen, describe, Action.DESCRIBE);
-    choose(chosen, alter, Action.ALTER);
-    choose(chosen, delete, Action.DELETE);
-    if (chosen.size() != 1) {
-      throw new UsageException(
-          "say what to do with one of --create, --list, --describe, --alter and --delete");
-    }
-    return chosen.iterator().next();
-  }
-
-  private static void choose(EnumSet<Action> chosen, boolean flag, Action action) {
-    if (flag) {
-      chosen.add(action);
-    }
+    return oneOf(
+        Map.of(
+            Action.CREATE, create,
+            Action.LIST, list,
+            Action.DESCRIBE, describe,
+            Action.ALTER, alter,
+            Action.DELETE, delete),
+        "say what to do with one of --create, --list, --describe, --alter and --delete");
   }
 }

@@ -1,5 +1,9 @@
 package io.barnabas.cli.topics;
 
+import static io.barnabas.cli.OptionChecks.allow;
+import static io.barnabas.cli.OptionChecks.refuse;
+import static io.barnabas.cli.OptionChecks.require;
+
 import io.barnabas.cli.UsageException;
 import io.barnabas.cli.topics.TopicActions.Action;
 import java.util.ArrayList;
@@ -72,30 +76,15 @@ final class TopicOptions {
     allow(ifNotExists, "--if-not-exists", action, Set.of(Action.CREATE));
     allow(excludeInternal, "--exclude-internal", action, Set.of(Action.LIST, Action.DESCRIBE));
     allow(topicId != null, "--topic-id", action, Set.of(Action.DESCRIBE));
-    require(topic != null || action == Action.LIST || action == Action.DESCRIBE, "--topic", action);
-    require(partitions != null || action != Action.ALTER, "--partitions", action);
+    require(
+        topic != null || action == Action.LIST || action == Action.DESCRIBE,
+        action + " needs --topic");
+    require(partitions != null || action != Action.ALTER, action + " needs --partitions");
     if (replicaAssignment != null && action == Action.CREATE) {
-      checkAssignmentIsAlone();
-    }
-  }
-
-  private void checkAssignmentIsAlone() {
-    if (partitions != null || replicationFactor != null) {
-      throw new UsageException(
+      refuse(
+          partitions != null || replicationFactor != null,
           "--replica-assignment says how many partitions and replicas there are; leave out"
               + " --partitions and --replication-factor");
-    }
-  }
-
-  static void allow(boolean given, String option, Action action, Set<Action> allowed) {
-    if (given && !allowed.contains(action)) {
-      throw new UsageException(option + " does not go with " + action.option());
-    }
-  }
-
-  private static void require(boolean given, String option, Action action) {
-    if (!given) {
-      throw new UsageException(action.option() + " needs " + option);
     }
   }
 
@@ -113,10 +102,9 @@ final class TopicOptions {
     Map<String, String> parsed = new LinkedHashMap<>();
     for (String config : configs) {
       int equals = config.indexOf('=');
-      if (equals <= 0) {
-        throw new UsageException(
-            "'" + config + "' is not a setting; write --config name=value, as retention.ms=60000");
-      }
+      refuse(
+          equals <= 0,
+          "'" + config + "' is not a setting; write --config name=value, as retention.ms=60000");
       parsed.put(config.substring(0, equals).strip(), config.substring(equals + 1).strip());
     }
     return parsed;

@@ -1,9 +1,10 @@
 package io.barnabas.cli.transactions;
 
+import static io.barnabas.cli.OptionChecks.refuse;
+
 import io.barnabas.cli.Console;
 import io.barnabas.cli.TabTable;
 import io.barnabas.cli.ToolVersion;
-import io.barnabas.cli.UsageException;
 import io.barnabas.client.Cluster;
 import io.barnabas.client.TopicPartition;
 import io.barnabas.client.metadata.PartitionView;
@@ -51,12 +52,8 @@ final class FindHangingAction implements Runnable {
 
   @Override
   public void run() {
-    if (topic == null && brokerId == null) {
-      throw new UsageException("say where to look: with --topic or --broker-id");
-    }
-    if (topic == null && partition != null) {
-      throw new UsageException("--partition needs a --topic");
-    }
+    refuse(topic == null && brokerId == null, "say where to look: with --topic or --broker-id");
+    refuse(topic == null && partition != null, "--partition needs a --topic");
     try (Cluster cluster = clusters.get()) {
       print(
           new HangingTransactions(cluster, brokerId)

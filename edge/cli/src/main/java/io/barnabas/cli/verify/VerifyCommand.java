@@ -1,5 +1,7 @@
 package io.barnabas.cli.verify;
 
+import static io.barnabas.cli.OptionChecks.refuse;
+
 import io.barnabas.cli.ConnectionOptions;
 import io.barnabas.cli.Console;
 import io.barnabas.cli.ToolVersion;
@@ -104,9 +106,7 @@ public final class VerifyCommand implements Callable<Integer> {
   }
 
   private void verifyBucket(Path file, Report report) {
-    if (folder != null || salvages) {
-      throw new UsageException("--bucket goes with neither a data folder nor --salvage");
-    }
+    refuse(folder != null || salvages, "--bucket goes with neither a data folder nor --salvage");
     try {
       BrokerConfig config = new ConfigFile(file, List.of()).read(new HostDefaults(1, "data"));
       try (ObjectStore store =
@@ -122,11 +122,10 @@ public final class VerifyCommand implements Callable<Integer> {
   private void verifyFolder(Path path, Report report) throws IOException {
     Volume volume = new NioVolume();
     DirectorySummary directory = read(volume, path);
-    if (salvages && !isLastCopy && isOfCluster(volume, directory)) {
-      throw new UsageException(
-          path
-              + " belongs to a cluster: start the node, and it repairs itself from the other replicas. If there are none, add --last-copy");
-    }
+    refuse(
+        salvages && !isLastCopy && isOfCluster(volume, directory),
+        path
+            + " belongs to a cluster: start the node, and it repairs itself from the other replicas. If there are none, add --last-copy");
     try (Closeable _ = salvages ? volume.lock(path.resolve(".lock")) : () -> {}) {
       new FolderVerification(volume, directory, report).run(topic, salvages);
     }

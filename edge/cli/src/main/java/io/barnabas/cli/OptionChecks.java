@@ -1,0 +1,40 @@
+package io.barnabas.cli;
+
+import io.barnabas.environment.Internal;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** Checks which options go together. A failed check throws {@link UsageException}. */
+@Internal
+public final class OptionChecks {
+  private OptionChecks() {}
+
+  public static void require(boolean isRight, String message) {
+    refuse(!isRight, message);
+  }
+
+  public static void refuse(boolean isWrong, String message) {
+    if (isWrong) {
+      throw new UsageException(message);
+    }
+  }
+
+  /** Refuses an option that is given with an action that does not take it. */
+  public static <A> void allow(boolean isGiven, String option, A action, Set<A> allowed) {
+    refuse(isGiven && !allowed.contains(action), option + " does not go with " + action);
+  }
+
+  /** How many of some options are given. */
+  public static long count(Boolean... areGiven) {
+    return Stream.of(areGiven).filter(it -> it).count();
+  }
+
+  /** The only action that is given. */
+  public static <A> A oneOf(Map<A, Boolean> areGiven, String message) {
+    List<A> given = areGiven.keySet().stream().filter(areGiven::get).toList();
+    require(given.size() == 1, message);
+    return given.getFirst();
+  }
+}
