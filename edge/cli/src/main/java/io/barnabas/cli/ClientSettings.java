@@ -1,7 +1,10 @@
 package io.barnabas.cli;
 
+import io.barnabas.client.ClientConfig;
 import io.barnabas.client.ClientException;
 import io.barnabas.client.ClientProperties;
+import io.barnabas.client.Cluster;
+import io.barnabas.environment.Internal;
 import io.barnabas.environment.text.UserProperties;
 import io.barnabas.environment.text.UserText;
 import io.barnabas.environment.text.UserTextException;
@@ -24,6 +27,21 @@ public final class ClientSettings {
     ClientProperties fromFile =
         file == null ? new ClientProperties(Map.of()) : ClientProperties.load(file);
     return fromFile.overriddenBy(parse(options));
+  }
+
+  /** A client for administration, with the file's settings; connects when it is asked something. */
+  @Internal
+  public static Cluster cluster(String bootstrapServers, @Nullable Path file) {
+    ClientProperties settings = merged(file, List.of("bootstrap.servers=" + bootstrapServers));
+    return new Cluster(ClientConfig.from(settings, "barnabas-cli"));
+  }
+
+  /** Sets what an option stands for, if it is given. */
+  @Internal
+  public static void putIfGiven(Map<String, String> settings, String name, @Nullable Object value) {
+    if (value != null) {
+      settings.put(name, value.toString());
+    }
   }
 
   /** As {@link #merged}, for readers and formatters: blanks in their separators count. */

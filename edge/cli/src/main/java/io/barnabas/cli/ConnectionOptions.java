@@ -5,6 +5,7 @@ import io.barnabas.client.ClientException;
 import io.barnabas.client.ClientProperties;
 import io.barnabas.client.Cluster;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
@@ -56,27 +57,21 @@ public final class ConnectionOptions {
     }
   }
 
-  private Cluster cluster(Map<String, String> settings, @Nullable String addresses) {
-    ClientProperties defaults = new ClientProperties(settings);
+  private Cluster cluster(Map<String, String> defaults, @Nullable String addresses) {
     ClientProperties merged =
-        commandConfig == null
-            ? defaults
-            : defaults.overriddenBy(ClientProperties.load(commandConfig).values());
-    return new Cluster(ClientConfig.from(withBootstrap(merged, addresses), "barnabas-cli"));
+        new ClientProperties(defaults)
+            .overriddenBy(ClientSettings.merged(commandConfig, List.of()).values());
+    if (addresses == null) {
+      throw new UsageException(
+          "--bootstrap-server is missing, as --bootstrap-server localhost:9092");
+    }
+    ClientProperties located = merged.overriddenBy(Map.of("bootstrap.servers", addresses));
+    return new Cluster(ClientConfig.from(located, "barnabas-cli"));
   }
 
   /** As {@link #cluster()}; without a file it uses the {@link OwnLogin} where that fits. */
   public Cluster clusterWithOwnLogin() {
     return cluster(
         commandConfig == null && bootstrapServer != null ? OwnLogin.at(bootstrapServer) : Map.of());
-  }
-
-  static ClientProperties withBootstrap(
-      ClientProperties properties, @Nullable String bootstrapServer) {
-    if (bootstrapServer == null) {
-      throw new UsageException(
-          "--bootstrap-server is missing, as --bootstrap-server localhost:9092");
-    }
-    return properties.overriddenBy(Map.of("bootstrap.servers", bootstrapServer));
   }
 }

@@ -49,17 +49,9 @@ final class FormatOptions {
   private @Nullable String valueDeserializer;
 
   MessageFormatter formatter(PrintStream out) {
-    return MessageFormatter.of(formatter, config(), out);
-  }
-
-  private FormatConfig config() {
     Map<String, String> chosen = ClientSettings.untrimmed(file, properties);
-    if (keyDeserializer != null) {
-      chosen.put("key.deserializer", keyDeserializer);
-    }
-    if (valueDeserializer != null) {
-      chosen.put("value.deserializer", valueDeserializer);
-    }
-    return FormatConfig.from(chosen);
+    ClientSettings.putIfGiven(chosen, "key.deserializer", keyDeserializer);
+    ClientSettings.putIfGiven(chosen, "value.deserializer", valueDeserializer);
+    return MessageFormatter.of(formatter, FormatConfig.from(chosen), out);
   }
 }

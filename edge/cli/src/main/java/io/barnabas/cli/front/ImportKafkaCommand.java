@@ -6,12 +6,11 @@ import static io.barnabas.cli.OptionChecks.require;
 import io.barnabas.broker.storage.ForeignDirectoryException;
 import io.barnabas.broker.takeover.TakeoverPlan;
 import io.barnabas.broker.takeover.TakeoverRefusedException;
+import io.barnabas.cli.ClientSettings;
 import io.barnabas.cli.Console;
 import io.barnabas.cli.UsageException;
 import io.barnabas.cli.storage.ServerConfigFile;
-import io.barnabas.client.ClientConfig;
 import io.barnabas.client.ClientException;
-import io.barnabas.client.ClientProperties;
 import io.barnabas.client.Cluster;
 import io.barnabas.client.network.BrokerAddress;
 import io.barnabas.environment.real.NioVolume;
@@ -25,7 +24,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -159,7 +157,7 @@ final class ImportKafkaCommand implements Callable<Integer> {
   }
 
   private boolean checkRunning(String servers, @Nullable BrokerConfig file) {
-    try (Cluster cluster = connect(servers)) {
+    try (Cluster cluster = ClientSettings.cluster(servers, commandConfig)) {
       return new KraftCheck(console.out()).run(cluster, file);
     }
   }
@@ -168,20 +166,11 @@ final class ImportKafkaCommand implements Callable<Integer> {
     if (bootstrapServer == null || !logDirs.isEmpty() || metadataDir != null) {
       throw new UsageException("--schemas needs --bootstrap-server, and takes no directory");
     }
-    try (Cluster cluster = connect(bootstrapServer)) {
+    try (Cluster cluster = ClientSettings.cluster(bootstrapServer, commandConfig)) {
       MigrationCheck result = MigrationCheck.of(cluster);
       new PlanReport(console.out()).print(result);
       return result.differences().isEmpty();
     }
-  }
-
-  private Cluster connect(String servers) {
-    ClientProperties settings =
-        commandConfig == null
-            ? new ClientProperties(Map.of())
-            : ClientProperties.load(commandConfig);
-    ClientProperties all = settings.overriddenBy(Map.of("bootstrap.servers", servers));
-    return new Cluster(ClientConfig.from(all, "barnabas-cli"));
   }
 
   /** Where the other brokers reach this one. */

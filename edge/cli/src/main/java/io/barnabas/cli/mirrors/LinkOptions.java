@@ -1,5 +1,6 @@
 package io.barnabas.cli.mirrors;
 
+import static io.barnabas.cli.ClientSettings.putIfGiven;
 import static io.barnabas.cli.OptionChecks.refuse;
 
 import io.barnabas.cli.ClientSettings;
@@ -62,15 +63,9 @@ final class LinkOptions {
     Map<String, String> settings =
         new TreeMap<>(ClientSettings.merged(file, configs).resolvedValues());
     settings.keySet().removeIf(it -> it.startsWith("config.providers"));
-    if (topics != null) {
-      settings.put(LinkSettings.TOPICS_INCLUDE, topics);
-    }
-    if (exclude != null) {
-      settings.put(LinkSettings.TOPICS_EXCLUDE, exclude);
-    }
-    if (throttle != null) {
-      settings.put(LinkSettings.THROTTLE, throttle.toString());
-    }
+    putIfGiven(settings, LinkSettings.TOPICS_INCLUDE, topics);
+    putIfGiven(settings, LinkSettings.TOPICS_EXCLUDE, exclude);
+    putIfGiven(settings, LinkSettings.THROTTLE, throttle);
     settings.forEach(LinkOptions::checkList);
     try {
       return PemStores.inline(settings);

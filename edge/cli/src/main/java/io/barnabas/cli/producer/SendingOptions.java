@@ -1,5 +1,7 @@
 package io.barnabas.cli.producer;
 
+import static io.barnabas.cli.ClientSettings.putIfGiven;
+
 import io.barnabas.cli.ClientSettings;
 import io.barnabas.client.ClientProperties;
 import java.nio.file.Path;
@@ -91,12 +93,5 @@ final class SendingOptions {
     putIfGiven(chosen, "retries", retries);
     putIfGiven(chosen, "retry.backoff.ms", retryBackoff);
     return ClientSettings.merged(settingsFile, settings).overriddenBy(chosen);
-  }
-
-  private static void putIfGiven(
-      Map<String, String> properties, String name, @Nullable String value) {
-    if (value != null) {
-      properties.put(name, value);
-    }
   }
 }

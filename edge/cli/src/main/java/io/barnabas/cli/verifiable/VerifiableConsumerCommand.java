@@ -226,9 +226,7 @@ public final class VerifiableConsumerCommand implements Callable<Integer>, Rebal
     chosen.put("enable.auto.commit", Boolean.toString(isAutomatic));
     chosen.put("auto.offset.reset", reset);
     chosen.put("partition.assignment.strategy", assignor);
-    if (sessionTimeoutMs != null) {
-      chosen.put("session.timeout.ms", Integer.toString(sessionTimeoutMs));
-    }
+    ClientSettings.putIfGiven(chosen, "session.timeout.ms", sessionTimeoutMs);
     return ClientSettings.merged(settingsFile, List.of()).overriddenBy(chosen);
   }
 }

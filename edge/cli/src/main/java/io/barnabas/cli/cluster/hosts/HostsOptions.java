@@ -1,14 +1,12 @@
 package io.barnabas.cli.cluster.hosts;
 
+import io.barnabas.cli.ClientSettings;
 import io.barnabas.cli.Console;
 import io.barnabas.cli.UsageException;
-import io.barnabas.client.ClientConfig;
-import io.barnabas.client.ClientProperties;
 import io.barnabas.client.Cluster;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
@@ -69,12 +67,6 @@ final class HostsOptions {
   }
 
   Cluster client(String brokers) {
-    ClientProperties settings =
-        commandConfig == null
-            ? new ClientProperties(Map.of())
-            : ClientProperties.load(commandConfig);
-    return new Cluster(
-        ClientConfig.from(
-            settings.overriddenBy(Map.of("bootstrap.servers", brokers)), "barnabas-cli"));
+    return ClientSettings.cluster(brokers, commandConfig);
   }
 }
