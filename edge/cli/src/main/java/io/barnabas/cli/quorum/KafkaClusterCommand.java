@@ -55,6 +55,7 @@ public final class KafkaClusterCommand implements Callable<Integer> {
       description = "Tell the cluster's id.")
   private static final class ClusterId implements Runnable {
     private final Console console;
+
     @Mixin private final NodeConnection connection = new NodeConnection();
 
     @Option(
@@ -87,6 +88,7 @@ public final class KafkaClusterCommand implements Callable<Integer> {
       description = "Forget a broker that will not come back.")
   private static final class Unregister implements Runnable {
     private final Console console;
+
     @Mixin private final NodeConnection connection = new NodeConnection();
 
     @Option(

@@ -7,8 +7,8 @@ import io.barnabas.client.Cluster;
 import io.barnabas.client.TopicPartition;
 import io.barnabas.client.admin.ActiveProducer;
 import io.barnabas.client.admin.ProducerAdmin;
+import java.io.PrintStream;
 import java.util.List;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -19,8 +19,7 @@ import picocli.CommandLine.Option;
     name = "abort",
     versionProvider = ToolVersion.class,
     description = "Abort a transaction that hangs in a partition.")
-final class AbortAction implements Runnable {
-  private final Supplier<Cluster> clusters;
+final class AbortAction extends TransactionAction {
   @Mixin private final OnePartition partition = new OnePartition();
 
   @Option(
@@ -41,28 +40,22 @@ final class AbortAction implements Runnable {
   @Option(names = "--coordinator-epoch", paramLabel = "N", description = "Its coordinator's epoch.")
   private @Nullable Integer coordinatorEpoch;
 
-  AbortAction(Supplier<Cluster> clusters) {
-    this.clusters = clusters;
-  }
-
   @Override
-  public void run() {
-    try (Cluster cluster = clusters.get()) {
-      ProducerAdmin admin = new ProducerAdmin(cluster);
-      if (startOffset != null) {
-        ActiveProducer producer = startingAt(admin, startOffset);
-        abort(
-            admin,
-            producer.producerId(),
-            (short) producer.producerEpoch(),
-            producer.coordinatorEpoch());
-      } else if (producerId != null && producerEpoch != null && coordinatorEpoch != null) {
-        abort(admin, producerId, producerEpoch, coordinatorEpoch);
-      } else {
-        throw new UsageException(
-            "say which transaction: with --start-offset, or with --producer-id, --producer-epoch"
-                + " and --coordinator-epoch");
-      }
+  void run(Cluster cluster, PrintStream out) {
+    ProducerAdmin admin = new ProducerAdmin(cluster);
+    if (startOffset != null) {
+      ActiveProducer producer = startingAt(admin, startOffset);
+      abort(
+          admin,
+          producer.producerId(),
+          (short) producer.producerEpoch(),
+          producer.coordinatorEpoch());
+    } else if (producerId != null && producerEpoch != null && coordinatorEpoch != null) {
+      abort(admin, producerId, producerEpoch, coordinatorEpoch);
+    } else {
+      throw new UsageException(
+          "say which transaction: with --start-offset, or with --producer-id, --producer-epoch"
+              + " and --coordinator-epoch");
     }
   }
 

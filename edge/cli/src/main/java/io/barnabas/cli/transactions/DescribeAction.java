@@ -2,7 +2,6 @@ package io.barnabas.cli.transactions;
 
 import static java.util.stream.Collectors.joining;
 
-import io.barnabas.cli.Console;
 import io.barnabas.cli.TabTable;
 import io.barnabas.cli.ToolVersion;
 import io.barnabas.client.ClientException;
@@ -10,7 +9,7 @@ import io.barnabas.client.Cluster;
 import io.barnabas.client.TopicPartition;
 import io.barnabas.client.admin.TransactionAdmin;
 import io.barnabas.client.admin.TransactionView;
-import java.util.function.Supplier;
+import java.io.PrintStream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -19,10 +18,7 @@ import picocli.CommandLine.Option;
     name = "describe",
     versionProvider = ToolVersion.class,
     description = "Describe the newest transaction of a transactional id.")
-final class DescribeAction implements Runnable {
-  private final Console console;
-  private final Supplier<Cluster> clusters;
-
+final class DescribeAction extends TransactionAction {
   @Option(
       names = "--transactional-id",
       paramLabel = "ID",
@@ -30,24 +26,14 @@ final class DescribeAction implements Runnable {
       description = "The transactional id. Required.")
   private String transactionalId = "";
 
-  DescribeAction(Console console, Supplier<Cluster> clusters) {
-    this.console = console;
-    this.clusters = clusters;
-  }
-
   @Override
-  public void run() {
-    try (Cluster cluster = clusters.get()) {
-      TransactionView found =
-          new TransactionAdmin(cluster)
-              .describe(transactionalId)
-              .orElseThrow(
-                  () -> new ClientException("there is no transactional id " + transactionalId));
-      print(found);
-    }
-  }
+  void run(Cluster cluster, PrintStream out) {
+    TransactionView found =
+        new TransactionAdmin(cluster)
+            .describe(transactionalId)
+            .orElseThrow(
+                () -> new ClientException("there is no transactional id " + transactionalId));
 
-  private void print(TransactionView found) {
     boolean hasBegun = found.startTimeMs() >= 0;
     TabTable table =
         new TabTable(
@@ -70,6 +56,6 @@ final class DescribeAction implements Runnable {
         hasBegun ? found.startTimeMs() : "None",
         hasBegun ? System.currentTimeMillis() - found.startTimeMs() : "None",
         found.partitions().stream().map(TopicPartition::toString).collect(joining(",")));
-    table.print(console.out());
+    table.print(out);
   }
 }

@@ -2,17 +2,16 @@ package io.barnabas.cli.transactions;
 
 import static io.barnabas.cli.OptionChecks.refuse;
 
-import io.barnabas.cli.Console;
 import io.barnabas.cli.TabTable;
 import io.barnabas.cli.ToolVersion;
 import io.barnabas.client.Cluster;
 import io.barnabas.client.TopicPartition;
 import io.barnabas.client.metadata.PartitionView;
 import io.barnabas.client.metadata.TopicView;
+import java.io.PrintStream;
 import java.util.Collection;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -22,10 +21,7 @@ import picocli.CommandLine.Option;
     name = "find-hanging",
     versionProvider = ToolVersion.class,
     description = "Find transactions that partitions wait for and no coordinator will end.")
-final class FindHangingAction implements Runnable {
-  private final Console console;
-  private final Supplier<Cluster> clusters;
-
+final class FindHangingAction extends TransactionAction {
   @Option(
       names = "--broker-id",
       paramLabel = "ID",
@@ -45,20 +41,19 @@ final class FindHangingAction implements Runnable {
       description = "Leave out transactions that were written to since (${DEFAULT-VALUE}).")
   private int maxTimeoutMinutes;
 
-  FindHangingAction(Console console, Supplier<Cluster> clusters) {
-    this.console = console;
-    this.clusters = clusters;
-  }
-
   @Override
   public void run() {
     refuse(topic == null && brokerId == null, "say where to look: with --topic or --broker-id");
     refuse(topic == null && partition != null, "--partition needs a --topic");
-    try (Cluster cluster = clusters.get()) {
-      print(
-          new HangingTransactions(cluster, brokerId)
-              .olderThan(TimeUnit.MINUTES.toMillis(maxTimeoutMinutes), partitions(cluster)));
-    }
+    super.run();
+  }
+
+  @Override
+  void run(Cluster cluster, PrintStream out) {
+    List<HangingTransactions.Hanging> found =
+        new HangingTransactions(cluster, brokerId)
+            .olderThan(TimeUnit.MINUTES.toMillis(maxTimeoutMinutes), partitions(cluster));
+    print(found, out);
   }
 
   private List<TopicPartition> partitions(Cluster cluster) {
@@ -81,7 +76,7 @@ final class FindHangingAction implements Runnable {
         && (brokerId == null || view.replicas().contains(brokerId));
   }
 
-  private void print(List<HangingTransactions.Hanging> found) {
+  private void print(List<HangingTransactions.Hanging> found, PrintStream out) {
     TabTable table =
         new TabTable(
             "Topic",
@@ -104,6 +99,6 @@ final class FindHangingAction implements Runnable {
                 hanging.producer().transactionStartOffset(),
                 hanging.producer().lastTimestampMs(),
                 TimeUnit.MILLISECONDS.toMinutes(nowMs - hanging.producer().lastTimestampMs())));
-    table.print(console.out());
+    table.print(out);
   }
 }

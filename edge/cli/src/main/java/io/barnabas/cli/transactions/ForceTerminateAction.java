@@ -3,7 +3,7 @@ package io.barnabas.cli.transactions;
 import io.barnabas.cli.ToolVersion;
 import io.barnabas.client.Cluster;
 import io.barnabas.client.admin.TransactionAdmin;
-import java.util.function.Supplier;
+import java.io.PrintStream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -12,9 +12,7 @@ import picocli.CommandLine.Option;
     name = "forceTerminateTransaction",
     versionProvider = ToolVersion.class,
     description = "Abort the transaction of a transactional id, and shut its producer out.")
-final class ForceTerminateAction implements Runnable {
-  private final Supplier<Cluster> clusters;
-
+final class ForceTerminateAction extends TransactionAction {
   @Option(
       names = {"--transactionalId", "--transactional-id"},
       paramLabel = "ID",
@@ -22,14 +20,8 @@ final class ForceTerminateAction implements Runnable {
       description = "The transactional id. Required.")
   private String transactionalId = "";
 
-  ForceTerminateAction(Supplier<Cluster> clusters) {
-    this.clusters = clusters;
-  }
-
   @Override
-  public void run() {
-    try (Cluster cluster = clusters.get()) {
-      new TransactionAdmin(cluster).terminate(transactionalId);
-    }
+  void run(Cluster cluster, PrintStream out) {
+    new TransactionAdmin(cluster).terminate(transactionalId);
   }
 }

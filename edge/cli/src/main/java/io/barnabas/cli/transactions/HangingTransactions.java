@@ -16,25 +16,14 @@ import org.jspecify.annotations.Nullable;
 /**
  * Finds transactions that are open in a partition, and that no coordinator knows to be open there:
  * nobody will ever write their end.
+ *
+ * @param brokerId whom to ask about partitions; null for their leaders
  */
-final class HangingTransactions {
+record HangingTransactions(Cluster cluster, @Nullable Integer brokerId) {
   /** Partitions asked for at once. */
   private static final int BATCH = 500;
 
-  private final ProducerAdmin producers;
-  private final TransactionAdmin transactions;
-  private final @Nullable Integer brokerId;
-
   record Hanging(TopicPartition partition, ActiveProducer producer) {}
-
-  /**
-   * @param brokerId whom to ask about partitions; null for their leaders
-   */
-  HangingTransactions(Cluster cluster, @Nullable Integer brokerId) {
-    this.producers = new ProducerAdmin(cluster);
-    this.transactions = new TransactionAdmin(cluster);
-    this.brokerId = brokerId;
-  }
 
   /** Those that nobody has written to for longer than the given time. */
   List<Hanging> olderThan(long ageMs, List<TopicPartition> partitions) {
@@ -55,14 +44,14 @@ final class HangingTransactions {
     return hanging;
   }
 
-  private SortedMap<TopicPartition, Outcome<List<ActiveProducer>>> describe(
+  SortedMap<TopicPartition, Outcome<List<ActiveProducer>>> describe(
       List<TopicPartition> partitions) {
-    return brokerId == null
-        ? producers.describe(partitions)
-        : producers.describe(brokerId, partitions);
+    ProducerAdmin admin = new ProducerAdmin(cluster);
+    return brokerId == null ? admin.describe(partitions) : admin.describe(brokerId, partitions);
   }
 
   private boolean isCoordinated(TopicPartition partition, ActiveProducer producer) {
+    TransactionAdmin transactions = new TransactionAdmin(cluster);
     ListTransactionsRequest ofProducer =
         new ListTransactionsRequest().producerIdFilters(List.of(producer.producerId()));
     return transactions.list(ofProducer).values().stream()

@@ -1,12 +1,11 @@
 package io.barnabas.cli.transactions;
 
-import io.barnabas.cli.Console;
 import io.barnabas.cli.TabTable;
 import io.barnabas.cli.ToolVersion;
 import io.barnabas.client.Cluster;
 import io.barnabas.client.admin.TransactionAdmin;
 import io.barnabas.protocol.message.ListTransactionsRequest;
-import java.util.function.Supplier;
+import java.io.PrintStream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -16,10 +15,7 @@ import picocli.CommandLine.Option;
     name = "list",
     versionProvider = ToolVersion.class,
     description = "List transactional ids and what their transactions are up to.")
-final class ListAction implements Runnable {
-  private final Console console;
-  private final Supplier<Cluster> clusters;
-
+final class ListAction extends TransactionAction {
   @Option(
       names = "--duration-filter",
       paramLabel = "MS",
@@ -32,28 +28,21 @@ final class ListAction implements Runnable {
       description = "Only transactional ids that match.")
   private @Nullable String pattern;
 
-  ListAction(Console console, Supplier<Cluster> clusters) {
-    this.console = console;
-    this.clusters = clusters;
-  }
-
   @Override
-  public void run() {
+  void run(Cluster cluster, PrintStream out) {
     TabTable table =
         new TabTable("TransactionalId", "Coordinator", "ProducerId", "TransactionState");
-    try (Cluster cluster = clusters.get()) {
-      new TransactionAdmin(cluster)
-          .list(
-              new ListTransactionsRequest()
-                  .durationFilter(longerThanMs)
-                  .transactionalIdPattern(pattern))
-          .forEach(
-              (coordinator, found) ->
-                  found.forEach(
-                      one ->
-                          table.add(
-                              one.transactionalId(), coordinator, one.producerId(), one.state())));
-    }
-    table.print(console.out());
+    new TransactionAdmin(cluster)
+        .list(
+            new ListTransactionsRequest()
+                .durationFilter(longerThanMs)
+                .transactionalIdPattern(pattern))
+        .forEach(
+            (coordinator, found) ->
+                found.forEach(
+                    one ->
+                        table.add(
+                            one.transactionalId(), coordinator, one.producerId(), one.state())));
+    table.print(out);
   }
 }

@@ -5,7 +5,7 @@ import io.barnabas.cli.Console;
 import io.barnabas.cli.Tool;
 import io.barnabas.cli.ToolVersion;
 import io.barnabas.cli.UsageException;
-import io.barnabas.client.Cluster;
+import java.io.PrintStream;
 import java.util.concurrent.Callable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -27,29 +27,28 @@ import picocli.CommandLine.Mixin;
       "    --partition 0 --start-offset 1234"
     })
 public final class TransactionsCommand implements Callable<Integer> {
-  @Mixin private final ConnectionOptions connection = new ConnectionOptions();
+  final PrintStream out;
 
-  private TransactionsCommand() {}
+  @Mixin final ConnectionOptions connection = new ConnectionOptions();
+
+  private TransactionsCommand(PrintStream out) {
+    this.out = out;
+  }
 
   /** The command with its actions. */
   public static CommandLine create(Console console) {
-    TransactionsCommand transactions = new TransactionsCommand();
-    return new CommandLine(transactions)
-        .addSubcommand(new ListAction(console, transactions::cluster))
-        .addSubcommand(new DescribeAction(console, transactions::cluster))
-        .addSubcommand(new DescribeProducersAction(console, transactions::cluster))
-        .addSubcommand(new AbortAction(transactions::cluster))
-        .addSubcommand(new FindHangingAction(console, transactions::cluster))
-        .addSubcommand(new ForceTerminateAction(transactions::cluster));
+    return new CommandLine(new TransactionsCommand(console.out()))
+        .addSubcommand(new ListAction())
+        .addSubcommand(new DescribeAction())
+        .addSubcommand(new DescribeProducersAction())
+        .addSubcommand(new AbortAction())
+        .addSubcommand(new FindHangingAction())
+        .addSubcommand(new ForceTerminateAction());
   }
 
   /** Runs the tool. */
   public static void main(String[] arguments) {
     Tool.main(TransactionsCommand::create, arguments);
-  }
-
-  private Cluster cluster() {
-    return connection.cluster();
   }
 
   @Override

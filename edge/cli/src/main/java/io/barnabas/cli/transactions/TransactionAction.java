@@ -1,0 +1,21 @@
+package io.barnabas.cli.transactions;
+
+import io.barnabas.client.Cluster;
+import java.io.PrintStream;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.ParentCommand;
+
+/** An action of kafka-transactions.sh, on the cluster that the options before it name. */
+abstract class TransactionAction implements Runnable {
+  @ParentCommand private @Nullable TransactionsCommand tool;
+
+  @Override
+  public void run() {
+    try (Cluster cluster = Objects.requireNonNull(tool).connection.cluster()) {
+      run(cluster, tool.out);
+    }
+  }
+
+  abstract void run(Cluster cluster, PrintStream out);
+}
