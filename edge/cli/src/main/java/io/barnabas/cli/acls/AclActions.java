@@ -12,6 +12,7 @@ import io.barnabas.protocol.message.DescribeAclsRequest;
 import io.barnabas.protocol.message.DescribeAclsResponse.AclDescription;
 import io.barnabas.protocol.message.DescribeAclsResponse.DescribeAclsResource;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -33,16 +34,14 @@ record AclActions(Console console, AclAdmin admin) {
     wanted.forEach(
         (target, entries) -> {
           Set<Entry> known = find(target).getOrDefault(target, Set.of());
-          entries.stream()
-              .filter(known::contains)
-              .forEach(
-                  entry ->
-                      console
-                          .out()
-                          .println(
-                              "Acl (pattern=%s, entry=%s) already exists."
-                                  .formatted(target, entry)));
-          List<Entry> missing = entries.stream().filter(entry -> !known.contains(entry)).toList();
+          List<Entry> missing = new ArrayList<>();
+          for (Entry entry : entries) {
+            if (known.contains(entry)) {
+              console.out().printf("Acl (pattern=%s, entry=%s) already exists.%n", target, entry);
+            } else {
+              missing.add(entry);
+            }
+          }
           if (!missing.isEmpty()) {
             console
                 .out()
@@ -90,7 +89,10 @@ record AclActions(Console console, AclAdmin admin) {
       found.putAll(find(null));
     }
     for (Target target : targets) {
-      find(target).forEach((at, entries) -> found.merge(at, entries, AclActions::together));
+      find(target)
+          .forEach(
+              (at, entries) ->
+                  found.computeIfAbsent(at, _ -> new LinkedHashSet<>()).addAll(entries));
     }
     if (principals.isEmpty()) {
       print(found, null);
@@ -99,12 +101,6 @@ record AclActions(Console console, AclAdmin admin) {
       console.out().println("ACLs for principal `" + principal + "`");
       print(found, principal);
     }
-  }
-
-  private static Set<Entry> together(Set<Entry> some, Set<Entry> others) {
-    Set<Entry> all = new LinkedHashSet<>(some);
-    all.addAll(others);
-    return all;
   }
 
   private void print(SortedMap<Target, Set<Entry>> found, @Nullable String principal) {

@@ -80,7 +80,9 @@ public final class ConfigsCommand implements Callable<Integer> {
       } else if (describe) {
         new ConfigListing(cluster, console.out(), all).print(entity);
       } else {
-        alter(cluster, entity, edits.changes());
+        List<ConfigChange> changes = edits.changes();
+        new ConfigAdmin(cluster).alter(entity.resource(), changes);
+        printDone(entity);
       }
       return DONE;
     } catch (ClientException e) {
@@ -114,11 +116,6 @@ public final class ConfigsCommand implements Callable<Integer> {
       quotas.alter(chosen, changes);
     }
     printDone(first);
-  }
-
-  private void alter(Cluster cluster, Entity entity, List<ConfigChange> changes) {
-    new ConfigAdmin(cluster).alter(entity.resource(), changes);
-    printDone(entity);
   }
 
   private void printDone(Entity entity) {

@@ -53,21 +53,15 @@ enum EntityType {
    * @throws UsageException if there is none
    */
   static EntityType of(String option) {
-    return switch (option.toLowerCase(Locale.ROOT)) {
-      case "topics" -> TOPICS;
-      case "brokers" -> BROKERS;
-      case "broker-loggers" -> BROKER_LOGGERS;
-      case "client-metrics" -> CLIENT_METRICS;
-      case "groups" -> GROUPS;
-      case "users" -> USERS;
-      case "clients" -> CLIENTS;
-      case "ips" -> IPS;
-      default ->
-          throw new UsageException(
-              "'"
-                  + option
-                  + "' is no entity type; there are topics, brokers, broker-loggers,"
-                  + " client-metrics, groups, users, clients and ips");
-    };
+    for (EntityType type : values()) {
+      if (option.toLowerCase(Locale.ROOT).equals(type.singular + "s")) {
+        return type;
+      }
+    }
+    throw new UsageException(
+        "'"
+            + option
+            + "' is no entity type; there are topics, brokers, broker-loggers,"
+            + " client-metrics, groups, users, clients and ips");
   }
 }

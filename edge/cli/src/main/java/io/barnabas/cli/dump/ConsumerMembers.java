@@ -10,6 +10,7 @@ import io.barnabas.protocol.message.ConsumerProtocolSubscription;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.util.List;
+import java.util.function.BiFunction;
 
 /**
  * Decodes what consumers have put into their group's record: it is theirs, but its format is known.
@@ -38,16 +39,16 @@ final class ConsumerMembers {
     }
   }
 
-  private interface Reader {
-    Message read(ByteBuffer in, short version);
-  }
-
   /** Bytes that are not in the format stay as they are. */
-  private static void replace(ObjectNode member, String field, ByteBuffer bytes, Reader reader) {
+  private static void replace(
+      ObjectNode member,
+      String field,
+      ByteBuffer bytes,
+      BiFunction<ByteBuffer, Short, Message> reader) {
     ByteBuffer in = bytes.slice();
     try {
       short version = in.getShort();
-      member.set(field, MessageJson.fields(reader.read(in, version), version));
+      member.set(field, MessageJson.fields(reader.apply(in, version), version));
     } catch (MalformedMessageException | BufferUnderflowException e) {
       member.set(field, member.get(field));
     }

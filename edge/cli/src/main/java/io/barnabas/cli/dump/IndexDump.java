@@ -15,16 +15,23 @@ import org.jspecify.annotations.Nullable;
  */
 record IndexDump(DumpOptions options, Console console) {
   /** What kind of index it is: how its entries are read, shown and checked. */
-  interface Kind {
-    int entryBytes();
+  enum Kind {
+    OFFSETS(8),
+    TIMES(12);
 
-    /** Whether Kafka's tool has a line for an index without entries. */
-    default boolean isToldWhenEmpty() {
-      return false;
+    private final int entryBytes;
+
+    Kind(int entryBytes) {
+      this.entryBytes = entryBytes;
     }
 
     /** Reads the next entry; its offset is relative to the segment's base offset. */
-    Entry read(ByteBuffer entries, long baseOffset);
+    Entry read(ByteBuffer entries, long baseOffset) {
+      return switch (this) {
+        case OFFSETS -> new OffsetEntry(baseOffset + entries.getInt(), entries.getInt());
+        case TIMES -> new TimeEntry(entries.getLong(), baseOffset + entries.getInt());
+      };
+    }
   }
 
   /** One entry of an index. */
@@ -47,7 +54,8 @@ record IndexDump(DumpOptions options, Console console) {
    */
   void print(Kind kind, SegmentFile file) throws IOException {
     List<Entry> entries = entries(kind, file);
-    if (entries.isEmpty() && kind.isToldWhenEmpty()) {
+    // Kafka's tool has no such line for a time index.
+    if (entries.isEmpty() && kind == Kind.OFFSETS) {
       console.out().println(file.path() + " is empty.");
     } else if (options.sanityCheckOnly) {
       checkSanity(entries, file);
@@ -57,7 +65,7 @@ record IndexDump(DumpOptions options, Console console) {
   }
 
   private static List<Entry> entries(Kind kind, SegmentFile file) throws IOException {
-    ByteBuffer bytes = IndexEntries.read(file.path(), kind.entryBytes());
+    ByteBuffer bytes = IndexEntries.read(file.path(), kind.entryBytes);
     List<Entry> entries = new ArrayList<>();
     while (bytes.hasRemaining()) {
       entries.add(kind.read(bytes, file.baseOffset()));

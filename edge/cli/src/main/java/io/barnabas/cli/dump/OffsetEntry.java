@@ -2,28 +2,10 @@ package io.barnabas.cli.dump;
 
 import io.barnabas.record.RecordBatch;
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
 /** An entry of an offset index: where in the log the batch is that ends with an offset. */
 record OffsetEntry(long offset, int position) implements IndexDump.Entry {
-  /** How offset indexes are read. */
-  record Kind() implements IndexDump.Kind {
-    @Override
-    public int entryBytes() {
-      return 8;
-    }
-
-    @Override
-    public boolean isToldWhenEmpty() {
-      return true;
-    }
-
-    @Override
-    public IndexDump.Entry read(ByteBuffer entries, long baseOffset) {
-      return new OffsetEntry(baseOffset + entries.getInt(), entries.getInt());
-    }
-  }
 
   @Override
   public String text() {

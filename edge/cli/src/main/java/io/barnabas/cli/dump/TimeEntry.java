@@ -1,23 +1,10 @@
 package io.barnabas.cli.dump;
 
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
 /** An entry of a time index: the largest timestamp up to an offset. */
 record TimeEntry(long timestampMs, long offset) implements IndexDump.Entry {
-  /** How time indexes are read. */
-  record Kind() implements IndexDump.Kind {
-    @Override
-    public int entryBytes() {
-      return 12;
-    }
-
-    @Override
-    public IndexDump.Entry read(ByteBuffer entries, long baseOffset) {
-      return new TimeEntry(entries.getLong(), baseOffset + entries.getInt());
-    }
-  }
 
   @Override
   public String text() {

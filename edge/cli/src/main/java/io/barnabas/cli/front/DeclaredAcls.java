@@ -16,22 +16,19 @@ import java.util.stream.Stream;
 
 /** Gives one principal exactly the ACLs that the Helm chart's values list. */
 record DeclaredAcls(Cluster cluster, String principal) {
-  private record Rule(
-      byte type, String name, byte pattern, String host, byte operation, byte permission) {}
 
   /**
    * Denials come first, so a refused one grants nothing. What stays allowed is never interrupted.
    */
   void replaceWith(Iterable<JsonNode> declared) {
-    List<Rule> wanted = new ArrayList<>();
+    List<AclCreation> wanted = new ArrayList<>();
     declared.forEach(acl -> acl.path("operations").forEach(it -> wanted.add(rule(acl, it))));
     AclAdmin admin = new AclAdmin(cluster);
-    List<Rule> present = present(admin);
+    List<AclCreation> present = present(admin);
     for (byte permission : List.of(Acl.DENY_ID, Acl.ALLOW_ID)) {
       List<AclCreation> missing =
           wanted.stream()
-              .filter(it -> it.permission == permission && !present.contains(it))
-              .map(this::creation)
+              .filter(it -> it.permissionType() == permission && !present.contains(it))
               .toList();
       if (!missing.isEmpty()) {
         admin.create(missing);
@@ -43,38 +40,41 @@ record DeclaredAcls(Cluster cluster, String principal) {
     }
   }
 
-  private List<Rule> present(AclAdmin admin) {
-    List<Rule> rules = new ArrayList<>();
+  private List<AclCreation> present(AclAdmin admin) {
+    List<AclCreation> rules = new ArrayList<>();
     for (var on : admin.listAll()) {
       for (var acl : on.acls()) {
         if (acl.principal().equals(principal)) {
           rules.add(
-              new Rule(
-                  on.resourceType(),
-                  on.resourceName(),
-                  on.patternType(),
-                  acl.host(),
-                  acl.operation(),
-                  acl.permissionType()));
+              new AclCreation()
+                  .principal(principal)
+                  .resourceType(on.resourceType())
+                  .resourceName(on.resourceName())
+                  .resourcePatternType(on.patternType())
+                  .host(acl.host())
+                  .operation(acl.operation())
+                  .permissionType(acl.permissionType()));
         }
       }
     }
     return rules;
   }
 
-  private static Rule rule(JsonNode acl, JsonNode operationName) {
+  private AclCreation rule(JsonNode acl, JsonNode operationName) {
     ResourceType type = named(ResourceType.values(), acl.path("type"));
     Operation operation = named(Operation.values(), operationName);
     if (operation != Operation.ALL && !type.operations().contains(operation)) {
       throw new ClientException(operationName + " is no operation on " + acl.path("type"));
     }
-    return new Rule(
-        type.id(),
-        acl.path("name").asText(ResourceType.CLUSTER_NAME),
-        acl.path("prefixed").asBoolean() ? ResourcePattern.PREFIXED_ID : ResourcePattern.LITERAL_ID,
-        acl.path("host").asText("*"),
-        operation.id(),
-        acl.path("deny").asBoolean() ? Acl.DENY_ID : Acl.ALLOW_ID);
+    boolean isPrefixed = acl.path("prefixed").asBoolean();
+    return new AclCreation()
+        .principal(principal)
+        .resourceType(type.id())
+        .resourceName(acl.path("name").asText(ResourceType.CLUSTER_NAME))
+        .resourcePatternType(isPrefixed ? ResourcePattern.PREFIXED_ID : ResourcePattern.LITERAL_ID)
+        .host(acl.path("host").asText("*"))
+        .operation(operation.id())
+        .permissionType(acl.path("deny").asBoolean() ? Acl.DENY_ID : Acl.ALLOW_ID);
   }
 
   private static <E extends Enum<E>> E named(E[] all, JsonNode name) {
@@ -84,25 +84,14 @@ record DeclaredAcls(Cluster cluster, String principal) {
         .orElseThrow(() -> new ClientException(name + " is none of " + List.of(all)));
   }
 
-  private AclCreation creation(Rule rule) {
-    return new AclCreation()
-        .principal(principal)
-        .resourceType(rule.type)
-        .resourceName(rule.name)
-        .resourcePatternType(rule.pattern)
-        .host(rule.host)
-        .operation(rule.operation)
-        .permissionType(rule.permission);
-  }
-
-  private DeleteAclsFilter filter(Rule rule) {
+  private DeleteAclsFilter filter(AclCreation rule) {
     return new DeleteAclsFilter()
         .principalFilter(principal)
-        .resourceTypeFilter(rule.type)
-        .resourceNameFilter(rule.name)
-        .patternTypeFilter(rule.pattern)
-        .hostFilter(rule.host)
-        .operation(rule.operation)
-        .permissionType(rule.permission);
+        .resourceTypeFilter(rule.resourceType())
+        .resourceNameFilter(rule.resourceName())
+        .patternTypeFilter(rule.resourcePatternType())
+        .hostFilter(rule.host())
+        .operation(rule.operation())
+        .permissionType(rule.permissionType());
   }
 }

@@ -19,13 +19,9 @@ record ExistingPartitions(Cluster cluster) {
   /** All partitions of a topic; none if it is not there. */
   List<TopicPartition> of(String topic) {
     TopicView view = cluster.describeTopics(List.of(topic), false).topic(topic);
-    return view == null ? List.of() : partitionsOf(view);
-  }
-
-  private static List<TopicPartition> partitionsOf(TopicView topic) {
-    return topic.partitions().stream()
-        .map(partition -> new TopicPartition(topic.name(), partition.index()))
-        .toList();
+    return view == null
+        ? List.of()
+        : view.partitions().stream().map(it -> new TopicPartition(topic, it.index())).toList();
   }
 
   /** An offset of each partition that is there and has a leader. */

@@ -20,21 +20,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /** Resets the offsets of groups that have no members, or shows what that would do. */
-final class OffsetReset {
-  private final GroupDescriber describer;
-  private final GroupOffsets offsets;
-  private final ExistingPartitions existing;
-  private final NewOffsets newOffsets;
-  private final Console console;
-
-  OffsetReset(Cluster cluster, Console console) {
-    this.describer = new GroupDescriber(cluster);
-    this.offsets = new GroupOffsets(cluster);
-    this.existing = new ExistingPartitions(cluster);
-    this.newOffsets = new NewOffsets(existing, console.err());
-    this.console = console;
-  }
-
+record OffsetReset(Cluster cluster, Console console) {
   /**
    * Resets groups; one with members is left alone.
    *
@@ -90,7 +76,7 @@ final class OffsetReset {
 
   private boolean isInactive(String group) {
     try {
-      GroupDescription description = describer.describe(group);
+      GroupDescription description = new GroupDescriber(cluster).describe(group);
       boolean inactive = description.isEmpty();
       if (!inactive) {
         console
@@ -109,6 +95,8 @@ final class OffsetReset {
   }
 
   private SortedMap<TopicPartition, Long> plan(String group, ResetRule rule, TopicScope topics) {
+    ExistingPartitions existing = new ExistingPartitions(cluster);
+    NewOffsets newOffsets = new NewOffsets(existing, console.err());
     if (rule instanceof ResetRule.ToListed(Map<String, Map<TopicPartition, Long>> listed)) {
       return newOffsets.ofListed(listed.getOrDefault(group, Map.of()));
     }
@@ -120,7 +108,7 @@ final class OffsetReset {
 
   private Map<TopicPartition, CommittedOffset> committed(String group) {
     try {
-      return offsets.fetchAll(group);
+      return new GroupOffsets(cluster).fetchAll(group);
     } catch (ServerErrorException e) {
       if (e.code() == ErrorCode.GROUP_ID_NOT_FOUND) {
         return Map.of();
@@ -133,7 +121,7 @@ final class OffsetReset {
     Map<TopicPartition, CommittedOffset> committed = new TreeMap<>();
     plan.forEach((partition, offset) -> committed.put(partition, CommittedOffset.at(offset)));
     try {
-      offsets.commit(group, Committer.OUTSIDE, committed);
+      new GroupOffsets(cluster).commit(group, Committer.OUTSIDE, committed);
     } catch (ServerErrorException e) {
       if (e.code() == ErrorCode.UNKNOWN_MEMBER_ID) {
         throw new ClientException(

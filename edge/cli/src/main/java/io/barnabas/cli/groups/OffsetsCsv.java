@@ -33,14 +33,9 @@ final class OffsetsCsv {
    * Reads lines of both forms; skips a header, comments and empty rows.
    *
    * @param onlyGroup the group of lines that name none, null if each must name one
+   * @param source what messages call the file
    * @throws UsageException if a line has another form
    */
-  static Map<String, Map<TopicPartition, Long>> read(
-      List<String> lines, @Nullable String onlyGroup) {
-    return read(lines, onlyGroup, "the file");
-  }
-
-  /** The same; messages call the file by {@code source}. */
   static Map<String, Map<TopicPartition, Long>> read(
       List<String> lines, @Nullable String onlyGroup, String source) {
     Map<String, Map<TopicPartition, Long>> offsets = new LinkedHashMap<>();

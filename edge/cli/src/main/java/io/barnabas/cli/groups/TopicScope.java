@@ -99,13 +99,11 @@ final class TopicScope {
         scope.partitions().stream()
             .map(partition -> new TopicPartition(scope.topic(), partition))
             .toList();
-    some.stream()
-        .filter(partition -> !there.contains(partition))
-        .findFirst()
-        .ifPresent(
-            missing -> {
-              throw new ClientException("The partitions \"" + missing + "\" do not exist");
-            });
+    for (TopicPartition one : some) {
+      if (!there.contains(one)) {
+        throw new ClientException("The partitions \"" + one + "\" do not exist");
+      }
+    }
     return some;
   }
 }

@@ -1,13 +1,11 @@
 package io.barnabas.cli.metadata;
 
-import io.barnabas.cli.storage.InitialControllers;
 import io.barnabas.client.ClientException;
 import io.barnabas.environment.Volume;
 import io.barnabas.log.LogException;
 import io.barnabas.log.directory.DirectorySummary;
 import io.barnabas.log.directory.MetaProperties;
 import io.barnabas.metadata.config.BrokerConfig;
-import io.barnabas.metadata.config.ClusterConfig;
 import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.metadata.takeover.MetadataCopy;
 import io.barnabas.protocol.primitive.Uuid;
@@ -105,13 +103,12 @@ final class StoppedNode {
   }
 
   private String beginLog(ClusterImage image) throws IOException {
-    ClusterConfig cluster = config.cluster();
-    boolean logNamesVoters = cluster.isQuorum() && !cluster.hasFixedVoters();
-    if (logNamesVoters && !InitialControllers.knowsNoOther(config)) {
+    boolean isOnlyVoter = folder.isOnlyVoter(false);
+    if (folder.fetches(isOnlyVoter)) {
       folder.replaceBy(folder.prepareEmpty());
       return "will fetch the metadata from the controller that has only itself in controller.quorum.bootstrap.servers";
     }
-    folder.replaceBy(folder.prepare(new MetadataCopy(image, 1), logNamesVoters));
+    folder.replaceBy(folder.prepare(new MetadataCopy(image, 1), isOnlyVoter));
     return "has the metadata of %d topics".formatted(image.topics().size());
   }
 

@@ -11,9 +11,9 @@ import io.barnabas.client.metadata.TopicView;
 import io.barnabas.protocol.ErrorCode;
 import java.io.PrintStream;
 import java.util.Collection;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -128,8 +128,8 @@ final class Moves {
   }
 
   /** The brokers of partitions that must exist. */
-  private SortedMap<TopicPartition, List<Integer>> current(Collection<TopicPartition> partitions) {
-    SortedMap<TopicPartition, List<Integer>> found = new TreeMap<>(described(partitions));
+  private SortedMap<TopicPartition, List<Integer>> current(Set<TopicPartition> partitions) {
+    SortedMap<TopicPartition, List<Integer>> found = described(partitions);
     List<TopicPartition> missing =
         partitions.stream().filter(partition -> !found.containsKey(partition)).toList();
     if (!missing.isEmpty()) {
@@ -138,16 +138,10 @@ final class Moves {
     return found;
   }
 
-  private Map<TopicPartition, List<Integer>> described(Collection<TopicPartition> partitions) {
-    HashSet<TopicPartition> asked = new HashSet<>(partitions);
-    Map<TopicPartition, List<Integer>> found = new TreeMap<>();
-    allOf(asked.stream().map(TopicPartition::topic).distinct().toList())
-        .forEach(
-            (partition, replicas) -> {
-              if (asked.contains(partition)) {
-                found.put(partition, replicas);
-              }
-            });
+  private SortedMap<TopicPartition, List<Integer>> described(Set<TopicPartition> partitions) {
+    SortedMap<TopicPartition, List<Integer>> found =
+        allOf(partitions.stream().map(TopicPartition::topic).distinct().toList());
+    found.keySet().retainAll(partitions);
     return found;
   }
 

@@ -64,7 +64,7 @@ public final class Throttles {
     String rate = Long.toString(bytesPerSecond);
     for (int broker : brokers) {
       configs.alter(
-          broker(broker),
+          ConfigResource.broker(broker),
           List.of(ConfigChange.set(LEADER_RATE, rate), ConfigChange.set(FOLLOWER_RATE, rate)));
     }
   }
@@ -73,7 +73,8 @@ public final class Throttles {
   void limitDirectories(Collection<Integer> brokers, long bytesPerSecond) {
     for (int broker : new TreeSet<>(brokers)) {
       configs.alter(
-          broker(broker), List.of(ConfigChange.set(DIRECTORY_RATE, Long.toString(bytesPerSecond))));
+          ConfigResource.broker(broker),
+          List.of(ConfigChange.set(DIRECTORY_RATE, Long.toString(bytesPerSecond))));
     }
   }
 
@@ -97,7 +98,7 @@ public final class Throttles {
   void clearBrokers(Collection<Integer> brokers) {
     for (int broker : brokers) {
       configs.alter(
-          broker(broker),
+          ConfigResource.broker(broker),
           List.of(
               ConfigChange.delete(LEADER_RATE),
               ConfigChange.delete(FOLLOWER_RATE),
@@ -111,9 +112,5 @@ public final class Throttles {
           ConfigResource.topic(topic),
           List.of(ConfigChange.delete(LEADERS), ConfigChange.delete(FOLLOWERS)));
     }
-  }
-
-  private static ConfigResource broker(int id) {
-    return new ConfigResource(ConfigResource.Type.BROKER, Integer.toString(id));
   }
 }

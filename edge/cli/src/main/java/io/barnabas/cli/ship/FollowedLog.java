@@ -33,11 +33,6 @@ final class FollowedLog implements Closeable {
    */
   record Options(int patience, boolean once, boolean numberedRotation) {}
 
-  FollowedLog(Path path, Set<Path> allLogs, Optional<Place> saved, int patience)
-      throws IOException {
-    this(path, allLogs, saved, new Options(patience, false, false));
-  }
-
   /**
    * @param saved empty to begin with the file that has the name now
    */

@@ -115,15 +115,13 @@ public final class TopicsCommand implements Callable<Integer> {
   }
 
   private void describe(Cluster cluster) {
-    List<String> topics = chosenTopics(cluster);
-    requireSome(topics);
+    List<String> topics = requireSome(cluster);
     new TopicDescription(cluster, describing, new TopicTable(console.out())).print(topics);
   }
 
   private void alter(Cluster cluster) {
     int count = Objects.requireNonNull(options.partitions);
-    List<String> topics = chosenTopics(cluster);
-    requireSome(topics);
+    List<String> topics = requireSome(cluster);
     for (String topic : topics) {
       new TopicAdmin(cluster).createPartitions(topic, count, newAssignment(cluster, topic));
     }
@@ -138,8 +136,7 @@ public final class TopicsCommand implements Callable<Integer> {
   }
 
   private void delete(Cluster cluster) {
-    List<String> topics = chosenTopics(cluster);
-    requireSome(topics);
+    List<String> topics = requireSome(cluster);
     if (!topics.isEmpty()) {
       new TopicAdmin(cluster).delete(topics);
     }
@@ -158,10 +155,12 @@ public final class TopicsCommand implements Callable<Integer> {
         && (options.topic == null || TopicFilter.of(options.topic).test(topic.name()));
   }
 
-  private void requireSome(List<String> topics) {
+  private List<String> requireSome(Cluster cluster) {
+    List<String> topics = chosenTopics(cluster);
     String asked = options.topicId == null ? options.topic : options.topicId;
     if (topics.isEmpty() && asked != null && !options.ifExists) {
       throw new ClientException("Topic '" + asked + "' does not exist as expected");
     }
+    return topics;
   }
 }

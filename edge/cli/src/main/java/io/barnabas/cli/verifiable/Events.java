@@ -24,9 +24,8 @@ final class Events {
    * @param namesAndValues in turn; numbers, text, and lists of such maps
    */
   synchronized void tell(String event, @Nullable Object... namesAndValues) {
-    Map<String, @Nullable Object> fields = new LinkedHashMap<>();
-    fields.put("timestamp", System.currentTimeMillis());
-    fields.put("name", event);
+    Map<String, @Nullable Object> fields =
+        map("timestamp", System.currentTimeMillis(), "name", event);
     fields.putAll(map(namesAndValues));
     try {
       console.out().println(MAPPER.writeValueAsString(fields));
@@ -36,7 +35,7 @@ final class Events {
     }
   }
 
-  static Map<String, @Nullable Object> map(@Nullable Object... namesAndValues) {
+  private static Map<String, @Nullable Object> map(@Nullable Object... namesAndValues) {
     Map<String, @Nullable Object> fields = new LinkedHashMap<>();
     for (int i = 0; i < namesAndValues.length; i += 2) {
       fields.put(String.valueOf(namesAndValues[i]), namesAndValues[i + 1]);
@@ -44,7 +43,10 @@ final class Events {
     return fields;
   }
 
-  static Map<String, @Nullable Object> of(TopicPartition partition) {
-    return map("topic", partition.topic(), "partition", partition.partition());
+  static Map<String, @Nullable Object> of(TopicPartition partition, Object... namesAndValues) {
+    Map<String, @Nullable Object> fields =
+        map("topic", partition.topic(), "partition", partition.partition());
+    fields.putAll(map(namesAndValues));
+    return fields;
   }
 }

@@ -21,6 +21,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.LongSummaryStatistics;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -130,10 +131,12 @@ public final class VerifiableConsumerCommand implements Callable<Integer>, Rebal
 
   private long read(Consumer<String, String> consumer, long atMost) {
     List<ConsumerRecord<String, String>> records = consumer.poll(PATIENCE);
-    Map<TopicPartition, Part> parts = new TreeMap<>();
+    Map<TopicPartition, LongSummaryStatistics> parts = new TreeMap<>();
     long count = Math.min(records.size(), atMost);
     for (ConsumerRecord<String, String> record : records.subList(0, (int) count)) {
-      parts.computeIfAbsent(record.partition(), _ -> new Part(record.offset())).add(record);
+      parts
+          .computeIfAbsent(record.partition(), _ -> new LongSummaryStatistics())
+          .accept(record.offset());
       if (isVerbose) {
         events.tell(
             "record_data",
@@ -156,36 +159,24 @@ public final class VerifiableConsumerCommand implements Callable<Integer>, Rebal
     return count;
   }
 
-  /** What was read of one partition at once. */
-  private static final class Part {
-    private final long minOffset;
-    private long maxOffset;
-    private long count;
-
-    Part(long minOffset) {
-      this.minOffset = minOffset;
-    }
-
-    void add(ConsumerRecord<?, ?> record) {
-      maxOffset = record.offset();
-      count++;
-    }
-  }
-
-  private void tellRead(long count, Map<TopicPartition, Part> parts) {
+  private void tellRead(long count, Map<TopicPartition, LongSummaryStatistics> parts) {
     List<Map<String, @Nullable Object>> partitions = new ArrayList<>();
     parts.forEach(
-        (partition, part) -> {
-          Map<String, @Nullable Object> fields = Events.of(partition);
-          fields.putAll(
-              Events.map(
-                  "count", part.count, "minOffset", part.minOffset, "maxOffset", part.maxOffset));
-          partitions.add(fields);
-        });
+        (partition, part) ->
+            partitions.add(
+                Events.of(
+                    partition,
+                    "count",
+                    part.getCount(),
+                    "minOffset",
+                    part.getMin(),
+                    "maxOffset",
+                    part.getMax())));
     events.tell("records_consumed", "count", count, "partitions", partitions);
   }
 
-  private void commit(Consumer<String, String> consumer, Map<TopicPartition, Part> parts) {
+  private void commit(
+      Consumer<String, String> consumer, Map<TopicPartition, LongSummaryStatistics> parts) {
     if (isAutomatic) {
       return;
     }
@@ -193,10 +184,8 @@ public final class VerifiableConsumerCommand implements Callable<Integer>, Rebal
     List<Map<String, @Nullable Object>> told = new ArrayList<>();
     parts.forEach(
         (partition, part) -> {
-          offsets.put(partition, CommittedOffset.at(part.maxOffset + 1));
-          Map<String, @Nullable Object> fields = Events.of(partition);
-          fields.put("offset", part.maxOffset + 1);
-          told.add(fields);
+          offsets.put(partition, CommittedOffset.at(part.getMax() + 1));
+          told.add(Events.of(partition, "offset", part.getMax() + 1));
         });
     try {
       consumer.commit(offsets);

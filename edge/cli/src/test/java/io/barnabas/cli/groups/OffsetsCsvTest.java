@@ -22,7 +22,7 @@ class OffsetsCsvTest {
   @Test
   void one_group_is_written_without_its_id() {
     assertThat(OffsetsCsv.write("g", OFFSETS, false)).containsExactly("a,0,7", "b,1,8");
-    assertThat(OffsetsCsv.read(List.of("a,0,7", "", "b, 1 ,8"), "g"))
+    assertThat(OffsetsCsv.read(List.of("a,0,7", "", "b, 1 ,8"), "g", "the file"))
         .containsExactly(Map.entry("g", OFFSETS));
   }
 
@@ -30,13 +30,13 @@ class OffsetsCsvTest {
   void what_is_written_with_groups_is_read(Draw draw) {
     String group = String.join("", draw.list(1, 5, () -> draw.oneOf("\"", ",", " ", "g")));
     List<String> lines = OffsetsCsv.write(group, OFFSETS, true);
-    assertThat(OffsetsCsv.read(lines, null)).containsExactly(Map.entry(group, OFFSETS));
+    assertThat(OffsetsCsv.read(lines, null, "the file")).containsExactly(Map.entry(group, OFFSETS));
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"a", "a,0", "a,x,7", "a,0,-7", "g,a,0,7,8", "a,0,7"})
   void other_lines_are_refused(String line) {
-    assertThatThrownBy(() -> OffsetsCsv.read(List.of(line), null))
+    assertThatThrownBy(() -> OffsetsCsv.read(List.of(line), null, "the file"))
         .isInstanceOf(UsageException.class)
         .hasMessageStartingWith("'" + line + "' is not topic,partition,offset");
   }
@@ -50,7 +50,7 @@ class OffsetsCsvTest {
         "# plan\n g , a , 0 , 7 \n\"g\",\"b\",\"1\",\"8\"\n#b,1,9"
       })
   void what_spreadsheets_save_is_read(String file) {
-    assertThat(OffsetsCsv.read(file.lines().toList(), "g"))
+    assertThat(OffsetsCsv.read(file.lines().toList(), "g", "the file"))
         .containsExactly(Map.entry("g", OFFSETS));
   }
 

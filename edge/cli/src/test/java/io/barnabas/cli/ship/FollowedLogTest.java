@@ -51,7 +51,8 @@ class FollowedLogTest {
     if (log != null) {
       log.close();
     }
-    log = new FollowedLog(file, Set.of(file, folder.resolve("app-2.log")), saved, 1);
+    FollowedLog.Options options = new FollowedLog.Options(1, false, false);
+    log = new FollowedLog(file, Set.of(file, folder.resolve("app-2.log")), saved, options);
   }
 
   private boolean step() throws IOException {

@@ -61,17 +61,16 @@ record Voters(
 
   private static boolean hasQuorum(Cluster cluster) {
     cluster.refresh();
-    String broker =
+    int broker =
         cluster.view().nodes().keySet().stream()
             .findFirst()
-            .map(String::valueOf)
             .orElseThrow(
                 () ->
                     ServerErrorException.of(
                         ErrorCode.LEADER_NOT_AVAILABLE.code(), "no broker is in service"));
     List<String> set =
         new ConfigAdmin(cluster)
-            .describe(new ConfigResource(ConfigResource.Type.BROKER, broker)).stream()
+            .describe(ConfigResource.broker(broker)).stream()
                 .filter(it -> !Objects.requireNonNullElse(it.value(), "").isEmpty())
                 .map(it -> it.name())
                 .toList();
