@@ -1,13 +1,11 @@
 package io.barnabas.cli.quorum;
 
+import io.barnabas.cli.ClientSettings;
 import io.barnabas.cli.UsageException;
-import io.barnabas.client.ClientConfig;
 import io.barnabas.client.ClientException;
-import io.barnabas.client.ClientProperties;
 import io.barnabas.client.Cluster;
 import io.barnabas.protocol.Message;
 import java.nio.file.Path;
-import java.util.Map;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
@@ -37,10 +35,7 @@ final class NodeConnection {
       Message request, Class<R> answerType, Predicate<R> isAnswer, @Nullable Path config) {
     ClientException failure = new ClientException("no controller leads at the moment");
     for (String address : addresses().split(",", -1)) {
-      ClientProperties settings =
-          config == null ? new ClientProperties(Map.of()) : ClientProperties.load(config);
-      ClientProperties one = settings.overriddenBy(Map.of("bootstrap.servers", address));
-      try (Cluster node = new Cluster(ClientConfig.from(one, "barnabas-cli"))) {
+      try (Cluster node = ClientSettings.cluster(address, config)) {
         R answer = node.askAny(request, answerType);
         if (isAnswer.test(answer)) {
           return answer;

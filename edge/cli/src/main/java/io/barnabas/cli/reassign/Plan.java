@@ -9,6 +9,7 @@ import io.barnabas.client.ClientException;
 import io.barnabas.client.TopicPartition;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -111,9 +112,7 @@ record Plan(
     return root.toString();
   }
 
-  static String joined(Iterable<?> elements) {
-    List<String> texts = new ArrayList<>();
-    elements.forEach(element -> texts.add(String.valueOf(element)));
-    return texts.stream().collect(Collectors.joining(","));
+  static String joined(Collection<?> elements) {
+    return elements.stream().map(String::valueOf).collect(Collectors.joining(","));
   }
 }

@@ -3,9 +3,13 @@ package io.barnabas.cli.transactions;
 import io.barnabas.cli.TabTable;
 import io.barnabas.cli.ToolVersion;
 import io.barnabas.client.Cluster;
+import io.barnabas.client.TopicPartition;
 import io.barnabas.client.admin.ActiveProducer;
+import io.barnabas.client.admin.ProducerAdmin;
+import io.barnabas.client.metadata.Outcome;
 import java.io.PrintStream;
 import java.util.List;
+import java.util.SortedMap;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -35,11 +39,16 @@ final class DescribeProducersAction extends TransactionAction {
             "LastSequence",
             "LastTimestamp",
             "CurrentTransactionStartOffset");
-    new HangingTransactions(cluster, brokerId)
-        .describe(List.of(partition.value()))
+    describe(cluster, brokerId, List.of(partition.value()))
         .values()
         .forEach(found -> found.orThrow().forEach(producer -> add(table, producer)));
     table.print(out);
+  }
+
+  static SortedMap<TopicPartition, Outcome<List<ActiveProducer>>> describe(
+      Cluster cluster, @Nullable Integer brokerId, List<TopicPartition> partitions) {
+    ProducerAdmin admin = new ProducerAdmin(cluster);
+    return brokerId == null ? admin.describe(partitions) : admin.describe(brokerId, partitions);
   }
 
   private static void add(TabTable table, ActiveProducer producer) {

@@ -4,13 +4,10 @@ import io.barnabas.client.Cluster;
 import io.barnabas.client.TopicPartition;
 import io.barnabas.client.admin.ActiveProducer;
 import io.barnabas.client.admin.ListedTransaction;
-import io.barnabas.client.admin.ProducerAdmin;
 import io.barnabas.client.admin.TransactionAdmin;
-import io.barnabas.client.metadata.Outcome;
 import io.barnabas.protocol.message.ListTransactionsRequest;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.SortedMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,7 +29,7 @@ record HangingTransactions(Cluster cluster, @Nullable Integer brokerId) {
     for (int from = 0; from < partitions.size(); from += BATCH) {
       List<TopicPartition> batch =
           partitions.subList(from, Math.min(from + BATCH, partitions.size()));
-      describe(batch)
+      DescribeProducersAction.describe(cluster, brokerId, batch)
           .forEach(
               (partition, found) ->
                   found.orThrow().stream()
@@ -42,12 +39,6 @@ record HangingTransactions(Cluster cluster, @Nullable Integer brokerId) {
                       .forEach(producer -> hanging.add(new Hanging(partition, producer))));
     }
     return hanging;
-  }
-
-  SortedMap<TopicPartition, Outcome<List<ActiveProducer>>> describe(
-      List<TopicPartition> partitions) {
-    ProducerAdmin admin = new ProducerAdmin(cluster);
-    return brokerId == null ? admin.describe(partitions) : admin.describe(brokerId, partitions);
   }
 
   private boolean isCoordinated(TopicPartition partition, ActiveProducer producer) {
