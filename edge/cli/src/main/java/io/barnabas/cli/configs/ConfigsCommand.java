@@ -40,9 +40,6 @@ import picocli.CommandLine.Option;
       "    --entity-default --add-config producer_byte_rate=1048576"
     })
 public final class ConfigsCommand implements Callable<Integer> {
-  private static final int DONE = 0;
-  private static final int FAILED = 1;
-
   private final Console console;
 
   @Option(names = "--describe", description = "Show what was set for the entity.")
@@ -84,10 +81,10 @@ public final class ConfigsCommand implements Callable<Integer> {
         new ConfigAdmin(cluster).alter(entity.resource(), changes);
         printDone(entity);
       }
-      return DONE;
+      return 0;
     } catch (ClientException e) {
       console.err().println("Error while executing config command: " + e.getMessage());
-      return FAILED;
+      return 1;
     }
   }
 

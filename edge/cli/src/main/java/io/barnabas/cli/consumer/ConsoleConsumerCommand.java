@@ -49,8 +49,6 @@ import picocli.CommandLine.Option;
       "    --partition 0 --offset 42 --formatter-property print.key=true"
     })
 public final class ConsoleConsumerCommand implements Callable<Integer> {
-  private static final int DONE = 0;
-
   private final Console console;
 
   @Option(
@@ -122,7 +120,7 @@ public final class ConsoleConsumerCommand implements Callable<Integer> {
         readAlone(cluster, complete, formatter, end);
       }
     }
-    return DONE;
+    return 0;
   }
 
   private void readInGroup(

@@ -29,9 +29,6 @@ import picocli.CommandLine.Mixin;
       "    --files data/__consumer_offsets-0/00000000000000000000.log"
     })
 public final class DumpLogCommand implements Callable<Integer> {
-  private static final int DONE = 0;
-  private static final int FAILED = 1;
-
   private final Console console;
   @Mixin private final DumpOptions options = new DumpOptions();
 
@@ -48,19 +45,19 @@ public final class DumpLogCommand implements Callable<Integer> {
   @Override
   public Integer call() {
     options.check();
-    int exitCode = DONE;
+    int exitCode = 0;
     for (Path file : options.files) {
       console.out().println("Dumping " + file);
       try {
         print(SegmentFile.of(file));
       } catch (ClientException e) {
-        exitCode = FAILED;
+        exitCode = 1;
         console.err().println(e.getMessage());
       } catch (NoSuchFileException e) {
-        exitCode = FAILED;
+        exitCode = 1;
         console.err().println("there is no file " + e.getMessage());
       } catch (IOException e) {
-        exitCode = FAILED;
+        exitCode = 1;
         console.err().println("can't read " + file + ": " + e);
       }
     }

@@ -50,7 +50,6 @@ import picocli.CommandLine.Option;
       "    --topic orders --partition 0"
     })
 public final class LeaderElectionCommand implements Callable<Integer> {
-  private static final int DONE = 0;
   private static final String EXAMPLE =
       "{\"partitions\": [{\"topic\": \"orders\", \"partition\": 0}]}";
 
@@ -101,7 +100,7 @@ public final class LeaderElectionCommand implements Callable<Integer> {
     try (Cluster cluster = connection.cluster()) {
       report(new LeaderElectionAdmin(cluster).elect(kind, all ? null : chosen()));
     }
-    return DONE;
+    return 0;
   }
 
   private Collection<TopicPartition> chosen() {

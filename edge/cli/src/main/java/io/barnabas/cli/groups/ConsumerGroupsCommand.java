@@ -36,9 +36,6 @@ import picocli.CommandLine.Option;
       "    --group billing --topic orders --by-duration PT1H --execute"
     })
 public final class ConsumerGroupsCommand implements Callable<Integer> {
-  private static final int DONE = 0;
-  private static final int FAILED = 1;
-
   private final Console console;
   @Mixin private final GroupActions actions = new GroupActions();
   @Mixin private final ConnectionOptions connection = new ConnectionOptions();
@@ -68,15 +65,15 @@ public final class ConsumerGroupsCommand implements Callable<Integer> {
     check(action);
     String regex = actions.regex;
     if (regex != null) {
-      return validate(regex) ? DONE : FAILED;
+      return validate(regex) ? 0 : 1;
     }
     try (Cluster cluster = connection.cluster(timeouts())) {
-      return run(action, cluster) ? DONE : FAILED;
+      return run(action, cluster) ? 0 : 1;
     } catch (ClientException e) {
       console
           .out()
           .println("\nError: Executing consumer group command failed due to " + e.getMessage());
-      return FAILED;
+      return 1;
     }
   }
 

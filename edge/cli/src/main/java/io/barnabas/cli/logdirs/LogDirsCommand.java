@@ -40,8 +40,6 @@ import picocli.CommandLine.Option;
       "    --topic-list orders,payments | tail -n 1"
     })
 public final class LogDirsCommand implements Callable<Integer> {
-  private static final int DONE = 0;
-
   private final Console console;
   @Mixin private final ConnectionOptions connection = new ConnectionOptions();
 
@@ -85,7 +83,7 @@ public final class LogDirsCommand implements Callable<Integer> {
       console.out().println("Received log directory information from brokers " + joined(chosen));
       console.out().println(new LogDirsJson(topics).of(found));
     }
-    return DONE;
+    return 0;
   }
 
   private SortedSet<Integer> chosenBrokers(Cluster cluster) {

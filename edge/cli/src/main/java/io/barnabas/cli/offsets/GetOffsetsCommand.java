@@ -35,9 +35,6 @@ import picocli.CommandLine.Option;
       "    --topic-partitions 'orders:0,payments.*:2-4'"
     })
 public final class GetOffsetsCommand implements Callable<Integer> {
-  private static final int DONE = 0;
-  private static final int FAILED = 1;
-
   private final Console console;
   @Mixin private final ConnectionOptions connection = new ConnectionOptions();
   @Mixin private final PartitionOptions partitions = new PartitionOptions();
@@ -79,13 +76,13 @@ public final class GetOffsetsCommand implements Callable<Integer> {
   }
 
   private int print(SortedMap<TopicPartition, Outcome<ListedOffset>> outcomes) {
-    int exitCode = DONE;
+    int exitCode = 0;
     for (Map.Entry<TopicPartition, Outcome<ListedOffset>> entry : outcomes.entrySet()) {
       TopicPartition partition = entry.getKey();
       switch (entry.getValue()) {
         case Outcome.Answered<ListedOffset> answered -> print(partition, answered.value());
         case Outcome.Failed<ListedOffset> failed -> {
-          exitCode = FAILED;
+          exitCode = 1;
           console
               .err()
               .println(

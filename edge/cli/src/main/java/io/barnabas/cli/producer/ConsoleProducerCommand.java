@@ -39,9 +39,6 @@ import picocli.CommandLine.Option;
       "    --reader-property parse.key=true --reader-property key.separator=:"
     })
 public final class ConsoleProducerCommand implements Callable<Integer> {
-  private static final int DONE = 0;
-  private static final int FAILED = 1;
-
   private final Console console;
 
   @Option(
@@ -99,7 +96,7 @@ public final class ConsoleProducerCommand implements Callable<Integer> {
         Producer<byte[], byte[]> producer =
             Producer.open(cluster, properties, Serializer.bytes(), Serializer.bytes())) {
       sendLines(producer, new LineParser(topic, reading));
-      return lastFailure == null ? DONE : FAILED;
+      return lastFailure == null ? 0 : 1;
     }
   }
 

@@ -40,8 +40,6 @@ import picocli.CommandLine.Option;
       "    --reassignment-json-file plan.json"
     })
 public final class ReassignPartitionsCommand implements Callable<Integer> {
-  private static final int DONE = 0;
-
   private final Console console;
   @Mixin private final ConnectionOptions connection = new ConnectionOptions();
   @Mixin private final ControllerOption controllers = new ControllerOption();
@@ -141,7 +139,7 @@ public final class ReassignPartitionsCommand implements Callable<Integer> {
         act(moves, Plan.read(required("--reassignment-json-file", planFile)));
       }
     }
-    return DONE;
+    return 0;
   }
 
   private void act(Moves moves, Plan plan) {

@@ -32,9 +32,6 @@ import picocli.CommandLine.Option;
       "  kafka-delete-records.sh --bootstrap-server localhost:9092 --offset-json-file offsets.json"
     })
 public final class DeleteRecordsCommand implements Callable<Integer> {
-  private static final int DONE = 0;
-  private static final int FAILED = 1;
-
   private final Console console;
   @Mixin private final ConnectionOptions connection = new ConnectionOptions();
 
@@ -65,9 +62,7 @@ public final class DeleteRecordsCommand implements Callable<Integer> {
       outcomes.forEach(
           (partition, outcome) ->
               console.out().println("partition: " + partition + "\t" + text(outcome)));
-      return outcomes.values().stream().allMatch(Outcome.Answered.class::isInstance)
-          ? DONE
-          : FAILED;
+      return outcomes.values().stream().allMatch(Outcome.Answered.class::isInstance) ? 0 : 1;
     }
   }
 

@@ -39,7 +39,6 @@ import picocli.CommandLine.Parameters;
     },
     footer = {"", "Example:", "  barnabas secure kafka.example.org"})
 public final class SecureCommand implements Callable<Integer> {
-  private static final int DONE = 0;
   private static final int PASSWORD_BYTES = 18;
 
   private final Console console;
@@ -77,7 +76,7 @@ public final class SecureCommand implements Callable<Integer> {
     }
     try {
       secure(file.toAbsolutePath().normalize());
-      return DONE;
+      return 0;
     } catch (UserTextException | InvalidConfigException | IllegalArgumentException e) {
       throw new ClientException("can't secure the broker: " + e.getMessage(), e);
     } catch (IOException | GeneralSecurityException e) {

@@ -28,8 +28,6 @@ import picocli.CommandLine.Option;
         "Give the log directories of a configuration to a cluster. A broker does it by"
             + " itself when it starts on new ones.")
 final class FormatCommand implements Callable<Integer> {
-  private static final int DONE = 0;
-
   private final Console console;
 
   @Option(
@@ -95,7 +93,7 @@ final class FormatCommand implements Callable<Integer> {
     List<Path> unformatted = unformatted(directories);
     if (unformatted.isEmpty()) {
       console.out().println("All of the log directories are already formatted.");
-      return DONE;
+      return 0;
     }
     List<Message> records = new ArrayList<>(levels.ofNewCluster());
     records.addAll(NewUsers.of(users));
@@ -115,7 +113,7 @@ final class FormatCommand implements Callable<Integer> {
       beginMetadata(server, directories, voters, records);
     }
     unformatted.forEach(path -> console.out().println("Formatting log directory " + path + "."));
-    return DONE;
+    return 0;
   }
 
   /** A node that joins others gets all from them. */

@@ -35,9 +35,6 @@ import picocli.CommandLine.Mixin;
       "  kafka-topics.sh --bootstrap-server localhost:9092 --list"
     })
 public final class TopicsCommand implements Callable<Integer> {
-  private static final int DONE = 0;
-  private static final int FAILED = 1;
-
   private final Console console;
   @Mixin private final TopicActions actions = new TopicActions();
   @Mixin private final ConnectionOptions connection = new ConnectionOptions();
@@ -66,10 +63,10 @@ public final class TopicsCommand implements Callable<Integer> {
         case ALTER -> alter(cluster);
         case DELETE -> delete(cluster);
       }
-      return DONE;
+      return 0;
     } catch (ClientException e) {
       console.out().println("Error while executing topic command : " + e.getMessage());
-      return FAILED;
+      return 1;
     }
   }
 
