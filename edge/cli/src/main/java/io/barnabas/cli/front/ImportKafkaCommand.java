@@ -56,9 +56,6 @@ import picocli.CommandLine.Parameters;
       "  barnabas import-kafka --check /var/lib/kafka/data"
     })
 final class ImportKafkaCommand implements Callable<Integer> {
-  private static final int POSSIBLE = 0;
-  private static final int IMPOSSIBLE = 1;
-
   private final Console console;
 
   @Parameters(
@@ -104,7 +101,7 @@ final class ImportKafkaCommand implements Callable<Integer> {
     require(
         check,
         "say --check; to take the directories over, start the broker on them: kafka-server-start.sh --override log.dirs=...");
-    return isPossible() ? POSSIBLE : IMPOSSIBLE;
+    return isPossible() ? 0 : 1;
   }
 
   private boolean isPossible() {

@@ -11,22 +11,10 @@ import java.nio.ByteBuffer;
 import java.util.function.IntFunction;
 
 /** Producers, idempotent and not, with single records and with full batches. */
-final class ProduceScene {
+record ProduceScene(BrokerConnection connection, int times) {
   private static final int BATCH_RECORDS = 160;
   private static final int MANY = 20;
   private static final int SOME = 5;
-
-  private final BrokerConnection connection;
-  private final RequestStream<ProduceResponse> stream;
-  private final int times;
-
-  ProduceScene(BrokerConnection connection, int times) {
-    this.connection = connection;
-    this.times = times;
-    stream =
-        new RequestStream<>(
-            connection, ProduceResponse.class, ProduceRequest.HIGHEST_VERSION, Produced::errorCode);
-  }
 
   void play(TopicView singles, TopicView batches) {
     produce(singles, 1, times, MANY);
@@ -63,9 +51,12 @@ final class ProduceScene {
    */
   private void send(TopicView topic, int count, int inFlight, IntFunction<ByteBuffer> batch) {
     int partitions = topic.partitions().size();
-    stream.send(
-        count,
-        inFlight,
-        number -> Produced.request(topic, number % partitions, batch.apply(number / partitions)));
+    new RequestStream<>(
+            connection, ProduceResponse.class, ProduceRequest.HIGHEST_VERSION, Produced::errorCode)
+        .send(
+            count,
+            inFlight,
+            number ->
+                Produced.request(topic, number % partitions, batch.apply(number / partitions)));
   }
 }

@@ -14,9 +14,6 @@ import picocli.CommandLine.Option;
 /** {@code kafka-storage.sh info}. */
 @Command(name = "info", description = "Show whose the log directories of a configuration are.")
 final class InfoCommand implements Callable<Integer> {
-  private static final int SOUND = 0;
-  private static final int WITH_PROBLEMS = 1;
-
   private final Console console;
 
   @Option(
@@ -54,7 +51,7 @@ final class InfoCommand implements Callable<Integer> {
       console.out().println();
     }
     print("Found problem", "", "s", problems);
-    return problems.isEmpty() ? SOUND : WITH_PROBLEMS;
+    return problems.isEmpty() ? 0 : 1;
   }
 
   private void print(String title, String singular, String plural, List<String> lines) {
