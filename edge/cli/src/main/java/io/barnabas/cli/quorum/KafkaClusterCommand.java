@@ -49,20 +49,23 @@ public final class KafkaClusterCommand implements Callable<Integer> {
     throw new UsageException("say what to do: cluster-id or unregister");
   }
 
-  @Command(
-      name = "cluster-id",
-      versionProvider = ToolVersion.class,
-      description = "Tell the cluster's id.")
-  private static final class ClusterId implements Runnable {
-    private final Console console;
-
-    @Mixin private final NodeConnection connection = new NodeConnection();
+  /** Has the options that say how to reach the cluster. */
+  private abstract static class Action implements Runnable {
+    @Mixin final NodeConnection connection = new NodeConnection();
 
     @Option(
         names = {"--config", "-c"},
         paramLabel = "FILE",
         description = "A properties file with settings for the client.")
-    private @Nullable Path config;
+    @Nullable Path config;
+  }
+
+  @Command(
+      name = "cluster-id",
+      versionProvider = ToolVersion.class,
+      description = "Tell the cluster's id.")
+  private static final class ClusterId extends Action {
+    private final Console console;
 
     ClusterId(Console console) {
       this.console = console;
@@ -86,10 +89,8 @@ public final class KafkaClusterCommand implements Callable<Integer> {
       name = "unregister",
       versionProvider = ToolVersion.class,
       description = "Forget a broker that will not come back.")
-  private static final class Unregister implements Runnable {
+  private static final class Unregister extends Action {
     private final Console console;
-
-    @Mixin private final NodeConnection connection = new NodeConnection();
 
     @Option(
         names = {"--id", "-i"},
@@ -97,12 +98,6 @@ public final class KafkaClusterCommand implements Callable<Integer> {
         required = true,
         description = "The broker's id. Required.")
     private int broker;
-
-    @Option(
-        names = {"--config", "-c"},
-        paramLabel = "FILE",
-        description = "A properties file with settings for the client.")
-    private @Nullable Path config;
 
     Unregister(Console console) {
       this.console = console;
