@@ -16,7 +16,6 @@ import java.util.stream.Stream;
 
 /** Gives one principal exactly the ACLs that the Helm chart's values list. */
 record DeclaredAcls(Cluster cluster, String principal) {
-
   /**
    * Denials come first, so a refused one grants nothing. What stays allowed is never interrupted.
    */
